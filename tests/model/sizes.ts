@@ -45,6 +45,7 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
     unmergedBlocks: [1, 6],
   },
   { wholeCursorRowsMax: [0, 2], deltaEntryBytes: [0, 8], deltasMax: [2, 8] },
+  { scannedTopicBytes: [1, 500] },
 ]
 
 /** Sets the limits of all logs in this process, and returns those that are tiny. */

@@ -126,6 +126,9 @@ export const namedTopicsMax = 65_536
 /** In a topic with so few events, a query reads all of them instead of the label index. */
 export const scannedEventsMax = 4096
 
+/** To begin the scan of a topic costs about as much as to read so many bytes. */
+export const scannedTopicBytes = 8 * 1024
+
 /** A cursor with more unsettled rows is stored as deltas. So many rows take about a kilobyte. */
 export const wholeCursorRowsMax = 128
 

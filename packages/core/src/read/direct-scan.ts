@@ -14,6 +14,7 @@ import type { EventIndex, FoundEvents } from '../store/event-index.js'
 import type { Store } from '../store/store.js'
 import type { HitBlocks, HitRanges } from './hit-blocks.js'
 import { lostCommitError } from './listing-check.js'
+import { type SearchCost, passedHitBytes, passedPostingBytes } from './search-cost.js'
 import { type BlockScan, type TopicPlace, firstKeptId } from './topic-scan.js'
 
 export interface DirectContext {
@@ -42,6 +43,8 @@ interface DirectStart {
   readonly last: TopicPlace | undefined
   /** True if `otherwise` is faster for anything that one search does not find. */
   readonly searchesOnce: boolean
+  /** Undefined if no scan of keys can be cheaper. */
+  readonly cost: SearchCost | undefined
   otherwise(id: bigint, last: TopicPlace | undefined): BlockScan
 }
 
@@ -80,12 +83,16 @@ export class DirectScan implements BlockScan {
 
   async next(): Promise<BlockRange[]> {
     const { store, match, reverse } = this.#read
-    const { state, filter, otherwise } = this.#start
+    const { state, filter, cost, otherwise } = this.#start
     for (;;) {
       if (this.#other !== undefined) return this.#nextOf(this.#other)
       if (this.#damage !== undefined) throw this.#damage
       const from = this.#from
       if (from === undefined) return []
+      if (cost?.isDue === true) {
+        this.#other = await cost.cheaperScan(from)
+        continue
+      }
       // The search of a topic may have passed the ids of small blocks that a later, merged one has now.
       const unread = match === undefined ? this.#firstUnread() : from
       const finding = this.#find(from)
@@ -98,6 +105,7 @@ export class DirectScan implements BlockScan {
         this.#other = otherwise(unread, match === undefined ? this.#last : undefined)
         continue
       }
+      cost?.waste(this.#wastedBytes(found!, read))
       this.#hasMore ||= found!.next !== undefined
       this.#from = this.#searchFrom(behind(found!, read.count, from, reverse))
       const kept = state
@@ -149,9 +157,18 @@ export class DirectScan implements BlockScan {
       items: match?.items,
       from,
       reverse,
-      limit: this.#hasMore ? searchedPostingsMax : firstPostingsMax,
+      limit: this.#postingsMax,
       withBytes: !asStored,
     })
+  }
+
+  get #postingsMax(): number {
+    return this.#hasMore ? searchedPostingsMax : firstPostingsMax
+  }
+
+  #wastedBytes({ hits, next }: FoundEvents, { passed }: HitRanges): number {
+    const postings = next === undefined ? 0 : Math.max(this.#postingsMax - hits.length, 0)
+    return postings * passedPostingBytes + passed * passedHitBytes
   }
 
   /** True if the blocks of a topic have no gap. A scan of the keys finds out what a gap means. */

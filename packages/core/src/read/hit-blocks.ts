@@ -14,6 +14,8 @@ export interface HitRanges {
   readonly ranges: BlockRange[]
   /** The number of hits that these ranges cover. */
   readonly count: number
+  /** The number of hits that were left out, because they belong to other topics. */
+  readonly passed: number
   /** The block of the next hit, if it is damaged or gone. Its topic is undefined if no commit names it. */
   readonly unreadable?: { readonly topic: string | undefined; readonly lastId: bigint }
 }
@@ -44,12 +46,16 @@ export class HitBlocks {
     const stretches: Stretch[] = []
     const names: BlockName[] = []
     let count = 0
+    let passed = 0
     for (; count < hits.length; count++) {
       const hit = hits[count]!
       const topic = typeof filter === 'string' ? filter : this.#topics.get(hit.topicCode)
       if (topic === undefined && count > 0) break
       if (topic === undefined) return this.#readNamed(store, hits, filter, areBlocks)
-      if (!matches(filter, topic)) continue
+      if (!matches(filter, topic)) {
+        passed++
+        continue
+      }
       const before = stretches[stretches.length - 1]
       if (before?.block === undefined && before?.last.blockId === hit.blockId) {
         before.last = hit
@@ -64,12 +70,12 @@ export class HitBlocks {
       }
       stretches.push({ topic, first: hit, last: hit, at: count, block, key })
     }
-    if (names.length === 0) return rangesOf(stretches, count, areBlocks)
+    if (names.length === 0) return rangesOf(stretches, count, passed, areBlocks)
     const keys = store.keyspaces.events.blockKeys(names)
     const take = (values: readonly (Uint8Array | undefined)[]): HitRanges => {
       const blocks = mapped(names, ({ topic, lastId }, at) => blockOf(topic, values[at], lastId))
       for (const stretch of stretches) if (stretch.key >= 0) stretch.block = blocks[stretch.key]
-      return rangesOf(stretches, count, areBlocks)
+      return rangesOf(stretches, count, passed, areBlocks)
     }
     const values = store.getNow(keys)
     return values === undefined ? store.getMany(keys).then(take) : take(values)
@@ -93,7 +99,7 @@ export class HitBlocks {
       if (topics[at] !== undefined) this.#topics.set(code, topics[at])
     const { topicCode, blockId: lastId } = hits[0]!
     if (this.#topics.has(topicCode)) return this.read(store, hits, filter, areBlocks)
-    return { ranges: [], count: 0, unreadable: { topic: undefined, lastId } }
+    return { ranges: [], count: 0, passed: 0, unreadable: { topic: undefined, lastId } }
   }
 }
 
@@ -128,11 +134,16 @@ function blockOf(
   }
 }
 
-function rangesOf(stretches: readonly Stretch[], count: number, areBlocks: boolean): HitRanges {
+function rangesOf(
+  stretches: readonly Stretch[],
+  count: number,
+  passed: number,
+  areBlocks: boolean,
+): HitRanges {
   const ranges: BlockRange[] = []
   for (const { topic, first, last, at, block } of stretches) {
     if (block === undefined)
-      return { ranges, count: at, unreadable: { topic, lastId: first.blockId } }
+      return { ranges, count: at, passed, unreadable: { topic, lastId: first.blockId } }
     const [low, high] = first.id < last.id ? [first.id, last.id] : [last.id, first.id]
     const isWhole = areBlocks || (block.count === 1 && block.firstId === low)
     const range = isWhole
@@ -140,5 +151,5 @@ function rangesOf(stretches: readonly Stretch[], count: number, areBlocks: boole
       : BlockRange.between(block, low, high)
     if (range.count > 0) ranges.push(range)
   }
-  return { ranges, count }
+  return { ranges, count, passed }
 }

@@ -11,6 +11,7 @@ import type { TopicFilter } from '../state/recent.js'
 import type { Store } from '../store/store.js'
 import type { TopicStates } from '../state/topic-state.js'
 import { labelledBlocks } from './labelled-blocks.js'
+import { type SearchCost, passedHitBytes } from './search-cost.js'
 import { type BlockScan, firstKeptId } from './topic-scan.js'
 import { damageAround, damagedEventsError } from '../store/damaged-range.js'
 import { commitStart } from '../store/commit-blocks.js'
@@ -24,6 +25,8 @@ export interface MatchScanOptions {
   /** The first id to read, or in reverse the last one. */
   id: bigint
   reverse: boolean
+  /** Undefined if no scan of keys can be cheaper. */
+  cost: SearchCost | undefined
   /** Reads all blocks from an id on, or in reverse up to it. */
   scan(id: bigint): BlockScan
 }
@@ -84,6 +87,9 @@ export class MatchScan implements BlockScan {
 
   /** Returns undefined at the end. */
   async #nextBlocks(): Promise<BlockRange[] | undefined> {
+    const { cost } = this.#options
+    const isAtEnd = this.#begun && this.#next === undefined && this.#spans.length === 0
+    if (cost?.isDue === true && !isAtEnd) return this.#handOver(cost)
     const [span] = this.#spans
     if (span === undefined) return this.#search()
     if (span.first !== span.last) {
@@ -97,6 +103,17 @@ export class MatchScan implements BlockScan {
     const end = this.#spans.findIndex(({ first, last }) => first !== last)
     const count = Math.min(end === -1 ? this.#spans.length : end, matchedBlocksAtATime)
     return this.#read(this.#spans.splice(0, count).map(({ first }) => first))
+  }
+
+  /** Makes the rest of the read one span, if that is cheaper. */
+  async #handOver(cost: SearchCost): Promise<BlockRange[]> {
+    const blocks = await cost.cheaperScan(this.#from)
+    if (blocks === undefined) return []
+    this.#scan = { blocks, firstId: 0n, lastId: beyondAllIds }
+    this.#begun = true
+    this.#next = undefined
+    this.#spans = []
+    return []
   }
 
   async #search(): Promise<BlockRange[] | undefined> {
@@ -121,9 +138,11 @@ export class MatchScan implements BlockScan {
 
   /** Reads single blocks by their ids, without trimmed events. */
   async #read(ids: readonly bigint[]): Promise<BlockRange[]> {
-    const { store, states, reverse } = this.#options
+    const { store, states, reverse, cost } = this.#options
     const ranges: BlockRange[] = []
-    for (const range of await labelledBlocks(this.#options, ids)) {
+    const found = await labelledBlocks(this.#options, ids)
+    cost?.waste((ids.length - found.length) * passedHitBytes)
+    for (const range of found) {
       if (!(range instanceof BlockRange)) {
         const damage = await damageAround(store, range)
         if (reverse && damage.firstId > this.#from) continue
