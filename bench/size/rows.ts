@@ -1,5 +1,6 @@
 /** What must not cost more than the work that it does. */
-import type { EventLogApi } from '@goethe/core'
+import { randomBytes } from 'node:crypto'
+import type { EventLogApi, EventQuery } from '@goethe/core'
 import { eachInFlight } from '../events/in-flight'
 import { mustEqual } from '../src/measure'
 import { appendBatches, appendLone, inFlight, payload, topic } from './fill'
@@ -38,6 +39,21 @@ const seekByTime = stays('find 2,000 by time', async (log) => {
 
 const appendToEach = (log: EventLogApi, count: number): Promise<void> =>
   eachInFlight(count, inFlight, (at) => log.append(`t${at}`, payload))
+
+async function changeTimeout(log: EventLogApi, count: number): Promise<void> {
+  for (let at = 0; at < count; at++) {
+    const event = { type: 'Abandoned', payload: randomBytes(2000) }
+    await log.schedule('carts', event, { key: 'cart-1', delayMs: 3_600_000 })
+  }
+}
+
+const twoTopics = ['account-1', 'account-2']
+
+const readTwoTopics = (label: string, match: EventQuery): Step =>
+  stays(`read them by ${label} 200 times`, async (log) => {
+    for (let at = 0; at < 200; at++)
+      mustEqual('Events read', (await log.read(twoTopics, { match }).toArray()).length, 2)
+  })
 
 export const batches: Row = {
   name: 'batches',
@@ -166,6 +182,51 @@ export const rows: readonly Row[] = [
           else if (seen > 2 * count) await ack()
           if (seen === 2 * count + 2000) break
         }
+      }),
+    ],
+  },
+  {
+    name: 'versions',
+    title: 'a timeout that was changed n times',
+    size: 400,
+    prepare: changeTimeout,
+    steps: [stays('change it 400 times', (log) => changeTimeout(log, 400))],
+  },
+  {
+    name: 'two-topics',
+    title: 'two topics among n with the same types and tag',
+    size: 3000,
+    prepare: (log, count) =>
+      eachInFlight(count, inFlight, (at) => {
+        const types = twoTopics.includes(`account-${at}`) ? ['Opened'] : ['Opened', 'Closed']
+        return log.append(
+          `account-${at}`,
+          types.map((type) => ({ type, tags: ['currency:eur'], payload })),
+        )
+      }),
+    steps: [
+      readTwoTopics('tag', { tags: ['currency:eur'] }),
+      readTwoTopics('type', { types: ['Opened'] }),
+      stays('append 20 times with a condition on them', async (log) => {
+        const unless = { in: twoTopics, match: { types: ['Closed'] } }
+        for (let at = 0; at < 20; at++) await log.append('transfers', payload, { unless })
+      }),
+    ],
+  },
+  {
+    name: 'outage',
+    title: 'n events that all wait for a retry',
+    size: 200,
+    prepare: (log, count) => log.append(topic, Array<Uint8Array>(count).fill(payload)),
+    steps: [
+      grows('delay each', async (log, count) => {
+        for await (const { event, nack } of log.consumer(topic, 'mailer')) {
+          await nack({ delayMs: 3_600_000 + 1000 * event.sequence })
+          if (event.sequence === count) break
+        }
+      }),
+      grows('list the consumer', async (log, count) => {
+        mustEqual('Delayed events', (await log.cursors())[0]?.retrying, count)
       }),
     ],
   },
