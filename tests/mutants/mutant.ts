@@ -17,6 +17,7 @@ export interface Mutant {
 /** Promises that other pages than docs/guarantees.md give. */
 export const otherPromises: readonly string[] = [
   'Rights are checked',
+  'Costs follow the work',
   'Readers get the declared shape',
   'Input is not taken for something else',
 ]

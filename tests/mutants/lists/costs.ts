@@ -1,0 +1,123 @@
+/** Bugs that make a cost grow faster than its work, and bugs in what keeps such costs low. */
+import type { Mutant } from '../mutant.js'
+
+const versions = ['packages/store/src/leveldb/old-versions.int.test.ts']
+const others = ['packages/store/src/event-index/other-topics.int.test.ts']
+const cost = ['packages/core/src/read/search-cost.test.ts']
+const delayed = ['packages/core/src/cursor/many-delayed.test.ts']
+
+export const mutants: Mutant[] = [
+  {
+    name: 'a read by key checks all old versions',
+    promise: 'Costs follow the work',
+    file: 'packages/store/src/leveldb/table-layout.ts',
+    before: "versions === 'newest' ? Math.min(first + 2, this.#count) : this.#count",
+    after: 'this.#count',
+    tests: versions,
+    title: 'checks the newest',
+  },
+  {
+    name: 'a scan checks the old versions of its last key in advance',
+    promise: 'Costs follow the work',
+    file: 'packages/store/src/leveldb/guarded-reads.ts',
+    before: 'isAtLast || this.#stopsAtEnd',
+    after: 'this.#stopsAtEnd',
+    tests: versions,
+    title: 'checks the',
+  },
+  {
+    name: 'a scan does not check the old versions of the key at its end',
+    promise: 'Damage is reported',
+    file: 'packages/store/src/leveldb/guarded-reads.ts',
+    before: 'this.#stopsAtEnd = lte === undefined',
+    after: 'this.#stopsAtEnd = true',
+    tests: versions,
+    title: 'among the old',
+  },
+  {
+    name: 'a snapshot checks only the newest version in a later table',
+    promise: 'Damage is reported',
+    file: 'packages/store/src/leveldb/read-guard.ts',
+    before: "table <= newestTable ? 'newest' : 'all'",
+    after: "newestTable >= 0 ? 'newest' : 'all'",
+    tests: versions,
+    title: 'in a snapshot',
+  },
+  {
+    name: 'a query by tag passes all events of other topics',
+    promise: 'Costs follow the work',
+    file: 'packages/core/src/read/direct-scan.ts',
+    before: 'passed * passedHitBytes',
+    after: 'passed * 0',
+    tests: others,
+  },
+  {
+    name: 'a query by type passes all blocks of other topics',
+    promise: 'Costs follow the work',
+    file: 'packages/core/src/read/match-scan.ts',
+    before: '(ids.length - found.length) * passedHitBytes',
+    after: '0 * passedHitBytes',
+    tests: others,
+  },
+  {
+    name: 'a search gives way to a scan of any size',
+    promise: 'Costs follow the work',
+    file: 'packages/core/src/read/search-cost.ts',
+    before: 'scanBytes <= wastedBytes ?',
+    after: 'scanBytes > 0 ?',
+    tests: cost,
+  },
+  {
+    name: 'a scan in place of a search stops at damage that does not match',
+    promise: 'Damage is reported',
+    file: 'packages/core/src/read/scans.ts',
+    before: 'return this.#aroundDamage(merged, selector.matches, id, needs, plain)',
+    after: 'return merged',
+    tests: cost,
+  },
+  {
+    name: 'each commit stores all delayed events',
+    promise: 'Costs follow the work',
+    file: 'packages/core/src/store/cursor-entries.ts',
+    before: 'hasRoom ? stored : undefined',
+    after: 'hasRoom ? undefined : undefined',
+    tests: delayed,
+    title: 'do not grow',
+  },
+  {
+    name: 'the deltas of a cursor are never replaced',
+    promise: 'Costs follow the work',
+    file: 'packages/core/src/store/cursor-entries.ts',
+    before: 'stored.bytes < rows * deltaBytesPerRowMax',
+    after: 'rows > 0',
+    tests: delayed,
+    title: 'do not grow',
+  },
+  {
+    name: 'the passing of time changes each delayed event',
+    promise: 'Costs follow the work',
+    file: 'packages/core/src/format/row-changes.ts',
+    before: 'const passedMs = passedBetween(kind, before, after)',
+    after: 'const passedMs = 0',
+    tests: delayed,
+    title: 'do not grow',
+  },
+  {
+    name: 'a delta of another time passes for the right one',
+    promise: 'Damage is reported',
+    file: 'packages/core/src/store/cursor-entries.ts',
+    before: 'values.length === count && hashOf(values) === hash',
+    after: 'values.length === count',
+    tests: delayed,
+    title: 'is damage',
+  },
+  {
+    name: 'an export has only the head of a cursor',
+    promise: 'A copy equals the log at some moment',
+    file: 'packages/core/src/upkeep/transfer/exported-cursor.ts',
+    before: 'head instanceof Error || head.deltas === undefined',
+    after: 'head instanceof Error || head.deltas !== undefined',
+    tests: delayed,
+    title: 'an export has',
+  },
+]
