@@ -54,6 +54,7 @@ const quickTests = [
   'damage.int.test.ts',
   'etcd-coordinator.int.test.ts',
   'forwarding-conformance.int.test.ts',
+  'postgres/src/{,pooled-}conformance.int.test.ts',
   'replicated-level-conformance.int.test.ts',
 ].map(without)
 
@@ -129,8 +130,8 @@ const checks = {
     leftToCi: 'tests with etcd',
   },
   postgres: {
-    title: 'Looking for PostgreSQL, for the tests of projections and imports',
-    work: () => findDebian('postgresql'),
+    title: 'Looking for PostgreSQL and pgbouncer, for the tests with a real database',
+    work: () => findDebian('postgresql', 'pgbouncer'),
     leftToCi: 'tests with PostgreSQL',
   },
   minio: {

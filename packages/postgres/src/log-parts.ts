@@ -49,7 +49,7 @@ function contextOf(
     database,
     lifecycle,
     pollIntervalMs,
-    onPoll: () => listener?.ensure(),
+    onWait: () => listener?.ensure(),
     onError,
   })
   return {

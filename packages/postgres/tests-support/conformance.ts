@@ -10,10 +10,16 @@ import { describe, it } from 'vitest'
 import { type PostgresPool, openPostgresLog } from '../src/index.js'
 import { ReusedSchemas } from './reused-schemas.js'
 
+type Declare = TestFunctions['it']
+
 /** The cases that do not apply, by their titles, with the reasons. docs/postgres.md lists them. */
 export const casesLeftOut: Readonly<Record<string, string>> = {}
 
-export function postgresConformance(name: string, pool: () => PostgresPool): void {
+export function postgresConformance(
+  name: string,
+  pool: () => PostgresPool,
+  filter: (declare: Declare) => Declare = (declare) => declare,
+): void {
   const schemas = new ReusedSchemas()
   const open = async (schema: string, options: OpenOptions): Promise<OpenedLog> => {
     const { clock, eventBytesMax, index = {}, retentionIntervalMs } = options
@@ -33,13 +39,13 @@ export function postgresConformance(name: string, pool: () => PostgresPool): voi
   eventLogConformance({
     name,
     describe,
-    it: withoutCasesLeftOut(it),
+    it: filter(withoutCasesLeftOut(it)),
     open: (options) => open(schemas.take(), options),
     traits: ['clock', 'reopen'],
     lacks: ['verify', 'transfer'],
   })
 }
 
-function withoutCasesLeftOut(declare: TestFunctions['it']): TestFunctions['it'] {
+function withoutCasesLeftOut(declare: Declare): Declare {
   return (title, body) => title in casesLeftOut || declare(title, body)
 }

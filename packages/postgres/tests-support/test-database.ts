@@ -1,7 +1,12 @@
 /** A database for the tests of one file, in which each log gets a schema of its own. */
 import { Pool, type PoolConfig } from 'pg'
 import { afterAll, afterEach, beforeAll } from 'vitest'
-import { type PostgresLog, type PostgresLogOptions, openPostgresLog } from '../src/index.js'
+import {
+  type PostgresLog,
+  type PostgresLogOptions,
+  type PostgresPool,
+  openPostgresLog,
+} from '../src/index.js'
 import { PostgresServer } from './postgres-server.js'
 
 export interface TestDatabase {
@@ -12,7 +17,7 @@ export interface TestDatabase {
   /** Another pool, which ends with the test. */
   newPool(config?: PoolConfig): Pool
   /** Opens a log that closes with the test. It is a new one, unless the options name a schema. */
-  open(options?: PostgresLogOptions, pool?: Pool): Promise<PostgresLog & { schema: string }>
+  open(options?: PostgresLogOptions, pool?: PostgresPool): Promise<PostgresLog & { schema: string }>
 }
 
 /** Call this inside `describe.skipIf(!hasPostgres)`. */

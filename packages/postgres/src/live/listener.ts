@@ -59,6 +59,8 @@ export class Listener {
     }
     isListening = true
     keepProcess(client, false)
+    // An append may have come before the connection listened.
+    onNotification()
     return client
   }
 

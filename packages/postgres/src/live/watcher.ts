@@ -53,8 +53,8 @@ interface WatcherContext {
   readonly database: Database
   readonly lifecycle: Lifecycle
   readonly pollIntervalMs: number
-  /** Called before each poll. */
-  onPoll(): void
+  /** Called when somebody begins to wait, and before each poll. */
+  onWait(): void
   onError(error: GoetheError): void
 }
 
@@ -84,6 +84,7 @@ export class Watcher {
     // The last poll may have seen what this waiter's own statement, which began earlier, has missed.
     this.#isDue ||= this.#knowsMoreThan(interest)
     this.#plan()
+    this.#context.onWait()
     return { news, cancel: () => this.#end(waiter, undefined) }
   }
 
@@ -115,10 +116,10 @@ export class Watcher {
   }
 
   async #poll(): Promise<void> {
-    const { database, onPoll, onError } = this.#context
+    const { database, onWait, onError } = this.#context
     this.#isPolling = true
     this.#isDue = false
-    onPoll()
+    onWait()
     // A waiter that comes during the poll may know more than its answer.
     const waiters = new Set(this.#waiters)
     try {

@@ -1,0 +1,17 @@
+import { PGlite } from '@electric-sql/pglite'
+import { afterAll, beforeAll, describe } from 'vitest'
+import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
+import { postgresConformance } from '../tests-support/conformance.js'
+import { pglitePool } from '../tests-support/pglite-pool.js'
+import type { PostgresPool } from './index.js'
+
+describe('PGlite', () => {
+  let database: PGlite
+  let pool: PostgresPool
+  beforeAll(async () => {
+    database = await PGlite.create()
+    pool = pglitePool(database)
+  })
+  afterAll(() => database.close())
+  postgresConformance('with one connection', () => pool, withoutLongCases)
+})

@@ -1,0 +1,20 @@
+import type { PGlite } from '@electric-sql/pglite'
+import type { PostgresConnection, PostgresPool } from '../src/index.js'
+
+/** PGlite is PostgreSQL inside this process. It has one session, so this is a pool of one connection. */
+export function pglitePool(database: PGlite): PostgresPool {
+  let free: Promise<void> = Promise.resolve()
+  return {
+    async connect(): Promise<PostgresConnection> {
+      const turn = free
+      let release!: () => void
+      free = new Promise((resolve) => (release = resolve))
+      await turn
+      return {
+        query: async (text, values) =>
+          values === undefined ? (await database.exec(text)).at(-1)! : database.query(text, values),
+        release,
+      }
+    },
+  }
+}
