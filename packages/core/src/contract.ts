@@ -113,7 +113,7 @@ export {
 export { storeFeature, storedFeatures } from './store/stored-features.js'
 export { checkLogOptions } from './options.js'
 export { checkErasureOptions, checkRedact } from './arguments/erasure-options.js'
-export { checkRetention } from './upkeep/trim/retention.js'
+export { checkRetention } from './arguments/trim-options.js'
 export { Serial } from './serial.js'
 export { sizeOfText, textOfSize } from './text/size-text.js'
 export { checkTopics } from './read/topic-catalog.js'

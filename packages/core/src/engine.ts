@@ -63,3 +63,10 @@ export * from './append/schedule-check.js'
 
 // Removals
 export * from './arguments/erasure-options.js'
+export * from './arguments/trim-options.js'
+export * from './decide/own-erasure.js'
+export type { Redactor } from './format/redaction-mark.js'
+export type { StoredRetentionTime } from './format/retention-time-record.js'
+export * from './upkeep/erasure/redactors.js'
+export * from './upkeep/trim/open-replays.js'
+export * from './upkeep/trim/retention-time.js'

@@ -78,12 +78,12 @@ import { type CheckedOptions, type EventLogOptions, checkLogOptions } from './op
 import { replayDeadLetters, settleDeadLetter } from './consumer/replay-dead-letters.js'
 import type { OwnReplayOptions } from './arguments/dead-letter-options.js'
 import { describeConsumer } from './consumer/consumer-description.js'
-import { checkPosition } from './arguments/position.js'
+import { checkRetention, checkTrim } from './arguments/trim-options.js'
 import type { OwnErasureOptions } from './upkeep/space/erasures.js'
 import { redactEvents, redactLettersOf } from './upkeep/erasure/redact.js'
 import type { Reader } from './read/reader.js'
 import { withJson } from './api/result-json.js'
-import { checkRetention, storeRetention } from './upkeep/trim/retention.js'
+import { storeRetention } from './upkeep/trim/retention.js'
 import { checkTopics, existingTopic, topicNames } from './read/topic-catalog.js'
 import { deletedTopics } from './store/deletion-notes.js'
 import { type OwnDeleteOptions, deleteTopic, trimTopic } from './upkeep/trim/trim.js'
@@ -307,9 +307,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
     this.#assertWritable()
-    checkOptions(options, ['before'])
-    nameBytes('topic', topic)
-    const before = checkPosition(options?.before, true)
+    const before = checkTrim(topic, options)
     const { access, states, readers, forTrims } = this.#parts
     const result = await access.edit(async () => {
       await existingTopic(states, topic)

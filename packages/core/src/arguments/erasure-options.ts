@@ -8,7 +8,7 @@ import { type CheckedQuery, checkQuery } from './event-query.js'
 import { describeValue } from './names.js'
 import { checkSelector } from './position.js'
 
-interface CheckedRedaction {
+export interface CheckedRedaction {
   query: CheckedQuery
   reason: string
   keepTags: string[]

@@ -3,23 +3,19 @@
  * sequences and types stay, so that readers and cursors notice nothing. Each step rewrites a block in one
  * atomic batch, so a crash between two steps leaves some events for the next call.
  */
-import type { LogEvent } from '../../api/log-event.js'
 import type { TopicSelector } from '../../api/read-api.js'
 import type { RedactOptions, RedactResult } from '../../api/upkeep-api.js'
 import { checkRedact } from '../../arguments/erasure-options.js'
-import { matchesEvent } from '../../arguments/event-match.js'
 import { type CheckedSelector, checkSelector, selects } from '../../arguments/position.js'
-import { dateOf } from '../../clock.js'
 import { isGoetheError } from '../../errors.js'
-import { originsOf } from '../../format/dead-letter-origin.js'
-import { isOwnTopic } from '../../format/own-records.js'
-import { type Redactor, redactedEvent, redactionMark } from '../../format/redaction-mark.js'
+import type { Redactor } from '../../format/redaction-mark.js'
 import type { Reader } from '../../read/reader.js'
 import { deadLetterTopics } from '../../store/erasure-records.js'
 import type { TrimContext } from '../trim-context.js'
 import { checkBareLetters } from '../../legacy/bare-letters.js'
 import { earlierLetterNotes } from '../../legacy/earlier-letters.js'
 import { redactStored } from './redact-block.js'
+import { redactorOfLetters, redactorOfMatches } from './redactors.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
 import { eraseFormerWaiting, redactWaiting } from './waiting-events.js'
 
@@ -36,18 +32,13 @@ export async function redactEvents(
   topics: TopicSelector,
   options: RedactOptions,
 ): Promise<RedactResult> {
-  const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
+  const checked = checkRedact(topics, options)
+  const { query, dryRun } = checked
   // These come first: one that the log appends meanwhile is then among the stored events.
   const mayWait = context.format.has('schedules')
   let count = mayWait ? await redactWaiting(context, topics, query, dryRun) : 0
   const throughId = context.lastId()
-  const mark = redactionMark(dateOf(context.now()), reason)
-  const isKept = (tag: string): boolean =>
-    keepTags.some((name) => tag === name || tag.startsWith(`${name}:`))
-  const redact: Redactor = (event) =>
-    matchesEvent(query, event) && !isOwnTopic(event.topic) && stemsFrom(event, topics, throughId)
-      ? redactedEvent(event, mark, event.tags.filter(isKept))
-      : undefined
+  const redact = redactorOfMatches(topics, checked, throughId, context.now())
   const everywhere = (afterId: bigint): Reader => context.read(checkSelector('*'), query, afterId)
   if (dryRun) {
     for await (const event of everywhere(0n)) if (redact(event) !== undefined) count++
@@ -79,9 +70,7 @@ export async function redactLettersOf(
   throughId: bigint,
 ): Promise<void> {
   const { store } = context
-  const mark = redactionMark(dateOf(context.now()), 'The topic of the event was deleted')
-  const redact: Redactor = (event) =>
-    stemsFrom(event, topic, throughId) ? redactedEvent(event, mark, []) : undefined
+  const redact = redactorOfLetters(topic, throughId, context.now())
   await redactInMemory(context, redact, [topic])
   const bare = await checkBareLetters(context, topic)
   if (bare.size > 0) await eraseTrimmedRemains(context, (name) => bare.has(name))
@@ -104,13 +93,6 @@ export async function redactLettersOf(
     ),
   )
   await eraseTrimmedRemains(context, (name) => letterTopics.has(name))
-}
-
-/** Whether an event is one of these topics up to an id, or a dead letter of such an event. */
-function stemsFrom(event: LogEvent, topics: TopicSelector, throughId: bigint): boolean {
-  return [event, ...originsOf(event)].some(
-    ({ topic, id }) => selects(topics, topic) && BigInt(id) <= throughId,
-  )
 }
 
 /**

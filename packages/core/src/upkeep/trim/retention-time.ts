@@ -6,16 +6,21 @@
  * compares the clock with the time of its last event in the same way.
  */
 import { ArrivalTimes } from '../../format/arrival-times.js'
-import { elapsedMsOf } from '../../clock.js'
+import { type Clock, elapsedMsOf } from '../../clock.js'
 import { clockDoubtedMs, clockStepMsMax } from '../../limits.js'
-import type { CheckedOptions } from '../../options.js'
 import type { StoredRetentionTime } from '../../format/retention-time-record.js'
 
 const nanosecondsPerMs = 1_000_000n
 const stepNsMax = BigInt(clockStepMsMax) * nanosecondsPerMs
 const doubtedNs = BigInt(clockDoubtedMs) * nanosecondsPerMs
 
-type RetentionTimeOptions = Pick<CheckedOptions, 'clock' | 'retentionNow' | 'trustClock'>
+interface RetentionTimeOptions {
+  /** Gives the monotonic time. */
+  readonly clock: Clock
+  /** The wall clock, in UNIX nanoseconds. */
+  readonly retentionNow: () => bigint
+  readonly trustClock: boolean
+}
 
 export class RetentionTime {
   readonly #wallNow: () => bigint

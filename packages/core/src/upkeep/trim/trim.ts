@@ -4,6 +4,7 @@
  * limited number of blocks in one atomic batch, so a crash between two steps leaves a shorter trim.
  */
 import type { TrimResult } from '../../api/topic-api.js'
+import { hasOpenReplays } from './open-replays.js'
 import { planTrim } from './trim-plan.js'
 import { firstHold, firstReplayHold } from '../trim-holds.js'
 import { GoetheError } from '../../errors.js'
@@ -138,14 +139,7 @@ async function trimUnlessReplayed(
   for (let isDone = false; !isDone;) {
     const holds = context.holds()
     const { consumer } = (await firstReplayHold(context, topic)) ?? {}
-    if (consumer !== undefined) {
-      throw new GoetheError(
-        'GOETHE_CONFLICT',
-        `Topic '${topic}' is not deleted, because consumer '${consumer}' has yet to handle its replayed dead ` +
-          'letters; run the consumer, or delete its cursor',
-        { details: { topic, consumer } },
-      )
-    }
+    if (consumer !== undefined) throw hasOpenReplays(topic, consumer)
     isDone = (await trimStep(context, topic, throughId, 'edit', () => context.holds() === holds))
       .isDone
   }

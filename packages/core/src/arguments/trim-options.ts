@@ -1,0 +1,33 @@
+/** Checks the arguments of trims and of retention. */
+import type { Retention, TrimOptions } from '../api/topic-api.js'
+import { ArgumentError } from '../errors.js'
+import { checkNumber, checkOptions } from './arguments.js'
+import { describeValue, nameBytes } from './names.js'
+import { type CheckedPosition, checkPosition } from './position.js'
+
+/** Returns the position of the first event that stays. Throws ArgumentError for wrong arguments. */
+export function checkTrim(topic: string, options: TrimOptions): CheckedPosition {
+  checkOptions(options, ['before'])
+  nameBytes('topic', topic)
+  return checkPosition(options?.before, true)
+}
+
+/** Throws ArgumentError for an invalid retention. */
+export function checkRetention(retention: Retention | null): Retention | null {
+  if (retention === null) return null
+  if (typeof retention !== 'object') {
+    throw new ArgumentError(
+      `Retention must be { ageMs, bytes, count } or null; got ${describeValue(retention)}`,
+    )
+  }
+  checkOptions(retention, ['ageMs', 'bytes', 'count'])
+  const checked: Retention = {}
+  for (const bound of ['ageMs', 'bytes', 'count'] as const) {
+    if (retention[bound] === undefined) continue
+    checked[bound] = checkNumber(bound, retention[bound], { default: 0, min: 1 })
+  }
+  if (Object.keys(checked).length === 0) {
+    throw new ArgumentError('Retention needs at least one limit; to keep all events, pass null')
+  }
+  return checked
+}
