@@ -12,7 +12,7 @@ export type {
   WaitingName,
 } from './append/append-part.js'
 export { bytesOfChanges, checkScheduleChanges, optionsToSchedule } from './append/schedule-check.js'
-export { checkScheduled } from './schedule/waiting-list.js'
+export { checkScheduled } from './schedule/scheduled-check.js'
 export { WaitingEvent } from './api/waiting-event.js'
 export { AppendReceipt } from './append/append-receipt.js'
 export { checkAppend, checkAppendAll } from './append/append-validator.js'

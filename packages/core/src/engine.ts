@@ -59,7 +59,16 @@ export * from './read/reader.js'
 export * from './consumer/permanent-error.js'
 
 // Scheduled events and reports of projections
+export * from './api/waiting-event.js'
+export * from './append/conflict-check.js'
 export * from './append/schedule-check.js'
+export * from './arguments/projection-report.js'
+export * from './arguments/waiting-position.js'
+export * from './cursor/report-rules.js'
+export * from './cursor/report-turns.js'
+export * from './schedule/calendar.js'
+export * from './schedule/occurrence.js'
+export * from './schedule/scheduled-check.js'
 
 // Removals
 export * from './arguments/erasure-options.js'

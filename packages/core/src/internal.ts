@@ -22,7 +22,7 @@ export {
 } from './store/log-keys.js'
 export { scheduleEntryFields } from './append/schedule-check.js'
 export { erasing } from './decide/own-erasure.js'
-export { checkRunScheduled } from './schedule/waiting-list.js'
+export { checkRunScheduled } from './schedule/scheduled-check.js'
 export { appendEntryFields, appendOptionNames } from './append/append-check.js'
 export { newEventFields } from './append/new-event.js'
 export { plainCopy } from './arguments/plain-copy.js'

@@ -23,8 +23,8 @@ export const mutants: Mutant[] = [
     name: 'missed occurrences come again after the event that stands for them',
     promise: 'Scheduled events come once',
     file: 'packages/core/src/schedule/occurrence.ts',
-    before: 'calendar.next(recurrence!, lastMs)',
-    after: 'calendar.next(recurrence!, atMs)',
+    before: 'calendar.next(recurrence, lastMs)',
+    after: 'calendar.next(recurrence, atMs)',
     tests: ['packages/core/src/schedule/occurrence.test.ts'],
   },
   {
@@ -63,7 +63,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the right to one topic runs the waiting event of another',
     promise: 'Rights are checked',
-    file: 'packages/core/src/schedule/waiting-list.ts',
+    file: 'packages/core/src/schedule/scheduled-check.ts',
     before: 'name.startsWith(`${topic}:`)',
     after: "name.includes(':')",
     tests: ['packages/core/conformance/memory-level.int.test.ts'],

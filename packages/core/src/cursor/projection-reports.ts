@@ -11,7 +11,6 @@ import {
   type CheckedTopics,
   checkReadTopics,
   readsTopic,
-  topicsArgument,
 } from '../arguments/position.js'
 import { type CheckedReport, checkInstance, checkReport } from '../arguments/projection-report.js'
 import type { Clock } from '../clock.js'
@@ -31,6 +30,7 @@ import { decoded } from '../store/stored-entry.js'
 import { HashedQuery } from './hashed-query.js'
 import { ProjectionInstances } from './projection-instances.js'
 import { crowdedPlaces } from './report-places.js'
+import { goneMessage, listedTopics, tooManyProjections } from './report-rules.js'
 import { ReportTurns } from './report-turns.js'
 import { reportedQuery } from './reported-query.js'
 
@@ -122,7 +122,7 @@ export class ProjectionReports {
     const refusal = checked === null ? undefined : format.refusal('attributes')
     if (refusal !== undefined) throw refusal
     if (checked !== null && this.#context.onlyReads()) return
-    const listed = sorted(selector)
+    const listed = listedTopics(selector)
     const commit = (): Promise<void> =>
       checked?.instance?.isHeartbeat
         ? this.#noteHeartbeat(listed, name, checked)
@@ -278,12 +278,7 @@ export class ProjectionReports {
     while (places.size >= projectionsMax) {
       const crowded = crowdedPlaces([...places.values()], topics)
       const [place] = crowded.filter((one) => 'entry' in one).sort(byDispensability)
-      if (place === undefined) {
-        throw new GoetheError(
-          'GOETHE_LIMIT',
-          `The log lists ${projectionsMax} projections already; remove those that no longer run`,
-        )
-      }
+      if (place === undefined) throw tooManyProjections()
       places.delete(place.name)
       displaced.push(place)
     }
@@ -343,8 +338,6 @@ export class ProjectionReports {
   }
 }
 
-const goneMessage = 'The event is redacted or removed, so the log keeps no message about it'
-
 function keyOfEvent(event: FailedEvent | undefined): string {
   return event === undefined ? '' : `${event.topic}:${event.id}`
 }
@@ -366,11 +359,6 @@ function byDispensability({ entry: one }: StoredPlace, { entry: other }: StoredP
 function put(key: Uint8Array, updatedAt: bigint, report: StoredReport): StoreOperation {
   const record: CursorRecord = { ...newLogCursorRecord, updatedAt, report }
   return { type: 'put', key, value: encodeLogCursorRecord(record) }
-}
-
-/** The order of a list does not change a projection. */
-function sorted(selector: CheckedTopics): ReadTopics {
-  return selector.type === 'list' ? [...selector.topics].sort() : topicsArgument(selector)
 }
 
 /** A report must not replace that of another projection with the same hashes. */

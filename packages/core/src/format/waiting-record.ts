@@ -5,6 +5,7 @@
 import type { ConflictingEvents } from '../api/append-api.js'
 import { EventAttributes } from '../api/event-attributes.js'
 import type { Recurrence } from '../api/schedule-api.js'
+import type { WaitingTime } from '../arguments/waiting-position.js'
 import { putText } from '../text/utf8.js'
 import type { BytePool } from './byte-pool.js'
 import { crc32Of } from './crc32.js'
@@ -12,13 +13,6 @@ import type { LogFeature } from './features.js'
 import { putUint32LittleEndian } from './fixed-integers.js'
 import { RecordReader } from './record.js'
 import { putVarint, varintBytes } from './varint.js'
-
-export interface WaitingTime {
-  /** UNIX milliseconds. */
-  readonly atMs: number
-  /** Among events with the same time, those with a lower number were scheduled earlier. */
-  readonly order: number
-}
 
 export interface WaitingContent {
   readonly payload: Uint8Array

@@ -1,4 +1,5 @@
 /** Copies the records of waiting events, and derives their order from them. */
+import { partsOfName, positionOf } from '../arguments/waiting-position.js'
 import { BytePool } from '../format/byte-pool.js'
 import {
   type WaitingRecord,
@@ -7,13 +8,7 @@ import {
   featuresToWait,
 } from '../format/waiting-record.js'
 import { Calendar } from '../schedule/calendar.js'
-import {
-  nameOfKey,
-  partsOfName,
-  positionOf,
-  putWaiting,
-  waitingRange,
-} from '../store/waiting-entries.js'
+import { nameOfKey, putWaiting, waitingRange } from '../store/waiting-entries.js'
 import type { Rebuild } from './rebuild.js'
 import { decodeRemnant, exists } from './remains.js'
 

@@ -8,6 +8,7 @@ import type { AppendPart, CheckedConflict } from '../append/append-part.js'
 import { checkConflict } from '../append/conflict-check.js'
 import { FreshEvents } from '../append/fresh-events.js'
 import { termsOf } from '../arguments/event-query.js'
+import { partsOfName, positionOf } from '../arguments/waiting-position.js'
 import { type Clock, elapsedMsOf } from '../clock.js'
 import { type GoetheError, isGoetheError } from '../errors.js'
 import type { BytePool } from '../format/byte-pool.js'
@@ -28,9 +29,7 @@ import {
   dueAt,
   dueKey,
   dueRange,
-  partsOfName,
   poolFor,
-  positionOf,
   putWaiting,
   readDue,
   waitingKey,

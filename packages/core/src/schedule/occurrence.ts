@@ -1,14 +1,19 @@
 /** Turns a recurring event into one occurrence, and checks beforehand that this will work. */
 import { EventAttributes } from '../api/event-attributes.js'
-import type { Occurrence } from '../api/schedule-api.js'
-import type { AppendPart } from '../append/append-part.js'
+import type { Occurrence, Recurrence } from '../api/schedule-api.js'
+import type { AppendPart, WaitingName } from '../append/append-part.js'
 import { describeValue } from '../arguments/names.js'
+import { partsOfName } from '../arguments/waiting-position.js'
 import { ArgumentError, GoetheError } from '../errors.js'
-import type { WaitingRecord } from '../format/waiting-record.js'
 import { cronPatternsMax, recurringMetadataBytesMax } from '../limits.js'
-import { partsOfName } from '../store/waiting-entries.js'
 import { bytesOfText } from '../text/utf8.js'
 import { type Calendar, ruleOf } from './calendar.js'
+
+interface RecurringEvent {
+  readonly atMs: number
+  readonly attributes: EventAttributes | undefined
+  readonly recurrence?: Recurrence | undefined
+}
 
 export interface DueOccurrence {
   readonly attributes: EventAttributes
@@ -55,29 +60,46 @@ export function checkRecurring(
   return times
 }
 
-/**
- * The occurrence that waits, joined with all later ones up to a time. Throws GOETHE_FORMAT if this process does
- * not know the time zone that another one has stored.
- */
+/** The event for the occurrence that waits. Throws as `timesOfOccurrence` does. */
 export function occurrenceOf(
   calendar: Calendar,
   name: string,
-  { atMs, attributes, recurrence }: WaitingRecord,
+  { atMs, attributes, recurrence }: RecurringEvent,
   untilMs: number,
 ): DueOccurrence {
-  const { topic, key } = partsOfName(name)
+  const { occurrence, nextMs } = timesOfOccurrence(
+    calendar,
+    partsOfName(name),
+    recurrence!,
+    atMs,
+    untilMs,
+  )
+  const metadata = JSON.stringify({ ...attributes?.metadata, occurrence })
+  return {
+    attributes: new EventAttributes(attributes?.type, attributes?.tags ?? [], metadata),
+    nextMs,
+  }
+}
+
+/**
+ * The occurrence at `atMs`, joined with all later ones up to a time. Throws GOETHE_FORMAT if this process does
+ * not know the time zone that another one has stored.
+ */
+export function timesOfOccurrence(
+  calendar: Calendar,
+  { topic, key }: WaitingName,
+  recurrence: Recurrence,
+  atMs: number,
+  untilMs: number,
+): { occurrence: Occurrence; nextMs: number | undefined } {
   try {
-    const lastMs = calendar.last(recurrence!, untilMs, atMs)
+    const lastMs = calendar.last(recurrence, untilMs, atMs)
     const occurrence: Occurrence = {
       key,
       at: new Date(atMs).toJSON(),
       lastAt: new Date(lastMs).toJSON(),
     }
-    const metadata = JSON.stringify({ ...attributes?.metadata, occurrence })
-    return {
-      attributes: new EventAttributes(attributes?.type, attributes?.tags ?? [], metadata),
-      nextMs: calendar.next(recurrence!, lastMs),
-    }
+    return { occurrence, nextMs: calendar.next(recurrence, lastMs) }
   } catch (cause) {
     throw new GoetheError(
       'GOETHE_FORMAT',

@@ -2,11 +2,11 @@
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { AppendPart, CheckedSchedule } from '../append/append-part.js'
 import type { WorkOptions } from '../append/work.js'
+import { type WaitingTime, positionOf, waitingName } from '../arguments/waiting-position.js'
 import type { BytePool } from '../format/byte-pool.js'
 import type { LogFeature } from '../format/features.js'
 import {
   type WaitingContent,
-  type WaitingTime,
   decodeWaiting,
   encodeWaiting,
   featuresToWait,
@@ -17,14 +17,7 @@ import { mapped } from '../mapped.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { decoded } from '../store/stored-entry.js'
-import {
-  deleteWaiting,
-  poolFor,
-  positionOf,
-  putWaiting,
-  waitingKey,
-  waitingName,
-} from '../store/waiting-entries.js'
+import { deleteWaiting, poolFor, putWaiting, waitingKey } from '../store/waiting-entries.js'
 import { ruleOf } from './calendar.js'
 import type { DueTimer } from './due-timer.js'
 import { type FirstTimes, checkRecurring } from './occurrence.js'

@@ -2,12 +2,8 @@
 import type { TopicSelector } from '../api/read-api.js'
 import type { ScheduledOptions } from '../api/schedule-api.js'
 import { WaitingEvent } from '../api/waiting-event.js'
-import { checkScheduleKey } from '../append/schedule-check.js'
-import { checkOptions, checkPageLimit } from '../arguments/arguments.js'
-import { checkConsistency } from '../arguments/consistency.js'
-import { describeValue, nameBytes } from '../arguments/names.js'
 import { checkSelector } from '../arguments/position.js'
-import { ArgumentError } from '../errors.js'
+import { partsOfName, positionOf } from '../arguments/waiting-position.js'
 import { decodeWaiting } from '../format/waiting-record.js'
 import { waitingPageBytesMax } from '../limits.js'
 import { sortedWaitingMax } from '../tuning.js'
@@ -21,50 +17,11 @@ import {
   dueRange,
   nameOfKey,
   nameStartOf,
-  partsOfName,
-  positionOf,
   readDue,
   waitingKey,
   waitingRange,
 } from '../store/waiting-entries.js'
-
-/** Throws ArgumentError for wrong arguments. Returns the options with their defaults. */
-export function checkScheduled(
-  topics: TopicSelector,
-  options: ScheduledOptions = {},
-): ScheduledOptions & { limit: number } {
-  checkOptions(options, ['key', 'after', 'limit', 'consistency'])
-  const { type } = checkSelector(topics)
-  const { key, after, limit } = options
-  if (key !== undefined) checkScheduleKey(key)
-  if (key !== undefined && type !== 'topic') {
-    throw new ArgumentError("'key' needs a single topic")
-  }
-  if (after !== undefined && !isPosition(after)) {
-    throw new ArgumentError(
-      `'after' must be the position of a waiting event; got ${describeValue(after)}`,
-    )
-  }
-  const consistency = checkConsistency(options.consistency)
-  return { key, after, limit: checkPageLimit(limit), consistency }
-}
-
-/**
- * Returns the event's key. Throws ArgumentError for wrong arguments. A server checks rights by the topic, so the
- * position must belong to it.
- */
-export function checkRunScheduled(topic: string, position: string): string {
-  nameBytes('topic', topic)
-  const name = isPosition(position) ? dueAt(position, 0).name : ''
-  if (name.startsWith(`${topic}:`)) return partsOfName(name).key
-  throw new ArgumentError(
-    `The position must come from scheduled(), for a waiting event of topic '${topic}'; got ${describeValue(position)}`,
-  )
-}
-
-function isPosition(value: unknown): boolean {
-  return typeof value === 'string' && /^\d{30}:.{1,511}$/s.test(value)
-}
+import { checkScheduled } from './scheduled-check.js'
 
 /** See `EventLog.scheduled`. */
 export async function listWaiting(

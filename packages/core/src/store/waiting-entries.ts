@@ -8,9 +8,15 @@
  * after 'due:' is the event's position.
  */
 import type { CheckedSelector } from '../arguments/position.js'
+import {
+  nameOfPosition,
+  positionOf,
+  timeOfPosition,
+  waitingName,
+} from '../arguments/waiting-position.js'
 import { BytePool } from '../format/byte-pool.js'
 import { RecordReader } from '../format/record.js'
-import { type WaitingTime, decodeWaiting, encodeSize } from '../format/waiting-record.js'
+import { decodeWaiting, encodeSize } from '../format/waiting-record.js'
 import { putText } from '../text/utf8.js'
 import { type KeyRange, type Keyspaces, within } from './keyspace.js'
 import type { Store, StoreOperation } from './store.js'
@@ -21,8 +27,6 @@ type Keys = { readonly keyspaces: Keyspaces }
 
 const waitingStart = 'waiting:'
 const dueStart = 'due:'
-const timeDigits = 14
-const orderDigits = 16
 
 /** What the keys of both kinds begin with, after the prefix of the log. */
 export const waitingPrefixes: readonly string[] = [`!meta!${waitingStart}`, `!meta!${dueStart}`]
@@ -39,16 +43,6 @@ export interface Due {
 /** LevelDB copies what it gets, so its entries can share memory. */
 export function poolFor({ root }: Store): BytePool {
   return new BytePool(root.supports.createIfMissing === true)
-}
-
-/** Topic and key as one text. A topic has no colon. */
-export function waitingName(topic: string, key: string): string {
-  return `${topic}:${key}`
-}
-
-export function partsOfName(name: string): { topic: string; key: string } {
-  const at = name.indexOf(':')
-  return { topic: name.slice(0, at), key: name.slice(at + 1) }
 }
 
 /** What the names of the waiting events of these topics start with. */
@@ -73,11 +67,6 @@ export function waitingRange(store: Keys, nameStart = ''): KeyRange {
   return within(waitingKey(store, nameStart))
 }
 
-export function positionOf(name: string, { atMs, order }: WaitingTime): string {
-  const time = String(atMs).padStart(timeDigits, '0')
-  return `${time}${String(order).padStart(orderDigits, '0')}:${name}`
-}
-
 /** Undefined if the record is missing or damaged. */
 export function storedPosition(name: string, record: Uint8Array | undefined): string | undefined {
   const read = record && decoded(() => decodeWaiting(record))
@@ -100,8 +89,8 @@ export function readDue({ keyspaces }: Keys, [key, value]: StoreEntry): Due {
 }
 
 export function dueAt(position: string, recordBytes: number): Due {
-  const atMs = Number(position.slice(0, timeDigits)) || 0
-  return { position, atMs, name: position.slice(timeDigits + orderDigits + 1), recordBytes }
+  const { atMs } = timeOfPosition(position)
+  return { position, atMs, name: nameOfPosition(position), recordBytes }
 }
 
 export function putWaiting(

@@ -2,6 +2,7 @@
 import type { TopicSelector } from '../../api/read-api.js'
 import { type CheckedQuery, isMatch } from '../../arguments/event-query.js'
 import { checkSelector } from '../../arguments/position.js'
+import { waitingName } from '../../arguments/waiting-position.js'
 import { decodeWaiting } from '../../format/waiting-record.js'
 import {
   type WaitingFilter,
@@ -12,7 +13,7 @@ import {
 import { waitingSpan } from '../../store/erasure-records.js'
 import type { StoreOperation } from '../../store/store.js'
 import { decoded } from '../../store/stored-entry.js'
-import { nameStartOf, waitingName, waitingRange } from '../../store/waiting-entries.js'
+import { nameStartOf, waitingRange } from '../../store/waiting-entries.js'
 import type { TrimContext } from '../trim-context.js'
 
 /** Removes the waiting events that match, and returns their number. */

@@ -1,4 +1,5 @@
 /** Makes the waiting events of a log equal to those of an export. */
+import { partsOfName, positionOf } from '../../arguments/waiting-position.js'
 import { decodeWaiting, featuresToWait } from '../../format/waiting-record.js'
 import { waitingSpan } from '../../store/erasure-records.js'
 import { compareBytes } from '../../store/keyspace.js'
@@ -7,8 +8,6 @@ import { reading } from '../../store/stored-entry.js'
 import {
   deleteWaiting,
   nameOfKey,
-  partsOfName,
-  positionOf,
   putWaiting,
   storedPosition,
   waitingKey,

@@ -1,5 +1,6 @@
 import { readPendingErasure } from '../../store/erasure-records.js'
 import type { VerifyStep } from '../../api/upkeep-api.js'
+import { partsOfName } from '../../arguments/waiting-position.js'
 import { ProducerResults } from '../../format/producers.js'
 import { decodeTopicRecord } from '../../format/topic-record.js'
 import {
@@ -10,13 +11,7 @@ import {
 } from '../../labels/label-records.js'
 import { type Problem, type VerifyReads, problem } from './verify-reads.js'
 import { decoded } from '../../store/stored-entry.js'
-import {
-  dueKey,
-  isWaitingKey,
-  nameOfKey,
-  partsOfName,
-  storedPosition,
-} from '../../store/waiting-entries.js'
+import { dueKey, isWaitingKey, nameOfKey, storedPosition } from '../../store/waiting-entries.js'
 import { RecordReader } from '../../format/record.js'
 
 /** Checks that the label index can be read. */
