@@ -41,7 +41,9 @@ create type goethe.part as (
   -- The sequence of the same producer in an earlier part of this append.
   follows bigint,
   -- The producer's results up to this sequence can go.
-  forget_through bigint
+  forget_through bigint,
+  -- What the part schedules and unschedules; see `change_waiting`.
+  changes jsonb
 );
 
 -- The first event that prevents an append, as [id, topic, type].
@@ -157,6 +159,7 @@ declare
   places jsonb[];
   outcome jsonb;
   outcomes jsonb[] := '{}';
+  has_changes boolean := false;
 begin
   -- A condition may have to scan many events. That happens here, so only newer events are left for the lock.
   for n in 1 .. cardinality(parts) loop
@@ -199,17 +202,22 @@ begin
         insert into goethe.producers
           values (p.topic, p.producer, p.producer_sequence, first_id, first_sequence, event_count, now);
       end if;
+      if p.changes is not null then
+        perform goethe.change_waiting(p.changes, payloads, p.shift, now);
+        has_changes := true;
+      end if;
       places := places || jsonb_build_array(first_id::text, first_sequence, event_count);
     end loop;
     outcomes := outcomes || jsonb_build_object('stored', places);
   end loop;
 
+  if has_changes then perform goethe.note_change(); end if;
   outcome := to_jsonb(outcomes);
   insert into goethe.calls values (this_call, outcome);
   return outcome;
 end $$;
 
--- The log's own append, in one round trip. Answers { outcomes, isUntidy }.
+-- The log's own append, in one round trip. Answers { outcomes, isUntidy }, and `dueInMs` if the request { schedules }.
 create procedure goethe.append(this_call text, request jsonb, payloads bytea, inout answer text default null)
 language plpgsql as $$
 declare
@@ -225,7 +233,8 @@ begin
   begin
     perform goethe.commit_durably();
     perform goethe.mark();
-    answer := jsonb_build_object('outcomes', outcomes, 'isUntidy', goethe.is_untidy());
+    answer := jsonb_build_object('outcomes', outcomes, 'isUntidy', goethe.is_untidy(),
+      'dueInMs', case when request ? 'schedules' then goethe.due_in_ms(request) end);
   exception when others then
     -- The events are stored, so the process must not take this error for a refusal.
     raise 'The events were stored, but not marked: %', sqlerrm using errcode = 'GT003';

@@ -77,8 +77,9 @@ create function goethe.began_after(request jsonb) returns jsonb language sql sta
   select to_jsonb(coalesce(min(first_id) >= (request->>'id')::bigint, false)) from goethe.topics
 $$;
 
--- What a waiting process wants to know: the last mark, the last id, and the number of the last change without an
--- event. `topics` are those with events above { after }; null if there are too many events to look at.
+-- What a waiting process wants to know: the last mark, the last id, the number of the last change without an
+-- event, and when the first waiting event is due.
+-- `topics` are those with events above { after }; null if there are too many events to look at.
 create function goethe.news(request jsonb) returns jsonb language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
@@ -91,5 +92,6 @@ begin
       from (select e.topic from goethe.stored_events e where e.id > after and e.id <= mark order by e.id limit 2000) recent;
   end if;
   return jsonb_build_object(
-    'mark', mark::text, 'lastId', goethe.last_id()::text, 'change', goethe.last_change(), 'topics', topics);
+    'mark', mark::text, 'lastId', goethe.last_id()::text, 'change', goethe.last_change(), 'topics', topics,
+    'dueInMs', goethe.due_in_ms(request));
 end $$;

@@ -28,3 +28,15 @@ export const pageBytesMax: number = 1024 * 1024
 /** Short reads share a statement, which saves round trips. A few statements use a few cores of the server. */
 export const readsPerStatementMax = 16
 export const readStatementsMax = 4
+
+/** One step under the log's lock appends or removes at most so many waiting events. */
+export const dueEventsMax = 1000
+
+/** A process first looks for due events this long after it has opened the log, so a short one never does. */
+export const dueFirstLookMs = 1000
+
+/**
+ * An idle process looks this often for the events that other processes have scheduled. A pool of `pg` closes an idle
+ * connection after ten seconds. More frequent looks would keep it open, and with it the process.
+ */
+export const dueLookMsMax = 15_000

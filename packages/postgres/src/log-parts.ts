@@ -9,20 +9,35 @@ import { Watcher } from './live/watcher.js'
 import type { Emit } from './log-events.js'
 import type { CheckedOptions } from './options.js'
 import { Readers } from './read/readers.js'
+import { ProjectionReports } from './reports/projection-reports.js'
+import { DueEvents } from './schedule/due-events.js'
 import { Tidying } from './upkeep.js'
 
 export class LogParts {
   readonly context: LogContext
   readonly tidying: Tidying
+  readonly dueEvents: DueEvents
+  readonly reports: ProjectionReports
   readonly appends: AppendQueue
   readonly readers: Readers
 
   constructor(database: Database, facts: LogFacts, options: CheckedOptions, emit: Emit) {
-    const context = contextOf(database, facts, options, emit)
+    const onDue = (dueInMs: number): void => this.dueEvents.note(dueInMs)
+    const context = contextOf(database, facts, options, emit, onDue)
     this.context = context
     this.tidying = new Tidying(context)
-    this.appends = new AppendQueue(context, () => void this.tidying.run())
+    this.dueEvents = new DueEvents(context)
+    this.reports = new ProjectionReports(context)
+    this.appends = new AppendQueue(context, { onUntidy: () => void this.tidying.run(), onDue })
     this.readers = new Readers(context)
+  }
+
+  /** Does once what a long-running process does in the background. */
+  async appendDue(): Promise<void> {
+    // An append in the queue may schedule an event that is due.
+    await this.appends.settled()
+    await this.dueEvents.append()
+    await this.tidying.run()
   }
 }
 
@@ -31,6 +46,7 @@ function contextOf(
   facts: LogFacts,
   options: CheckedOptions,
   emit: Emit,
+  onDue: (dueInMs: number) => void,
 ): LogContext {
   const { listen: address, pollIntervalMs, givenClock } = options
   const lifecycle = new Lifecycle()
@@ -50,6 +66,7 @@ function contextOf(
     lifecycle,
     pollIntervalMs,
     onWait: () => listener?.ensure(),
+    onDue,
     onError,
   })
   return {

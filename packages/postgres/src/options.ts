@@ -38,6 +38,11 @@ export interface PostgresLogOptions {
   eventBytesMax?: number | undefined
   /** Milliseconds between two runs of retention. Default: 60,000. */
   retentionIntervalMs?: number | undefined
+  /**
+   * Makes this process leave scheduled events waiting although they are due: always, or while the function returns
+   * true. Other processes still append them. Default: false.
+   */
+  holdScheduled?: boolean | (() => boolean) | undefined
   index?: {
     /** The narrowest bucket of a histogram. Default: that of the existing log, '1h' for a new one. */
     interval?: Interval | undefined
@@ -54,6 +59,7 @@ export interface CheckedOptions {
   readonly listen: string | undefined
   readonly eventBytesMax: number
   readonly retentionIntervalMs: number
+  readonly holdScheduled: boolean | (() => boolean)
   readonly intervalMs: number | undefined
   readonly givenClock: Clock | undefined
 }
@@ -66,6 +72,7 @@ const optionNames = [
   'listen',
   'eventBytesMax',
   'retentionIntervalMs',
+  'holdScheduled',
   'index',
   'clock',
 ]
@@ -74,7 +81,7 @@ const optionNames = [
 export function checkPostgresOptions(options: PostgresLogOptions = {}): CheckedOptions {
   checkOptions(options, optionNames)
   checkOptions(options.index, ['interval'])
-  const { clock, listen, index } = options
+  const { clock, listen, index, holdScheduled: hold = false } = options
   if (
     clock !== undefined &&
     (typeof clock?.now !== 'function' || typeof clock.setTimer !== 'function')
@@ -104,6 +111,7 @@ export function checkPostgresOptions(options: PostgresLogOptions = {}): CheckedO
       default: retentionIntervalMsDefault,
       min: 1,
     }),
+    holdScheduled: typeof hold === 'function' ? hold : checkBoolean('holdScheduled', hold),
     intervalMs: index?.interval === undefined ? undefined : intervalMs(index.interval),
     givenClock: clock,
   }

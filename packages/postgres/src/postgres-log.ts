@@ -17,15 +17,22 @@ import type {
   NewEvent,
   Payload,
   Position,
+  ProjectionDescription,
+  ProjectionReport,
   ReadOptions,
   ReadTopics,
   Receipt,
+  ReportOptions,
+  RunOutcome,
+  ScheduleOptions,
+  ScheduledOptions,
   SeekOptions,
   TopicDescription,
   TopicSelector,
   TopicsOptions,
+  WaitingEvent,
 } from '@goethe/core/engine'
-import { withJson } from '@goethe/core/engine'
+import { optionsToSchedule, withJson } from '@goethe/core/engine'
 import { checkAll, checkOne } from './append/append-check.js'
 import type { LogContext, LogFacts } from './context.js'
 import type { Database } from './database/database.js'
@@ -34,6 +41,8 @@ import { LogParts } from './log-parts.js'
 import type { CheckedOptions } from './options.js'
 import { historyOf } from './read/history.js'
 import { describeTopic, histogramOf, listTopics } from './read/topics.js'
+import { listProjections } from './reports/projection-list.js'
+import { listWaiting, runWaiting } from './schedule/waiting-events.js'
 
 const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<PostgresLogEventMap>
 
@@ -86,6 +95,34 @@ export class PostgresLog extends TypedEventEmitter {
     return await appends.append(checked, options?.signal)
   }
 
+  async schedule(
+    topic: string,
+    event: Payload | NewEvent,
+    options: ScheduleOptions,
+  ): Promise<void> {
+    await this.append(topic, [], optionsToSchedule(event, options))
+  }
+
+  async unschedule(topic: string, key: string): Promise<void> {
+    await this.append(topic, [], { unschedule: [{ key }] })
+  }
+
+  async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
+    return await listWaiting(this.#context.database, topics, options)
+  }
+
+  async runScheduled(topic: string, position: string): Promise<RunOutcome> {
+    return await runWaiting(this.#context, topic, position)
+  }
+
+  /**
+   * Appends the waiting events that are due, unless `holdScheduled` is on, and does the log's upkeep. A long-running
+   * process does both by itself. If all your processes are short-lived, call this from a timer of your platform.
+   */
+  async appendDue(): Promise<void> {
+    await this.#context.lifecycle.finish(() => this.#parts.appendDue())
+  }
+
   read<Shape extends EventShape = never>(
     topics: ReadTopics,
     options: ReadOptions = {},
@@ -115,6 +152,19 @@ export class PostgresLog extends TypedEventEmitter {
   ): Promise<HistogramBucket[]> {
     const { context, readers } = this.#open
     return await histogramOf(context, readers.positions, topics, options)
+  }
+
+  async projections(): Promise<ProjectionDescription[]> {
+    return await listProjections(this.#context.database)
+  }
+
+  async reportProjection(
+    topics: ReadTopics,
+    name: string,
+    report: ProjectionReport | null,
+    options?: ReportOptions,
+  ): Promise<void> {
+    await this.#open.reports.store(topics, name, report, options)
   }
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {

@@ -14,6 +14,7 @@ import {
   sizeRefusal,
 } from '@goethe/core/engine'
 import { postgresAppendBytesMax, postgresAppendEventsMax } from '../limits.js'
+import { checkRecurrences } from '../schedule/changes.js'
 
 /** Parts that are appended atomically. */
 export interface CheckedAppend {
@@ -53,6 +54,7 @@ function checkParts(parts: readonly AppendPart[], eventBytesMax: number): Checke
     bytes += bytesOfPart(part)
     events += part.payloads.length
   }
+  checkRecurrences(parts)
   if (bytes <= postgresAppendBytesMax && events <= postgresAppendEventsMax) return { parts, bytes }
   throw new GoetheError(
     'GOETHE_EVENT_TOO_LARGE',

@@ -14,6 +14,7 @@ import {
 import { type LogContext, channelOf } from '../context.js'
 import { nextTurn } from '../next-turn.js'
 import { callBytesMax, callPartsMax } from '../limits.js'
+import { hasCron } from '../schedule/changes.js'
 import type { CheckedAppend } from './append-check.js'
 import { type Outcome, resultOf } from './outcomes.js'
 import { writeRequestOf } from './write-request.js'
@@ -27,23 +28,31 @@ interface Waiting extends CheckedAppend {
 interface Answer {
   readonly outcomes: readonly Outcome[]
   readonly isUntidy: boolean
+  readonly dueInMs: number | null
+}
+
+/** Hears of the work that an answer has shown. */
+interface Listeners {
+  onUntidy(): void
+  onDue(dueInMs: number): void
 }
 
 export class AppendQueue {
   readonly #context: LogContext
-  readonly #onUntidy: () => void
+  readonly #listeners: Listeners
   /** A set keeps its order, and lets an aborted append leave. */
   readonly #waiting = new Set<Waiting>()
   #sending: Promise<void> | undefined
+  #last: Promise<unknown> | undefined
 
-  constructor(context: LogContext, onUntidy: () => void) {
+  constructor(context: LogContext, listeners: Listeners) {
     this.#context = context
-    this.#onUntidy = onUntidy
+    this.#listeners = listeners
     context.lifecycle.onClose(() => this.#sending)
   }
 
   append({ parts, bytes }: CheckedAppend, signal: AbortSignalLike | undefined): Promise<Receipt[]> {
-    return new Promise((resolve) => {
+    const receipts = new Promise<Receipt[]>((resolve) => {
       this.#context.lifecycle.assertOpen()
       if (signal?.aborted) throw abortedError(signal)
       const stopListening =
@@ -58,6 +67,12 @@ export class AppendQueue {
       this.#waiting.add(waiting)
       this.#sending ??= this.#sendAll()
     })
+    return (this.#last = receipts)
+  }
+
+  /** Resolves when the appends so far have ended. */
+  async settled(): Promise<void> {
+    await Promise.allSettled([this.#last])
   }
 
   async #sendAll(): Promise<void> {
@@ -90,17 +105,24 @@ export class AppendQueue {
 
   async #send(appends: readonly Waiting[]): Promise<void> {
     const { database, facts, options, watcher } = this.#context
-    const { request, payloads } = writeRequestOf(appends)
+    const nowMs = hasCron(appends) ? await database.ask<number>('time_ms') : undefined
+    const { request, payloads } = writeRequestOf(appends, nowMs)
+    const schedules = appends.some(({ parts }) => parts.some(({ changes }) => changes)) || undefined
     const notify = options.listen === undefined ? undefined : channelOf(facts)
-    const values = [database.newCall(), database.textOf({ notify, ...request }), payloads]
+    const values = [
+      database.newCall(),
+      database.textOf({ notify, schedules, ...request }),
+      payloads,
+    ]
     const [row] = await database.write('call goethe.append($1, $2, $3)', values)
-    const { outcomes, isUntidy } = JSON.parse(row!['answer']!) as Answer
+    const { outcomes, isUntidy, dueInMs } = JSON.parse(row!['answer']!) as Answer
     for (const [index, { parts, resolve }] of appends.entries()) {
       const result = resultOf(parts, outcomes[index]!, facts.durability)
       resolve(Array.isArray(result) ? result : rejectionAtCaller(result))
     }
     watcher.poke()
-    if (isUntidy) this.#onUntidy()
+    if (dueInMs !== null) this.#listeners.onDue(dueInMs)
+    if (isUntidy) this.#listeners.onUntidy()
   }
 
   /** During an outage, an append must not wait for one deadline after the other. */

@@ -8,6 +8,7 @@ import {
 import { Payloads, rowOf } from '../database/event-rows.js'
 import { textOfId } from '../database/ids.js'
 import { searchOf } from '../database/search.js'
+import { rowOfChanges } from '../schedule/changes.js'
 import type { CheckedAppend } from './append-check.js'
 
 export interface WriteRequest {
@@ -15,14 +16,15 @@ export interface WriteRequest {
   readonly payloads: Uint8Array
 }
 
-export function writeRequestOf(appends: readonly CheckedAppend[]): WriteRequest {
+/** `nowMs` is the time of the database. Only appends for which `hasCron` is true need it. */
+export function writeRequestOf(appends: readonly CheckedAppend[], nowMs?: number): WriteRequest {
   const payloads = new Payloads()
   const rows: object[] = []
   for (const { parts } of appends) {
     // A call with a key and without events only looks the key up, whatever its conditions say.
     const isLookUp = isKeyLookUp(parts)
     const runs = parts[0]!.producer && new ProducerRuns()
-    for (const part of parts) rows.push(rowOfPart(part, payloads, isLookUp, runs))
+    for (const part of parts) rows.push(rowOfPart(part, payloads, isLookUp, runs, nowMs))
   }
   const counts = appends.map(({ parts }) => parts.length)
   return {
@@ -41,8 +43,9 @@ function rowOfPart(
   payloads: Payloads,
   isLookUp: boolean,
   runs: ProducerRuns | undefined,
+  nowMs: number | undefined,
 ): object {
-  const { topic, attributes, producer, time } = part
+  const { topic, attributes, producer, time, changes } = part
   const expect = isLookUp ? undefined : part.expect
   const unless = isLookUp ? undefined : part.unless
   const shift = payloads.length
@@ -69,6 +72,7 @@ function rowOfPart(
     producer_sequence: producer?.sequence,
     follows: run?.previous,
     forget_through: run?.forgetThrough,
+    changes: changes && rowOfChanges(changes, payloads, shift, nowMs),
   }
 }
 

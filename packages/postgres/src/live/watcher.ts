@@ -47,6 +47,7 @@ interface Answer {
   readonly lastId: string
   readonly change: number
   readonly topics: readonly string[] | null
+  readonly dueInMs: number | null
 }
 
 interface WatcherContext {
@@ -55,6 +56,8 @@ interface WatcherContext {
   readonly pollIntervalMs: number
   /** Called when somebody begins to wait, and before each poll. */
   onWait(): void
+  /** Called after each poll while an event waits, with the time until it is due. */
+  onDue(dueInMs: number): void
   onError(error: GoetheError): void
 }
 
@@ -116,7 +119,7 @@ export class Watcher {
   }
 
   async #poll(): Promise<void> {
-    const { database, onWait, onError } = this.#context
+    const { database, onWait, onDue, onError } = this.#context
     this.#isPolling = true
     this.#isDue = false
     onWait()
@@ -132,6 +135,7 @@ export class Watcher {
       for (const waiter of this.#waiters) {
         this.#isDue ||= !waiters.has(waiter) && this.#knowsMoreThan(waiter.interest)
       }
+      if (answer.dueInMs !== null) onDue(answer.dueInMs)
       await this.#markLeftEvents(mark, BigInt(answer.lastId))
     } catch (error) {
       if (isGoetheError(error, 'GOETHE_UNAVAILABLE')) onError(error)

@@ -1,14 +1,17 @@
 /** The SQL that creates a log. */
 import { checkOptions } from '@goethe/core/engine'
 import append from '../../sql/append.sql'
+import due from '../../sql/due.sql'
 import events from '../../sql/events.sql'
 import history from '../../sql/history.sql'
 import log from '../../sql/log.sql'
+import projections from '../../sql/projections.sql'
 import read from '../../sql/read.sql'
 import search from '../../sql/search.sql'
 import tidy from '../../sql/tidy.sql'
 import topics from '../../sql/topics.sql'
 import views from '../../sql/views.sql'
+import waiting from '../../sql/waiting.sql'
 import { checkSchemaName, inSchema } from '../database/schema-name.js'
 
 /** The version that these files create; see the table `log`. */
@@ -23,6 +26,9 @@ const files = [
   append,
   read,
   topics,
+  waiting,
+  due,
+  projections,
   // Upkeep and the views come last.
   tidy,
   views,

@@ -1,0 +1,187 @@
+-- Appends the waiting events that are due. Any process does that, in steps under the log's lock. A step stores events
+-- and deletes their rows in one transaction, so each event comes exactly once.
+--
+-- Only JavaScript knows cron patterns. So a step stops at a recurring event, and answers with the recurring events
+-- that are due. The process sends a plan for each with its next step: the `occurrence` for the metadata, and the next
+-- time as `nextMs`. A plan counts only while its event is at the same position.
+
+-- How long it takes until the first event is due; zero or less if it is due, and null if none waits.
+create function goethe.due_in_ms(request jsonb) returns bigint language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+begin
+  return (select w.at_ms from goethe.waiting w order by w.at_ms, w.number limit 1) - goethe.time_ms(request)::bigint;
+end $$;
+
+-- The name of an event's plan in a request.
+create function goethe.place_of(w goethe.waiting) returns text language sql immutable as $$
+  select w.at_ms::text || ' ' || w.number::text
+$$;
+
+-- Appends waiting events of one topic, without any check. The caller holds the lock, and sets a mark afterwards.
+create function goethe.store_waiting(events goethe.waiting[], now bigint) returns void language plpgsql as $$
+begin
+  if cardinality(events) = 0 then return; end if;
+  perform goethe.store((events[1]).topic, greatest(goethe.last_id() + 1, now),
+      jsonb_agg(jsonb_build_array(e.type, array_to_string(e.tags, E'\t'), e.metadata, e.ends_at - e.length, e.length)),
+      string_agg(e.payload, ''), 0)
+    from (
+      select w.type, w.tags, w.metadata, w.payload, octet_length(w.payload) as length,
+        sum(octet_length(w.payload)) over (rows unbounded preceding) as ends_at
+      from unnest(events) w) e;
+end $$;
+
+-- Deletes the row of an event, or moves it to the next time of its plan. Returns the event as the log appends it.
+create function goethe.take_waiting(w goethe.waiting, plan jsonb) returns goethe.waiting language plpgsql as $$
+begin
+  if plan->>'nextMs' is null then
+    delete from goethe.waiting x where x.topic = w.topic and x.key = w.key;
+  else
+    update goethe.waiting x set at_ms = (plan->>'nextMs')::bigint where x.topic = w.topic and x.key = w.key;
+  end if;
+  if plan is not null then
+    -- This joins texts, because jsonb would reorder the members of the metadata.
+    w.metadata := coalesce(left(nullif(w.metadata, '{}'), -1) || ',', '{')
+      || '"occurrence":' || (plan->>'occurrence') || '}';
+  end if;
+  return w;
+end $$;
+
+-- The name of an event's condition in the result of `check_due`.
+create function goethe.condition_of(w goethe.waiting) returns text language sql immutable as $$
+  select w.after::text || w.search::text
+$$;
+
+-- Tells for the first conditions of due events whether an event up to `through` breaks them. A condition may have to
+-- scan many events. That happens here, so only newer events are left for the lock.
+create function goethe.check_due(until_ms bigint, passed text[], count_max int, through bigint) returns jsonb
+language plpgsql as $$
+declare
+  deadline timestamptz := clock_timestamp() + interval '100 milliseconds';
+  w goethe.waiting;
+  known jsonb := '{}';
+  count int := 0;
+begin
+  for w in select * from (select * from goethe.waiting x
+      where x.at_ms <= until_ms and coalesce(x.recurrence <> all (passed), true)
+      order by x.at_ms, x.number limit count_max) due
+    where due.search is not null
+  loop
+    known := known || jsonb_build_object(goethe.condition_of(w), goethe.conflict(w.search, w.after, through) is not null);
+    count := count + 1;
+    exit when count = 100 or clock_timestamp() > deadline;
+  end loop;
+  return known;
+end $$;
+
+-- Takes due events in their order, up to the first one for which the request lacks something. Returns their number.
+create function goethe.take_due(request jsonb, until_ms bigint, passed text[]) returns int language plpgsql as $$
+declare
+  count_max int := request->>'limit';
+  bytes_left int := request->>'bytesMax';
+  plans jsonb := request->'plans';
+  known_id bigint := goethe.last_id();
+  known jsonb := goethe.check_due(until_ms, passed, count_max, known_id);
+  now bigint;
+  w goethe.waiting;
+  plan jsonb;
+  is_prevented boolean;
+  -- The events that were taken but not stored yet. They have one topic, and share an insert.
+  run goethe.waiting[] := '{}';
+  count int := 0;
+begin
+  perform goethe.lock_log();
+  -- The clock may have gone back meanwhile, and no event may get an id before its time.
+  now := goethe.now(request);
+  until_ms := least(until_ms, now / 1000000);
+  -- A locked row belongs to a transaction that replaces or removes it. All appends would wait with this step.
+  for w in select * from goethe.waiting x
+    where x.at_ms <= until_ms and coalesce(x.recurrence <> all (passed), true)
+    order by x.at_ms, x.number limit count_max for update skip locked
+  loop
+    plan := plans->goethe.place_of(w);
+    exit when w.recurrence is not null and plan is null;
+    is_prevented := case when w.search is null then false else (known->goethe.condition_of(w))::boolean end;
+    -- The next step checks this condition before the lock. The first event goes on, so that each step gets ahead.
+    exit when is_prevented is null and count > 0;
+    if w.search is not null or w.topic <> (run[1]).topic then
+      perform goethe.store_waiting(run, now);
+      run := '{}';
+    end if;
+    if w.search is not null and is_prevented is not true then
+      is_prevented := goethe.conflict(
+        w.search, greatest(w.after, case when not is_prevented then known_id end), goethe.last_id()) is not null;
+    end if;
+    w := goethe.take_waiting(w, plan);
+    if not is_prevented then run := array_append(run, w); end if;
+    count := count + 1;
+    bytes_left := bytes_left - goethe.size_of_waiting(w);
+    exit when bytes_left <= 0;
+  end loop;
+  perform goethe.store_waiting(run, now);
+  return count;
+end $$;
+
+-- One step. The request is { limit, bytesMax, plans, plannedMs, passed, notify }. The plans cover the time up to
+-- `plannedMs`, and `passed` lists the recurrences that this process cannot compute.
+--
+-- Answers { count, nowMs, nextMs, recurring }: the events that the step has taken, the time of the first one that it
+-- has left, and the due events that need a plan.
+create function goethe.append_due(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  now_ms bigint := goethe.time_ms(request);
+  passed text[] := array(select jsonb_array_elements_text(request->'passed'));
+  count int := 0;
+begin
+  if goethe.due_in_ms(request) <= 0 then
+    now_ms := goethe.time_ms(request);
+    count := goethe.take_due(request, least(now_ms, (request->>'plannedMs')::bigint), passed);
+  end if;
+  if count > 0 then
+    perform goethe.note_change();
+    perform goethe.mark();
+    if request ? 'notify' then perform pg_notify(request->>'notify', ''); end if;
+  end if;
+  return jsonb_build_object('count', count, 'nowMs', now_ms,
+    'nextMs', (select w.at_ms from goethe.waiting w
+      where coalesce(w.recurrence <> all (passed), true) order by w.at_ms, w.number limit 1),
+    'recurring', array(
+      select jsonb_build_object('topic', topic, 'key', key, 'atMs', at_ms, 'order', number, 'recurrence', recurrence)
+      from (select w.topic, w.key, w.at_ms, w.number, w.recurrence from goethe.waiting w
+        where w.at_ms <= now_ms and coalesce(w.recurrence <> all (passed), true)
+        order by w.at_ms, w.number limit (request->>'limit')::int) due
+      where recurrence is not null));
+end $$;
+
+-- Takes the event { topic, key } now, if it is at { place }. A recurring one needs a { plan }. Answers 'appended',
+-- 'skipped' or 'gone'.
+create function goethe.run_waiting(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  known_id bigint := goethe.last_id();
+  checked goethe.waiting;
+  w goethe.waiting;
+  is_prevented boolean := false;
+begin
+  select * into checked from goethe.waiting x where x.topic = request->>'topic' and x.key = request->>'key';
+  if checked.search is not null then
+    is_prevented := goethe.conflict(checked.search, checked.after, known_id) is not null;
+  end if;
+
+  perform goethe.lock_log();
+  select * into w from goethe.waiting x where x.topic = request->>'topic' and x.key = request->>'key' for update;
+  if not found or goethe.place_of(w) <> request->>'place' then return '"gone"'; end if;
+  if goethe.condition_of(w) is distinct from goethe.condition_of(checked) then
+    is_prevented := false;
+    known_id := 0;
+  end if;
+  if w.search is not null and not is_prevented then
+    is_prevented := goethe.conflict(w.search, greatest(w.after, known_id), goethe.last_id()) is not null;
+  end if;
+  w := goethe.take_waiting(w, request->'plan');
+  perform goethe.note_change();
+  if is_prevented then return '"skipped"'; end if;
+  perform goethe.store_waiting(array[w], goethe.now(request));
+  perform goethe.mark();
+  return '"appended"';
+end $$;

@@ -1,0 +1,177 @@
+-- What projections report about themselves. Their own databases have their authoritative positions.
+--
+-- The message of an error may quote events, so redactions and deletions clear it. They and the reports of errors take
+-- one lock. So a report either sees that its event is gone, or the removal sees the report.
+
+create table goethe.projections (
+  -- A hash of the name and the topics, which may be too long for an index.
+  key text collate "C" primary key,
+  -- JSON of { name, topics }. It is text, because jsonb would refuse some names.
+  names text not null,
+  -- Finds the events that the projection applies.
+  search jsonb not null,
+  version double precision not null,
+  last_id bigint not null,
+  state text not null,
+  -- UNIX nanoseconds.
+  updated_at bigint not null,
+  -- False once a report came without an instance. Such a program may run for any time in silence.
+  has_heartbeats boolean not null,
+  -- The last error as { at, attempts, event }, and its message as JSON.
+  error jsonb,
+  message text
+);
+
+-- The instances that run. They may report before their projection is listed.
+create table goethe.projection_instances (
+  key text collate "C",
+  instance text collate "C",
+  -- UNIX nanoseconds.
+  runs_until bigint not null,
+  primary key (key, instance)
+);
+
+create function goethe.lock_projections() returns void language sql as $$
+  select pg_advisory_xact_lock('goethe.projections'::regclass::oid::int, 0)
+$$;
+
+-- Whether the { topic, id } of an error was redacted or removed.
+create function goethe.is_gone(event jsonb) returns boolean language plpgsql stable as $$
+begin
+  return event is not null and not exists (select from goethe.stored_events e
+    where e.id = (event->>'id')::bigint and e.topic = event->>'topic'
+      and not starts_with(coalesce(e.metadata, ''), '{"redacted":{"at":'));
+end $$;
+
+-- Notes whether the { instance } of the projection { key } runs. It does for { silenceMs } after a report.
+create function goethe.note_projection_instance(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  now bigint := goethe.now(request);
+begin
+  if (request->'isRunning')::boolean then
+    insert into goethe.projection_instances
+      values (request->>'key', request->>'instance', now + (request->>'silenceMs')::bigint * 1000000)
+      on conflict (key, instance) do update set runs_until = excluded.runs_until;
+  else
+    delete from goethe.projection_instances i where i.key = request->>'key' and i.instance = request->>'instance';
+  end if;
+  delete from goethe.projection_instances i where i.key = request->>'key' and i.instance = any (array(
+    select s.instance from goethe.projection_instances s
+    where s.key = request->>'key' and s.runs_until <= now for update skip locked));
+  return null;
+end $$;
+
+-- Stores a report; see projection-reports.ts for its request. Answers false if the list has no room for it.
+create function goethe.report_projection(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  now bigint := goethe.now(request);
+  given goethe.projections := jsonb_populate_record(null::goethe.projections, request->'report');
+  former goethe.projections;
+begin
+  if given.error is not null or not exists (select from goethe.projections p where p.key = given.key) then
+    perform goethe.lock_projections();
+  end if;
+  select * into former from goethe.projections p where p.key = given.key for update;
+  if not found and (select count(*) from goethe.projections) >= (request->>'countMax')::int then return 'false'; end if;
+  if request ? 'instance' then perform goethe.note_projection_instance(request); end if;
+  given.has_heartbeats := request ? 'instance' and former.has_heartbeats is not false;
+
+  -- While an update runs two versions, the lower one reports only after a silence.
+  if given.version < former.version and now - former.updated_at < (request->>'lowerVersionMs')::bigint * 1000000 then
+    update goethe.projections p set has_heartbeats = given.has_heartbeats where p.key = given.key;
+    return 'true';
+  end if;
+
+  given.updated_at := now;
+  given.last_id := coalesce(given.last_id, former.last_id, 0);
+  if given.error is null then
+    given.error := former.error;
+    given.message := former.message;
+  else
+    given.error := given.error || jsonb_build_object('at', now::text);
+    -- The projection may have read the event before its redaction.
+    if goethe.is_gone(given.error->'event') then given.message := request->>'goneMessage'; end if;
+  end if;
+  insert into goethe.projections values (given.*) on conflict (key) do update set
+    search = excluded.search, version = excluded.version, last_id = excluded.last_id, state = excluded.state,
+    updated_at = excluded.updated_at, has_heartbeats = excluded.has_heartbeats,
+    error = excluded.error, message = excluded.message;
+  return 'true';
+end $$;
+
+-- Takes the projection { key } off the list. Its running instances stay, because it may be listed again.
+create function goethe.remove_projection(request jsonb) returns jsonb language plpgsql set jit = off as $$
+begin
+  delete from goethe.projections p where p.key = request->>'key';
+  delete from goethe.projection_instances i where (i.key, i.instance) in (
+    select s.key, s.instance from goethe.projection_instances s
+    where s.runs_until <= goethe.now(request) for update skip locked);
+  return null;
+end $$;
+
+-- Clears the messages of the projections that read the { topic } or a topic with the { prefix }, and the messages
+-- about events that are gone. Call it in or after the last step of a redaction or a deletion.
+create function goethe.clear_projection_messages(request jsonb) returns jsonb language plpgsql set jit = off as $$
+declare
+  of_topic text := request->>'topic';
+  prefix text := request->>'prefix';
+begin
+  perform goethe.lock_projections();
+  update goethe.projections p set message = null
+    where p.message is not null and (
+      goethe.is_gone(p.error->'event')
+      or starts_with(coalesce(of_topic, prefix), p.search->>'prefix')
+      or starts_with(p.search->>'prefix', prefix)
+      or exists (select from jsonb_array_elements_text(p.search->'topics') topic
+        where topic = of_topic or starts_with(topic, prefix)));
+  return null;
+end $$;
+
+-- How far a projection is behind, as { lag, isLagPartial, lagMs }. It looks at no more than `steps_max` events or topics.
+create function goethe.lag_of_projection(p goethe.projections, mark bigint, now bigint, steps_max int) returns jsonb
+language plpgsql stable as $$
+declare
+  s goethe.search := jsonb_populate_record(null::goethe.search, p.search);
+  first_id bigint := (select id from goethe.find(p.search, p.last_id, mark, 1));
+  topics text[] := s.topics;
+  lag bigint;
+begin
+  if first_id is null then return '{"lag": 0, "isLagPartial": false, "lagMs": 0}'; end if;
+  if topics is null then
+    topics := array(select t.topic from goethe.topics t
+      where t.topic >= s.prefix and t.topic < goethe.prefix_end(s.prefix) order by t.topic limit least(steps_max, 101));
+    if cardinality(topics) = least(steps_max, 101) then topics := null; end if;
+  end if;
+  if topics is not null and s.types is null and s.tags is null and s.items is null then
+    -- Sequences have no gaps, so two of them tell the number of events between them.
+    select sum((goethe.topic_end(topic, mark)).sequence - (goethe.topic_end(topic, p.last_id)).sequence) into lag
+      from unnest(topics) topic;
+    steps_max := null;
+  else
+    lag := (select count(*) from goethe.find(p.search, p.last_id, mark, steps_max + 1));
+  end if;
+  return jsonb_build_object('lag', least(lag, steps_max), 'isLagPartial', coalesce(lag > steps_max, false),
+    'lagMs', greatest((now - first_id) / 1000000, 0));
+end $$;
+
+-- All projections. They share { stepsMax } evenly, and none gets more than { eventsMax }.
+create function goethe.list_projections(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  now bigint := goethe.now(request);
+  mark bigint := goethe.last_mark();
+  steps_max int := least((request->>'eventsMax')::int,
+    (request->>'stepsMax')::int / (select greatest(count(*), 1) from goethe.projections));
+begin
+  return to_jsonb(array(
+    select goethe.lag_of_projection(p, mark, now, steps_max) || jsonb_build_object(
+      'names', p.names, 'version', p.version, 'lastId', p.last_id::text, 'state', p.state,
+      'updatedAt', p.updated_at::text, 'error', p.error, 'message', p.message,
+      'isRunning', case
+        when exists (select from goethe.projection_instances i where i.key = p.key and i.runs_until > now) then true
+        when p.has_heartbeats then false
+      end)
+    from goethe.projections p order by p.key));
+end $$;

@@ -1,0 +1,95 @@
+/** Stores what projections report; see projections.sql. */
+import { createHash } from 'node:crypto'
+import {
+  type AbortSignalLike,
+  type CheckedReport,
+  type CheckedTopics,
+  type ProjectionReport,
+  type ReadTopics,
+  type ReportOptions,
+  ReportTurns,
+  abortedError,
+  checkInstance,
+  checkReport,
+  goneMessage,
+  listedTopics,
+  lowerVersionMs,
+  onAbort,
+  projectionSilenceMs,
+  projectionsMax,
+  tooManyProjections,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import { textOfId } from '../database/ids.js'
+import { searchOf } from '../database/search.js'
+
+export class ProjectionReports {
+  readonly #context: LogContext
+  readonly #turns = new ReportTurns()
+
+  constructor(context: LogContext) {
+    this.#context = context
+  }
+
+  async store(
+    topics: ReadTopics,
+    name: string,
+    report: ProjectionReport | null,
+    options: ReportOptions | undefined,
+  ): Promise<void> {
+    const { selector, checked: given } = checkReport(topics, name, report, options)
+    const checked = given && { ...given, instance: checkInstance(given.instance) }
+    const names = JSON.stringify({ name, topics: listedTopics(selector) })
+    const signal = options?.signal
+    // The reports of a projection keep their order, also if a caller no longer waits for one.
+    const stored = this.#context.lifecycle.finish(() =>
+      this.#turns.run(names, signal, () => this.#send(names, selector, checked)),
+    )
+    await (signal === undefined ? stored : untilAborted(stored, signal))
+  }
+
+  async #send(names: string, selector: CheckedTopics, report: CheckedReport | null): Promise<void> {
+    const { database } = this.#context
+    const key = createHash('sha256').update(names).digest('base64url')
+    if (report === null) return await database.change('remove_projection', { key })
+    const { instance } = report
+    // Texts of the caller travel as JSON, because PostgreSQL refuses some characters.
+    const heartbeat = instance && {
+      key,
+      instance: JSON.stringify(instance.id),
+      isRunning: instance.isRunning,
+      silenceMs: projectionSilenceMs,
+    }
+    if (instance?.isHeartbeat) return await database.change('note_projection_instance', heartbeat)
+    const isStored = await database.change<boolean>('report_projection', {
+      report: { key, names, ...columnsOf(selector, report) },
+      countMax: projectionsMax,
+      lowerVersionMs,
+      goneMessage: JSON.stringify(goneMessage),
+      ...heartbeat,
+    })
+    if (!isStored) throw tooManyProjections()
+  }
+}
+
+function columnsOf(
+  selector: CheckedTopics,
+  { version, lastId, state, match, error }: CheckedReport,
+): object {
+  const event = error?.event && { ...error.event, id: textOfId(error.event.id) }
+  return {
+    search: searchOf(selector, match, match !== undefined),
+    version,
+    last_id: lastId === undefined ? undefined : textOfId(lastId),
+    state,
+    error: error && { attempts: error.attempts, event },
+    message: error && JSON.stringify(error.message),
+  }
+}
+
+function untilAborted(work: Promise<void>, signal: AbortSignalLike): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const stopListening = onAbort(signal, () => reject(abortedError(signal)))
+    void work.then(resolve, reject).finally(stopListening)
+  })
+}

@@ -1,0 +1,77 @@
+/** Appends the events that are due, in the steps of due.sql. */
+import type { GoetheError } from '@goethe/core/engine'
+import { type LogContext, channelOf } from '../context.js'
+import { callBytesMax, dueEventsMax } from '../limits.js'
+import { type Plan, type WaitingPlace, placeOf, planOf } from './plans.js'
+
+/** The answer of `append_due`. */
+interface Step {
+  readonly count: number
+  readonly nowMs: number
+  readonly nextMs: number | null
+  readonly recurring: readonly WaitingPlace[]
+}
+
+interface Plans {
+  readonly plans: Record<string, Plan>
+  readonly plannedMs?: number
+}
+
+export interface DueResult {
+  /** The time until the next event is due; null if none waits. */
+  readonly dueInMs: number | null
+  /** True if a transaction has locked the events that are still due. */
+  readonly isBlocked: boolean
+}
+
+export class DueSteps {
+  readonly #context: LogContext
+  /** The recurrences that this process cannot compute. It leaves their events to other processes. */
+  readonly #passed = new Set<string>()
+
+  constructor(context: LogContext) {
+    this.#context = context
+  }
+
+  /** Ends when the events are appended that were due at its start, or when `mayGoOn` returns false. */
+  async run(mayGoOn: () => boolean): Promise<DueResult> {
+    let step = await this.#step({ plans: {} })
+    const startMs = step.nowMs
+    // A step may take nothing because it lacks plans, or because another process has been faster. Two in a row may not.
+    let idleSteps = step.count === 0 ? 1 : 0
+    while (step.nextMs !== null && step.nextMs <= startMs && idleSteps < 2 && mayGoOn()) {
+      const { nextMs } = step
+      step = await this.#step(this.#plansFor(step))
+      idleSteps = step.count === 0 && step.nextMs === nextMs ? idleSteps + 1 : 0
+    }
+    const dueInMs = step.nextMs === null ? null : step.nextMs - step.nowMs
+    return { dueInMs, isBlocked: idleSteps === 2 }
+  }
+
+  async #step(plans: Plans): Promise<Step> {
+    const { database, facts, options, watcher } = this.#context
+    const step = await database.change<Step>('append_due', {
+      limit: dueEventsMax,
+      bytesMax: callBytesMax,
+      passed: [...this.#passed],
+      notify: options.listen === undefined ? undefined : channelOf(facts),
+      ...plans,
+    })
+    if (step.count > 0) watcher.poke()
+    return step
+  }
+
+  #plansFor({ recurring, nowMs }: Step): Plans {
+    const plans: Record<string, Plan> = {}
+    for (const event of recurring) {
+      if (this.#passed.has(event.recurrence!)) continue
+      try {
+        plans[placeOf(event)] = planOf(event, nowMs)
+      } catch (error) {
+        this.#passed.add(event.recurrence!)
+        this.#context.emit('error', error as GoetheError)
+      }
+    }
+    return { plans, plannedMs: nowMs }
+  }
+}

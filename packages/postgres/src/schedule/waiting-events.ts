@@ -1,0 +1,102 @@
+/** Lists waiting events, and runs one before its time. */
+import {
+  type ConflictingEvents,
+  EventAttributes,
+  type Recurrence,
+  type RunOutcome,
+  type ScheduledOptions,
+  type TopicSelector,
+  WaitingEvent,
+  checkRunScheduled,
+  checkScheduled,
+  checkSelector,
+  positionOf,
+  timeOfPosition,
+  waitingName,
+  waitingPageBytesMax,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import type { Database } from '../database/database.js'
+import { type WaitingPlace, placeOf, planOf } from './plans.js'
+
+/** An event of `list_waiting` in waiting.sql. */
+interface Listed extends WaitingPlace {
+  readonly type: string | null
+  readonly tags: string[]
+  readonly metadata: string | null
+  readonly payload: string
+  readonly unless: string | null
+}
+
+interface Page {
+  readonly nowMs: number
+  readonly events: readonly Listed[]
+}
+
+export async function listWaiting(
+  database: Database,
+  topics: TopicSelector,
+  options: ScheduledOptions | undefined,
+): Promise<WaitingEvent[]> {
+  const { key, after, limit } = checkScheduled(topics, options)
+  const selector = checkSelector(topics)
+  const scope =
+    selector.type === 'topic' ? { topic: selector.topic, key } : { prefix: selector.prefix }
+  const { events } = await pageOf(database, scope, limit, after)
+  return events.map(eventOf)
+}
+
+export async function runWaiting(
+  { database, lifecycle, watcher }: LogContext,
+  topic: string,
+  position: string,
+): Promise<RunOutcome> {
+  const key = checkRunScheduled(topic, position)
+  return await lifecycle.finish(async () => {
+    const { events, nowMs } = await pageOf(database, { topic, key }, 1)
+    const [event] = events
+    if (event === undefined || positionOfListed(event) !== position) return 'gone'
+    const plan = event.recurrence === null ? undefined : planOf(event, nowMs)
+    const request = { topic, key, place: placeOf(event), plan }
+    const outcome = await database.changeOnce<RunOutcome>('run_waiting', request)
+    watcher.poke()
+    return outcome
+  })
+}
+
+function pageOf(database: Database, scope: object, limit: number, after?: string): Promise<Page> {
+  const { atMs, order } = after === undefined ? { atMs: -1, order: 0 } : timeOfPosition(after)
+  return database.ask('list_waiting', {
+    limit,
+    bytesMax: waitingPageBytesMax,
+    afterMs: atMs,
+    afterNumber: order,
+    ...scope,
+  })
+}
+
+function positionOfListed(event: Listed): string {
+  return positionOf(waitingName(event.topic, event.key), event)
+}
+
+function eventOf(event: Listed): WaitingEvent {
+  const { topic, key, atMs, type, tags, metadata, payload, unless, recurrence } = event
+  const isPlain = type === null && tags.length === 0 && metadata === null
+  return new WaitingEvent({
+    topic,
+    key,
+    at: new Date(atMs),
+    position: positionOfListed(event),
+    payload: new Uint8Array(Buffer.from(payload, 'base64')),
+    attributes: isPlain
+      ? undefined
+      : new EventAttributes(type ?? undefined, tags, metadata ?? undefined),
+    unless: unless === null ? undefined : conditionOf(unless),
+    recurrence: recurrence === null ? undefined : (JSON.parse(recurrence) as Recurrence),
+  })
+}
+
+function conditionOf(json: string): ConflictingEvents {
+  const stored = JSON.parse(json) as Omit<ConflictingEvents, 'after'> & { after: string }
+  return { ...stored, after: BigInt(stored.after) }
+}
