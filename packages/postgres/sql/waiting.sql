@@ -26,7 +26,8 @@ create table goethe.waiting (
   primary key (topic, key)
 ) with (autovacuum_vacuum_scale_factor = 0.01);
 create index on goethe.waiting (at_ms, number);
-create index on goethe.waiting (topic, at_ms, number);
+-- Every row meets this condition. Only the list names it, so a search for a key cannot choose this index.
+create index on goethe.waiting (topic, at_ms, number) where at_ms >= 0;
 
 create function goethe.time_ms(request jsonb) returns jsonb language sql as $$
   select to_jsonb(goethe.now(request) / 1000000)
@@ -116,7 +117,7 @@ begin
     return;
   elsif of_topic is not null then
     return query select * from goethe.waiting w
-      where (w.topic, w.at_ms, w.number) > (of_topic, after_ms, after_number) and w.topic <= of_topic
+      where (w.topic, w.at_ms, w.number) > (of_topic, after_ms, after_number) and w.topic <= of_topic and w.at_ms >= 0
       order by w.topic, w.at_ms, w.number limit count_max;
     return;
   elsif prefix <> '' then
@@ -135,7 +136,9 @@ begin
 end $$;
 
 -- Answers { nowMs, events } for the request of `waiting_after` with { afterMs, afterNumber, limit, bytesMax }.
+-- With an incremental sort, a page could read all events of its topic through the primary key.
 create function goethe.list_waiting(request jsonb) returns jsonb language plpgsql stable
+set enable_incremental_sort = off
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
   bytes_left int := request->>'bytesMax';
