@@ -285,10 +285,10 @@ function movedLetterTests({ test }: Suite): void {
     await giveUp(log, '*')
     await appendTexts(log, 'mails', 'b')
     await giveUp(log, 'mails')
-    await log.settleDeadLetter('unsent', (await eventsOf(log, 'unsent'))[0]!.id, 'discard')
+    await log.settleDeadLetter('unsent', (await eventsOf(log, 'unsent'))[1]!.id, 'discard')
     await log.replayDeadLetters('unsent')
-    assertEqual((await work(log, 'mails')).handled, ['b'])
-    assertEqual((await work(log, '*')).handled.sort(), ['a', 'b'])
+    assertEqual((await work(log, 'mails')).handled, ['a', 'b'])
+    assertEqual((await work(log, '*')).handled, ['b'])
   })
 
   test('move with inheritProgress, whether they went back or not', async ({ log }) => {
