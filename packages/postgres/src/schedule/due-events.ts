@@ -2,7 +2,7 @@
  * Decides when this process appends due events. Its own appends and the watcher's polls tell it when the first one
  * is due, at no cost. Without those, it asks the database now and then. Its timers do not keep the process alive.
  */
-import { elapsedMsOf } from '@goethe/core/engine'
+import { elapsedMsOf, isGoetheError } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import { dueFirstLookMs, dueLookMsMax } from '../limits.js'
 import { reportFailure } from '../upkeep.js'
@@ -18,8 +18,8 @@ export class DueEvents {
   /** The delay of the planned look, and that of the one after it. */
   #lookMs = 0
   #pauseMs = 0
-  /** True after a failure, as in a process that may only read. It then tries again only with its next look. */
-  #hasFailed = false
+  /** True after a refusal, as in a process that may only read. It then tries again only with its next look. */
+  #wasRefused = false
   /** The run that has not begun yet. */
   #next: Promise<void> | undefined
   /** Resolves when all runs so far have ended. */
@@ -59,7 +59,7 @@ export class DueEvents {
 
   /** Takes note of the database's answer to when the first event is due. */
   note(dueInMs: number): void {
-    if (this.#hasFailed || this.#isOff) return
+    if (this.#wasRefused || this.#isOff) return
     if (dueInMs <= 0) return void this.settle()
     const atMs = this.#elapsedMs() + dueInMs
     if (this.#alarm !== undefined && this.#alarm.atMs <= atMs) return
@@ -105,11 +105,14 @@ export class DueEvents {
     try {
       if (!this.#mayAppend) return
       const { dueInMs, isBlocked } = await this.#steps.run(() => this.#mayAppend)
-      this.#hasFailed = false
+      this.#wasRefused = false
       if (isBlocked) this.expect()
       else if (dueInMs !== null) this.note(dueInMs)
     } catch (error) {
-      this.#hasFailed = true
+      // The first answer after an outage shows that the database is back, so that answer may start a run.
+      this.#wasRefused =
+        !isGoetheError(error, 'GOETHE_UNAVAILABLE') &&
+        !isGoetheError(error, 'GOETHE_OUTCOME_UNKNOWN')
       throw error
     }
   }

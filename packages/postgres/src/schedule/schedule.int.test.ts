@@ -93,6 +93,26 @@ describe.skipIf(!hasPostgres)('scheduled events in PostgreSQL', () => {
     }
   })
 
+  test('a waiting event does not keep the process alive', async () => {
+    // The timers of idle connections belong to the pool.
+    const pool = database.newPool({ idleTimeoutMillis: 0 })
+    const [started, cleared] = [
+      vi.spyOn(globalThis, 'setTimeout'),
+      vi.spyOn(globalThis, 'clearTimeout'),
+    ]
+    try {
+      const log = await database.open({}, pool)
+      await log.schedule('a', 'later', { key: 'k', at: later })
+      await log.appendDue()
+      const ended = new Set(cleared.mock.calls.map(([timer]) => timer))
+      const left = started.mock.results.filter(({ value }) => !ended.has(value))
+      expect(new Set(left.map(({ value }) => value.hasRef()))).toEqual(new Set([false]))
+    } finally {
+      started.mockRestore()
+      cleared.mockRestore()
+    }
+  })
+
   test('a function holds due events while it returns true', async () => {
     let isHeld = true
     const log = await database.open({ holdScheduled: () => isHeld })
