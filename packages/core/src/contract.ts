@@ -50,7 +50,7 @@ export { checkConsistencyOptions } from './arguments/consistency.js'
 export { checkConsumerOptions, checkNack } from './consumer/consumer-options.js'
 export { isCopyWithin, originOf } from './format/dead-letter-origin.js'
 export { hasRecords, isOwnTopic, ownTopicPrefix, streamTags } from './format/own-records.js'
-export { checkCursors } from './cursor/cursor-list.js'
+export { checkCursors } from './arguments/cursors-options.js'
 export { checkCursor, checkReference } from './cursor/cursor-options.js'
 export {
   type CheckedCursor,

@@ -56,7 +56,20 @@ export * from './read/read-options.js'
 export * from './read/reader.js'
 
 // Cursors and consumers
+export * from './arguments/cursor-topics.js'
+export * from './arguments/cursors-options.js'
+export * from './arguments/dead-letter-options.js'
+export * from './arguments/dead-letter-refusals.js'
+export * from './consumer/consumer-options.js'
+export * from './consumer/consumer-shell.js'
+export * from './consumer/consumer-warnings.js'
+export * from './consumer/dead-letter.js'
+export * from './consumer/delivery-shell.js'
 export * from './consumer/permanent-error.js'
+export * from './consumer/retry-delay.js'
+export { RunningHandlers } from './consumer/running-handlers.js'
+export * from './cursor-shell.js'
+export * from './cursor/cursor-errors.js'
 
 // Scheduled events and reports of projections
 export * from './api/waiting-event.js'

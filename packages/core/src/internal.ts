@@ -34,6 +34,11 @@ export { type ExportOrigin, originOfExport } from './upkeep/transfer/export-poin
 export { busyKeysMax, labelBytesMax, runAckTimeoutMsMin } from './limits.js'
 export { checkSettle } from './arguments/dead-letter-options.js'
 export { checkInstance } from './arguments/projection-report.js'
+export {
+  DeliveryShell,
+  type SettlingAction,
+  deliveryEndedError,
+} from './consumer/delivery-shell.js'
 export { isPermanent } from './consumer/permanent-error.js'
 export { type EpochName, EpochNames, epochNamesKey } from './store/epoch-names.js'
 export { epochNamesMax } from './limits.js'

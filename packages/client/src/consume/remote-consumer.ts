@@ -11,6 +11,7 @@ import {
   type ReadTopics,
   GoetheError,
 } from '@goethe/core'
+import { deliveryEndedError } from '@goethe/core/internal'
 import {
   ConsumerShell,
   abortedError,
@@ -32,7 +33,7 @@ import { BusyDeliveries } from './busy-deliveries.js'
 import { handlersOf } from './client-handlers.js'
 import { consumeOpen, emptyCommand } from './consume-command.js'
 import { ConsumeStream } from './consume-stream.js'
-import { expiredError, settlementError } from './delivery-shell.js'
+import { settlementError } from './settlement-error.js'
 import { DeliveryWindow } from './delivery-window.js'
 import { asThrown, closedError, isUnknownMethod } from '../connection/failures.js'
 import { Fifo } from '../append/fifo.js'
@@ -167,7 +168,7 @@ export class RemoteConsumer extends ConsumerShell {
     for (let waiter = this.#waiters.shift(); waiter !== undefined; waiter = this.#waiters.shift()) {
       waiter.resolve({ done: true, value: undefined })
     }
-    this.#leaving ??= this.#leave(expiredError())
+    this.#leaving ??= this.#leave(deliveryEndedError())
     await this.#leaving
   }
 

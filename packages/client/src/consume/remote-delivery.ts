@@ -1,6 +1,6 @@
 import { type GoetheError, LogEvent } from '@goethe/core'
+import { DeliveryShell, type SettlingAction } from '@goethe/core/internal'
 import { type ConsumeCommand, type SentDelivery, unknownToServer } from '@goethe/protocol'
-import { DeliveryShell, type SettlingAction } from './delivery-shell.js'
 
 /** How the deliveries of an instance send their commands. */
 export interface DeliveryContext {

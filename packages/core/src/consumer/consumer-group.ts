@@ -17,9 +17,9 @@
 import type { NackOptions } from '../api/consumer-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
-import { fencedError } from '../cursor/cursor-session.js'
+import { endedByOthersError } from '../cursor/cursor-errors.js'
 import type { GivenBack } from '../cursor/cursor-store.js'
-import { deadLetterPart, textOfError } from './dead-letter.js'
+import { deadLetterPart, noAckText, textOfError } from './dead-letter.js'
 import { Dispatcher } from './dispatcher.js'
 import { DeliverySource } from './delivery-source.js'
 import { type GoetheError, isGoetheError } from '../errors.js'
@@ -116,10 +116,7 @@ export class ConsumerGroup {
     this.#stopListening = context.cursors.listen(topics.name, consumer, (news) => {
       if (typeof news === 'object') this.#replay(news)
       else if (news === 'moved') this.#restart()
-      else {
-        const what = news === 'taken' ? 'taken over by another reader' : 'deleted'
-        this.fail(fencedError(topics.name, consumer, what))
-      }
+      else this.fail(endedByOthersError(topics.name, consumer, news))
     })
   }
 
@@ -493,7 +490,7 @@ export class ConsumerGroup {
       if (lease.stage === 'reserved') this.release(lease)
       // An error while storing has already ended the group.
       else {
-        const why = `No ack came within ${lease.instance.options.ackTimeoutMs} ms`
+        const why = noAckText(lease.instance.options.ackTimeoutMs)
         this.#giveBack(lease, retryDelayOf(lease), why).catch(() => undefined)
       }
       lease.onLost?.(this.#lost(lease))

@@ -16,6 +16,13 @@ interface GivenUp {
   error: string | undefined
 }
 
+/** The errors of dead letters whose last attempt had no nack. */
+export const interruptedAttemptText = 'The program ended during the last attempt'
+
+export function noAckText(timeoutMs: number): string {
+  return `No ack came within ${timeoutMs} ms`
+}
+
 /** The append that sets an event aside, with its type, its tags and its metadata. */
 export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): AppendPart {
   const { consumer, topics, attempts, error } = given

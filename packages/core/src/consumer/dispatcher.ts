@@ -1,5 +1,6 @@
 /** Gives each event of a consumer to an instance that waits and wants it. */
 import { unwantedEventText } from '../arguments/dead-letter-refusals.js'
+import { interruptedAttemptText } from './dead-letter.js'
 import { matchesEvent } from '../arguments/event-match.js'
 import { isRedacted } from '../format/redaction-mark.js'
 import { ReplayProgress } from './replay-progress.js'
@@ -103,8 +104,9 @@ export class Dispatcher {
         return this.#group.unsettled.lease(instance, next, deadlineMs)
       }
       // The process ended during the last attempt. An error here ends the group.
-      const why = 'The program ended during the last attempt'
-      this.#group.bury(next, deadLetter, next.attempt - 1, why).catch(() => undefined)
+      this.#group
+        .bury(next, deadLetter, next.attempt - 1, interruptedAttemptText)
+        .catch(() => undefined)
     }
   }
 

@@ -1,6 +1,6 @@
 import type { CursorDescription, CursorsOptions } from '../api/cursor-api.js'
 import type { TopicSelector } from '../api/read-api.js'
-import { checkOptions, checkPageLimit } from '../arguments/arguments.js'
+import { checkCursors } from '../arguments/cursors-options.js'
 import {
   areAmong,
   checkCursorTopics,
@@ -114,16 +114,4 @@ async function* scanAfter(
     const isInside = after !== undefined && compareBytes(after, gte!) >= 0
     yield* store.scan(isInside ? { gt: after, ...end } : { gte: gte!, ...end })
   }
-}
-
-/** Throws ArgumentError for invalid options of `cursors`. */
-export function checkCursors(options: CursorsOptions): CursorsOptions & { limit: number } {
-  checkOptions(options, ['topic', 'limit', 'after'])
-  const topic = options.topic === undefined ? undefined : checkCursorTopics(options.topic).name
-  const after = options.after && {
-    topic: checkCursorTopics(options.after.topic).name,
-    consumer: options.after.consumer,
-  }
-  if (after !== undefined) nameBytes('consumer', after.consumer)
-  return { topic, after, limit: checkPageLimit(options.limit) }
 }

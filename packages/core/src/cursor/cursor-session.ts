@@ -2,9 +2,8 @@
  * The session of a cursor is a fencing token: taking over the cursor raises it, and commits with an
  * older session are refused.
  */
-import { describeTopics } from '../arguments/cursor-topics.js'
 import type { CursorRecord } from '../format/cursor-record.js'
-import { GoetheError } from '../errors.js'
+import { takenOverError } from './cursor-errors.js'
 
 /** Throws GOETHE_FENCED unless the session still owns the cursor. */
 export function checkSession(
@@ -14,14 +13,5 @@ export function checkSession(
   consumer: string,
 ): void {
   if (record.session === session) return
-  throw fencedError(topic, consumer, 'taken over by another reader; to take it back, read again')
-}
-
-/** `what` says what somebody else did to the cursor. */
-export function fencedError(topic: string, consumer: string, what: string): GoetheError {
-  return new GoetheError(
-    'GOETHE_FENCED',
-    `The cursor of consumer '${consumer}' in ${describeTopics(topic)} was ${what}`,
-    { details: { topic, consumer } },
-  )
+  throw takenOverError(topic, consumer)
 }

@@ -9,7 +9,7 @@ import { LogEvent } from '../api/log-event.js'
 import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { dateOf } from '../clock.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
-import { type CursorTopics, describeTopics } from '../arguments/cursor-topics.js'
+import type { CursorTopics } from '../arguments/cursor-topics.js'
 import { replayConsumer } from '../arguments/dead-letter-options.js'
 import { notesMovedBackError } from '../arguments/dead-letter-refusals.js'
 import { deleteCursor } from './cursor-deletion.js'
@@ -27,6 +27,7 @@ import type { CursorRecord } from '../format/cursor-record.js'
 import { isOf } from '../format/dead-letter-origin.js'
 import type { StoredReplays } from '../format/replay-record.js'
 import { newCursor } from '../format/cursor-entry.js'
+import { alreadyCommittedError } from './cursor-errors.js'
 import { checkSession } from './cursor-session.js'
 import { GoetheError } from '../errors.js'
 import { checkPoint } from '../arguments/history-options.js'
@@ -297,13 +298,7 @@ export class Cursor implements CursorApi {
 
   #checkAhead(record: CursorRecord, event: EventReference): void {
     if (!this.#track.isPassed(record, event)) return
-    throw new GoetheError(
-      'GOETHE_ALREADY_COMMITTED',
-      `Consumer '${this.consumer}' of ${describeTopics(this.topic)} has already committed ` +
-        `${this.#track.describe(record)}, which is not before ${this.#track.describe(event)}; to move ` +
-        'it back, use seek()',
-      { details: { topic: this.topic, consumer: this.consumer } },
-    )
+    throw alreadyCommittedError(this.topic, this.consumer, record, event)
   }
 
   async #validate(operations: readonly StoreOperation[]): Promise<void> {

@@ -1,9 +1,10 @@
 import type { EventReference } from '../api/cursor-api.js'
+import { allTopics } from '../arguments/cursor-topics.js'
 import type { CheckedTopics } from '../arguments/position.js'
-import { GoetheError } from '../errors.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { type StoredSpan, type WorkAhead, noWorkAhead } from '../format/work-ahead.js'
 import { countAfter } from './count-after.js'
+import { eventNotFoundError } from './cursor-errors.js'
 import type { Track, TrackContext } from './track.js'
 
 /** Cursors over several topics stand at an id. */
@@ -21,20 +22,13 @@ export class LogTrack implements Track {
     const check = (): void => {
       const lastId = this.#context.lastId()
       if (id > 0n && id <= lastId) return
-      throw new GoetheError(
-        'GOETHE_EVENT_NOT_FOUND',
-        `The log has no event ${id}; ${lastId === 0n ? 'it is empty' : `its last event is ${lastId}`}. Commit only events that you read from it`,
-      )
+      throw eventNotFoundError(allTopics, { id, sequence: 0 }, { id: lastId, sequence: 0 })
     }
     return Promise.resolve(check)
   }
 
   isPassed(record: CursorRecord, { id }: EventReference): boolean {
     return id <= record.id
-  }
-
-  describe({ id }: EventReference): string {
-    return `event ${id}`
   }
 
   moved(record: CursorRecord, event: EventReference): CursorRecord {

@@ -1,8 +1,9 @@
 import type { EventReference } from '../api/cursor-api.js'
 import { LogEvent } from '../api/log-event.js'
-import { GoetheError } from '../errors.js'
+import type { GoetheError } from '../errors.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import type { TopicState } from '../state/topic-state.js'
+import { eventNotFoundError } from './cursor-errors.js'
 import type { Track, TrackContext } from './track.js'
 
 /** Cursors of one topic stand at a sequence. */
@@ -26,10 +27,6 @@ export class TopicTrack implements Track {
 
   isPassed(record: CursorRecord, { sequence }: EventReference): boolean {
     return sequence <= record.sequence
-  }
-
-  describe({ sequence }: EventReference): string {
-    return `sequence ${sequence}`
   }
 
   moved(record: CursorRecord, { id, sequence }: EventReference): CursorRecord {
@@ -103,12 +100,6 @@ function checkExists(state: TopicState, id: bigint, sequence: number): void {
 }
 
 function notFound(state: TopicState, id: bigint, sequence: number): GoetheError {
-  return new GoetheError(
-    'GOETHE_EVENT_NOT_FOUND',
-    `Topic '${state.topic}' has no event ${id} with sequence ${sequence}; ` +
-      (state.lastSequence === 0
-        ? 'it is empty'
-        : `its last event is ${state.lastId} with sequence ${state.lastSequence}`),
-    { details: { topic: state.topic } },
-  )
+  const last = { id: state.lastId, sequence: state.lastSequence }
+  return eventNotFoundError(state.topic, { id, sequence }, last)
 }

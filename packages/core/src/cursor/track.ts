@@ -17,8 +17,6 @@ export interface Track {
   find(event: EventReference): Promise<() => void>
   /** Whether the position is at or after the event. */
   isPassed(record: CursorRecord, event: EventReference): boolean
-  /** Names a place in messages. */
-  describe(place: EventReference): string
   /** Moves the position to a later event, and past those that were acknowledged right after it. */
   moved(record: CursorRecord, event: EventReference): CursorRecord
   /** Whether an event after the position was acknowledged. */

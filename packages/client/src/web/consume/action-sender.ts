@@ -4,8 +4,9 @@
  * after an outage, the last action on each one goes out again.
  */
 import { GoetheError } from '@goethe/core'
+import { deliveryEndedError } from '@goethe/core/internal'
 import { isPassing } from '../../connection/error-kinds.js'
-import { expiredError, settlementError } from '../../consume/delivery-shell.js'
+import { settlementError } from '../../consume/settlement-error.js'
 import { afterSilence } from '../answers.js'
 import type { Requests } from '../requests.js'
 import type { DeliveryAction, WebDelivery } from './web-delivery.js'
@@ -69,7 +70,7 @@ export class ActionSender {
         this.#overdueMs,
       )
       for (const { delivery, resolve, reject } of group) {
-        if (expired.includes(delivery.token)) reject(delivery.fail(expiredError()))
+        if (expired.includes(delivery.token)) reject(delivery.fail(deliveryEndedError()))
         else resolve()
       }
     } catch (failure) {

@@ -9,6 +9,7 @@ import {
   type ReadTopics,
   GoetheError,
 } from '@goethe/core'
+import { deliveryEndedError } from '@goethe/core/internal'
 import {
   ConsumerShell,
   Serial,
@@ -21,7 +22,6 @@ import {
 import { asThrown } from '../../connection/error-kinds.js'
 import { BusyDeliveries } from '../../consume/busy-deliveries.js'
 import { handlersOf } from '../../consume/client-handlers.js'
-import { expiredError } from '../../consume/delivery-shell.js'
 import { afterSilence } from '../answers.js'
 import { matchText, positionText, topicsQuery } from '../query.js'
 import { type EventJson, eventOfJson } from '../read/event-json.js'
@@ -369,7 +369,7 @@ export class WebConsumer extends ConsumerShell {
     this.#leaving.abort()
     this.#wake?.()
     const unsettled = [...this.#begun].filter(({ isOpen }) => isOpen)
-    const reason = this.#failure instanceof GoetheError ? this.#failure : expiredError()
+    const reason = this.#failure instanceof GoetheError ? this.#failure : deliveryEndedError()
     for (const [index, delivery] of unsettled.entries()) {
       delivery.fail(reason)
       if (this.comesAgain(delivery, this.#options)) this.#tell(delivery, 'release')

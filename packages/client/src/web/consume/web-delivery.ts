@@ -1,5 +1,5 @@
 import type { LogEvent } from '@goethe/core'
-import { DeliveryShell, type SettlingAction } from '../../consume/delivery-shell.js'
+import { DeliveryShell, type SettlingAction } from '@goethe/core/internal'
 
 /** An ack, nack, extension or release. */
 export type DeliveryAction = SettlingAction | { readonly action: 'extend' | 'release' }

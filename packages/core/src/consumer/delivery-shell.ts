@@ -1,8 +1,15 @@
-import { type Delivery, GoetheError, type LogEvent, type NackOptions } from '@goethe/core'
-import { checkNack, textOfError } from '@goethe/core/contract'
-import { isPermanent } from '@goethe/core/internal'
-import { isPassing } from '../connection/error-kinds.js'
-import type { BusyDeliveries } from './busy-deliveries.js'
+import type { Delivery, NackOptions } from '../api/consumer-api.js'
+import type { LogEvent } from '../api/log-event.js'
+import { GoetheError } from '../errors.js'
+import { checkNack } from './consumer-options.js'
+import { textOfError } from './dead-letter.js'
+import { isPermanent } from './permanent-error.js'
+
+/** The deliveries on which the program of an ordered consumer still works. */
+interface BusyDeliveries {
+  renew(delivery: DeliveryShell): void
+  delete(delivery: DeliveryShell): void
+}
 
 /** An ack or a nack. */
 export type SettlingAction =
@@ -14,7 +21,7 @@ export type SettlingAction =
       readonly permanent: true | undefined
     }
 
-/** The state of a delivery from a server, for both clients. A subclass sends its actions. */
+/** The state of a delivery whose log is in another process. A subclass sends its actions. */
 export abstract class DeliveryShell implements Delivery {
   readonly event: LogEvent
   readonly attempt: number
@@ -33,7 +40,7 @@ export abstract class DeliveryShell implements Delivery {
   readonly extend = (): void => {
     this.#busy?.renew(this)
     if (this.#failure !== undefined) throw this.#failure
-    if (this.#outcome !== undefined) throw expiredError()
+    if (this.#outcome !== undefined) throw deliveryEndedError()
     this.sendExtension()
   }
 
@@ -42,7 +49,7 @@ export abstract class DeliveryShell implements Delivery {
     this.attempt = attempt
   }
 
-  /** True until the program or the server has ended it. */
+  /** True until the program or the log has ended it. */
   get isOpen(): boolean {
     return this.#failure === undefined && this.#outcome === undefined
   }
@@ -59,7 +66,7 @@ export abstract class DeliveryShell implements Delivery {
     return error
   }
 
-  /** Called at most once. Resolves when the server has stored the action. */
+  /** Called at most once. Resolves when the log has stored the action. */
   protected abstract sendSettlement(action: SettlingAction): Promise<void>
 
   protected abstract sendExtension(): void
@@ -73,22 +80,9 @@ export abstract class DeliveryShell implements Delivery {
   }
 }
 
-export function expiredError(): GoetheError {
+export function deliveryEndedError(): GoetheError {
   return new GoetheError(
     'GOETHE_DELIVERY_EXPIRED',
     'The delivery has ended: it was acknowledged or returned, it timed out, or its consumer was closed',
-  )
-}
-
-/**
- * Converts the error of a settlement for the program. After a passing error, such as a change of the
- * leader, the consumer continues on its own, but the program cannot count on the settlement.
- */
-export function settlementError(error: GoetheError): GoetheError {
-  if (!isPassing(error)) return error
-  return new GoetheError(
-    'GOETHE_DELIVERY_EXPIRED',
-    `The server could not store the ack or nack (${error.message}): the event may come again`,
-    { cause: error },
   )
 }

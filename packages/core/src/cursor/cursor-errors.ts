@@ -1,0 +1,67 @@
+/** Why a cursor refuses a commit, or ends a consumer. `topics` is the name of the cursor's topics. */
+import type { EventReference } from '../api/cursor-api.js'
+import { describeTopics, isOverSeveral } from '../arguments/cursor-topics.js'
+import { GoetheError } from '../errors.js'
+
+/** `what` says what somebody else did to the cursor. */
+export function fencedError(topics: string, consumer: string, what: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_FENCED',
+    `The cursor of consumer '${consumer}' in ${describeTopics(topics)} was ${what}`,
+    { details: { topic: topics, consumer } },
+  )
+}
+
+/** For a commit in an earlier session. */
+export function takenOverError(topics: string, consumer: string): GoetheError {
+  return fencedError(topics, consumer, 'taken over by another reader; to take it back, read again')
+}
+
+/** For the instances of a consumer. */
+export function endedByOthersError(
+  topics: string,
+  consumer: string,
+  how: 'taken' | 'deleted',
+): GoetheError {
+  return fencedError(topics, consumer, how === 'taken' ? 'taken over by another reader' : how)
+}
+
+export function alreadyCommittedError(
+  topics: string,
+  consumer: string,
+  position: EventReference,
+  event: EventReference,
+): GoetheError {
+  const describe = ({ id, sequence }: EventReference): string =>
+    isOverSeveral(topics) ? `event ${id}` : `sequence ${sequence}`
+  return new GoetheError(
+    'GOETHE_ALREADY_COMMITTED',
+    `Consumer '${consumer}' of ${describeTopics(topics)} has already committed ` +
+      `${describe(position)}, which is not before ${describe(event)}; to move it back, use seek()`,
+    { details: { topic: topics, consumer } },
+  )
+}
+
+/** `last` is the last event of the topic, or of the log for a cursor over several topics. */
+export function eventNotFoundError(
+  topics: string,
+  { id, sequence }: EventReference,
+  last: EventReference,
+): GoetheError {
+  if (isOverSeveral(topics)) {
+    const end = last.id === 0n ? 'it is empty' : `its last event is ${last.id}`
+    return new GoetheError(
+      'GOETHE_EVENT_NOT_FOUND',
+      `The log has no event ${id}; ${end}. Commit only events that you read from it`,
+    )
+  }
+  const end =
+    last.sequence === 0
+      ? 'it is empty'
+      : `its last event is ${last.id} with sequence ${last.sequence}`
+  return new GoetheError(
+    'GOETHE_EVENT_NOT_FOUND',
+    `Topic '${topics}' has no event ${id} with sequence ${sequence}; ${end}`,
+    { details: { topic: topics } },
+  )
+}
