@@ -65,7 +65,7 @@ export const mutants: Mutant[] = [
     file: inStore('repair/coverage.ts'),
     before: 'if (copied) original.noteUnknown(',
     after: 'if (copied) original.noteDamage(',
-    title: 'a repair with only the last',
+    title: 'names the table whose damage was copied',
   },
   {
     ...unchecked,
