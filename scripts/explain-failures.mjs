@@ -1,8 +1,9 @@
 // Runs before each test file, and adds to the output of a test that fails: the warnings of the process,
-// and after a timeout the state of the thread pool.
+// and after a timeout the state of the thread pool. It also fails a test in which a background job has
+// warned of a failed assertion.
 import { access } from 'node:fs/promises'
 import { setTimeout as delay } from 'node:timers/promises'
-import { beforeEach } from 'vitest'
+import { afterEach, beforeEach } from 'vitest'
 
 const probeMs = 5000
 
@@ -20,6 +21,11 @@ beforeEach(({ onTestFailed }) => {
     if (task.result?.errors?.some(({ message }) => /^(Hook|Test) timed out/.test(message)))
       console.warn(await describePool())
   })
+})
+
+afterEach(() => {
+  const broken = warnings.find(({ message }) => message.includes('Broken invariant'))
+  if (broken !== undefined) throw broken
 })
 
 /** A worker runs many files, so an earlier test may have blocked its threads. */

@@ -55,11 +55,20 @@ function serve(): void {
   // `runSeed` reports the first error. What a failed seed throws after it does not matter.
   process.on('uncaughtException', () => undefined)
   process.on('disconnect', () => process.exit())
+  // A background job only warns of a failed assertion.
+  let broken: string | undefined
+  process.on('warning', ({ message }) => {
+    if (message.includes('Broken invariant')) broken ??= message
+  })
   process.on('message', (options: SeedOptions) => {
     const before = process.cpuUsage()
     void runSeed(options).then((failure) => {
       const { user, system } = process.cpuUsage(before)
-      process.send!({ failure, checked: [...checked], cpuMs: (user + system) / 1000 })
+      process.send!({
+        failure: failure ?? broken,
+        checked: [...checked],
+        cpuMs: (user + system) / 1000,
+      })
     })
   })
 }
@@ -84,11 +93,12 @@ async function runSeeds(): Promise<void> {
       const way = (values.way as WayName | undefined) ?? wayOf(seed)
       child ??= fork(fileURLToPath(import.meta.url), [], {
         env: { ...process.env, TMPDIR: folder },
-        // Logs warn of each replaced directory, and of each bit that they correct.
+        // Logs warn of each replaced directory, of each bit that they correct, and of jobs on a failed disk.
         execArgv: [
           ...process.execArgv,
           '--disable-warning=GOETHE_SHARED_LOG',
           '--disable-warning=GOETHE_CORRECTED',
+          '--disable-warning=GOETHE_UPKEEP_FAILED',
         ],
       })
       const without = values.without?.split(',') ?? []

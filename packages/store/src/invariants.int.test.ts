@@ -25,6 +25,8 @@ it('no segment is freed before a checkpoint has passed it', async () => {
   await using folder = await tempFolder()
   await using level = new SegmentLevel(folder.path, tiny)
   vi.spyOn(Checkpoints.prototype, 'make').mockResolvedValue()
+  // The background job and the closing meet the assertion too.
+  vi.spyOn(process, 'emitWarning').mockReturnValue()
   for (const key of ['a', 'b']) await level.put(key, 'x'.repeat(9000))
   const [first] = segmentsIn(folder.path)
   await level.del('a')
