@@ -6,7 +6,8 @@ export type GoetheErrorCode = keyof typeof errorCodes
  * table.
  */
 export const errorCodes = {
-  GOETHE_ABORTED: 'The AbortSignal of the call fired; its reason is the cause.',
+  GOETHE_ABORTED:
+    'The AbortSignal of the call fired, and its reason is the cause; or the transaction of the call was rolled back.',
   GOETHE_ALREADY_COMMITTED:
     'The cursor is already at or after this event; to move it back, use seek().',
   GOETHE_CANCELLED: 'The server cancelled this call, for example because it is stopping; retry.',

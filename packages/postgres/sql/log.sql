@@ -31,15 +31,20 @@ create function goethe.now(request jsonb) returns bigint language sql as $$
   select coalesce((request->>'now')::bigint, (extract(epoch from clock_timestamp()) * 1e9)::bigint)
 $$;
 
--- Every change of events takes this lock, and holds it until its transaction ends. A transaction that also
--- locks the row of a consumer must lock that row first.
-create function goethe.lock_log() returns void language plpgsql as $$
+-- Each statement under the log's lock needs a snapshot that is younger than the lock. An older one would miss conflicts.
+create function goethe.check_isolation() returns void language plpgsql as $$
 begin
-  -- Each later statement needs a snapshot that is younger than the lock. An older one would miss conflicts.
   if current_setting('transaction_isolation') <> 'read committed' then
     raise 'An append needs the isolation level READ COMMITTED, but this transaction has %',
       upper(current_setting('transaction_isolation')) using errcode = 'GT002';
   end if;
+end $$;
+
+-- Every change of events takes this lock, and holds it until its transaction ends. A transaction that also
+-- locks the row of a consumer must lock that row first.
+create function goethe.lock_log() returns void language plpgsql as $$
+begin
+  perform goethe.check_isolation();
   perform pg_advisory_xact_lock('goethe.log'::regclass::oid::int, 0);
   perform goethe.continue_history();
 end $$;

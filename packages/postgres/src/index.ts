@@ -4,6 +4,9 @@ export { openPostgresLog } from './open-log.js'
 export type { PostgresLogOptions } from './options.js'
 export type { PostgresLog, PostgresLogStatus } from './postgres-log.js'
 export { type SchemaSqlOptions, schemaSql } from './schema/schema-sql.js'
+export type { PostgresTransaction } from './transaction/adapters.js'
+export { errorOfCommit } from './transaction/commit-errors.js'
+export type { Staged, TransactionLog } from './transaction/transaction-log.js'
 
 // With these, a program needs no other entry, and so loads no native code and no server.
 export {

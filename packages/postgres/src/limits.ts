@@ -21,6 +21,9 @@ export const postgresAppendEventsMax = 250_000
 export const callPartsMax = 1000
 export const callBytesMax: number = 2 * 1024 * 1024
 
+/** The calls of a transaction that appends share one turn of the lock, as those of a process do. */
+export const transactionCallsMax: number = callPartsMax
+
 /** A reader holds one page at a time. A page ends with the event that reaches the number of bytes. */
 export const pageEventsMax = 1000
 export const pageBytesMax: number = 1024 * 1024

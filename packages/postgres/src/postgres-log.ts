@@ -43,6 +43,8 @@ import { historyOf } from './read/history.js'
 import { describeTopic, histogramOf, listTopics } from './read/topics.js'
 import { listProjections } from './reports/projection-list.js'
 import { listWaiting, runWaiting } from './schedule/waiting-events.js'
+import type { PostgresTransaction } from './transaction/adapters.js'
+import { TransactionLog } from './transaction/transaction-log.js'
 
 const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<PostgresLogEventMap>
 
@@ -105,6 +107,20 @@ export class PostgresLog extends TypedEventEmitter {
 
   async unschedule(topic: string, key: string): Promise<void> {
     await this.append(topic, [], { unschedule: [{ key }] })
+  }
+
+  /**
+   * Appends and schedules in an open transaction of the application, so that its rows and its events are stored
+   * together, or not at all. A call rejects with GOETHE_INVALID_ARGUMENT if there is no transaction, as for a pool.
+   *
+   * @example
+   * await client.query('begin')
+   * const { receipt } = await log.within(client).append('orders', event, { expect: 4 })
+   * await client.query('commit')
+   * await receipt()
+   */
+  within(transaction: PostgresTransaction): TransactionLog {
+    return new TransactionLog(this.#open, transaction)
   }
 
   async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {

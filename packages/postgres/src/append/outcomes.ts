@@ -35,7 +35,8 @@ export type Outcome =
     }
   | { readonly part: number; readonly deleted: true }
 
-const nowhere: Place = ['0', 0, 0]
+/** The place of a part without events. */
+export const nowhere: Place = ['0', 0, 0]
 
 export function resultOf(
   parts: readonly AppendPart[],

@@ -17,6 +17,8 @@ const refusals: readonly [start: string, code: GoetheErrorCode, advice: string][
   ['2D000', 'GOETHE_INVALID_STORE', 'The pool gave the log a connection with an open transaction'],
   ['25P02', 'GOETHE_INVALID_STORE', 'The pool gave the log a connection with an open transaction'],
   ['GT002', 'GOETHE_INVALID_ARGUMENT', 'Use that level, or schedule the event with delayMs: 0'],
+  ['GT004', 'GOETHE_INVALID_ARGUMENT', "Pass within() an open transaction in the log's database"],
+  ['GT005', 'GOETHE_LIMIT', 'Put several events into one call, or use several transactions'],
   ['54', 'GOETHE_LIMIT', 'Send less in one call'],
   ['XX001', 'GOETHE_CORRUPT', 'The database is damaged; restore it from a backup'],
   ['XX002', 'GOETHE_CORRUPT', 'An index of the database is damaged; rebuild it with REINDEX'],

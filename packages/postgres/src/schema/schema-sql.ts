@@ -10,6 +10,7 @@ import read from '../../sql/read.sql'
 import search from '../../sql/search.sql'
 import tidy from '../../sql/tidy.sql'
 import topics from '../../sql/topics.sql'
+import transactions from '../../sql/transactions.sql'
 import views from '../../sql/views.sql'
 import waiting from '../../sql/waiting.sql'
 import { checkSchemaName, inSchema } from '../database/schema-name.js'
@@ -29,6 +30,7 @@ const files = [
   waiting,
   due,
   projections,
+  transactions,
   // Upkeep and the views come last.
   tidy,
   views,

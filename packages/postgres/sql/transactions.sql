@@ -1,0 +1,153 @@
+-- Appends and schedules in a transaction of the application.
+--
+-- A call only stages its request, in a row that no other transaction sees. So a transaction that stalls holds no lock
+-- of ours, and a rollback, also to a savepoint, takes the request with it. At COMMIT, a deferred trigger joins the
+-- requests of the transaction, and makes one call of `write`. That takes the log's lock before it touches a waiting
+-- event, as every append does. If the transaction only schedules, the trigger does not take that lock.
+--
+-- The trigger stores the outcome of each call in `calls`, where the process finds its receipt. If the log refuses one
+-- call, the COMMIT fails, and the error has all that the process needs to explain it.
+
+-- No row outlives its transaction, so the table needs no write-ahead log.
+create unlogged table goethe.staged (
+  xid xid8 default pg_current_xact_id(),
+  number bigint generated always as identity,
+  call text collate "C" not null,
+  -- The request of `write` for one append, with { needsLock, terms, limits }. See `stage`.
+  request jsonb not null,
+  payloads bytea not null,
+  statement text default current_query(),
+  is_queued boolean not null default false,
+  primary key (xid, number)
+);
+
+-- Stages one append, and answers { xid, at, isUntidy }. `needsLock` is false if it only changes waiting events.
+-- `terms` goes into the error if the log refuses the append.
+--
+-- This reads no row of `staged`, because serializable transactions would then conflict with each other.
+create function goethe.stage(this_call text, request jsonb, payloads bytea) returns jsonb language plpgsql as $$
+begin
+  if (select id from goethe.log) <> (request->>'logId')::uuid then
+    raise 'The transaction belongs to a database with another log' using errcode = 'GT004';
+  end if;
+  if (request->'needsLock')::boolean then perform goethe.check_isolation(); end if;
+  insert into goethe.staged (call, request, payloads) values (this_call, request, payloads);
+  return jsonb_build_object('xid', pg_current_xact_id()::text, 'at', clock_timestamp(), 'isUntidy', goethe.is_untidy());
+end $$;
+
+-- Deferred triggers run in the order of their causes. This one puts `write_staged` at the end of that queue, so that
+-- no deferred constraint of the application waits for a row while the log is locked. It also keeps
+-- SET CONSTRAINTS ALL IMMEDIATE from taking the lock early.
+create function goethe.queue_staged() returns trigger language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+begin
+  set constraints goethe.write_staged deferred;
+  update goethe.staged set is_queued = true where xid = new.xid and number = new.number;
+  return null;
+end $$;
+
+-- Joins the staged requests of this transaction to one request of `write`, and checks its size.
+create function goethe.join_staged(out request jsonb, out payloads bytea) language plpgsql as $$
+declare
+  limits jsonb;
+  call_count int;
+  event_count bigint;
+begin
+  with own as (
+    select s.number, s.request, s.payloads,
+      sum(length(s.payloads)) over (order by s.number) - length(s.payloads) as shift
+    from goethe.staged s where s.xid = pg_current_xact_id())
+  select (select own.request from own order by number desc limit 1) || jsonb_build_object(
+      'needsLock', bool_or((own.request->'needsLock')::boolean),
+      'counts', jsonb_agg(own.request->'counts'->0 order by number),
+      'parts', (select jsonb_agg(part || jsonb_build_object('shift', shift + (part->'shift')::int) order by number, n)
+        from own, jsonb_array_elements(own.request->'parts') with ordinality as list (part, n))),
+    string_agg(own.payloads, '' order by number), count(*)
+  into request, payloads, call_count from own;
+
+  if not (request->'needsLock')::boolean then return; end if;
+  limits := request->'limits';
+  event_count := (select sum(jsonb_array_length(part->'events')) from jsonb_array_elements(request->'parts') part);
+  if call_count > (limits->'calls')::int or event_count > (limits->'events')::int
+    or length(payloads) > (limits->'bytes')::int then
+    raise 'A transaction that appends can have at most % calls, % events and % bytes, but this one has %, % and %',
+      limits->'calls', limits->'events', limits->'bytes', call_count, event_count, length(payloads)
+      using errcode = 'GT005';
+  end if;
+end $$;
+
+-- Runs for each staged row. The first run writes them all.
+create function goethe.write_staged() returns trigger language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  joined record;
+  own record;
+  outcomes jsonb;
+  outcome jsonb;
+  n int := 0;
+begin
+  perform from goethe.staged where xid = new.xid and number = new.number;
+  if not found then return null; end if;
+  -- Without BEGIN, the statement that has staged the row commits it too. A driver's Sync message has no statement.
+  if coalesce(current_query() = new.statement, true) then
+    raise 'The client is not in a transaction' using errcode = 'GT004';
+  end if;
+
+  joined := goethe.join_staged();
+  perform goethe.commit_durably();
+  if (joined.request->'needsLock')::boolean then
+    outcomes := goethe.write(new.call || ' and others', joined.request, joined.payloads);
+    perform goethe.mark();
+  else
+    perform goethe.write_waiting(joined.request, joined.payloads);
+  end if;
+
+  for own in select call, request->'terms' as terms from goethe.staged where xid = new.xid order by number loop
+    outcome := outcomes->n;
+    n := n + 1;
+    -- A repeated append fails too, because its transaction would repeat the application's other changes.
+    if not outcome ? 'stored' then
+      raise 'The log refused an append of this transaction' using errcode = 'GT001',
+        detail = jsonb_build_object('outcome', outcome, 'terms', own.terms),
+        hint = 'Pass this error to errorOfCommit() to get the reason.';
+    end if;
+    insert into goethe.calls values (own.call, coalesce(outcome, '{}'));
+  end loop;
+  delete from goethe.staged where xid = new.xid;
+  return null;
+end $$;
+
+create constraint trigger queue_staged after insert on goethe.staged deferrable initially deferred
+  for each row execute function goethe.queue_staged();
+create constraint trigger write_staged after update on goethe.staged deferrable initially deferred
+  for each row execute function goethe.write_staged();
+-- Otherwise a session with `session_replication_role = replica` would commit without its events.
+alter table goethe.staged enable always trigger queue_staged, enable always trigger write_staged;
+
+-- Answers { state, outcome } for the { call } that the transaction { xid } has staged { at } a time. The function is
+-- stable, so it sees the transaction's end and its row in `calls` in one snapshot.
+create function goethe.staged_outcome(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  xid xid8 := request->>'xid';
+  outcome jsonb := (select answer from goethe.calls where call = request->>'call');
+  status text;
+begin
+  if outcome is not null then
+    -- PostgreSQL lets only one commit with a notification run at a time, so the application's commit sends none.
+    if request ? 'notify' then perform pg_notify(request->>'notify', ''); end if;
+    return jsonb_build_object('state', 'committed', 'outcome', outcome);
+  end if;
+  begin
+    status := pg_xact_status(xid);
+  exception when invalid_parameter_value then
+    -- The id is in the future: a crash or a failover has taken the transaction with it.
+    status := 'aborted';
+  end;
+  return jsonb_build_object('state', case
+    when status = 'aborted' then 'rolledBack'
+    when not pg_visible_in_snapshot(xid, pg_current_snapshot()) then 'open'
+    when (request->>'at')::timestamptz < clock_timestamp() - (request->>'answerMs')::int * interval '1 millisecond'
+      then 'forgotten'
+    else 'undone' end);
+end $$;

@@ -1,0 +1,94 @@
+/** Turns the errors that transactions.sql raises in the application's transaction into those of the log. */
+import { type AppendPart, GoetheError, isGoetheError } from '@goethe/core/engine'
+import { type Outcome, resultOf } from '../append/outcomes.js'
+import { refusalOf, sqlStateOf } from '../database/failures.js'
+
+/** The properties in which libraries keep the error of their driver. */
+const wrappers = ['cause', 'meta', 'driverAdapterError', 'driverError', 'original']
+const wrappersMax = 8
+
+/** The SQLSTATEs of staging that the log can explain. The application's library handles the others, such as a deadlock. */
+const explained = /^(GT...|42501|25006|53100)$/
+
+/**
+ * Explains why a COMMIT has failed. If the log has refused an append of the transaction, this returns the error
+ * with which `log.append` would have rejected, such as GOETHE_CONFLICT. It also finds that refusal inside the error of
+ * an ORM. It returns any other error as it is.
+ *
+ * @example
+ * await client.query('commit').catch((error) => { throw errorOfCommit(error) })
+ */
+export function errorOfCommit(error: unknown): unknown {
+  const raised = raisedIn(error)
+  if (raised?.code === 'GT005') return refusalOf(raised, true)
+  if (raised?.code !== 'GT001' || raised.detail === undefined) return error
+  const { outcome, terms } = JSON.parse(raised.detail) as { outcome: Outcome; terms: string }
+  const parts = partsOf(terms)
+  const result = resultOf(parts, outcome, 'fsync')
+  const { code, message, details } = Array.isArray(result) ? repetition(parts[0]!) : result
+  return new GoetheError(code, message, { details, cause: error })
+}
+
+/** The error for a statement that has failed before COMMIT. */
+export function errorOfStaging(error: unknown): unknown {
+  const raised = raisedIn(error)
+  if (raised === undefined) return error
+  if (explained.test(raised.code)) return refusalOf(raised, true)
+  if (raised.code !== '3F000') return error
+  const message = "The database of the transaction does not have the log's schema"
+  return new GoetheError('GOETHE_INVALID_ARGUMENT', message, { cause: raised })
+}
+
+/**
+ * What `resultOf` needs to explain a refusal. It travels with the request and comes back in the error, so the process
+ * keeps nothing. PostgreSQL logs errors, so it has no content of an event.
+ */
+export function termsOf(parts: readonly AppendPart[]): string {
+  const terms = parts.map(({ topic, expect, unless, time, producer, key, idempotency }) => ({
+    topic,
+    expect,
+    unless: unless && { after: unless.after },
+    time,
+    producer,
+    key: key && { shape: key.shape, digest: key.digest },
+    idempotency: idempotency && { idempotencyKey: idempotency.idempotencyKey },
+  }))
+  return JSON.stringify(terms, (_name, value: unknown) =>
+    typeof value === 'bigint' ? { bigint: String(value) } : value,
+  )
+}
+
+function partsOf(terms: string): AppendPart[] {
+  const parts = JSON.parse(terms, (_name, value: { bigint?: string } | null) =>
+    value?.bigint === undefined ? value : BigInt(value.bigint),
+  ) as AppendPart[]
+  // Without a payload, a part with a key would pass for a look-up.
+  return parts.map((part) => ({ ...part, payloads: [new Uint8Array()] }))
+}
+
+/** `log.append` would give the first receipt, but this transaction must not commit its other changes again. */
+function repetition({ topic, idempotency }: AppendPart): GoetheError {
+  const name = idempotency === undefined ? 'sequence of its producer' : 'idempotency key'
+  return new GoetheError(
+    'GOETHE_CONFLICT',
+    `An earlier append to topic '${topic}' has used this ${name}, so PostgreSQL rolled the transaction back`,
+    { details: { topic, ...idempotency } },
+  )
+}
+
+interface Raised extends Error {
+  readonly code: string
+  readonly detail?: string | undefined
+}
+
+/** Finds the error of PostgreSQL in an error or in those that it wraps. */
+function raisedIn(error: unknown, depth = 0): Raised | undefined {
+  if (typeof error !== 'object' || error === null || isGoetheError(error)) return undefined
+  if (sqlStateOf(error) !== undefined) return error as Raised
+  if (depth === wrappersMax) return undefined
+  for (const name of wrappers) {
+    const raised = raisedIn(Reflect.get(error, name), depth + 1)
+    if (raised !== undefined) return raised
+  }
+  return undefined
+}

@@ -1,0 +1,67 @@
+/** Asks the database what has become of a staged call. That also settles a COMMIT whose answer was lost. */
+import { GoetheError, isGoetheError } from '@goethe/core/engine'
+import type { Outcome } from '../append/outcomes.js'
+import { type LogContext, channelOf } from '../context.js'
+import { answerKeptMs } from '../limits.js'
+
+/** Identifies a staged call; see `staged_outcome` in transactions.sql. */
+export interface StagedCall {
+  readonly call: string
+  readonly xid: string
+  readonly at: string
+}
+
+/** The outcome is empty if the transaction has only changed waiting events. */
+type Stored = Partial<Extract<Outcome, { stored: unknown }>>
+
+type Answer =
+  | { readonly state: 'committed'; readonly outcome: Stored }
+  | { readonly state: 'open' | 'rolledBack' | 'undone' | 'forgotten' }
+
+const advice = 'Await receipt() after COMMIT, and after the connection has gone back to its pool'
+
+/** Waits for the end of the transaction until the log's deadline. It holds no connection between two questions. */
+export async function outcomeOf(context: LogContext, staged: StagedCall): Promise<Stored> {
+  const { database, options } = context
+  const endMs = performance.now() + database.deadlineMs
+  for (let pauseMs = 1; ; pauseMs = Math.min(2 * pauseMs, options.pollIntervalMs)) {
+    const answer = await ask(context, staged)
+    if (answer.state === 'committed') return answer.outcome
+    if (answer.state !== 'open') throw errorOf(answer.state)
+    if (performance.now() >= endMs) {
+      const message = `The transaction is still open after ${database.deadlineMs} ms. ${advice}`
+      throw new GoetheError('GOETHE_OUTCOME_UNKNOWN', message)
+    }
+    await database.pause(Math.min(pauseMs, endMs - performance.now()))
+  }
+}
+
+async function ask(
+  { database, facts, lifecycle, options }: LogContext,
+  staged: StagedCall,
+): Promise<Answer> {
+  lifecycle.assertOpen()
+  const notify = options.listen === undefined ? undefined : channelOf(facts)
+  try {
+    return await database.ask('staged_outcome', { notify, answerMs: answerKeptMs, ...staged })
+  } catch (cause) {
+    if (!isGoetheError(cause, 'GOETHE_UNAVAILABLE')) throw cause
+    // That code would say that the append has had no effect.
+    const message = `The log could not ask whether the transaction has committed. ${advice}. ${cause.message}`
+    throw new GoetheError('GOETHE_OUTCOME_UNKNOWN', message, { cause })
+  }
+}
+
+function errorOf(state: 'rolledBack' | 'undone' | 'forgotten'): GoetheError {
+  if (state === 'forgotten') {
+    return new GoetheError(
+      'GOETHE_OUTCOME_UNKNOWN',
+      `The transaction has ended, but the log keeps a receipt for only ${answerKeptMs / 60_000} minutes`,
+    )
+  }
+  const cause =
+    state === 'undone'
+      ? 'A rollback to a savepoint, or a crash of the database, has undone this call'
+      : 'The transaction was rolled back'
+  return new GoetheError('GOETHE_ABORTED', `${cause}, so the call had no effect on the log`)
+}

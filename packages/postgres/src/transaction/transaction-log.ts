@@ -1,0 +1,167 @@
+/** The methods of `log.within(transaction)`. Each one stages its request; transactions.sql tells what follows. */
+import {
+  type AbortSignalLike,
+  type AppendAllOptions,
+  type AppendEntry,
+  type AppendOptions,
+  type AppendPart,
+  ArgumentError,
+  type NewEvent,
+  type Payload,
+  type Receipt,
+  type ScheduleOptions,
+  abortedError,
+  optionsToSchedule,
+} from '@goethe/core/engine'
+import { type CheckedAppend, checkAll, checkOne } from '../append/append-check.js'
+import { nowhere, resultOf } from '../append/outcomes.js'
+import { isKeyLookUp, writeRequestOf } from '../append/write-request.js'
+import type { LogContext } from '../context.js'
+import { inSchema } from '../database/schema-name.js'
+import { postgresAppendBytesMax, postgresAppendEventsMax, transactionCallsMax } from '../limits.js'
+import { hasCron } from '../schedule/changes.js'
+import type { DueEvents } from '../schedule/due-events.js'
+import type { Tidying } from '../upkeep.js'
+import { type Ask, type PostgresTransaction, askIn } from './adapters.js'
+import { errorOfStaging, termsOf } from './commit-errors.js'
+import { type StagedCall, outcomeOf } from './staged-outcome.js'
+
+/** A call that takes effect when its transaction commits. */
+export interface Staged<Result> {
+  /**
+   * Waits for the end of the transaction, and resolves if the call has taken effect, even if the answer to COMMIT was
+   * lost. It also wakes the readers of this process. Call it after COMMIT, because it needs a connection of the log's
+   * pool. Rejects with GOETHE_ABORTED after a rollback. Rejects with GOETHE_OUTCOME_UNKNOWN if it has no answer
+   * until `deadlineMs`; you can then call it again.
+   */
+  readonly receipt: () => Promise<Result>
+}
+
+interface Parts {
+  readonly context: LogContext
+  readonly tidying: Tidying
+  readonly dueEvents: DueEvents
+}
+
+const limits = {
+  calls: transactionCallsMax,
+  events: postgresAppendEventsMax,
+  bytes: postgresAppendBytesMax,
+}
+
+/**
+ * Appends and schedules in a transaction of the application. The calls take effect in their order when it commits, and
+ * hold no lock before. Each call resolves once the transaction has it; await that before COMMIT.
+ */
+export class TransactionLog {
+  readonly #parts: Parts
+  readonly #ask: Ask
+
+  /** @internal */
+  constructor(parts: Parts, transaction: PostgresTransaction) {
+    this.#parts = parts
+    this.#ask = askIn(transaction)
+  }
+
+  /**
+   * As `append` of the log. The transaction must have the isolation level READ COMMITTED. A condition that does not
+   * hold at COMMIT makes it fail, and so does an idempotency key that was used; see `errorOfCommit`.
+   */
+  async append(
+    topic: string,
+    payloads: Payload | NewEvent | readonly (Payload | NewEvent)[],
+    options?: AppendOptions,
+  ): Promise<Staged<Receipt>> {
+    const checked = checkOne(topic, payloads, options, this.#parts.context.options.eventBytesMax)
+    const { receipt } = await this.#stage(checked, options?.signal)
+    return { receipt: async () => (await receipt())[0]! }
+  }
+
+  /** As `appendAll` of the log, with the rules of `append`. */
+  async appendAll(
+    entries: readonly AppendEntry[],
+    options?: AppendAllOptions,
+  ): Promise<Staged<Receipt[]>> {
+    const checked = checkAll(entries, options, this.#parts.context.options.eventBytesMax)
+    return await this.#stage(checked, options?.signal)
+  }
+
+  /** As `schedule` of the log. It works at any isolation level, and its COMMIT does not wait for appends. */
+  async schedule(
+    topic: string,
+    event: Payload | NewEvent,
+    options: ScheduleOptions,
+  ): Promise<Staged<void>> {
+    return withoutResult(await this.append(topic, [], optionsToSchedule(event, options)))
+  }
+
+  /** As `unschedule` of the log. Until COMMIT, the log may still append the event. */
+  async unschedule(topic: string, key: string): Promise<Staged<void>> {
+    return withoutResult(await this.append(topic, [], { unschedule: [{ key }] }))
+  }
+
+  async #stage(
+    append: CheckedAppend,
+    signal: AbortSignalLike | undefined,
+  ): Promise<Staged<Receipt[]>> {
+    const { context, tidying, dueEvents } = this.#parts
+    const { database, facts, lifecycle } = context
+    const { parts } = append
+    lifecycle.assertOpen()
+    if (signal?.aborted) throw abortedError(signal)
+    if (isKeyLookUp(parts)) {
+      throw new ArgumentError('A transaction cannot look up an idempotency key; use log.append()')
+    }
+    const nowMs = hasCron([append])
+      ? await this.#call<number>('time_ms($1::text::jsonb)', [database.textOf({})])
+      : undefined
+    const { request, payloads } = writeRequestOf([append], nowMs)
+    const own = { logId: facts.id, needsLock: parts.some(needsLock), terms: termsOf(parts), limits }
+    const call = database.newCall()
+    // The casts through text keep a library from encoding the JSON a second time.
+    const { xid, at, isUntidy } = await this.#call<StagedCall & { isUntidy: boolean }>(
+      'stage($1, $2::text::jsonb, $3)',
+      [call, database.textOf({ ...own, ...request }), payloads],
+    )
+    // A process that never asks for a receipt must do these too.
+    if (isUntidy && !lifecycle.isClosed) void tidying.run()
+    if (parts.some(schedules)) dueEvents.expect()
+
+    let receipts: Receipt[] | undefined
+    return { receipt: async () => (receipts ??= await this.#receipts(parts, { call, xid, at })) }
+  }
+
+  async #receipts(parts: readonly AppendPart[], staged: StagedCall): Promise<Receipt[]> {
+    const { context, dueEvents } = this.#parts
+    const { stored = parts.map(() => nowhere) } = await outcomeOf(context, staged)
+    context.watcher.poke()
+    if (parts.some(schedules)) void dueEvents.settle()
+    return resultOf(parts, { stored }, context.facts.durability) as Receipt[]
+  }
+
+  /** Calls a function of the log in the transaction. It never uses the log's pool, which may have no free connection. */
+  async #call<Answer>(call: string, values: unknown[]): Promise<Answer> {
+    const text = inSchema(
+      `select goethe.${call}::text as answer`,
+      this.#parts.context.database.schema,
+    )
+    try {
+      return JSON.parse(await this.#ask(text, values)) as Answer
+    } catch (error) {
+      throw errorOfStaging(error)
+    }
+  }
+}
+
+/** False for a part that only changes waiting events. */
+function needsLock({ payloads, expect, unless, producer, time }: AppendPart): boolean {
+  return payloads.length > 0 || (expect ?? unless ?? producer ?? time) !== undefined
+}
+
+function schedules({ changes }: AppendPart): boolean {
+  return changes !== undefined && changes.added.length > 0
+}
+
+function withoutResult({ receipt }: Staged<unknown>): Staged<void> {
+  return { receipt: async () => void (await receipt()) }
+}
