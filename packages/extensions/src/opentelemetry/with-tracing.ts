@@ -1,15 +1,21 @@
 import type { AppendEntry, BasicLogApi, NewEvent, Payload } from '@goethe/core'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
+import { type Appends, replacedAppends } from '../with-appends.js'
 import { withMembers } from '../with-members.js'
 import { inSpan } from './in-span.js'
 import { withTraceContext } from './trace-context.js'
 
 /**
  * Returns the log with a span for each append. Its events, also scheduled ones, carry the trace context of
- * the span in their metadata, to which `withEventSpan` links. All other methods are those of the log.
+ * the span in their metadata, to which `withEventSpan` links. So do those of `within(transaction)`. All other methods
+ * are those of the log.
  */
 export function withTracing<Log extends BasicLogApi>(log: Log): Log {
-  const methods: Pick<BasicLogApi, 'append' | 'appendAll' | 'schedule'> = {
+  return withMembers<BasicLogApi>(log, replacedAppends(log, tracedAppends)) as Log
+}
+
+function tracedAppends(log: Appends): Appends {
+  return {
     append: (topic, payloads, options) =>
       inAppendSpan([{ topic, payloads }], () =>
         log.append(topic, withTraceContext(payloads), mapScheduled(options, traced)),
@@ -22,7 +28,6 @@ export function withTracing<Log extends BasicLogApi>(log: Log): Log {
       return inAppendSpan(entries, () => log.appendAll(entries.map(withContext), options))
     },
   }
-  return withMembers<BasicLogApi>(log, methods) as Log
 }
 
 function inAppendSpan<Result>(

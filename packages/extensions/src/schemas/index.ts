@@ -6,6 +6,7 @@ export type {
   CheckedDelivery,
   CheckedNewEvent,
   CheckedShape,
+  CheckedTransaction,
   EventSchemas,
   SchemaLog,
   SchemaOptions,

@@ -194,17 +194,13 @@ type CheckedConsumer<Consumer extends ConsumerApi, Event> = Omit<
   ): Promise<void>
 }
 
-/** The methods of a log that append or return events, with checks. */
-export interface CheckedMethods<
-  Log extends BasicLogApi,
+type AppendMethod = 'append' | 'appendAll' | 'schedule'
+
+/** The methods of a log or of its transaction that take new events, with checks. */
+export interface CheckedAppends<
   Schemas extends EventSchemas,
-  Strict extends boolean = false,
-  Event = StoredEvent<Schemas, Strict>,
-> extends TypedLog<
-  keyof Schemas & string,
-  Event,
-  NewEvents<Schemas>[keyof Schemas & string],
-  IsClosed<Schemas, Strict>
+  Strict extends boolean,
+  Results extends Record<AppendMethod, unknown>,
 > {
   /**
    * As `append` of the log, but adds the declared tags, and rejects with ArgumentError if an event does not
@@ -214,12 +210,12 @@ export interface CheckedMethods<
     topic: string,
     events: Payloads<Schemas>,
     options?: KnownConditions<Options, AppendOptions, Schemas, Strict>,
-  ): Promise<Receipt>
+  ): Promise<Results['append']>
   /** As `appendAll` of the log, with the tags and checks of `append`. */
   appendAll<const Entry extends AppendEntry = AppendEntry>(
     entries: readonly KnownConditions<Entry, CheckedEntry<Schemas>, Schemas, Strict>[],
     options?: AppendAllOptions,
-  ): Promise<Receipt[]>
+  ): Promise<Results['appendAll']>
   /** As `schedule` of the log, with the tags and checks of `append`. */
   schedule<const Options extends ScheduleOptions = ScheduleOptions>(
     topic: string,
@@ -227,7 +223,24 @@ export interface CheckedMethods<
     options: [Options] extends [never]
       ? Options
       : WithUnless<ScheduleOptions, AllowedTypes<MatchOf<Options>, keyof Schemas & string>>,
-  ): Promise<void>
+  ): Promise<Results['schedule']>
+}
+
+/** The methods of a log that append or return events, with checks. */
+export interface CheckedMethods<
+  Log extends BasicLogApi,
+  Schemas extends EventSchemas,
+  Strict extends boolean = false,
+  Event = StoredEvent<Schemas, Strict>,
+>
+  extends
+    TypedLog<
+      keyof Schemas & string,
+      Event,
+      NewEvents<Schemas>[keyof Schemas & string],
+      IsClosed<Schemas, Strict>
+    >,
+    CheckedAppends<Schemas, Strict, { append: Receipt; appendAll: Receipt[]; schedule: void }> {
   /** As `scheduled` of the log, with checked events. */
   scheduled(
     topics: TopicSelector,
@@ -268,9 +281,35 @@ export interface CheckedMethods<
   ): CheckedConsumer<ReturnType<Log['consumer']>, Matching<Event, Match, keyof Schemas>>
 }
 
+type ResultOf<Method> = Method extends (...args: any[]) => Promise<infer Result> ? Result : never
+
+/** What `within` of a log returns, with checks. */
+export type CheckedTransaction<
+  Original,
+  Schemas extends EventSchemas,
+  Strict extends boolean = false,
+> = Omit<Original, AppendMethod> &
+  CheckedAppends<
+    Schemas,
+    Strict,
+    { [Name in AppendMethod]: ResultOf<Original[Name & keyof Original]> }
+  >
+
+/** Adds nothing to a log without transactions. */
+type CheckedWithin<Log, Schemas extends EventSchemas, Strict extends boolean> = Log extends {
+  within(transaction: infer Transaction): infer Original
+}
+  ? {
+      /** As `within` of the log, with the tags and checks of `append`. */
+      within(transaction: Transaction): CheckedTransaction<Original, Schemas, Strict>
+    }
+  : unknown
+
 /** A log whose events are checked, with all other methods of the log. */
 export type SchemaLog<
   Log extends BasicLogApi,
   Schemas extends EventSchemas,
   Strict extends boolean = false,
-> = Omit<Log, keyof CheckedMethods<Log, Schemas>> & CheckedMethods<Log, Schemas, Strict>
+> = Omit<Log, keyof CheckedMethods<Log, Schemas> | 'within'> &
+  CheckedMethods<Log, Schemas, Strict> &
+  CheckedWithin<Log, Schemas, Strict>

@@ -9,20 +9,15 @@ import {
 } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
 import { checkAwaited } from '@goethe/core/internal'
-import { type NewEvents, mapEvents } from '../new-events.js'
+import { mapEvents } from '../new-events.js'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
+import { type Appends, replacedAppends } from '../with-appends.js'
 import { withMembers } from '../with-members.js'
 import { CheckedEvent } from './checked-event.js'
 import { checkedNewEvent } from './checked-new-event.js'
 import { EventSchema, type SchemaDefinition } from './event-schema.js'
 import { mappedIterator, mappedReader } from './mapped-reader.js'
-import type {
-  CheckedMethods,
-  EventSchemas,
-  SchemaLog,
-  SchemaOptions,
-  WithTypedTags,
-} from './schema-log.js'
+import type { EventSchemas, SchemaLog, SchemaOptions, WithTypedTags } from './schema-log.js'
 import type { CheckedData, StoredForm } from './stored-form.js'
 import { StoredInput } from './stored-input.js'
 import { storedOutput } from './stored-output.js'
@@ -30,8 +25,8 @@ import { withGivenContent } from './given-content.js'
 
 /**
  * Returns the log with checks: it appends only events that match the schema of their type, and
- * gives them their defaults and their declared tags. Readers get the output of that schema as `data`. All other methods
- * are those of the log, which can still be used without checks.
+ * gives them their defaults and their declared tags. Readers get the output of that schema as `data`. It also
+ * checks the events of `within(transaction)`. All other methods are those of the log, which can still be used without checks.
  */
 export function withSchemas<
   Log extends BasicLogApi,
@@ -58,26 +53,14 @@ export function withSchemas<
     exact ? storedOutput(data) : input.formOf(data)
   const checkedOne = (event: Payload | NewEvent): Payload | NewEvent =>
     checkedNewEvent(schemas, formOf, event)
-  const checkedNew = (events: NewEvents): NewEvents => mapEvents(events, checkedOne)
   const checked = (event: LogEvent): LogEvent => {
     if (strict && event.redacted !== undefined) return event
     const schema = schemas.get(event.type ?? '')
     return schema ? new CheckedEvent(event, schema) : event
   }
 
-  const methods: Pick<BasicLogApi, keyof BasicLogApi & keyof CheckedMethods<Log, Schemas>> = {
-    async append(topic, events, options) {
-      const [payloads, own] = [checkedNew(events), mapScheduled(options, checkedOne)]
-      if (own?.idempotencyKey === undefined) return log.append(topic, payloads, own)
-      const given = {
-        topic,
-        payloads: events,
-        schedule: options!.schedule,
-        unschedule: own.unschedule,
-      }
-      return log.append(topic, payloads, withGivenContent(own, [given]))
-    },
-    schedule: async (topic, event, options) => log.schedule(topic, checkedOne(event), options),
+  const methods: Partial<BasicLogApi> = {
+    ...replacedAppends(log, (original) => checkedAppends(original, checkedOne)),
     async scheduled(topics, options) {
       return (await log.scheduled(topics, options)).map((waiting) => {
         const event = checked(
@@ -89,11 +72,6 @@ export function withSchemas<
           },
         })
       })
-    },
-    async appendAll(entries, options) {
-      const checkedEntries = entries.map((entry) => mapEntry(entry, checkedOne))
-      if (options?.idempotencyKey === undefined) return log.appendAll(checkedEntries, options)
-      return log.appendAll(checkedEntries, withGivenContent(options, entries))
     },
     read: (topics, options) =>
       mappedReader(log.read(topics, options), checked) as EventReader<never>,
@@ -125,4 +103,29 @@ export function withSchemas<
     },
   }
   return withMembers<BasicLogApi>(log, methods) as unknown as SchemaLog<Log, Schemas, Strict>
+}
+
+function checkedAppends(
+  log: Appends,
+  checkedOne: (event: Payload | NewEvent) => Payload | NewEvent,
+): Appends {
+  return {
+    async append(topic, events, options) {
+      const [payloads, own] = [mapEvents(events, checkedOne), mapScheduled(options, checkedOne)]
+      if (own?.idempotencyKey === undefined) return log.append(topic, payloads, own)
+      const given = {
+        topic,
+        payloads: events,
+        schedule: options!.schedule,
+        unschedule: own.unschedule,
+      }
+      return log.append(topic, payloads, withGivenContent(own, [given]))
+    },
+    schedule: async (topic, event, options) => log.schedule(topic, checkedOne(event), options),
+    async appendAll(entries, options) {
+      const checkedEntries = entries.map((entry) => mapEntry(entry, checkedOne))
+      if (options?.idempotencyKey === undefined) return log.appendAll(checkedEntries, options)
+      return log.appendAll(checkedEntries, withGivenContent(options, entries))
+    },
+  }
 }
