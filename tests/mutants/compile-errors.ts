@@ -21,6 +21,8 @@ export async function compileErrors(
       errors.set(mutant, (error as Error).message)
       continue
     }
+    // Only PostgreSQL can check SQL.
+    if (mutant.file.endsWith('.sql')) continue
     const round = rounds.find((others) => others.every(({ file }) => file !== mutant.file))
     if (round === undefined) rounds.push([mutant])
     else round.push(mutant)
