@@ -43,3 +43,21 @@ export const dueFirstLookMs = 1000
  * connection after ten seconds. More frequent looks would keep it open, and with it the process.
  */
 export const dueLookMsMax = 15_000
+
+/** One call of a consumer reads, leases or clears at most so many events, so that its other instances get their turn. */
+export const consumerStepsMax = 1000
+
+/** An instance without work calls this often to show that it lives. It counts as gone after three missed calls. */
+export const instanceCallMs = 10_000
+export const instanceSilenceMs: number = 3 * instanceCallMs
+
+/** A waiting consumer looks at its cursor this often, even if the log's poll has seen no change. */
+export const cursorCheckMs = 1000
+
+/**
+ * Once a program has asked for a few events in a row, its instance leases ahead what the program will take within
+ * `aheadMs`. It gives them back to the other instances if the program has not taken them within `aheadKeptMs`.
+ */
+export const aheadStreakMin = 8
+export const aheadMs = 100
+export const aheadKeptMs = 250

@@ -1,6 +1,7 @@
 /** Puts the parts of a log together. */
 import type { GoetheError } from '@goethe/core/engine'
 import { AppendQueue } from './append/append-queue.js'
+import { Consumers } from './consumer/consumers.js'
 import { type LogContext, type LogFacts, channelOf } from './context.js'
 import type { Database } from './database/database.js'
 import { Lifecycle } from './lifecycle.js'
@@ -20,6 +21,7 @@ export class LogParts {
   readonly reports: ProjectionReports
   readonly appends: AppendQueue
   readonly readers: Readers
+  readonly consumers: Consumers
 
   constructor(database: Database, facts: LogFacts, options: CheckedOptions, emit: Emit) {
     const onDue = (dueInMs: number): void => this.dueEvents.note(dueInMs)
@@ -30,6 +32,7 @@ export class LogParts {
     this.reports = new ProjectionReports(context)
     this.appends = new AppendQueue(context, { onUntidy: () => void this.tidying.run(), onDue })
     this.readers = new Readers(context)
+    this.consumers = new Consumers(context, this.readers, () => this.dueEvents.settle())
   }
 
   /** Does once what a long-running process does in the background. */

@@ -5,6 +5,15 @@ import type {
   AppendEntry,
   AppendOptions,
   ConsistencyOptions,
+  ConsumerApi,
+  ConsumerDescription,
+  ConsumerOptions,
+  CursorApi,
+  CursorDescription,
+  CursorOptions,
+  CursorsOptions,
+  DeadLetterAction,
+  DescribeConsumerOptions,
   Durability,
   EventOf,
   EventReader,
@@ -22,6 +31,8 @@ import type {
   ReadOptions,
   ReadTopics,
   Receipt,
+  ReplayOptions,
+  ReplayResult,
   ReportOptions,
   RunOutcome,
   ScheduleOptions,
@@ -34,7 +45,10 @@ import type {
 } from '@goethe/core/engine'
 import { optionsToSchedule, withJson } from '@goethe/core/engine'
 import { checkAll, checkOne } from './append/append-check.js'
+import { replayDeadLetters, settleDeadLetter } from './consumer/dead-letters.js'
+import { describeConsumer } from './consumer/description.js'
 import type { LogContext, LogFacts } from './context.js'
+import { listCursors } from './cursor/cursor-list.js'
 import type { Database } from './database/database.js'
 import type { Emit, PostgresLogEventMap } from './log-events.js'
 import { LogParts } from './log-parts.js'
@@ -152,6 +166,36 @@ export class PostgresLog extends TypedEventEmitter {
     options: SeekOptions = {},
   ): Promise<LogEvent | undefined> {
     return await this.#open.readers.seek(topic, position, options)
+  }
+
+  cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): CursorApi {
+    return this.#open.consumers.cursor(topics, consumer, options)
+  }
+
+  async cursors(options?: CursorsOptions): Promise<CursorDescription[]> {
+    return await listCursors(this.#context.database, options)
+  }
+
+  consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ConsumerApi {
+    return this.#open.consumers.consumer(topics, consumer, options)
+  }
+
+  async describeConsumer(
+    topics: ReadTopics,
+    consumer: string,
+    options?: DescribeConsumerOptions,
+  ): Promise<ConsumerDescription> {
+    return await describeConsumer(this.#context.database, topics, consumer, options)
+  }
+
+  async replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult> {
+    const { context, readers } = this.#open
+    return await replayDeadLetters(context, readers, topic, options)
+  }
+
+  async settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean> {
+    const { context, readers } = this.#open
+    return await settleDeadLetter(context, readers, topic, id, action)
   }
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {

@@ -107,6 +107,17 @@ export class Readers {
     return next.id - id <= id - previous.id ? next : previous
   }
 
+  /** The event of a topic with exactly this id. */
+  async find(topic: string, id: bigint): Promise<LogEvent | undefined> {
+    const event = await this.#neighbour(topic, id, false)
+    return event?.id === id ? event : undefined
+  }
+
+  /** Grows with each `noteErasure`. */
+  get erasures(): number {
+    return this.#context.erasures.count
+  }
+
   /** Makes the running reads of this process fetch again what they hold. Call it after a redaction or a deletion. */
   noteErasure(): void {
     this.#context.erasures.count++

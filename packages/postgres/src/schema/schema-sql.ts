@@ -1,9 +1,18 @@
 /** The SQL that creates a log. */
 import { checkOptions } from '@goethe/core/engine'
 import append from '../../sql/append.sql'
+import consume from '../../sql/consume.sql'
+import cursorReports from '../../sql/cursor-reports.sql'
+import cursors from '../../sql/cursors.sql'
+import deadLetters from '../../sql/dead-letters.sql'
+import deliveries from '../../sql/deliveries.sql'
 import due from '../../sql/due.sql'
 import events from '../../sql/events.sql'
 import history from '../../sql/history.sql'
+import holds from '../../sql/holds.sql'
+import idle from '../../sql/idle.sql'
+import inheritance from '../../sql/inheritance.sql'
+import instances from '../../sql/instances.sql'
 import log from '../../sql/log.sql'
 import projections from '../../sql/projections.sql'
 import read from '../../sql/read.sql'
@@ -27,6 +36,15 @@ const files = [
   append,
   read,
   topics,
+  cursors,
+  deliveries,
+  instances,
+  inheritance,
+  deadLetters,
+  consume,
+  idle,
+  holds,
+  cursorReports,
   waiting,
   due,
   projections,

@@ -1,0 +1,272 @@
+-- The one call of a working instance. It stores the instance's acks, nacks and extensions, and leases its next events.
+-- The instances of a consumer take turns by the row of its cursor.
+--
+-- An instance sends one call at a time, and numbers them. After a lost answer it sends the same call again. The
+-- repetition changes nothing, and gets the stored outcome and the same leases.
+--
+-- A lease that the program waits for begins an attempt, so an event that crashes its program uses up its attempts.
+-- A fast program also gets leases ahead. They begin no attempt until a later call says so, and therefore a crash
+-- costs them none. A last attempt is never leased ahead, and neither is an event that a crash has interrupted.
+
+-- The end or the extension of a lease.
+create type goethe.settlement as (
+  id bigint,
+  lease text collate "C",
+  -- 'ack', 'bury', 'return' or 'extend'.
+  action text,
+  -- The attempts that have begun, including this one if the program has got the event.
+  attempts int,
+  -- For 'return': the delay of the retry. For 'extend': the new timeout.
+  delay_ms numeric,
+  error text,
+  -- For 'bury'; see `store_letter`.
+  letter jsonb
+);
+
+-- Applies one settlement. Returns null, or why not: the lease has 'ended', or the letter quotes a 'redacted' event.
+create function goethe.settle(c goethe.cursors, s goethe.settlement) returns text language plpgsql as $$
+declare
+  d goethe.deliveries;
+  is_whole boolean;
+begin
+  if s.error is not null or s.action = 'bury' then
+    select not goethe.is_redacted(e) into is_whole from goethe.stored_events e where e.id = s.id;
+    if not is_whole and (s.letter->'isWhole')::boolean then return 'redacted'; end if;
+  end if;
+  -- `lease || ''` keeps the planner away from the index of leases.
+  if s.action in ('ack', 'bury') then
+    delete from goethe.deliveries where cursor = c.number and id = s.id and lease || '' = s.lease returning * into d;
+    if not found then return 'ended'; end if;
+    if d.lanes is not null then perform goethe.leave_lanes(d); end if;
+  else
+    update goethe.deliveries set attempts = s.attempts,
+      lease = case when s.action = 'extend' then lease end,
+      due_at = goethe.later(c.clock_at, nullif(s.delay_ms, 0)),
+      error = case when is_whole then s.error end
+    where cursor = c.number and id = s.id and lease || '' = s.lease;
+    if not found then return 'ended'; end if;
+  end if;
+  return null;
+end $$;
+
+-- Makes deliveries ready whose lease has run out or whose retry is due. Returns whether there were any.
+create function goethe.release_due(c goethe.cursors, count_max int) returns boolean language plpgsql as $$
+declare
+  due_id bigint;
+  has_released boolean := false;
+begin
+  for due_id in
+    (select id from goethe.deliveries where cursor = c.number and lease is not null and due_at <= c.clock_at
+      order by due_at limit count_max)
+    union all
+    (select id from goethe.deliveries where cursor = c.number and lease is null and due_at <= c.clock_at
+      order by due_at, id limit count_max)
+  loop
+    update goethe.deliveries set is_suspect = is_suspect or lease is not null, lease = null, due_at = null,
+      error = case when lease is null then error end
+    where cursor = c.number and id = due_id;
+    has_released := true;
+  end loop;
+  return has_released;
+end $$;
+
+-- What an instance does with a ready delivery that its own query does not match: 'skip' it for another instance,
+-- 'park' it, 'drop' it, or 'lease' it to make a dead letter. Work that a consumer has begun never counts as done.
+create function goethe.fate_of_unwanted(d goethe.deliveries, e goethe.stored_events, has_dead_letters boolean)
+returns text language plpgsql stable as $$
+declare
+  who text := goethe.who_wants(d.cursor, e);
+begin
+  return case
+    when who = 'running' then 'skip'
+    when who = 'absent' then 'park'
+    -- A redacted event may have lost the tags by which any instance could want it.
+    when goethe.is_redacted(e) or (d.attempts = 0 and not d.is_replay and not d.is_suspect) then 'drop'
+    when d.is_replay or has_dead_letters then 'lease'
+    else 'park' end;
+end $$;
+
+-- What one call has leased so far.
+create type goethe.take as (
+  ids bigint[],
+  bytes bigint,
+  -- True if the call can lease no more.
+  is_full boolean,
+  -- How many deliveries it has parked or dropped.
+  cleared int
+);
+
+-- Leases ready deliveries: { wanted } for the program that waits, and { ahead } more.
+create function goethe.lease_ready(c goethe.cursors, request jsonb, inout take goethe.take) language plpgsql as $$
+declare
+  query jsonb := request->'query';
+  wanted int := request->>'wanted';
+  count_max int := wanted + (request->>'ahead')::int;
+  attempts_max numeric := request->>'maxAttempts';
+  bytes_max int := request->>'bytesMax';
+  steps_max int := request->>'stepsMax';
+  token text := request->>'lease';
+  until bigint := goethe.later(c.clock_at, (request->>'timeoutMs')::numeric);
+  d goethe.deliveries;
+  e goethe.stored_events;
+  fate text;
+  begins boolean;
+begin
+  for d in select * from goethe.deliveries
+    where cursor = c.number and due_at is null and blockers = 0 and not is_parked order by rank
+  loop
+    select * into e from goethe.stored_events where id = d.id;
+    if not found then fate := 'drop';
+    elsif query is null or goethe.matches(query, e) then fate := 'deliver';
+    else fate := goethe.fate_of_unwanted(d, e, attempts_max is not null);
+    end if;
+    continue when fate = 'skip';
+    if fate = 'park' then
+      update goethe.deliveries set is_parked = true where cursor = c.number and id = d.id;
+      take.cleared := take.cleared + 1;
+    elsif fate = 'drop' then
+      delete from goethe.deliveries where cursor = c.number and id = d.id;
+      perform goethe.leave_lanes(d);
+      take.cleared := take.cleared + 1;
+    else
+      begins := cardinality(take.ids) < wanted;
+      if not begins and (d.is_suspect or d.attempts + 1 >= attempts_max) then take.is_full := true; return; end if;
+      begins := begins and fate = 'deliver' and coalesce(d.attempts < attempts_max, true);
+      update goethe.deliveries set lease = token, due_at = until, attempts = attempts + begins::int, is_begun = begins
+        where cursor = c.number and id = d.id;
+      take.ids := take.ids || d.id;
+      take.bytes := take.bytes + goethe.size_of(e);
+    end if;
+    take.is_full := cardinality(take.ids) >= count_max or take.bytes >= bytes_max or take.cleared >= steps_max;
+    exit when take.is_full;
+  end loop;
+end $$;
+
+-- The events of leases as `read` returns them, and [attempts, is begun, is replay, error] for each.
+create function goethe.describe_leases(c goethe.cursors, ids bigint[]) returns jsonb language plpgsql stable as $$
+begin
+  return (select jsonb_build_object(
+      'lines', string_agg(goethe.line_of(e), E'\n'),
+      'payloads', encode(string_agg(e.payload, ''), 'base64'),
+      'leases', coalesce(jsonb_agg(jsonb_build_array(d.attempts, d.is_begun, d.is_replay, d.error)), '[]'))
+    from unnest(ids) as leased (id),
+      lateral (select * from goethe.deliveries where cursor = c.number and id = leased.id offset 0) d,
+      lateral (select * from goethe.stored_events where id = leased.id offset 0) e);
+end $$;
+
+create function goethe.has_ready(c goethe.cursors) returns boolean language plpgsql stable as $$
+begin
+  perform from goethe.deliveries
+    where cursor = c.number and due_at is null and blockers = 0 and not is_parked order by rank limit 1;
+  return found;
+end $$;
+
+-- The milliseconds until the next lease runs out or the next retry is due; null if there is neither.
+create function goethe.next_due_ms(c goethe.cursors) returns bigint language plpgsql stable as $$
+begin
+  return ceil((least(
+    (select due_at from goethe.deliveries where cursor = c.number and lease is not null order by due_at limit 1),
+    (select due_at from goethe.deliveries where cursor = c.number and lease is null and due_at is not null
+      order by due_at limit 1)) - c.clock_at) / 1e6);
+end $$;
+
+-- The request has those of instances.sql, of `lease_ready`, and { team, moves, call, settlements, leaves }. With
+-- { searches }, the call before has found too few events, for example because they wait in a long lane.
+create function goethe.consume(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  c goethe.cursors := goethe.lock_cursor(request, false);
+  this_call bigint := request->>'call';
+  count_max int := (request->>'wanted')::int + (request->>'ahead')::int;
+  steps_max int := request->>'stepsMax';
+  mark bigint := goethe.last_mark();
+  now bigint := goethe.now(request);
+  take goethe.take := row('{}'::bigint[], 0, count_max = 0, 0);
+  own goethe.instances;
+  s goethe.settlement;
+  step record;
+  refusal text;
+  letters goethe.settlement[] := '{}';
+  -- The reasons for refused settlements, by their index.
+  refused jsonb := '{}';
+  index int := -1;
+  read_max int;
+  narrowed_after text;
+  has_changed boolean := false;
+  has_returned boolean := false;
+  has_more boolean := false;
+begin
+  if c.team is distinct from (request->>'team')::bigint then
+    return jsonb_build_object('fenced', case when c.number is null then 'deleted' else 'taken' end);
+  end if;
+  c.clock_at := greatest(now + c.clock_offset, c.clock_at);
+  c.clock_offset := c.clock_at - now;
+  select * into own from goethe.instances where cursor = c.number and instance = request->>'instance';
+  -- The instance has had the answer to another attempt of this call, so nobody reads this one.
+  if this_call < own.last_call then return null; end if;
+  if c.server_start <> pg_postmaster_start_time() then c := goethe.outlast_restart(c, request); end if;
+
+  if this_call = own.last_call then
+    with renewed as (
+      update goethe.deliveries set due_at = goethe.later(c.clock_at, (request->>'timeoutMs')::numeric)
+      where cursor = c.number and lease = request->>'lease' returning id, rank)
+    select coalesce(array_agg(id order by rank), '{}') into take.ids from renewed;
+    refused := own.outcome;
+    has_more := true;
+  else
+    if own.instance is null or own.left_at is not null then
+      step := goethe.enlist(c, request, false);
+      c := step.c;
+    end if;
+    for s in select * from jsonb_populate_recordset(null::goethe.settlement, request->'settlements') loop
+      index := index + 1;
+      refusal := goethe.settle(c, s);
+      if refusal is not null then refused := refused || jsonb_build_object(index, refusal); continue; end if;
+      if s.action = 'bury' then letters := letters || s; end if;
+      has_changed := has_changed or s.action <> 'extend';
+      has_returned := has_returned or s.action = 'return';
+    end loop;
+    update goethe.instances set last_call = this_call, outcome = refused,
+      lives_until = now() + (request->>'silenceMs')::int * interval '1 ms',
+      left_at = case when request ? 'leaves' then c.clock_at end
+    where cursor = c.number and instance = request->>'instance';
+    step := goethe.review_instances(c, request);
+    c := step.c;
+    narrowed_after := step.narrowed_after;
+
+    if count_max > 0 then
+      has_changed := goethe.release_due(c, steps_max) or has_changed;
+      take := goethe.lease_ready(c, request, take);
+    end if;
+    if not take.is_full then
+      read_max := case when request ? 'searches' then steps_max else least(count_max - cardinality(take.ids), steps_max) end;
+      step := goethe.read_on(c, read_max, mark);
+      c := step.c;
+      if step.count > 0 then take := goethe.lease_ready(c, request, take); end if;
+      has_changed := has_changed or step.count > 0;
+      has_more := step.count = read_max;
+    end if;
+    has_more := has_more or take.is_full or take.cleared > 0;
+    has_changed := has_changed or take.ids <> '{}' or take.cleared > 0 or request ? 'leaves';
+
+    -- This comes last, because it locks the log.
+    if letters <> '{}' then
+      perform goethe.lock_log();
+      foreach s in array letters loop perform goethe.store_letter(c, s.id, s.letter, now); end loop;
+      perform goethe.mark();
+      -- A consumer of several topics may read its own dead-letter topic, and must not count these as lag.
+      c := goethe.pass_over(c, null);
+    end if;
+  end if;
+
+  if has_changed then
+    c.session := c.team;
+    c.updated_at := now;
+    if has_returned or has_more or goethe.has_ready(c) then c.wakes := c.wakes + 1; end if;
+    perform goethe.note_change();
+  end if;
+  perform goethe.save_cursor(c);
+  return goethe.describe_leases(c, take.ids) || jsonb_build_object(
+    'refused', refused, 'hasMore', has_more, 'hasChanged', has_changed, 'mark', mark::text, 'wakes', c.wakes,
+    'change', goethe.last_change(), 'dueMs', goethe.next_due_ms(c), 'moves', c.moves, 'narrowedAfter', narrowed_after);
+end $$;

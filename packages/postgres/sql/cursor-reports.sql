@@ -1,0 +1,169 @@
+-- What cursors and consumers tell about themselves. Nothing here changes or locks anything.
+
+-- How many events the topics have between two ids. Sequences have no gaps, so this need not read the events.
+create function goethe.count_between(of_topics text, after bigint, through bigint) returns bigint
+language plpgsql stable as $$
+declare
+  topics text[] := goethe.list_in(of_topics);
+  prefix text := substr(of_topics, 3);
+  recent record;
+begin
+  if after >= through then return 0; end if;
+  if topics is null then
+    -- A prefix may have far more topics than the range has events.
+    select count(*) as seen, count(*) filter (where starts_with(topic, prefix)) as own into recent
+      from (select topic from goethe.stored_events where id > after and id <= through order by id limit 10000) events;
+    if recent.seen < 10000 then return recent.own; end if;
+    topics := array(select t.topic from goethe.topics t where t.topic >= prefix and t.topic < goethe.prefix_end(prefix));
+  end if;
+  return (select coalesce(sum((goethe.topic_end(topic, through)).sequence - (goethe.topic_end(topic, after)).sequence), 0)
+    from unnest(topics) topic);
+end $$;
+
+-- The deliveries of a cursor whose events still exist and match a query.
+create function goethe.open_deliveries(of_cursor bigint, query jsonb) returns setof goethe.deliveries
+language sql stable as $$
+  select d.* from goethe.deliveries d, lateral (select from goethe.stored_events e
+    where e.id = d.id and (query is null or goethe.matches(query, e)) offset 0) event
+  where d.cursor = of_cursor
+$$;
+
+-- The dead letters that are settled, although the cursor of notes has not reached them. Other cursors have none.
+create function goethe.settled_ahead(c goethe.cursors) returns setof goethe.letters language sql stable as $$
+  select * from goethe.letters where goethe.is_notes(c) and topic = c.topics and id > c.read_id and is_settled
+$$;
+
+-- The id up to which { topics, consumer } has handled all events, as text; null if there is no such cursor.
+create function goethe.cursor_position(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+begin
+  return goethe.describe_position(request)->'id';
+end $$;
+
+-- Answers { id, sequence, updatedAt }, or null if the cursor has no position.
+create function goethe.describe_position(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  c goethe.cursors := goethe.cursor_of(request);
+begin
+  return (select jsonb_build_object('id', p.id::text, 'sequence', p.sequence, 'updatedAt', c.updated_at::text)
+    from goethe.position_of(c) p where c.updated_at > 0);
+end $$;
+
+-- The number of events that are not handled. With a { query }, this reads those that match.
+create function goethe.cursor_lag(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  c goethe.cursors := goethe.cursor_of(request);
+  query jsonb := request->'query';
+  mark bigint := goethe.last_mark();
+  after bigint := coalesce(c.read_id, 0);
+  lag bigint := (select count(*) from goethe.open_deliveries(c.number, query));
+  page record;
+begin
+  if query is null then
+    return to_jsonb(lag + goethe.count_between(request->>'topics', after, mark)
+      - (select count(*) from goethe.settled_ahead(c)));
+  end if;
+  loop
+    select count(*) as count, max(id) as last_id into page
+      from goethe.find(goethe.search_in(request->>'topics', query), after, mark, 10000);
+    lag := lag + page.count;
+    if page.count < 10000 then return to_jsonb(lag); end if;
+    after := page.last_id;
+  end loop;
+end $$;
+
+-- The unsettled dead letters of a consumer's name: { failed, lastDeadLetter } by the topics of their owners.
+create function goethe.failed_work(of_consumer text) returns jsonb language plpgsql stable as $$
+begin
+  return (select coalesce(jsonb_object_agg(owner, jsonb_build_object('failed', count, 'lastDeadLetter',
+      (select jsonb_build_object('topic', topic, 'sequence', sequence) from goethe.stored_events where id = last_id))), '{}')
+    from (select (goethe.owner_of(of_consumer, consumer_topics, origin_topic)).topics as owner,
+        sum(count) as count, max(last_id) as last_id
+      from (select consumer_topics, origin_topic, count(*), max(id) as last_id from goethe.letters
+        where consumer = of_consumer and not is_settled group by 1, 2) origins
+      group by 1) owners
+    where owner is not null);
+end $$;
+
+create function goethe.describe_cursor(c goethe.cursors, mark bigint) returns jsonb language plpgsql stable as $$
+declare
+  place record := goethe.position_of(c);
+  settled bigint := (select count(*) from goethe.settled_ahead(c));
+  open record;
+begin
+  select count(*) as total, count(*) filter (where not is_replay) as own,
+    count(*) filter (where attempts > 0) as begun, count(*) filter (where lease is null and due_at is not null) as delayed
+  into open from goethe.open_deliveries(c.number, null);
+  return jsonb_strip_nulls(jsonb_build_object(
+    'topic', c.topics, 'consumer', c.consumer, 'id', place.id::text, 'sequence', place.sequence,
+    'updatedAt', c.updated_at::text, 'hold', c.hold,
+    'lag', open.total + goethe.count_between(c.topics, c.read_id, mark) - settled,
+    'acknowledgedAhead', goethe.count_between(c.topics, place.id, c.read_id) - open.own + settled,
+    'inFlight', nullif(open.begun, 0), 'retrying', nullif(open.delayed, 0)));
+end $$;
+
+-- Up to { limit } cursors whose names come { after } a name: all, or those that read the { topic }. A name for several
+-- topics selects the cursors with exactly that name.
+create function goethe.list_cursors(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  topic text := request->>'topic';
+  after text := coalesce(request->>'after', '');
+  count_max int := request->>'limit';
+  mark bigint := goethe.last_mark();
+  c goethe.cursors;
+  failed jsonb := '{}';
+  described jsonb[] := '{}';
+begin
+  for c in
+    (select * from goethe.cursors where topic is null and name > after order by name limit count_max)
+    union all
+    (select * from goethe.cursors where name > after and name > topic || ':' and name < topic || ';' and topics = topic
+      order by name limit count_max)
+    union all
+    (select * from goethe.cursors where not goethe.is_several(topic) and name > after and name > '*:' and name < '*;'
+      and goethe.reads(topics, topic) order by name limit count_max)
+    order by name limit count_max
+  loop
+    if not failed ? c.consumer then failed := failed || jsonb_build_object(c.consumer, goethe.failed_work(c.consumer)); end if;
+    described := described || (goethe.describe_cursor(c, mark) || coalesce(failed->c.consumer->c.topics, '{}'));
+  end loop;
+  return to_jsonb(described);
+end $$;
+
+-- The first ranges of finished sequences of a cursor of one topic.
+create function goethe.handled_ranges(c goethe.cursors, count_max int) returns jsonb language plpgsql stable as $$
+begin
+  return (select jsonb_agg(jsonb_build_object('from', first, 'to', last) order by first) from (
+    select * from (
+      select lag(sequence, 1, 0::bigint) over (order by sequence) + 1 as first, sequence - 1 as last from (
+        select sequence from goethe.deliveries where cursor = c.number and not is_replay
+        union all select c.read_sequence + 1) open
+      union all
+      select min(sequence), max(sequence)
+        from (select sequence, sequence - row_number() over (order by id) as run from goethe.settled_ahead(c)) settled
+        group by run) ranges
+    where first <= last order by first limit count_max) page);
+end $$;
+
+-- Answers { instances, delayed, handled }, with up to { limit } entries in each list.
+create function goethe.describe_consumer(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  c goethe.cursors := goethe.cursor_of(request);
+  count_max int := request->>'limit';
+  now bigint := goethe.now(request);
+  cursor_now bigint := goethe.time_of(c, request);
+begin
+  return jsonb_build_object(
+    'instances', goethe.count_workers(c.number),
+    'delayed', array(select jsonb_build_object(
+        'letter', (select e.metadata from goethe.stored_events e where e.id = d.id and d.is_replay),
+        'topic', d.topic, 'id', d.id::text, 'sequence', d.sequence, 'attempts', d.attempts, 'error', d.error,
+        'dueAt', (now + greatest(d.due_at - cursor_now, 0))::text)
+      from (select * from goethe.open_deliveries(c.number, null)
+        where count_max > 0 and lease is null and due_at is not null order by is_replay, id limit count_max) d),
+    'handled', case when count_max > 0 and not goethe.is_several(c.topics) then goethe.handled_ranges(c, count_max) end);
+end $$;

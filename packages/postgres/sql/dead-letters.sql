@@ -1,0 +1,134 @@
+-- Dead letters. One commit appends a letter and deletes its delivery. A replay adds a delivery of the letter for its
+-- consumer alone, and notes in the same commit that the letter is settled, so that none goes back twice.
+--
+-- The cursor 'dead-letter-replay' of a dead-letter topic stands behind its settled letters. The notes themselves
+-- outlive that cursor. Every change of `letters` has the lock of the log.
+
+create table goethe.letters (
+  topic text collate "C",
+  id bigint,
+  sequence bigint not null,
+  -- The cursor that gave the event up, and the event's topic.
+  consumer text collate "C" not null,
+  consumer_topics text collate "C" not null,
+  origin_topic text collate "C" not null,
+  -- True after a replay or a discard.
+  is_settled boolean not null,
+  primary key (topic, id)
+);
+create index on goethe.letters (consumer) where not is_settled;
+
+-- Appends the dead letter { topic, metadata, originTopics, originIds } of a stored event, unless that is gone. The
+-- rest comes from the event's row. The caller holds the lock, and sets a mark afterwards.
+create function goethe.store_letter(c goethe.cursors, event_id bigint, letter jsonb, now bigint) returns void
+language plpgsql as $$
+declare
+  letter_id bigint := greatest(goethe.last_id() + 1, now);
+  e goethe.stored_events;
+  sequence bigint;
+begin
+  select * into e from goethe.stored_events where id = event_id;
+  if not found then return; end if;
+  sequence := goethe.store(letter->>'topic', letter_id, jsonb_build_array(jsonb_build_array(
+    e.type, array_to_string(array(select tag from unnest(e.tags) tag where tag >= ' '), E'\t'), letter->'metadata',
+    0, octet_length(e.payload), letter->'originTopics', letter->'originIds')), e.payload, 0);
+  insert into goethe.letters values (
+    letter->>'topic', letter_id, sequence, c.consumer, c.topics, split_part(letter->>'originTopics', E'\t', 1), false);
+end $$;
+
+-- The cursor to which a dead letter belongs today. That is the one that gave it up. If that was deleted, or another one
+-- has inherited from it, it is the most recent cursor with the same name that reads the event's topic.
+create function goethe.owner_of(of_consumer text, consumer_topics text, origin_topic text) returns goethe.cursors
+language plpgsql stable as $$
+declare
+  readers goethe.cursors[] := array(
+    select c from goethe.cursors c where c.consumer = of_consumer and c.topics = origin_topic and c.updated_at > 0
+    union all
+    select c from goethe.cursors c where c.consumer = of_consumer and c.topics >= '*' and c.topics < '*;'
+      and goethe.is_several(c.topics) and goethe.reads(c.topics, origin_topic) and c.updated_at > 0);
+begin
+  return (select readers[n] from generate_subscripts(readers, 1) n
+    order by exists (select from unnest(readers) heir where goethe.has_inherited(heir, readers[n])),
+      (readers[n]).topics <> consumer_topics, (readers[n]).updated_at desc
+    limit 1);
+end $$;
+
+-- Settles the letters that the cursor of notes has passed, and moves it past the settled ones that follow.
+create function goethe.pass_letters(inout notes goethe.cursors) language plpgsql as $$
+declare
+  -- The row of the cursor still has its earlier place.
+  before bigint := (select read_id from goethe.cursors where number = notes.number);
+  letter goethe.letters;
+begin
+  perform goethe.lock_log();
+  update goethe.letters set is_settled = true where topic = notes.topics and id > before and id <= notes.read_id;
+  -- This passes trimmed events.
+  notes := goethe.read_through(notes, notes.read_id);
+  for letter in select * from goethe.letters where topic = notes.topics and id > notes.read_id order by id loop
+    exit when not letter.is_settled or letter.sequence <> notes.read_sequence + 1;
+    notes.read_id := letter.id;
+    notes.read_sequence := letter.sequence;
+  end loop;
+end $$;
+
+-- Replays or { discards } up to { limit } of the { letters } of a { topic }, each of which is { id, consumer, topics }.
+-- Answers their { count }, and those that stay as { refused }: [index, the owner's topics or null if it has none].
+create function goethe.settle_letters(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  notes_name jsonb := jsonb_build_object('topics', request->'topic', 'consumer', 'dead-letter-replay');
+  count_max numeric := request->>'limit';
+  notes goethe.cursors;
+  letter record;
+  e goethe.stored_events;
+  owner goethe.cursors;
+  owners bigint[] := '{}';
+  count int := 0;
+  refused jsonb[] := '{}';
+begin
+  perform goethe.lock_cursors();
+  perform goethe.lock_log();
+  notes := goethe.cursor_of(notes_name);
+  for letter in select * from rows from (jsonb_to_recordset(request->'letters') as (id bigint, consumer text, topics text))
+    with ordinality
+  loop
+    exit when count >= count_max;
+    select * into e from goethe.stored_events where id = letter.id;
+    continue when not found or e.id <= notes.read_id
+      or exists (select from goethe.letters l where l.topic = e.topic and l.id = e.id and l.is_settled);
+    if not request ? 'discards' then
+      owner := goethe.owner_of(letter.consumer, letter.topics, e.origin_topics[1]);
+      if owner.number is null or (goethe.count_workers(owner.number) > 0 and not goethe.is_redacted(e)
+        and goethe.who_wants(owner.number, e) = 'nobody') then
+        refused := refused || jsonb_build_array(letter.ordinality - 1, owner.topics);
+        continue;
+      end if;
+      perform goethe.add_delivery(owner, e, true);
+      owners := owners || owner.number;
+    end if;
+    insert into goethe.letters values (e.topic, e.id, e.sequence, letter.consumer, letter.topics, e.origin_topics[1], true)
+      on conflict (topic, id) do update set is_settled = true;
+    count := count + 1;
+  end loop;
+  if count > 0 then
+    update goethe.cursors set wakes = wakes + 1 where number = any (owners);
+    notes := goethe.pass_letters(goethe.lock_cursor(notes_name, true));
+    notes.updated_at := goethe.now(request);
+    perform goethe.save_cursor(notes), goethe.note_change();
+  end if;
+  return jsonb_build_object('count', count, 'refused', refused);
+end $$;
+
+-- The replayed letters that a cursor has not handled count as failed again. The caller has the lock of all cursors.
+create function goethe.withdraw_letters(c goethe.cursors) returns void language plpgsql as $$
+declare
+  d goethe.deliveries;
+begin
+  for d in select * from goethe.deliveries where cursor = c.number and is_replay order by id loop
+    perform goethe.lock_log();
+    update goethe.letters set is_settled = false where topic = d.topic and id = d.id;
+    continue when not found;
+    update goethe.cursors set read_id = (goethe.topic_end(d.topic, d.id - 1)).id, read_sequence = d.sequence - 1
+      where name = d.topic || ':dead-letter-replay' and read_id >= d.id;
+  end loop;
+end $$;

@@ -1,0 +1,126 @@
+-- `inheritProgress`: a consumer with new topics continues from the cursors that its name has with other topics.
+--
+-- The heir reads from the first event that one of these sources has not finished, and skips what they have finished.
+-- `cursors.sources` has the `last_use` of each source at that time, so the heir inherits again only after a source was
+-- used again. `cursors.start_id` is where a cursor began that had nothing to inherit.
+
+-- Events that a cursor skips: those up to `through_id` that are not in `open_ids`, and whose topic belongs to each
+-- name in `within` and to none in `outside`. The row goes once the cursor has passed them.
+create table goethe.inherited (
+  cursor bigint,
+  number bigint default nextval('goethe.numbers'),
+  within text[] collate "C" not null,
+  outside text[] collate "C" not null default '{}',
+  through_id bigint not null,
+  open_ids bigint[] not null default '{}',
+  primary key (cursor, number)
+);
+
+create function goethe.was_finished(by_cursor bigint, topic text, id bigint) returns boolean
+language plpgsql stable as $$
+begin
+  return exists (select from goethe.inherited i where i.cursor = by_cursor and id <= i.through_id
+    and not exists (select from unnest(i.within) topics where not goethe.reads(topics, topic))
+    and not exists (select from unnest(i.outside) topics where goethe.reads(topics, topic))
+    and id <> all (i.open_ids));
+end $$;
+
+-- Whether the first name has all topics of the second one.
+create function goethe.covers(topics text, others text) returns boolean language sql immutable as $$
+  select coalesce((select bool_and(goethe.reads(topics, topic)) from unnest(goethe.list_in(others)) topic),
+    goethe.list_in(topics) is null and starts_with(substr(others, 3), substr(topics, 3)))
+$$;
+
+create function goethe.share_topics(topics text, others text) returns boolean language sql immutable as $$
+  select goethe.covers(topics, others) or goethe.covers(others, topics)
+    or exists (select from unnest(goethe.list_in(others)) topic where goethe.reads(topics, topic))
+    or exists (select from unnest(goethe.list_in(topics)) topic where goethe.reads(others, topic))
+$$;
+
+-- The other cursors of a consumer's name that have a position and share a topic with these topics.
+create function goethe.namesakes(of_topics text, of_consumer text) returns setof goethe.cursors
+language plpgsql stable as $$
+begin
+  -- One name may have a cursor for each of very many topics, and only one of those can share a single topic.
+  return query select * from goethe.cursors c
+    where c.consumer = of_consumer
+      and c.topics >= case when goethe.is_several(of_topics) then '' else '*' end
+      and c.topics < case when goethe.is_several(of_topics) then goethe.prefix_end('') else '*;' end
+      and c.topics <> of_topics and c.updated_at > 0 and goethe.share_topics(of_topics, c.topics);
+end $$;
+
+create function goethe.has_inherited(heir goethe.cursors, source goethe.cursors) returns boolean
+language sql immutable as $$
+  select coalesce((heir.sources->>source.topics)::bigint = source.last_use, false)
+$$;
+
+-- The cursors from which the consumer of a request has yet to inherit. Without { inherits }, only a consumer whose own
+-- cursor an heir has deleted takes its progress back.
+create function goethe.sources_of(request jsonb) returns bigint[] language plpgsql stable as $$
+declare
+  c goethe.cursors := goethe.cursor_of(request);
+  inherits boolean := request ? 'inherits';
+begin
+  if not inherits and c.updated_at > 0 then return '{}'; end if;
+  return array(select other.number from goethe.namesakes(request->>'topics', request->>'consumer') other
+    where (inherits or other.sources ? (request->>'topics')) and not goethe.has_inherited(c, other));
+end $$;
+
+create function goethe.have_workers(cursors bigint[]) returns boolean language plpgsql stable as $$
+begin
+  return exists (select from unnest(cursors) number where goethe.count_workers(number) > 0);
+end $$;
+
+-- Whether a cursor has begun behind an event that a source has not finished.
+create function goethe.has_skipped_backlog(c goethe.cursors, sources bigint[]) returns boolean
+language plpgsql stable as $$
+begin
+  return exists (select from goethe.cursors source,
+    goethe.find(goethe.search_in(source.topics, null), (goethe.position_of(source)).id, c.start_id, 1)
+    where source.number = any (sources));
+end $$;
+
+-- A new heir stands at its `from`. The caller has the lock of all cursors.
+create function goethe.inherit(inout c goethe.cursors, sources bigint[], is_new boolean) language plpgsql as $$
+declare
+  source goethe.cursors;
+  e goethe.stored_events;
+  first_id bigint;
+begin
+  -- The heir may hold events, and dead letters move.
+  perform goethe.lock_log();
+  if is_new then
+    select min((goethe.position_of(s)).id) into first_id from goethe.cursors s where s.number = any (sources);
+    -- Only the added topics start at `from`.
+    insert into goethe.inherited (cursor, within, outside, through_id)
+      select c.number, '{}', array_agg(s.topics), c.read_id from goethe.cursors s where s.number = any (sources);
+    first_id := least(first_id, c.read_id);
+    c.read_id := 0;
+    c.read_sequence := 0;
+    c.start_id := 0;
+    c := goethe.read_through(c, first_id);
+  end if;
+  for source in select * from goethe.cursors where number = any (sources) loop
+    insert into goethe.inherited (cursor, within, through_id, open_ids)
+      values (c.number, array[source.topics], source.read_id,
+        array(select id from goethe.deliveries where cursor = source.number and not is_replay));
+    insert into goethe.inherited (cursor, within, outside, through_id, open_ids)
+      select c.number, i.within || source.topics, i.outside, i.through_id, i.open_ids
+      from goethe.inherited i where i.cursor = source.number;
+    for e in select x.* from goethe.deliveries d, lateral (select * from goethe.stored_events where id = d.id offset 0) x
+      where d.cursor = source.number and d.is_replay and goethe.reads(c.topics, x.origin_topics[1])
+    loop
+      delete from goethe.deliveries where cursor = source.number and id = e.id;
+      perform goethe.add_delivery(c, e, true);
+    end loop;
+    c.hold := c.hold or source.hold;
+    c.sources := c.sources || jsonb_build_object(source.topics, source.last_use);
+    if goethe.covers(c.topics, source.topics) then perform goethe.drop_cursor(source);
+    else perform goethe.save_cursor(goethe.rebuild_lanes(source));
+    end if;
+  end loop;
+  delete from goethe.deliveries d
+    where d.cursor = c.number and not d.is_replay and goethe.was_finished(c.number, d.topic, d.id);
+  if found then c := goethe.rebuild_lanes(c); end if;
+  c.wakes := c.wakes + 1;
+end $$;

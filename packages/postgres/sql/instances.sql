@@ -1,0 +1,168 @@
+-- The instances of a consumer, in all processes. They bring it their queries and their orders.
+--
+-- Each call of an instance shows that it lives. One that is silent for too long counts as gone, and is back with its
+-- next call. The row of an instance outlasts it for a while, so that the events of its query wait for its return.
+--
+-- The requests here have { topics, consumer, instance, query, orderBy, silenceMs, absenceMs }.
+
+create table goethe.instances (
+  cursor bigint,
+  instance text collate "C",
+  -- Null for all events.
+  query jsonb,
+  -- In real time, whichever clock the log has.
+  lives_until timestamptz not null,
+  -- In the time of the cursor. Null until the instance has left, or another one has noticed its silence.
+  left_at bigint,
+  -- The number of its last call, and what became of the settlements in it.
+  last_call bigint not null default 0,
+  outcome jsonb,
+  primary key (cursor, instance)
+) with (fillfactor = 50);
+
+create function goethe.is_running(i goethe.instances) returns boolean language sql stable as $$
+  select i.left_at is null and i.lives_until > now()
+$$;
+
+create function goethe.count_workers(of_cursor bigint) returns int language plpgsql stable as $$
+begin
+  return (select count(*) from goethe.instances i where i.cursor = of_cursor and goethe.is_running(i));
+end $$;
+
+-- Who wants an event: 'running' instances, only 'absent' ones, or 'nobody'.
+create function goethe.who_wants(of_cursor bigint, e goethe.stored_events) returns text language plpgsql stable as $$
+begin
+  return (select case bool_or(goethe.is_running(i)) when true then 'running' when false then 'absent' else 'nobody' end
+    from goethe.instances i where i.cursor = of_cursor and goethe.matches(i.query, e));
+end $$;
+
+-- Whether a query may leave out events that an earlier one has matched.
+create function goethe.is_narrower(query jsonb, earlier jsonb) returns boolean language sql immutable as $$
+  select query is not null and exists (
+    select from jsonb_to_recordset(coalesce(earlier, '[{}]')) as old (types text[], tags text[]),
+      unnest(coalesce(old.types, '{null}')) as type
+    where not exists (select from jsonb_to_recordset(query) as new (types text[], tags text[])
+      where (new.types is null or type = any (new.types)) and (new.tags is null or old.tags @> new.tags)))
+$$;
+
+-- Call this after instances have come or were forgotten. `narrowed_after` is the position if a query was given up.
+create function goethe.gather_queries(inout c goethe.cursors, out narrowed_after text) language plpgsql as $$
+declare
+  earlier jsonb := c.query;
+begin
+  select case when not bool_or(i.query is null) then jsonb_agg(distinct item) end into c.query
+    from goethe.instances i left join jsonb_array_elements(i.query) item on true where i.cursor = c.number;
+  if c.team is not null and goethe.is_narrower(c.query, earlier) then
+    narrowed_after := (goethe.position_of(c)).id;
+  end if;
+  -- See `take_over`.
+  if c.hold and c.query is distinct from earlier then perform goethe.lock_log(); end if;
+  update goethe.deliveries set is_parked = false where cursor = c.number and is_parked;
+  if found then c.wakes := c.wakes + 1; end if;
+end $$;
+
+-- Adds the instance of a request. If it is the first, it replaces the queries and the orders of all earlier ones.
+create function goethe.enlist(inout c goethe.cursors, request jsonb, is_first boolean, out narrowed_after text)
+language plpgsql as $$
+declare
+  own_order text[] := array_remove(array[request->>'orderBy'], null);
+  gathered record;
+begin
+  delete from goethe.instances i where i.cursor = c.number and i.instance <> request->>'instance'
+    and (is_first or (not goethe.is_running(i) and i.query is not distinct from request->'query'));
+  insert into goethe.instances (cursor, instance, query, lives_until)
+    values (c.number, request->>'instance', request->'query', now() + (request->>'silenceMs')::int * interval '1 ms')
+    on conflict (cursor, instance) do update set lives_until = excluded.lives_until, left_at = null;
+  if not c.orders @> own_order or (is_first and c.orders <> own_order) then
+    c.orders := case when is_first then own_order else c.orders || own_order end;
+    c := goethe.rebuild_lanes(c);
+  end if;
+  gathered := goethe.gather_queries(c);
+  c := gathered.c;
+  narrowed_after := gathered.narrowed_after;
+end $$;
+
+-- Notices silent instances, and gives up the queries of those that have been away for { absenceMs }.
+create function goethe.review_instances(inout c goethe.cursors, request jsonb, out narrowed_after text)
+language plpgsql as $$
+declare
+  gathered record;
+begin
+  update goethe.instances set left_at = c.clock_at where cursor = c.number and left_at is null and lives_until <= now();
+  delete from goethe.instances
+    where cursor = c.number and goethe.later(left_at, (request->>'absenceMs')::int) <= c.clock_at;
+  if not found then return; end if;
+  gathered := goethe.gather_queries(c);
+  c := gathered.c;
+  narrowed_after := gathered.narrowed_after;
+end $$;
+
+-- No instance could call while the server was down. So the first call afterwards gives all of them { returnMs }.
+create function goethe.outlast_restart(inout c goethe.cursors, request jsonb) language plpgsql as $$
+declare
+  return_ms int := request->>'returnMs';
+begin
+  c.server_start := pg_postmaster_start_time();
+  update goethe.instances set lives_until = greatest(lives_until, now() + return_ms * interval '1 ms')
+    where cursor = c.number and left_at is null;
+  update goethe.deliveries set due_at = greatest(due_at, goethe.later(goethe.time_of(c, request), return_ms))
+    where cursor = c.number and lease is not null;
+end $$;
+
+-- Gives a consumer its first position { from }, or the progress that it inherits. Then the { instance } joins it,
+-- if there is one. Answers { team, moves, warning, narrowedAfter }, or { waits, change } while it cannot inherit yet.
+create function goethe.join_consumer(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  sources bigint[] := goethe.sources_of(request);
+  c goethe.cursors;
+  is_new boolean;
+  warning text;
+  place record;
+  step record;
+  narrowed_after text;
+begin
+  if sources <> '{}' then
+    if goethe.have_workers(sources) then return jsonb_build_object('waits', true, 'change', goethe.last_change()); end if;
+    perform goethe.lock_cursors();
+    sources := goethe.sources_of(request);
+    if goethe.have_workers(sources) then return jsonb_build_object('waits', true, 'change', goethe.last_change()); end if;
+  end if;
+  c := goethe.lock_cursor(request, true);
+  is_new := c.updated_at = 0;
+  if is_new then
+    place := goethe.place_before(c.topics, request->'from');
+    c.read_id := place.id;
+    c.read_sequence := place.sequence;
+    c.start_id := place.id;
+    c.updated_at := goethe.now(request);
+  end if;
+  if sources <> '{}' then
+    if is_new or not goethe.has_skipped_backlog(c, sources) then c := goethe.inherit(c, sources, is_new);
+    else warning := 'startedTooLate';
+    end if;
+  elsif is_new and exists (select from goethe.namesakes(c.topics, c.consumer)) then
+    warning := 'startsAnew';
+  end if;
+  if request ? 'instance' then
+    if c.server_start <> pg_postmaster_start_time() then c := goethe.outlast_restart(c, request); end if;
+    step := goethe.enlist(c, request, goethe.count_workers(c.number) = 0);
+    c := step.c;
+    narrowed_after := step.narrowed_after;
+    c.last_use := nextval('goethe.numbers');
+    c.team := coalesce(c.team, c.last_use);
+    c.session := c.team;
+  end if;
+  perform goethe.save_cursor(c);
+  if is_new or sources <> '{}' or request ? 'instance' then perform goethe.note_change(); end if;
+  return jsonb_build_object('team', c.team, 'moves', c.moves, 'warning', warning, 'narrowedAfter', narrowed_after);
+end $$;
+
+-- Answers the last { change }, and as { wakes } the [team, wakes] of each cursor in { names }, or null if it is gone.
+create function goethe.wakes_of(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+begin
+  return jsonb_build_object('change', goethe.last_change(), 'wakes', array(
+    select (select jsonb_build_array(c.team, c.wakes) from goethe.cursors c where c.name = wanted)
+    from jsonb_array_elements_text(request->'names') wanted));
+end $$;

@@ -1,0 +1,15 @@
+import type { CheckedConsumer } from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import type { CursorName } from '../cursor/requests.js'
+import type { Readers } from '../read/readers.js'
+import type { CursorNews } from './cursor-news.js'
+
+/** What the parts of one instance of a consumer share. */
+export interface ConsumerContext extends LogContext {
+  readonly name: CursorName
+  readonly settings: CheckedConsumer
+  readonly readers: Readers
+  readonly news: CursorNews
+  /** Appends the scheduled events that are due. Never rejects. */
+  appendDue(): Promise<void>
+}

@@ -1,0 +1,115 @@
+/** Replays and discards dead letters; see dead-letters.sql. */
+import {
+  type DeadLetterAction,
+  type DeadLetterOrigin,
+  type LogEvent,
+  type ReplayOptions,
+  type ReplayResult,
+  checkOptions,
+  checkReplay,
+  checkSettle,
+  noConsumerReason,
+  noWorkerReason,
+  originOf,
+  refusedRetryError,
+  replayConsumer,
+  topicsOf,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import type { Readers } from '../read/readers.js'
+
+interface Letter {
+  readonly id: bigint
+  readonly origin: DeadLetterOrigin
+}
+
+interface Answer {
+  readonly count: number
+  readonly refused: readonly [index: number, owner: string | null][]
+}
+
+export async function replayDeadLetters(
+  context: LogContext,
+  readers: Readers,
+  topic: string,
+  options: ReplayOptions = {},
+): Promise<ReplayResult> {
+  checkOptions(options, ['match', 'consumer', 'limit', 'signal'])
+  const { match, limit } = checkReplay(topic, options)
+  const { consumer, signal } = options
+  const from = { type: 'cursor', consumer: replayConsumer } as const
+  const bounds = { match, signal, limit: Infinity }
+  const result: ReplayResult = { count: 0, unknown: 0 }
+  for await (const events of readers
+    .readFrom({ type: 'topic', topic }, () => from, bounds)
+    .batches()) {
+    const letters = lettersOf(events)
+    result.unknown += events.length - letters.length
+    const wanted = letters.filter(({ origin }) => (consumer ?? origin.consumer) === origin.consumer)
+    const left = Math.min(limit - result.count, wanted.length)
+    const { count, reasons } = await settle(context, topic, wanted, left, 'retry')
+    result.count += count
+    for (const reason of reasons) (result.refused ??= { count: 0, reason }).count++
+    if (result.count === limit) break
+  }
+  return result
+}
+
+export async function settleDeadLetter(
+  context: LogContext,
+  readers: Readers,
+  topic: string,
+  id: bigint,
+  action: DeadLetterAction,
+): Promise<boolean> {
+  checkSettle(topic, id, action)
+  const event = await readers.find(topic, id)
+  const { count, reasons } = await settle(
+    context,
+    topic,
+    lettersOf(event ? [event] : []),
+    1,
+    action,
+  )
+  if (reasons[0] !== undefined) throw refusedRetryError(topic, reasons[0])
+  return count === 1
+}
+
+function lettersOf(events: readonly LogEvent[]): Letter[] {
+  return events.flatMap((event) => {
+    const origin = originOf(event)
+    return origin === undefined ? [] : { id: event.id, origin }
+  })
+}
+
+/** Settles those that were not settled before, up to `limit`. Each letter that stays has a reason. */
+async function settle(
+  { database, lifecycle, watcher }: LogContext,
+  topic: string,
+  letters: readonly Letter[],
+  limit: number,
+  action: DeadLetterAction,
+): Promise<{ count: number; reasons: string[] }> {
+  if (letters.length === 0) return { count: 0, reasons: [] }
+  const request = {
+    topic,
+    limit,
+    discards: action === 'discard' || undefined,
+    letters: letters.map(({ id, origin }) => ({
+      id: String(id),
+      consumer: origin.consumer,
+      topics: topicsOf(origin),
+    })),
+  }
+  const { count, refused } = await lifecycle.finish(() =>
+    database.changeOnce<Answer>('settle_letters', request),
+  )
+  watcher.poke()
+  const reasons = refused.map(([index, owner]) => {
+    const { consumer, topic: originTopic } = letters[index]!.origin
+    return owner === null
+      ? noConsumerReason(consumer, originTopic)
+      : noWorkerReason(consumer, owner)
+  })
+  return { count, reasons }
+}

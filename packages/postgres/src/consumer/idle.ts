@@ -1,0 +1,38 @@
+/** Waits until a consumer has no work left; see idle.sql. */
+import { queryOf } from '../cursor/requests.js'
+import { consumerStepsMax } from '../limits.js'
+import type { ConsumerContext } from './consumer-context.js'
+import type { Stop } from './cursor-news.js'
+import { isOutage } from './outage.js'
+
+interface Answer {
+  readonly isIdle: boolean
+  readonly hasPassed: boolean
+  readonly change: number
+}
+
+/** It waits through an outage. After `stop`, it resolves too. */
+export async function untilIdle(
+  { database, lifecycle, news, name, settings, appendDue }: ConsumerContext,
+  waitsForRetries: boolean,
+  stop: Stop,
+): Promise<void> {
+  const request = {
+    ...name,
+    query: queryOf(settings.match),
+    waitsForRetries: waitsForRetries || undefined,
+    stepsMax: consumerStepsMax,
+  }
+  await appendDue()
+  while (!stop.isStopped) {
+    lifecycle.assertOpen()
+    try {
+      const { isIdle, hasPassed, change } = await database.ask<Answer>('consumer_rest', request)
+      if (!hasPassed) await database.change('catch_up', request)
+      if (isIdle) return
+      await news.untilChange({ change }, stop)
+    } catch (error) {
+      if (!isOutage(error)) throw error
+    }
+  }
+}

@@ -1,0 +1,82 @@
+/** The start of a consumer; see `join_consumer` in instances.sql. */
+import {
+  absentQueryMs,
+  startedTooLateWarning,
+  startsAnewWarning,
+  waitsForWorkersWarning,
+  workerReturnMs,
+} from '@goethe/core/engine'
+import { placeOf, queryOf } from '../cursor/requests.js'
+import { instanceSilenceMs } from '../limits.js'
+import type { ConsumerContext } from './consumer-context.js'
+import type { Stop } from './cursor-news.js'
+import { isOutage } from './outage.js'
+
+export interface Joined {
+  readonly team: number
+  readonly moves: number
+}
+
+type Answer =
+  | (Joined & { warning: keyof typeof warnings | null; narrowedAfter: string | null })
+  | { waits: true; change: number }
+
+const warnings = { startsAnew: startsAnewWarning, startedTooLate: startedTooLateWarning }
+
+/** What an instance says about itself in each call. */
+export function instanceOf({ name, settings }: ConsumerContext, instance: string): object {
+  return {
+    ...name,
+    instance,
+    query: queryOf(settings.match),
+    orderBy: settings.orderBy,
+    silenceMs: instanceSilenceMs,
+    absenceMs: absentQueryMs,
+    returnMs: workerReturnMs,
+  }
+}
+
+/**
+ * Joins the consumer as the instance. Without one, it only gives the consumer its position. It waits through an outage,
+ * and for the workers from which it inherits. Resolves to undefined if it was stopped before it has joined.
+ */
+export async function join(
+  context: ConsumerContext,
+  instance: string | undefined,
+  stop: Stop,
+  onAnswer?: () => void,
+): Promise<Joined | undefined> {
+  const { database, readers, watcher, news, name, settings } = context
+  const { onWarning } = settings
+  while (!stop.isStopped) {
+    let answer: Answer
+    try {
+      answer = await database.change<Answer>('join_consumer', {
+        ...(instance === undefined ? name : instanceOf(context, instance)),
+        from: await placeOf(readers.positions, name.topics, settings.from),
+        inherits: settings.inheritProgress || undefined,
+      })
+    } catch (error) {
+      if (!isOutage(error)) throw error
+      context.emit('error', error)
+      continue
+    } finally {
+      onAnswer?.()
+    }
+    if ('waits' in answer) {
+      onWarning(waitsForWorkersWarning(name.consumer, name.topics))
+      await news.untilChange({ change: answer.change }, stop)
+      continue
+    }
+    if (answer.warning !== null) onWarning(warnings[answer.warning](name.consumer, name.topics))
+    reportNarrowing(context, answer.narrowedAfter)
+    watcher.poke()
+    return answer
+  }
+  return undefined
+}
+
+export function reportNarrowing({ name, emit }: ConsumerContext, after: string | null): void {
+  if (after === null) return
+  emit('consumerNarrowed', { topic: name.topics, consumer: name.consumer, after: BigInt(after) })
+}

@@ -1,0 +1,121 @@
+/** Leases, and the ways in which an instance ends them; see the type `settlement` in consume.sql. */
+import {
+  type GoetheError,
+  type LogEvent,
+  type SettlingAction,
+  deadLetterPart,
+  isMatch,
+  isRedacted,
+  originalOf,
+  retryDelayMs,
+  unwantedEventText,
+  interruptedAttemptText,
+} from '@goethe/core/engine'
+import { eventsOf, rowOf } from '../database/event-rows.js'
+import type { ConsumerContext } from './consumer-context.js'
+
+export interface Lease {
+  /** Together with the id of the stored event, this names the lease for any process. */
+  readonly token: string
+  /** For a replay, this is the dead letter. */
+  readonly stored: LogEvent
+  /** What the program gets. */
+  readonly event: LogEvent
+  readonly attempt: number
+  /** False if it was leased ahead, so that the log has not counted the attempt. */
+  readonly isBegun: boolean
+  readonly isReplay: boolean
+  readonly lastError: string | undefined
+  /** When the instance asked for it, by the elapsed time of the log's clock. */
+  readonly askedAtMs: number
+}
+
+export interface Settlement {
+  readonly lease: Lease
+  readonly action: 'ack' | 'bury' | 'return' | 'extend'
+  /** The attempts that have begun. */
+  readonly attempts: number
+  readonly delayMs?: number | undefined
+  readonly error?: string | undefined
+  /** The topic of a burial. */
+  readonly deadLetter?: string | undefined
+  /** Gets the error if the log has not stored it. */
+  readonly onEnd?: ((error: GoetheError | undefined) => void) | undefined
+}
+
+/** The answer of `describe_leases`. */
+export interface LeasedEvents {
+  readonly lines: string | null
+  readonly payloads: string | null
+  readonly leases: readonly [
+    attempts: number,
+    isBegun: boolean,
+    isReplay: boolean,
+    error: string | null,
+  ][]
+}
+
+export function leasesOf(answer: LeasedEvents, token: string, askedAtMs: number): Lease[] {
+  return eventsOf(answer.lines, answer.payloads).map((stored, index) => {
+    const [attempts, isBegun, isReplay, error] = answer.leases[index]!
+    const attempt = isBegun ? attempts : attempts + 1
+    const event = isReplay ? originalOf(stored)! : stored
+    const lastError = errorOf(error)
+    return { token, stored, event, attempt, isBegun, isReplay, lastError, askedAtMs }
+  })
+}
+
+/** The log stores an error as JSON, because PostgreSQL refuses some characters. */
+export function errorOf(stored: string | null): string | undefined {
+  return stored === null ? undefined : (JSON.parse(stored) as string)
+}
+
+/** Gives the event back as if it had not been leased. */
+export function release(lease: Lease): Settlement {
+  return { lease, action: 'return', attempts: lease.attempt - 1, error: lease.lastError }
+}
+
+/** An ack, a retry, or a dead letter. */
+export function settlementOf(
+  { settings }: ConsumerContext,
+  lease: Lease,
+  action: SettlingAction,
+): Settlement {
+  const { attempt: attempts, event } = lease
+  if (action.action === 'ack') return { lease, action: 'ack', attempts }
+  const { deadLetter, maxAttempts } = settings
+  const { error, permanent, delayMs = retryDelayMs(event.sequence, attempts, settings) } = action
+  if (deadLetter !== undefined && (permanent === true || attempts >= maxAttempts))
+    return { lease, action: 'bury', attempts, error, deadLetter }
+  return { lease, action: 'return', attempts, error, delayMs }
+}
+
+/** The log also leases events that no program must get, so that the instance makes their dead letters. */
+export function burialOf({ settings }: ConsumerContext, lease: Lease): Settlement | undefined {
+  const { match, maxAttempts } = settings
+  const { stored, attempt, isReplay, lastError = interruptedAttemptText } = lease
+  const burial = { lease, action: 'bury', attempts: Math.max(attempt - 1, 1) } as const
+  if (match !== undefined && !isMatch(match, stored.attributes)) {
+    // A replayed dead letter returns to its topic, also if the consumer has no `deadLetter` any more.
+    const deadLetter = isReplay ? stored.topic : settings.deadLetter
+    return { ...burial, error: unwantedEventText, deadLetter }
+  }
+  if (attempt <= maxAttempts) return undefined
+  return { ...burial, error: lastError, deadLetter: settings.deadLetter }
+}
+
+/** The same burial for the event as a redaction has left it. The error may quote what is gone. */
+export function withRedacted(burial: Settlement, stored: LogEvent): Settlement {
+  const event = burial.lease.isReplay ? originalOf(stored)! : stored
+  return { ...burial, lease: { ...burial.lease, stored, event }, error: undefined }
+}
+
+export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlement): object {
+  const { lease, action, attempts, delayMs, error, deadLetter } = settlement
+  const row = { id: String(lease.stored.id), lease: lease.token, action, attempts }
+  if (deadLetter === undefined) return { ...row, delay_ms: delayMs, error: JSON.stringify(error) }
+  const { attributes } = deadLetterPart(lease.event, deadLetter, { ...name, attempts, error })
+  const [, , metadata, , , originTopics, originIds] = rowOf(attributes![0], 0, 0)
+  const isWhole = !isRedacted(lease.stored.attributes)
+  return { ...row, letter: { topic: deadLetter, metadata, originTopics, originIds, isWhole } }
+}

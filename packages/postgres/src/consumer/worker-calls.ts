@@ -1,0 +1,156 @@
+/** Sends the numbered calls of one instance to `consume` in consume.sql, and tells each settlement what became of it. */
+import {
+  type GoetheError,
+  deliveryEndedError,
+  elapsedMsOf,
+  endedByOthersError,
+  isGoetheError,
+} from '@goethe/core/engine'
+import { consumerStepsMax, cursorCheckMs, pageBytesMax } from '../limits.js'
+import type { ConsumerContext } from './consumer-context.js'
+import type { Stop } from './cursor-news.js'
+import { instanceOf, reportNarrowing } from './join.js'
+import {
+  type Lease,
+  type LeasedEvents,
+  type Settlement,
+  leasesOf,
+  rowOfSettlement,
+  withRedacted,
+} from './leases.js'
+import { isOutage } from './outage.js'
+
+/** What a call asks for. */
+export interface Demand {
+  readonly wanted: number
+  readonly ahead: number
+  readonly searches?: true | undefined
+  readonly leaves?: true | undefined
+}
+
+/** The state of the consumer after a call. */
+interface Standing {
+  /** True if another call could find further events at once. */
+  readonly hasMore: boolean
+  /** The time until a retry is due or a lease runs out. */
+  readonly dueMs: number | null
+  readonly mark: string
+  readonly change: number
+  readonly wakes: number
+  readonly moves: number
+}
+
+export interface Reply extends Standing {
+  readonly leased: readonly Lease[]
+  readonly askedAtMs: number
+}
+
+interface Answer extends Standing, LeasedEvents {
+  readonly fenced?: 'taken' | 'deleted'
+  readonly refused: Readonly<Record<number, 'ended' | 'redacted'>>
+  readonly hasChanged: boolean
+  readonly narrowedAfter: string | null
+}
+
+export class WorkerCalls {
+  readonly instance: string = crypto.randomUUID()
+  /** By the log's clock. */
+  readonly elapsedMs: () => number
+  readonly #context: ConsumerContext
+  readonly #request: object
+  readonly #stop: Stop
+  /** For the next call. A later settlement of a lease replaces its extension. */
+  readonly #waiting = new Map<Lease, Settlement>()
+  #sent: readonly Settlement[] = []
+  #count = 0
+
+  /** After `stop`, a call is not repeated beyond its deadline. */
+  constructor(context: ConsumerContext, timeoutMs: number, stop: Stop) {
+    this.#context = context
+    this.#stop = stop
+    this.elapsedMs = elapsedMsOf(context.clock)
+    const { maxAttempts } = context.settings
+    this.#request = {
+      ...instanceOf(context, this.instance),
+      maxAttempts: maxAttempts === Infinity ? undefined : maxAttempts,
+      timeoutMs,
+      bytesMax: pageBytesMax,
+      stepsMax: consumerStepsMax,
+    }
+  }
+
+  get hasSettlements(): boolean {
+    return this.#waiting.size > 0
+  }
+
+  add(settlement: Settlement): void {
+    this.#waiting.set(settlement.lease, settlement)
+  }
+
+  /** Tells all open settlements that the log may not have stored them. */
+  fail(error: GoetheError): void {
+    for (const { onEnd } of [...this.#sent, ...this.#waiting.values()]) onEnd?.(error)
+  }
+
+  /** Sends the waiting settlements with the demand. One call must end before the next begins. */
+  async call(team: number, demand: Demand): Promise<Reply> {
+    const context = this.#context
+    const sent = (this.#sent = [...this.#waiting.values()])
+    this.#waiting.clear()
+    const call = ++this.#count
+    const lease = `${this.instance}:${call}`
+    const settlements = sent.map((settlement) => rowOfSettlement(context, settlement))
+    const request = { ...this.#request, ...demand, team, call, lease, settlements }
+    const { answer, askedAtMs } = await this.#untilAnswered(request)
+    const { topics, consumer } = context.name
+    if (answer.fenced !== undefined) throw endedByOthersError(topics, consumer, answer.fenced)
+    if (answer.hasChanged) context.watcher.poke()
+    reportNarrowing(context, answer.narrowedAfter)
+    for (const [index, settlement] of sent.entries()) {
+      const refusal = answer.refused[index]
+      if (refusal === 'redacted') await this.#buryAgain(settlement)
+      else if (refusal === 'ended') settlement.onEnd?.(deliveryEndedError())
+      else this.#confirm(settlement)
+    }
+    this.#sent = []
+    return { ...answer, leased: leasesOf(answer, lease, askedAtMs), askedAtMs }
+  }
+
+  async #untilAnswered(request: object): Promise<{ answer: Answer; askedAtMs: number }> {
+    const { database, emit } = this.#context
+    for (;;) {
+      const askedAtMs = this.elapsedMs()
+      try {
+        return { answer: await database.change<Answer>('consume', request), askedAtMs }
+      } catch (error) {
+        // The instance has joined, so a database that takes no writes is in a failover or needs room.
+        const mayPass = isOutage(error) || isGoetheError(error, 'GOETHE_READ_ONLY')
+        if (!mayPass || this.#stop.isStopped) throw error
+        emit('error', error as GoetheError)
+        this.fail(error as GoetheError)
+        await database.pause(cursorCheckMs)
+      }
+    }
+  }
+
+  #confirm({ lease, deadLetter, attempts, error, onEnd }: Settlement): void {
+    const { emit, name } = this.#context
+    if (deadLetter !== undefined)
+      emit('deadLetter', {
+        event: lease.event,
+        consumer: name.consumer,
+        deadLetter,
+        attempts,
+        error,
+      })
+    onEnd?.(undefined)
+  }
+
+  /** If the event cannot be read, its lease runs out. */
+  async #buryAgain(burial: Settlement): Promise<void> {
+    const { topic, id } = burial.lease.stored
+    const stored = await this.#context.readers.find(topic, id).catch(() => undefined)
+    if (stored !== undefined) this.add(withRedacted(burial, stored))
+    else burial.onEnd?.(deliveryEndedError())
+  }
+}

@@ -1,0 +1,259 @@
+/**
+ * An instance of a consumer, from its first request for an event until it has left. It decides when to call the log,
+ * and gives the leased events to the program. One call runs at a time, and carries all acks that have gathered.
+ */
+import {
+  type Delivery,
+  type GoetheError,
+  abortedError,
+  closedError,
+  deliveryEndedError,
+  onAbort,
+} from '@goethe/core/engine'
+import type { CursorName } from '../cursor/requests.js'
+import { aheadKeptMs, consumerStepsMax, instanceCallMs } from '../limits.js'
+import { nextTurn } from '../next-turn.js'
+import type { ConsumerContext } from './consumer-context.js'
+import { Stop } from './cursor-news.js'
+import { type DeliveryOwner, LeasedDelivery } from './delivery.js'
+import { type Joined, join } from './join.js'
+import { type Lease, type Settlement, burialOf, release } from './leases.js'
+import { Pace } from './pace.js'
+import { type Demand, type Reply, WorkerCalls } from './worker-calls.js'
+
+type Next = IteratorResult<Delivery, undefined>
+
+export interface Program {
+  /** The acknowledgement timeout. */
+  readonly timeoutMs: number
+  /** Whether a delivery keeps its attempt if the instance ends under it. */
+  comesAgain(delivery: Delivery): boolean
+  /** Called once, with the error if there is one. */
+  onEnd(error: GoetheError | undefined): void
+}
+
+export class Worker implements DeliveryOwner {
+  readonly context: ConsumerContext
+  readonly name: CursorName
+  readonly timeoutMs: number
+  readonly held: Set<LeasedDelivery> = new Set()
+  /** None of these three rejects. This one resolves when the first attempt to join has ended. */
+  readonly asked: Promise<void>
+  /** Resolves when the instance has joined, or has ended before that. */
+  readonly joined: Promise<void>
+  /** Resolves when it has ended, and has given back its events if the log let it. */
+  readonly left: Promise<void>
+  readonly #program: Program
+  readonly #calls: WorkerCalls
+  readonly #pace = new Pace()
+  readonly #ending = new Stop()
+  /** The program's requests for events. There are none while events are leased ahead. */
+  readonly #takers: { resolve(next: Next): void; reject(error: unknown): void }[] = []
+  #ahead: Lease[] = []
+  /** Grows when the instance gives those back. Later events that are on their way must not overtake them. */
+  #returns = 0
+  /** The erasures of this process that the events ahead reflect. */
+  #erasures = 0
+  #cancelAheadTimer: (() => void) | undefined
+  #membership: Joined | undefined
+  #isCalling = true
+  #isDue = true
+  #isPlanned = false
+  #searches = false
+  /** Ends the timers and the wait between two calls. */
+  #endRest: (() => void) | undefined
+  #onLeft!: () => void
+
+  constructor(context: ConsumerContext, program: Program) {
+    this.context = context
+    this.name = context.name
+    this.timeoutMs = program.timeoutMs
+    this.#program = program
+    this.#calls = new WorkerCalls(context, program.timeoutMs, this.#ending)
+    const { signal } = context.settings
+    const stopListening = signal && onAbort(signal, () => void this.end(abortedError(signal)))
+    const forget = context.lifecycle.onClose(() => this.end(closedError()))
+    this.left = new Promise<void>((resolve) => (this.#onLeft = resolve)).then(() => {
+      stopListening?.()
+      forget()
+    })
+    let onAnswer!: () => void
+    this.asked = new Promise((resolve) => (onAnswer = resolve))
+    this.joined = this.#join(onAnswer)
+  }
+
+  /** The caller does not ask after the end. */
+  next(): Promise<Next> {
+    this.#pace.noteAsked()
+    this.#returnStale()
+    const lease = this.#ahead.shift()
+    if (lease !== undefined) return Promise.resolve(this.#give(lease))
+    return new Promise((resolve, reject) => {
+      this.#takers.push({ resolve, reject })
+      this.#isDue = true
+      this.#callIfDue()
+    })
+  }
+
+  send(settlement: Settlement): void {
+    this.#calls.add(settlement)
+    this.#callSoon()
+  }
+
+  /** Gives back the events that are leased ahead. */
+  returnAhead(): void {
+    this.#returns++
+    for (const lease of this.#ahead.splice(0)) this.send(release(lease))
+  }
+
+  /** Ends the program's loop, with the error if there is one. Resolves as `left` does. */
+  end(error?: GoetheError): Promise<void> {
+    if (this.#ending.isStopped) return this.left
+    this.#ending.stop()
+    this.#program.onEnd(error)
+    this.#cancelAheadTimer?.()
+    this.returnAhead()
+    const why = error ?? deliveryEndedError()
+    for (const delivery of this.held) delivery.giveBack(why, this.#program.comesAgain(delivery))
+    for (const { resolve, reject } of this.#takers.splice(0)) {
+      if (error === undefined) resolve({ done: true, value: undefined })
+      else reject(error)
+    }
+    this.#callSoon()
+    return this.left
+  }
+
+  async #join(onAnswer: () => void): Promise<void> {
+    try {
+      this.#membership = await join(this.context, this.#calls.instance, this.#ending, onAnswer)
+    } catch (error) {
+      return this.#fail(error as GoetheError)
+    }
+    if (this.#membership === undefined) return this.#onLeft()
+    this.#isCalling = false
+    this.#callIfDue()
+  }
+
+  /** Ends the instance without another call. The log takes its events back when their leases run out. */
+  #fail(error: GoetheError): void {
+    this.#isCalling = true
+    this.#endRest?.()
+    void this.end(error)
+    this.#calls.fail(error)
+    this.#onLeft()
+  }
+
+  #callSoon(): void {
+    this.#isDue = true
+    if (this.#isPlanned) return
+    this.#isPlanned = true
+    void nextTurn().then(() => {
+      this.#isPlanned = false
+      this.#callIfDue()
+    })
+  }
+
+  #callIfDue(): void {
+    if (this.#isDue && !this.#isCalling)
+      this.#call().catch((error: unknown) => this.#fail(error as GoetheError))
+  }
+
+  async #call(): Promise<void> {
+    this.#isCalling = true
+    this.#endRest?.()
+    this.#returnStale()
+    this.#isDue = false
+    const demand = this.#demand()
+    const returns = this.#returns
+    const reply = await this.#calls.call(this.#membership!.team, demand)
+    if (demand.leaves && !this.#calls.hasSettlements) return this.#onLeft()
+    this.#returnStale()
+    this.#receive(reply, returns === this.#returns)
+    this.#isCalling = false
+    const wantsMore = demand.wanted > 0 && this.#takers.length > 0
+    this.#searches = wantsMore && reply.hasMore
+    if (this.#isDue || this.#searches || this.#calls.hasSettlements) this.#callSoon()
+    else this.#rest(reply, wantsMore)
+  }
+
+  #demand(): Demand {
+    if (this.#ending.isStopped) return { wanted: 0, ahead: 0, leaves: true }
+    const { maxInFlight, maxAttempts } = this.context.settings
+    const room = maxInFlight - this.held.size - this.#ahead.length
+    const wanted = Math.min(this.#takers.length, room, consumerStepsMax)
+    const lacking = maxAttempts > 1 ? this.#pace.ahead - this.#ahead.length : 0
+    const ahead = Math.max(Math.min(lacking, room - wanted, consumerStepsMax - wanted), 0)
+    return { wanted, ahead, searches: this.#searches || undefined }
+  }
+
+  #receive({ leased, moves }: Reply, keepsAhead: boolean): void {
+    if (moves !== this.#membership!.moves) {
+      // A seek or a new order has ended all earlier leases.
+      this.#membership = { ...this.#membership!, moves }
+      this.#ahead = []
+      for (const delivery of this.held) delivery.lose(deliveryEndedError())
+      this.#isDue = true
+    }
+    const hadNone = this.#ahead.length === 0
+    for (const lease of leased) {
+      const burial = burialOf(this.context, lease)
+      if (burial !== undefined) this.send(burial)
+      else if (this.#ending.isStopped || !keepsAhead) this.send(release(lease))
+      else if (this.#takers.length > 0) this.#takers.shift()!.resolve(this.#give(lease))
+      else this.#ahead.push(lease)
+    }
+    if (hadNone && this.#ahead.length > 0) this.#watchAhead()
+  }
+
+  #give(lease: Lease): Next {
+    this.#pace.noteGiven()
+    return { done: false, value: new LeasedDelivery(this, lease) }
+  }
+
+  /** Other instances get the events ahead if the program does not reach them soon. */
+  #watchAhead(): void {
+    const last = this.#ahead.at(-1)
+    if (last === undefined) return
+    const check = (): void => {
+      if (!this.#ahead.includes(last)) return this.#watchAhead()
+      this.#pace.reset()
+      this.returnAhead()
+    }
+    this.#cancelAheadTimer?.()
+    this.#cancelAheadTimer = this.context.database.realClock.setTimer(
+      check,
+      aheadKeptMs,
+      'background',
+    )
+  }
+
+  /** The program must not get what this process has erased, or a lease that may run out before its extension arrives. */
+  #returnStale(): void {
+    const { erasures } = this.context.readers
+    const ageMs = this.#calls.elapsedMs() - (this.#ahead[0]?.askedAtMs ?? Infinity)
+    if (erasures !== this.#erasures || ageMs >= this.timeoutMs / 2) this.returnAhead()
+    this.#erasures = erasures
+  }
+
+  /** Waits for a reason to call again. */
+  #rest({ dueMs, askedAtMs, mark, change, wakes }: Reply, hasRoom: boolean): void {
+    const { clock, database, news, name, settings } = this.context
+    const stop = new Stop()
+    const wake = (): void => void (stop.isStopped || this.#callSoon())
+    const timers = [database.realClock.setTimer(wake, instanceCallMs, 'background')]
+    this.#endRest = () => {
+      stop.stop()
+      for (const cancel of timers) cancel()
+    }
+    if (this.#takers.length === 0) return
+    if (hasRoom && dueMs !== null) {
+      const leftMs = askedAtMs + dueMs - this.#calls.elapsedMs()
+      if (leftMs <= 0) return wake()
+      timers.push(clock.setTimer(wake, leftMs, 'background'))
+    }
+    const events = hasRoom ? { topics: settings.topics.selector, after: BigInt(mark) } : undefined
+    news
+      .untilWoken({ name, team: this.#membership!.team, wakes, change, events }, stop)
+      .then(wake, (error: unknown) => this.end(error as GoetheError))
+  }
+}

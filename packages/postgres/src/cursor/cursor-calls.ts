@@ -1,0 +1,140 @@
+/** Carries the calls of a cursor to cursors.sql. Core's `CursorShell` checks them and keeps their order. */
+import {
+  type AbortSignalLike,
+  type CheckedCursor,
+  type CursorPosition,
+  type CursorTransport,
+  type EventReader,
+  type EventReference,
+  type Position,
+  abortedError,
+  alreadyCommittedError,
+  checkPosition,
+  dateOf,
+  eventNotFoundError,
+  isOverSeveral,
+  notesMovedBackError,
+  takenOverError,
+  withJson,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import { textOfId } from '../database/ids.js'
+import type { Readers } from '../read/readers.js'
+import { type CursorName, placeOf, queryOf } from './requests.js'
+
+/** The workers of this process, which must see the changes of their cursor in the order of the program's calls. */
+export interface LocalWorkers {
+  around<Result>(name: CursorName, change: () => Promise<Result>): Promise<Result>
+}
+
+interface Place {
+  readonly id: string
+  readonly sequence: number
+}
+
+type Begun = (Place & { session: number }) | { movesNotesBack: true }
+type Committed = { session: number } | { isFenced: true } | { notFound: Place } | { passed: Place }
+
+export class CursorCalls implements CursorTransport {
+  /** Two statements may run on two connections. */
+  readonly keepsOrder = false
+  readonly #context: LogContext
+  readonly #readers: Readers
+  readonly #workers: LocalWorkers
+  readonly #cursor: CheckedCursor
+  readonly #name: CursorName
+
+  constructor(context: LogContext, readers: Readers, workers: LocalWorkers, cursor: CheckedCursor) {
+    this.#context = context
+    this.#readers = readers
+    this.#workers = workers
+    this.#cursor = cursor
+    this.#name = { topics: cursor.topic, consumer: cursor.consumer }
+  }
+
+  assertOpen(): void {
+    this.#context.lifecycle.assertOpen()
+  }
+
+  async begin(
+    from: Position | undefined,
+    signal?: AbortSignalLike,
+  ): Promise<EventReference & { session: number }> {
+    if (signal?.aborted) throw abortedError(signal)
+    return this.#begin(from, queryOf(this.#cursor.match))
+  }
+
+  async seek(position: Position): Promise<number> {
+    return (await this.#begin(position, undefined)).session
+  }
+
+  commit(event: EventReference, session: number | undefined): Promise<number> {
+    const { database } = this.#context
+    const { topic, consumer, hold } = this.#cursor
+    const id = textOfId(event.id < 0n ? 0n : event.id)
+    const request = { ...this.#name, id, sequence: event.sequence, session, hold }
+    return this.#change(async () => {
+      // A repeated takeover would fence a reader that has come since. Any other commit is safe to repeat.
+      const answer = await (session === undefined
+        ? database.changeOnce<Committed>('commit_cursor', request)
+        : database.change<Committed>('commit_cursor', request))
+      if ('session' in answer) return answer.session
+      if ('isFenced' in answer) throw takenOverError(topic, consumer)
+      if ('notFound' in answer) throw eventNotFoundError(topic, event, referenceOf(answer.notFound))
+      throw alreadyCommittedError(topic, consumer, referenceOf(answer.passed), event)
+    })
+  }
+
+  async delete(): Promise<void> {
+    await this.#change(() => this.#context.database.changeOnce('delete_cursor', this.#name))
+  }
+
+  read(
+    begin: () => Promise<EventReference>,
+    options: { limit: number; follow: boolean; signal: AbortSignalLike | undefined },
+  ): EventReader {
+    const { selector, match } = this.#cursor
+    const start = async () => ({ type: 'id', id: (await begin()).id + 1n }) as const
+    return this.#readers.readFrom(selector, start, { ...options, match })
+  }
+
+  lag(): Promise<number> {
+    const query = queryOf(this.#cursor.match)
+    return this.#context.database.ask('cursor_lag', { ...this.#name, query })
+  }
+
+  async position(): Promise<CursorPosition | undefined> {
+    type Answer = (Place & { updatedAt: string }) | null
+    const at = await this.#context.database.ask<Answer>('describe_position', this.#name)
+    if (at === null) return undefined
+    return withJson({ ...referenceOf(at), updatedAt: dateOf(BigInt(at.updatedAt)) })
+  }
+
+  #begin(
+    from: Position | undefined,
+    query: object[] | undefined,
+  ): Promise<EventReference & { session: number }> {
+    const { topic, hold } = this.#cursor
+    return this.#change(async () => {
+      const position = from === undefined ? undefined : checkPosition(from, !isOverSeveral(topic))
+      const to = position && (await placeOf(this.#readers.positions, topic, position))
+      const request = { ...this.#name, to, hold, query }
+      const answer = await this.#context.database.changeOnce<Begun>('begin_cursor', request)
+      if ('movesNotesBack' in answer) throw notesMovedBackError(topic)
+      return { ...referenceOf(answer), session: answer.session }
+    })
+  }
+
+  #change<Result>(change: () => Promise<Result>): Promise<Result> {
+    const { lifecycle, watcher } = this.#context
+    return lifecycle.finish(async () => {
+      const result = await this.#workers.around(this.#name, change)
+      watcher.poke()
+      return result
+    })
+  }
+}
+
+function referenceOf({ id, sequence }: Place): EventReference {
+  return { id: BigInt(id), sequence }
+}

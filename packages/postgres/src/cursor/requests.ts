@@ -1,0 +1,27 @@
+/** Positions and queries as the functions of cursors.sql take them. */
+import { type CheckedPosition, type CheckedQuery, itemsOf } from '@goethe/core/engine'
+import { idMax, textOfId } from '../database/ids.js'
+import type { Positions } from '../read/positions.js'
+
+/** Names a cursor in a request. */
+export interface CursorName {
+  readonly topics: string
+  readonly consumer: string
+}
+
+/** Undefined for all events. Each item has both fields; see `searchOf`. */
+export function queryOf(match: CheckedQuery | undefined): object[] | undefined {
+  return match && itemsOf(match).map(({ types = null, tags = null }) => ({ types, tags }))
+}
+
+/** The argument of `place_before`. */
+export async function placeOf(
+  positions: Positions,
+  topic: string,
+  position: CheckedPosition,
+): Promise<{ id: string } | { sequence: number }> {
+  if (position.type === 'end') return { id: textOfId(idMax) }
+  // This refuses a time in the wrong unit, also in place of a sequence.
+  const { id } = await positions.startOf(topic, position, false)
+  return position.type === 'sequence' ? { sequence: position.sequence } : { id: textOfId(id) }
+}
