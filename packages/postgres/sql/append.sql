@@ -34,8 +34,9 @@ create type goethe.part as (
   after bigint,
   -- True if a deletion of the topic since `after` is a conflict too.
   must_outlast boolean,
-  -- The hidden tag of the idempotency key.
+  -- The hidden tags of the idempotency key and of the content.
   key text collate "C",
+  digest text collate "C",
   producer text collate "C",
   producer_sequence bigint,
   -- The sequence of the same producer in an earlier part of this append.
@@ -52,7 +53,8 @@ begin
   return (select jsonb_build_array(id::text, topic, type) from goethe.find(search, after, through, 1));
 end $$;
 
--- If the idempotency key of an append was used, returns the last event of that use for each part.
+-- If the idempotency key of an append was used, returns the last event of that use for each part, as [id, sequence,
+-- tags, whether it has the part's digest]. This answer goes into `calls`, so it has no tag that a redaction removes.
 create function goethe.used_keys(parts goethe.part[]) returns jsonb language plpgsql stable as $$
 declare
   p goethe.part;
@@ -61,7 +63,10 @@ declare
   is_used boolean := false;
 begin
   foreach p in array parts loop
-    use := (select jsonb_build_array(e.id::text, e.sequence, e.tags) from goethe.stored_events e
+    use := (select jsonb_build_array(e.id::text, e.sequence,
+        array(select tag from unnest(e.tags) tag where tag < chr(3)),
+        (select tag = p.digest from unnest(e.tags) tag where starts_with(tag, chr(3))))
+      from goethe.stored_events e
       where e.id = (select t.id from goethe.tags t where t.tag = p.key order by t.id limit 1));
     uses := uses || use;
     is_used := is_used or use is not null;

@@ -28,12 +28,27 @@ create table goethe.tags (
   primary key (tag, id)
 );
 
+-- A dead letter also has a hidden entry for each topic of its origins, by which the deletion of that topic finds it.
+create function goethe.origin_tag(topic text) returns text language sql immutable as $$
+  select chr(4) || topic
+$$;
+
+create function goethe.origin_tags(topics text[]) returns text[] language sql immutable as $$
+  select array(select distinct goethe.origin_tag(topic) from unnest(topics) topic)
+$$;
+
+-- The entries of an event in `tags`.
+create function goethe.indexed_tags(tags text[], origin_topics text[]) returns text[] language sql immutable as $$
+  select case when origin_topics is null then tags else tags || goethe.origin_tags(origin_topics) end
+$$;
+
 create table goethe.topics (
   topic text collate "C" primary key,
   first_id bigint not null,
-  -- The id, the sequence and `topic_bytes` of the last event that was trimmed.
+  -- The id and the sequence of the last event that was trimmed.
   trimmed_id bigint not null default 0,
   trimmed_sequence bigint not null default 0,
+  -- The payload bytes that trims and redactions have removed.
   trimmed_bytes bigint not null default 0,
   -- { ageMs, bytes, count }, or null if the topic keeps all events.
   retention jsonb
@@ -121,7 +136,7 @@ begin
       substr(payloads, shift + (e->3)::int + 1, (e->4)::int),
       string_to_array(e->>5, E'\t'), string_to_array(e->>6, E'\t')::bigint[]
     from jsonb_array_elements(events) with ordinality as list (e, n)
-    returning id, tags)
+    returning id, goethe.indexed_tags(tags, origin_topics) as tags)
   insert into goethe.tags select unnest(tags), id from stored;
   return before.sequence + 1;
 end $$;

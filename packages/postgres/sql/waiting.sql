@@ -167,8 +167,8 @@ create function goethe.finds_waiting(search jsonb, w goethe.waiting) returns boo
 $$;
 
 -- One step of a redaction or a deletion. It looks at the next { limit } events of the { search }'s topic or prefix
--- behind the name { after }, and removes those that match, unless { dryRun }. Answers { count, after }; `after` is
--- null at the end.
+-- behind the name { after }, and removes those that match, unless { dryRun }. With { throughMs }, it spares those that
+-- were scheduled later. Answers { count, after }; `after` is null at the end.
 create function goethe.remove_waiting(request jsonb) returns jsonb language plpgsql
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
@@ -182,7 +182,9 @@ declare
   name jsonb;
   count int := 0;
 begin
-  for seen in select w.topic, w.key, goethe.finds_waiting(wanted, w) as is_found from goethe.waiting w
+  for seen in select w.topic, w.key,
+      goethe.finds_waiting(wanted, w) and (w.scheduled_ms > (request->>'throughMs')::bigint) is not true as is_found
+    from goethe.waiting w
     where (w.topic, w.key) > (coalesce(request->'after'->>0, first_topic), coalesce(request->'after'->>1, ''))
       and w.topic <= last_topic
     order by w.topic, w.key limit count_max

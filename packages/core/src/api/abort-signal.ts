@@ -1,3 +1,5 @@
+import { abortedError } from '../errors.js'
+
 /** The part of AbortSignal that the log uses, so that the signals of every runtime fit. */
 export interface AbortSignalLike {
   readonly aborted: boolean
@@ -30,6 +32,17 @@ export function onAbort(signal: AbortSignalLike, callback: () => void): () => vo
   return () => {
     if (callbacks.delete(call) && callbacks.size === 0) detach(signal, callbacks)
   }
+}
+
+/** Rejects with GOETHE_ABORTED when the signal fires. The pending work goes on. */
+export function unlessAborted<Value>(
+  pending: Promise<Value>,
+  signal: AbortSignalLike,
+): Promise<Value> {
+  return new Promise((resolve, reject) => {
+    const stopListening = onAbort(signal, () => reject(abortedError(signal)))
+    pending.finally(stopListening).then(resolve, reject)
+  })
 }
 
 function attach(signal: AbortSignalLike): Listened {

@@ -1,5 +1,5 @@
 /** Asks a log whether events have gone from some topics. `read/removals.ts` gives the answers. */
-import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
+import { type AbortSignalLike, unlessAborted } from '../api/abort-signal.js'
 import type { FoldLog } from '../api/decision-api.js'
 import type { ReadTopics } from '../api/read-api.js'
 import { ArgumentError, abortedError, isGoetheError } from '../errors.js'
@@ -53,11 +53,4 @@ export function hasRedactions({ removals }: Version): boolean {
 
 export function redactionsOf({ removals }: Version): string {
   return removals.split('.')[0]!
-}
-
-function unlessAborted<Value>(pending: Promise<Value>, signal: AbortSignalLike): Promise<Value> {
-  return new Promise((resolve, reject) => {
-    const stopListening = onAbort(signal, () => reject(abortedError(signal)))
-    pending.finally(stopListening).then(resolve, reject)
-  })
 }

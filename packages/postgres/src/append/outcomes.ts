@@ -19,7 +19,13 @@ import {
 import { isKeyLookUp } from './write-request.js'
 
 type Place = readonly [firstId: string, firstSequence: number, count: number]
-type KeyUse = readonly [lastId: string, lastSequence: number, tags: readonly string[]]
+/** `hasDigest` is null for a redacted event. */
+type KeyUse = readonly [
+  lastId: string,
+  lastSequence: number,
+  tags: readonly string[],
+  hasDigest: boolean | null,
+]
 type ProducerState = readonly [lastSequence: number | null, result: Place | null]
 
 /** Lists have an element for each part. `part` is the index of the part whose condition has failed. */
@@ -89,9 +95,9 @@ function placesOfKeys(
       continue
     }
     const { topic, key } = parts[index]!
-    const [lastId, lastSequence, tags] = use
+    const [lastId, lastSequence, tags, hasDigest] = use
     const first = contentOfTags(tags)
-    if (!isLookUp && !isSameContent(first, key!))
+    if (!isLookUp && !(hasDigest ?? isSameContent(first, key!)))
       return keyConflict(topic, parts[0]!.idempotency!.idempotencyKey)
     const before = first.count - 1
     places.push([String(BigInt(lastId) - BigInt(before)), lastSequence - before, first.count])

@@ -68,6 +68,7 @@ function rowOfPart(
     after: unless && textOfId(unless.after),
     must_outlast: unless && mustExist && unless.after > 0n && readsTopic(unless.selector, topic),
     key: part.key?.tag,
+    digest: part.key?.digest,
     producer: producer?.id,
     producer_sequence: producer?.sequence,
     follows: run?.previous,

@@ -8,6 +8,12 @@ interface Step {
   readonly after: readonly [topic: string, key: string] | null
 }
 
+interface RemovalOptions {
+  readonly dryRun?: boolean
+  /** Spares the events that were scheduled after this time. */
+  readonly throughMs?: number | undefined
+}
+
 /**
  * Removes the waiting events that a search in one topic or prefix finds, and returns their number. A removal of
  * stored events must come afterwards, because a waiting event may be appended meanwhile.
@@ -15,12 +21,12 @@ interface Step {
 export async function removeWaiting(
   database: Database,
   search: Search,
-  dryRun = false,
+  { dryRun = false, throughMs }: RemovalOptions,
 ): Promise<number> {
   let count = 0
   let after: Step['after'] = null
   do {
-    const request = { search, dryRun, after, limit: dueEventsMax }
+    const request = { search, dryRun, throughMs, after, limit: dueEventsMax }
     const step: Step = await (dryRun
       ? database.ask<Step>('remove_waiting', request)
       : database.changeOnce<Step>('remove_waiting', request))
