@@ -9,6 +9,7 @@ export default defineConfig({
     child: 'src/child.ts',
     'empty-service': 'server/empty-service.ts',
     'http-clients': 'everyday/http-clients.ts',
+    'command-process': 'postgres/command-process.ts',
     'file-sender': 'cluster/file-sender.ts',
   },
   format: 'esm',

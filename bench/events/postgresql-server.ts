@@ -2,6 +2,7 @@ import { chmod, chown, mkdir, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { freePort, startServer } from '../server/server-process'
+import { installDebian } from '../src/install-debian'
 import { runCommand } from '../src/run-command'
 
 export interface PostgreSqlServer {
@@ -37,8 +38,14 @@ const settings = {
   jit: 'off',
 }
 
-/** Starts a server with a new database in a folder of the directory, on a free port. */
-export async function startPostgreSql(directory: string): Promise<PostgreSqlServer> {
+/**
+ * Starts a server with a new database in a folder of the directory, on a free port. The directory
+ * and its parent must belong to the benchmark, because their rights may change.
+ */
+export async function startPostgreSql(
+  directory: string,
+  environment: Record<string, string> = {},
+): Promise<PostgreSqlServer> {
   const programs = await programsFolder()
   const data = join(directory, 'postgresql')
   await mkdir(data)
@@ -60,8 +67,9 @@ export async function startPostgreSql(directory: string): Promise<PostgreSqlServ
 
   const port = await freePort()
   const flags = Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`])
-  const [postgres, ...postgresArgs] = run('postgres', '-D', data, '-p', String(port), ...flags)
-  const server = await startServer(postgres!, postgresArgs, port)
+  const variables = Object.entries(environment).map(([name, value]) => `${name}=${value}`)
+  const postgres = run('postgres', '-D', data, '-p', String(port), ...flags)
+  const server = await startServer('env', [...variables, ...postgres], port)
   await untilReady(join(programs, 'pg_isready'), port)
   return { url: `postgresql://${user}@127.0.0.1:${port}/postgres`, stop: server.stop }
 }
@@ -69,13 +77,28 @@ export async function startPostgreSql(directory: string): Promise<PostgreSqlServ
 /** Returns a connection string whose transactions do not wait for the disk, to prepare data. */
 export const withoutSync = (url: string) => `${url}?options=-c%20synchronous_commit%3Doff`
 
-export async function postgreSqlVersion(): Promise<string> {
+/** Installs PostgreSQL if it is missing, and resolves with its version. */
+export async function preparePostgreSql(report: (line: string) => void): Promise<string> {
+  try {
+    const version = await postgreSqlVersion().catch(async () => {
+      await installDebian(['postgresql'])
+      return postgreSqlVersion()
+    })
+    report(`PostgreSQL ${version}`)
+    return version
+  } catch (error) {
+    report(`PostgreSQL is missing: ${error instanceof Error ? error.message : String(error)}`)
+    return 'missing'
+  }
+}
+
+async function postgreSqlVersion(): Promise<string> {
   const text = await runCommand(join(await programsFolder(), 'postgres'), ['--version'])
   return /\d[\d.]*/.exec(text)?.[0] ?? text.trim()
 }
 
 /** Returns the folder with the programs of the newest installed version. */
-async function programsFolder(): Promise<string> {
+export async function programsFolder(): Promise<string> {
   const installed = await readdir(versions).catch(() => [])
   const newest = installed.sort((a, b) => Number(a) - Number(b)).at(-1)
   if (newest === undefined) throw new Error("PostgreSQL is missing: install Debian's postgresql")

@@ -1,8 +1,7 @@
-import { installDebian } from '../src/install-debian'
 import { buildSqlite, installPeers } from '../src/install-peers'
 import type { Suite } from '../src/suite'
 import { emmettSqlite } from './contestants/emmett'
-import { postgreSqlVersion } from './postgresql-server'
+import { preparePostgreSql } from './postgresql-server'
 import { scenarios } from './scenarios/all'
 
 /** Measures events with a type and tags, and compares Goethe with event stores on SQL databases. */
@@ -17,19 +16,4 @@ export const eventsSuite: Suite = {
     return { ...versions, postgresql: await preparePostgreSql(report) }
   },
   results: { json: 'events.json', chart: 'events.svg' },
-}
-
-/** Installs PostgreSQL if it is missing, and resolves with its version. */
-async function preparePostgreSql(report: (line: string) => void): Promise<string> {
-  try {
-    const version = await postgreSqlVersion().catch(async () => {
-      await installDebian(['postgresql'])
-      return postgreSqlVersion()
-    })
-    report(`PostgreSQL ${version}`)
-    return version
-  } catch (error) {
-    report(`PostgreSQL is missing: ${error instanceof Error ? error.message : String(error)}`)
-    return 'missing'
-  }
 }

@@ -1,7 +1,9 @@
 // Preloaded into a contestant. Adds a millisecond to each call that waits for the disk.
+// If SLOW_SYNC_SWITCH names a file, it does so only while that file exists.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <stdlib.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -11,20 +13,25 @@
 
 static const useconds_t delay_us = 1000;
 
+static void delay(void) {
+  const char *path = getenv("SLOW_SYNC_SWITCH");
+  if (!path || access(path, F_OK) == 0) usleep(delay_us);
+}
+
 // The store opens its segments with O_DSYNC, so it calls no fsync for them.
 static void delay_if_durable(int fd) {
-  if (fcntl(fd, F_GETFL) & O_DSYNC) usleep(delay_us);
+  if (fcntl(fd, F_GETFL) & O_DSYNC) delay();
 }
 
 int fsync(int fd) {
   REAL(fsync);
-  usleep(delay_us);
+  delay();
   return real(fd);
 }
 
 int fdatasync(int fd) {
   REAL(fdatasync);
-  usleep(delay_us);
+  delay();
   return real(fd);
 }
 

@@ -13,7 +13,7 @@ ${suites.map(({ name, description }) => `  ${name.padEnd(20)}${description}`).jo
 
   --quick             fewer events and rounds, for a first impression
   --only <names>      only these scenarios, separated by commas; --list shows them
-  --rounds <n>        how often each contestant takes its turn (5; with --quick 3)
+  --rounds <n>        how often each contestant takes its turn (5; with --quick 3; in postgres 1)
   --directory <path>  where to make the stores (the system's temporary directory)
   --earlier <path>    a built checkout of an earlier version, for the suite earlier
   --cpu-prof          write CPU profiles of the last round to bench/results/profiles
@@ -55,7 +55,7 @@ export function parseArguments(args: string[], suites: readonly Suite[]): Argume
   if (positionals.length > 1) throw new Error('One suite at a time')
   const suite = positionals.length === 0 ? suites[0]! : named('suite', positionals[0]!, suites)
   const { scenarios } = suite
-  const rounds = Number(values.rounds ?? (quick ? 3 : 5))
+  const rounds = Number(values.rounds ?? suite.rounds ?? (quick ? 3 : 5))
   if (!Number.isSafeInteger(rounds) || rounds < 1) throw new Error('--rounds must be 1 or more')
   const { earlier } = values
   if (!help && !list && (suite.name === 'earlier') !== (earlier !== undefined)) {

@@ -8,6 +8,7 @@ import { isBusy, isInMemory, machine } from './machine'
 import { chart } from './chart'
 import { comparisonLines, verdictLines } from './report'
 import { writeResults } from './results'
+import { scaleOf } from './scenario'
 import type { Suite } from './suite'
 import { suites } from './suites'
 
@@ -47,7 +48,11 @@ async function bench(options: Arguments) {
   }
   let stopServers: (() => Promise<void>) | undefined
   try {
-    stopServers = await suite.serve?.(directory)
+    stopServers = await suite.serve?.(directory, {
+      selected,
+      scale: scaleOf(settings.scale),
+      report: print,
+    })
     const comparisons = await compareAll(selected, settings)
     const verdicts = comparisons.flatMap(judge)
     print('')

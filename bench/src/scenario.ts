@@ -51,6 +51,7 @@ export interface Run {
 
 /** How much work a round does. `--quick` does only a part of it. */
 export interface Scale {
+  isQuick: boolean
   /** Returns the number of events for a round that has `full` events at full scale. */
   events(full: number): number
   /**
@@ -97,8 +98,9 @@ export interface BoundGoal {
 }
 
 const scales: Record<'full' | 'quick', Scale> = {
-  full: { events: (full) => full, durationMs: (full) => full },
+  full: { isQuick: false, events: (full) => full, durationMs: (full) => full },
   quick: {
+    isQuick: true,
     // A multiple of all batch sizes and of 1,000.
     events: (full) => Math.max(1, Math.ceil(full / 4 / 1000)) * 1000,
     durationMs: (full) => full / 2,

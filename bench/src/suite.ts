@@ -1,4 +1,4 @@
-import type { Scenario } from './scenario'
+import type { Scale, Scenario } from './scenario'
 
 /** The scenarios that one run of the benchmark measures. */
 export interface Suite {
@@ -11,6 +11,7 @@ export interface Suite {
     | 'everyday'
     | 'schedule'
     | 'bucket'
+    | 'postgres'
     | 'earlier'
     | 'size'
     | 'large'
@@ -18,6 +19,8 @@ export interface Suite {
   description: string
   /** The scenarios, in the order in which they run. */
   scenarios: readonly Scenario[]
+  /** Replaces the default of `--rounds`. */
+  rounds?: number
   /**
    * Installs the other stores or servers, and resolves with their versions. Reports the ones that
    * could not be installed. The benchmark then runs without them.
@@ -27,7 +30,14 @@ export interface Suite {
     selected: readonly Scenario[],
   ): Promise<Record<string, string>>
   /** Starts servers that all scenarios share, and resolves with the function that stops them. */
-  serve?(directory: string): Promise<() => Promise<void>>
+  serve?(directory: string, plan: Plan): Promise<() => Promise<void>>
   /** File names in bench/results: JSON for programs, and a chart for people. */
   results: { json: string; chart: string }
+}
+
+/** What a run is going to measure. */
+export interface Plan {
+  selected: readonly Scenario[]
+  scale: Scale
+  report: (line: string) => void
 }

@@ -3,6 +3,7 @@ import { clusterSuite } from '../cluster/suite'
 import { earlierSuite } from '../earlier/suite'
 import { eventsSuite } from '../events/suite'
 import { everydaySuite } from '../everyday/suite'
+import { postgresSuite } from '../postgres/suite'
 import { scheduleSuite } from '../schedule/suite'
 import { serverSuite } from '../server/suite'
 import { largeSuite, sizeSuite } from '../size/suite'
@@ -18,6 +19,7 @@ export const suites: readonly Suite[] = [
   everydaySuite,
   scheduleSuite,
   bucketSuite,
+  postgresSuite,
   earlierSuite,
   sizeSuite,
   largeSuite,

@@ -1,0 +1,34 @@
+import type { OrderEvent } from '../../everyday/order-events'
+import type { Pool } from '../database'
+
+/** The order is the number of the job. */
+export type Job = OrderEvent['data']
+
+export interface JobQueue {
+  send(job: Job): Promise<unknown>
+  sendAll(jobs: Job[]): Promise<unknown>
+  /** Handles jobs until the queue is closed. */
+  work(handle: (job: Job) => void): Promise<void>
+  /** Counts the jobs whose completion the database has not yet stored. */
+  countOpen(): Promise<number>
+  close(): Promise<void>
+}
+
+export interface JobQueueKind {
+  name: string
+  open(pool: Pool): Promise<JobQueue>
+}
+
+export const queueName = 'mails'
+
+/** All queues get the numbers with which Graphile Worker's documentation measures its throughput. */
+export const concurrency = 24
+export const prefetched = 500
+export const connections = 25
+
+/** A failure in the background must end the turn, which would otherwise wait for its jobs. */
+export function crash(error: unknown): void {
+  process.nextTick(() => {
+    throw error
+  })
+}

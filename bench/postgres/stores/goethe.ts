@@ -1,0 +1,68 @@
+import type { LogEvent } from '@goethe/core'
+import type { PostgresLog, PostgresLogOptions } from '@goethe/postgres'
+import { type OrderEvent, orderEvent } from '../../everyday/order-events'
+import type { Pool } from '../database'
+import { type OrderStore, type OrderStoreKind, stocked, streamOf } from './order-store'
+
+export const eventsView = 'goethe.events'
+
+export const byTopic = stocked(onLog('Goethe, a topic for each', 'by_topic', false))
+export const byTag = stocked(onLog('Goethe, by tag', 'by_tag', true))
+
+/** These have a tenth of the orders. */
+export const smallByTopic = stocked(onLog('Goethe, a tenth', 'small_by_topic', false), 0.1)
+export const smallByTag = stocked(onLog('Goethe, a tenth', 'small_by_tag', true), 0.1)
+
+export async function openLog(pool: Pool, options?: PostgresLogOptions): Promise<PostgresLog> {
+  const { openPostgresLog } = await import('@goethe/postgres')
+  return openPostgresLog(pool, options)
+}
+
+export async function createLog(pool: Pool): Promise<void> {
+  await (await openLog(pool)).close()
+}
+
+function onLog(name: string, database: string, hasTags: boolean): OrderStoreKind {
+  return {
+    name,
+    database,
+    eventsTable: eventsView,
+    create: createLog,
+    open: (pool) => openStore(pool, hasTags),
+  }
+}
+
+async function openStore(pool: Pool, hasTags: boolean): Promise<OrderStore> {
+  const { decide } = await import('@goethe/postgres')
+  const log = await openLog(pool)
+  const topicOf = (order: number) => (hasTags ? 'orders' : streamOf(order))
+  const matchOf = (order: number) => (hasTags ? { tags: [`order:${order}`] } : undefined)
+  const eventOf = (order: number, step: number) => ({
+    tags: matchOf(order)?.tags,
+    ...orderEvent(order, step),
+  })
+  const isNew = (order: number) => (hasTags ? { unless: { match: matchOf(order) } } : { expect: 0 })
+  return {
+    load: (order) => log.read<OrderEvent>(topicOf(order), { match: matchOf(order) }).toArray(),
+    async command(order) {
+      const events = {
+        match: matchOf(order),
+        initial: (): OrderEvent[] => [],
+        evolve: (all: OrderEvent[], event: LogEvent) => [...all, event as OrderEvent],
+      }
+      const decision = ({ length }: OrderEvent[]) => eventOf(order, length)
+      return (await decide(log, topicOf(order), events, decision)).state
+    },
+    place: (order) => log.append(topicOf(order), eventOf(order, 0), isNew(order)),
+    placeWithin: (client, order) =>
+      log.within(client).append(topicOf(order), eventOf(order, 0), isNew(order)),
+    appendToEach: (orders, step) =>
+      hasTags
+        ? log.append(
+            'orders',
+            orders.map((order) => eventOf(order, step)),
+          )
+        : Promise.all(orders.map((order) => log.append(topicOf(order), eventOf(order, step)))),
+    close: () => log.close(),
+  }
+}

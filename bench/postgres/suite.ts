@@ -1,0 +1,64 @@
+import { preparePostgreSql } from '../events/postgresql-server'
+import { installPeers } from '../src/install-peers'
+import type { Suite } from '../src/suite'
+import { withPool } from './database'
+import { type PostgresScenario, near, slow } from './scenario'
+import { batches, loneAppends, transactions } from './scenarios/appends'
+import { manyClients, manyProcesses, oneClient } from './scenarios/commands'
+import { tenfoldEvents, tenfoldLane, tenfoldRetries, tenfoldTopics } from './scenarios/growth'
+import { batchedJobs, jobStart, singleJobs } from './scenarios/jobs'
+import { appendMemory, readMemory } from './scenarios/memory'
+import { roundTrips } from './scenarios/round-trips'
+import { serve, withDelays } from './server'
+import { sizesOf } from './sizes'
+import { stockUp } from './stock'
+
+/** The scenarios share their stores, so those that append the most come last. */
+const scenarios: readonly PostgresScenario[] = [
+  ...[roundTrips, tenfoldEvents, tenfoldTopics, tenfoldRetries, tenfoldLane, readMemory].map(near),
+  slow(appendMemory),
+  ...[
+    oneClient,
+    manyClients,
+    manyProcesses,
+    transactions,
+    loneAppends,
+    singleJobs,
+    batchedJobs,
+    jobStart,
+    batches,
+  ].flatMap((workload) => [near(workload), slow(workload)]),
+]
+
+/** Measures the log in PostgreSQL against other stores and queues on the same server. */
+export const postgresSuite: Suite = {
+  name: 'postgres',
+  description:
+    'Measures the log in PostgreSQL against a table, Emmett, pg-boss and Graphile Worker.',
+  scenarios,
+  rounds: 1,
+  async prepare(report) {
+    return { ...(await installPeers(report)), postgresql: await preparePostgreSql(report) }
+  },
+  async serve(directory, { selected, scale, report }) {
+    const chosen = scenarios.filter((scenario) => selected.includes(scenario))
+    const stop = await serve(
+      directory,
+      chosen.some(({ environment }) => environment === withDelays),
+    )
+    const start = performance.now()
+    const stocks = new Set(chosen.flatMap(({ stocks }) => stocks))
+    try {
+      await Promise.all([...stocks].map((stock) => stockUp(stock, sizesOf(scale))))
+      await withPool('postgres', (pool) => pool.query('checkpoint'))
+    } catch (error) {
+      await stop()
+      throw error
+    }
+    report(
+      `Filled ${stocks.size} databases in ${((performance.now() - start) / 1000).toFixed(0)} s`,
+    )
+    return stop
+  },
+  results: { json: 'postgres.json', chart: 'postgres.svg' },
+}
