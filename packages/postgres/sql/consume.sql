@@ -262,7 +262,7 @@ begin
   if has_changed then
     c.session := c.team;
     c.updated_at := now;
-    if has_returned or has_more or goethe.has_ready(c) then c.wakes := c.wakes + 1; end if;
+    if has_returned or goethe.has_ready(c) then c.wakes := c.wakes + 1; end if;
     perform goethe.note_change();
   end if;
   perform goethe.save_cursor(c);

@@ -75,7 +75,8 @@ begin
     select tag from unnest(e.tags) tag, unnest(orders) name where name <> 'topic' and starts_with(tag, name || ':')
     union
     -- No tag contains a line break.
-    select E'topic\n' || case when is_replay then e.origin_topics[1] else e.topic end where 'topic' = any (orders));
+    select E'topic\n' || case when is_replay then e.origin_topics[1] else e.topic end
+    where 'topic' = any (orders) and e.id is not null);
 end $$;
 
 -- Puts a delivery at the end of its lanes.

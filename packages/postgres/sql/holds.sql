@@ -32,8 +32,10 @@ begin
       where hold and topics >= '*' and topics < '*;' and goethe.is_several(topics) and goethe.reads(topics, of_topic)
   loop
     held_id := coalesce(
-      (select d.id from goethe.deliveries d
-        where d.cursor = c.number and d.id > gone_id and d.topic = of_topic and not d.is_replay order by d.id limit 1),
+      -- The log is locked, so the search ends after some deliveries. The cursor then holds all events from there on.
+      (select id from (select d.id, d.topic, row_number() over (order by d.id) as n from goethe.deliveries d
+          where d.cursor = c.number and d.id > gone_id and not d.is_replay order by d.id) open
+        where topic = of_topic or n = 10000 limit 1),
       (select e.id from goethe.find(goethe.search_in(of_topic, c.query), c.read_id, goethe.last_id(), 1) e));
     continue when held_id is null or held_id > through_id;
     through_id := held_id - 1;

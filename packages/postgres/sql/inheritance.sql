@@ -66,22 +66,22 @@ begin
     where (inherits or other.sources ? (request->>'topics')) and not goethe.has_inherited(c, other));
 end $$;
 
-create function goethe.have_workers(cursors bigint[]) returns boolean language plpgsql stable as $$
+create function goethe.have_workers(numbers bigint[]) returns boolean language plpgsql stable as $$
 begin
-  return exists (select from unnest(cursors) number where goethe.count_workers(number) > 0);
+  return exists (select from unnest(numbers) number where goethe.count_workers(number) > 0);
 end $$;
 
--- Whether a cursor has begun behind an event that a source has not finished.
-create function goethe.has_skipped_backlog(c goethe.cursors, sources bigint[]) returns boolean
+-- Whether a cursor has begun behind an event that one of the sources with these numbers has not finished.
+create function goethe.has_skipped_backlog(c goethe.cursors, numbers bigint[]) returns boolean
 language plpgsql stable as $$
 begin
   return exists (select from goethe.cursors source,
     goethe.find(goethe.search_in(source.topics, null), (goethe.position_of(source)).id, c.start_id, 1)
-    where source.number = any (sources));
+    where source.number = any (numbers));
 end $$;
 
 -- A new heir stands at its `from`. The caller has the lock of all cursors.
-create function goethe.inherit(inout c goethe.cursors, sources bigint[], is_new boolean) language plpgsql as $$
+create function goethe.inherit(inout c goethe.cursors, numbers bigint[], is_new boolean) language plpgsql as $$
 declare
   source goethe.cursors;
   e goethe.stored_events;
@@ -90,17 +90,18 @@ begin
   -- The heir may hold events, and dead letters move.
   perform goethe.lock_log();
   if is_new then
-    select min((goethe.position_of(s)).id) into first_id from goethe.cursors s where s.number = any (sources);
+    select min((goethe.position_of(s)).id) into first_id from goethe.cursors s where s.number = any (numbers);
     -- Only the added topics start at `from`.
     insert into goethe.inherited (cursor, within, outside, through_id)
-      select c.number, '{}', array_agg(s.topics), c.read_id from goethe.cursors s where s.number = any (sources);
-    first_id := least(first_id, c.read_id);
+      select c.number, '{}', array_agg(s.topics), c.read_id from goethe.cursors s where s.number = any (numbers);
+    perform from goethe.cursors s where s.number = any (numbers) and goethe.covers(s.topics, c.topics);
+    if not found then first_id := least(first_id, c.read_id); end if;
     c.read_id := 0;
     c.read_sequence := 0;
     c.start_id := 0;
     c := goethe.read_through(c, first_id);
   end if;
-  for source in select * from goethe.cursors where number = any (sources) loop
+  for source in select * from goethe.cursors where number = any (numbers) loop
     insert into goethe.inherited (cursor, within, through_id, open_ids)
       values (c.number, array[source.topics], source.read_id,
         array(select id from goethe.deliveries where cursor = source.number and not is_replay));

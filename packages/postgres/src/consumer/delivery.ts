@@ -6,7 +6,7 @@ import {
   noAckText,
 } from '@goethe/core/engine'
 import type { ConsumerContext } from './consumer-context.js'
-import { type Lease, type Settlement, release, settlementOf } from './leases.js'
+import { type Lease, type Settlement, eventOf, release, settlementOf } from './leases.js'
 
 /** The worker, as its deliveries see it. */
 export interface DeliveryOwner {
@@ -24,7 +24,7 @@ export class LeasedDelivery extends DeliveryShell {
   #cancelTimer: (() => void) | undefined
 
   constructor(owner: DeliveryOwner, lease: Lease) {
-    super(lease.event, lease.attempt)
+    super(eventOf(lease), lease.attempt)
     this.#owner = owner
     this.#lease = lease
     owner.held.add(this)

@@ -51,6 +51,7 @@ export async function join(
   while (!stop.isStopped) {
     let answer: Answer
     try {
+      context.lifecycle.assertOpen()
       answer = await database.change<Answer>('join_consumer', {
         ...(instance === undefined ? name : instanceOf(context, instance)),
         from: await placeOf(readers.positions, name.topics, settings.from),

@@ -1,15 +1,16 @@
 /** Leases, and the ways in which an instance ends them; see the type `settlement` in consume.sql. */
 import {
   type GoetheError,
-  type LogEvent,
+  LogEvent,
   type SettlingAction,
   deadLetterPart,
+  interruptedAttemptText,
   isMatch,
   isRedacted,
   originalOf,
   retryDelayMs,
+  storedAttributes,
   unwantedEventText,
-  interruptedAttemptText,
 } from '@goethe/core/engine'
 import { eventsOf, rowOf } from '../database/event-rows.js'
 import type { ConsumerContext } from './consumer-context.js'
@@ -19,8 +20,6 @@ export interface Lease {
   readonly token: string
   /** For a replay, this is the dead letter. */
   readonly stored: LogEvent
-  /** What the program gets. */
-  readonly event: LogEvent
   readonly attempt: number
   /** False if it was leased ahead, so that the log has not counted the attempt. */
   readonly isBegun: boolean
@@ -59,10 +58,17 @@ export function leasesOf(answer: LeasedEvents, token: string, askedAtMs: number)
   return eventsOf(answer.lines, answer.payloads).map((stored, index) => {
     const [attempts, isBegun, isReplay, error] = answer.leases[index]!
     const attempt = isBegun ? attempts : attempts + 1
-    const event = isReplay ? originalOf(stored)! : stored
     const lastError = errorOf(error)
-    return { token, stored, event, attempt, isBegun, isReplay, lastError, askedAtMs }
+    return { token, stored, attempt, isBegun, isReplay, lastError, askedAtMs }
   })
+}
+
+/** What the program gets. Each call returns a new object, so that the program's changes reach no dead letter. */
+export function eventOf({ stored, isReplay }: Lease): LogEvent {
+  const { id, sequence, topic, payload, attributes: own } = stored
+  const attributes = own && storedAttributes(own.type, [...own.storedTags], own.metadataJson)
+  const event = new LogEvent(id, sequence, topic, payload, attributes)
+  return isReplay ? originalOf(event)! : event
 }
 
 /** The log stores an error as JSON, because PostgreSQL refuses some characters. */
@@ -72,7 +78,7 @@ export function errorOf(stored: string | null): string | undefined {
 
 /** Gives the event back as if it had not been leased. */
 export function release(lease: Lease): Settlement {
-  return { lease, action: 'return', attempts: lease.attempt - 1, error: lease.lastError }
+  return { lease, action: 'return', attempts: lease.attempt - 1 }
 }
 
 /** An ack, a retry, or a dead letter. */
@@ -81,10 +87,10 @@ export function settlementOf(
   lease: Lease,
   action: SettlingAction,
 ): Settlement {
-  const { attempt: attempts, event } = lease
+  const { attempt: attempts, stored } = lease
   if (action.action === 'ack') return { lease, action: 'ack', attempts }
   const { deadLetter, maxAttempts } = settings
-  const { error, permanent, delayMs = retryDelayMs(event.sequence, attempts, settings) } = action
+  const { error, permanent, delayMs = retryDelayMs(stored.sequence, attempts, settings) } = action
   if (deadLetter !== undefined && (permanent === true || attempts >= maxAttempts))
     return { lease, action: 'bury', attempts, error, deadLetter }
   return { lease, action: 'return', attempts, error, delayMs }
@@ -106,15 +112,14 @@ export function burialOf({ settings }: ConsumerContext, lease: Lease): Settlemen
 
 /** The same burial for the event as a redaction has left it. The error may quote what is gone. */
 export function withRedacted(burial: Settlement, stored: LogEvent): Settlement {
-  const event = burial.lease.isReplay ? originalOf(stored)! : stored
-  return { ...burial, lease: { ...burial.lease, stored, event }, error: undefined }
+  return { ...burial, lease: { ...burial.lease, stored }, error: undefined }
 }
 
 export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlement): object {
   const { lease, action, attempts, delayMs, error, deadLetter } = settlement
   const row = { id: String(lease.stored.id), lease: lease.token, action, attempts }
   if (deadLetter === undefined) return { ...row, delay_ms: delayMs, error: JSON.stringify(error) }
-  const { attributes } = deadLetterPart(lease.event, deadLetter, { ...name, attempts, error })
+  const { attributes } = deadLetterPart(eventOf(lease), deadLetter, { ...name, attempts, error })
   const [, , metadata, , , originTopics, originIds] = rowOf(attributes![0], 0, 0)
   const isWhole = !isRedacted(lease.stored.attributes)
   return { ...row, letter: { topic: deadLetter, metadata, originTopics, originIds, isWhole } }

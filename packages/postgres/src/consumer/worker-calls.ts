@@ -14,6 +14,7 @@ import {
   type Lease,
   type LeasedEvents,
   type Settlement,
+  eventOf,
   leasesOf,
   rowOfSettlement,
   withRedacted,
@@ -137,7 +138,7 @@ export class WorkerCalls {
     const { emit, name } = this.#context
     if (deadLetter !== undefined)
       emit('deadLetter', {
-        event: lease.event,
+        event: eventOf(lease),
         consumer: name.consumer,
         deadLetter,
         attempts,
