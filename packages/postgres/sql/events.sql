@@ -54,19 +54,6 @@ create table goethe.topics (
   retention jsonb
 );
 
--- One row for each topic that has lost events, or their content. It outlives its topic.
-create table goethe.removals (
-  topic text collate "C" primary key,
-  -- The number of the topic's last trim, redaction or deletion. The whole log shares these numbers.
-  number bigint not null,
-  -- The highest id that a trim or a deletion has removed from the topic.
-  removed_id bigint not null default 0,
-  -- For the topic's last deletion: its last id, and the last id of the log at that time.
-  deleted_id bigint,
-  deleted_at_id bigint
-);
-create index on goethe.removals (number);
-
 -- A visible mark proves that all events up to its id are durable. Readers stop at the highest one.
 create table goethe.marks (
   id bigint,

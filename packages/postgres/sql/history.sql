@@ -50,7 +50,7 @@ begin
 end $$;
 
 -- Answers the span of the id { at } or else the last span, the span with the number { span } and its end, and the
--- log's own end.
+-- log's own end. With the search { of }, it also answers the last removals of those topics.
 create function goethe.history(request jsonb) returns jsonb language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
@@ -65,6 +65,7 @@ begin
   select * into following from goethe.spans where number = asked + 1;
   return jsonb_build_object(
     'span', own.number, 'name', own.name, 'lastId', mark::text, 'changes', change,
+    'removals', case when request ? 'of' then goethe.last_removals(request->'of') end,
     'asked', (select jsonb_build_object(
         'name', name,
         'lastId', least(following.after_id, mark)::text,

@@ -61,3 +61,6 @@ export const cursorCheckMs = 1000
 export const aheadStreakMin = 8
 export const aheadMs = 100
 export const aheadKeptMs = 250
+
+/** Another process continues a redaction or a deletion that has had no step for this long. */
+export const erasureIdleMs = 30_000

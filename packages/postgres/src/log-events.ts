@@ -1,4 +1,4 @@
-import type { GoetheError, LogEvent } from '@goethe/core/engine'
+import type { GoetheError, TrimResult, LogEvent } from '@goethe/core/engine'
 
 /** The events that a log in PostgreSQL emits. Each process hears only of its own work. */
 export type PostgresLogEventMap = {
@@ -16,6 +16,14 @@ export type PostgresLogEventMap = {
    * intended, start such an instance, and move the cursor to `{ after }`.
    */
   consumerNarrowed: (narrowed: { topic: string; consumer: string; after: bigint }) => void
+  /** A trim or retention has removed the oldest events of a topic. */
+  trim: (trimmed: TrimResult & { topic: string }) => void
+  delete: (topic: string) => void
+  /**
+   * The database's clock is ahead of the time that processes have seen pass. For a day, retention by age does not
+   * follow it, and keeps events. `enforceRetention()` confirms the clock.
+   */
+  retentionHeld: (clock: { clockAheadMs: number }) => void
   /** Work in the background has failed, and the log will try it again. */
   error: (error: GoetheError) => void
   close: () => void

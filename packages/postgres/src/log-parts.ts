@@ -10,6 +10,8 @@ import { Watcher } from './live/watcher.js'
 import type { Emit } from './log-events.js'
 import type { CheckedOptions } from './options.js'
 import { Readers } from './read/readers.js'
+import { Erasures } from './removal/erasures.js'
+import { Retentions } from './removal/retention.js'
 import { ProjectionReports } from './reports/projection-reports.js'
 import { DueEvents } from './schedule/due-events.js'
 import { Tidying } from './upkeep.js'
@@ -21,17 +23,21 @@ export class LogParts {
   readonly reports: ProjectionReports
   readonly appends: AppendQueue
   readonly readers: Readers
+  readonly erasures: Erasures
+  readonly retentions: Retentions
   readonly consumers: Consumers
 
   constructor(database: Database, facts: LogFacts, options: CheckedOptions, emit: Emit) {
     const onDue = (dueInMs: number): void => this.dueEvents.note(dueInMs)
     const context = contextOf(database, facts, options, emit, onDue)
     this.context = context
-    this.tidying = new Tidying(context)
+    this.tidying = new Tidying(context, () => this.erasures.continueAbandoned())
     this.dueEvents = new DueEvents(context)
     this.reports = new ProjectionReports(context)
     this.appends = new AppendQueue(context, { onUntidy: () => void this.tidying.run(), onDue })
     this.readers = new Readers(context)
+    this.erasures = new Erasures(context, this.readers)
+    this.retentions = new Retentions(context)
     this.consumers = new Consumers(context, this.readers, () => this.dueEvents.settle())
   }
 
@@ -41,6 +47,7 @@ export class LogParts {
     await this.appends.settled()
     await this.dueEvents.append()
     await this.tidying.run()
+    await this.retentions.run('appendDue')
   }
 }
 

@@ -15,6 +15,7 @@ import type {
   DeadLetterAction,
   DescribeConsumerOptions,
   Durability,
+  ErasureOptions,
   EventOf,
   EventReader,
   EventShape,
@@ -31,6 +32,9 @@ import type {
   ReadOptions,
   ReadTopics,
   Receipt,
+  RedactOptions,
+  RedactResult,
+  Retention,
   ReplayOptions,
   ReplayResult,
   ReportOptions,
@@ -41,9 +45,11 @@ import type {
   TopicDescription,
   TopicSelector,
   TopicsOptions,
+  TrimOptions,
+  TrimResult,
   WaitingEvent,
 } from '@goethe/core/engine'
-import { optionsToSchedule, withJson } from '@goethe/core/engine'
+import { optionsToSchedule, erasing, withJson } from '@goethe/core/engine'
 import { checkAll, checkOne } from './append/append-check.js'
 import { replayDeadLetters, settleDeadLetter } from './consumer/dead-letters.js'
 import { describeConsumer } from './consumer/description.js'
@@ -55,6 +61,7 @@ import { LogParts } from './log-parts.js'
 import type { CheckedOptions } from './options.js'
 import { historyOf } from './read/history.js'
 import { describeTopic, histogramOf, listTopics } from './read/topics.js'
+import { trim } from './removal/trim.js'
 import { listProjections } from './reports/projection-list.js'
 import { listWaiting, runWaiting } from './schedule/waiting-events.js'
 import type { PostgresTransaction } from './transaction/adapters.js'
@@ -225,6 +232,44 @@ export class PostgresLog extends TypedEventEmitter {
     options?: ReportOptions,
   ): Promise<void> {
     await this.#open.reports.store(topics, name, report, options)
+  }
+
+  async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
+    const { context, readers } = this.#parts
+    return await context.lifecycle.finish(() => trim(context, readers.positions, topic, options))
+  }
+
+  async setRetention(topic: string, retention: Retention | null): Promise<void> {
+    await this.#open.retentions.set(topic, retention)
+  }
+
+  /** Enforces the retention of every topic now. This also confirms a clock that has jumped ahead. */
+  async enforceRetention(): Promise<void> {
+    const { context, retentions } = this.#parts
+    await context.lifecycle.finish(() => retentions.run('enforce'))
+  }
+
+  async deleteTopic(topic: string): Promise<void> {
+    const { context, erasures } = this.#parts
+    await erasing(
+      this,
+      topic,
+      context.lifecycle.finish(() => erasures.deleteTopic(topic)),
+    )
+  }
+
+  async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
+    const { context, erasures } = this.#parts
+    const call = context.lifecycle.finish(() => erasures.redact(topics, options))
+    return await (options?.dryRun ? call : erasing(this, topics, call))
+  }
+
+  /**
+   * Resolves when no query finds what the earlier redactions and deletions of any process have removed. PostgreSQL
+   * keeps the old bytes in its table files, its write-ahead log and its backups.
+   */
+  async waitForErasure(options?: ErasureOptions): Promise<void> {
+    await this.#open.erasures.wait(options)
   }
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {

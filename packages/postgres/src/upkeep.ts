@@ -6,14 +6,19 @@ import { answerKeptMs } from './limits.js'
 
 const tidyIntervalMs = 60_000
 
-/** Deletes old answers and marks: each minute, and after an append that finds them, for short-lived processes. */
+/**
+ * Deletes old answers and marks, and continues the erasures of processes that have died. It runs each minute, and for
+ * short-lived processes after an append that finds old answers.
+ */
 export class Tidying {
   readonly #context: LogContext
+  readonly #continueErasures: () => Promise<void>
   #cancelTimer: (() => void) | undefined
   #running: Promise<void> | undefined
 
-  constructor(context: LogContext) {
+  constructor(context: LogContext, continueErasures: () => Promise<void>) {
     this.#context = context
+    this.#continueErasures = continueErasures
     this.#plan()
     context.lifecycle.onClose(() => this.#cancelTimer?.())
   }
@@ -39,6 +44,7 @@ export class Tidying {
     const { database, emit } = this.#context
     try {
       await database.change('tidy', { answerMs: answerKeptMs })
+      await this.#continueErasures()
     } catch (error) {
       reportFailure(emit, error)
     }

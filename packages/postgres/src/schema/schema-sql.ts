@@ -7,6 +7,7 @@ import cursors from '../../sql/cursors.sql'
 import deadLetters from '../../sql/dead-letters.sql'
 import deliveries from '../../sql/deliveries.sql'
 import due from '../../sql/due.sql'
+import erasure from '../../sql/erasure.sql'
 import events from '../../sql/events.sql'
 import history from '../../sql/history.sql'
 import holds from '../../sql/holds.sql'
@@ -16,10 +17,13 @@ import instances from '../../sql/instances.sql'
 import log from '../../sql/log.sql'
 import projections from '../../sql/projections.sql'
 import read from '../../sql/read.sql'
+import removals from '../../sql/removals.sql'
+import retention from '../../sql/retention.sql'
 import search from '../../sql/search.sql'
 import tidy from '../../sql/tidy.sql'
 import topics from '../../sql/topics.sql'
 import transactions from '../../sql/transactions.sql'
+import trim from '../../sql/trim.sql'
 import views from '../../sql/views.sql'
 import waiting from '../../sql/waiting.sql'
 import { checkSchemaName, inSchema } from '../database/schema-name.js'
@@ -49,6 +53,10 @@ const files = [
   due,
   projections,
   transactions,
+  removals,
+  trim,
+  retention,
+  erasure,
   // Upkeep and the views come last.
   tidy,
   views,

@@ -1,0 +1,247 @@
+-- Redacts events, and deletes topics. Both are erasures: they must leave the content in no table.
+--
+-- An erasure takes many steps, so it is a row in `erasures` until it ends. Any process can take the next step, and
+-- one does if the caller has died. Each step names the stage and the position that it expects, and does nothing if
+-- another process was faster. The stages are:
+--
+-- 1. 'waiting': the process removes the waiting events. One that is appended meanwhile is then a stored event.
+-- 2. 'events', only for a deletion: each step is a trim, and the last one also removes the topic.
+-- 3. 'content': the process walks up the log, and replaces the content of matching events and of dead letters. A dead
+--    letter has a higher id than its event, and no consumer writes one during a step. So it either copies the redacted
+--    event, or the walk still meets it. The walk ends when one snapshot has nothing more to change up to the last id.
+--
+-- Only the caller's own steps raise `through_id`. A process that continues an erasure much later must not remove the
+-- events that were appended in the meantime.
+
+create table goethe.erasures (
+  -- The name of a call. At the end, the row goes, because its query may name a person. `calls` then has the result.
+  name text collate "C" primary key,
+  -- { topic } or { prefix }.
+  topics jsonb not null,
+  -- The options of a redaction as JSON; null for a deletion.
+  options text,
+  began_at bigint not null,
+  stage text not null default 'waiting',
+  -- The erasure covers the events up to this id, and their dead letters.
+  through_id bigint not null,
+  -- The walk has passed this id.
+  after_id bigint not null default 0,
+  count bigint not null default 0,
+  -- False if the erasure may have left events that its caller must still remove.
+  is_whole boolean not null default false,
+  -- The consumer whose replayed dead letters have stopped a deletion.
+  held_by text,
+  stepped_at timestamptz not null default clock_timestamp()
+);
+
+-- What each step answers: { stage, beganAt, throughId, afterId }, or else { stage: 'done', count, isWhole, heldBy }.
+create function goethe.erasure_state(of_name text) returns jsonb language plpgsql stable as $$
+begin
+  return coalesce(
+    (select jsonb_build_object(
+        'stage', stage, 'beganAt', began_at::text, 'throughId', through_id::text, 'afterId', after_id::text)
+      from goethe.erasures where name = of_name),
+    (select answer from goethe.calls where call = of_name),
+    '{"stage": "done", "count": 0, "isWhole": false, "heldBy": null}');
+end $$;
+
+-- Locks the erasure { name }, if it is still at { stage } and { afterId }. Otherwise all fields are null.
+create function goethe.lock_erasure(request jsonb) returns goethe.erasures language plpgsql as $$
+declare
+  job goethe.erasures;
+begin
+  update goethe.erasures set stepped_at = clock_timestamp()
+    where name = request->>'name' and stage = request->>'stage' and after_id = (request->>'afterId')::bigint
+    returning * into job;
+  return job;
+end $$;
+
+-- Begins the erasure { name, topics, options }. Answers null for the deletion of a topic that does not exist.
+create function goethe.begin_erasure(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  of_topic text := request->'topics'->>'topic';
+  held_by text;
+begin
+  if not request ? 'options' then
+    if not exists (select from goethe.topics where topic = of_topic)
+      and not exists (select from goethe.waiting where topic = of_topic) then
+      -- A projection may have reported an error after an earlier deletion.
+      perform goethe.clear_projection_messages(request->'topics');
+      return null;
+    end if;
+    held_by := goethe.replay_holder(of_topic);
+    if held_by is not null then
+      return jsonb_build_object('stage', 'done', 'count', 0, 'isWhole', false, 'heldBy', held_by);
+    end if;
+  end if;
+  insert into goethe.erasures (name, topics, options, began_at, through_id)
+    values (request->>'name', request->'topics', request->>'options', goethe.now(request), goethe.last_id());
+  return goethe.erasure_state(request->>'name');
+end $$;
+
+-- Ends the stage 'waiting'. { isCaller } tells whether the step is the caller's own.
+create function goethe.pass_waiting(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  job goethe.erasures := goethe.lock_erasure(request);
+  is_caller boolean := request->>'isCaller';
+begin
+  -- The lock waits for a transaction that has taken a waiting event, and is about to append it.
+  perform goethe.lock_log();
+  update goethe.erasures set
+      stage = case when options is null then 'events' else 'content' end,
+      through_id = case when is_caller then goethe.last_id() else through_id end,
+      is_whole = is_caller and options is not null
+    where name = job.name;
+  return goethe.erasure_state(request->>'name');
+end $$;
+
+-- One step of the stage 'events'. Until the last one, the topic only looks trimmed, and it takes appends.
+create function goethe.delete_events(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  job goethe.erasures := goethe.lock_erasure(request);
+  is_caller boolean := request->>'isCaller';
+  of_topic text := job.topics->>'topic';
+  t goethe.topics;
+  step record;
+  now bigint := goethe.now(request);
+begin
+  if job.name is null then return goethe.erasure_state(request->>'name'); end if;
+  perform goethe.lock_cursors();
+  perform goethe.lock_log();
+  select * into t from goethe.topics where topic = of_topic;
+  if is_caller then job.through_id := goethe.last_id(); end if;
+  job.held_by := goethe.replay_holder(of_topic);
+  if job.held_by is not null then
+    job.through_id := least(job.through_id, t.trimmed_id);
+    job.stage := 'content';
+  else
+    step := goethe.next_step(t, job.through_id, job.through_id, null, null);
+    perform goethe.remove_events(t, step.end_id, now);
+    if step.is_last then
+      job.stage := 'content';
+      job.is_whole := (goethe.topic_end(of_topic, goethe.last_id())).id <= job.through_id;
+    end if;
+  end if;
+  if job.is_whole then
+    delete from goethe.topics where topic = of_topic;
+    if found then perform goethe.note_deletion(of_topic, now); end if;
+    delete from goethe.producers where topic = of_topic;
+    perform goethe.delete_cursors(of_topic);
+    if is_caller then perform goethe.delete_waiting(of_topic); end if;
+  end if;
+  update goethe.erasures
+    set stage = job.stage, through_id = job.through_id, is_whole = job.is_whole, held_by = job.held_by
+    where name = job.name;
+  return goethe.erasure_state(job.name);
+end $$;
+
+-- The next events after { afterId } that the walk must look at: those of a { search }, or the dead letters of the
+-- topic { origin }. Answers { events, afterId, isLast }. Unlike a read, it also sees events without a mark.
+create function goethe.erasure_page(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  count_max constant int := 500;
+  bytes_left int := 16 * 1024 * 1024;
+  after bigint := request->>'afterId';
+  last_id bigint := goethe.last_id();
+  ids bigint[];
+  event_id bigint;
+  event record;
+  events jsonb[] := '{}';
+begin
+  if request ? 'search' then
+    ids := array(select id from goethe.find(request->'search', after, last_id, count_max));
+  else
+    ids := array(select t.id from goethe.tags t
+      where t.tag = goethe.origin_tag(request->>'origin') and t.id > after order by t.id limit count_max);
+  end if;
+  foreach event_id in array ids loop
+    select jsonb_build_array(e.id::text, e.sequence, e.topic, e.type, e.tags, e.metadata,
+        goethe.hash_of(e.tags, e.metadata)) as fields, goethe.size_of(e) as size
+      into event from goethe.stored_events e where e.id = event_id;
+    events := array_append(events, event.fields);
+    bytes_left := bytes_left - event.size;
+    if bytes_left <= 0 or cardinality(events) = count_max then
+      return jsonb_build_object('events', events, 'afterId', event_id::text, 'isLast', false);
+    end if;
+  end loop;
+  return jsonb_build_object('events', events, 'afterId', last_id::text, 'isLast', true);
+end $$;
+
+-- Tells whether an event is still as the process has read it.
+create function goethe.hash_of(tags text[], metadata text) returns text language sql stable as $$
+  select encode(sha256(convert_to(concat(tags, metadata), 'UTF8')), 'base64')
+$$;
+
+-- Takes the payload of an event, and replaces its tags and its metadata. Returns its topic, or null if the event is
+-- gone or has another hash. The caller holds the lock.
+create function goethe.redact_event(event_id bigint, hash text, kept_tags text[], mark text) returns text
+language plpgsql as $$
+declare
+  old record;
+  lost_tag text;
+begin
+  select e.topic, e.tags, octet_length(e.payload) as size into old from goethe.stored_events e
+    where e.id = event_id and goethe.hash_of(e.tags, e.metadata) = hash;
+  if not found then return null; end if;
+  update goethe.stored_events set payload = '', tags = kept_tags, metadata = mark where id = event_id;
+  foreach lost_tag in array old.tags loop
+    continue when lost_tag = any (kept_tags);
+    delete from goethe.tags t where t.tag = lost_tag and t.id = event_id;
+  end loop;
+  update goethe.topics set trimmed_bytes = trimmed_bytes + old.size where topic = old.topic;
+  return old.topic;
+end $$;
+
+-- One step of the stage 'content'. It stores { events }, each as [id, hash, tags, metadata], and moves the walk to
+-- { nextId }. If another removal has changed one of the events meanwhile, the walk stays, and reads them again.
+create function goethe.redact_events(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  job goethe.erasures := goethe.lock_erasure(request);
+  event_count int := jsonb_array_length(request->'events');
+  -- The topic of each redacted event.
+  redacted text[] := '{}';
+begin
+  if job.name is null then return goethe.erasure_state(request->>'name'); end if;
+  if event_count > 0 then
+    perform goethe.lock_cursors();
+    perform goethe.lock_log();
+    redacted := array_remove(array(
+      select goethe.redact_event((e->>0)::bigint, e->>1, string_to_array(e->>2, E'\t'), e->>3)
+      from jsonb_array_elements(request->'events') e), null);
+    perform goethe.note_redaction(redacted, goethe.now(request));
+  end if;
+  update goethe.erasures set count = count + cardinality(redacted),
+      after_id = case when cardinality(redacted) = event_count then (request->>'nextId')::bigint else after_id end
+    where name = job.name;
+  return goethe.erasure_state(job.name);
+end $$;
+
+-- The last step. Stored errors may quote the events. They go last, because none is stored about a redacted event.
+create function goethe.end_erasure(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  job goethe.erasures := goethe.lock_erasure(request);
+begin
+  if job.name is null then return goethe.erasure_state(request->>'name'); end if;
+  perform goethe.lock_cursors();
+  perform goethe.forget_errors();
+  perform goethe.clear_projection_messages(job.topics);
+  delete from goethe.erasures where name = job.name;
+  insert into goethe.calls (call, answer) values (job.name,
+    jsonb_build_object('stage', 'done', 'count', job.count, 'isWhole', job.is_whole, 'heldBy', job.held_by));
+  return goethe.erasure_state(job.name);
+end $$;
+
+-- The erasures that have not ended, each as { name, topics, options, state }. With { idleMs }, only those that have
+-- had no step for so long.
+create function goethe.pending_erasures(request jsonb) returns jsonb language sql stable as $$
+  select coalesce(jsonb_agg(jsonb_build_object(
+    'name', name, 'topics', topics, 'options', options, 'state', goethe.erasure_state(name)) order by began_at), '[]')
+  from goethe.erasures
+  where not request ? 'idleMs' or abs(extract(epoch from now() - stepped_at)) * 1000 >= (request->>'idleMs')::int
+$$;

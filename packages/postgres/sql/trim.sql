@@ -1,0 +1,104 @@
+-- Removes the oldest events of a topic.
+--
+-- A process calls `trim` until it is done. Each call takes the log's lock, and removes a bounded number of events from
+-- the start of the topic. So between two calls, and after a crash, everybody sees the result of a shorter trim.
+
+-- The last event that one step should remove, or null for none, and whether that step is the last. An event goes if
+-- its id is at most `through_id`, if its sequence is at most `through_sequence`, or if it lies within the topic's
+-- first `excess_bytes`. No event after `last_id` goes.
+create function goethe.next_step(
+  t goethe.topics, last_id bigint, through_id bigint, through_sequence bigint, excess_bytes bigint,
+  out end_id bigint, out is_last boolean)
+language plpgsql stable as $$
+declare
+  count_max constant int := 1000;
+  bytes_max constant int := 16 * 1024 * 1024;
+begin
+  select max(id) filter (where bytes - size < bytes_max),
+      count(*) < count_max and count(*) filter (where bytes - size >= bytes_max) = 0
+    into end_id, is_last
+    from (select *, sum(size) over (rows unbounded preceding) as bytes
+      from (select e.id, e.sequence, octet_length(e.payload) as size from goethe.stored_events e
+        where (e.topic, e.id) > (t.topic, t.trimmed_id) and (e.topic, e.id) <= (t.topic, last_id)
+        order by e.topic, e.id limit count_max) first_events) summed
+    where id <= through_id or sequence <= through_sequence or (excess_bytes > 0 and bytes <= excess_bytes);
+end $$;
+
+-- Removes the events of a topic up to an id, and returns their number. The caller holds the lock.
+create function goethe.remove_events(t goethe.topics, through bigint, now bigint) returns int language plpgsql as $$
+declare
+  removed record;
+begin
+  if through is null or through <= t.trimmed_id then return 0; end if;
+  perform goethe.mark();
+  with events as (
+    delete from goethe.stored_events e where (e.topic, e.id) > (t.topic, t.trimmed_id) and (e.topic, e.id) <= (t.topic, through)
+    returning e.id, e.sequence, octet_length(e.payload) as size, goethe.indexed_tags(e.tags, e.origin_topics) as tags),
+  untagged as (
+    delete from goethe.tags where ctid = any (array(
+      select (select ctid from goethe.tags x where x.tag = own.tag and x.id = events.id)
+      from events, unnest(events.tags) own (tag))))
+  select count(*), max(id) as id, max(sequence) as sequence, sum(size) as bytes into removed from events;
+  if removed.count = 0 then return 0; end if;
+  update goethe.topics
+    set trimmed_id = removed.id, trimmed_sequence = removed.sequence, trimmed_bytes = trimmed_bytes + removed.bytes
+    where topic = t.topic;
+  perform goethe.forget_letters(t.topic, removed.id);
+  perform goethe.note_trim(t.topic, removed.id, now);
+  return removed.count;
+end $$;
+
+create index on goethe.producers (topic, at);
+
+-- Forgets some of a topic's results of producers from before a time. A producer without results is a new one.
+create function goethe.forget_producers(of_topic text, before bigint) returns void language plpgsql as $$
+declare
+  old record;
+begin
+  for old in select r.producer, r.sequence from goethe.producers r
+    where r.topic = of_topic and r.at < before order by r.at limit 1000
+  loop
+    -- The earlier results go too, even if a clock was set back. Otherwise one of them would count as the last.
+    delete from goethe.producers r where r.topic = of_topic and r.producer = old.producer and r.sequence <= old.sequence;
+  end loop;
+end $$;
+
+-- One step of a trim of { topic } through { throughId }. With { retention }, it also removes what exceeds that count
+-- and those bytes, and it removes nothing if the topic has got another retention. A later step passes the { lastId }
+-- of the first, so that appends cannot prolong the trim. Answers null if there is no such topic.
+create function goethe.trim(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  retention jsonb := request->'retention';
+  t goethe.topics;
+  last_id bigint;
+  head record;
+  step record;
+  hold record;
+  held_by text;
+  removed int := 0;
+  now bigint;
+begin
+  perform goethe.lock_log();
+  select * into t from goethe.topics where topic = request->>'topic';
+  if not found then return null; end if;
+  now := goethe.now(request);
+  last_id := coalesce((request->>'lastId')::bigint, goethe.last_id());
+  head := goethe.topic_end(t.topic, goethe.last_id());
+  step := goethe.next_step(t, last_id, (request->>'throughId')::bigint,
+    head.sequence - (retention->>'count')::bigint, head.bytes - t.trimmed_bytes - (retention->>'bytes')::bigint);
+  if retention is not null and retention is distinct from t.retention then
+    step.is_last := true;
+  elsif step.end_id is not null then
+    hold := goethe.hold_on(t.topic);
+    if hold.through_id < step.end_id then
+      held_by := hold.consumer;
+      step.end_id := hold.through_id;
+      step.is_last := true;
+    end if;
+    removed := goethe.remove_events(t, step.end_id, now);
+  end if;
+  perform goethe.forget_producers(t.topic, now - (request->>'producerExpiryMs')::bigint * 1000000);
+  return jsonb_build_object('count', removed, 'throughSequence', t.trimmed_sequence + removed,
+    'heldBy', held_by, 'isLast', step.is_last, 'lastId', last_id::text);
+end $$;

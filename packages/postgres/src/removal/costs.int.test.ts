@@ -1,0 +1,48 @@
+import { expect, describe, test } from 'vitest'
+import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { useDatabase } from '../../tests-support/test-database.js'
+
+describe.skipIf(!hasPostgres)('the cost of removals', () => {
+  const database = useDatabase()
+
+  /** The rows and index entries that the calls read in a log with so many other events, topics and removals. */
+  async function rowsRead(size: number): Promise<number> {
+    const pool = database.newPool({ max: 1 })
+    const log = await database.open({}, pool)
+    const event = { type: 'Common', tags: ['all'], payload: 'x' }
+    const topics = Array.from({ length: size }, (_, index) => `other/${index}`)
+    await log.appendAll(
+      topics.map((topic) => ({ topic, payloads: [event, { ...event, tags: ['old'] }] })),
+    )
+    await log.redact('*', { match: { tags: ['old'] }, reason: 'asked' })
+    await log.append('a', [event, event, { ...event, tags: ['all', 'rare'] }])
+    await log.setRetention('a', { count: 1 })
+    await pool.query('vacuum analyze')
+    const count = async (): Promise<number> => {
+      await pool.query('select pg_stat_force_next_flush()')
+      const { rows } = await pool.query(
+        `select (select sum(seq_tup_read) from pg_stat_user_tables where schemaname = $1)
+          + (select sum(idx_tup_read) from pg_stat_user_indexes where schemaname = $1) as count`,
+        [log.schema],
+      )
+      return Number(rows[0].count)
+    }
+    const before = await count()
+    for (const of of ['a', ['a', 'other/1'], { prefix: 'other/' }, '*']) await log.history({ of })
+    await log.trim('a', { before: 2 })
+    await log.enforceRetention()
+    await log.redact('a', { match: { tags: ['rare'] }, reason: 'asked' })
+    await log.deleteTopic('a')
+    return (await count()) - before
+  }
+
+  test('does not grow with the log', async ({ skip }) => {
+    const { rows } = await database.pool.query(
+      "select to_regproc('pg_stat_force_next_flush') as found",
+    )
+    skip(rows[0].found === null, 'PostgreSQL 14 reports its counters late')
+    const [small, large] = [await rowsRead(150), await rowsRead(1500)]
+    expect(small).toBeGreaterThan(100)
+    expect(large).toBeLessThan(small * 1.2)
+  })
+})

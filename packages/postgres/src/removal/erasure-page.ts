@@ -1,0 +1,47 @@
+/** Finds the events whose content an erasure must replace. */
+import { LogEvent, type Redactor, storedAttributes } from '@goethe/core/engine'
+import type { Database } from '../database/database.js'
+import type { Search } from '../database/search.js'
+
+/** The events to look at, and what becomes of each. */
+export interface Walk {
+  readonly source: { readonly search: Search } | { readonly origin: string }
+  readonly redact: Redactor
+}
+
+export interface ErasurePage {
+  /** The redacted events, as `redact_events` in erasure.sql takes them. */
+  readonly events: unknown[]
+  readonly afterId: string
+  /** True if the page reaches the end of the log. */
+  readonly isLast: boolean
+}
+
+type Fields = readonly [
+  id: string,
+  sequence: number,
+  topic: string,
+  type: string | null,
+  tags: string[],
+  metadata: string | null,
+  hash: string,
+]
+
+export async function erasurePage(
+  database: Database,
+  { source, redact }: Walk,
+  afterId: string,
+): Promise<ErasurePage> {
+  const page = await database.ask<ErasurePage>('erasure_page', { afterId, ...source })
+  const events = (page.events as Fields[]).flatMap(
+    ([id, sequence, topic, type, tags, metadata, hash]) => {
+      const stored = storedAttributes(type ?? undefined, tags, metadata ?? undefined)
+      // The payload stays in the database, because no rule depends on it.
+      const left = redact(
+        new LogEvent(BigInt(id), sequence, topic, new Uint8Array(0), stored),
+      )?.attributes
+      return left === undefined ? [] : [[id, hash, left.storedTags.join('\t'), left.metadataJson]]
+    },
+  )
+  return { ...page, events }
+}

@@ -1,0 +1,107 @@
+/** Begins redactions and deletions, and continues those that another process has left. */
+import {
+  type ErasureOptions,
+  type RedactOptions,
+  type RedactResult,
+  type TopicSelector,
+  abortedError,
+  checkErasureOptions,
+  checkRedact,
+  checkSelector,
+  hasOpenReplays,
+  itemsOf,
+  nameBytes,
+  topicNotFoundError,
+  unlessAborted,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import { erasureIdleMs } from '../limits.js'
+import type { Readers } from '../read/readers.js'
+import { Erasure, type Result, type State, type Task, countRedactions } from './erasure.js'
+
+/** An element of the answer of `pending_erasures` in erasure.sql. */
+interface Pending extends Task {
+  readonly name: string
+  readonly state: State
+}
+
+export class Erasures {
+  readonly #context: LogContext
+  readonly #readers: Readers
+
+  constructor(context: LogContext, readers: Readers) {
+    this.#context = context
+    this.#readers = readers
+  }
+
+  async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
+    const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
+    const selector = checkSelector(topics)
+    const task = {
+      topics: selector.type === 'topic' ? { topic: selector.topic } : { prefix: selector.prefix },
+      options: JSON.stringify({ match: itemsOf(query), reason, keepTags }),
+    }
+    if (dryRun) return { count: await countRedactions(this.#context.database, task) }
+    return { count: (await this.#erase(task))!.count }
+  }
+
+  async deleteTopic(topic: string): Promise<void> {
+    nameBytes('topic', topic)
+    const result = await this.#erase({ topics: { topic } })
+    if (result === undefined) throw topicNotFoundError(topic)
+    if (result.heldBy !== null) throw hasOpenReplays(topic, result.heldBy)
+    this.#context.emit('delete', topic)
+  }
+
+  /** Resolves when the erasures that are pending now have ended. It takes their steps, because their callers may be dead. */
+  async wait(options: ErasureOptions | undefined): Promise<void> {
+    checkErasureOptions(options)
+    const { lifecycle } = this.#context
+    const signal = options?.signal
+    if (signal?.aborted) throw abortedError(signal)
+    const ended = lifecycle.finish(() => this.#continue(undefined))
+    await (signal ? unlessAborted(ended, signal) : ended)
+  }
+
+  /** Continues the erasures that have had no step for some time. */
+  continueAbandoned(): Promise<void> {
+    return this.#context.lifecycle.finish(() => this.#continue(erasureIdleMs))
+  }
+
+  /** Resolves to undefined for the deletion of a topic that does not exist. */
+  async #erase(task: Task): Promise<Result | undefined> {
+    const { database } = this.#context
+    let total: Result | undefined
+    // If another process takes some of the steps, it leaves out the newest events. A second erasure covers them.
+    while (total === undefined || (!total.isWhole && total.heldBy === null)) {
+      const name = database.newCall()
+      let state = await database.changeOnce<State | null>('begin_erasure', { name, ...task })
+      if (state === null) break
+      const erasure = new Erasure(database, name, task, true)
+      while (state.stage !== 'done') state = await this.#noted(erasure.step(state))
+      total = { ...state, count: (total?.count ?? 0) + state.count + erasure.waitingCount }
+    }
+    return total
+  }
+
+  async #continue(idleMs: number | undefined): Promise<void> {
+    const { database, lifecycle } = this.#context
+    for (const pending of await database.ask<Pending[]>('pending_erasures', { idleMs })) {
+      const erasure = new Erasure(database, pending.name, pending, false)
+      for (let { state } = pending; state.stage !== 'done';) {
+        lifecycle.assertOpen()
+        state = await this.#noted(erasure.step(state))
+      }
+    }
+  }
+
+  /** Tells the readers and consumers of this process of a step. One that has failed may have erased events too. */
+  async #noted(step: Promise<State>): Promise<State> {
+    try {
+      return await step
+    } finally {
+      this.#readers.noteErasure()
+      this.#context.watcher.poke()
+    }
+  }
+}

@@ -1,0 +1,116 @@
+/** The time by which retention measures age, and the claim of a run. All processes share both; see retention.sql. */
+import {
+  RetentionTime,
+  type StoredRetentionTime,
+  clockStepMsMax,
+  elapsedMsOf,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+
+/** `StoredRetentionTime` as JSON. */
+interface State {
+  readonly aheadNs: string
+  readonly since: string
+  readonly arrivals: readonly (readonly [id: string, time: string])[]
+}
+
+/** The answer of `read_retention_clock`. */
+interface Reading {
+  readonly version: number
+  readonly tickedAt: string | null
+  readonly ranAt: string | null
+  readonly state: State | null
+  readonly now: string
+  readonly lastId: string
+}
+
+/**
+ * What starts a run. 'enforce' confirms the database's clock, and runs even if no run is due. A process that calls
+ * 'appendDue' may be new, and then cannot tell how much time has passed. It confirms a clock that agrees with its own.
+ */
+export type RunCause = 'timer' | 'appendDue' | 'enforce'
+
+/** Timers are not exact. A run that is due a moment after a tick must not wait for the next one. */
+const dueShare = 0.9
+
+export class RetentionClock {
+  readonly #context: LogContext
+  readonly #elapsedMs: () => number
+  #tickedAtMs: number
+
+  constructor(context: LogContext) {
+    this.#context = context
+    this.#elapsedMs = elapsedMsOf(context.clock)
+    this.#tickedAtMs = this.#elapsedMs()
+  }
+
+  /** Resolves to the time for a run, which stands still, or to undefined if no run is due. */
+  async claimRun(cause: RunCause): Promise<RetentionTime | undefined> {
+    const isForced = cause === 'enforce'
+    const { database, options, clock } = this.#context
+    for (;;) {
+      const askedAtMs = this.#elapsedMs()
+      const reading = await database.ask<Reading>('read_retention_clock')
+      const { version, ranAt, now } = reading
+      const time = this.#timeOf(reading)
+      const clocksAgree = Math.abs(msBetween(clock.now(), BigInt(now))) <= clockStepMsMax
+      if (isForced || (cause === 'appendDue' && clocksAgree)) time.confirm()
+      time.arrived(BigInt(reading.lastId))
+      const sinceRunMs = ranAt === null ? Infinity : Math.abs(msBetween(BigInt(ranAt), BigInt(now)))
+      const isDue = isForced || sinceRunMs >= options.retentionIntervalMs * dueShare
+      const change = time.takeChange()
+      const isStored = await database.changeOnce<boolean>('write_retention_clock', {
+        version,
+        tickedAt: now,
+        ranAt: isDue ? now : undefined,
+        state: change && stateOf(change),
+      })
+      // If this tick has lost the race, the winner's tick has seen the same clock.
+      if (isStored || !isForced) {
+        this.#tickedAtMs = askedAtMs
+        return isStored && isDue ? time : undefined
+      }
+    }
+  }
+
+  /** Shows `RetentionTime` the clocks at the last tick of any process, and then moves them to this one. */
+  #timeOf({ tickedAt, state, now }: Reading): RetentionTime {
+    const { clock } = this.#context
+    let wall = BigInt(tickedAt ?? now)
+    let passedMs = 0
+    const time = new RetentionTime(
+      {
+        clock: { now: () => wall, elapsedMs: () => passedMs, setTimer: clock.setTimer },
+        retentionNow: () => wall,
+        trustClock: false,
+      },
+      state === null ? undefined : storedOf(state),
+    )
+    // This process can vouch only for the time since its own last tick, or since it opened the log.
+    const ownMs = this.#elapsedMs() - this.#tickedAtMs
+    const gapMs = msBetween(wall, BigInt(now))
+    passedMs = gapMs < 0 ? 0 : Math.min(gapMs, ownMs)
+    wall = BigInt(now)
+    return time
+  }
+}
+
+function msBetween(from: bigint, to: bigint): number {
+  return Number(to - from) / 1e6
+}
+
+function stateOf({ aheadNs, since, arrivals }: StoredRetentionTime): State {
+  return {
+    aheadNs: String(aheadNs),
+    since: String(since),
+    arrivals: arrivals.map(({ id, time }) => [String(id), String(time)]),
+  }
+}
+
+function storedOf({ aheadNs, since, arrivals }: State): StoredRetentionTime {
+  return {
+    aheadNs: BigInt(aheadNs),
+    since: BigInt(since),
+    arrivals: arrivals.map(([id, time]) => ({ id: BigInt(id), time: BigInt(time) })),
+  }
+}

@@ -1,0 +1,105 @@
+/** Stores the retention of topics, and enforces it at intervals. retention.sql explains how processes share that work. */
+import {
+  type Retention,
+  type RetentionTime,
+  checkRetention,
+  deletionNoteMs,
+  nameBytes,
+  topicNotFoundError,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import { reportFailure } from '../upkeep.js'
+import { RetentionClock, type RunCause } from './retention-clock.js'
+import { trimTopic } from './trim.js'
+
+/** An element of the answer of `retained_topics`. */
+interface RetainedTopic {
+  readonly topic: string
+  readonly retention: Retention
+  readonly firstId: string | null
+  readonly isTooLarge: boolean | null
+}
+
+const pageTopicsMax = 1000
+const dayNs = 24n * 3600n * 1_000_000_000n
+
+export class Retentions {
+  readonly #context: LogContext
+  readonly #clock: RetentionClock
+  #cancelTimer: (() => void) | undefined
+  #running: Promise<void> | undefined
+  #isHeld = false
+
+  constructor(context: LogContext) {
+    this.#context = context
+    this.#clock = new RetentionClock(context)
+    this.#plan()
+    context.lifecycle.onClose(() => {
+      this.#cancelTimer?.()
+      return this.#running
+    })
+  }
+
+  async set(topic: string, retention: Retention | null): Promise<void> {
+    const request = { topic, retention: checkRetention(retention) }
+    nameBytes('topic', topic)
+    // A repetition must not undo the later call of another process.
+    if (!(await this.#context.database.changeOnce('set_retention', request)))
+      throw topicNotFoundError(topic)
+  }
+
+  async run(cause: RunCause): Promise<void> {
+    const time = await this.#clock.claimRun(cause)
+    if (time === undefined) return
+    await this.#trimAll(time)
+    await this.#forgetDeletions(time.now())
+  }
+
+  #plan(): void {
+    const { clock, options, emit } = this.#context
+    const tick = (): void => {
+      this.#plan()
+      this.#running ??= this.run('timer')
+        .catch((error: unknown) => reportFailure(emit, error))
+        .finally(() => (this.#running = undefined))
+    }
+    this.#cancelTimer = clock.setTimer(tick, options.retentionIntervalMs, 'background')
+  }
+
+  async #trimAll(time: RetentionTime): Promise<void> {
+    const { lifecycle, emit } = this.#context
+    let isHeld = false
+    for await (const { topic, retention, firstId, isTooLarge } of this.#topics()) {
+      if (lifecycle.isClosed) return
+      if (firstId === null) continue
+      const { ageMs } = retention
+      const throughId = ageMs === undefined ? 0n : time.idOfAge(ageMs)
+      const youngerByNs = BigInt(firstId) - throughId
+      isHeld ||= ageMs !== undefined && youngerByNs > 0n && youngerByNs <= time.aheadMs * 1e6
+      if (youngerByNs <= 0n || isTooLarge)
+        await trimTopic(this.#context, topic, {
+          throughId: throughId > 0n ? throughId : 0n,
+          retention,
+        })
+    }
+    if (isHeld && !this.#isHeld) emit('retentionHeld', { clockAheadMs: time.aheadMs })
+    this.#isHeld = isHeld
+  }
+
+  async *#topics(): AsyncGenerator<RetainedTopic> {
+    for (let after = ''; ;) {
+      const request = { after, limit: pageTopicsMax }
+      const page = await this.#context.database.ask<RetainedTopic[]>('retained_topics', request)
+      yield* page
+      if (page.length < pageTopicsMax) return
+      after = page.at(-1)!.topic
+    }
+  }
+
+  /** Each forgotten deletion makes `fold` check all its kept states, so the log forgets a whole day at a time. */
+  async #forgetDeletions(now: bigint): Promise<void> {
+    const { database, lifecycle } = this.#context
+    const before = String(((now - BigInt(deletionNoteMs) * 1_000_000n) / dayNs) * dayNs)
+    while (!lifecycle.isClosed && (await database.change('forget_deletions', { before })));
+  }
+}

@@ -1,0 +1,63 @@
+/** Trims a topic, one step after the other. trim.sql explains the steps. */
+import {
+  type Retention,
+  type TrimOptions,
+  type TrimResult,
+  checkTrim,
+  producerExpiryMs,
+  topicNotFoundError,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import { textOfId } from '../database/ids.js'
+import type { Positions } from '../read/positions.js'
+
+interface TrimBounds {
+  readonly throughId: bigint
+  /** Only for a trim by this retention, which ends early if the log closes. */
+  readonly retention?: Retention | undefined
+}
+
+/** The answer of `trim` in trim.sql. */
+interface Step {
+  readonly count: number
+  readonly throughSequence: number
+  readonly heldBy: string | null
+  readonly isLast: boolean
+  readonly lastId: string
+}
+
+/** See `EventLogApi.trim`. */
+export async function trim(
+  context: LogContext,
+  positions: Positions,
+  topic: string,
+  options: TrimOptions,
+): Promise<TrimResult> {
+  const firstKept = await positions.startOf(topic, checkTrim(topic, options), false)
+  const result = await trimTopic(context, topic, { throughId: firstKept.id - 1n })
+  if (result === undefined) throw topicNotFoundError(topic)
+  return result
+}
+
+/** Resolves to undefined if there is no such topic. */
+export async function trimTopic(
+  { database, lifecycle, emit }: LogContext,
+  topic: string,
+  { throughId, retention }: TrimBounds,
+): Promise<TrimResult | undefined> {
+  const request = { topic, throughId: textOfId(throughId), retention, producerExpiryMs }
+  let result: TrimResult | undefined
+  for (let lastId: string | undefined; ;) {
+    const step = await database.changeOnce<Step | null>('trim', { lastId, ...request })
+    if (step === null) break
+    result = {
+      count: (result?.count ?? 0) + step.count,
+      throughSequence: step.throughSequence,
+      heldBy: step.heldBy ?? undefined,
+    }
+    if (step.isLast || (retention !== undefined && lifecycle.isClosed)) break
+    lastId = step.lastId
+  }
+  if (result !== undefined && result.count > 0) emit('trim', { topic, ...result })
+  return result
+}
