@@ -1,5 +1,4 @@
 /** Stores what projections report; see projections.sql. */
-import { createHash } from 'node:crypto'
 import {
   type AbortSignalLike,
   type CheckedReport,
@@ -50,7 +49,7 @@ export class ProjectionReports {
 
   async #send(names: string, selector: CheckedTopics, report: CheckedReport | null): Promise<void> {
     const { database } = this.#context
-    const key = createHash('sha256').update(names).digest('base64url')
+    const key = await digestOf(names)
     if (report === null) return await database.change('remove_projection', { key })
     const { instance } = report
     // Texts of the caller travel as JSON, because PostgreSQL refuses some characters.
@@ -70,6 +69,11 @@ export class ProjectionReports {
     })
     if (!isStored) throw tooManyProjections()
   }
+}
+
+async function digestOf(text: string): Promise<string> {
+  const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text))
+  return btoa(String.fromCharCode(...new Uint8Array(digest)))
 }
 
 function columnsOf(
