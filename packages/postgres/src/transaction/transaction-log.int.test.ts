@@ -1,9 +1,12 @@
+import { PGlite } from '@electric-sql/pglite'
 import { type AppendOptions, ArgumentError, type GoetheError } from '@goethe/core'
 import type { Client, Pool, PoolClient } from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { Pgbouncer, hasPgbouncer } from '../../tests-support/pgbouncer.js'
+import { pglitePool } from '../../tests-support/pglite-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
-import { type PostgresLog, errorOfCommit } from '../index.js'
+import { type PostgresLog, errorOfCommit, openPostgresLog } from '../index.js'
 import { transactionCallsMax } from '../limits.js'
 
 const later = { delayMs: 3_600_000 }
@@ -16,6 +19,17 @@ const textsOf = async (log: PostgresLog, topic: string): Promise<string[]> =>
   (await log.read(topic).toArray()).map((event) => event.text())
 const keysOf = async (log: PostgresLog, topic: string): Promise<string[]> =>
   (await log.scheduled(topic)).map(({ key }) => key).sort()
+
+test('a transaction of PGlite commits its events, and fails for a conflict', async () => {
+  await using database = await PGlite.create()
+  await using log = await openPostgresLog(pglitePool(database))
+  const append = () =>
+    database.transaction((transaction) => log.within(transaction).append('a', 'one', { expect: 0 }))
+  expect(await (await append()).receipt()).toMatchObject({ firstSequence: 1 })
+  expect(await append().catch(errorOfCommit)).toMatchObject({ code: 'GOETHE_CONFLICT' })
+  await expect(log.within(database).append('a', 'two')).rejects.toThrow('not in a transaction')
+  expect(await textsOf(log, 'a')).toEqual(['one'])
+})
 
 describe.skipIf(!hasPostgres)('within a transaction', () => {
   const database = useDatabase()
@@ -124,6 +138,25 @@ describe.skipIf(!hasPostgres)('within a transaction', () => {
       }
       expect([await log.topics(), await keysOf(log, 'a')]).toEqual([[], []])
     })
+
+    test.skipIf(!hasPgbouncer)(
+      'work through a pooler, for a role that is no superuser',
+      async () => {
+        await database.pool.query(
+          'create role shop login; grant create on database postgres to shop',
+        )
+        await using pooler = await Pgbouncer.start(database.server, 'shop')
+        const pool = database.newPool({ connectionString: pooler.address })
+        await using log = await database.open({}, pool)
+        await expect(log.within(pool).append('a', 'one')).rejects.toThrow('not in a transaction')
+        const client = await pool.connect()
+        await client.query('begin')
+        const { receipt } = await log.within(client).append('a', 'one')
+        await client.query('commit')
+        client.release()
+        expect(await receipt()).toMatchObject({ firstSequence: 1 })
+      },
+    )
 
     test('are refused in a database without this log', async () => {
       const log = await database.open()
