@@ -105,3 +105,21 @@ describe.for(['the event index', 'labels'])('with %s', (index) => {
     }
   })
 })
+
+it('a search in a long topic stops passing the postings of another one', async () => {
+  await using folder = await tempFolder()
+  using opening = vi.spyOn(Store, 'open')
+  await using log = await EventLog.open(logDatabase(folder.path), { durability: 'os' })
+  const { eventIndex } = (await opening.mock.results[0]!.value) as Store
+  await log.append('long', Array<string>(scannedEventsMax).fill(''))
+  await log.append(
+    'other',
+    Array.from({ length: 20_000 }, () => deposit),
+  )
+  const { lastId } = await log.append('long', deposit)
+  using find = vi.spyOn(eventIndex!, 'find')
+  expect(await log.read('long', { match: byTag }).toArray()).toMatchObject([{ id: lastId }])
+  // All postings would take 40 searches.
+  expect(find.mock.calls.length).toBeGreaterThan(1)
+  expect(find.mock.calls.length).toBeLessThan(15)
+})

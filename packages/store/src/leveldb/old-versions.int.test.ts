@@ -68,6 +68,8 @@ const reads: Record<string, (level: SegmentLevel) => Promise<unknown>> = {
     return await level.get('hot', { snapshot })
   },
   'the first key': async (level) => (await level.values({ gt: 'g', limit: 1 }).all())[0],
+  'the first key up to another': async (level) =>
+    (await level.values({ gt: 'g', lte: 'z', limit: 1 }).all())[0],
 }
 
 it.for(Object.keys(reads))('%s checks the newest version, and not the old ones', async (name) => {
