@@ -1,0 +1,90 @@
+import { readFileSync } from 'node:fs'
+import { sql } from 'drizzle-orm'
+import { drizzle } from 'drizzle-orm/node-postgres'
+import { type PostgresLog, type PostgresTransaction, openPostgresLog } from 'goethe/postgres'
+import knex from 'knex'
+import { Kysely, PostgresDialect } from 'kysely'
+import { Pool } from 'pg'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import {
+  PostgresServer,
+  hasPostgres,
+} from '../../packages/postgres/tests-support/postgres-server.js'
+import * as withDrizzle from './with-drizzle.js'
+import * as withKnex from './with-knex.js'
+import * as withKysely from './with-kysely.js'
+import * as withPg from './with-pg.js'
+
+interface Library {
+  placeOrder(order: string, item: string): Promise<unknown>
+  /** What a program passes by mistake, in place of its transaction. */
+  readonly database: PostgresTransaction
+}
+
+describe.skipIf(!hasPostgres)('an order in one transaction', () => {
+  let server: PostgresServer
+  let pool: Pool
+  let log: PostgresLog
+  let ofKnex: knex.Knex
+  let libraries: Record<string, Library>
+
+  beforeAll(async () => {
+    server = await PostgresServer.start()
+    // The log and the application share a single connection.
+    pool = new Pool({ connectionString: server.address, max: 1 })
+    log = await openPostgresLog(pool)
+    await pool.query(readFileSync(new URL('schema.sql', import.meta.url), 'utf8'))
+    const ofDrizzle = drizzle(pool)
+    const ofKysely = new Kysely<withKysely.Tables>({ dialect: new PostgresDialect({ pool }) })
+    ofKnex = knex({ client: 'pg', connection: server.address })
+    libraries = {
+      pg: { placeOrder: (...args) => withPg.placeOrder(pool, log, ...args), database: pool },
+      Drizzle: {
+        placeOrder: (...args) => withDrizzle.placeOrder(ofDrizzle, log, ...args),
+        database: (...query) => ofDrizzle.execute(sql(...query)),
+      },
+      Kysely: {
+        placeOrder: (...args) => withKysely.placeOrder(ofKysely, log, ...args),
+        database: ofKysely,
+      },
+      Knex: {
+        placeOrder: (...args) => withKnex.placeOrder(ofKnex, log, ...args),
+        database: ofKnex,
+      },
+    }
+  })
+
+  afterAll(async () => {
+    await log.close()
+    await Promise.all([pool.end(), ofKnex.destroy()])
+    await server[Symbol.asyncDispose]()
+  })
+
+  describe.each(['pg', 'Drizzle', 'Kysely', 'Knex'])('with %s', (name) => {
+    test('changes the row, appends the event and sends the mail once', async () => {
+      const { placeOrder } = libraries[name]!
+      // Each of these characters would break a statement that had the event in its text.
+      const [order, item] = [`order-${name}`, `${name}'s "Faust" \\ ? $1 :name ü`]
+      await pool.query('insert into stock values ($1, 5)', [item])
+
+      expect(await placeOrder(order, item)).toMatchObject({ topic: order, firstSequence: 1 })
+      await expect(placeOrder(order, item)).rejects.toMatchObject({
+        code: 'GOETHE_CONFLICT',
+        details: { topic: order, lastSequence: 1 },
+      })
+
+      const { rows } = await pool.query('select count from stock where item = $1', [item])
+      expect(rows).toEqual([{ count: 4 }])
+      expect((await log.read(order).toArray()).map(({ data }) => data)).toEqual([{ item }])
+      await log.appendDue()
+      const mails = await log.read<{ type: string; data: { order: string } }>('mails').toArray()
+      expect(mails.filter(({ data }) => data.order === order)).toHaveLength(1)
+    })
+
+    test('is refused outside a transaction', async () => {
+      const appended = log.within(libraries[name]!.database).append('outside', 'event')
+      await expect(appended).rejects.toThrow('The client is not in a transaction')
+      expect(await log.topics()).not.toContain('outside')
+    })
+  })
+})
