@@ -6,7 +6,7 @@ import {
 } from '@event-driven-io/emmett'
 import type { EventLogApi, GoetheError } from '@goethe/core'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { logs } from '../tests-support/logs.js'
+import { useLogs } from '../tests-support/logs.js'
 import type {
   GoetheEventConsumer,
   GoetheEventStore,
@@ -21,6 +21,8 @@ type Counting = Counted | Ended
 
 const counted = (count: number): Counted => ({ type: 'Counted', data: { count } })
 const ended: Ended = { type: 'Ended', data: {} }
+
+const logs = useLogs()
 
 describe.each(Object.keys(logs))('a consumer on %s', (kind) => {
   let log: EventLogApi

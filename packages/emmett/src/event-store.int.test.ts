@@ -10,7 +10,7 @@ import {
 } from '@event-driven-io/emmett'
 import { type EventLogApi, GoetheError } from '@goethe/core'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { logs } from '../tests-support/logs.js'
+import { useLogs } from '../tests-support/logs.js'
 import {
   type ProductItem,
   type ShoppingCart,
@@ -29,6 +29,8 @@ const counted = (count: number): Counted => ({ type: 'Counted', data: { count } 
 const faust: ProductItem = { productId: 'faust', quantity: 2, unitPrice: 12 }
 const addFaust = { type: 'AddProductItem', data: { item: faust } } as const
 const cart = 'shopping_cart:4:current'
+
+const logs = useLogs()
 
 describe.each(Object.keys(logs))('on %s', (kind) => {
   let log: EventLogApi
