@@ -90,6 +90,8 @@ export class Worker implements DeliveryOwner {
     if (lease !== undefined) return Promise.resolve(this.#give(lease))
     return new Promise((resolve, reject) => {
       this.#takers.push({ resolve, reject })
+      // The handlers of a fast program end within this turn, so their acks can go with the call.
+      if (this.#pace.ahead > 0) return this.#callSoon()
       this.#isDue = true
       this.#callIfDue()
     })

@@ -1,0 +1,240 @@
+import type { ConsumerApi, Delivery } from '@goethe/core/engine'
+import { manualClock } from '@goethe/core/testing'
+import { describe, expect, test, vi } from 'vitest'
+import { faultyPool, lostConnection } from '../../tests-support/faulty-pool.js'
+import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { useDatabase } from '../../tests-support/test-database.js'
+import { openPostgresLog } from '../index.js'
+
+const dead = { maxAttempts: 2, deadLetter: 'dead' }
+const patiently = { timeout: 20_000 }
+
+function numbers(count: number): string[] {
+  return Array.from({ length: count }, (_, index) => String(index))
+}
+
+async function nextOf(consumer: ConsumerApi): Promise<Delivery> {
+  return (await consumer[Symbol.asyncIterator]().next()).value as Delivery
+}
+
+async function untilIdle(consumer: ConsumerApi, running: Promise<void>): Promise<void> {
+  await Promise.race([running, consumer.idle({ waitForRetries: true })])
+  await consumer.close()
+  await running
+}
+
+/** The log does not try again after this, so its instance ends without another word, as in a crash. */
+function refusal(): Promise<never> {
+  return Promise.reject(Object.assign(new Error('cut off'), { code: '28000', severity: 'FATAL' }))
+}
+
+describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
+  const database = useDatabase()
+  const count = async (schema: string, where: string): Promise<number> =>
+    (await database.pool.query(`select count(*)::int from ${schema}.deliveries where ${where}`))
+      .rows[0].count
+
+  test('keeps its order in three processes, also for events in two lanes', async () => {
+    const log = await database.open()
+    const events = numbers(600).map((payload, index) => ({
+      payload,
+      tags: [`account:${index % 20}`, ...(index % 7 === 0 ? [`account:${(index + 3) % 20}`] : [])],
+    }))
+    await log.append('transfers', events)
+    const handled = new Map<string, string[]>()
+    const running = new Set<string>()
+    const overlaps: string[] = []
+    const work = async (): Promise<void> => {
+      const own = await database.open({ schema: log.schema })
+      const consumer = own.consumer('transfers', 'books', { orderBy: 'account', retryDelayMs: 0 })
+      const handle = async ({ event, attempt }: Delivery): Promise<void> => {
+        if (event.sequence % 31 === 0 && attempt < 3) throw new Error('not yet')
+        overlaps.push(...event.tags.filter((tag) => running.has(tag)))
+        for (const tag of event.tags) running.add(tag)
+        await own.topics()
+        for (const tag of event.tags) {
+          running.delete(tag)
+          handled.set(tag, [...(handled.get(tag) ?? []), event.text()])
+        }
+      }
+      const options = { concurrency: 4, onError: () => undefined }
+      await untilIdle(
+        consumer,
+        consumer.run((_, delivery) => handle(delivery), options),
+      )
+    }
+    await Promise.all([work(), work(), work()])
+    expect([overlaps, handled.size]).toEqual([[], 20])
+    for (const [tag, texts] of handled)
+      expect(texts).toEqual(
+        events.filter(({ tags }) => tags.includes(tag)).map((one) => one.payload),
+      )
+    const { rows } = await database.pool.query(`table ${log.schema}.lanes`)
+    expect([rows, await count(log.schema, 'true')]).toEqual([[], 0])
+  })
+
+  test('repeats no attempt and no dead letter after lost answers', async () => {
+    const pool = faultyPool(database.pool)
+    await using log = await openPostgresLog(pool, { schema: database.newSchema() })
+    await log.append('jobs', numbers(30))
+    let calls = 0
+    pool.intercept = async (text, run) => {
+      const result = await run()
+      if (text.startsWith('call') && calls++ % 2 === 0) throw lostConnection()
+      return result
+    }
+    const seen: string[] = []
+    const errors: unknown[] = []
+    const consumer = log.consumer('jobs', 'worker', dead)
+    const running = consumer.run(
+      async (event, { attempt, nack }) => {
+        seen.push(`${event.text()} ${attempt}`)
+        if (event.sequence === 20) await nack({ error: 'a NUL \0 and half a pair \ud800' })
+      },
+      { onError: (error) => void errors.push(error) },
+    )
+    await untilIdle(consumer, running)
+    expect(errors).toEqual([])
+    expect(seen.sort()).toEqual([...numbers(30).map((text) => `${text} 1`), '19 2'].sort())
+    const letters = await log.read('dead').toArray()
+    expect(letters.map(({ metadata }) => metadata!.deadLetter)).toMatchObject([
+      { sequence: 20, attempts: 2, error: 'a NUL \0 and half a pair \ud800' },
+    ])
+  })
+
+  test('loses no attempt of the events that a crashed process had leased ahead', async () => {
+    const clock = manualClock()
+    const log = await database.open({ clock })
+    const { schema } = log
+    await log.append('jobs', numbers(200))
+    const pool = faultyPool(database.pool)
+    // The program seems to take no time, however slow the machine is.
+    const now = vi.spyOn(performance, 'now').mockReturnValue(0)
+    await using crashing = await openPostgresLog(pool, { schema, clock })
+    const first = crashing.consumer('jobs', 'worker', dead)
+    for (let taken = 0; taken < 8; taken++) await (await nextOf(first)).ack()
+    pool.intercept = async (_text, run) => {
+      pool.intercept = refusal
+      return run()
+    }
+    const last = await nextOf(first)
+    now.mockRestore()
+    await first.close()
+    expect(await count(schema, 'lease is not null and attempts = 0')).toBeGreaterThan(5)
+
+    clock.advance(30_000)
+    const repeated: string[] = []
+    const second = log.consumer('jobs', 'worker', dead)
+    const running = second.run((event, { attempt }) => {
+      if (attempt > 1) repeated.push(event.text())
+    })
+    await untilIdle(second, running)
+    expect(repeated).toEqual([last.event.text()])
+    expect(await log.cursor('jobs', 'worker').lag()).toBe(0)
+  })
+
+  test('gives other processes the events that its program does not reach', async () => {
+    const log = await database.open()
+    await log.append('jobs', numbers(40))
+    const stalling = log.consumer('jobs', 'worker', { ackTimeoutMs: 3_600_000 })
+    for (let taken = 0; taken < 20; taken++) await (await nextOf(stalling)).ack()
+    const other = (await database.open({ schema: log.schema })).consumer('jobs', 'worker')
+    const seen: string[] = []
+    await untilIdle(
+      other,
+      other.run((event) => void seen.push(event.text())),
+    )
+    expect(seen.sort()).toEqual(numbers(40).slice(20))
+  })
+
+  test('waits without writing while another consumer works', async () => {
+    const log = await database.open()
+    const pool = faultyPool(database.pool)
+    await using idle = await openPostgresLog(pool, { schema: log.schema, pollIntervalMs: 1 })
+    const writes = (): number => pool.statements.filter((text) => text.startsWith('call')).length
+    const checks = (): number => pool.statements.filter((text) => text.includes('wakes_of')).length
+    const mail = nextOf(idle.consumer('mails', 'mailer'))
+    const busy = log.consumer('jobs', 'worker')
+    for (let round = 0; round < 5; round++) {
+      const before = checks()
+      await log.append('jobs', 'job')
+      await (await nextOf(busy)).ack()
+      await vi.waitUntil(() => checks() > before, { interval: 1, ...patiently })
+    }
+    // It has joined and asked once. On a slow machine, it may also have shown that it lives.
+    expect(writes()).toBeLessThanOrEqual(3)
+    await log.append('mails', 'mail')
+    expect((await mail).event.text()).toBe('mail')
+  })
+
+  test('gives up the query of a process that has stayed away for ten minutes', async () => {
+    const clock = manualClock()
+    const log = await database.open({ clock })
+    const narrowed = vi.fn<(report: object) => void>()
+    log.on('consumerNarrowed', narrowed)
+    await log.append('jobs', [{ type: 'Old', payload: 'begun' }])
+    const wide = (await database.open({ schema: log.schema, clock })).consumer('jobs', 'worker')
+    await nextOf(wide)
+    await log.append('jobs', [{ type: 'Old' }, { type: 'New' }])
+    const narrow = log.consumer('jobs', 'worker', { match: { types: ['New'] }, ...dead })
+    await (await nextOf(narrow)).ack()
+    await wide.close()
+    for (const [waitMs, lag] of [
+      [599_999, 2],
+      [1, 0],
+    ] as const) {
+      clock.advance(waitMs)
+      await log.append('jobs', { type: 'New' })
+      await (await nextOf(narrow)).ack()
+      expect(await log.cursor('jobs', 'worker').lag()).toBe(lag)
+    }
+    expect((await log.read('dead').toArray()).map((event) => event.text())).toEqual(['begun'])
+    expect(narrowed.mock.calls).toEqual([[{ topic: 'jobs', consumer: 'worker', after: 0n }]])
+  })
+
+  test('keeps what another process has redacted out of errors and dead letters', async () => {
+    const log = await database.open()
+    const secret = { tags: ['person:ada'], payload: 'secret', metadata: { name: 'secret' } }
+    await log.append('jobs', [secret, secret])
+    const consumer = log.consumer('jobs', 'worker', dead)
+    const [buried, delayed] = [await nextOf(consumer), await nextOf(consumer)]
+    const other = await database.open({ schema: log.schema })
+    await other.redact('jobs', { match: { tags: ['person:ada'] }, reason: 'asked' })
+    await buried.nack({ permanent: true, error: 'secret' })
+    await delayed.nack({ delayMs: 60_000, error: 'secret' })
+    const letters = await log.read('dead').toArray()
+    const description = await log.describeConsumer('jobs', 'worker')
+    expect(letters.map((letter) => [letter.text(), letter.redacted?.reason])).toEqual([
+      ['', 'asked'],
+    ])
+    expect(description.delayed).toHaveLength(1)
+    expect(JSON.stringify([letters, description])).not.toMatch(/secret|ada"/)
+  })
+
+  test('goes on after an outage, and keeps the leases that it could not extend', async () => {
+    const clock = manualClock()
+    const log = await database.open({ clock: manualClock(), deadlineMs: 1000 })
+    const other = await database.open({ schema: log.schema, clock })
+    await log.append('jobs', ['held', 'unanswered'])
+    const consumer = log.consumer('jobs', 'worker')
+    const [held, unanswered] = [await nextOf(consumer), await nextOf(consumer)]
+    const next = nextOf(consumer)
+    await database.server.stop('crash')
+    await expect(unanswered.ack()).rejects.toMatchObject({
+      code: expect.stringMatching(/UNAVAILABLE|OUTCOME_UNKNOWN/),
+    })
+    await database.server.resume()
+    await other.append('jobs', 'next')
+    await (await next).ack()
+    await held.ack()
+    expect(await other.cursor('jobs', 'worker').lag()).toBe(0)
+
+    await other.append('jobs', ['kept', 'new'])
+    const kept = await nextOf(consumer)
+    await database.server.stop()
+    clock.advance(60_000)
+    await database.server.resume()
+    expect((await nextOf(other.consumer('jobs', 'worker'))).event.text()).toBe('new')
+    await kept.ack()
+  })
+})

@@ -1,0 +1,44 @@
+/** Bugs in the cursors and consumers of the log in PostgreSQL. */
+import type { Mutant } from '../mutant.js'
+
+const file = 'packages/postgres/sql/consume.sql'
+const tests = ['packages/postgres/src/consumer/processes.int.test.ts']
+
+export const mutants: Mutant[] = [
+  {
+    name: 'an event in PostgreSQL waits for only one of its lanes',
+    promise: 'Consumers keep order where they are told',
+    file: 'packages/postgres/sql/deliveries.sql',
+    before: 'd.blockers := d.blockers + found::int;',
+    after: 'd.blockers := greatest(d.blockers, found::int);',
+    tests: ['packages/postgres/src/conformance.int.test.ts'],
+    title: 'an event with two of the tags waits for both',
+  },
+  {
+    name: 'a consumer in PostgreSQL takes a repeated call for a new one',
+    promise: 'Streams continue',
+    file,
+    before: 'if this_call = own.last_call then',
+    after: 'if false then',
+    tests,
+    title: 'after lost answers',
+  },
+  {
+    name: 'a lease ahead in PostgreSQL uses up an attempt',
+    promise: 'Exactly once in a database',
+    file,
+    before: 'attempts = attempts + begins::int, is_begun = begins',
+    after: 'attempts = attempts + 1, is_begun = true',
+    tests,
+    title: 'had leased ahead',
+  },
+  {
+    name: 'a dead letter in PostgreSQL keeps the metadata of a redacted event',
+    promise: 'Erasure is finished',
+    file,
+    before: "then return 'redacted'; end if;",
+    after: 'then null; end if;',
+    tests,
+    title: 'has redacted',
+  },
+]
