@@ -19,7 +19,7 @@ begin
     into end_id, is_last
     from (select *, sum(size) over (rows unbounded preceding) as bytes
       from (select e.id, e.sequence, octet_length(e.payload) as size from goethe.stored_events e
-        where (e.topic, e.id) > (t.topic, t.trimmed_id) and (e.topic, e.id) <= (t.topic, last_id)
+        where e.topic = any (array[t.topic]) and e.id > t.trimmed_id and e.id <= last_id
         order by e.topic, e.id limit count_max) first_events) summed
     where id <= through_id or sequence <= through_sequence or (excess_bytes > 0 and bytes <= excess_bytes);
 end $$;
@@ -32,7 +32,10 @@ begin
   if through is null or through <= t.trimmed_id then return 0; end if;
   perform goethe.mark();
   with events as (
-    delete from goethe.stored_events e where (e.topic, e.id) > (t.topic, t.trimmed_id) and (e.topic, e.id) <= (t.topic, through)
+    delete from goethe.stored_events e where e.ctid = any (array(
+      -- With `=`, the planner could walk the primary key. A comparison of rows would scan to the end of the topic.
+      select ctid from goethe.stored_events
+      where topic = any (array[t.topic]) and id > t.trimmed_id and id <= through order by topic, id))
     returning e.id, e.sequence, octet_length(e.payload) as size, goethe.indexed_tags(e.tags, e.origin_topics) as tags),
   untagged as (
     delete from goethe.tags where ctid = any (array(
@@ -59,7 +62,8 @@ begin
     where r.topic = of_topic and r.at < before order by r.at limit 1000
   loop
     -- The earlier results go too, even if a clock was set back. Otherwise one of them would count as the last.
-    delete from goethe.producers r where r.topic = of_topic and r.producer = old.producer and r.sequence <= old.sequence;
+    delete from goethe.producers r
+      where r.topic = of_topic and r.producer = old.producer and r.sequence <= old.sequence;
   end loop;
 end $$;
 

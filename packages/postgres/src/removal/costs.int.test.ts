@@ -36,6 +36,29 @@ describe.skipIf(!hasPostgres)('the cost of removals', () => {
     return (await count()) - before
   }
 
+  test('a trim reads only the start of a long topic', async () => {
+    const pool = database.newPool({ max: 1 })
+    const log = await database.open({}, pool)
+    // A long name gives the index many pages.
+    const topic = 'a'.repeat(250)
+    const pagesRead = async (before: number): Promise<number> => {
+      const { id } = (await log.seek(topic, before))!
+      const { rows } = await pool.query(
+        `explain (analyze, buffers, format json) select ${log.schema}.trim($1)`,
+        [{ topic, throughId: String(id - 1n) }],
+      )
+      const { Plan } = rows[0]['QUERY PLAN'][0]
+      return Plan['Shared Hit Blocks'] + Plan['Shared Read Blocks']
+    }
+    await log.append(topic, Array(1500).fill('x'))
+    // The first call also reads the catalog.
+    await pagesRead(2)
+    const short = await pagesRead(3)
+    await log.append(topic, Array(15_000).fill('x'))
+    expect(await pagesRead(4)).toBeLessThan(short * 1.5)
+    expect((await log.describe(topic)).first!.sequence).toBe(4)
+  })
+
   test('does not grow with the log', async ({ skip }) => {
     const { rows } = await database.pool.query(
       "select to_regproc('pg_stat_force_next_flush') as found",

@@ -81,6 +81,15 @@ describe.skipIf(!hasPostgres)('redactions and deletions', () => {
       })
     })
 
+    test(`waitForErasure covers a ${name} that has just been called`, async () => {
+      const log = await database.open()
+      await log.append('a', secret)
+      const erased = erase(log)
+      await log.waitForErasure()
+      expect((await textsOf(log, 'a')).join('')).toBe('')
+      await erased
+    })
+
     test(`another process ends a ${name} whose caller dies after any statement`, async () => {
       const { log, other, pool } = await openTwo()
       for (let survived = 1, hasEnded = false; !hasEnded; survived++) {

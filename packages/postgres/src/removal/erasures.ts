@@ -28,6 +28,8 @@ interface Pending extends Task {
 export class Erasures {
   readonly #context: LogContext
   readonly #readers: Readers
+  /** The calls of this process. The database may not know of them yet. */
+  readonly #running = new Set<Promise<unknown>>()
 
   constructor(context: LogContext, readers: Readers) {
     this.#context = context
@@ -59,7 +61,10 @@ export class Erasures {
     const { lifecycle } = this.#context
     const signal = options?.signal
     if (signal?.aborted) throw abortedError(signal)
-    const ended = lifecycle.finish(() => this.#continue(undefined))
+    const ended = lifecycle.finish(async () => {
+      await Promise.allSettled(this.#running)
+      await this.#continue(undefined)
+    })
     await (signal ? unlessAborted(ended, signal) : ended)
   }
 
@@ -70,6 +75,16 @@ export class Erasures {
 
   /** Resolves to undefined for the deletion of a topic that does not exist. */
   async #erase(task: Task): Promise<Result | undefined> {
+    const running = this.#eraseWholly(task)
+    this.#running.add(running)
+    try {
+      return await running
+    } finally {
+      this.#running.delete(running)
+    }
+  }
+
+  async #eraseWholly(task: Task): Promise<Result | undefined> {
     const { database } = this.#context
     let total: Result | undefined
     // If another process takes some of the steps, it leaves out the newest events. A second erasure covers them.

@@ -35,10 +35,7 @@ describe.skipIf(!hasPostgres)('readers and the removals of another process', () 
       const { options, folded } = statement()
       const stateOf = async (more: object) =>
         await fold(log, 'a', { in: topics, ...options, ...more })
-      await other.append(
-        'a',
-        ['plain', ...'abcd'].map((text) => (text === 'plain' ? text : entry(text))),
-      )
+      await other.append('a', ['plain', ...['a', 'b', 'c', 'd'].map(entry)])
       let snapshot = await stateOf({ cache: 'account' })
       const statesAfter = async (removal: Promise<unknown>) => {
         await removal

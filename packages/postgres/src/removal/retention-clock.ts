@@ -59,6 +59,8 @@ export class RetentionClock {
       const sinceRunMs = ranAt === null ? Infinity : Math.abs(msBetween(BigInt(ranAt), BigInt(now)))
       const isDue = isForced || sinceRunMs >= options.retentionIntervalMs * dueShare
       const change = time.takeChange()
+      // Programs may call `appendDue` often, and the row must not become a hot one.
+      if (cause === 'appendDue' && !isDue) return undefined
       const isStored = await database.changeOnce<boolean>('write_retention_clock', {
         version,
         tickedAt: now,
