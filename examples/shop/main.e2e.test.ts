@@ -8,9 +8,9 @@ import { fileURLToPath } from 'node:url'
 import { readConfig, startServer } from 'goethe'
 import { beforeEach, expect, test } from 'vitest'
 import {
-  PostgresProcess,
+  PostgresServer,
   hasPostgres,
-} from '../../packages/projections/tests-support/postgres-process.js'
+} from '../../packages/postgres/tests-support/postgres-server.js'
 
 const main = fileURLToPath(new URL('start.mjs', import.meta.url))
 const customer = 'lotte@example.com'
@@ -28,7 +28,7 @@ test('goes on after a restart, and sends no mail again, with all data in a folde
 })
 
 test.skipIf(!hasPostgres)('does the same with a server and PostgreSQL', async () => {
-  await using postgres = await PostgresProcess.start()
+  await using postgres = await PostgresServer.start()
   const flags = {
     data: join(folder, 'server'),
     'grpc.port': 0,
@@ -40,7 +40,7 @@ test.skipIf(!hasPostgres)('does the same with a server and PostgreSQL', async ()
   try {
     const environment = {
       GOETHE_SERVER: `goethe://127.0.0.1:${server.addresses.grpc.port}`,
-      DATABASE_URL: `postgres://postgres@/postgres?host=${postgres.connection.host}`,
+      DATABASE_URL: postgres.address,
     }
     expect(await sellAndRestart(environment)).toEqual(mails)
   } finally {

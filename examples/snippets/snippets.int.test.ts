@@ -6,9 +6,9 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { beforeEach, describe, expect, test } from 'vitest'
 import {
-  PostgresProcess,
+  PostgresServer,
   hasPostgres,
-} from '../../packages/projections/tests-support/postgres-process.js'
+} from '../../packages/postgres/tests-support/postgres-server.js'
 import { blocks, shown } from './code-blocks.js'
 import { runServer } from './running-server.js'
 
@@ -36,6 +36,7 @@ const pages = [
   'docs/projections.md',
   'docs/schedule.md',
   'docs/sharing.md',
+  'docs/postgres.md',
   'docs/bucket.md',
   'docs/history.md',
   'docs/performance.md',
@@ -57,7 +58,7 @@ describe.each(files)('%s', (name) => {
     async () => {
       // The client's snippet needs a server.
       await using server = name.startsWith('client') ? await runServer() : undefined
-      await using postgres = needsPostgres ? await PostgresProcess.start() : undefined
+      await using postgres = needsPostgres ? await PostgresServer.start() : undefined
       const { stdout, stderr } = await execute(process.execPath, [join(programs, name)], {
         cwd: directory,
         env: {

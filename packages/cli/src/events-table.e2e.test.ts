@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
-import { PostgresProcess, hasPostgres } from '../../projections/tests-support/postgres-process.js'
+import { PostgresServer, hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { jsonLines } from '../tests-support/run-goethe.js'
 
 const table = String.raw`
@@ -30,7 +30,7 @@ const events = [
 ]
 
 test.skipIf(!hasPostgres)('an events table arrives whole, as CSV and as JSON', async () => {
-  await using postgres = await PostgresProcess.start()
+  await using postgres = await PostgresServer.start()
   await using folder = await tempFolder()
   const page = await readFile(new URL('../../../docs/input.md', import.meta.url), 'utf8')
   const csv = /^psql .*FROM events[^`]*/m.exec(page)![0]

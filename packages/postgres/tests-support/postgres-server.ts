@@ -53,6 +53,16 @@ export class PostgresServer {
     return `postgres://postgres@127.0.0.1:${this.port}/postgres`
   }
 
+  /** The address as the variables that `pg` and psql read. */
+  get environment(): Record<string, string> {
+    return {
+      PGHOST: '127.0.0.1',
+      PGPORT: String(this.port),
+      PGUSER: 'postgres',
+      PGDATABASE: 'postgres',
+    }
+  }
+
   /** Starts the server again after `stop`. */
   async resume(): Promise<void> {
     const settings = [

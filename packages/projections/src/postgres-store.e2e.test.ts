@@ -6,14 +6,14 @@ import { afterAll, beforeAll, beforeEach, describe, expect, expectTypeOf, test, 
 import { assertForSeeds, randomTimeout } from '../../core/tests-support/seeds.js'
 import { checkCrashes } from '../tests-support/check-crashes.js'
 import { postgresTally } from '../tests-support/postgres-tally.js'
-import { PostgresProcess, hasPostgres } from '../tests-support/postgres-process.js'
+import { PostgresServer, hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { Projection, type ProjectionOptions, type ProjectionStore, postgresStore } from './index.js'
 
 describe.skipIf(!hasPostgres)('a read model in PostgreSQL', () => {
-  let postgres: PostgresProcess
+  let postgres: PostgresServer
 
   beforeAll(async () => {
-    postgres = await PostgresProcess.start()
+    postgres = await PostgresServer.start()
   })
 
   afterAll(() => postgres[Symbol.asyncDispose]())
@@ -35,7 +35,7 @@ describe.skipIf(!hasPostgres)('a read model in PostgreSQL', () => {
 
     beforeEach(async () => {
       log = await EventLog.open(new MemoryLevel())
-      pool = new Pool(postgres.connection)
+      pool = new Pool({ connectionString: postgres.address })
       // As every program with a pool needs it; the pool replaces lost connections by itself.
       pool.on('error', () => undefined)
       await pool.query('CREATE TABLE totals (item TEXT PRIMARY KEY, count INTEGER NOT NULL)')

@@ -1,15 +1,15 @@
 import { Pool } from 'pg'
 import { type PostgresClient, type PostgresPool, postgresStore } from '../src/index.js'
 import { type Tally, type TallyProjection, Program, entryOf } from './tally.js'
-import type { PostgresProcess } from './postgres-process.js'
+import type { PostgresServer } from '../../postgres/tests-support/postgres-server.js'
 
 /** A tally in PostgreSQL. Each program has its own connections. */
-export function postgresTally(postgres: PostgresProcess): Tally {
-  const queries = new Pool(postgres.connection)
+export function postgresTally(postgres: PostgresServer): Tally {
+  const queries = new Pool({ connectionString: postgres.address })
   const pools = [queries]
   return {
     projection(version: number, program = new Program()): TallyProjection {
-      const pool = new Pool(postgres.connection)
+      const pool = new Pool({ connectionString: postgres.address })
       pools.push(pool)
       return {
         version,
