@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { inspect } from 'node:util'
-import { Client } from 'pg'
+import { Client, Pool } from 'pg'
 import { describe, expect, test } from 'vitest'
 import { freePort, hasPostgres } from '../tests-support/postgres-server.js'
 import { useDatabase } from '../tests-support/test-database.js'
@@ -67,6 +67,17 @@ describe.skipIf(!hasPostgres)('opening', () => {
     await log.close()
     const own = "select count(*)::int from pg_stat_activity where application_name = 'goethe'"
     await expect.poll(async () => (await database.pool.query(own)).rows).toEqual([{ count: 0 }])
+  })
+
+  test('a log whose pool has ended fails at once, and ends its live readers', async () => {
+    const pool = new Pool({ connectionString: database.server.address })
+    const log = await database.open({}, pool)
+    const live = failureOf(log.read('a', { follow: true }).toArray())
+    await log.append('b', 'x')
+    await log.read('b').toArray()
+    await pool.end()
+    expect(await failureOf(log.append('a', 'x'))).toMatchObject({ code: 'GOETHE_CLOSED' })
+    expect(await live).toMatchObject({ code: 'GOETHE_CLOSED' })
   })
 
   test("a team's migration creates the log, and the documented rights are enough to use it", async () => {

@@ -49,6 +49,12 @@ export function refusalOf(error: unknown, wasSent: boolean): GoetheError | undef
   const message = messageOf(error)
   const refusal = refusals.find(([start]) => state?.startsWith(start))
   if (refusal !== undefined) return refused(refusal[1], message, refusal[2], error)
+  if (!wasSent && message.includes('after calling end on the pool')) {
+    return new GoetheError(
+      'GOETHE_CLOSED',
+      'The pool of the log has ended; close the log before its pool',
+    )
+  }
   if (!wasSent && loginMessages.test(message)) {
     return refused('GOETHE_UNAUTHENTICATED', message, 'Check the user and the password', error)
   }
