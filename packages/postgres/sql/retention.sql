@@ -59,7 +59,7 @@ begin
     from goethe.topics t
       cross join lateral goethe.topic_end(t.topic, mark) head
       left join lateral (select e.id, octet_length(e.payload) as size from goethe.stored_events e
-        where (e.topic, e.id) > (t.topic, t.trimmed_id) and (e.topic, e.id) <= (t.topic, mark)
+        where e.topic = any (array[t.topic]) and e.id > t.trimmed_id and e.id <= mark
         order by e.topic, e.id limit 1) oldest on true
     where t.retention is not null and t.topic > request->>'after'
     order by t.topic limit (request->>'limit')::int));

@@ -40,7 +40,7 @@ create function goethe.scan(
   s goethe.search, path text, key text, after bigint, through bigint, count_max int, backwards boolean)
 returns setof goethe.stored_events language plpgsql stable as $$
 begin
-  -- Comparisons of rows, and `offset 0`, leave the planner no other index.
+  -- `offset 0` and `= any` leave the planner no other index. With `=`, the primary key would have the right order too.
   if not backwards then
     case path
     when 'tag' then
@@ -49,11 +49,11 @@ begin
         where t.tag = key and t.id > after and t.id <= through order by t.id limit count_max;
     when 'topic' then
       return query select * from goethe.stored_events e
-        where (e.topic, e.id) > (key, after) and (e.topic, e.id) <= (key, through) and goethe.fits(s, e)
+        where e.topic = any (array[key]) and e.id > after and e.id <= through and goethe.fits(s, e)
         order by e.topic, e.id limit count_max;
     when 'type' then
       return query select * from goethe.stored_events e
-        where (e.type, e.id) > (key, after) and (e.type, e.id) <= (key, through) and e.type is not null
+        where e.type = any (array[key]) and e.id > after and e.id <= through and e.type is not null
           and goethe.fits(s, e)
         order by e.type, e.id limit count_max;
     when 'log' then
@@ -68,11 +68,11 @@ begin
         where t.tag = key and t.id > after and t.id <= through order by t.id desc limit count_max;
     when 'topic' then
       return query select * from goethe.stored_events e
-        where (e.topic, e.id) > (key, after) and (e.topic, e.id) <= (key, through) and goethe.fits(s, e)
+        where e.topic = any (array[key]) and e.id > after and e.id <= through and goethe.fits(s, e)
         order by e.topic desc, e.id desc limit count_max;
     when 'type' then
       return query select * from goethe.stored_events e
-        where (e.type, e.id) > (key, after) and (e.type, e.id) <= (key, through) and e.type is not null
+        where e.type = any (array[key]) and e.id > after and e.id <= through and e.type is not null
           and goethe.fits(s, e)
         order by e.type desc, e.id desc limit count_max;
     when 'log' then
@@ -95,11 +95,11 @@ begin
         where t.tag = key and t.id > after and t.id <= through order by t.id limit bound) entries);
     when 'topic' then
       bound := bound - (select count(*) from (select from goethe.stored_events e
-        where (e.topic, e.id) > (key, after) and (e.topic, e.id) <= (key, through)
+        where e.topic = any (array[key]) and e.id > after and e.id <= through
         order by e.topic, e.id limit bound) entries);
     when 'type' then
       bound := bound - (select count(*) from (select from goethe.stored_events e
-        where (e.type, e.id) > (key, after) and (e.type, e.id) <= (key, through) and e.type is not null
+        where e.type = any (array[key]) and e.id > after and e.id <= through and e.type is not null
         order by e.type, e.id limit bound) entries);
     end case;
     if bound = 0 then return false; end if;

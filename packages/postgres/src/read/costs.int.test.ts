@@ -4,12 +4,13 @@ import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { searchOf } from '../database/search.js'
 
-/** A scan of the 20,000 events would read more than 400 pages. */
-const pagesMax = 150
+/** Half of an index of the 20,000 events has more pages. */
+const pagesMax = 35
 
 describe.skipIf(!hasPostgres)('the cost of a search', () => {
   const database = useDatabase()
   const schema = 'costs'
+  let middleId: bigint
 
   beforeAll(async () => {
     const log = await database.open({ schema })
@@ -18,7 +19,7 @@ describe.skipIf(!hasPostgres)('the cost of a search', () => {
       tags: ['all'],
       payload: 'x'.repeat(100),
     }))
-    await log.append('big', common)
+    middleId = (await log.append('big', common)).lastId
     await log.append('big', [
       { type: 'Common', tags: ['all', 'rare'] },
       { type: 'Rare', tags: ['all'] },
@@ -41,17 +42,33 @@ describe.skipIf(!hasPostgres)('the cost of a search', () => {
     beforeAll(async () => {
       if (statistics === 'with') await database.pool.query('analyze')
     })
-    test.each(cases)('%s reads few pages', async (_what, topics, match, count) => {
-      const search = searchOf(checkReadTopics(topics), checkQuery(match), true)
-      const pool = database.newPool({ max: 1 })
-      for (const backwards of [false, true]) {
-        const text = `explain (analyze, buffers, format json) select * from ${schema}.find($1, 0, 9e18::bigint, 1000, $2)`
-        // The first run also reads the catalog.
-        await pool.query(text, [search, backwards])
-        const { Plan } = (await pool.query(text, [search, backwards])).rows[0]['QUERY PLAN'][0]
-        expect(Plan['Actual Rows']).toBe(count)
-        expect(Plan['Shared Hit Blocks'] + Plan['Shared Read Blocks']).toBeLessThan(pagesMax)
-      }
+    test.each(cases)('%s reads few pages', (_what, topics, match, count) =>
+      assertCheap(topics, match, ['0', '9000000000000000000'], count),
+    )
+    test('a short range in a long topic, or of a common type, reads few pages', async () => {
+      const range = [String(middleId - 1n), String(middleId)]
+      await assertCheap('big', undefined, range, 1)
+      await assertCheap('*', { types: ['Common'] }, range, 1)
     })
   })
+
+  async function assertCheap(
+    topics: ReadTopics,
+    match: EventQuery | undefined,
+    range: string[],
+    count: number,
+  ) {
+    const search = searchOf(checkReadTopics(topics), checkQuery(match), true)
+    const pool = database.newPool({ max: 1 })
+    const text = `explain (analyze, buffers, format json) select * from ${schema}.find($1, $2, $3, 1000, $4)`
+    for (const backwards of [false, true]) {
+      // The first run also reads the catalog.
+      await pool.query(text, [search, ...range, backwards])
+      const { Plan } = (await pool.query(text, [search, ...range, backwards])).rows[0][
+        'QUERY PLAN'
+      ][0]
+      expect(Plan['Actual Rows']).toBe(count)
+      expect(Plan['Shared Hit Blocks'] + Plan['Shared Read Blocks']).toBeLessThan(pagesMax)
+    }
+  }
 })
