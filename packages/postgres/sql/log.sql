@@ -55,6 +55,10 @@ begin
   if current_setting('synchronous_commit') = 'off' then
     perform set_config('synchronous_commit', 'on', true);
   end if;
+  -- Only a warning tells the process that somebody has cancelled the wait for a synchronous standby.
+  if current_setting('client_min_messages') = 'error' then
+    perform set_config('client_min_messages', 'warning', true);
+  end if;
 end $$;
 
 -- Runs one of the functions `operation(request jsonb) returns jsonb` in a durable transaction of its own, whatever

@@ -136,7 +136,8 @@ begin
   if outcome is not null then
     -- PostgreSQL lets only one commit with a notification run at a time, so the application's commit sends none.
     if request ? 'notify' then perform pg_notify(request->>'notify', ''); end if;
-    return jsonb_build_object('state', 'committed', 'outcome', outcome);
+    return jsonb_build_object('state', 'committed', 'outcome', outcome,
+      'hasStandby', current_setting('synchronous_standby_names') <> '');
   end if;
   begin
     status := pg_xact_status(xid);
@@ -150,4 +151,14 @@ begin
     when (request->>'at')::timestamptz < clock_timestamp() - (request->>'answerMs')::int * interval '1 millisecond'
       then 'forgotten'
     else 'undone' end);
+end $$;
+
+-- As `staged_outcome`, but it answers 'committed' only when a synchronous standby has the transaction too. A COMMIT
+-- whose wait for the standby was cancelled or cut off is visible before that. The mark makes this commit wait.
+create function goethe.replicated_outcome(request jsonb) returns jsonb language plpgsql as $$
+declare
+  answer jsonb := goethe.staged_outcome(request - 'notify');
+begin
+  if answer->>'state' = 'committed' then perform goethe.mark(); end if;
+  return answer;
 end $$;

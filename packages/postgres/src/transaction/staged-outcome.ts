@@ -15,7 +15,7 @@ export interface StagedCall {
 type Stored = Partial<Extract<Outcome, { stored: unknown }>>
 
 type Answer =
-  | { readonly state: 'committed'; readonly outcome: Stored }
+  | { readonly state: 'committed'; readonly outcome: Stored; readonly hasStandby: boolean }
   | { readonly state: 'open' | 'rolledBack' | 'undone' | 'forgotten' }
 
 const advice = 'Await receipt() after COMMIT, and after the connection has gone back to its pool'
@@ -42,11 +42,15 @@ async function ask(
 ): Promise<Answer> {
   lifecycle.assertOpen()
   const notify = options.listen === undefined ? undefined : channelOf(facts)
+  const request = { notify, answerMs: answerKeptMs, ...staged }
   try {
-    return await database.ask('staged_outcome', { notify, answerMs: answerKeptMs, ...staged })
+    const answer = await database.ask<Answer>('staged_outcome', request)
+    if (answer.state !== 'committed' || !answer.hasStandby) return answer
+    return await database.change('replicated_outcome', request)
   } catch (cause) {
-    if (!isGoetheError(cause, 'GOETHE_UNAVAILABLE')) throw cause
-    // That code would say that the append has had no effect.
+    if (!isGoetheError(cause, 'GOETHE_UNAVAILABLE') && !isGoetheError(cause, 'GOETHE_READ_ONLY'))
+      throw cause
+    // Those codes would say that the append has had no effect.
     const message = `The log could not ask whether the transaction has committed. ${advice}. ${cause.message}`
     throw new GoetheError('GOETHE_OUTCOME_UNKNOWN', message, { cause })
   }
