@@ -22,6 +22,22 @@ export function noWorkerReason(consumer: string, topics: string): string {
   )
 }
 
+/** `topics` is the name of the topics with which the consumer gave the event up. */
+export function otherTopicsReason(consumer: string, topics: string): string {
+  return (
+    `Consumer '${consumer}' of ${describeTopics(topics)} has no workers, but workers with this name read the event ` +
+    'with other topics. To give them the dead letter, delete the cursor of the earlier topics and try again. ' +
+    'Otherwise, start a worker with the earlier topics'
+  )
+}
+
+export function heldFormatReason(consumer: string): string {
+  return (
+    `Consumer '${consumer}' has other topics now, so its dead letter needs the feature 'fields', which the log must ` +
+    'not get while its format is held. Allow that feature and try again'
+  )
+}
+
 export function refusedRetryError(topic: string, reason: string): GoetheError {
   return new GoetheError('GOETHE_CONFLICT', `The dead letter stays. ${reason}`, {
     details: { topic },

@@ -116,7 +116,9 @@ export class ConsumerGroup {
     this.#stopListening = context.cursors.listen(topics.name, consumer, (news) => {
       if (typeof news === 'object') this.#replay(news)
       else if (news === 'moved') this.#restart()
-      else this.fail(endedByOthersError(topics.name, consumer, news))
+      // An heir may delete the cursor before this group has claimed it. The group then waits for the heir's workers.
+      else if (this.#cursor.isClaimed || !context.isInheriting())
+        this.fail(endedByOthersError(topics.name, consumer, news))
     })
   }
 
@@ -130,14 +132,18 @@ export class ConsumerGroup {
     return this.#hasMadeWay
   }
 
-  /** True once the group has taken over its cursor. */
+  /** True once the group has claimed its cursor. */
   get hasCursor(): boolean {
-    return this.#cursor.isOwned
+    return this.#cursor.isClaimed
   }
 
   /** True if the group knows all its queries, and none of them matches the event. */
   rejects(event: LogEvent): boolean {
-    return this.hasCursor && this.#wanted.whoWants(event) === 'nobody'
+    return this.#cursor.isOwned && this.#wanted.whoWants(event) === 'nobody'
+  }
+
+  get consumer(): string {
+    return this.#consumer
   }
 
   get instanceCount(): number {

@@ -10,6 +10,7 @@ import type { GoetheError } from '../errors.js'
 import type { InstanceOptions } from './group-instance.js'
 import type { WatchedConsumer } from './idle-watcher.js'
 import type { Heir, RunningWorkers } from './inheritance.js'
+import { InheritanceTurns } from './inheritance-turns.js'
 import { RunningHandlers, waitForHandlers } from './running-handlers.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition } from '../arguments/position.js'
@@ -17,7 +18,14 @@ import type { Redactor } from '../format/redaction-mark.js'
 
 interface GroupsContext extends Omit<
   GroupContext,
-  'elapsedMs' | 'onFull' | 'onNarrowed' | 'onDelayed' | 'onDeadLetter' | 'onEnd' | 'inherit'
+  | 'elapsedMs'
+  | 'onFull'
+  | 'onNarrowed'
+  | 'onDelayed'
+  | 'onDeadLetter'
+  | 'onEnd'
+  | 'inherit'
+  | 'isInheriting'
 > {
   inherit(workers: RunningWorkers, heir: Heir): Promise<void>
   onFull(full: { topic: string; consumer: string; held: number; retries: number }): void
@@ -35,6 +43,7 @@ interface GroupsContext extends Omit<
 export class ConsumerGroups implements RunningWorkers {
   readonly handlers = new RunningHandlers()
   readonly errors = new AttemptErrors()
+  readonly turns = new InheritanceTurns()
   readonly #context: GroupsContext
   readonly #elapsedMs: () => number
   readonly #groups = new Map<string, ConsumerGroup>()
@@ -64,6 +73,7 @@ export class ConsumerGroups implements RunningWorkers {
       ...this.#context,
       elapsedMs: this.#elapsedMs,
       inherit: (heir) => this.#inherit(group, heir),
+      isInheriting: () => this.turns.isRunning(consumer),
       onFull: (inFlight, retries) => {
         this.#context.onFull({ topic, consumer, held: inFlight, retries })
       },
@@ -115,7 +125,9 @@ export class ConsumerGroups implements RunningWorkers {
       // Only a program that names a start relies on it from now on; see `cursorPreview`.
       inherit: async (heir) => {
         if (heir.asks || from.type !== 'start') await this.#inherit(group, heir)
+        else heir.claim()
       },
+      isInheriting: () => this.turns.isRunning(consumer),
       onEnd: () => {
         this.#previews.delete(group)
         this.#noteEnd()
@@ -145,6 +157,14 @@ export class ConsumerGroups implements RunningWorkers {
   /** True if the consumer has workers, and none of its queries matches the event. */
   rejects(topics: string, consumer: string, event: LogEvent): boolean {
     return this.#groups.get(`${topics}:${consumer}`)?.rejects(event) === true
+  }
+
+  /** True if the consumer has no workers, while workers with its name and other topics read this topic. */
+  isReplaced(topics: string, consumer: string, topic: string): boolean {
+    if (this.#groups.has(`${topics}:${consumer}`)) return false
+    return [...this.#groups.values()].some(
+      (group) => group.consumer === consumer && group.hasCursor && group.reads(topic),
+    )
   }
 
   /** Redacts the events that consumers have in memory: all consumers, or those that read one of these topics. */

@@ -18,4 +18,6 @@ export interface GroupContext extends GroupCursorContext, DeliverySourceContext 
   ): void
   /** `stored` settles after the last write of the group. */
   onEnd(stored: Promise<void>): void
+  /** True while a consumer with the group's name inherits. */
+  isInheriting(): boolean
 }

@@ -63,6 +63,7 @@ export class GroupCursor {
   #lastWrite: Promise<void> | undefined
   /** True while the next change stores only attempts. */
   #isAttemptsOnly = true
+  #isClaimed = false
   #isOver = false
   /** Cancels the timer that stores events which were passed. */
   #stopTimer: (() => void) | undefined
@@ -93,6 +94,11 @@ export class GroupCursor {
   /** True once the group has taken over the cursor. */
   get isOwned(): boolean {
     return this.#session !== undefined
+  }
+
+  /** True once the group has begun to take over the cursor; see `Heir.claim`. */
+  get isClaimed(): boolean {
+    return this.#isClaimed
   }
 
   /** True if the cursor was moved, so that events read from it no longer count. */
@@ -154,25 +160,19 @@ export class GroupCursor {
   async #takeOver(from: CheckedPosition): Promise<CursorRecord> {
     const { cursors, clock, placeCursor } = this.#context
     const { name } = this.#topics
-    const hasPosition = async (): Promise<boolean> => {
-      const stored = await cursors.read(name, this.#consumer)
-      return stored !== undefined && !hasNoPosition(stored)
-    }
-    let isNew = !(await hasPosition())
-    const asks = [...this.#instances].some(({ options }) => options.inheritProgress)
-    if (isNew || asks) {
-      const warn = (message: string): void => {
+    this.#isClaimed = false
+    await this.#context.inherit({
+      topics: this.#topics,
+      consumer: this.#consumer,
+      from,
+      asks: [...this.#instances].some(({ options }) => options.inheritProgress),
+      warn: (message) => {
         for (const { options } of this.#instances) options.onWarning?.(message)
-      }
-      await this.#context.inherit({
-        topics: this.#topics,
-        consumer: this.#consumer,
-        from,
-        asks,
-        warn,
-      })
-      isNew = !(await hasPosition())
-    }
+      },
+      claim: () => void (this.#isClaimed = true),
+    })
+    const stored = await cursors.read(name, this.#consumer)
+    const isNew = stored === undefined || hasNoPosition(stored)
     const record = isNew
       ? await placeCursor(this.#topics, this.#consumer, from, (before, place) => ({
           ...before,

@@ -17,8 +17,10 @@ import {
 } from '../arguments/dead-letter-options.js'
 import {
   forbiddenLetterError,
+  heldFormatReason,
   noConsumerReason,
   noWorkerReason,
+  otherTopicsReason,
   refusedRetryError,
 } from '../arguments/dead-letter-refusals.js'
 import type { CheckedPosition } from '../arguments/position.js'
@@ -29,6 +31,7 @@ import { Namesakes, hasNoPosition } from '../cursor/namesakes.js'
 import { GoetheError } from '../errors.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { originOf, topicsOf } from '../format/dead-letter-origin.js'
+import { nothingInherited } from '../format/inherited-work.js'
 import { isRedacted } from '../format/redaction-mark.js'
 import { SequenceRanges } from '../format/sequence-ranges.js'
 import { replaysMax } from '../limits.js'
@@ -38,6 +41,8 @@ import { ReplayProgress } from './replay-progress.js'
 interface RunningQueries {
   /** True if the consumer has workers, and none of its queries matches the event. */
   rejects(topics: string, consumer: string, event: LogEvent): boolean
+  /** True if the consumer has no workers, while workers with its name and other topics read this topic. */
+  isReplaced(topics: string, consumer: string, topic: string): boolean
 }
 
 export async function replayDeadLetters(
@@ -107,8 +112,8 @@ interface ConsumerName {
 interface DeadLetter extends GivenLetter, LetterReference {
   /** The cursor that owns it, or else the deleted one that gave it up. */
   readonly consumer: ConsumerName
-  /** True if the running workers of that cursor do not want it. */
-  isUnwanted: boolean
+  /** Why none of the running workers would get it, if that is so. */
+  unwanted?: string | undefined
 }
 
 /** The dead letters among some events of a topic. `areSelected`: others may be between them. */
@@ -122,6 +127,7 @@ async function lettersOf(
   const letters: DeadLetter[] = []
   /** The last dead letter of each name, because cursors with the same name may take each other's. */
   const before = new Map<string, number>()
+  const replaced = new Map<string, boolean>()
   for (const event of events) {
     const origin = originOf(event)
     if (origin === undefined) continue
@@ -130,9 +136,13 @@ async function lettersOf(
     const after = areSelected ? sequence - 1 : (before.get(consumer) ?? events[0]!.sequence - 1)
     before.set(consumer, sequence)
     const letter = await withOwner(namesakes, { id, sequence, origin }, after)
+    const owner = letter.consumer.topic
+    const key = `${nameOf(letter.consumer)}:${origin.topic}`
+    if (!replaced.has(key)) replaced.set(key, queries.isReplaced(owner, consumer, origin.topic))
+    if (replaced.get(key)) letter.unwanted = otherTopicsReason(consumer, owner)
     // A redacted event may have lost the tags by which any worker could want it.
-    letter.isUnwanted =
-      !isRedacted(event.attributes) && queries.rejects(letter.consumer.topic, consumer, event)
+    else if (!isRedacted(event.attributes) && queries.rejects(owner, consumer, event))
+      letter.unwanted = noWorkerReason(consumer, owner)
     letters.push(letter)
   }
   return letters
@@ -145,7 +155,7 @@ async function withOwner(
 ): Promise<DeadLetter> {
   const topic = (await ownerOf(namesakes, origin)) ?? topicsOf(origin)
   const consumer = { topic, consumer: origin.consumer }
-  return { id, sequence, origin, after, consumer, isUnwanted: false }
+  return { id, sequence, origin, after, consumer }
 }
 
 /**
@@ -187,7 +197,7 @@ async function giveBack(
     const gone = new Set(consumers.filter((_, index) => hasNoPosition(records[index]!)).map(nameOf))
     for (const letter of letters.filter(isNew)) {
       if (fresh.length === limit) break
-      const refusal = action === 'retry' ? refusalOf(letter, gone) : undefined
+      const refusal = action === 'retry' ? refusalOf(letter, gone, cursors.allowsFields) : undefined
       if (refusal === undefined) fresh.push(letter)
       else refusals.push(refusal)
     }
@@ -206,11 +216,18 @@ async function giveBack(
 
 /** `gone` has the names of the consumers without a cursor. */
 function refusalOf(
-  { consumer, origin, isUnwanted }: DeadLetter,
+  letter: DeadLetter,
   gone: ReadonlySet<string>,
+  allowsFields: boolean,
 ): string | undefined {
+  const { consumer, origin, unwanted } = letter
   if (gone.has(nameOf(consumer))) return noConsumerReason(consumer.consumer, origin.topic)
-  return isUnwanted ? noWorkerReason(consumer.consumer, consumer.topic) : undefined
+  return hasMoved(letter) && !allowsFields ? heldFormatReason(consumer.consumer) : unwanted
+}
+
+/** True if the dead letter goes to another cursor than the one that gave it up. */
+function hasMoved({ consumer, origin }: DeadLetter): boolean {
+  return consumer.topic !== topicsOf(origin)
 }
 
 function nameOf({ topic, consumer }: ConsumerName): string {
@@ -232,7 +249,9 @@ function withReplays(
   progress.give({ topic, letters })
   const replays = progress.record(now, 0) ?? []
   const open = replays.reduce((sum, { ahead }) => sum + (ahead.open ?? 0), 0)
-  if (open <= replaysMax) return { ...record, replays }
+  // Releases up to 0.4 would take a moved dead letter for handled. A tagged field makes them refuse the log.
+  const inherited = record.inherited ?? (letters.some(hasMoved) ? nothingInherited : undefined)
+  if (open <= replaysMax) return { ...record, replays, inherited }
   const { consumer } = letters[0]!.consumer
   throw new GoetheError(
     'GOETHE_LIMIT',

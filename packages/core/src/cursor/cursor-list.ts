@@ -19,6 +19,7 @@ import { trackOf } from './track-of.js'
 import type { CursorContext } from './cursor-context.js'
 import { countDelayed, recount } from './delayed-events.js'
 import { areReleased } from './letter-notes.js'
+import { waitsToInherit } from './namesakes.js'
 import { ReadBudget } from './read-budget.js'
 import { countedEventsMax, listedLagStepsMax } from '../limits.js'
 
@@ -78,6 +79,7 @@ export async function listCursors(
     const track = trackOf(forLags, topics)
     const record = (await readCursor(store, key, value))?.record
     if (record === undefined || record.report !== undefined || areReleased(name, record)) continue
+    if (waitsToInherit(record)) continue
     const counts = await recount(forRecounts, topics, name, record)
     const counted = counts?.record ?? record
     const delivered = await track.delivered(counted)

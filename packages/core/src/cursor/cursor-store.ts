@@ -107,6 +107,11 @@ export class CursorStore {
     return this.#access.importEnd
   }
 
+  /** False while the log has to keep a format without tagged fields. */
+  get allowsFields(): boolean {
+    return this.#format.refusal('fields') === undefined
+  }
+
   /** The stored record, or undefined when there is no such cursor. */
   async read(topic: string, consumer: string): Promise<CursorRecord | undefined> {
     return (await this.#readStored(topic, consumer))?.record
@@ -375,7 +380,7 @@ export class CursorStore {
   /** An import deletes all deltas, so none may build on them meanwhile. */
   #usesDeltas(record: CursorRecord): boolean {
     if (unsettledRows(record) <= wholeCursorRowsMax || this.#access.isImporting) return false
-    return this.#format.refusal('fields') === undefined
+    return this.allowsFields
   }
 
   /** The key under which a cursor is stored. */

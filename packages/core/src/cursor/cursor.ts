@@ -257,7 +257,7 @@ export class Cursor implements CursorApi {
       ...before,
       ...newCursor(this.topic),
       ...place,
-      ...this.#keptNotes(before, place),
+      ...this.#keptNotes(before, place, position),
       updatedAt: clock.now(),
       session: this.#context.guard.nextSession(before),
       ...this.#holding({ ...newCursor(this.topic), hold: before.hold }, match),
@@ -272,10 +272,16 @@ export class Cursor implements CursorApi {
   }
 
   /** No move of the cursor `dead-letter-replay` forgets that a dead letter was retried or discarded. */
-  #keptNotes(before: CursorRecord, place: EventReference): Partial<CursorRecord> {
+  #keptNotes(
+    before: CursorRecord,
+    place: EventReference,
+    position: CheckedPosition,
+  ): Partial<CursorRecord> {
     if (this.consumer !== replayConsumer || !this.#isOfOneTopic) return {}
-    if (place.sequence < before.sequence) throw notesMovedBackError(this.topic)
-    const { id, sequence, acknowledged } = this.#track.moved(before, place)
+    const isBehind = place.sequence < before.sequence
+    if (isBehind && position.type === 'start') throw notesMovedBackError(this.topic)
+    // A program that moves the cursor past old dead letters cannot know that a replay has moved it further.
+    const { id, sequence, acknowledged } = isBehind ? before : this.#track.moved(before, place)
     return { id, sequence, acknowledged }
   }
 

@@ -20,6 +20,11 @@ export function hasNoPosition({ updatedAt, sequence }: CursorRecord): boolean {
   return updatedAt === 0n && sequence === 0
 }
 
+/** True for a record that only tells where the added topics of a waiting heir start. */
+export function waitsToInherit(record: CursorRecord): boolean {
+  return hasNoPosition(record) && record.inherited !== undefined
+}
+
 /** It remembers what it has read, so each call of the log needs its own. */
 export class Namesakes {
   readonly #context: Pick<CursorContext, 'store' | 'cursors'>

@@ -13,6 +13,9 @@ export interface InheritedWork {
   readonly finished: readonly FinishedEvents[]
 }
 
+/** Marks a cursor that shares work with another one of its name, although it has inherited no progress. */
+export const nothingInherited: InheritedWork = { sources: [], finished: [] }
+
 /** Finished events of some topics. Topics have the names of cursor-topics.ts here. */
 export interface FinishedEvents {
   readonly topics: string
