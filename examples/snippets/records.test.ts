@@ -59,7 +59,13 @@ test('the page has each file that starts work by a timer', () => {
 test('each row is filled, and each limit that it names exists', () => {
   const page = records + jobs
   expect(page).not.toMatch(/\|[ ]*\|/)
-  const source = read('packages/core/src/limits.ts') + read('packages/core/src/tuning.ts')
+  const source = [
+    'packages/core/src/limits.ts',
+    'packages/core/src/shared-tuning.ts',
+    'packages/core/src/tuning.ts',
+  ]
+    .map(read)
+    .join('')
   const limits = namesIn(source, /export const (\w+)/g)
   const named = namesIn(page, /`(\w+(?:Max|Ms|Blocks|Per[A-Z]\w+))`/g)
   expect(named.filter((name) => !limits.includes(name))).toEqual([])

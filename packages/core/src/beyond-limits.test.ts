@@ -27,13 +27,12 @@ import {
 import { ErasedTopics } from './state/erased-topics.js'
 import { manualClock } from './testing.js'
 import {
-  deletesPerBatch,
-  dueBytesMax,
   foldBufferBytesMax,
   foldBufferEventsMax,
   foldedAtOnceMax,
   headTopicsMax,
-} from './tuning.js'
+} from './shared-tuning.js'
+import { deletesPerBatch, dueBytesMax } from './tuning.js'
 
 const hour = 3_600_000_000_000n
 const open = (clock = manualClock()) => EventLog.open(new MemoryLevel(), { clock })

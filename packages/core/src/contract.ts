@@ -15,7 +15,7 @@ export { bytesOfChanges, checkScheduleChanges, optionsToSchedule } from './appen
 export { checkScheduled } from './schedule/scheduled-check.js'
 export { WaitingEvent } from './api/waiting-event.js'
 export { AppendReceipt } from './append/append-receipt.js'
-export { checkAppend, checkAppendAll } from './append/append-validator.js'
+export { checkAppend, checkAppendAll } from './append/append-check.js'
 export { checkBoolean, checkNumber, checkOptions, checkSignal } from './arguments/arguments.js'
 export { backoffMs } from './backoff.js'
 export { BoundedCache } from './bounded-cache.js'
@@ -63,9 +63,8 @@ export { timeOfText } from './text/date-text.js'
 export { ageOfText, durationOfText, durationUnitsMs, textOfDuration } from './text/duration-text.js'
 export { abortedError, assert, unreachable } from './errors.js'
 export { exportEndBytesMax, recordsHashOf } from './upkeep/transfer/export-end.js'
-export { type Output, checkExport, outputOf } from './upkeep/transfer/export-log.js'
+export { type Output, checkExport, checkImport, outputOf } from './arguments/transfer-options.js'
 export { pathOfText } from './arguments/home-path.js'
-export { checkImport } from './upkeep/transfer/import-log.js'
 export {
   type BucketWidth,
   type Interval,
@@ -116,7 +115,7 @@ export { checkErasureOptions, checkRedact } from './arguments/erasure-options.js
 export { checkRetention } from './arguments/trim-options.js'
 export { Serial } from './serial.js'
 export { sizeOfText, textOfSize } from './text/size-text.js'
-export { checkTopics } from './read/topic-catalog.js'
+export { checkTopics } from './arguments/topics-options.js'
 export { keyspaceNames } from './store/keyspace.js'
 // These names were released here.
 export * from './repair.js'

@@ -20,12 +20,7 @@ import { type CheckedQuery, checkQuery } from './arguments/event-query.js'
 import { type CheckedTopics, checkPosition } from './arguments/position.js'
 import { ArgumentError } from './errors.js'
 import { checkLimit } from './read/read-options.js'
-import {
-  type CursorCommitOptions,
-  type OwnCursorOptions,
-  checkCursor,
-  checkReference,
-} from './cursor/cursor-options.js'
+import { type OwnCursorOptions, checkCursor, checkReference } from './cursor/cursor-options.js'
 
 /** The checked arguments of `cursor()`. */
 export interface CheckedCursor {
@@ -130,7 +125,7 @@ export class CursorShell implements CursorApi {
   async commit(event: EventReference, options?: unknown): Promise<void> {
     this.#transport.assertOpen?.()
     checkOptions(options, ['operations'])
-    if ((options as CursorCommitOptions | undefined)?.operations !== undefined) {
+    if ((options as { operations?: unknown } | undefined)?.operations !== undefined) {
       throw new ArgumentError(
         "'operations' work only with a log in this process, not with a server",
       )

@@ -23,11 +23,8 @@ export type { OwnReplayOptions } from './arguments/dead-letter-options.js'
 export type { Cursor } from './cursor/cursor.js'
 export type { OwnCursorsOptions } from './cursor/cursor-list.js'
 export type { OwnDeleteOptions } from './upkeep/trim/trim.js'
-export type {
-  BatchOperation,
-  CursorCommitOptions,
-  OwnCursorOptions,
-} from './cursor/cursor-options.js'
+export type { BatchOperation, CursorCommitOptions } from './cursor/batch-operations.js'
+export type { OwnCursorOptions } from './cursor/cursor-options.js'
 export type { Database } from './store/database.js'
 export type { GoetheErrorCode, GoetheErrorDetails, GoetheErrorOptions } from './errors.js'
 export type { Interval } from './api/interval.js'

@@ -11,9 +11,6 @@ export const blockBytesMax = 128 * 1024
 /** The same for a block with types or tags: a query reads a whole block for each event that it finds. */
 export const labelledBlockBytesMax = 20 * 1024
 
-/** Up to so many types and tags, comparing each with an event is faster than a tree of the query. */
-export const comparedTermsMax = 32
-
 /** Maximum bytes of one commit: limits its latency and the size of its batch. */
 export const commitBytesMax = 16 * 1024 * 1024
 
@@ -270,38 +267,12 @@ export const dueCheckMs = 1000
 /** So many waiting events of some topics are sorted in memory. More are searched among those of all topics. */
 export const sortedWaitingMax = 2000
 
-/** A fold buffers about this much of a read at once. A shorter read may need no check for removals. */
-export const foldBufferEventsMax = 2048
-export const foldBufferBytesMax = 4 * 1024 * 1024
-
-/** A fold gives the event loop a turn after this time. Ten folds at once then stop it for about 10 ms. */
-export const foldSliceMs = 1
-
-/** For so few events, a fold does not look at the time. */
-export const foldedAtOnceMax = 256
-
-/** Topics that a state remembers. With more, the check after a trim reads more events. */
-export const headTopicsMax = 100
-
-/** Reads for newer events while trims overtake each. Steady trims must not keep a fold from ending. */
-export const overtakenReadsMax = 4
-
-/** The kept states of one log, and their estimated size. Each removal looks at all of them. */
-export const keptStatesMax = 10_000
-export const keptBytesMax = 64 * 1024 * 1024
-
-/** A second read of more events costs a client more than the two versions that save it. */
-export const rereadEventsMax = 256
-
 /** Topics, and lists or prefixes, whose version of removals is in memory. Losing one costs its states a check. */
 export const removalTopicsMax = 50_000
 export const removalSelectorsMax = 1000
 
 /** A timer that is this late shows that the process was blocked. Timers of an idle process are late by a millisecond or two. */
 export const lateTimerMs = 10
-
-/** The steps of a worker's timeout. `run` extends a delivery after a third of it, so it outlasts many stalls in a row. */
-export const silenceSteps = 20
 
 /** How long a worker gets after a stall in the last step. One that has lost its connection returns within three seconds. */
 export const stallGraceMs = 5000

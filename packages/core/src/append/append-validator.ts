@@ -80,4 +80,3 @@ export class AppendValidator {
     return bytesOfPart(part)
   }
 }
-export { checkAppend, checkAppendAll }

@@ -2,7 +2,8 @@ import { MemoryLevel } from 'memory-level'
 import { expect, test } from 'vitest'
 import { range } from '../../conformance/support.js'
 import { EventLog } from '../event-log.js'
-import { comparedTermsMax, scannedEventsMax } from '../tuning.js'
+import { comparedTermsMax } from '../shared-tuning.js'
+import { scannedEventsMax } from '../tuning.js'
 import { checkQuery } from './event-query.js'
 
 const unused = range(0, comparedTermsMax).map((at) => ({ tags: ['all', `unused:${at}`] }))

@@ -8,7 +8,7 @@ import type { LogEvent } from '../api/log-event.js'
 import type { Clock } from '../clock.js'
 import { busyKeysMax, labelBytesMax, workerReturnMs } from '../limits.js'
 import type { GroupInstance } from './group-instance.js'
-import { orderKeysOf } from './lanes.js'
+import { orderKeysOf } from './order-keys.js'
 import { setSilenceTimer } from './silence-timer.js'
 import type { NextDelivery } from './unsettled-events.js'
 

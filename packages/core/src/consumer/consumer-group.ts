@@ -27,7 +27,6 @@ import { GroupCursor } from './group-cursor.js'
 import {
   type GroupInstance,
   type Lease,
-  type InstanceOptions,
   type InstanceProgram,
   expiredError,
   failsAtEnd,
@@ -38,6 +37,7 @@ import {
   newInstance,
   retryDelayOf,
 } from './group-instance.js'
+import type { InstanceOptions } from './consumer-options.js'
 import { Handover } from './handover.js'
 import { deliveriesPerTurn } from '../tuning.js'
 import type { GroupContext } from './group-context.js'

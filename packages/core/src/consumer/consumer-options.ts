@@ -2,16 +2,30 @@ import type { ConsumerOptions, DescribeConsumerOptions, NackOptions } from '../a
 import { checkBoolean, checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { type CursorTopics, checkCursorTopics } from '../arguments/cursor-topics.js'
 import { checkLabel } from '../arguments/event-label.js'
-import { checkQuery } from '../arguments/event-query.js'
+import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
 import type { ReadTopics } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { type CheckedPosition, checkPosition } from '../arguments/position.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import { warnOnce } from './consumer-warnings.js'
-import type { InstanceOptions } from './group-instance.js'
+import type { RetryDelays } from './retry-delay.js'
 
 export const ackTimeoutMsDefault = 30_000
+
+/** The settings of one instance. */
+export interface InstanceOptions extends RetryDelays {
+  maxInFlight: number
+  ackTimeoutMs: number
+  maxAttempts: number
+  deadLetter: string | undefined
+  /** Undefined if the instance takes all events. */
+  match: CheckedQuery | undefined
+  /** See `ConsumerOptions`. */
+  orderBy: string | undefined
+  inheritProgress?: boolean
+  onWarning?(message: string): void
+}
 
 export interface ConsumerSettings extends InstanceOptions {
   inheritProgress: boolean

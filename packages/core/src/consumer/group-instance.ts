@@ -1,22 +1,8 @@
 import type { LogEvent } from '../api/log-event.js'
-import type { CheckedQuery } from '../arguments/event-query.js'
 import { GoetheError } from '../errors.js'
+import type { InstanceOptions } from './consumer-options.js'
 import type { Task } from './progress.js'
-import { type RetryDelays, retryDelayMs } from './retry-delay.js'
-
-/** The settings of one instance. */
-export interface InstanceOptions extends RetryDelays {
-  maxInFlight: number
-  ackTimeoutMs: number
-  maxAttempts: number
-  deadLetter: string | undefined
-  /** Undefined if the instance takes all events. */
-  match: CheckedQuery | undefined
-  /** See `ConsumerOptions`. */
-  orderBy: string | undefined
-  inheritProgress?: boolean
-  onWarning?(message: string): void
-}
+import { retryDelayMs } from './retry-delay.js'
 
 /** One instance of a consumer, as its group sees it. */
 export interface GroupInstance {

@@ -5,6 +5,7 @@
  */
 import type { LogEvent } from '../api/log-event.js'
 import { waitingEventsMax } from '../tuning.js'
+import { orderKeysOf } from './order-keys.js'
 import type { Task } from './progress.js'
 
 /** An event that was read and is not settled. */
@@ -99,13 +100,6 @@ export class Lanes {
       this.#kept--
     }
   }
-}
-
-/** The values that keep an event in order, for 'topic' or the name of a tag. */
-export function orderKeysOf(event: LogEvent, orderBy: string): string[] {
-  return orderBy === 'topic'
-    ? [event.topic]
-    : event.tags.filter((tag) => tag.startsWith(`${orderBy}:`))
 }
 
 /** The lanes of an event, for 'topic' and names of tags. */

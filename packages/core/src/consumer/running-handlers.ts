@@ -5,7 +5,7 @@
 import type { LogEvent } from '../api/log-event.js'
 import type { Clock } from '../clock.js'
 import { workerReturnMs } from '../limits.js'
-import { orderKeysOf } from './lanes.js'
+import { orderKeysOf } from './order-keys.js'
 
 /** The place of a handler among those with the same event or the same order. */
 export interface HandlerTurn {

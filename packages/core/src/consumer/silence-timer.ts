@@ -3,7 +3,7 @@
  * workers pass in steps, and a stall of any length costs one step.
  */
 import type { Clock } from '../clock.js'
-import { silenceSteps } from '../tuning.js'
+import { silenceSteps } from '../shared-tuning.js'
 
 export function silenceStepMs(timeoutMs: number): number {
   return Math.ceil(timeoutMs / silenceSteps)

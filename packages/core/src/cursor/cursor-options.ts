@@ -1,5 +1,4 @@
 import type { CursorOptions, EventReference } from '../api/cursor-api.js'
-import type { OperationOptions } from '../store/database.js'
 import { checkBoolean } from '../arguments/arguments.js'
 import { ArgumentError } from '../errors.js'
 import {
@@ -10,21 +9,7 @@ import {
 } from '../arguments/cursor-topics.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { selects } from '../arguments/position.js'
-import type { StoreOperation } from '../store/store.js'
 import type { ReadTopics } from '../api/read-api.js'
-
-/** An operation of abstract-level's `batch`, on the log's database or on one of its sublevels. */
-export type BatchOperation =
-  | ({ type: 'put'; key: unknown; value: unknown } & OperationOptions)
-  | ({ type: 'del'; key: unknown } & OperationOptions)
-
-export interface CursorCommitOptions {
-  /**
-   * Operations to write in the same atomic batch as the cursor. A projection in the log's own
-   * database then changes exactly once for each event.
-   */
-  operations?: readonly BatchOperation[] | undefined
-}
 
 /** Options of a cursor of an embedded log. */
 export interface OwnCursorOptions extends CursorOptions {
@@ -63,20 +48,4 @@ export function checkReference(event: EventReference, topics: string): EventRefe
     )
   }
   return { id, sequence }
-}
-
-/** Throws ArgumentError for an invalid operation. */
-export function storeOperation(operation: BatchOperation): StoreOperation {
-  if (operation?.type === 'put') {
-    const { type, key, value, ...options } = operation
-    return { type, key, value, options }
-  }
-  if (operation?.type === 'del') {
-    const { type, key, ...options } = operation
-    return { type, key, options }
-  }
-  throw new ArgumentError(
-    `An operation must be { type: 'put' | 'del', sublevel, key, value }; got ` +
-      describeValue(operation),
-  )
 }

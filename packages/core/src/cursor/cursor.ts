@@ -15,13 +15,8 @@ import { notesMovedBackError } from '../arguments/dead-letter-refusals.js'
 import { deleteCursor } from './cursor-deletion.js'
 import { heldQueries } from './held-queries.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
-import {
-  type CursorCommitOptions,
-  type OwnCursorOptions,
-  checkCursor,
-  checkReference,
-  storeOperation,
-} from './cursor-options.js'
+import { type OwnCursorOptions, checkCursor, checkReference } from './cursor-options.js'
+import { type CursorCommitOptions, storeOperation } from './batch-operations.js'
 import { type Placement, placeCursor } from './cursor-placement.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { isOf } from '../format/dead-letter-origin.js'

@@ -1,7 +1,12 @@
 /** Passes on the events of a read as they come: in bounded memory, and with turns for the event loop. */
 import type { LogEvent } from '../api/log-event.js'
 import type { EventReader } from '../api/read-api.js'
-import { foldSliceMs, foldedAtOnceMax, foldBufferBytesMax, foldBufferEventsMax } from '../tuning.js'
+import {
+  foldSliceMs,
+  foldedAtOnceMax,
+  foldBufferBytesMax,
+  foldBufferEventsMax,
+} from '../shared-tuning.js'
 import type { Drain } from '../read/reader.js'
 
 // The caller's clock may stand still, and so may the timers of a test that replaces them later.

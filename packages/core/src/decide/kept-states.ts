@@ -9,7 +9,7 @@ import {
 } from '../arguments/position.js'
 import { type Clock, systemClock } from '../clock.js'
 import { keptSweepMs } from '../limits.js'
-import { keptBytesMax, keptStatesMax, rereadEventsMax } from '../tuning.js'
+import { keptBytesMax, keptStatesMax, rereadEventsMax } from '../shared-tuning.js'
 import type { RemovalFeed } from '../read/reader.js'
 import { statesOfLog } from './own-erasure.js'
 import { copyState } from './state-copy.js'

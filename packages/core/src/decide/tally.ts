@@ -4,7 +4,7 @@ import type { LogEvent } from '../api/log-event.js'
 import { type CheckedTopics, readsTopic } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
 import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
-import { headTopicsMax } from '../tuning.js'
+import { headTopicsMax } from '../shared-tuning.js'
 import { type Place, firstPlace } from './place.js'
 
 /** A state and its place. The tally that gets them changes both. */

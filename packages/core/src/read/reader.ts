@@ -5,7 +5,7 @@ import { ownEvents } from '../format/own-events.js'
 import type { BlockRange } from '../format/block-range.js'
 import type { LogEvent } from '../api/log-event.js'
 import { damagedRangeOf } from '../errors.js'
-import { foldBufferBytesMax, foldBufferEventsMax } from '../tuning.js'
+import { foldBufferBytesMax, foldBufferEventsMax } from '../shared-tuning.js'
 
 /** The limits of one iteration, except its start. */
 export interface ReaderBounds {

@@ -113,5 +113,3 @@ async function readFirst(store: Store, state: TopicState): Promise<FirstEvent | 
   if (state.trimmed === trimmed) state.first = first
   return first
 }
-
-export { checkTopics } from '../arguments/topics-options.js'

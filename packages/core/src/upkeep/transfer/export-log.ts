@@ -4,19 +4,12 @@
  * If the store has snapshots, the export shows one moment.
  */
 import type { ByteSink, ExportOptions, TransferResult } from '../../api/upkeep-api.js'
-import { checkOptions, checkSignal } from '../../arguments/arguments.js'
+import { type Output, checkExport, outputOf } from '../../arguments/transfer-options.js'
 import type { Block } from '../../format/block.js'
 import type { BlockName } from '../../format/commit-record.js'
 import { contentHash } from '../../format/content-hash.js'
-import {
-  ArgumentError,
-  GoetheError,
-  abortedError,
-  damageError,
-  isGoetheError,
-} from '../../errors.js'
+import { GoetheError, abortedError, damageError, isGoetheError } from '../../errors.js'
 import { appendId, trailingId, within } from '../../store/keyspace.js'
-import { describeValue } from '../../arguments/names.js'
 import { RecordReader, RecordWriter } from '../../format/record.js'
 import type { Store } from '../../store/store.js'
 import type { StoreEntry } from '../../store/store-scan.js'
@@ -92,21 +85,6 @@ export async function exportLog(
   }
 }
 
-/** Throws ArgumentError for invalid options; returns the id after which the export starts. */
-export function checkExport(options: ExportOptions): bigint {
-  checkOptions(options, ['after', 'since', 'onDamage', 'onProgress', 'signal'])
-  checkSignal(options.signal)
-  if (options.since !== undefined) {
-    if (options.after === undefined) return pointOfText(checkPoint('since', options.since))!.lastId
-    throw new ArgumentError("Pass either 'after' or 'since', not both")
-  }
-  const { after = 0n } = options
-  if (typeof after === 'bigint' && after >= 0n) return after
-  throw new ArgumentError(
-    `'after' must be the last id of an earlier export; got ${describeValue(after)}`,
-  )
-}
-
 async function checkContinues(
   store: Store,
   { history }: ExportedLog,
@@ -122,37 +100,6 @@ async function checkContinues(
     'GOETHE_DIVERGED',
     `The log lacks changes that the previous export has (point ${since}): it was restored to an earlier ` +
       'state, repaired with losses, or is an independent copy. Make a full export',
-  )
-}
-
-/** The common interface of both kinds of sinks. */
-export interface Output {
-  write(chunk: Uint8Array): Promise<unknown>
-  close(): Promise<unknown>
-  abort(reason: unknown): Promise<unknown>
-}
-
-/** Throws ArgumentError for an invalid sink. */
-export function outputOf(sink: ByteSink): Output {
-  if (typeof sink === 'function') {
-    return {
-      write: async (chunk) => sink(chunk),
-      close: () => Promise.resolve(),
-      abort: () => Promise.resolve(),
-    }
-  }
-  if (typeof sink === 'object' && sink !== null && typeof sink.getWriter === 'function') {
-    const writer = sink.getWriter()
-    return {
-      write: (chunk) => writer.write(chunk),
-      close: () => writer.close(),
-      // If aborting the sink fails as well, the caller still gets the error that ended the export.
-      abort: (reason) => writer.abort(reason).catch(() => undefined),
-    }
-  }
-  throw new ArgumentError(
-    'The sink of an export must be a function or a WritableStream, such as ' +
-      `Writable.toWeb(createWriteStream(path)); got ${describeValue(sink)}`,
   )
 }
 

@@ -1,9 +1,8 @@
 import { type Point, barePoint, textOfPoint } from '../../arguments/history-point.js'
-import { GoetheError } from '../../errors.js'
+import { GoetheError, damageError } from '../../errors.js'
 import { type ExportHeader, readHeader, readVersion } from '../../format/export-header.js'
-import { RecordReader } from '../../format/record.js'
+import { RecordError, RecordReader } from '../../format/record.js'
 import { decodeFrames } from '../../format/transfer-frame.js'
-import { reading } from '../../store/stored-entry.js'
 import { endPoint } from '../../history/lineage.js'
 import { lossOfMarks, withLoss } from '../../history/losses.js'
 
@@ -27,10 +26,7 @@ export interface ExportOrigin {
 export async function originOfExport(source: AsyncIterable<Uint8Array>): Promise<ExportOrigin> {
   for await (const { type, content } of decodeFrames(source)) {
     if (type !== 'header') break
-    const header = reading('export', new Uint8Array(0), undefined, () => {
-      const reader = new RecordReader(content)
-      return readHeader(reader, readVersion(reader))
-    })
+    const header = headerOf(content)
     const point = pointOfHeader(header) ?? barePoint(header.lastId)
     const { logId, lastId, spans } = header
     return { logId, lastId, point: textOfPoint(point), isOfEarlierVersion: spans === undefined }
@@ -39,4 +35,17 @@ export async function originOfExport(source: AsyncIterable<Uint8Array>): Promise
     'GOETHE_CORRUPT',
     'This is not an export: it has no header; use what exportTo() or `goethe backup` wrote',
   )
+}
+
+function headerOf(content: Uint8Array): ExportHeader {
+  try {
+    const reader = new RecordReader(content)
+    return readHeader(reader, readVersion(reader))
+  } catch (cause) {
+    if (!(cause instanceof RecordError)) throw cause
+    throw damageError(`The header of the export is corrupt: ${cause.message}`, {
+      cause,
+      details: {},
+    })
+  }
 }

@@ -5,13 +5,13 @@
  * export come before the first change.
  */
 import type { ImportOptions, TransferResult } from '../../api/upkeep-api.js'
-import { checkOptions, checkSignal } from '../../arguments/arguments.js'
+import { checkImport } from '../../arguments/transfer-options.js'
 import { Block } from '../../format/block.js'
 import { partsOf } from '../../format/block-parts.js'
 import { timeIndexEntriesOf } from '../../format/block-intervals.js'
 import { commitKey, encodeCommitLabels } from '../../labels/label-records.js'
 import { encodeCommit } from '../../format/commit-record.js'
-import { ArgumentError, GoetheError, abortedError } from '../../errors.js'
+import { GoetheError, abortedError } from '../../errors.js'
 import { featuresOfExport } from '../../format/features.js'
 import type { SpanWriter } from '../../history/span-writer.js'
 import { importedBlocksMax } from '../../limits.js'
@@ -34,7 +34,6 @@ import {
   planTopics,
   readTopic,
 } from './import-topics.js'
-import { describeValue } from '../../arguments/names.js'
 import { RecordReader } from '../../format/record.js'
 import { redactionNote } from '../../store/erasure-records.js'
 import type { StoreOperation } from '../../store/store.js'
@@ -51,18 +50,6 @@ export interface ImportContext extends ImportBatchContext, RecordsContext, Histo
   intervalNs: bigint
   /** Called after stored cursors were replaced. */
   onCursors(): void
-}
-
-/** Throws ArgumentError for an invalid source or invalid options. */
-export function checkImport(source: AsyncIterable<Uint8Array>, options: ImportOptions): void {
-  checkOptions(options, ['onProgress', 'signal'])
-  checkSignal(options.signal)
-  if (typeof source !== 'object' || source === null || !(Symbol.asyncIterator in source)) {
-    throw new ArgumentError(
-      'An export must be read from an async iterable of bytes, such as ' +
-        `createReadStream(path); got ${describeValue(source)}`,
-    )
-  }
 }
 
 /** See `EventLog.importFrom`. */
