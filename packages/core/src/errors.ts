@@ -168,6 +168,11 @@ export function damageError(problem: string, options?: GoetheErrorOptions): Goet
   return new GoetheError('GOETHE_CORRUPT', message, options)
 }
 
+/** Copies an error, because each caller needs an object with its own stack. */
+export function copyOfError({ code, message, cause, details }: GoetheError): GoetheError {
+  return new GoetheError(code, message, { cause, details })
+}
+
 /** Events of a topic that cannot be read. The sequences are exact, and the ids enclose theirs. */
 export interface DamagedRange {
   readonly topic: string

@@ -1,19 +1,14 @@
 import type { Receipt } from './api/append-api.js'
-import type { TrimResult } from './api/topic-api.js'
+import type { SharedEventMap } from './api/shared-events.js'
 import type { Commit } from './append/committer.js'
 import type { GoetheError } from './errors.js'
-import type { LogEvent } from './api/log-event.js'
 
 /** The events that an EventLog emits. It is a type alias because typed-emitter needs an index signature. */
-export type LogEventMap = {
+export type LogEventMap = SharedEventMap & {
   /** Events were appended and can be read. */
   append: (receipt: Receipt) => void
   /** A group of appends was written. */
   commit: (commit: Commit) => void
-  /** The oldest events of a topic were removed, by trim or retention. */
-  trim: (trimmed: TrimResult & { topic: string }) => void
-  /** A topic was deleted. */
-  delete: (topic: string) => void
   /**
    * The clock is behind the log's last id by more than `clockBehindMs`. New ids continue after the
    * last id and do not follow the clock.
@@ -25,27 +20,12 @@ export type LogEventMap = {
    * `enforceRetention()` confirms the clock.
    */
   retentionHeld: (clock: { clockAheadMs: number }) => void
-  /** An event used up its attempts, and the log appended it to the dead-letter topic. */
-  deadLetter: (dead: {
-    event: LogEvent
-    consumer: string
-    deadLetter: string
-    attempts: number
-    /** Why the last attempt failed; undefined if the program gave no reason. */
-    error: string | undefined
-  }) => void
   /**
    * A consumer gets no new events for now, because its instances have too many unacknowledged events (`held`,
    * 10,000 at most), or too many events wait for a retry or for an earlier event with the same `orderBy` value
    * (`retries`, 100,000 at most).
    */
   consumerFull: (full: { topic: string; consumer: string; held: number; retries: number }) => void
-  /**
-   * A consumer begins to skip events that match only the queries of its former instances. If that is not
-   * intended, start such an instance, and move the cursor to `{ after }`.
-   */
-  consumerNarrowed: (narrowed: { topic: string; consumer: string; after: bigint }) => void
   /** The log takes no more appends, or a background task such as retention failed. */
   error: (error: GoetheError) => void
-  close: () => void
 }

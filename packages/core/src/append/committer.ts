@@ -12,7 +12,7 @@ import { type Clock, elapsedMsOf } from '../clock.js'
 import { type CommitPlan, type Outcome, planCommit } from './commit.js'
 import { Conflicts } from './conflicts.js'
 import { CommitsUnderWay } from './commits-under-way.js'
-import type { GoetheError } from '../errors.js'
+import { type GoetheError, copyOfError } from '../errors.js'
 import type { CheckedConflict } from './append-part.js'
 import { wasDeletedSince } from '../store/deletion-notes.js'
 import type { Effect, SpanWriter } from '../history/span-writer.js'
@@ -28,7 +28,7 @@ import type { TopicStates } from '../state/topic-state.js'
 import { WorkPreparation } from './work-preparation.js'
 import { WorkQueue } from './work-queue.js'
 import { Work, type WorkOptions } from './work.js'
-import { copyOf, outOfOrder, refusalBehind, writeFailure } from './write-failure.js'
+import { outOfOrder, refusalBehind, writeFailure } from './write-failure.js'
 import { limitedReads } from './limited-reads.js'
 import { UsedKeys } from './used-keys.js'
 
@@ -127,7 +127,7 @@ export class Committer {
 
   submit(work: Work): void {
     if (this.#closed !== undefined) work.reject(this.#closed())
-    else if (this.#failure !== undefined) work.reject(copyOf(this.#failure))
+    else if (this.#failure !== undefined) work.reject(copyOfError(this.#failure))
     else if (this.#queue.add(work)) this.#schedule()
   }
 
@@ -385,7 +385,7 @@ function tell(listeners: () => void): void {
 function refuse(work: Work, failure: GoetheError): void {
   if (work.settled) return
   work.settle()
-  work.reject(copyOf(failure))
+  work.reject(copyOfError(failure))
 }
 
 function rejectionOf(error: unknown): unknown {

@@ -43,8 +43,3 @@ export function refusalBehind(failure: GoetheError): GoetheError {
 export function outOfOrder(): Error {
   return new Error('an earlier write failed')
 }
-
-/** Copies an error, because each caller needs an object with its own stack. */
-export function copyOf({ code, message, cause, details }: GoetheError): GoetheError {
-  return new GoetheError(code, message, { cause, details })
-}

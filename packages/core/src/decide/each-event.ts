@@ -8,12 +8,10 @@ import {
   foldBufferEventsMax,
 } from '../shared-tuning.js'
 import type { Drain } from '../read/reader.js'
+import { nextTurn } from '../next-turn.js'
 
-// The caller's clock may stand still, and so may the timers of a test that replaces them later.
+// The caller's clock may stand still.
 declare const performance: { now(): number }
-declare const setImmediate: ((callback: () => void) => unknown) | undefined
-declare const setTimeout: (callback: () => void) => unknown
-const afterTurn = typeof setImmediate === 'function' ? setImmediate : setTimeout
 
 export interface EventSink {
   add(event: LogEvent): void
@@ -74,7 +72,7 @@ class Pace implements Drain {
     this.#turnAtMs ??= performance.now() + foldSliceMs
     for (let at = 0; at < events.length; at++) {
       if (at % 16 === 0 && performance.now() >= this.#turnAtMs) {
-        await new Promise<void>((resolve) => afterTurn(resolve))
+        await nextTurn()
         this.#turnAtMs = performance.now() + foldSliceMs
       }
       this.#sink.add(events[at]!)

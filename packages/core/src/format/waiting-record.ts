@@ -13,6 +13,7 @@ import type { LogFeature } from './features.js'
 import { putUint32LittleEndian } from './fixed-integers.js'
 import { RecordReader } from './record.js'
 import { putVarint, varintBytes } from './varint.js'
+import { conditionOfText, textOfCondition } from './condition-text.js'
 
 export interface WaitingContent {
   readonly payload: Uint8Array
@@ -35,7 +36,7 @@ export function encodeWaiting(
   { atMs, order }: WaitingTime,
   { payload, attributes, unless, recurrence }: WaitingContent,
 ): Uint8Array {
-  const condition = unless ? JSON.stringify({ ...unless, after: String(unless.after ?? 0n) }) : ''
+  const condition = unless ? textOfCondition(unless) : ''
   const rule = recurrence ? JSON.stringify(recurrence) : ''
   pool.reserve(64 + payload.length + 3 * ((attributes?.size ?? 0) + condition.length + rule.length))
   const { bytes } = pool
@@ -68,15 +69,10 @@ export function decodeWaiting(bytes: Uint8Array): WaitingRecord {
   const metadata = reader.text() || undefined
   const isPlain = type === undefined && tags.length === 0 && metadata === undefined
   const attributes = isPlain ? undefined : new EventAttributes(type, tags, metadata)
-  const unless = conditionOf(reader.text())
+  const condition = reader.text()
+  const unless = condition === '' ? undefined : conditionOfText(condition)
   const recurrence = reader.ended ? undefined : (JSON.parse(reader.text()) as Recurrence)
   return { atMs, order, payload, attributes, unless, recurrence }
-}
-
-function conditionOf(json: string): ConflictingEvents | undefined {
-  if (json === '') return undefined
-  const stored = JSON.parse(json) as Omit<ConflictingEvents, 'after'> & { after: string }
-  return { match: stored.match, in: stored.in, after: BigInt(stored.after) }
 }
 
 /** Returns the offset after the text. Its length is known only once it is written, and mostly takes one byte. */

@@ -10,9 +10,10 @@ import {
   isGoetheError,
   onAbort,
   rejectionAtCaller,
+  nextTurn,
+  copyOfError,
 } from '@goethe/core/engine'
 import { type LogContext, channelOf } from '../context.js'
-import { nextTurn } from '../next-turn.js'
 import { callBytesMax, callPartsMax } from '../limits.js'
 import { hasCron } from '../schedule/changes.js'
 import type { CheckedAppend } from './append-check.js'
@@ -82,7 +83,8 @@ export class AppendQueue {
       try {
         await this.#send(appends)
       } catch (error) {
-        for (const { resolve } of appends) resolve(rejectionAtCaller(copyOf(error)))
+        for (const { resolve } of appends)
+          resolve(rejectionAtCaller(isGoetheError(error) ? copyOfError(error) : error))
         this.#refuseOverdue(error)
       }
     }
@@ -146,10 +148,4 @@ export class AppendQueue {
     waiting.stopListening?.()
     waiting.resolve(rejectionAtCaller(error))
   }
-}
-
-/** Each caller gets an error of its own, with its own stack. */
-function copyOf(error: unknown): unknown {
-  if (!isGoetheError(error)) return error
-  return new GoetheError(error.code, error.message, { cause: error.cause, details: error.details })
 }

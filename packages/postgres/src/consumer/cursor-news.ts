@@ -2,11 +2,11 @@
  * Lets workers wait without writing. The log's poll tells only that some cursor has changed. The waiting workers of a
  * process then ask, in one statement that locks nothing, whether the change concerns them.
  */
+import { nextTurn } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import type { CursorName } from '../cursor/requests.js'
 import { cursorCheckMs } from '../limits.js'
 import type { Interest, News } from '../live/watcher.js'
-import { nextTurn } from '../next-turn.js'
 import { isOutage } from './outage.js'
 
 /** What a worker knew when it began to wait. */

@@ -9,10 +9,10 @@ import {
   closedError,
   deliveryEndedError,
   onAbort,
+  nextTurn,
 } from '@goethe/core/engine'
 import type { CursorName } from '../cursor/requests.js'
 import { aheadKeptMs, consumerStepsMax, instanceCallMs } from '../limits.js'
-import { nextTurn } from '../next-turn.js'
 import type { ConsumerContext } from './consumer-context.js'
 import { Stop } from './cursor-news.js'
 import { type DeliveryOwner, LeasedDelivery } from './delivery.js'

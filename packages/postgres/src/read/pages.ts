@@ -1,12 +1,11 @@
 /** Fetches pages of events. Short reads that wait at the same time share a statement. */
-import { type LogEvent, isGoetheError } from '@goethe/core/engine'
+import { type LogEvent, isGoetheError, nextTurn } from '@goethe/core/engine'
 import type { Row } from '../database/attempt.js'
 import type { Database } from '../database/database.js'
 import { eventsOf } from '../database/event-rows.js'
 import { textOfId } from '../database/ids.js'
 import type { Search } from '../database/search.js'
 import { pageBytesMax, readStatementsMax, readsPerStatementMax } from '../limits.js'
-import { nextTurn } from '../next-turn.js'
 
 export interface PageRequest {
   readonly search: Search

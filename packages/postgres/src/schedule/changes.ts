@@ -9,6 +9,7 @@ import {
   nanoseconds,
   scheduleTimeMsMax,
   waitingName,
+  textOfCondition,
 } from '@goethe/core/engine'
 import { type Payloads, rowOf } from '../database/event-rows.js'
 import { textOfId } from '../database/ids.js'
@@ -64,7 +65,7 @@ function conditionOf({ topic, unless }: CheckedSchedule): object | undefined {
   if (unless === undefined) return undefined
   const { selector, query, after } = checkConflict(topic, unless)
   return {
-    unless: JSON.stringify({ ...unless, after: String(after) }),
+    unless: textOfCondition(unless),
     search: searchOf(selector, query, true),
     after: textOfId(after),
   }

@@ -1,6 +1,5 @@
 /** Lists waiting events, and runs one before its time. */
 import {
-  type ConflictingEvents,
   EventAttributes,
   type Recurrence,
   type RunOutcome,
@@ -14,6 +13,7 @@ import {
   timeOfPosition,
   waitingName,
   waitingPageBytesMax,
+  conditionOfText,
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import type { Database } from '../database/database.js'
@@ -91,12 +91,7 @@ function eventOf(event: Listed): WaitingEvent {
     attributes: isPlain
       ? undefined
       : new EventAttributes(type ?? undefined, tags, metadata ?? undefined),
-    unless: unless === null ? undefined : conditionOf(unless),
+    unless: unless === null ? undefined : conditionOfText(unless),
     recurrence: recurrence === null ? undefined : (JSON.parse(recurrence) as Recurrence),
   })
-}
-
-function conditionOf(json: string): ConflictingEvents {
-  const stored = JSON.parse(json) as Omit<ConflictingEvents, 'after'> & { after: string }
-  return { ...stored, after: BigInt(stored.after) }
 }

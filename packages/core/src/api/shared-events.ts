@@ -1,0 +1,25 @@
+import type { LogEvent } from './log-event.js'
+import type { TrimResult } from './topic-api.js'
+
+/** The events that the logs of both engines emit. */
+export type SharedEventMap = {
+  /** The oldest events of a topic were removed, by trim or retention. */
+  trim: (trimmed: TrimResult & { topic: string }) => void
+  /** A topic was deleted. */
+  delete: (topic: string) => void
+  /** An event used up its attempts, and the log appended it to the dead-letter topic. */
+  deadLetter: (dead: {
+    event: LogEvent
+    consumer: string
+    deadLetter: string
+    attempts: number
+    /** Why the last attempt failed; undefined if the program gave no reason. */
+    error: string | undefined
+  }) => void
+  /**
+   * A consumer begins to skip events that match only the queries of its former instances. If that is not
+   * intended, start such an instance, and move the cursor to `{ after }`.
+   */
+  consumerNarrowed: (narrowed: { topic: string; consumer: string; after: bigint }) => void
+  close: () => void
+}
