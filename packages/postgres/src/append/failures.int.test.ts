@@ -107,6 +107,24 @@ describe.skipIf(!hasPostgres)('appends and failures', () => {
     expect(await textsOf(log)).toEqual(['2'])
   })
 
+  test.each([{ severity: 'PANIC' }, { severity: 'PANIK', file: 'xlog.c' }])(
+    'a full disk that stops the server is no refusal, and the error names it: $severity',
+    async (fields) => {
+      const { schema } = await database.open()
+      const pool = faultyPool(database.pool)
+      const log = await database.open({ schema, deadlineMs: 3000 }, pool)
+      pool.intercept = async (text, run) => {
+        if (!isAppend(text)) return run()
+        pool.intercept = () => Promise.reject(lostConnection())
+        throw Object.assign(new Error('No space left on device'), { code: '53100', ...fields })
+      }
+      await expect(log.append('a', '1')).rejects.toMatchObject({
+        code: 'GOETHE_OUTCOME_UNKNOWN',
+        message: expect.stringMatching(/No space left on device/),
+      })
+    },
+  )
+
   test('an error between the two commits is no refusal', async () => {
     const pool = faultyPool(database.pool)
     const log = await database.open({}, pool)

@@ -5,7 +5,7 @@
  */
 import { type Clock, backoffMs, systemClock } from '@goethe/core/engine'
 import { type Query, type Row, attempt } from './attempt.js'
-import { lateError, refusalOf } from './failures.js'
+import { isPanic, lateError, refusalOf } from './failures.js'
 import type { OpenedPool } from './pool.js'
 import { inSchema } from './schema-name.js'
 
@@ -113,19 +113,22 @@ export class Database {
   ): Promise<Result> {
     const leftMs = countdown(this.deadlineMs)
     let mayHaveHappened = false
+    // Later attempts only find a server that is down, and this tells why.
+    let panic: unknown
     for (let failures = 0; ; failures++) {
       const outcome = await attempt(this.#pool.pool, leftMs(), work)
       if ('result' in outcome) return outcome.result
       const { error, wasSent } = outcome
-      const refusal = refusalOf(error, wasSent)
+      if (isPanic(error)) panic = error
+      const refusal = isPanic(error) ? undefined : refusalOf(error, wasSent)
       // A refusal says nothing about an earlier attempt, so only a success can settle that one.
       if (refusal !== undefined && !mayHaveHappened) throw refusal
       mayHaveHappened ||= changes && wasSent
       const delayMs = failures === 0 ? 0 : backoffMs(failures - 1, Math.random, retryDelayMsMax)
       if (leftMs() > delayMs + attemptMsMin) await this.pause(delayMs)
-      else throw lateError(error, this.deadlineMs, mayHaveHappened)
+      else throw lateError(panic ?? error, this.deadlineMs, mayHaveHappened)
       // The process may have stood still for longer than the log keeps answers.
-      if (leftMs() <= 0) throw lateError(error, this.deadlineMs, mayHaveHappened)
+      if (leftMs() <= 0) throw lateError(panic ?? error, this.deadlineMs, mayHaveHappened)
     }
   }
 }

@@ -42,6 +42,15 @@ export function sqlStateOf(error: unknown): string | undefined {
   return typeof code === 'string' && severity !== undefined ? code : undefined
 }
 
+/**
+ * True if the error has stopped the whole server, as a full disk under the write-ahead log does. Its recovery may
+ * keep a commit of the call. A server can translate the severity, but not the name of its source file.
+ */
+export function isPanic(error: unknown): boolean {
+  const { severity, file } = (error ?? {}) as { severity?: unknown; file?: unknown }
+  return severity === 'PANIC' || (sqlStateOf(error) === '53100' && file === 'xlog.c')
+}
+
 /** The error for a failure that another attempt cannot mend; undefined if it may pass. The call had no effect. */
 export function refusalOf(error: unknown, wasSent: boolean): GoetheError | undefined {
   if (isGoetheError(error)) return error
