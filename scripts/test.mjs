@@ -73,7 +73,7 @@ const onOtherNode = [
   'cluster/src/cluster-member',
   'cluster/src/transport',
   'conformance/classic-level',
-  'core/src/crash',
+  'core/src/level/crash',
   'directory-lock/src',
   'examples/recipes',
   'examples/snippets',

@@ -38,7 +38,7 @@ export async function bundleSources(folder, plugins = [], checkout) {
 const changeableLimits = {
   name: 'changeable-limits',
   setup({ onLoad }) {
-    onLoad({ filter: /core[/\\]src[/\\](tuning|limits)\.ts$/ }, async ({ path }) => {
+    onLoad({ filter: /core[/\\]src[/\\](\w+[/\\])?(tuning|limits)\.ts$/ }, async ({ path }) => {
       const source = await readFile(path, 'utf8')
       const names = source.match(/(?<=^export const )\w+/gm)?.join()
       const setter = `export function setLimits(limits) { ({ ${names} } = limits) }`

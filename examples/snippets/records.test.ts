@@ -18,7 +18,7 @@ function namesIn(text: string, pattern: RegExp): string[] {
 
 /** Their timers end or repeat one call or one connection, or only pass on a clock. */
 const withoutJobs = [
-  /^core\/src\/(clock|options|testing|consumer\/handler-watch|decide\/)/,
+  /^core\/src\/(testing|level\/options|contract\/(clock|consumer\/handler-watch|decide\/))/,
   /^bucket\/src\/(objects\/(bucket|connect-gaps|s3-connections)|writing\/tenure)/,
   /^cluster\/src\/(call-limits|member\/pause|(coordinator|discovery|etcd|kubernetes|transport)\/)/,
   /^durable-streams\/src\/stream-watch/,
@@ -27,7 +27,7 @@ const withoutJobs = [
 ]
 
 test('the page has each sublevel, and each kind of key in meta', () => {
-  const keyspace = read('packages/core/src/store/keyspace.ts')
+  const keyspace = read('packages/core/src/level/store/keyspace.ts')
   const sublevels = namesIn(/keyspaceNames = \[[^\]]*/.exec(keyspace)![0], /'(\w+)'/g)
   const writers = sourcesIn('core/src')
     .map(read)
@@ -60,9 +60,9 @@ test('each row is filled, and each limit that it names exists', () => {
   const page = records + jobs
   expect(page).not.toMatch(/\|[ ]*\|/)
   const source = [
-    'packages/core/src/limits.ts',
-    'packages/core/src/shared-tuning.ts',
-    'packages/core/src/tuning.ts',
+    'packages/core/src/contract/limits.ts',
+    'packages/core/src/contract/tuning.ts',
+    'packages/core/src/level/tuning.ts',
   ]
     .map(read)
     .join('')

@@ -1,5 +1,5 @@
 /** Small limits, so that a short log has packs and reuses memory. */
-import * as limits from '../../packages/core/src/tuning.js'
+import * as limits from '../../packages/core/src/level/tuning.js'
 
 type Limits = Record<keyof typeof limits, number>
 

@@ -25,8 +25,9 @@ function packagesOf(checkout) {
         // The simulated disk is a part of the model, and that of an earlier version can do less.
         if (path.endsWith('/forgetful-disk.js')) return undefined
         const other = join(checkout, relative(root, join(resolveDir, path))).replace(/js$/, 'ts')
-        // Earlier versions have their tuning among the limits.
-        const found = [other, other.replace(/tuning\.ts$/, 'limits.ts')].find(existsSync)
+        // Earlier versions of core lack these two folders, and some have their tuning among the limits.
+        const flat = other.replace(/(?<=core[/\\]src[/\\])(contract|level)[/\\]/, '')
+        const found = [other, flat, flat.replace(/tuning\.ts$/, 'limits.ts')].find(existsSync)
         return found === undefined ? undefined : { path: found }
       })
       // The ways that need a package which the clone lacks cannot run on it.

@@ -1,6 +1,6 @@
 /** Tiny limits, so that a short log takes the paths of a long one. */
 import { crc32 } from 'node:zlib'
-import * as limits from '../../packages/core/src/tuning.js'
+import * as limits from '../../packages/core/src/level/tuning.js'
 import { Random } from '../../packages/core/tests-support/random.js'
 
 type Limits = Record<keyof typeof limits, number>

@@ -2,7 +2,7 @@
  * Assertions that need nothing but the language, so that the suite runs in any runtime and under
  * any test framework. Deep equality knows what logs hand out: bigint, Date, Uint8Array.
  */
-import { ArgumentError } from '../src/errors.js'
+import { ArgumentError } from '../src/contract/errors.js'
 
 /** Throws with this message unless the condition holds. */
 export function assert(condition: boolean, message: string): asserts condition {

@@ -1,5 +1,5 @@
-import type { NewEvent } from '../src/api/append-api.js'
-import type { LogEvent } from '../src/api/log-event.js'
+import type { NewEvent } from '../src/contract/api/append-api.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
 import { assertArgumentError, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { assertSound, eventsOf, iterate, nextOf, payload, range, texts } from './support.js'

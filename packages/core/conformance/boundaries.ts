@@ -1,7 +1,7 @@
 /** Cases that a log passes only if it looks beyond the first entry, the first batch and the usual spelling. */
-import type { ScheduleEntry, UnscheduleEntry } from '../src/api/append-api.js'
-import type { LogEvent } from '../src/api/log-event.js'
-import { fold } from '../src/decide/fold.js'
+import type { ScheduleEntry, UnscheduleEntry } from '../src/contract/api/append-api.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
+import { fold } from '../src/contract/decide/fold.js'
 import { assertArgumentError, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import { eventsOf, noise, range, texts } from './support.js'

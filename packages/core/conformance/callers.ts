@@ -1,4 +1,4 @@
-import type { EventLogApi } from '../src/api/api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
 import { assert, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { payload } from './support.js'

@@ -1,7 +1,7 @@
 /** What happens to the work of a consumer when a new release changes its topics or its query. */
-import type { EventLogApi } from '../src/api/api.js'
-import type { ConsumerApi, ConsumerOptions } from '../src/api/consumer-api.js'
-import type { ReadTopics } from '../src/api/read-api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ConsumerApi, ConsumerOptions } from '../src/contract/api/consumer-api.js'
+import type { ReadTopics } from '../src/contract/api/read-api.js'
 import { assert, assertEqual, assertRejects, assertThrowsArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
 import {

@@ -1,5 +1,5 @@
 /** Many things at a time, in an order that a seed decides; what must hold is checked in the end. */
-import type { EventLogApi } from '../src/api/api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
 import { assert, assertEqual } from './assert.js'
 import { randomOf } from './random.js'
 import type { Suite } from './suite.js'

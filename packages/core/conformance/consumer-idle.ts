@@ -1,5 +1,5 @@
 /** The wait until a consumer has nothing to do. */
-import type { RunOptions } from '../src/api/consumer-api.js'
+import type { RunOptions } from '../src/contract/api/consumer-api.js'
 import { assertEqual, assertRejects, assertRejectsWithArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
 import { abortController, appendTexts, eventsOf, iterate, nextOf, texts } from './support.js'

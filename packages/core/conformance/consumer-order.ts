@@ -1,7 +1,7 @@
 /** Consumers that keep events with the same topic or tag in order. */
-import type { NewEvent } from '../src/api/append-api.js'
-import type { EventLogApi } from '../src/api/api.js'
-import type { ConsumerOptions, Delivery } from '../src/api/consumer-api.js'
+import type { NewEvent } from '../src/contract/api/append-api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ConsumerOptions, Delivery } from '../src/contract/api/consumer-api.js'
 import { assertArgumentError, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { assertSound, eventsOf, iterate, nextOf, range, takeFrom, texts } from './support.js'

@@ -1,6 +1,6 @@
 /** Consumers whose events a function handles. */
-import type { EventLogApi } from '../src/api/api.js'
-import type { ConsumerOptions, RunOptions } from '../src/api/consumer-api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ConsumerOptions, RunOptions } from '../src/contract/api/consumer-api.js'
 import { assert, assertEqual, assertRejects, assertRejectsWithArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
 import { abortController, appendTexts, eventsOf, numbered, range, texts } from './support.js'

@@ -1,7 +1,7 @@
 /** Consumers of several topics, and of events that match a query. */
-import type { EventLogApi } from '../src/api/api.js'
-import type { ConsumerOptions, Delivery } from '../src/api/consumer-api.js'
-import type { TopicSelector } from '../src/api/read-api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ConsumerOptions, Delivery } from '../src/contract/api/consumer-api.js'
+import type { TopicSelector } from '../src/contract/api/read-api.js'
 import { assertArgumentError, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import { appendTexts, assertSound, iterate, nextOf, range, takeFrom } from './support.js'

@@ -1,5 +1,5 @@
-import type { EventLogApi } from '../src/api/api.js'
-import type { ConsumerApi, ConsumerOptions, Delivery } from '../src/api/consumer-api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ConsumerApi, ConsumerOptions, Delivery } from '../src/contract/api/consumer-api.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import {

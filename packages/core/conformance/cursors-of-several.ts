@@ -1,6 +1,6 @@
 /** Cursors over several topics. */
-import type { EventLogApi } from '../src/api/api.js'
-import type { TopicSelector } from '../src/api/read-api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { TopicSelector } from '../src/contract/api/read-api.js'
 import { assertArgumentError, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import { appendTexts, assertSound, iterate, nextOf, texts } from './support.js'

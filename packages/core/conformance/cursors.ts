@@ -1,5 +1,5 @@
-import type { Cursor } from '../src/cursor/cursor.js'
-import type { BatchOperation } from '../src/cursor/cursor-options.js'
+import type { Cursor } from '../src/level/cursor/cursor.js'
+import type { BatchOperation } from '../src/contract/cursor/cursor-options.js'
 import { assertEqual, assertRejects } from './assert.js'
 import type { Suite, TestDatabase } from './suite.js'
 import {

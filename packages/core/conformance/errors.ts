@@ -1,4 +1,4 @@
-import type { EventLogApi } from '../src/api/api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
 import {
   assertEqual,
   assertRejects,

@@ -1,10 +1,10 @@
 /** What the list of cursors says about events that wait for a retry, and about those that were given up. */
-import type { EventLogApi } from '../src/api/api.js'
-import { PermanentError } from '../src/consumer/permanent-error.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import { PermanentError } from '../src/contract/consumer/permanent-error.js'
 import { assertArgumentError, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { iterate, nextOf, numbered } from './support.js'
-import type { ReadTopics } from '../src/api/read-api.js'
+import type { ReadTopics } from '../src/contract/api/read-api.js'
 
 export function failedWorkTests({ group, test }: Suite): void {
   group('failed and delayed work', () => {

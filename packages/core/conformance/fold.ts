@@ -1,6 +1,6 @@
-import type { LogEvent } from '../src/api/log-event.js'
-import { decide } from '../src/decide/decide.js'
-import { fold } from '../src/decide/fold.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
+import { decide } from '../src/contract/decide/decide.js'
+import { fold } from '../src/contract/decide/fold.js'
 import { assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 

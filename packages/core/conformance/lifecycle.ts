@@ -1,5 +1,5 @@
-import { rootOf } from '../src/store/database.js'
-import { EventLog } from '../src/event-log.js'
+import { rootOf } from '../src/level/store/database.js'
+import { EventLog } from '../src/level/event-log.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
 import type { Suite, TestDatabase } from './suite.js'
 import {

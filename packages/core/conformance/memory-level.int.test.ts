@@ -1,6 +1,6 @@
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
-import { EventLog } from '../src/event-log.js'
+import { EventLog } from '../src/level/event-log.js'
 import { withoutLongCases } from '../tests-support/heavy-cases.js'
 import { storeConformance } from './index.js'
 

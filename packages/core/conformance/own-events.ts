@@ -1,5 +1,5 @@
 /** No reader can change what another one sees. */
-import type { LogEvent } from '../src/api/log-event.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
 import { assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { eventsOf, iterate, nextOf, numbered } from './support.js'

@@ -2,9 +2,9 @@
  * A topic whose events lie in blocks of several sizes with times between them, and every place in
  * it that a position can name. What the log answers is compared with a dumb filter over an array.
  */
-import type { EventLogApi } from '../src/api/api.js'
-import type { Position } from '../src/api/read-api.js'
-import type { LogEvent } from '../src/api/log-event.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { Position } from '../src/contract/api/read-api.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
 import { numbered, payload } from './support.js'
 
 export const topic = 'orders'

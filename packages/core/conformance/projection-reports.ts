@@ -1,6 +1,6 @@
 /** The list of projections, and the reports that it is made of. */
-import type { EventLogApi } from '../src/api/api.js'
-import type { ProjectionReport } from '../src/api/projection-api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ProjectionReport } from '../src/contract/api/projection-api.js'
 import { assertEqual, assertRejectsWithArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
 import { assertSound } from './support.js'

@@ -1,8 +1,8 @@
-import type { RedactOptions } from '../src/api/upkeep-api.js'
+import type { RedactOptions } from '../src/contract/api/upkeep-api.js'
 import { assertArgumentError, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { assertSound, eventsOf, iterate, nextOf, texts } from './support.js'
-import type { GoetheError } from '../src/errors.js'
+import type { GoetheError } from '../src/contract/errors.js'
 
 const ofAlice = { tags: ['person:alice'] }
 const reason = 'She asked for it'

@@ -1,6 +1,6 @@
 /** Recurring events, and waiting events that run before their time. */
-import type { EventLogApi } from '../src/api/api.js'
-import type { WaitingEvent } from '../src/api/waiting-event.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { WaitingEvent } from '../src/contract/api/waiting-event.js'
 import { assert, assertArgumentError, assertEqual } from './assert.js'
 import { appended, settle } from './schedule-waits.js'
 import type { Suite } from './suite.js'

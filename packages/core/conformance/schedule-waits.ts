@@ -1,7 +1,7 @@
 /** How tests wait for scheduled events. */
-import type { EventLogApi } from '../src/api/api.js'
-import type { LogEvent } from '../src/api/log-event.js'
-import type { TopicSelector } from '../src/api/read-api.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
+import type { TopicSelector } from '../src/contract/api/read-api.js'
 import { eventsOf } from './support.js'
 
 /** Waits until there are so many events. */

@@ -1,4 +1,4 @@
-import type { LogEvent } from '../src/api/log-event.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
 import { assertArgumentError, assertEqual } from './assert.js'
 import { appendPlaces, placesOf, topic } from './places.js'
 import type { Suite } from './suite.js'

@@ -1,5 +1,5 @@
-import { type Database, rootOf } from '../src/store/database.js'
-import { EventLog } from '../src/event-log.js'
+import { type Database, rootOf } from '../src/level/store/database.js'
+import { EventLog } from '../src/level/event-log.js'
 import { eventLogConformance } from './event-log-conformance.js'
 import { type OpenOptions, type OpenedLog, type TestFunctions } from './suite.js'
 

@@ -4,10 +4,10 @@
  * itself) is a trait; a test that needs one that is not there is not declared at all.
  */
 import type { AbstractLevel } from 'abstract-level'
-import type { EventLogApi } from '../src/api/api.js'
-import { type Database, rootOf } from '../src/store/database.js'
-import type { EventLog } from '../src/event-log.js'
-import type { EventLogOptions } from '../src/options.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import { type Database, rootOf } from '../src/level/store/database.js'
+import type { EventLog } from '../src/level/event-log.js'
+import type { EventLogOptions } from '../src/level/options.js'
 import { type ManualClock, manualClock } from '../src/testing.js'
 import { assert } from './assert.js'
 

@@ -1,9 +1,9 @@
 /** What many tests do. */
-import type { AbortSignalLike } from '../src/api/abort-signal.js'
-import type { EventLogApi } from '../src/api/api.js'
-import type { Receipt } from '../src/api/append-api.js'
-import type { VerifyStep } from '../src/api/upkeep-api.js'
-import type { LogEvent } from '../src/api/log-event.js'
+import type { AbortSignalLike } from '../src/contract/api/abort-signal.js'
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { Receipt } from '../src/contract/api/append-api.js'
+import type { VerifyStep } from '../src/contract/api/upkeep-api.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
 import { assert, assertEqual } from './assert.js'
 
 declare class TextEncoder {

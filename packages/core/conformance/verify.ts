@@ -1,4 +1,4 @@
-import type { VerifyStep } from '../src/api/upkeep-api.js'
+import type { VerifyStep } from '../src/contract/api/upkeep-api.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
 import type { Suite, TestDatabase } from './suite.js'
 import {

@@ -1,4 +1,4 @@
-export { EventLog } from './event-log.js'
+export { EventLog } from './level/event-log.js'
 export {
   ArgumentError,
   GoetheError,
@@ -6,39 +6,44 @@ export {
   errorCodes,
   isGoetheError,
   unreachable,
-} from './errors.js'
-export { LogEvent, type Redaction } from './api/log-event.js'
-export type { WaitingEvent } from './api/waiting-event.js'
-export type { Occurrence, Recurrence, RunOutcome, ScheduledOptions } from './api/schedule-api.js'
-export type { ScheduleClock } from './schedule/schedule-clock.js'
-export { decide } from './decide/decide.js'
-export { fold } from './decide/fold.js'
-export { systemClock } from './clock.js'
-export { escapeTopic } from './arguments/topic-escape.js'
-export type { Clock } from './clock.js'
-export type { Commit } from './append/committer.js'
-export type { BlockRange } from './format/block-range.js'
-export type { Consumer, OwnDelivery } from './consumer/consumer.js'
-export type { OwnReplayOptions } from './arguments/dead-letter-options.js'
-export type { Cursor } from './cursor/cursor.js'
-export type { OwnCursorsOptions } from './cursor/cursor-list.js'
-export type { OwnDeleteOptions } from './upkeep/trim/trim.js'
-export type { BatchOperation, CursorCommitOptions } from './cursor/batch-operations.js'
-export type { OwnCursorOptions } from './cursor/cursor-options.js'
-export type { Database } from './store/database.js'
-export type { GoetheErrorCode, GoetheErrorDetails, GoetheErrorOptions } from './errors.js'
-export type { Interval } from './api/interval.js'
-export type { LogEventMap } from './log-events.js'
-export type { SharedEventMap } from './api/shared-events.js'
-export type { LogFeature } from './format/features.js'
-export { type KeepFormat, holdFormat } from './store/keep-format.js'
-export type { BucketStatus, LogBucket } from './api/bucket-api.js'
-export type { LogStatus } from './log-status.js'
-export type { SegmentSpace } from './store/capabilities.js'
-export type { EventLogOptions } from './options.js'
-export type { Reader } from './read/reader.js'
-export type { AbortSignalLike } from './api/abort-signal.js'
-export type { BasicLogApi, EventLogApi } from './api/api.js'
+} from './contract/errors.js'
+export { LogEvent, type Redaction } from './contract/api/log-event.js'
+export type { WaitingEvent } from './contract/api/waiting-event.js'
+export type {
+  Occurrence,
+  Recurrence,
+  RunOutcome,
+  ScheduledOptions,
+} from './contract/api/schedule-api.js'
+export type { ScheduleClock } from './level/schedule/schedule-clock.js'
+export { decide } from './contract/decide/decide.js'
+export { fold } from './contract/decide/fold.js'
+export { systemClock } from './contract/clock.js'
+export { escapeTopic } from './contract/arguments/topic-escape.js'
+export type { Clock } from './contract/clock.js'
+export type { Commit } from './level/append/committer.js'
+export type { BlockRange } from './contract/format/block-range.js'
+export type { Consumer, OwnDelivery } from './level/consumer/consumer.js'
+export type { OwnReplayOptions } from './contract/arguments/dead-letter-options.js'
+export type { Cursor } from './level/cursor/cursor.js'
+export type { OwnCursorsOptions } from './level/cursor/cursor-list.js'
+export type { OwnDeleteOptions } from './level/upkeep/trim/trim.js'
+export type { BatchOperation, CursorCommitOptions } from './level/cursor/batch-operations.js'
+export type { OwnCursorOptions } from './contract/cursor/cursor-options.js'
+export type { Database } from './level/store/database.js'
+export type { GoetheErrorCode, GoetheErrorDetails, GoetheErrorOptions } from './contract/errors.js'
+export type { Interval } from './contract/api/interval.js'
+export type { LogEventMap } from './level/log-events.js'
+export type { SharedEventMap } from './contract/api/shared-events.js'
+export type { LogFeature } from './contract/format/features.js'
+export { type KeepFormat, holdFormat } from './level/store/keep-format.js'
+export type { BucketStatus, LogBucket } from './contract/api/bucket-api.js'
+export type { LogStatus } from './level/log-status.js'
+export type { SegmentSpace } from './level/store/capabilities.js'
+export type { EventLogOptions } from './level/options.js'
+export type { Reader } from './contract/read/reader.js'
+export type { AbortSignalLike } from './contract/api/abort-signal.js'
+export type { BasicLogApi, EventLogApi } from './contract/api/api.js'
 export type {
   AppendAllOptions,
   AppendConditions,
@@ -55,7 +60,7 @@ export type {
   ScheduleEntry,
   ScheduleOptions,
   UnscheduleEntry,
-} from './api/append-api.js'
+} from './contract/api/append-api.js'
 export type {
   ConsumerApi,
   ConsumerDescription,
@@ -67,14 +72,14 @@ export type {
   IdleOptions,
   NackOptions,
   RunOptions,
-} from './api/consumer-api.js'
+} from './contract/api/consumer-api.js'
 export type {
   DeadLetterAction,
   DeadLetterOrigin,
   ReplayOptions,
   ReplayResult,
-} from './api/dead-letter-api.js'
-export { PermanentError } from './consumer/permanent-error.js'
+} from './contract/api/dead-letter-api.js'
+export { PermanentError } from './contract/consumer/permanent-error.js'
 export type {
   DecideOptions,
   DecideResult,
@@ -85,7 +90,7 @@ export type {
   FoldOptions,
   FoldResult,
   Snapshot,
-} from './api/decision-api.js'
+} from './contract/api/decision-api.js'
 export type {
   AllowedTypes,
   AnyQuery,
@@ -96,7 +101,7 @@ export type {
   StoredEventOf,
   TypedLog,
   WithUnless,
-} from './api/typed-log.js'
+} from './contract/api/typed-log.js'
 export type {
   CursorApi,
   CursorDescription,
@@ -105,7 +110,7 @@ export type {
   CursorReadOptions,
   CursorsOptions,
   EventReference,
-} from './api/cursor-api.js'
+} from './contract/api/cursor-api.js'
 export type {
   FailedEvent,
   ProjectionDescription,
@@ -113,7 +118,7 @@ export type {
   ProjectionReport,
   ProjectionState,
   ReportOptions,
-} from './api/projection-api.js'
+} from './contract/api/projection-api.js'
 export type {
   Consistency,
   ConsistencyOptions,
@@ -127,7 +132,7 @@ export type {
   ReadTopics,
   SeekOptions,
   TopicSelector,
-} from './api/read-api.js'
+} from './contract/api/read-api.js'
 export type {
   EventPlace,
   HistogramBucket,
@@ -137,8 +142,8 @@ export type {
   TopicsOptions,
   TrimOptions,
   TrimResult,
-} from './api/topic-api.js'
-export type { HistoryOptions, HistoryResult } from './api/history-api.js'
+} from './contract/api/topic-api.js'
+export type { HistoryOptions, HistoryResult } from './contract/api/history-api.js'
 export type {
   ByteSink,
   ByteSinkWriter,
@@ -151,5 +156,5 @@ export type {
   TransferResult,
   VerifyOptions,
   VerifyStep,
-} from './api/upkeep-api.js'
-export type { OwnErasureOptions } from './upkeep/space/erasures.js'
+} from './contract/api/upkeep-api.js'
+export type { OwnErasureOptions } from './level/upkeep/space/erasures.js'

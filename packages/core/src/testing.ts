@@ -1,6 +1,6 @@
 /** For tests of applications: a clock that moves only when the test moves it. */
-import type { Clock } from './clock.js'
-import { ArgumentError } from './errors.js'
+import type { Clock } from './contract/clock.js'
+import { ArgumentError } from './contract/errors.js'
 
 export interface ManualClock extends Clock {
   /** Moves the time forward and calls the timers that are due, in their order. To turn it back, use `set`. */

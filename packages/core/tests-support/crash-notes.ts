@@ -1,5 +1,5 @@
 /** What the program of crash tests notes, and what its events say. */
-import type { Database } from '../src/store/database.js'
+import type { Database } from '../src/level/store/database.js'
 
 /** A line of the file. */
 export type Note =

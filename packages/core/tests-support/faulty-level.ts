@@ -4,7 +4,7 @@
  */
 import { AbstractIterator, AbstractLevel } from 'abstract-level'
 import type { AbstractIteratorOptions } from 'abstract-level'
-import type { Database } from '../src/store/database.js'
+import type { Database } from '../src/level/store/database.js'
 
 type Bytes = Uint8Array
 /** With all that a store of abstract-level has. */

@@ -1,6 +1,6 @@
-import type { BasicLogApi } from '../src/api/api.js'
-import { fold } from '../src/decide/fold.js'
-import { KeptStates } from '../src/decide/kept-states.js'
+import type { BasicLogApi } from '../src/contract/api/api.js'
+import { fold } from '../src/contract/decide/fold.js'
+import { KeptStates } from '../src/contract/decide/kept-states.js'
 
 /** How many of three kept states a client has after a dry run, a redaction, a deletion and its end. */
 export async function keptAfterErasures(client: BasicLogApi): Promise<number[]> {

@@ -1,4 +1,4 @@
-import type { Clock } from '../src/clock.js'
+import type { Clock } from '../src/contract/clock.js'
 import { manualClock } from '../src/testing.js'
 
 /** The most time that passes in one turn of the event loop. */

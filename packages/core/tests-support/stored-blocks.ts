@@ -1,6 +1,6 @@
-import { Block } from '../src/format/block.js'
-import { type Database, views } from '../src/store/database.js'
-import { keyspaces } from '../src/store/keyspace.js'
+import { Block } from '../src/contract/format/block.js'
+import { type Database, views } from '../src/level/store/database.js'
+import { keyspaces } from '../src/level/store/keyspace.js'
 
 const { events } = keyspaces('')
 

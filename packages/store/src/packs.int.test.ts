@@ -8,7 +8,7 @@ import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { segmentsIn } from '../tests-support/stored-files.js'
 
 vi.resetModules()
-vi.doMock('../../core/src/tuning.js', async (original) => ({
+vi.doMock('../../core/src/level/tuning.js', async (original) => ({
   ...(await original<object>()),
   mergedBlocks: 20,
   mergedBlocksMax: 20,
@@ -18,10 +18,10 @@ vi.doMock('../../core/src/tuning.js', async (original) => ({
   packedPercentMax: 100,
 }))
 const { EventLog, holdFormat } = await import('@goethe/core')
-const { Packs } = await import('../../core/src/upkeep/merges/packs.js')
+const { Packs } = await import('../../core/src/level/upkeep/merges/packs.js')
 const { logDatabase, openLog, repairLog } = await import('./index.js')
 afterAll(() => {
-  vi.doUnmock('../../core/src/tuning.js')
+  vi.doUnmock('../../core/src/level/tuning.js')
   vi.resetModules()
 })
 

@@ -2,7 +2,7 @@
 import type { Mutant } from '../mutant.js'
 
 const conformance = 'packages/core/conformance/memory-level.int.test.ts'
-const beyond = 'packages/core/src/beyond-limits.test.ts'
+const beyond = 'packages/core/src/level/beyond-limits.test.ts'
 const rights = 'packages/server/src/auth/listed-rights.int.test.ts'
 
 export const mutants: Mutant[] = [
@@ -17,7 +17,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the fingerprint leaves out type and tags of scheduled events',
     promise: 'Retries are safe',
-    file: 'packages/core/src/append/fingerprint.ts',
+    file: 'packages/core/src/contract/append/fingerprint.ts',
     before: 'addEvent(scheduled.payload, scheduled.attributes)',
     after: 'addEvent(scheduled.payload, undefined)',
     tests: [conformance],
@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
   {
     name: "the key of a kept state ignores 'initial'",
     promise: 'Decisions miss no event',
-    file: 'packages/core/src/decide/kept-states.ts',
+    file: 'packages/core/src/contract/decide/kept-states.ts',
     before: '${this.#numberOf(String(initial))} ${this.#numberOf(String(evolve))}',
     after: '${this.#numberOf(String(evolve))} ${this.#numberOf(String(evolve))}',
     tests: [conformance],
@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: "a replay's limit starts again with each batch",
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/consumer/replay-dead-letters.ts',
+    file: 'packages/core/src/level/consumer/replay-dead-letters.ts',
     before: 'await giveBack(context, topic, wanted, limit - result.count)',
     after: 'await giveBack(context, topic, wanted, limit)',
     tests: [conformance],
@@ -73,7 +73,7 @@ export const mutants: Mutant[] = [
   {
     name: 'one allowed topic of a list lets its dead letters go back',
     promise: 'Rights are checked',
-    file: 'packages/core/src/arguments/cursor-topics.ts',
+    file: 'packages/core/src/contract/arguments/cursor-topics.ts',
     before: 'topics.every((topic) => allowed',
     after: 'topics.some((topic) => allowed',
     tests: [rights],
@@ -99,7 +99,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the fingerprint leaves out the time zone',
     promise: 'Retries are safe',
-    file: 'packages/core/src/append/fingerprint.ts',
+    file: 'packages/core/src/contract/append/fingerprint.ts',
     before: 'add(cron, timeZone, everyMs)',
     after: "add(cron, timeZone && 'UTC', everyMs)",
     tests: [conformance],
@@ -108,7 +108,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an append finds only the waiting events of its first read',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/schedule/schedule-writer.ts',
+    file: 'packages/core/src/level/schedule/schedule-writer.ts',
     before: 'const name = some[index]!',
     after: 'const name = names[index]!',
     tests: [conformance],
@@ -117,7 +117,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction stops after one batch of waiting events',
     promise: 'Erasure is finished',
-    file: 'packages/core/src/schedule/waiting-removal.ts',
+    file: 'packages/core/src/level/schedule/waiting-removal.ts',
     before: '      keys = []\n      bytes = 0\n',
     after: '      return\n',
     tests: [beyond],
@@ -126,7 +126,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a state overlooks the topics that it has no room to name',
     promise: 'Decisions miss no event',
-    file: 'packages/core/src/decide/tally.ts',
+    file: 'packages/core/src/contract/decide/tally.ts',
     before: 'if (known.has(topic)) return false',
     after: 'if (known.has(topic) || known.size === headTopicsMax) return false',
     tests: [beyond],
@@ -135,7 +135,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a fold of a wrapped reader repeats its first events',
     promise: 'Decisions miss no event',
-    file: 'packages/core/src/decide/each-event.ts',
+    file: 'packages/core/src/contract/decide/each-event.ts',
     before: 'drain.take(buffered.splice(0))',
     after: 'drain.take(buffered.slice(0))',
     tests: [beyond],
@@ -144,7 +144,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a reader overlooks an erasure that many others have followed',
     promise: 'Erasure is finished',
-    file: 'packages/core/src/state/erased-topics.ts',
+    file: 'packages/core/src/level/state/erased-topics.ts',
     before: 'this.count - count > rememberedMax',
     after: 'this.count - count > rememberedMax + 1',
     tests: [beyond],
@@ -153,7 +153,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a trim forgets the producers of the last week',
     promise: 'Retries are safe',
-    file: 'packages/core/src/upkeep/trim/trim.ts',
+    file: 'packages/core/src/level/upkeep/trim/trim.ts',
     before: 'BigInt(producerExpiryMs) * 1_000_000n',
     after: 'BigInt(producerExpiryMs) * 1_000n',
     tests: [beyond],

@@ -8,7 +8,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replayed dead letter that nobody wants waits for ever',
     promise,
-    file: 'packages/core/src/consumer/dispatcher.ts',
+    file: 'packages/core/src/level/consumer/dispatcher.ts',
     before: 'isReplay ? task.topic : deadLetter',
     after: 'isReplay ? undefined : deadLetter',
     tests,
@@ -17,7 +17,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replay ignores the queries of the running workers',
     promise,
-    file: 'packages/core/src/consumer/consumer-groups.ts',
+    file: 'packages/core/src/level/consumer/consumer-groups.ts',
     before: '?.rejects(event) === true',
     after: '?.rejects(event) === null',
     tests,
@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a dead letter goes back to a deleted cursor',
     promise,
-    file: 'packages/core/src/consumer/replay-dead-letters.ts',
+    file: 'packages/core/src/level/consumer/replay-dead-letters.ts',
     before: 'if (gone.has(nameOf(consumer)))',
     after: 'if (gone.has(consumer.consumer))',
     tests,
@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a dead letter ignores the heir of its cursor',
     promise,
-    file: 'packages/core/src/consumer/letter-owners.ts',
+    file: 'packages/core/src/level/consumer/letter-owners.ts',
     before: 'current.length > 0 ? current : all',
     after: 'all',
     tests,
@@ -44,7 +44,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replay passes over the dead letters of a cursor with the same name',
     promise,
-    file: 'packages/core/src/consumer/replay-dead-letters.ts',
+    file: 'packages/core/src/level/consumer/replay-dead-letters.ts',
     before: 'before.set(consumer, sequence)',
     after: '',
     tests,
@@ -53,7 +53,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a deleted cursor takes its replayed dead letters with it',
     promise,
-    file: 'packages/core/src/cursor/letter-notes.ts',
+    file: 'packages/core/src/level/cursor/letter-notes.ts',
     before: 'withoutNotes(notes[index]!, letters)',
     after: 'withoutNotes(notes[index]!, letters.slice(1))',
     tests,
@@ -62,7 +62,7 @@ export const mutants: Mutant[] = [
   {
     name: 'deleting dead-letter-replay forgets the discarded dead letters',
     promise,
-    file: 'packages/core/src/cursor/letter-notes.ts',
+    file: 'packages/core/src/level/cursor/letter-notes.ts',
     before: '{ ...notes, updatedAt: 0n,',
     after: '{ ...notes, acknowledged: [], updatedAt: 0n,',
     tests,
@@ -71,7 +71,7 @@ export const mutants: Mutant[] = [
   {
     name: 'moving dead-letter-replay forgets the discarded dead letters',
     promise,
-    file: 'packages/core/src/cursor/cursor.ts',
+    file: 'packages/core/src/level/cursor/cursor.ts',
     before: 'return { id, sequence, acknowledged }',
     after: 'return { id, sequence, acknowledged: acknowledged.slice(1) }',
     tests,
@@ -80,7 +80,7 @@ export const mutants: Mutant[] = [
   {
     name: 'other topics start anew without a warning',
     promise,
-    file: 'packages/core/src/consumer/inheritance.ts',
+    file: 'packages/core/src/level/consumer/inheritance.ts',
     before: 'if (others.length > 0) heir.warn',
     after: 'if (others.length > 1) heir.warn',
     tests,
@@ -89,7 +89,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an heir starts behind the backlog',
     promise,
-    file: 'packages/core/src/consumer/inheritance.ts',
+    file: 'packages/core/src/level/consumer/inheritance.ts',
     before: '(one < other ? one : other)',
     after: '(one > other ? one : other)',
     tests,
@@ -98,7 +98,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an heir repeats the events that were acknowledged ahead',
     promise,
-    file: 'packages/core/src/consumer/inheritance.ts',
+    file: 'packages/core/src/level/consumer/inheritance.ts',
     before: 'if (attempts === undefined) ranges.push',
     after: 'if (attempts === null) ranges.push',
     tests,
@@ -107,7 +107,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an heir does not wait for the earlier workers',
     promise,
-    file: 'packages/core/src/consumer/consumer-groups.ts',
+    file: 'packages/core/src/level/consumer/consumer-groups.ts',
     before: '?.hasCursor === true ||',
     after: '?.hasCursor === false ||',
     tests,
@@ -116,7 +116,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a late heir deletes the cursor whose backlog it has skipped',
     promise,
-    file: 'packages/core/src/consumer/inheritance.ts',
+    file: 'packages/core/src/level/consumer/inheritance.ts',
     before: '!isPassed(other) &&',
     after: '',
     tests,
@@ -125,7 +125,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a rollback starts anew',
     promise,
-    file: 'packages/core/src/consumer/inheritance.ts',
+    file: 'packages/core/src/level/consumer/inheritance.ts',
     before: 'if (asks || returns)',
     after: 'if (asks)',
     tests,
@@ -134,7 +134,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the cursors of a topic leave out lists and prefixes',
     promise,
-    file: 'packages/core/src/cursor/cursor-list.ts',
+    file: 'packages/core/src/level/cursor/cursor-list.ts',
     before: 'among?.length !== 0',
     after: 'among?.length === 0',
     tests,

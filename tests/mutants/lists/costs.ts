@@ -3,8 +3,8 @@ import type { Mutant } from '../mutant.js'
 
 const versions = ['packages/store/src/leveldb/old-versions.int.test.ts']
 const others = ['packages/store/src/event-index/other-topics.int.test.ts']
-const cost = ['packages/core/src/read/search-cost.test.ts']
-const delayed = ['packages/core/src/cursor/many-delayed.test.ts']
+const cost = ['packages/core/src/level/read/search-cost.test.ts']
+const delayed = ['packages/core/src/level/cursor/many-delayed.test.ts']
 
 export const mutants: Mutant[] = [
   {
@@ -46,7 +46,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a query by tag passes all events of other topics',
     promise: 'Costs follow the work',
-    file: 'packages/core/src/read/direct-scan.ts',
+    file: 'packages/core/src/level/read/direct-scan.ts',
     before: 'passed * passedHitBytes',
     after: 'passed * 0',
     tests: others,
@@ -54,7 +54,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a query in a long topic passes all postings of other topics',
     promise: 'Costs follow the work',
-    file: 'packages/core/src/read/direct-scan.ts',
+    file: 'packages/core/src/level/read/direct-scan.ts',
     before: 'postings * passedPostingBytes',
     after: 'postings * 0',
     tests: others,
@@ -63,7 +63,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a query by type passes all blocks of other topics',
     promise: 'Costs follow the work',
-    file: 'packages/core/src/read/match-scan.ts',
+    file: 'packages/core/src/level/read/match-scan.ts',
     before: '(ids.length - found.length) * passedHitBytes',
     after: '0 * passedHitBytes',
     tests: others,
@@ -71,7 +71,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a search gives way to a scan of any size',
     promise: 'Costs follow the work',
-    file: 'packages/core/src/read/search-cost.ts',
+    file: 'packages/core/src/level/read/search-cost.ts',
     before: 'scanBytes <= wastedBytes ?',
     after: 'scanBytes > 0 ?',
     tests: cost,
@@ -79,7 +79,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a scan in place of a search stops at damage that does not match',
     promise: 'Damage is reported',
-    file: 'packages/core/src/read/scans.ts',
+    file: 'packages/core/src/level/read/scans.ts',
     before: 'return this.#aroundDamage(merged, selector.matches, id, needs, plain)',
     after: 'return merged',
     tests: cost,
@@ -87,7 +87,7 @@ export const mutants: Mutant[] = [
   {
     name: 'each commit stores all delayed events',
     promise: 'Costs follow the work',
-    file: 'packages/core/src/store/cursor-entries.ts',
+    file: 'packages/core/src/level/store/cursor-entries.ts',
     before: 'hasRoom ? stored : undefined',
     after: 'hasRoom && rows < 0 ? stored : undefined',
     tests: delayed,
@@ -96,7 +96,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the deltas of a cursor are never replaced',
     promise: 'Costs follow the work',
-    file: 'packages/core/src/store/cursor-entries.ts',
+    file: 'packages/core/src/level/store/cursor-entries.ts',
     before: 'stored.bytes < rows * deltaBytesPerRowMax',
     after: 'rows > 0',
     tests: delayed,
@@ -105,7 +105,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the passing of time changes each delayed event',
     promise: 'Costs follow the work',
-    file: 'packages/core/src/format/row-changes.ts',
+    file: 'packages/core/src/level/format/row-changes.ts',
     before: 'const passedMs = passedBetween(kind, before, after)',
     after: 'const passedMs = 0',
     tests: delayed,
@@ -114,7 +114,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a delta of another time passes for the right one',
     promise: 'Damage is reported',
-    file: 'packages/core/src/store/cursor-entries.ts',
+    file: 'packages/core/src/level/store/cursor-entries.ts',
     before: 'values.length === count && hashOf(values) === hash',
     after: 'values.length === count',
     tests: delayed,
@@ -123,7 +123,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an export has only the head of a cursor',
     promise: 'A copy equals the log at some moment',
-    file: 'packages/core/src/upkeep/transfer/exported-cursor.ts',
+    file: 'packages/core/src/level/upkeep/transfer/exported-cursor.ts',
     before: 'head instanceof Error || head.deltas === undefined',
     after: 'head instanceof Error || head.deltas !== undefined',
     tests: delayed,

@@ -5,43 +5,43 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a trim ignores the hold of a cursor over several topics',
     promise: 'Events do not change',
-    file: 'packages/core/src/upkeep/trim-holds.ts',
+    file: 'packages/core/src/level/upkeep/trim-holds.ts',
     before: '[cursors.topicPrefix(topic), cursors.topicPrefix(allTopics)]',
     after: '[cursors.topicPrefix(topic)]',
     tests: [
-      'packages/core/src/upkeep/trim-holds.test.ts',
+      'packages/core/src/level/upkeep/trim-holds.test.ts',
       'packages/core/conformance/memory-level.int.test.ts',
     ],
   },
   {
     name: "a producer's check ignores its appends in the same commit",
     promise: 'Retries are safe',
-    file: 'packages/core/src/append/producer-draft.ts',
+    file: 'packages/core/src/level/append/producer-draft.ts',
     before: 'before ?? this.#taken.at(-1)?.producerSequence ?? ',
     after: 'before ?? ',
     tests: [
-      'packages/core/src/append/producer-draft.test.ts',
+      'packages/core/src/level/append/producer-draft.test.ts',
       'packages/core/conformance/memory-level.int.test.ts',
     ],
   },
   {
     name: 'the condition of a due event misses one that comes due with it',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/schedule/due-step.ts',
+    file: 'packages/core/src/level/schedule/due-step.ts',
     before: '      this.parts.push(part)\n      this.#fresh?.add(part)',
     after: '      this.parts.push(part)',
     tests: [
-      'packages/core/src/schedule/due-timer.test.ts',
+      'packages/core/src/level/schedule/due-timer.test.ts',
       'packages/core/conformance/memory-level.int.test.ts',
     ],
   },
   {
     name: 'a slow clock gives a due event an id before its time',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/schedule/due-step.ts',
+    file: 'packages/core/src/level/schedule/due-step.ts',
     before: 'time: at > now ? at : now,',
     after: 'time: at > now ? now : now,',
-    tests: ['packages/core/src/schedule/due-timer.test.ts'],
+    tests: ['packages/core/src/level/schedule/due-timer.test.ts'],
   },
   {
     name: 'a token stays valid after its issuer has withdrawn the key',
@@ -86,9 +86,9 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an expected id ignores an earlier append of the same commit',
     promise: 'One order',
-    file: 'packages/core/src/append/expectation.ts',
+    file: 'packages/core/src/level/append/expectation.ts',
     before: 'draft.plannedSequence === draft.lastSequence && draft.lastId',
     after: 'draft.lastId',
-    tests: ['packages/core/src/append/condition-order.test.ts'],
+    tests: ['packages/core/src/level/append/condition-order.test.ts'],
   },
 ]

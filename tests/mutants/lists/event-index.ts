@@ -23,7 +23,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a partial read skips its checksum',
     promise: 'Damage is reported',
-    file: 'packages/core/src/read/hit-blocks.ts',
+    file: 'packages/core/src/level/read/hit-blocks.ts',
     before: 'Block.decode(topic, bytes)',
     after: 'new Block(topic, bytes)',
     tests: ['packages/store/src/loads-by-tag.int.test.ts'],
@@ -50,7 +50,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a topic that the index knows counts as new',
     promise: 'Damage is reported',
-    file: 'packages/core/src/state/topic-state.ts',
+    file: 'packages/core/src/level/state/topic-state.ts',
     before: 'if (state.lastId >= lastId) return state',
     after: 'if (state.lastId >= 0n) return state',
     tests: ['packages/store/src/event-index/event-index.int.test.ts'],
@@ -86,7 +86,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a reader takes events that the log does not know yet',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/read/direct-scan.ts',
+    file: 'packages/core/src/level/read/direct-scan.ts',
     before: 'hits.filter(({ id }) => id <= lastId)',
     after: 'hits.filter(({ id }) => id > 0n)',
     tests: ['packages/store/src/event-index/event-index.int.test.ts'],
@@ -95,7 +95,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a load loses the beginning of a merged block',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/read/direct-scan.ts',
+    file: 'packages/core/src/level/read/direct-scan.ts',
     before: 'match === undefined ? this.#firstUnread() : from',
     after: 'match === undefined && reverse ? this.#firstUnread() : from',
     tests: ['packages/store/src/loads-by-topic.int.test.ts'],
@@ -104,7 +104,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a condition trusts the index beyond what it has found',
     promise: 'Decisions miss no event',
-    file: 'packages/core/src/store/event-index.ts',
+    file: 'packages/core/src/level/store/event-index.ts',
     before: 'found?.hits.length === 0 && found.next === undefined',
     after: 'found?.next === undefined',
     tests: ['packages/store/src/loads-by-tag.int.test.ts'],
@@ -113,7 +113,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a read of the log passes over a lost commit',
     promise: 'Damage is reported',
-    file: 'packages/core/src/read/listing-check.ts',
+    file: 'packages/core/src/level/read/listing-check.ts',
     before: '!isBehind(id) && !listed.has(id)',
     after: 'isBehind(id) && id < 0n',
     tests: ['packages/store/src/event-index/event-index.int.test.ts'],

@@ -5,7 +5,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a discarded dead letter goes back',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/consumer/replay-dead-letters.ts',
+    file: 'packages/core/src/level/consumer/replay-dead-letters.ts',
     before: "action === 'retry' ? letters : []",
     after: 'letters',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -14,7 +14,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction keeps the errors of delayed events',
     promise: 'Erasure is finished',
-    file: 'packages/core/src/consumer/consumer-groups.ts',
+    file: 'packages/core/src/level/consumer/consumer-groups.ts',
     before: 'this.errors.clear()',
     after: '',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -23,7 +23,7 @@ export const mutants: Mutant[] = [
   {
     name: 'each error is permanent',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/consumer/permanent-error.ts',
+    file: 'packages/core/src/contract/consumer/permanent-error.ts',
     before: 'mark in Object(error)',
     after: 'error !== undefined',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -32,16 +32,16 @@ export const mutants: Mutant[] = [
   {
     name: 'an interrupted attempt counts as new',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/consumer/interrupted-events.ts',
+    file: 'packages/core/src/level/consumer/interrupted-events.ts',
     before: 'lease.attempt === 1',
     after: 'lease.attempt === 0',
-    tests: ['packages/core/src/consumer/wanted-events.test.ts'],
+    tests: ['packages/core/src/level/consumer/wanted-events.test.ts'],
     title: 'a narrower query keeps',
   },
   {
     name: 'a script with a query stores what it has passed over',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/consumer/cursor-preview.ts',
+    file: 'packages/core/src/level/consumer/cursor-preview.ts',
     before: 'seesAll && known',
     after: 'known',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -50,9 +50,9 @@ export const mutants: Mutant[] = [
   {
     name: 'a blocked log takes its workers for silent',
     promise: 'Consumers keep order where they are told',
-    file: 'packages/core/src/consumer/silence-timer.ts',
+    file: 'packages/core/src/contract/consumer/silence-timer.ts',
     before: 'Math.ceil(timeoutMs / silenceSteps)',
     after: 'Math.ceil(timeoutMs / Math.sign(silenceSteps))',
-    tests: ['packages/core/src/consumer/handover.test.ts'],
+    tests: ['packages/core/src/level/consumer/handover.test.ts'],
   },
 ]

@@ -2,13 +2,13 @@
 import type { Mutant } from '../mutant.js'
 
 const promise = 'Decisions miss no event'
-const tests = ['packages/core/src/decide/fold.test.ts']
+const tests = ['packages/core/src/contract/decide/fold.test.ts']
 
 export const mutants: Mutant[] = [
   {
     name: 'a state outlives a redaction',
     promise,
-    file: 'packages/core/src/read/removals.ts',
+    file: 'packages/core/src/level/read/removals.ts',
     before: 'if (isErasure) version.redactions = undefined',
     after: '',
     tests,
@@ -16,7 +16,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a state outlives a trim',
     promise,
-    file: 'packages/core/src/read/removals.ts',
+    file: 'packages/core/src/level/read/removals.ts',
     before: 'version.name = undefined',
     after: '',
     tests,
@@ -24,7 +24,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a state outlives its history',
     promise,
-    file: 'packages/core/src/decide/version.ts',
+    file: 'packages/core/src/contract/decide/version.ts',
     before: 'includes: before?.point',
     after: "includes: before && '0-0-0'",
     tests,
@@ -32,7 +32,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a caller gets the kept state itself',
     promise,
-    file: 'packages/core/src/decide/kept-states.ts',
+    file: 'packages/core/src/contract/decide/kept-states.ts',
     before: 'copyState(kept.state as State).state',
     after: 'kept.state as State',
     tests,
@@ -40,7 +40,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an erasure leaves a kept state in memory',
     promise,
-    file: 'packages/core/src/decide/kept-states.ts',
+    file: 'packages/core/src/contract/decide/kept-states.ts',
     before: 'if (isErasure) this.delete(key)',
     after: 'if (isErasure) this.#expire(kept)',
     tests,
@@ -48,7 +48,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a client confirms a redacted state by its ends',
     promise,
-    file: 'packages/core/src/decide/basis.ts',
+    file: 'packages/core/src/contract/decide/basis.ts',
     before: ' || hasRedactions(before)',
     after: '',
     tests,
@@ -56,7 +56,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a client confirms a state without its head',
     promise,
-    file: 'packages/core/src/decide/basis.ts',
+    file: 'packages/core/src/contract/decide/basis.ts',
     before: "consistency === 'local' && ",
     after: '',
     tests,
@@ -64,7 +64,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a client keeps a state that it has erased meanwhile',
     promise,
-    file: 'packages/core/src/decide/kept-states.ts',
+    file: 'packages/core/src/contract/decide/kept-states.ts',
     before: 'this.lastErasure.next = ',
     after: '',
     tests,
@@ -72,7 +72,7 @@ export const mutants: Mutant[] = [
   {
     name: 'two wrappers share their states',
     promise,
-    file: 'packages/core/src/decide/kept-states.ts',
+    file: 'packages/core/src/contract/decide/kept-states.ts',
     before: 'this.#views.set(log, ++this.#lastNumber)',
     after: 'this.#views.set(log, 0)',
     tests,
@@ -80,7 +80,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a follower adds a redacted event to a kept state',
     promise,
-    file: 'packages/core/src/decide/basis.ts',
+    file: 'packages/core/src/contract/decide/basis.ts',
     before: 'if (lastId > place.throughId) place.throughId = lastId',
     after: '',
     tests,
@@ -88,7 +88,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a read that a redaction has overtaken is kept',
     promise,
-    file: 'packages/core/src/decide/basis.ts',
+    file: 'packages/core/src/contract/decide/basis.ts',
     before: "change === 'any' ? undefined : now",
     after: 'now',
     tests,
@@ -96,7 +96,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a decision gives its key to its other topics',
     promise,
-    file: 'packages/core/src/append/part-keys.ts',
+    file: 'packages/core/src/contract/append/part-keys.ts',
     before: 'fingerprint === decisionFingerprint && part !== parts[0]',
     after: 'false',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -105,7 +105,7 @@ export const mutants: Mutant[] = [
   {
     name: 'decide reports an unknown outcome as a refusal',
     promise,
-    file: 'packages/core/src/decide/decided-append.ts',
+    file: 'packages/core/src/contract/decide/decided-append.ts',
     before: 'throw unknown ?? error',
     after: 'throw error',
     tests,

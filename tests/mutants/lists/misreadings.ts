@@ -10,7 +10,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an abbreviation of a time zone passes without a warning',
     promise,
-    file: 'packages/core/src/append/schedule-check.ts',
+    file: 'packages/core/src/contract/append/schedule-check.ts',
     before: 'warnOfMisleadingZone(timeZone)',
     after: '',
     tests: conformance,
@@ -19,7 +19,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a sequence behind before: counts as an id',
     promise,
-    file: 'packages/core/src/arguments/position-text.ts',
+    file: 'packages/core/src/contract/arguments/position-text.ts',
     before: String.raw`(0|\d{17,})`,
     after: String.raw`\d+`,
     tests: positions,
@@ -53,7 +53,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a recurrence keeps the time of a wrong clock that made it due',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/schedule/wrong-clock.ts',
+    file: 'packages/core/src/contract/schedule/wrong-clock.ts',
     before: '[scheduledMs, lastIdMs]',
     after: '[scheduledMs]',
     tests: conformance,
@@ -62,7 +62,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a wrong clock of the past undoes a run of an occurrence',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/schedule/wrong-clock.ts',
+    file: 'packages/core/src/contract/schedule/wrong-clock.ts',
     before: ' && atMs > traceMs - aheadMsMax',
     after: '',
     tests: conformance,
@@ -71,7 +71,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a kept state hides that a trim took events of the snapshot',
     promise: 'Decisions miss no event',
-    file: 'packages/core/src/decide/basis.ts',
+    file: 'packages/core/src/contract/decide/basis.ts',
     before: "this.snapshotDropped = 'eventsGone'",
     after: '',
     tests: conformance,
@@ -80,7 +80,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a trim of a second topic counts as a redaction',
     promise: 'Decisions miss no event',
-    file: 'packages/core/src/decide/basis.ts',
+    file: 'packages/core/src/contract/decide/basis.ts',
     before: "return (await this.#headIdNow('linearizable', head.headCount)) !== head.headId",
     after: 'return false',
     tests: conformance,

@@ -13,19 +13,19 @@ export const mutants: Mutant[] = [
   {
     name: 'a decision counts a dead letter that has come back',
     promise: 'Decisions miss no event',
-    file: 'packages/core/src/decide/tally.ts',
+    file: 'packages/core/src/contract/decide/tally.ts',
     before: 'originsOf(event).some',
     after: 'originsOf(event).slice(0, 1).some',
-    tests: ['packages/core/src/decide/decide.test.ts'],
+    tests: ['packages/core/src/contract/decide/decide.test.ts'],
     title: 'a fact counts once',
   },
   {
     name: 'each due condition has the whole limit of its commit',
     promise: 'Memory is bounded',
-    file: 'packages/core/src/schedule/due-step.ts',
+    file: 'packages/core/src/level/schedule/due-step.ts',
     before: 'this.#spent.terms +=',
     after: 'this.#spent.terms =',
-    tests: ['packages/core/src/schedule/due-timer.test.ts'],
+    tests: ['packages/core/src/level/schedule/due-timer.test.ts'],
     title: 'share their limit',
   },
 ]

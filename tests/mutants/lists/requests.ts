@@ -5,7 +5,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a key in the same commit is missed',
     promise: 'Retries are safe',
-    file: 'packages/core/src/append/commit.ts',
+    file: 'packages/core/src/level/append/commit.ts',
     before: 'this.#keys?.get(key.tag) ?? ',
     after: '',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -14,7 +14,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an appendAll with a trimmed part is stored again',
     promise: 'Retries are safe',
-    file: 'packages/core/src/append/commit.ts',
+    file: 'packages/core/src/level/append/commit.ts',
     before: 'uses.some(',
     after: 'uses.every(',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -23,15 +23,15 @@ export const mutants: Mutant[] = [
   {
     name: 'a key in a commit under way is missed',
     promise: 'Retries are safe',
-    file: 'packages/core/src/append/used-keys.ts',
+    file: 'packages/core/src/level/append/used-keys.ts',
     before: '!this.#context.isUnderWay(key.tag) && ',
     after: '',
-    tests: ['packages/core/src/append/used-keys.test.ts'],
+    tests: ['packages/core/src/level/append/used-keys.test.ts'],
   },
   {
     name: 'a key takes other content for a repetition',
     promise: 'Retries are safe',
-    file: 'packages/core/src/append/fingerprint.ts',
+    file: 'packages/core/src/contract/append/fingerprint.ts',
     before: 'contentHash(payload, hash)',
     after: 'contentHash(payload.subarray(1), hash)',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -40,7 +40,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction drops the key',
     promise: 'Retries are safe',
-    file: 'packages/core/src/format/redaction-mark.ts',
+    file: 'packages/core/src/contract/format/redaction-mark.ts',
     before: 'lastingKeyTags(attributes)',
     after: 'lastingKeyTags(undefined)',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -49,7 +49,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction keeps the digest of a key',
     promise: 'Erasure is finished',
-    file: 'packages/core/src/format/key-tags.ts',
+    file: 'packages/core/src/contract/format/key-tags.ts',
     before: ' && tag[0] !== keyTagMarks.digest',
     after: '',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -58,10 +58,10 @@ export const mutants: Mutant[] = [
   {
     name: 'rebuilt labels lack the keys',
     promise: 'Retries are safe',
-    file: 'packages/core/src/labels/rebuilt-labels.ts',
+    file: 'packages/core/src/level/labels/rebuilt-labels.ts',
     before: '?.storedTags',
     after: '?.tags',
-    tests: ['packages/core/src/append/used-keys.test.ts'],
+    tests: ['packages/core/src/level/append/used-keys.test.ts'],
   },
   {
     name: 'a client gathers appends with keys',
@@ -84,7 +84,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a page backwards repeats an event',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/arguments/position.ts',
+    file: 'packages/core/src/contract/arguments/position.ts',
     before: 'from.before - 1n',
     after: 'from.before',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],

@@ -10,16 +10,16 @@ export const mutants: Mutant[] = [
   {
     name: 'a handover of a bucket waits for no handler',
     promise: 'Consumers keep order where they are told',
-    file: 'packages/core/src/consumer/running-handlers.ts',
+    file: 'packages/core/src/contract/consumer/running-handlers.ts',
     before: 'handlersEnded(handlers).then(cancel).then(resolve)',
     after: 'Promise.race([handlersEnded(handlers), 0]).then(cancel).then(resolve)',
-    tests: ['packages/core/src/consumer/handover.test.ts'],
+    tests: ['packages/core/src/level/consumer/handover.test.ts'],
     title: 'a replaced log waits',
   },
   {
     name: 'a replaced server keeps its live readers',
     promise: 'Streams continue',
-    file: 'packages/core/src/log-parts.ts',
+    file: 'packages/core/src/level/log-parts.ts',
     before: "reason.code === 'GOETHE_UNAVAILABLE'",
     after: "reason.code === 'GOETHE_FENCED'",
     tests: ['packages/server/src/served-bucket.int.test.ts'],
@@ -50,10 +50,10 @@ export const mutants: Mutant[] = [
   {
     name: 'a worker gets events before the cursor counts it',
     promise: 'Consumers keep order where they are told',
-    file: 'packages/core/src/consumer/returning-workers.ts',
+    file: 'packages/core/src/level/consumer/returning-workers.ts',
     before: 'this.#missing + this.#raising > 0',
     after: 'this.#missing + this.#raising > 1',
-    tests: ['packages/core/src/consumer/returning-workers.test.ts'],
+    tests: ['packages/core/src/level/consumer/returning-workers.test.ts'],
   },
   {
     name: 'a failed owner waits for no handler',

@@ -6,7 +6,7 @@ import { afterAll, beforeEach, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 
 vi.resetModules()
-vi.doMock('../../../core/src/tuning.js', async (original) => ({
+vi.doMock('../../../core/src/level/tuning.js', async (original) => ({
   ...(await original<object>()),
   mergedBlocks: 40,
   mergedBlocksMax: 40,
@@ -17,7 +17,7 @@ const { repairLog } = await import('../index.js')
 const { contentOf, copyRunning, databaseAt, filesIn, spoil } =
   await import('../../tests-support/repair-sample.js')
 afterAll(() => {
-  vi.doUnmock('../../../core/src/tuning.js')
+  vi.doUnmock('../../../core/src/level/tuning.js')
   vi.resetModules()
 })
 

@@ -1,0 +1,32 @@
+import { backoffMs } from '../support/backoff.js'
+
+/** Settings for the delay of retries. */
+export interface RetryDelays {
+  /**
+   * Longest delay before the second retry; the first one comes at once. 0: all retries come at
+   * once.
+   */
+  retryDelayMs: number
+  /** Longest delay before any retry. */
+  retryDelayMsMax: number
+}
+
+/**
+ * The delay after an attempt: none after the first one, then up to `retryDelayMs`, then twice as
+ * much each time. The jitter depends on the sequence, so that events that failed together are
+ * spread evenly.
+ */
+export function retryDelayMs(
+  sequence: number,
+  attempt: number,
+  { retryDelayMs: firstMs, retryDelayMsMax: maxMs }: RetryDelays,
+): number {
+  if (attempt <= 1 || firstMs === 0) return 0
+  const jitter = (((sequence + attempt) % 2 ** 20) * goldenRatio) % 1
+  return backoffMs(attempt - 2, () => jitter, maxMs, firstMs)
+}
+
+/**
+ * Multiples of the golden ratio modulo 1 are spread evenly between 0 and 1, however many there are.
+ */
+const goldenRatio = 0.618033988749895

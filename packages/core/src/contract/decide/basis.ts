@@ -1,0 +1,335 @@
+/**
+ * Folds the state of a decision, and builds the condition that no newer event matches.
+ *
+ * A removal may overtake a read, or take events of a state that was folded earlier. So a state counts only if the
+ * log's version of removals is the same before and after its reads. If the version differs or the log has none, the
+ * head of the events decides (see `Place`).
+ */
+import type { AppendOptions } from '../api/append-api.js'
+import type { DecidedWrite, FoldLog, FoldOptions, FoldResult } from '../api/decision-api.js'
+import type { LogEvent } from '../api/log-event.js'
+import type { Consistency, EventReader, ReadTopics } from '../api/read-api.js'
+import { checkAwaited } from '../arguments/awaited-log.js'
+import { checkQuery } from '../arguments/event-query.js'
+import { pointOfText } from '../arguments/history-point.js'
+import { type CheckedTopics, checkReadTopics, readsTopic } from '../arguments/position.js'
+import { GoetheError } from '../errors.js'
+import { overtakenReadsMax } from '../tuning.js'
+import type { Reader, RemovalFeed } from '../read/reader.js'
+import { eachEvent } from './each-event.js'
+import { KeptStates, isErasedAfter } from './kept-states.js'
+import { type OwnOptions, ownOptions } from './own-options.js'
+import { type Place, placeOf, positionOf } from './place.js'
+import { copyState } from './state-copy.js'
+import { type Start, Tally } from './tally.js'
+import { keyOfQuery } from './turn-keys.js'
+import { type Version, changeBetween, hasRedactions, versionOf } from './version.js'
+
+export class Basis<State> {
+  readonly options: OwnOptions<State>
+  readonly topics: ReadTopics
+  /** See `keyOfQuery`. */
+  readonly key: string
+  /** True if the state has everything that was acknowledged before the call began. */
+  isCurrent = false
+  snapshotDropped: FoldResult<State>['snapshotDropped']
+  readonly #log: FoldLog
+  readonly #topic: string
+  readonly #definition: Pick<FoldOptions<State>, 'initial' | 'evolve'>
+  readonly #readsMax: number
+  readonly #selector: CheckedTopics
+  readonly #firstReader: EventReader
+  /** An embedded log tells of removals without a call. */
+  readonly #feed: RemovalFeed | undefined
+  /** The feed's mark before the first read, or before the last version. */
+  #mark = 0
+  #tally!: Tally<State>
+  #snapshotHead: Pick<Place, 'headCount' | 'headId'> | undefined
+
+  /** Throws ArgumentError for wrong topics, a wrong query or a wrong signal. Reads nothing yet. */
+  constructor(log: FoldLog, topic: string, options: FoldOptions<State>, readsMax: number) {
+    checkAwaited(log)
+    const { match, signal, in: topics = topic } = options
+    this.#firstReader = log.read(topics, { match, signal })
+    this.options = ownOptions(options)
+    this.topics = this.options.in ?? topic
+    this.#log = log
+    this.#topic = topic
+    this.#definition = options
+    this.#readsMax = readsMax
+    this.#feed = feedOf(this.#firstReader)
+    this.#selector = this.topics === topic ? { type: 'topic', topic } : checkReadTopics(this.topics)
+    this.key = keyOfQuery(this.topics, options.match)
+  }
+
+  /** Throws the error of `evolve`. */
+  get state(): State {
+    return this.#tally.state
+  }
+
+  /** The last event that was read. */
+  get last(): LogEvent | undefined {
+    return this.#tally.last
+  }
+
+  get position(): string {
+    return positionOf(this.#tally.place, this.#query)
+  }
+
+  /** Makes a state without a version, from the nearest member. That is the fastest way for few events. */
+  async load(): Promise<void> {
+    const reader = this.#firstReader
+    const remote = this.#feed ? undefined : KeptStates.of(this.#log, undefined, this.options.clock)
+    this.#mark = this.#feed?.mark() ?? 0
+    const isShort =
+      !remote?.isLong(this.key) && (await eachEvent(reader, this.#begin(), remote !== undefined))
+    // Without a version, `confirm` would have to read a long history twice.
+    if (remote !== undefined && !isShort) {
+      await this.#foldAll()
+      remote.noteCount(this.key, this.#tally.place.count)
+    } else if (!this.#isWhole(reader, isShort) && !(await this.#hasHead(reader)))
+      await this.#foldAll(2)
+  }
+
+  /** Makes a state with a version. It begins with the kept state or the snapshot, if the log still has their events. */
+  async resume(consistency: Consistency): Promise<void> {
+    const { cache, snapshot, clock } = this.options
+    const place = snapshot && placeOf(snapshot.position, this.#query)
+    const states = cache === undefined ? undefined : KeptStates.of(this.#log, this.#feed, clock)
+    const key = states?.keyOf(this.#log, this.#definition, `${cache}\u0000${this.#query}`) ?? ''
+    const erasure = states?.lastErasure
+    this.#snapshotHead = place && { headCount: place.headCount, headId: place.headId }
+    const kept = states?.get<State>(key)
+    const start = kept ?? (place && { state: copyState(snapshot.state).state, place })
+    if (start !== undefined) this.#begin(start)
+    if (start?.place.version === undefined || !(await this.#advance(consistency))) {
+      states?.delete(key)
+      await this.#foldAll()
+    } else if (kept !== undefined && (await this.#lacksSnapshotHead())) {
+      // An earlier call has folded the kept state after the removal.
+      this.snapshotDropped = 'eventsGone'
+    }
+    // A decision then meets the events that come during its callback, whether a state was kept or not.
+    if (this.#tally.place.version !== undefined) this.isCurrent = false
+    // An erasure may have come after the last version.
+    const isLate =
+      this.#feed?.hasSince(this.#mark, this.#selector) ?? isErasedAfter(erasure, this.#selector)
+    states?.set(
+      key,
+      this.#selector,
+      this.#tally,
+      this.#tally.place.version !== undefined && !isLate,
+    )
+  }
+
+  /** Adds the events after the last one, as far as the nearest member has them. Resolves to false if none came. */
+  async catchUp(): Promise<boolean> {
+    const { count, version } = this.#tally.place
+    const isRight = await (version === undefined ? this.#extend('local') : this.#advance('local'))
+    if (!isRight) await this.#foldAll()
+    return !isRight || this.#tally.place.count > count
+  }
+
+  /** Compares the state with what the leader has, and corrects it. Resolves to false if it was right. */
+  async confirm(): Promise<boolean> {
+    const { place, redactedCount } = this.#tally
+    const { count, lastId, version } = place
+    const asked = version || this.#feed ? undefined : await this.#version()
+    const isRight = version
+      ? await this.#advance('linearizable')
+      : await (asked ? this.#confirmByEnds(asked) : this.#confirmByFeed())
+    if (!isRight) await this.#foldAll(1, asked)
+    const now = this.#tally
+    if (asked) {
+      // The head of several topics may have nearly all events.
+      const readTwice = hasRedactions(asked) ? now.place.count : now.place.headCount
+      KeptStates.of(this.#log, undefined, this.options.clock).noteCount(this.key, readTwice)
+    }
+    if (isRight) return place.count > count
+    const isSame = now.place.count === count && now.place.lastId === lastId
+    return version !== undefined || !isSame || now.redactedCount !== redactedCount
+  }
+
+  /** Options with which the log refuses a write if the state is out of date. */
+  appendOptions({ schedule, unschedule }: DecidedWrite): AppendOptions {
+    const { match, signal } = this.options
+    const { count, lastId, ownId } = this.#tally.place
+    const after = count === 0 ? undefined : lastId
+    if (match === undefined && this.topics === this.#topic && after !== undefined) {
+      return { expect: after, schedule, unschedule, signal }
+    }
+    // `unless` sees only events that exist. It would let a deleted topic begin again with its old state.
+    const expect = ownId === 0n ? undefined : 'exists'
+    return { expect, unless: { match, in: this.options.in, after }, schedule, unschedule, signal }
+  }
+
+  /** Folds all events from a linearizable read, and begins again until it has lost none. */
+  async #foldAll(firstRead = 1, asked?: Version): Promise<void> {
+    for (let reads = firstRead; reads <= this.#readsMax; reads++, asked = undefined) {
+      this.#begin().place.version = asked ?? (await this.#version())
+      if (!(await this.#advance('linearizable', reads))) continue
+      if (this.#snapshotHead !== undefined)
+        this.snapshotDropped = (await this.#lacksSnapshotHead()) ? 'eventsGone' : 'unconfirmed'
+      return
+    }
+    throw new GoetheError(
+      'GOETHE_CONFLICT',
+      `Events were removed during each read of a state for topic '${this.#topic}' ` +
+        `(attemptsMax is ${this.#readsMax}); nothing was appended. Retry after the removals`,
+      { details: { topic: this.#topic } },
+    )
+  }
+
+  /**
+   * Adds the newer events. Resolves to false if the state may have an event that is gone. `fullReads` counts the
+   * attempts of `foldAll`, and is 0 for an earlier state.
+   */
+  async #advance(consistency: Consistency, fullReads = 0): Promise<boolean> {
+    const tally = this.#tally
+    const { place } = tally
+    for (let reads = 1; ; reads++, consistency = 'linearizable') {
+      const before = place.version
+      await eachEvent(this.#readOn(consistency), tally)
+      if (consistency === 'linearizable') this.#noteCurrent()
+      const now = before && (await this.#version(before))
+      const change = changeBetween(before, now)
+      // A redaction during the call leaves a state that serves this call, but no later one.
+      place.version = change === 'any' ? undefined : now
+      if (change === 'none') return true
+      if (change === 'history' || (change === 'any' && fullReads === 0)) return false
+      const headId = await this.#headIdNow('linearizable')
+      if (headId !== place.headId) {
+        place.version = undefined
+        // A topic with steady trims loses its first event before each check. The sequences prove that none was skipped.
+        return (
+          fullReads > 1 &&
+          reads === 1 &&
+          tally.isConsecutive &&
+          headId > place.headId &&
+          headId <= place.lastId
+        )
+      }
+      // The read may lack both a trimmed event and the new one that replaces it, so another one follows.
+      if (reads < (now === undefined ? 2 : overtakenReadsMax)) continue
+      if (change === 'trim') place.version = { point: now!.point, removals: before!.removals }
+      return true
+    }
+  }
+
+  /**
+   * A linearizable read has all events up to the version before it. A member that has a later event also has the
+   * removals of that version, so the next read may be local.
+   */
+  #noteCurrent(): void {
+    const { place } = this.#tally
+    const lastId = pointOfText(place.version?.point ?? '')?.lastId ?? 0n
+    if (lastId > place.throughId) place.throughId = lastId
+    this.isCurrent = true
+  }
+
+  /** As `advance`, for the state of `load` on an embedded log. */
+  async #confirmByFeed(): Promise<boolean> {
+    const feed = this.#feed
+    if (feed === undefined || this.isCurrent) return false
+    await eachEvent(this.#readOn('linearizable'), this.#tally)
+    if (!feed.isSettled) await feed.settle()
+    this.isCurrent = true
+    return !feed.hasSince(this.#mark, this.#selector)
+  }
+
+  /**
+   * As `advance`, for the state of `load` on a client. Only a redaction changes events between the head and the last
+   * one. Nothing tells whether the member that was read had that redaction.
+   */
+  async #confirmByEnds(before: Version): Promise<boolean> {
+    const { count, headCount } = this.#tally.place
+    if (count <= headCount + 1 || hasRedactions(before)) return false
+    if (!(await this.#extend('linearizable'))) return false
+    // The head does not show a trim of a topic of which the state has no event.
+    return (this.isCurrent =
+      this.#selector.type === 'topic' ||
+      changeBetween(before, await this.#version(before)) === 'none')
+  }
+
+  /** As `advance`, for a state without a version. The read must begin with known events. */
+  async #extend(consistency: Consistency): Promise<boolean> {
+    const tally = this.#tally
+    const { lastId, ownId } = tally.place
+    // Later events of other topics must not hide that the decision's own topic was deleted.
+    const missing = new Set([ownId, lastId].filter((id) => id > 0n))
+    const reader = this.#read(consistency, ownId || lastId || undefined)
+    const isShort = await eachEvent(reader, {
+      add(event) {
+        if (missing.size === 0) tally.add(event)
+        else missing.delete(event.id)
+      },
+    })
+    if (missing.size > 0) return false
+    return (consistency === 'local' && this.#isWhole(reader, isShort)) || this.#hasHead(reader)
+  }
+
+  /** True if no removal has torn a read, as far as that is known without a call. */
+  #isWhole(reader: EventReader, isShort: boolean): boolean {
+    const feed = this.#feed
+    // The append or `confirm` notices a deletion of the own topic. For a query, the log looks for a gap itself.
+    if (isShort && this.topics === this.#topic && (feedOf(reader) || reader.mayBeTorn === false))
+      return this.#tally.isConsecutive || checkQuery(this.options.match) !== undefined
+    return feed?.isSettled === true && !feed.hasSince(this.#mark, this.#selector)
+  }
+
+  async #hasHead(reader: EventReader): Promise<boolean> {
+    // A client may ask another member next, which has not seen the removal.
+    const consistency = feedOf(reader) === undefined ? 'linearizable' : 'local'
+    return (await this.#headIdNow(consistency)) === this.#tally.place.headId
+  }
+
+  /** True if the state lacks first events that the snapshot has. */
+  async #lacksSnapshotHead(): Promise<boolean> {
+    const head = this.#snapshotHead
+    if (head === undefined) return false
+    const { headCount, headId } = this.#tally.place
+    if (headCount === head.headCount) return headId !== head.headId
+    return (await this.#headIdNow('linearizable', head.headCount)) !== head.headId
+  }
+
+  /** The id with which a head ends if it is read again; 0n if the log has too few events. */
+  async #headIdNow(consistency: Consistency, limit = this.#tally.place.headCount): Promise<bigint> {
+    const { match, signal } = this.options
+    let [count, headId] = [0, 0n]
+    if (limit === 0) return headId
+    await eachEvent(this.#log.read(this.topics, { match, limit, consistency, signal }), {
+      add({ id }) {
+        if (++count === limit) headId = id
+      },
+    })
+    return headId
+  }
+
+  #version(before?: Version): Promise<Version | undefined> {
+    this.#mark = this.#feed?.mark() ?? 0
+    return versionOf(this.#log, this.topics, before, this.options.signal)
+  }
+
+  #begin(start?: Start<State>): Tally<State> {
+    return (this.#tally = new Tally(this.#topic, this.#selector, this.#definition, start))
+  }
+
+  #readOn(consistency: Consistency): EventReader {
+    const { throughId } = this.#tally.place
+    return this.#read(consistency, throughId === 0n ? undefined : throughId + 1n)
+  }
+
+  #read(consistency: Consistency, from: bigint | undefined): EventReader {
+    const { match, signal } = this.options
+    return this.#log.read(this.topics, { match, from, consistency, signal })
+  }
+
+  /** A place also depends on the own topic, if that is among those of the query. */
+  get #query(): string {
+    return `${readsTopic(this.#selector, this.#topic) ? this.#topic : ''}\u0000${this.key}`
+  }
+}
+
+function feedOf(reader: EventReader): RemovalFeed | undefined {
+  return (reader as Partial<Reader>).removals
+}

@@ -1,0 +1,196 @@
+/** The states that a process keeps for one log. Only copies go in and out. */
+import type { FoldOptions } from '../api/decision-api.js'
+import type { TopicSelector } from '../api/read-api.js'
+import {
+  type CheckedTopics,
+  checkSelector,
+  readsTopic,
+  topicsArgument,
+} from '../arguments/position.js'
+import { type Clock, systemClock } from '../clock.js'
+import { keptSweepMs } from '../limits.js'
+import { keptBytesMax, keptStatesMax, rereadEventsMax } from '../tuning.js'
+import type { RemovalFeed } from '../read/reader.js'
+import { statesOfLog } from './own-erasure.js'
+import { copyState } from './state-copy.js'
+import type { Start } from './tally.js'
+import { keyOfQuery } from './turn-keys.js'
+import { redactionsOf } from './version.js'
+
+interface Kept extends Start<unknown> {
+  readonly topics: CheckedTopics
+  readonly bytes: number
+  /** The sweeps after which it goes. Infinity while an embedded log vouches for it. */
+  sweepsLeft: number
+}
+
+/** A client's own erasures form a chain. Only the folds in flight hold its earlier links. */
+interface Erasure {
+  readonly topics: CheckedTopics
+  next?: Erasure
+}
+
+export class KeptStates {
+  lastErasure: Erasure = { topics: checkSelector('*') }
+  /** In the order of their last use. */
+  readonly #states = new Map<string, Kept>()
+  readonly #views = new WeakMap<object, number>()
+  readonly #sources = new Map<string, number>()
+  readonly #longQueries = new Set<string>()
+  /** What the last version of some topics said of their redactions. */
+  readonly #redactions = new Map<string, string>()
+  readonly #isEmbedded: boolean
+  readonly #clock: Clock
+  #lastNumber = 0
+  #bytes = 0
+  #stopTimer: (() => void) | undefined
+
+  private constructor(isEmbedded: boolean, clock: Clock) {
+    this.#isEmbedded = isEmbedded
+    this.#clock = clock
+  }
+
+  static of(log: object, feed: RemovalFeed | undefined, clock?: Clock): KeptStates {
+    const known = ((feed ?? log) as { [statesOfLog]?: KeptStates })[statesOfLog]
+    if (known !== undefined) return known
+    const states = new KeptStates(feed !== undefined, clock ?? systemClock())
+    Reflect.defineProperty(feed ?? log, statesOfLog, { value: states })
+    if (feed !== undefined) feed.listener = states
+    return states
+  }
+
+  get size(): number {
+    return this.#states.size
+  }
+
+  /**
+   * Each wrapper of a log and each definition has its own states, because it may see events in its own way. Programs
+   * make their functions anew for each call, so only the source text can tell definitions apart.
+   */
+  keyOf<State>(log: object, { initial, evolve }: FoldOptions<State>, name: string): string {
+    if (!this.#views.has(log)) this.#views.set(log, ++this.#lastNumber)
+    return `${this.#views.get(log)} ${this.#numberOf(String(initial))} ${this.#numberOf(String(evolve))} ${name}`
+  }
+
+  get<State>(key: string): Start<State> | undefined {
+    const kept = this.#states.get(key)
+    return kept && { state: copyState(kept.state as State).state, place: { ...kept.place } }
+  }
+
+  /** Throws ArgumentError for a state that cannot be copied, also if it does not keep it. */
+  set(key: string, topics: CheckedTopics, start: Start<unknown>, isRight: boolean): void {
+    this.delete(key)
+    const { version } = start.place
+    if (!this.#isEmbedded && version) this.#noteRedactions(topics, redactionsOf(version))
+    const { state, bytes: stateBytes } = copyState(start.state)
+    const bytes = stateBytes + 2 * (key.length + (start.place.headTopics?.join().length ?? 0))
+    if (!isRight || bytes > keptBytesMax) return
+    const kept = { state, place: { ...start.place }, topics, bytes, sweepsLeft: Infinity }
+    this.#states.set(key, kept)
+    this.#bytes += bytes
+    if (!this.#isEmbedded) this.#expire(kept)
+    while (this.#bytes > keptBytesMax || this.#states.size > keptStatesMax)
+      this.delete(this.#states.keys().next().value!)
+  }
+
+  delete(key: string): void {
+    this.#bytes -= this.#states.get(key)?.bytes ?? 0
+    this.#states.delete(key)
+  }
+
+  /** Whether a query without a kept state needed a second read, and still has too many events for that. */
+  isLong(query: string): boolean {
+    return this.#longQueries.size > 0 && this.#longQueries.has(query)
+  }
+
+  noteCount(query: string, count: number): void {
+    if (this.#longQueries.size >= keptStatesMax) this.#longQueries.clear()
+    if (count > rereadEventsMax) this.#longQueries.add(query)
+    else this.#longQueries.delete(query)
+  }
+
+  noteRemoval(topic: string, isErasure: boolean): void {
+    this.#states.forEach((kept, key) => {
+      if (!readsTopic(kept.topics, topic)) return
+      if (isErasure) this.delete(key)
+      // Its next use tells whether the trim took one of its events.
+      else this.#expire(kept)
+    })
+  }
+
+  /** See `erasing`. */
+  noteErasure(selector: TopicSelector): void {
+    let topics: CheckedTopics
+    try {
+      topics = checkSelector(selector)
+    } catch {
+      // The call has erased nothing, and has its own error.
+      return
+    }
+    this.lastErasure = this.lastErasure.next = { topics }
+    for (const [key, kept] of this.#states) if (overlap(topics, kept.topics)) this.delete(key)
+    if (this.#states.size === 0) this.clear()
+  }
+
+  clear(): void {
+    this.#states.clear()
+    this.#bytes = 0
+    this.#stopTimer?.()
+    this.#stopTimer = undefined
+  }
+
+  /** One state that meets the redaction of another process takes all states that include its topics with it. */
+  #noteRedactions(topics: CheckedTopics, redactions: string): void {
+    const name = nameOf(topics)
+    const before = this.#redactions.get(name)
+    if (before === redactions) return
+    if (this.#redactions.size >= keptStatesMax) this.#redactions.clear()
+    this.#redactions.set(name, redactions)
+    if (before === undefined) return
+    for (const [key, kept] of this.#states) if (includes(kept.topics, topics)) this.delete(key)
+  }
+
+  #numberOf(source: string): number {
+    let number = this.#sources.get(source)
+    if (number !== undefined) return number
+    if (this.#sources.size >= keptStatesMax) this.#sources.clear()
+    this.#sources.set(source, (number = ++this.#lastNumber))
+    return number
+  }
+
+  #expire(kept: Kept): void {
+    kept.sweepsLeft = Math.min(kept.sweepsLeft, 2)
+    this.#stopTimer ??= this.#clock.setTimer(() => this.#sweep(), keptSweepMs, 'background')
+  }
+
+  #sweep(): void {
+    this.#stopTimer = undefined
+    for (const [key, kept] of this.#states) {
+      if (--kept.sweepsLeft === 0) this.delete(key)
+      else if (kept.sweepsLeft !== Infinity) this.#expire(kept)
+    }
+  }
+}
+
+export function isErasedAfter(erasure: Erasure | undefined, topics: CheckedTopics): boolean {
+  for (let later = erasure?.next; later !== undefined; later = later.next)
+    if (overlap(later.topics, topics)) return true
+  return false
+}
+
+function overlap(one: CheckedTopics, other: CheckedTopics): boolean {
+  if (one.type === 'topic') return readsTopic(other, one.topic)
+  if (one.type === 'list') return one.topics.some((topic) => readsTopic(other, topic))
+  if (other.type !== 'prefix') return overlap(other, one)
+  return one.prefix.startsWith(other.prefix) || other.prefix.startsWith(one.prefix)
+}
+
+function includes(all: CheckedTopics, part: CheckedTopics): boolean {
+  if (part.type === 'topic') return readsTopic(all, part.topic)
+  if (part.type === 'list') return part.topics.every((topic) => readsTopic(all, topic))
+  return all.type === 'prefix' && part.prefix.startsWith(all.prefix)
+}
+
+function nameOf(topics: CheckedTopics): string {
+  return topics.type === 'topic' ? topics.topic : keyOfQuery(topicsArgument(topics))
+}

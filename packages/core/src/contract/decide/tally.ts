@@ -1,0 +1,95 @@
+/** Folds events into a state, and notes which events these were. */
+import type { FoldOptions } from '../api/decision-api.js'
+import type { LogEvent } from '../api/log-event.js'
+import { type CheckedTopics, readsTopic } from '../arguments/position.js'
+import { ArgumentError } from '../errors.js'
+import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
+import { headTopicsMax } from '../tuning.js'
+import { type Place, firstPlace } from './place.js'
+
+/** A state and its place. The tally that gets them changes both. */
+export interface Start<State> {
+  readonly state: State
+  readonly place: Place
+}
+
+export class Tally<State> {
+  readonly place: Place
+  /** The last event that was added. */
+  last: LogEvent | undefined
+  redactedCount = 0
+  /** True while the added events are of one topic, without a gap. */
+  isConsecutive = true
+  readonly #topic: string
+  readonly #selector: CheckedTopics
+  readonly #options: FoldOptions<State>
+  #state: State
+  #failure: { error: unknown } | undefined
+  #headTopics: Set<string> | undefined
+
+  constructor(
+    topic: string,
+    selector: CheckedTopics,
+    options: FoldOptions<State>,
+    start?: Start<State>,
+  ) {
+    this.#topic = topic
+    this.#selector = selector
+    this.#options = options
+    this.place = start?.place ?? firstPlace()
+    this.#state = start === undefined ? checkState('initial', options.initial()) : start.state
+  }
+
+  /** Throws the error of `evolve`. That waits until here, because a torn read may have caused it. */
+  get state(): State {
+    if (this.#failure !== undefined) throw this.#failure.error
+    return this.#state
+  }
+
+  add(event: LogEvent): void {
+    const { place, last } = this
+    const { id, topic } = event
+    place.count++
+    if (topic !== last?.topic && this.#mayBeFirstOf(topic)) {
+      place.headCount = place.count
+      place.headId = id
+    }
+    if (last !== undefined && (topic !== last.topic || event.sequence !== last.sequence + 1))
+      this.isConsecutive = false
+    place.lastId = place.throughId = id
+    if (topic === this.#topic) place.ownId = id
+    if (event.redacted !== undefined) this.redactedCount++
+    this.last = event
+    if (this.#failure !== undefined || this.#isCopy(event)) return
+    try {
+      this.#state = checkState('evolve', this.#options.evolve(this.#state, event))
+    } catch (error) {
+      this.#failure = { error }
+    }
+  }
+
+  #mayBeFirstOf(topic: string): boolean {
+    const { place } = this
+    if (this.#selector.type === 'topic') return place.headCount === 0
+    const known = (this.#headTopics ??= new Set(place.headTopics))
+    if (known.has(topic)) return false
+    if (known.size < headTopicsMax) place.headTopics = [...known.add(topic)]
+    return true
+  }
+
+  /** A dead letter repeats a fact of these topics, also if it came back to the only one. */
+  #isCopy(event: LogEvent): boolean {
+    if (isCopyWithin(this.#selector, event)) return true
+    if (event.attributes?.metadataJson === undefined) return false
+    return originsOf(event).some(({ topic }) => readsTopic(this.#selector, topic))
+  }
+}
+
+function checkState<State>(name: string, state: State): State {
+  if (!(state instanceof Promise)) return state
+  // Unhandled, its rejection would end the program.
+  state.catch(() => undefined)
+  throw new ArgumentError(
+    `'${name}' must return the state, not a promise; only the callback may be async`,
+  )
+}

@@ -1,0 +1,56 @@
+/** Asks a log whether events have gone from some topics. Each engine gives its own answers. */
+import { type AbortSignalLike, unlessAborted } from '../api/abort-signal.js'
+import type { FoldLog } from '../api/decision-api.js'
+import type { ReadTopics } from '../api/read-api.js'
+import { ArgumentError, abortedError, isGoetheError } from '../errors.js'
+
+export interface Version {
+  readonly point: string
+  readonly removals: string
+  /** Whether the log has gone through the point of the version before. */
+  readonly includes?: boolean | undefined
+}
+
+/** Linearizable. Resolves to undefined if the log cannot tell, as one of an earlier release. */
+export async function versionOf(
+  log: FoldLog,
+  topics: ReadTopics,
+  before: Version | undefined,
+  signal: AbortSignalLike | undefined,
+): Promise<Version | undefined> {
+  if (signal?.aborted) throw abortedError(signal)
+  try {
+    const asked = log.history?.({ of: topics, includes: before?.point })
+    const result = await (asked && signal ? unlessAborted(asked, signal) : asked)
+    return result?.removals === undefined ? undefined : (result as Version)
+  } catch (error) {
+    if (error instanceof ArgumentError || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT'))
+      return undefined
+    throw error
+  }
+}
+
+/**
+ * What may have happened between two versions:
+ *
+ * - `trim`: topics have lost their first events, or all. Another member or opening also gives this answer.
+ * - `any`: also redactions.
+ * - `history`: the log is another one.
+ */
+export function changeBetween(
+  before: Version | undefined,
+  now: Version | undefined,
+): 'none' | 'trim' | 'any' | 'history' {
+  if (before === undefined || now === undefined) return 'any'
+  if (now.includes === false) return 'history'
+  if (now.removals === before.removals) return 'none'
+  return now.includes === true && redactionsOf(now) === redactionsOf(before) ? 'trim' : 'any'
+}
+
+export function hasRedactions({ removals }: Version): boolean {
+  return !removals.startsWith('0-')
+}
+
+export function redactionsOf({ removals }: Version): string {
+  return removals.split('.')[0]!
+}

@@ -1,0 +1,40 @@
+/** Which events a redaction and the deletion of a topic change, and what is left of them. `now` is in nanoseconds. */
+import type { LogEvent } from '../api/log-event.js'
+import type { TopicSelector } from '../api/read-api.js'
+import type { CheckedRedaction } from '../arguments/erasure-options.js'
+import { matchesEvent } from '../arguments/event-match.js'
+import { selects } from '../arguments/position.js'
+import { dateOf } from '../clock.js'
+import { originsOf } from '../format/dead-letter-origin.js'
+import { isOwnTopic } from '../format/own-records.js'
+import { type Redactor, redactedEvent, redactionMark } from '../format/redaction-mark.js'
+
+/** Redacts the matching events of these topics up to an id, and their dead letters. */
+export function redactorOfMatches(
+  topics: TopicSelector,
+  { query, reason, keepTags }: CheckedRedaction,
+  throughId: bigint,
+  now: bigint,
+): Redactor {
+  const mark = redactionMark(dateOf(now), reason)
+  const isKept = (tag: string): boolean =>
+    keepTags.some((name) => tag === name || tag.startsWith(`${name}:`))
+  return (event) =>
+    matchesEvent(query, event) && !isOwnTopic(event.topic) && stemsFrom(event, topics, throughId)
+      ? redactedEvent(event, mark, event.tags.filter(isKept))
+      : undefined
+}
+
+/** Redacts the dead letters of a deleted topic's events up to an id. */
+export function redactorOfLetters(topic: string, throughId: bigint, now: bigint): Redactor {
+  const mark = redactionMark(dateOf(now), 'The topic of the event was deleted')
+  return (event) =>
+    stemsFrom(event, topic, throughId) ? redactedEvent(event, mark, []) : undefined
+}
+
+/** Whether an event is one of these topics up to an id, or a dead letter of such an event. */
+function stemsFrom(event: LogEvent, topics: TopicSelector, throughId: bigint): boolean {
+  return [event, ...originsOf(event)].some(
+    ({ topic, id }) => selects(topics, topic) && BigInt(id) <= throughId,
+  )
+}

@@ -1,0 +1,140 @@
+/**
+ * The time by which retention measures the age of events. It follows the wall clock, unless that
+ * jumps ahead of the monotonic clock: with a wrong clock, retention would remove events that are
+ * seconds old. After such a jump, retention time runs at the speed of the monotonic clock, until
+ * the wall clock is set back, an operator confirms it, or a day has passed. When a log opens, it
+ * compares the clock with the time of its last event in the same way.
+ */
+import { ArrivalTimes } from '../format/arrival-times.js'
+import { type Clock, elapsedMsOf } from '../clock.js'
+import { clockDoubtedMs, clockStepMsMax } from '../limits.js'
+import type { StoredRetentionTime } from '../format/retention-time-record.js'
+
+const nanosecondsPerMs = 1_000_000n
+const stepNsMax = BigInt(clockStepMsMax) * nanosecondsPerMs
+const doubtedNs = BigInt(clockDoubtedMs) * nanosecondsPerMs
+
+interface RetentionTimeOptions {
+  /** Gives the monotonic time. */
+  readonly clock: Clock
+  /** The wall clock, in UNIX nanoseconds. */
+  readonly retentionNow: () => bigint
+  readonly trustClock: boolean
+}
+
+export class RetentionTime {
+  readonly #wallNow: () => bigint
+  readonly #elapsedMs: () => number
+  readonly #trustsClock: boolean
+  readonly #arrivals: ArrivalTimes
+  #aheadNs = 0n
+  #since: bigint
+  /** Both clocks at the same moment; from there on, both should advance equally. */
+  #anchor: { wall: bigint; elapsedMs: number }
+  #changed = false
+
+  /** `stored` is the state from the last time the log was open. */
+  constructor(
+    { clock, retentionNow, trustClock }: RetentionTimeOptions,
+    stored: StoredRetentionTime | undefined,
+  ) {
+    this.#wallNow = retentionNow
+    this.#elapsedMs = elapsedMsOf(clock)
+    // Without a monotonic clock, there is nothing to compare the wall clock with.
+    this.#trustsClock = trustClock || clock.elapsedMs === undefined
+    this.#arrivals = new ArrivalTimes(stored?.arrivals)
+    this.#aheadNs = stored?.aheadNs ?? 0n
+    this.#since = stored?.since ?? 0n
+    this.#anchor = { wall: retentionNow(), elapsedMs: this.#elapsedMs() }
+  }
+
+  /** Compares the clock with the last event when the log opens. */
+  begin(lastId: bigint): void {
+    if (this.#trustsClock) return this.confirm()
+    const { wall } = this.#anchor
+    const wasDoubted = this.#aheadNs > 0n
+    if (wasDoubted && wall >= this.#since) return
+    // Ids followed the clock while the log did not trust it, so they do not tell the time.
+    const before = this.#since - this.#aheadNs
+    const known = wasDoubted || lastId < before ? before : lastId
+    this.#setAhead(0n)
+    if (known > 0n) this.#step(wall - known, wall)
+  }
+
+  /** UNIX nanoseconds. */
+  now(): bigint {
+    const wall = this.#wallNow()
+    const elapsedMs = this.#elapsedMs()
+    const sinceAnchorMs = elapsedMs - this.#anchor.elapsedMs
+    const step = wall - this.#anchor.wall - BigInt(Math.round(sinceAnchorMs * 1e6))
+    const isStep = step > stepNsMax || step < -stepNsMax
+    if (isStep || sinceAnchorMs > clockStepMsMax) this.#anchor = { wall, elapsedMs }
+    if (isStep) this.#step(step, wall)
+    if (this.#aheadNs > 0n && wall - this.#since >= doubtedNs) this.#believe(wall)
+    return wall - this.#aheadNs
+  }
+
+  /** How many milliseconds the wall clock is ahead of the retention time. */
+  get aheadMs(): number {
+    return Number(this.#aheadNs / nanosecondsPerMs)
+  }
+
+  /** Confirms that the wall clock is right: time passed while the monotonic clock stood still. */
+  confirm(): void {
+    // The clock may have jumped ahead since the last check.
+    this.now()
+    if (this.#aheadNs > 0n) this.#believe(this.#wallNow())
+  }
+
+  /** Records that the last event of the log has arrived by now. Call it periodically. */
+  arrived(lastId: bigint): void {
+    const now = this.now()
+    if (lastId - now <= stepNsMax) return
+    // A small step back must not put an arrival before the jump, where `#believe` would not correct it.
+    const earliest = this.#aheadNs > 0n ? this.#since - this.#aheadNs : now
+    if (this.#arrivals.note(lastId, now > earliest ? now : earliest)) this.#changed = true
+  }
+
+  /** Returns the highest id whose event is at least this old. */
+  idOfAge(ageMs: number): bigint {
+    const time = this.now() - BigInt(ageMs) * nanosecondsPerMs
+    const arrived = this.#arrivals.lastBy(time)
+    return arrived > time ? arrived : time
+  }
+
+  /** Returns the state to store, if it has changed since the last call. */
+  takeChange(): StoredRetentionTime | undefined {
+    if (!this.#changed) return undefined
+    this.#changed = false
+    return { aheadNs: this.#aheadNs, since: this.#since, arrivals: this.#arrivals.all }
+  }
+
+  /** Handles a jump of the wall clock, by this much ahead or back. */
+  #step(stepNs: bigint, wall: bigint): void {
+    if (this.#trustsClock) return
+    if (this.#aheadNs === 0n) {
+      // The clock was set back: events that have arrived did so before the new time.
+      if (stepNs < 0n) this.#arrivals.correct((time) => (time < wall ? time : wall))
+      if (stepNs <= stepNsMax) return
+      this.#since = wall
+    } else this.#since += stepNs
+    const ahead = this.#aheadNs + stepNs
+    if (ahead < 0n) this.#arrivals.correct((time) => (time < wall ? time : wall))
+    this.#setAhead(ahead > stepNsMax ? ahead : 0n)
+  }
+
+  #believe(wall: bigint): void {
+    const ahead = this.#aheadNs
+    const begin = this.#since - ahead
+    // After the jump, arrivals were noted earlier than they were.
+    this.#arrivals.correct((time) => (time >= begin ? time + ahead : time))
+    this.#since = wall
+    this.#setAhead(0n)
+  }
+
+  #setAhead(aheadNs: bigint): void {
+    if (aheadNs === this.#aheadNs) return
+    this.#aheadNs = aheadNs
+    this.#changed = true
+  }
+}

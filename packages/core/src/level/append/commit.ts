@@ -1,0 +1,441 @@
+/**
+ * Plans one commit: which of the queued appends are accepted, which ids and sequences their events
+ * get, and which entries one atomic batch writes. This code is pure: it reads nothing, changes
+ * nothing outside, and gets the time as an argument.
+ *
+ * It groups consecutive appends without a time of their own by topic, in the order in which the
+ * topics first appear, so that each topic gets one block with consecutive ids. Within a topic,
+ * appends keep the order of the calls. An append with its own time is not grouped with others.
+ *
+ * A condition must be true at the place where its events get their ids. So grouping moves no event
+ * in front of an append whose condition may forbid it, and the parts of a conditional `appendAll`
+ * stay together, in their order.
+ */
+import type { Expectation, Receipt } from '../../contract/api/append-api.js'
+import { mapped } from '../../contract/support/mapped.js'
+import { AppendReceipt } from '../../contract/append/append-receipt.js'
+import type { AppendPart, AppendRequest, PartKey } from '../../contract/append/append-part.js'
+import {
+  blockHeaderBytes,
+  crc32OfBlock,
+  encodeBlock,
+  payloadBytesInBlock,
+} from '../../contract/format/block.js'
+import { type BlockName, encodeCommit } from '../format/commit-record.js'
+import { encodeAttributes } from '../../contract/format/encode-attributes.js'
+import { GoetheError, assert } from '../../contract/errors.js'
+import { conflict, meets } from './expectation.js'
+import { type BlockLabels, commitKey, encodeCommitLabels } from '../labels/label-records.js'
+import { intervalStart } from '../format/time-index-entry.js'
+import { isSameContent } from '../../contract/append/part-keys.js'
+import { conflictWith, keyConflict, partlyRepeated } from '../../contract/append/refusals.js'
+import { FreshEvents } from './fresh-events.js'
+import { letterNotes } from '../store/erasure-records.js'
+import type { Keyspaces } from '../store/keyspace.js'
+import { blockBytesMax, blocksPerEntryMax, labelledBlockBytesMax } from '../tuning.js'
+import { OpenConditions } from './open-conditions.js'
+import { ProducerDraft } from './producer-draft.js'
+import type { BlockMemory } from '../state/block-memory.js'
+import { producerName } from '../state/producer-states.js'
+import type { ProducerResults } from '../format/producers.js'
+import type { StoreOperation } from '../store/store.js'
+import { type OpenBlock, type Placed, TopicDraft, type TopicHead } from './topic-draft.js'
+import { encodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
+import type { TopicState } from '../state/topic-state.js'
+import type { KeyUse } from './used-keys.js'
+
+export type Outcome = Receipt[] | GoetheError
+
+/** The store gets the CRC-32 of blocks of this size and larger ones; others are read again as quickly. */
+const largeBytes = 8192
+
+/** No block has so many events. */
+const enoughIds = BigInt(blockBytesMax)
+
+interface CommitContext {
+  keyspaces: Keyspaces
+  memory?: BlockMemory
+  /** What to write with events that have attributes. */
+  forAttributes(): StoreOperation[]
+  durability: Receipt['durability']
+  intervalNs: bigint
+  /** The wall clock, UNIX nanoseconds. */
+  now: bigint
+  /** The last id of the log. */
+  lastId: bigint
+  /** The state of every topic that a part names. */
+  stateOf(topic: string): TopicState
+  /** The reason to refuse a part because of a stored event. */
+  conflictWith(part: AppendPart): GoetheError | undefined
+  /** The stored append with an idempotency key. */
+  useOf(key: PartKey): KeyUse | undefined
+  /** The end of a topic after the commits in flight that append to it, if there are any. */
+  headUnderWay(topic: string): TopicHead | undefined
+  /** The results of every producer that a part names, including those of commits in flight. */
+  producerResults(topic: string, producerId: string): ProducerResults
+}
+
+export interface CommitPlan {
+  /** Empty if no append was accepted. */
+  operations: StoreOperation[]
+  /** One for each request, in their order. */
+  outcomes: Outcome[]
+  lastId: bigint
+  events: number
+  bytes: number
+  /** The blocks to write. */
+  blocks: readonly Pick<OpenBlock, 'firstId' | 'attributes'>[]
+  /** The topics that get events. */
+  topics: readonly TopicDraft[]
+  /** The new idempotency keys, by their tags. */
+  keys: ReadonlyMap<string, KeyUse> | undefined
+  /** The new records of producers, by name. */
+  producers: readonly (readonly [name: string, record: Uint8Array])[]
+}
+
+export function planCommit(requests: readonly AppendRequest[], context: CommitContext): CommitPlan {
+  return new Planner(context).plan(requests)
+}
+
+/** A part that repeats another one. If that is in this commit, it has no ids yet. */
+interface RepeatOf {
+  part: AppendPart
+  repeatOf: Placed
+}
+
+class Planner {
+  readonly #context: CommitContext
+  /** Most commits have one topic and no producer, and need no maps. */
+  #firstDraft: TopicDraft | undefined
+  #otherDrafts: Map<string, TopicDraft> | undefined
+  readonly #blocks: OpenBlock[] = []
+  #producers: Map<string, ProducerDraft> | undefined
+  #keys: Map<string, KeyUse> | undefined
+  readonly #producerRecords: [name: string, record: Uint8Array][] = []
+  readonly #topics: TopicDraft[] = []
+  /** Undefined if the commit has only one request, or none with the condition `unless`. */
+  #fresh: FreshEvents | undefined
+  /** The conditions of the run; undefined like `#fresh`. */
+  #conditions: OpenConditions | undefined
+  /** The topics whose accepted parts have no ids yet. */
+  #run: TopicDraft[] = []
+  #lastId: bigint
+  #events = 0
+  #bytes = 0
+  /** True if any event of the commit has attributes. */
+  #described = false
+  /** True if a part has no events. The commit still writes the record of its producer. */
+  #hasEmptyPart = false
+  /** The notes of imported dead letters. */
+  #notes: StoreOperation[] | undefined
+
+  constructor(context: CommitContext) {
+    this.#context = context
+    this.#lastId = context.lastId
+  }
+
+  plan(requests: readonly AppendRequest[]): CommitPlan {
+    if (requests.length > 1 && requests.some(({ parts }) => parts.some(hasUnless))) {
+      this.#fresh = new FreshEvents()
+      this.#conditions = new OpenConditions()
+    }
+    const accepted = mapped(requests, (request) => this.#accept(request))
+    this.#placeRun()
+    return {
+      operations: this.#blocks.length === 0 && !this.#hasEmptyPart ? [] : this.#operations(),
+      outcomes: mapped(accepted, (outcome) => this.#outcome(outcome)),
+      lastId: this.#lastId,
+      events: this.#events,
+      bytes: this.#bytes,
+      blocks: this.#blocks,
+      topics: this.#topics,
+      keys: this.#keys,
+      producers: this.#producerRecords,
+    }
+  }
+
+  #accept(request: AppendRequest): (Placed | RepeatOf)[] | Refusal {
+    const { parts } = request
+    const repeated = parts[0]?.idempotency ? this.#repeatedKey(parts) : this.#repeated(parts)
+    if (repeated !== undefined) return repeated
+    for (const part of parts) {
+      if (part.expect === undefined) continue
+      const draft = this.#draft(part.topic)
+      if (!meets(part.expect, draft)) return { expect: part.expect, draft }
+    }
+    const conflict = this.#conflict(parts)
+    if (conflict !== undefined) return { error: conflict }
+    for (const part of parts) this.#fresh?.add(part)
+    const staysTogether = parts.length > 1 && parts.some(isConditional)
+    return mapped(parts, (part) => this.#take(part, staysTogether))
+  }
+
+  /** Finds the event that prevents one of the parts, among the stored and the accepted ones. */
+  #conflict(parts: readonly AppendPart[]): GoetheError | undefined {
+    for (const part of parts) {
+      if (part.unless === undefined) continue
+      const stored = this.#context.conflictWith(part)
+      if (stored !== undefined) return stored
+      const accepted = this.#fresh?.find(part.unless)
+      if (accepted !== undefined) return conflictWith(part.topic, accepted)
+    }
+    return undefined
+  }
+
+  /**
+   * If a producer repeats itself, returns its first results; if its sequence is wrong, the error.
+   */
+  #repeated(parts: readonly AppendPart[]): (Placed | RepeatOf)[] | Refusal | undefined {
+    if (!parts.some(isProduced)) return undefined
+    const repeats: (Placed | RepeatOf)[] = []
+    const taken = new Map<ProducerDraft, number>()
+    for (const part of parts) {
+      if (part.producer === undefined) continue
+      const { id, sequence } = part.producer
+      const producer = this.#producer(part.topic, id)
+      const checked = producer.check(sequence, taken.get(producer))
+      if (checked === 'new') taken.set(producer, sequence)
+      if (checked instanceof GoetheError) return { error: checked }
+      if (checked === 'new') continue
+      repeats.push(
+        'part' in checked ? { part, repeatOf: checked } : { part, ...checked, repeated: true },
+      )
+    }
+    if (repeats.length === 0) return undefined
+    return repeats.length === parts.length ? repeats : { error: partlyRepeated() }
+  }
+
+  /** The result of a call whose idempotency key was used, or that only looks the key up. */
+  #repeatedKey(parts: readonly AppendPart[]): (Placed | RepeatOf)[] | Refusal | undefined {
+    const uses = parts.map(
+      ({ key }) => key && (this.#keys?.get(key.tag) ?? this.#context.useOf(key)),
+    )
+    // One topic is enough, because trims may have removed the other parts.
+    const repeated = uses.some((use) => use !== undefined)
+    if (parts.some(({ payloads }) => payloads.length > 0)) {
+      if (!repeated) return undefined
+      const other = parts.find(({ key }, at) => uses[at] && !isSameContent(uses[at].content, key!))
+      if (other) return { error: keyConflict(other.topic, parts[0]!.idempotency!.idempotencyKey) }
+    }
+    return parts.map((part, at) =>
+      uses[at]
+        ? { part, repeatOf: uses[at].placed }
+        : { part, firstId: 0n, firstSequence: 0, count: 0, repeated },
+    )
+  }
+
+  #take(part: AppendPart, keepsPlace: boolean): Placed {
+    if (part.keepRecords) {
+      this.#notes ??= []
+      for (const note of letterNotes(this.#context, part.topic, part.attributes ?? []))
+        this.#notes.push(note)
+    }
+    const draft = this.#draft(part.topic)
+    const count = part.payloads.length
+    const firstSequence = draft.plannedSequence + 1
+    const placed: Placed = { part, firstId: 0n, firstSequence, count, repeated: false }
+    draft.plannedSequence += count
+    if (count === 0) {
+      this.#hasEmptyPart = true
+      // The record of a producer expires by this id.
+      placed.firstId = this.#context.now > this.#lastId ? this.#context.now : this.#lastId
+    } else if (part.time === undefined && !keepsPlace) {
+      if (this.#conditions?.mayForbid(part)) this.#placeRun()
+      this.#conditions?.add(part)
+      if (draft.run.length === 0) this.#run.push(draft)
+      draft.run.push(placed)
+    } else {
+      this.#placeRun()
+      this.#place(draft, placed, part.time ?? this.#context.now)
+    }
+    if (part.producer !== undefined) {
+      this.#producer(part.topic, part.producer.id).take(part.producer.sequence, placed)
+    }
+    if (part.key !== undefined)
+      (this.#keys ??= new Map()).set(part.key.tag, { content: part.key, placed })
+    return placed
+  }
+
+  #placeRun(): void {
+    for (const draft of this.#run) {
+      for (const placed of draft.run) this.#place(draft, placed, this.#context.now)
+      draft.run = []
+    }
+    this.#run = []
+    this.#conditions?.clear()
+  }
+
+  /** Assigns ids to a part: from `time`, or after the last id of the log if that is higher. */
+  #place(draft: TopicDraft, placed: Placed, time: bigint): void {
+    const next = this.#lastId + 1n
+    const firstId = time > next ? time : next
+    const { payloads, attributes } = placed.part
+    placed.firstId = firstId
+    assert(placed.firstSequence === draft.lastSequence + 1, 'sequences of a topic are dense')
+    let block = draft.block
+    if (block !== undefined && (firstId !== next || draft.lastId !== this.#lastId)) {
+      block = undefined
+    }
+    for (let index = 0; index < payloads.length; index++) {
+      const payload = payloads[index]!
+      const own = attributes?.[index]
+      const size = payloadBytesInBlock(payload.length)
+      const ownSize = own === undefined ? 0 : own.size
+      if (block === undefined || block.room === 0 || isFull(block, size + ownSize)) {
+        block = this.#open(draft, firstId + BigInt(index), placed.firstSequence + index)
+      }
+      if (own !== undefined) {
+        block.attributes ??= new Array<undefined>(block.payloads.length).fill(undefined)
+        block.attributesBytes += ownSize
+        this.#described = true
+      }
+      block.attributes?.push(own)
+      block.payloads.push(payload)
+      block.sizeBytes += size
+      block.room--
+      draft.bytes += payload.length
+      this.#bytes += payload.length
+    }
+    draft.block = block
+    draft.lastSequence += payloads.length
+    draft.lastId = payloads.length === 1 ? firstId : firstId + BigInt(payloads.length - 1)
+    this.#lastId = draft.lastId
+    this.#events += payloads.length
+  }
+
+  #open(draft: TopicDraft, firstId: bigint, firstSequence: number): OpenBlock {
+    const { intervalNs } = this.#context
+    const start = intervalStart(firstId, intervalNs)
+    const idsLeft = start + intervalNs - firstId
+    const block: OpenBlock = {
+      draft,
+      firstId,
+      firstSequence,
+      payloads: [],
+      attributes: undefined,
+      sizeBytes: blockHeaderBytes,
+      attributesBytes: 0,
+      intervalStart: start,
+      room: idsLeft > enoughIds ? blockBytesMax : Number(idsLeft),
+    }
+    this.#blocks.push(block)
+    return block
+  }
+
+  #operations(): StoreOperation[] {
+    const { keyspaces } = this.#context
+    const operations = this.#described ? this.#context.forAttributes() : []
+    if (this.#notes !== undefined) for (const note of this.#notes) operations.push(note)
+    const blocks: StoreOperation[] = []
+    const names: BlockName[] = []
+    const labels: BlockLabels[] = []
+    for (const block of this.#blocks) {
+      const { draft, firstId, firstSequence, payloads, sizeBytes, attributes } = block
+      const { state } = draft
+      const lastId = payloads.length === 1 ? firstId : firstId + BigInt(payloads.length - 1)
+      const encoded = attributes && encodeAttributes(attributes)
+      const value = encodeBlock(
+        firstId,
+        firstSequence,
+        payloads,
+        sizeBytes,
+        encoded?.bytes,
+        undefined,
+        this.#context.memory,
+      )
+      const put: StoreOperation = { type: 'put', key: state.eventKey(lastId), value }
+      if (value.length >= largeBytes)
+        put.options = { keyEncoding: 'view', valueEncoding: 'view', checksum: crc32OfBlock(value) }
+      blocks.push(put)
+      if (encoded !== undefined) labels.push({ id: lastId, hashes: encoded.hashes })
+      names.push({ topic: state.topic, lastId })
+      if (draft.index.isEmpty) this.#topics.push(draft)
+      draft.index.add(block, lastId, operations)
+    }
+    for (const { state, exists, index } of this.#topics) {
+      index.flush(operations, this.#context.memory)
+      if (exists) continue
+      const record = { createdId: index.firstId, retention: null, trimmed: nothingTrimmed }
+      const key = keyspaces.topics.key(state.topic)
+      operations.push({ type: 'put', key, value: encodeTopicRecord(record) })
+    }
+    for (const [name, producer] of this.#producers ?? []) {
+      const value = producer.record()
+      if (value === undefined) continue
+      this.#producerRecords.push([name, value])
+      const key = keyspaces.producers.nameKey(producer.topic, producer.producerId)
+      operations.push({ type: 'put', key, value })
+    }
+    if (labels.length > 0) {
+      const key = commitKey(keyspaces.labels, this.#lastId)
+      operations.push({ type: 'put', key, value: encodeCommitLabels(labels) })
+    }
+    for (let from = 0; from < names.length; from += blocksPerEntryMax) {
+      const some =
+        names.length > blocksPerEntryMax ? names.slice(from, from + blocksPerEntryMax) : names
+      const key = keyspaces.commits.idKey(some.at(-1)!.lastId)
+      operations.push({ type: 'put', key, value: encodeCommit(some) })
+    }
+    // Large entries come after small ones; otherwise LevelDB's batch would have to grow, and copy
+    // them, once more.
+    for (const block of blocks) operations.push(block)
+    return operations
+  }
+
+  #outcome(outcome: (Placed | RepeatOf)[] | Refusal): Outcome {
+    if (!Array.isArray(outcome)) {
+      return 'error' in outcome ? outcome.error : conflict(outcome.expect, outcome.draft)
+    }
+    return mapped(outcome, (item) =>
+      'repeatOf' in item
+        ? this.#receipt({ ...item.repeatOf, repeated: true })
+        : this.#receipt(item),
+    )
+  }
+
+  #receipt({ part, firstId, firstSequence, count, repeated }: Placed): Receipt {
+    const { durability } = this.#context
+    if (count === 0) return new AppendReceipt(part.topic, 0n, 0, 0, durability, repeated)
+    return new AppendReceipt(part.topic, firstId, firstSequence, count, durability, repeated)
+  }
+
+  #draft(topic: string): TopicDraft {
+    const first = this.#firstDraft
+    const known = first?.state.topic === topic ? first : this.#otherDrafts?.get(topic)
+    if (known !== undefined) return known
+    const draft = new TopicDraft(this.#context.stateOf(topic), this.#context.headUnderWay(topic))
+    if (first === undefined) this.#firstDraft = draft
+    else (this.#otherDrafts ??= new Map()).set(topic, draft)
+    return draft
+  }
+
+  #producer(topic: string, id: string): ProducerDraft {
+    const key = producerName(topic, id)
+    this.#producers ??= new Map()
+    let producer = this.#producers.get(key)
+    if (producer === undefined) {
+      producer = new ProducerDraft(topic, id, this.#context.producerResults(topic, id))
+      this.#producers.set(key, producer)
+    }
+    return producer
+  }
+}
+
+function isFull({ sizeBytes, attributesBytes }: OpenBlock, moreBytes: number): boolean {
+  const bytesMax = attributesBytes > 0 ? labelledBlockBytesMax : blockBytesMax
+  return sizeBytes + attributesBytes + moreBytes > bytesMax
+}
+
+type Refusal = { expect: Expectation; draft: TopicDraft } | { error: GoetheError }
+
+function isConditional(part: AppendPart): boolean {
+  return part.expect !== undefined || hasUnless(part)
+}
+
+function hasUnless({ unless }: AppendPart): boolean {
+  return unless !== undefined
+}
+
+function isProduced({ producer }: AppendPart): boolean {
+  return producer !== undefined
+}

@@ -1,0 +1,397 @@
+/**
+ * The only writer of a log. Appends wait in a queue. One commit is in flight at a time, and
+ * everything that arrives meanwhile forms the next one (group commit, without an artificial delay).
+ *
+ * If the store keeps the order of its writes, several commits may be in flight; each is planned on
+ * the state after the earlier ones, and acknowledged after them. After a failed write the committer
+ * accepts nothing more: nobody knows whether its bytes reached the disk until the store is opened
+ * again.
+ */
+import type { Receipt } from '../../contract/api/append-api.js'
+import { type Clock, elapsedMsOf } from '../../contract/clock.js'
+import { type CommitPlan, type Outcome, planCommit } from './commit.js'
+import { Conflicts } from './conflicts.js'
+import { CommitsUnderWay } from './commits-under-way.js'
+import { type GoetheError, copyOfError } from '../../contract/errors.js'
+import type { CheckedConflict } from '../../contract/append/append-part.js'
+import { wasDeletedSince } from '../store/deletion-notes.js'
+import type { Effect, SpanWriter } from '../history/span-writer.js'
+import type { BlockMemory } from '../state/block-memory.js'
+import type { LabelAges } from '../state/label-ages.js'
+import type { LogEvent } from '../../contract/api/log-event.js'
+import { queueBytesPerPayload } from '../../contract/limits.js'
+import { commitAheadBytesMin, gatheredBytesMax } from '../tuning.js'
+import { type ProducerStates, producerName } from '../state/producer-states.js'
+import type { Store, StoreOperation } from '../store/store.js'
+import type { StoreFormat } from '../store/store-format.js'
+import type { TopicStates } from '../state/topic-state.js'
+import { WorkPreparation } from './work-preparation.js'
+import { WorkQueue } from './work-queue.js'
+import { Work, type WorkOptions } from './work.js'
+import { outOfOrder, refusalBehind, writeFailure } from './write-failure.js'
+import { limitedReads } from './limited-reads.js'
+import { UsedKeys } from './used-keys.js'
+
+/** The result of a commit, for events and metrics. */
+export interface Commit {
+  lastId: bigint
+  events: number
+  /** Payload bytes. */
+  bytes: number
+  /** From the start of the commit to its acknowledgement by the store, in milliseconds. */
+  durationMs: number
+}
+
+interface CommitterOptions {
+  store: Store
+  format: StoreFormat
+  spans: SpanWriter
+  states: TopicStates
+  producers: ProducerStates
+  memory: BlockMemory
+  ages: LabelAges
+  /** Finds the first stored event that prevents an append. */
+  findConflict(conflict: CheckedConflict): Promise<LogEvent | undefined>
+  clock: Clock
+  intervalNs: bigint
+  queueBytesMax: number
+  clockBehindNs: bigint
+  /** The last id of the log, as the store reported it. */
+  lastId(): bigint
+  onCommit(commit: Commit, receipts: Iterable<Receipt>): void
+  onClock(behindNs: bigint): void
+  onFailure(error: GoetheError): void
+}
+
+export class Committer {
+  readonly #options: CommitterOptions
+  readonly #elapsedMs: () => number
+  readonly #queue: WorkQueue
+  readonly #preparation: WorkPreparation
+  readonly #underWay = new CommitsUnderWay()
+  readonly #conflicts: Conflicts
+  readonly #keys: UsedKeys
+  /** Resolves with whether the last started commit was written; never rejects. */
+  #written: Promise<boolean> = Promise.resolve(true)
+  #beginning = false
+  /** True if the last commit had one caller. */
+  #wasLone = false
+  #idle: Idle | undefined
+  #failure: GoetheError | undefined
+  #closed: (() => GoetheError) | undefined
+  #clockBehind = false
+
+  constructor(options: CommitterOptions) {
+    this.#options = options
+    this.#elapsedMs = elapsedMsOf(options.clock)
+    this.#queue = new WorkQueue(options.queueBytesMax)
+    const { states, producers, ages } = options
+    const findConflict = limitedReads(options.findConflict)
+    this.#conflicts = new Conflicts({
+      ages,
+      index: options.store.eventIndex,
+      storedId: options.lastId,
+      lastId: () => this.#underWay.lastId ?? options.lastId(),
+      headOf: (topic) => this.#underWay.head(topic) ?? states.peek(topic),
+      createdIdOf: (topic) => states.peek(topic)?.record?.createdId,
+      wasDeletedSince: (topic, id) => wasDeletedSince(options.store, topic, id),
+      find: findConflict,
+    })
+    this.#keys = new UsedKeys({
+      index: options.store.eventIndex,
+      isUnderWay: (tag) => this.#underWay.hasKey(tag),
+      find: findConflict,
+    })
+    this.#preparation = new WorkPreparation(states, producers, this.#conflicts, this.#keys)
+  }
+
+  /** Bytes of appends that were accepted and are not finished. */
+  get queuedBytes(): number {
+    return this.#queue.bytes
+  }
+
+  /** Number of appends that wait for room in the queue. */
+  get waiting(): number {
+    return this.#queue.outside
+  }
+
+  /** Ends this committer as a failed write does. */
+  fail(cause: GoetheError): void {
+    this.#fail([], cause)
+  }
+
+  /** The write failure that ended this committer. */
+  get failure(): GoetheError | undefined {
+    return this.#failure
+  }
+
+  submit(work: Work): void {
+    if (this.#closed !== undefined) work.reject(this.#closed())
+    else if (this.#failure !== undefined) work.reject(copyOfError(this.#failure))
+    else if (this.#queue.add(work)) this.#schedule()
+  }
+
+  /** Like `submit`, but resolves with the receipts. */
+  commit(options: WorkOptions): Promise<Receipt[]> {
+    return new Promise((resolve) => {
+      this.submit(new Work(options.parts, options.bytes, options, resolve))
+    })
+  }
+
+  /** Writes what `plan` returns. No other commit is in progress meanwhile, so it sees the latest state. */
+  async change(
+    plan: () => Promise<StoreOperation[]>,
+    effect: () => Effect | undefined = () => undefined,
+  ): Promise<void> {
+    let operations: StoreOperation[] = []
+    await this.commit({
+      parts: [],
+      bytes: queueBytesPerPayload,
+      alone: true,
+      prepare: async () => {
+        operations = await plan()
+      },
+      operations: () => operations,
+      effect,
+    })
+  }
+
+  /** Rejects new work with that reason; resolves when all earlier work is finished. */
+  close(reason: () => GoetheError): Promise<void> {
+    this.#closed = reason
+    return this.#isIdle() ? done : (this.#idle ??= new Idle()).promise
+  }
+
+  #isIdle(): boolean {
+    return !this.#beginning && this.#queue.isEmpty && this.#underWay.count === 0
+  }
+
+  #schedule(): void {
+    if (this.#beginning) return
+    this.#beginning = true
+    void done.then(() => void this.#begin())
+  }
+
+  /** Starts commits as long as there is work and another commit may be in flight. */
+  async #begin(): Promise<void> {
+    const { writesMax } = this.#options.store
+    const turn = this.#gather()
+    if (turn !== undefined) await turn
+    for (;;) {
+      this.#queue.refill()
+      if (this.#queue.isEmpty || this.#underWay.count >= writesMax) break
+      // Each commit costs work on all machines, so a second one starts only if it is large.
+      if (this.#underWay.count > 0 && this.#queue.admittedBytes < commitAheadBytesMin) break
+      const taken = this.#queue.take()
+      this.#wasLone = taken.length === 1
+      this.#preparation.pin()
+      // Work that changes more than the ends of topics needs the stored state, so no other commit
+      // may be in flight.
+      const alone = taken.some((work) => changesMore(work) || this.#mustRead(work))
+      if (alone) await this.#written
+      // After a failed commit nothing more is prepared, because its changes would never be written.
+      const isReady = this.#failure !== undefined || this.#preparation.runNow(taken)
+      const ready = isReady ? taken : await this.#preparation.run(taken)
+      this.#written = this.#commit(taken, ready)
+      if (alone) await this.#written
+    }
+    this.#beginning = false
+    if (!this.#isIdle()) return
+    this.#idle?.end()
+    this.#idle = undefined
+  }
+
+  /**
+   * A store may wait for a fast disk without the thread pool, and no other caller can arrive meanwhile. So a small commit
+   * first lets the event loop finish its turn, and the requests of that turn share a sync.
+   */
+  #gather(): Promise<void> | undefined {
+    const { root, durability } = this.#options.store
+    const queue = this.#queue
+    if (queue.isEmpty || queue.admittedBytes >= gatheredBytesMax || this.#underWay.count > 0)
+      return undefined
+    return durability === 'fsync' ? root.nextTurn?.(this.#wasLone) : root.dueTurn?.()
+  }
+
+  /** Whether the log must read events to decide a condition or a key of the work. */
+  #mustRead({ parts }: Work): boolean {
+    return parts.some(
+      (part) =>
+        (part.unless !== undefined && !this.#conflicts.isFree(part)) ||
+        (part.key !== undefined && !this.#keys.isNew(part.topic, part.key)),
+    )
+  }
+
+  /**
+   * Writes one commit, and resolves with whether it was written once all of its appends are
+   * answered. That happens after the commits before it; if one of those failed, this one counts as
+   * failed too.
+   */
+  async #commit(taken: readonly Work[], ready: readonly Work[]): Promise<boolean> {
+    const { store } = this.#options
+    const before = this.#underWay.count === 0 ? undefined : this.#written
+    let plan: CommitPlan | undefined
+    try {
+      if (this.#failure !== undefined) throw this.#failure
+      const begunMs = this.#elapsedMs()
+      plan = this.#plan(ready, this.#options.clock.now())
+      const isLazy = ready.every(({ options }) => options?.isLazy?.() === true)
+      const isLone = before === undefined && plan.operations.length > 0
+      if (!isLone || !store.writeNow(plan.operations, isLazy)) {
+        const writing = plan.operations.length > 0 ? store.write(plan.operations, isLazy) : done
+        this.#underWay.add(plan)
+        // No commit after a failed one is acknowledged, but the store may report how each of them
+        // ended.
+        if (before !== undefined) {
+          writing.catch(() => undefined)
+          if (!(await before))
+            throw writing === done ? this.#failure : await writing.then(outOfOrder, rejectionOf)
+        }
+        await writing
+      }
+      this.#settle(ready, plan, begunMs)
+      return true
+    } catch (cause) {
+      this.#fail(taken, cause)
+      return false
+    } finally {
+      if (plan !== undefined) this.#underWay.remove(plan)
+      this.#preparation.release()
+      this.#queue.release(taken)
+      this.#schedule()
+    }
+  }
+
+  #plan(works: readonly Work[], now: bigint): CommitPlan {
+    const { store, format, spans, states, producers, intervalNs } = this.#options
+    const underWay = this.#underWay
+    const lastId = underWay.lastId ?? this.#options.lastId()
+    this.#checkClock(lastId - now)
+    const { ages, memory } = this.#options
+    const plan = planCommit(works, {
+      keyspaces: store.keyspaces,
+      memory,
+      forAttributes: () => format.add('attributes'),
+      durability: store.durability,
+      intervalNs,
+      now,
+      lastId,
+      stateOf: (topic) => states.peek(topic)!,
+      conflictWith: (part) => this.#conflicts.refusal(part),
+      useOf: (key) => this.#keys.useOf(key),
+      headUnderWay: (topic) => underWay.head(topic),
+      producerResults(topic, id) {
+        const name = producerName(topic, id)
+        return underWay.producerResults(name) ?? producers.peek(name)!
+      },
+    })
+    this.#conflicts.clear()
+    this.#keys.clear()
+    if (plan.keys !== undefined) plan.operations.push(...format.add('idempotency'))
+    if (plan.events > 0) ages.noteCommit(plan.lastId, plan.blocks)
+    let effect: Effect | undefined
+    for (let index = 0; index < works.length; index++) {
+      const { options } = works[index]!
+      const outcome = plan.outcomes[index]!
+      if (options?.operations === undefined || outcome instanceof Error) continue
+      const operations = options.operations(outcome)
+      for (const operation of operations) plan.operations.push(operation)
+      if (plan.events > 0 || operations.length === 0 || options.isLazy?.()) continue
+      // An edit has a commit of its own.
+      effect ??= options.effect?.(lastId)
+    }
+    if (effect !== undefined) plan.operations.push(...spans.forEffect(effect, lastId))
+    else if (plan.events > 0 && spans.awaitsEvent)
+      plan.operations.push(...spans.forEvents(lastId, plan.blocks[0]!.firstId))
+    return plan
+  }
+
+  #settle(works: readonly Work[], plan: CommitPlan, begunMs: number): void {
+    let confirmed: Promise<void> | undefined
+    for (let index = 0; index < works.length; index++) {
+      const work = works[index]!
+      const outcome = plan.outcomes[index]!
+      work.settle()
+      if (!Array.isArray(outcome)) work.reject(outcome)
+      else if (plan.operations.length === 0 && outcome.length > 0) {
+        // A repetition writes nothing, so a former leader would answer it from an outdated state.
+        confirmed ??= this.#options.store.confirm()
+        confirmed.then(
+          () => work.resolve(outcome),
+          (error: unknown) => work.reject(error),
+        )
+      } else work.resolve(outcome)
+    }
+    if (plan.events === 0) return
+    const { events, bytes, lastId } = plan
+    const durationMs = this.#elapsedMs() - begunMs
+    tell(() => {
+      this.#options.onCommit({ lastId, events, bytes, durationMs }, receipts(plan.outcomes))
+    })
+  }
+
+  #checkClock(behindNs: bigint): void {
+    const behind = behindNs > this.#options.clockBehindNs
+    if (behind === this.#clockBehind) return
+    this.#clockBehind = behind
+    tell(() => {
+      this.#options.onClock(behind ? behindNs : 0n)
+    })
+  }
+
+  #fail(taken: readonly Work[], cause: unknown): void {
+    const failure = writeFailure(cause)
+    for (const work of taken) refuse(work, failure)
+    if (this.#failure !== undefined) return
+    this.#failure = refusalBehind(failure)
+    for (const work of this.#queue.clear()) refuse(work, this.#failure)
+    tell(() => {
+      this.#options.onFailure(failure)
+    })
+  }
+}
+
+/** Whether a work writes entries other than events, or plans from the stored state. */
+function changesMore({ options }: Work): boolean {
+  return options?.prepare !== undefined || options?.operations !== undefined
+}
+
+/** A promise that resolves when no work is left. */
+class Idle {
+  readonly promise: Promise<void>
+  end!: () => void
+
+  constructor() {
+    this.promise = new Promise((resolve) => {
+      this.end = resolve
+    })
+  }
+}
+
+const done = Promise.resolve()
+
+/**
+ * Calls the application's listeners. An error that they throw is not a failure of the commit; it
+ * becomes an unhandled rejection.
+ */
+function tell(listeners: () => void): void {
+  try {
+    listeners()
+  } catch (error) {
+    void Promise.reject(error as Error)
+  }
+}
+
+function refuse(work: Work, failure: GoetheError): void {
+  if (work.settled) return
+  work.settle()
+  work.reject(copyOfError(failure))
+}
+
+function rejectionOf(error: unknown): unknown {
+  return error
+}
+
+function* receipts(outcomes: readonly Outcome[]): Generator<Receipt, void, undefined> {
+  for (const outcome of outcomes) if (Array.isArray(outcome)) yield* outcome
+}

@@ -1,0 +1,54 @@
+import type { GoetheError } from '../../contract/errors.js'
+import { producerResultsMax } from '../../contract/limits.js'
+import { type ProducerResult, ProducerResults } from '../format/producers.js'
+import { sequenceRefusal, unorderedParts } from '../../contract/append/refusals.js'
+import type { Placed } from './topic-draft.js'
+
+/** A producer's appends within one commit. */
+export class ProducerDraft {
+  readonly topic: string
+  readonly producerId: string
+  readonly #stored: ProducerResults
+  readonly #taken: { producerSequence: number; placed: Placed }[] = []
+
+  constructor(topic: string, producerId: string, stored: ProducerResults) {
+    this.topic = topic
+    this.producerId = producerId
+    this.#stored = stored
+  }
+
+  /**
+   * Checks a sequence against those already accepted: it is new, a repetition, or an error.
+   * `before` is the sequence of an earlier part of the same request.
+   */
+  check(sequence: number, before?: number): 'new' | ProducerResult | Placed | GoetheError {
+    const last =
+      before ?? this.#taken.at(-1)?.producerSequence ?? this.#stored.last?.producerSequence
+    if (last === undefined || sequence === last + 1) return 'new'
+    const { topic, producerId } = this
+    if (before !== undefined) return unorderedParts(topic, producerId, sequence, before)
+    const taken = this.#taken.find(({ producerSequence }) => producerSequence === sequence)
+    const dropped = this.#stored.count + this.#taken.length - producerResultsMax
+    return (
+      taken?.placed ??
+      this.#stored.find(sequence, Math.max(dropped, 0)) ??
+      sequenceRefusal(topic, producerId, sequence, last + 1)
+    )
+  }
+
+  take(producerSequence: number, placed: Placed): void {
+    this.#taken.push({ producerSequence, placed })
+  }
+
+  /** The record to write if there are new results. Call it after all parts have their ids. */
+  record(): Uint8Array | undefined {
+    if (this.#taken.length === 0) return undefined
+    const forgets = this.#taken[0]!.placed.part.producer?.forgetEarlier === true
+    return (forgets ? ProducerResults.none : this.#stored).with(
+      this.#taken.map(({ producerSequence, placed }) => {
+        const { firstId, firstSequence, count } = placed
+        return { producerSequence, firstId, firstSequence, count }
+      }),
+    )
+  }
+}

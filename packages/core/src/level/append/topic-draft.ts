@@ -1,0 +1,77 @@
+import type { AppendPart } from '../../contract/append/append-part.js'
+import type { EventAttributes } from '../../contract/api/event-attributes.js'
+import { TimeIndexDraft } from './time-index-draft.js'
+import type { TopicState } from '../state/topic-state.js'
+
+/** An accepted part with its ids and sequences; for a repetition, those of the first time. */
+export interface Placed {
+  part: AppendPart
+  firstId: bigint
+  firstSequence: number
+  count: number
+  repeated: boolean
+}
+
+/** A block that can take more events. */
+export interface OpenBlock {
+  draft: TopicDraft
+  firstId: bigint
+  firstSequence: number
+  payloads: Uint8Array[]
+  /** As in a part; defined once any event of the block has attributes. */
+  attributes: (EventAttributes | undefined)[] | undefined
+  /** Bytes of the header and the payloads. */
+  sizeBytes: number
+  /** About how many bytes the attributes take. */
+  attributesBytes: number
+  intervalStart: bigint
+  /** Number of events that fit before the index interval ends. */
+  room: number
+}
+
+/** The end of a topic. */
+export interface TopicHead {
+  /** Whether it has a record. */
+  exists: boolean
+  lastId: bigint
+  lastSequence: number
+  /** Payload bytes of all events ever appended. */
+  bytes: number
+}
+
+/** The changes of a planned commit to one topic. */
+export class TopicDraft {
+  readonly state: TopicState
+  /** Whether the topic has a record before this commit. */
+  readonly exists: boolean
+  readonly index: TimeIndexDraft
+  /** Parts accepted in this run that have no ids yet. */
+  run: Placed[] = []
+  /** Sequence of the last event after all accepted parts. */
+  plannedSequence: number
+  lastId: bigint
+  lastSequence: number
+  bytes: number
+  block: OpenBlock | undefined
+
+  /**
+   * Starts at the end of the topic after the commits in flight, or at its stored end if there are
+   * none.
+   */
+  constructor(state: TopicState, underWay: TopicHead | undefined) {
+    this.state = state
+    this.exists = underWay?.exists ?? state.record !== undefined
+    const { lastId, lastSequence, bytes } = underWay ?? state
+    this.plannedSequence = lastSequence
+    this.lastId = lastId
+    this.lastSequence = lastSequence
+    this.bytes = bytes
+    this.index = new TimeIndexDraft(state, bytes)
+  }
+
+  /** The end of the topic after this commit. */
+  get head(): TopicHead {
+    const { lastId, lastSequence, bytes } = this
+    return { exists: true, lastId, lastSequence, bytes }
+  }
+}

@@ -1,0 +1,74 @@
+import type { AbortSignalLike } from '../../contract/api/abort-signal.js'
+import type { Receipt } from '../../contract/api/append-api.js'
+import type { AppendPart, AppendRequest } from '../../contract/append/append-part.js'
+import { rejectionAtCaller } from '../../contract/support/caller-stack.js'
+import type { Effect } from '../history/span-writer.js'
+import type { StoreOperation } from '../store/store.js'
+
+/** Data to write in one atomic batch: events, other entries, or both. */
+export interface WorkOptions extends AppendRequest {
+  /** Its size in the queue. */
+  readonly bytes: number
+  readonly signal?: AbortSignalLike | undefined
+  /**
+   * True if the work needs its own commit: `prepare` plans from the stored state, which other works
+   * of the same commit would change.
+   */
+  readonly alone?: boolean
+  /** Reads what the work needs while no commit is in flight. A failure rejects only this work. */
+  prepare?(): Promise<void>
+  /** Returns the entries to write beside the events; called once, right before the write. */
+  operations?(receipts: readonly Receipt[]): StoreOperation[]
+  /**
+   * True if a power failure may undo the work, so that it need not wait for the disk. Called right
+   * before the write. The commit waits for the disk unless all of its works are lazy.
+   */
+  isLazy?(): boolean
+  /**
+   * Tells whether the history counts this work as a change or as an edit. The log does not call it for lazy work.
+   * `lastId` is the last id of the log.
+   */
+  effect?(lastId: bigint): Effect | undefined
+}
+
+/** A work in the queue, with the callback for its result. */
+export class Work implements AppendRequest {
+  readonly parts: readonly AppendPart[]
+  readonly bytes: number
+  readonly options: WorkOptions | undefined
+  readonly #end: (outcome: Receipt[] | Promise<never>) => void
+  #settled = false
+  /** Removes the listener of its signal. */
+  stopListening: (() => void) | undefined
+
+  /** `end` is the `resolve` function of a promise, or a similar function. */
+  constructor(
+    parts: readonly AppendPart[],
+    bytes: number,
+    options: WorkOptions | undefined,
+    end: (outcome: Receipt[] | Promise<never>) => void,
+  ) {
+    this.parts = parts
+    this.bytes = bytes
+    this.options = options
+    this.#end = end
+  }
+
+  /** True if the work has ended; its result no longer changes. */
+  get settled(): boolean {
+    return this.#settled
+  }
+
+  settle(): void {
+    this.#settled = true
+    this.stopListening?.()
+  }
+
+  resolve(receipts: Receipt[]): void {
+    this.#end(receipts)
+  }
+
+  reject(error: unknown): void {
+    this.#end(rejectionAtCaller(error))
+  }
+}

@@ -1,0 +1,249 @@
+import { type AbortSignalLike, onAbort } from '../../contract/api/abort-signal.js'
+import type { Delivery, NackOptions } from '../../contract/api/consumer-api.js'
+import type { Clock } from '../../contract/clock.js'
+import { type ConsumerSettings, checkNack } from '../../contract/consumer/consumer-options.js'
+import type { ConsumerGroup } from './consumer-group.js'
+import { type GoetheError, abortedError } from '../../contract/errors.js'
+import { ConsumerShell, consumerClosedError } from '../../contract/consumer/consumer-shell.js'
+import {
+  type GroupInstance,
+  type Lease,
+  type InstanceProgram,
+  isLastAttempt,
+} from './group-instance.js'
+import type { Attendance } from './handover.js'
+import { IdleWatcher, type WatchedConsumer } from './idle-watcher.js'
+import { isPermanent } from '../../contract/consumer/permanent-error.js'
+import type { RunningHandlers } from '../../contract/consumer/running-handlers.js'
+import { ownEvents } from '../../contract/format/own-events.js'
+import type { LogEvent } from '../../contract/api/log-event.js'
+
+/** How an instance gets to the others with its name. */
+interface GroupAccess {
+  readonly handlers: RunningHandlers
+  /** Returns the group to join; the first delivery calls it. */
+  group(): ConsumerGroup
+  watch(): Promise<WatchedConsumer>
+}
+
+/** One instance of a consumer; see `ConsumerApi`. */
+export class Consumer extends ConsumerShell<OwnDelivery> {
+  readonly #settings: ConsumerSettings
+  readonly #access: GroupAccess
+  #watcher: IdleWatcher | undefined
+  #joined: { group: ConsumerGroup; instance: GroupInstance } | undefined
+  #closed = false
+  #endsWithLog = false
+  readonly #stopListening: (() => void) | undefined
+
+  /** @internal */
+  constructor(
+    topic: string,
+    consumer: string,
+    settings: ConsumerSettings,
+    clock: Clock,
+    access: GroupAccess,
+  ) {
+    super(topic, consumer, clock, settings.ackTimeoutMs, {
+      handlers: access.handlers,
+      orderBy: settings.orderBy,
+    })
+    this.#settings = settings
+    this.#access = access
+    const { signal } = settings
+    this.#stopListening = signal && onAbort(signal, () => void this.#leave(abortedError(signal)))
+  }
+
+  protected async closeNow(): Promise<void> {
+    this.#closed = true
+    this.#stopListening?.()
+    await this.#leave(consumerClosedError())
+  }
+
+  /**
+   * Waits for the next delivery and returns it with all others that are available at once, up to
+   * `countMax`. Returns none if the consumer is closed. For programs in other processes: the log
+   * stores these attempts only when they end, while it stores those of the iterator before the
+   * program gets the event.
+   */
+  async take(countMax: number): Promise<OwnDelivery[]> {
+    const taken = await this.reserve(countMax)
+    for (const delivery of taken) delivery.begin()
+    return taken
+  }
+
+  /**
+   * Like `take`, for deliveries that the program receives later: the attempt counts and the timeout
+   * starts only with `send` or `begin`.
+   */
+  async reserve(countMax: number): Promise<OwnDelivery[]> {
+    const joined = this.#join({ isRemote: true, endsWithLog: this.#endsWithLog })
+    if (joined === undefined) return []
+    const { group, instance } = joined
+    instance.isRemote = true
+    let leases = group.takeReady(instance, countMax)
+    if (leases.length === 0) {
+      const lease = await this.#unlessClosed(group.take(instance))
+      if (lease === undefined) return []
+      // Events often arrive together.
+      leases = [lease, ...(countMax > 1 ? group.takeReady(instance, countMax - 1) : [])]
+    }
+    // An event that crashes this program takes the log with it, so its attempt is stored first.
+    if (instance.endsWithLog && this.#settings.deadLetter !== undefined) {
+      await this.#unlessClosed(Promise.all(leases.map((lease) => group.storeAttempt(lease))))
+      leases = leases.filter(({ outcome }) => outcome === undefined)
+      if (leases.length === 0) return this.reserve(countMax)
+    }
+    return leases.map((lease) => new GroupDelivery(group, lease))
+  }
+
+  /**
+   * For a remote worker with `orderBy`: reports that it is alive, and the keys whose handlers still run from
+   * before a restart. Events with these keys wait until a later call leaves the keys out, or until
+   * `ackTimeoutMs` passes without a call. Throws the error that has ended the consumer.
+   */
+  attend(attendance: Attendance): void {
+    const { busyKeys, formerName, endsWithLog = false } = attendance
+    this.#endsWithLog ||= endsWithLog
+    if (this.#settings.orderBy === undefined) return
+    const joined = this.#join({ isRemote: true, endsWithLog, busyKeys, formerName })
+    if (joined === undefined) return
+    const { group, instance } = joined
+    if (group.failure !== undefined) throw group.failure as Error
+    group.handover.attend(instance, attendance)
+  }
+
+  /** Marks the instance as closing because its server stops. The log then expects its program to reconnect. */
+  interrupt(): void {
+    this.#joined?.group.handover.workers.interrupt(this.#joined.instance)
+  }
+
+  protected async nextDelivery(): Promise<IteratorResult<OwnDelivery, undefined>> {
+    for (;;) {
+      const joined = this.#join()
+      if (joined === undefined) return { done: true, value: undefined }
+      const { group, instance } = joined
+      instance.usesRun = this.usesRun
+      const lease =
+        group.takeReady(instance, 1)[0] ?? (await this.#unlessClosed(group.take(instance)))
+      if (lease === undefined) return { done: true, value: undefined }
+      // Stores the attempt first, so that it counts even if the event crashes this process each
+      // time.
+      if (this.#settings.deadLetter !== undefined) {
+        await this.#unlessClosed(group.storeAttempt(lease))
+        // The cursor was moved meanwhile, or the consumer closed.
+        if (lease.outcome !== undefined) continue
+      }
+      group.begin(lease)
+      // A dead letter must not have what the program changes in its event.
+      const [event] = this.#settings.deadLetter === undefined ? [] : ownEvents([lease.event])
+      return { done: false, value: new GroupDelivery(group, lease, event) }
+    }
+  }
+
+  protected async waitUntilIdle(
+    waitForRetries: boolean,
+    signal: AbortSignalLike | undefined,
+  ): Promise<void> {
+    const own = this.#settings.signal
+    if (own?.aborted) throw abortedError(own)
+    if (this.#closed) throw consumerClosedError()
+    const joined = this.#joined
+    if (joined !== undefined) return joined.group.idle(joined.instance, waitForRetries, signal)
+    this.#watcher ??= new IdleWatcher(this.#access.watch)
+    await this.#watcher.idle(waitForRetries, signal)
+  }
+
+  /** Joins the group with this instance; undefined if the consumer is closed. */
+  #join(program?: InstanceProgram): { group: ConsumerGroup; instance: GroupInstance } | undefined {
+    const { signal } = this.#settings
+    if (signal?.aborted) throw abortedError(signal)
+    if (this.#closed) return undefined
+    if (this.#joined === undefined) {
+      const group = this.#access.group()
+      this.#joined = { group, instance: group.join(this.#settings, program) }
+    }
+    return this.#joined
+  }
+
+  /**
+   * Resolves with the value of the promise, or with undefined if the consumer was closed meanwhile.
+   */
+  async #unlessClosed<Value>(promise: Promise<Value>): Promise<Value | undefined> {
+    try {
+      const value = await promise
+      return this.#closed ? undefined : value
+    } catch (error) {
+      if (this.#closed) return undefined
+      throw error
+    }
+  }
+
+  async #leave(reason: GoetheError): Promise<void> {
+    this.#watcher?.end(reason)
+    await this.#joined?.group.leave(this.#joined.instance, reason)
+  }
+}
+
+/** A delivery of an embedded log. */
+export interface OwnDelivery extends Delivery {
+  /** True if the program has received the event, and a failure would make it a dead letter. */
+  readonly isLastAttempt?: boolean
+  /**
+   * Records that the event is on its way to a program that waits for it; its timeout starts now.
+   * The attempt counts when the timeout has passed, but not if the instance ends before `begin`.
+   */
+  send(): void
+  /** Records that the program has received the event: the attempt counts and the timeout runs. */
+  begin(): void
+  /** The program did not receive the event: it is delivered again without counting this attempt. */
+  release(): void
+  /**
+   * Calls back when the delivery ends without the program: it timed out, or its cursor was moved or
+   * taken over.
+   */
+  onLost(callback: (why: unknown) => void): void
+}
+
+class GroupDelivery implements OwnDelivery {
+  readonly event: LogEvent
+  readonly attempt: number
+  readonly #group: ConsumerGroup
+  readonly #lease: Lease
+  // Properties instead of methods, so that `const { event, ack } = delivery` works.
+  readonly ack = (): Promise<void> => this.#group.ack(this.#lease)
+  readonly nack = async (options: NackOptions = {}): Promise<void> => {
+    checkNack(options)
+    await this.#group.nack(this.#lease, { ...options, permanent: isPermanent(options) })
+  }
+  readonly extend = (): void => {
+    this.#group.extend(this.#lease)
+  }
+
+  constructor(group: ConsumerGroup, lease: Lease, event = lease.event) {
+    this.event = event
+    this.attempt = lease.attempt
+    this.#group = group
+    this.#lease = lease
+  }
+
+  get isLastAttempt(): boolean {
+    return this.#lease.stage === 'begun' && isLastAttempt(this.#lease)
+  }
+
+  send(): void {
+    this.#group.send(this.#lease)
+  }
+
+  begin(): void {
+    this.#group.begin(this.#lease)
+  }
+
+  release(): void {
+    this.#group.release(this.#lease)
+  }
+
+  onLost(callback: (why: unknown) => void): void {
+    this.#lease.onLost = callback
+  }
+}

@@ -1,0 +1,132 @@
+import type { LogEvent } from '../../contract/api/log-event.js'
+import { GoetheError } from '../../contract/errors.js'
+import type { InstanceOptions } from '../../contract/consumer/consumer-options.js'
+import type { Task } from './progress.js'
+import { retryDelayMs } from '../../contract/consumer/retry-delay.js'
+
+/** One instance of a consumer, as its group sees it. */
+export interface GroupInstance {
+  readonly options: InstanceOptions
+  /** True if its program is at the other end of a connection. */
+  isRemote: boolean
+  /** True if its program uses a socket, but runs in the process of the log. */
+  readonly endsWithLog: boolean
+  /** True if `run` handles its events in the process of the log. */
+  usesRun: boolean
+  /** Number of unacknowledged deliveries. */
+  inFlight: number
+  /** Its acknowledgements that are not stored yet, and how many of them go with the next commit. */
+  unstoredAcks: number
+  nextAcks: number
+}
+
+/** What is known of the program when its instance joins. */
+export interface InstanceProgram extends Partial<Pick<GroupInstance, 'isRemote' | 'endsWithLog'>> {
+  readonly busyKeys?: readonly string[]
+  readonly formerName?: string | undefined
+}
+
+export function newInstance(
+  options: InstanceOptions,
+  { isRemote = false, endsWithLog = false }: InstanceProgram,
+): GroupInstance {
+  return {
+    options,
+    isRemote,
+    endsWithLog,
+    usesRun: false,
+    inFlight: 0,
+    unstoredAcks: 0,
+    nextAcks: 0,
+  }
+}
+
+export function outlivesLog({ isRemote, endsWithLog }: GroupInstance): boolean {
+  return isRemote && !endsWithLog
+}
+
+export function mayTakeMore({ inFlight, options }: GroupInstance): boolean {
+  return inFlight < options.maxInFlight
+}
+
+/**
+ * The state of a delivery. `reserved`: the event is set aside for the instance; no attempt counts.
+ * `sent`: the event is on its way to a program that waits for it; the attempt counts if the timeout
+ * passes, but not if the instance ends first. `begun`: the program has received the event, and the
+ * attempt counts.
+ */
+type DeliveryStage = 'reserved' | 'sent' | 'begun'
+
+/** Gives an event to one instance, until that settles it or the deadline passes. */
+export interface Lease {
+  event: LogEvent
+  /** True if the event was redacted during the lease. */
+  isRedacted?: true
+  readonly task: Task
+  readonly attempt: number
+  readonly instance: GroupInstance
+  stage: DeliveryStage
+  /**
+   * Time at which another instance gets the event unless the delivery has ended, in monotonic time.
+   */
+  deadlineMs: number
+  /** True once it has got `stallGraceMs`. */
+  hadGrace?: true
+  /** How the delivery ended, if it has ended. */
+  outcome: Promise<void> | 'lost' | undefined
+  /** Called if the delivery ends without an action of its instance. */
+  onLost: ((why: unknown) => void) | undefined
+}
+
+/** True if the event becomes a dead letter when this attempt fails. */
+export function isLastAttempt({ attempt, instance }: Lease): boolean {
+  return attempt >= instance.options.maxAttempts
+}
+
+/**
+ * Whether the cursor counts the attempt before it ends. The next log would make a dead letter of a counted last
+ * attempt, although a program in another process may be about to finish it.
+ */
+export function isCounted(lease: Lease): boolean {
+  return !outlivesLog(lease.instance) || !isLastAttempt(lease)
+}
+
+/** True if the stored cursor would make a dead letter of the event. */
+export function isCountedLastAttempt(lease: Lease): boolean {
+  return lease.stage !== 'reserved' && isCounted(lease) && isLastAttempt(lease)
+}
+
+/**
+ * Whether the attempt counts as failed if its instance or its group ends. That holds once the program has received the
+ * event, but not for a last attempt of `run`, because its handler goes on and may succeed.
+ */
+export function failsAtEnd(lease: Lease): boolean {
+  return lease.stage === 'begun' && !(lease.instance.usesRun && isLastAttempt(lease))
+}
+
+/** Whether a group that ends takes the counted attempt back. */
+export function isTakenBackAtEnd(lease: Lease): boolean {
+  if (lease.stage === 'reserved' || !isCounted(lease)) return false
+  return !failsAtEnd(lease) || (lease.instance.isRemote && isLastAttempt(lease))
+}
+
+export function retryDelayOf({ task, attempt, instance }: Lease): number {
+  return retryDelayMs(task.sequence, attempt, instance.options)
+}
+
+export function expiredError({ event }: Lease, consumer: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_DELIVERY_EXPIRED',
+    `The delivery of sequence ${event.sequence} of topic '${event.topic}' to consumer ` +
+      `'${consumer}' has ended: it was returned, it timed out, or its consumer was closed. ` +
+      'For slow work, call extend() or raise ackTimeoutMs',
+    { details: { topic: event.topic, consumer } },
+  )
+}
+
+/** Ends a delivery without an action of its instance. */
+export function lose(lease: Lease, why: unknown): void {
+  if (lease.outcome !== undefined) return
+  lease.outcome = 'lost'
+  lease.onLost?.(why)
+}

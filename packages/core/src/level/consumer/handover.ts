@@ -1,0 +1,70 @@
+/** Keeps the order of a consumer while its workers in other processes go from one group to the next. */
+import type { Clock } from '../../contract/clock.js'
+import { BusyKeys } from './busy-keys.js'
+import type { GroupInstance, InstanceProgram } from './group-instance.js'
+import { ReturningWorkers } from './returning-workers.js'
+import type { NextDelivery } from './unsettled-events.js'
+
+/** What a server says of the program of an instance. Without `orderBy`, only `endsWithLog` counts. */
+export interface Attendance {
+  /** The values of `orderBy` for which it still runs handlers: topics or tags. */
+  readonly busyKeys: readonly string[]
+  /** The name of the instance that it had before, if it had one. */
+  readonly formerName?: string | undefined
+  /** True if it runs in the process of the log. */
+  readonly endsWithLog?: boolean
+  /** Called when the consumer ends. A busy program asks for no event, and would not hear of that. */
+  readonly onEnd?: (reason: unknown) => void
+}
+
+interface GroupParts {
+  /** Takes over the cursor, unless the group has it. */
+  start(): void
+  storeWorkers(count: number): Promise<void>
+  retry(next: NextDelivery): void
+  serve(): void
+}
+
+export class Handover {
+  readonly workers: ReturningWorkers
+  readonly keys: BusyKeys
+  readonly #group: GroupParts
+  /** The instances that have named their keys. */
+  readonly #attending = new Map<GroupInstance, Attendance['onEnd']>()
+
+  constructor(clock: Clock, group: GroupParts) {
+    this.#group = group
+    this.workers = new ReturningWorkers(clock, { store: group.storeWorkers, ready: group.serve })
+    this.keys = new BusyKeys(clock, (free) => {
+      for (const next of free) group.retry(next)
+      group.serve()
+    })
+  }
+
+  join(instance: GroupInstance, { busyKeys = [], formerName }: InstanceProgram): void {
+    this.keys.claim(instance, busyKeys)
+    this.workers.join(instance, formerName)
+  }
+
+  /** Renews or frees the keys with which the instance has joined. */
+  attend(instance: GroupInstance, { busyKeys, onEnd }: Attendance): void {
+    if (this.#attending.has(instance)) return this.keys.renew(instance, busyKeys)
+    this.#attending.set(instance, onEnd)
+    // A busy program asks for no event, but must learn whether this log can serve it.
+    this.#group.start()
+    // The others may have waited for this one.
+    this.#group.serve()
+  }
+
+  leave(instance: GroupInstance): void {
+    this.#attending.delete(instance)
+    this.workers.leave(instance)
+    this.keys.renew(instance, [])
+  }
+
+  stop(reason: unknown): void {
+    this.workers.stop()
+    this.keys.stop()
+    for (const onEnd of this.#attending.values()) onEnd?.(reason)
+  }
+}

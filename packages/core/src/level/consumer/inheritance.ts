@@ -1,0 +1,250 @@
+/**
+ * Lets a consumer continue from the cursors that its name had with other topics; see `ConsumerOptions.inheritProgress`.
+ * After a crash between the steps, the next start repeats them. A replayed dead letter may then count as failed again.
+ */
+import { type CursorTopics, areAmong } from '../../contract/arguments/cursor-topics.js'
+import { type CheckedPosition, topicsArgument } from '../../contract/arguments/position.js'
+import type { TopicSelector } from '../../contract/api/read-api.js'
+import type { CursorContext } from '../cursor/cursor-context.js'
+import { deleteCursor } from '../cursor/cursor-deletion.js'
+import { placeCursor } from '../cursor/cursor-placement.js'
+import { type TopicLetters, withdrawLetters } from '../cursor/letter-notes.js'
+import { type Namesake, Namesakes, hasNoPosition, waitsToInherit } from '../cursor/namesakes.js'
+import { isGoetheError } from '../../contract/errors.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import {
+  type FinishedEvents,
+  type FinishedRange,
+  type InheritedWork,
+  inheritedAfter,
+  nothingInherited,
+} from '../format/inherited-work.js'
+import {
+  startedTooLateWarning,
+  startsAnewWarning,
+  waitsForWorkersWarning,
+} from '../../contract/consumer/consumer-warnings.js'
+import type { InheritanceTurns } from './inheritance-turns.js'
+import { hasInherited } from './letter-owners.js'
+import { giveBackAgain } from './replay-dead-letters.js'
+
+/** A consumer that is about to take over its cursor. */
+export interface Heir {
+  readonly topics: CursorTopics
+  readonly consumer: string
+  readonly from: CheckedPosition
+  /** True if one of its instances has `inheritProgress`. */
+  readonly asks: boolean
+  warn(message: string): void
+  isOver(): boolean
+  /** Tells that the consumer goes on with its cursor. From then on, other heirs wait for its workers. */
+  claim(): void
+}
+
+/** The workers that run in this log. `topics` is the name of their topics. */
+export interface RunningWorkers {
+  /** Whether workers have claimed the consumer's cursor, or are storing their last acknowledgements. */
+  areAt(topics: string, consumer: string): boolean
+  /** Resolves when any group has ended. */
+  nextEnd(): Promise<void>
+  readonly turns: InheritanceTurns
+}
+
+/** Inherits if the consumer should, and otherwise warns if it could. Ends with the claim of its cursor. */
+export async function inheritProgress(
+  context: CursorContext,
+  workers: RunningWorkers,
+  heir: Heir,
+): Promise<void> {
+  const { topics, consumer } = heir
+  while (!heir.isOver()) {
+    const look = await workers.turns.lookBetween(consumer, () => sourcesOf(context, heir))
+    if (!look.isCurrent()) continue
+    const sources = look.found
+    if (sources.length === 0) return heir.claim()
+    const isBusy = (): boolean => sources.some((one) => workers.areAt(one.topics.name, consumer))
+    if (context.cursors.importEnd !== undefined) await context.cursors.importEnd
+    else if (isBusy()) await keepEnd(context, heir, sources)
+    else {
+      heir.claim()
+      return workers.turns.run(consumer, () => inherit(context, heir, sources))
+    }
+    while (isBusy() && !heir.isOver()) {
+      heir.warn(waitsForWorkersWarning(consumer, topics.name))
+      await workers.nextEnd()
+    }
+  }
+}
+
+/**
+ * Stores where `from: 'end'` is before the heir waits, because its added topics get events during a rolling update.
+ * The log may restart meanwhile, as when an earlier worker owns a shared directory.
+ */
+async function keepEnd(
+  context: CursorContext,
+  heir: Heir,
+  sources: readonly Namesake[],
+): Promise<void> {
+  const added = heir.from.type === 'end' ? await addedTopicsOf(context, heir, sources) : undefined
+  if (added === undefined) return
+  const inherited = { ...nothingInherited, finished: [added] }
+  const own = { topic: heir.topics.name, consumer: heir.consumer }
+  await context.cursors.changeAll([own], (records) =>
+    records.map((one) =>
+      hasNoPosition(one) && !waitsToInherit(one) ? { ...one, inherited } : one,
+    ),
+  )
+}
+
+/** The events before `from` in the topics that no source reads. Undefined if the heir has no such topics. */
+async function addedTopicsOf(
+  context: CursorContext,
+  { topics, consumer, from }: Heir,
+  sources: readonly Namesake[],
+): Promise<FinishedEvents | undefined> {
+  const earlierTopics = sources.flatMap((source) => selectorsOf(source.topics))
+  if (areAmong(topics.selector, earlierTopics)) return undefined
+  const own = from.type === 'end' ? await context.cursors.read(topics.name, consumer) : undefined
+  const kept = own && waitsToInherit(own) ? own.inherited?.finished[0]?.ranges : undefined
+  const ranges = kept ?? [{ from: 0n, toId: (await context.placeBefore(topics.selector, from)).id }]
+  return { topics: topics.name, except: sources.map((source) => source.topics.name), ranges }
+}
+
+async function sourcesOf(context: CursorContext, heir: Heir): Promise<Namesake[]> {
+  const { topics, consumer, asks } = heir
+  const stored = await context.cursors.read(topics.name, consumer)
+  // Most consumers have never changed, and need no search.
+  if (!asks && stored && !hasNoPosition(stored) && stored.inherited === undefined) return []
+  const all = await new Namesakes(context)
+    .all(topics.selector, consumer)
+    .catch((error: unknown) => {
+      // Damage in another cursor must not stop a consumer that does not need it.
+      if (asks || !isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+      return []
+    })
+  const own = all.find((one) => one.topics.name === topics.name)
+  const others = all.filter((one) => one !== own)
+  if (own !== undefined && asks) return laterSources(heir, own, others)
+  // After a rollback, the earlier program knows nothing of the option. Its cursor has stayed, or is gone.
+  if (own !== undefined) return others.filter((other) => hasInherited(other, own))
+  const returns = others.some((other) => hasSource(other, topics))
+  if (asks || returns) return others
+  if (others.length > 0) heir.warn(startsAnewWarning(consumer, topics.name))
+  return []
+}
+
+/** The sources of a consumer that already has a position. */
+function laterSources(heir: Heir, own: Namesake, others: readonly Namesake[]): Namesake[] {
+  // Nothing tells which events it has handled, and which ones `from` has skipped. Only the other cursor knows its backlog.
+  const isPassed = (other: Namesake): boolean =>
+    heir.from.type !== 'start' &&
+    other.record.id < own.record.id &&
+    !hasSource(own, other.topics) &&
+    !hasSource(other, own.topics)
+  if (others.some(isPassed)) heir.warn(startedTooLateWarning(heir.consumer, own.topics.name))
+  return others.filter(
+    (other) => !isPassed(other) && (covers(own.topics, other) || !hasInherited(own, other)),
+  )
+}
+
+function hasSource({ record }: Namesake, { name }: CursorTopics): boolean {
+  return record.inherited?.sources.some(({ topics }) => topics === name) === true
+}
+
+async function inherit(
+  context: CursorContext,
+  heir: Heir,
+  found: readonly Namesake[],
+): Promise<void> {
+  const { consumer } = heir
+  const withdrawn: TopicLetters[] = []
+  const sources: Namesake[] = []
+  let isStored = false
+  try {
+    for (const { topics } of found) {
+      withdrawn.push(...(await withdrawLetters(context, topics.name, consumer)))
+      const record = await context.cursors.read(topics.name, consumer)
+      if (record !== undefined) sources.push({ topics, record })
+    }
+    await markStaying(context, heir, sources)
+    isStored = sources.length > 0 && (await storeInheritance(context, heir, sources))
+  } finally {
+    for (const letters of withdrawn) await giveBackAgain(context, letters)
+  }
+  // A cursor with further topics stays, because it alone knows their progress.
+  for (const source of isStored ? sources : [])
+    if (covers(heir.topics, source)) await deleteCursor(context, source.topics.name, consumer)
+}
+
+/** A worker that returns to a marked cursor looks for the heir, and so does not repeat its work. */
+async function markStaying(
+  { cursors }: CursorContext,
+  { topics, consumer }: Heir,
+  sources: readonly Namesake[],
+): Promise<void> {
+  const staying = sources.filter((one) => !covers(topics, one) && !one.record.inherited)
+  if (staying.length === 0) return
+  await cursors.changeAll(
+    staying.map((one) => ({ topic: one.topics.name, consumer })),
+    (records) =>
+      records.map((one) => (hasNoPosition(one) ? one : { ...one, inherited: nothingInherited })),
+  )
+}
+
+/** Resolves with false if the group has ended. Another one may own the cursor by then. */
+async function storeInheritance(
+  context: CursorContext,
+  heir: Heir,
+  sources: readonly Namesake[],
+): Promise<boolean> {
+  const { topics, consumer, isOver } = heir
+  const names = sources.map((source) => source.topics.name)
+  const finished = sources.flatMap(finishedOf)
+  const starts = sources.map(({ record }) => record.id)
+  const added = await addedTopicsOf(context, heir, sources)
+  if (added !== undefined) starts.push(added.ranges[0]!.toId)
+  const lowest = starts.reduce((one, other) => (one < other ? one : other))
+  const start: CheckedPosition = lowest === 0n ? { type: 'start' } : { type: 'id', id: lowest + 1n }
+  let isStored = false
+  await placeCursor(context, topics, consumer, start, (before, place): CursorRecord => {
+    isStored = !isOver()
+    if (!isStored) return before
+    const isNew = hasNoPosition(before)
+    const placed = isNew ? { ...before, ...place } : before
+    const known = (isNew ? undefined : before.inherited) ?? nothingInherited
+    const inherited: InheritedWork = {
+      sources: [
+        ...known.sources.filter((source) => !names.includes(source.topics)),
+        ...sources.map((one) => ({ topics: one.topics.name, session: one.record.session })),
+      ],
+      finished: [...known.finished, ...finished, ...(isNew && added ? [added] : [])],
+    }
+    return {
+      ...placed,
+      updatedAt: context.clock.now(),
+      hold: before.hold || sources.some(({ record }) => record.hold),
+      inherited: inheritedAfter(inherited, placed.id),
+    }
+  })
+  return isStored
+}
+
+/** The events that a cursor has finished, with those that it has inherited itself. */
+function finishedOf({ topics, record }: Namesake): FinishedEvents[] {
+  const ranges: FinishedRange[] = [{ from: 0n, toId: record.id }]
+  for (const { from, toId } of record.acknowledged) ranges.push({ from: BigInt(from), toId })
+  let after = record.id
+  for (const { to, attempts } of record.ahead?.spans ?? []) {
+    if (attempts === undefined) ranges.push({ from: after + 1n, toId: to })
+    after = to
+  }
+  return [{ topics: topics.name, except: [], ranges }, ...(record.inherited?.finished ?? [])]
+}
+
+function covers(topics: CursorTopics, source: Namesake): boolean {
+  return areAmong(source.topics.selector, selectorsOf(topics))
+}
+
+function selectorsOf({ selector }: CursorTopics): TopicSelector[] {
+  return [topicsArgument(selector)].flat()
+}

@@ -1,0 +1,164 @@
+/**
+ * Events that a consumer has read and not settled: instances hold them until their deadlines, or
+ * they wait for a retry. One timer fires at the earliest of these times.
+ */
+import type { Clock } from '../../contract/clock.js'
+import type { GroupInstance, Lease } from './group-instance.js'
+import { LogEvent } from '../../contract/api/log-event.js'
+import { reservedMsMax } from '../../contract/limits.js'
+import { NumberMap } from '../../contract/consumer/number-map.js'
+import type { Task } from './progress.js'
+import { type Retry, RetryQueue } from './retry-queue.js'
+import { silenceStepMs } from '../../contract/consumer/silence-timer.js'
+import { lateTimerMs, stallGraceMs } from '../tuning.js'
+import { WakeTimer } from './wake-timer.js'
+
+/** The next event to deliver, with its attempt number. */
+export interface NextDelivery {
+  readonly event: LogEvent
+  readonly task: Task
+  readonly attempt: number
+}
+
+export class UnsettledEvents {
+  readonly #elapsedMs: () => number
+  readonly #onDue: (expired: Lease[]) => void
+  readonly #leases = new NumberMap<Lease>()
+  readonly #retries = new RetryQueue()
+  /** Events that no present instance wants. */
+  #parked: Retry[] = []
+  readonly #timer: WakeTimer
+  #stopped = false
+
+  /**
+   * `elapsedMs` is the monotonic time of the clock. `onDue` gets the deliveries that timed out; it
+   * is also called when a retry is due.
+   */
+  constructor(clock: Clock, elapsedMs: () => number, onDue: (expired: Lease[]) => void) {
+    this.#elapsedMs = elapsedMs
+    this.#onDue = onDue
+    this.#timer = new WakeTimer(clock, elapsedMs, (dueMs) => {
+      this.#wake(dueMs)
+    })
+  }
+
+  get leaseCount(): number {
+    return this.#leases.size
+  }
+
+  /** Number of events that wait for a retry or for an instance. */
+  get retryCount(): number {
+    return this.#retries.size + this.#parked.length
+  }
+
+  /** Deliveries that instances hold. */
+  get leases(): Lease[] {
+    return [...this.#leases.values()]
+  }
+
+  /** Reserves the event for an instance, whose program has not received it yet. */
+  lease(instance: GroupInstance, next: NextDelivery, deadlineMs: number): Lease {
+    const { event, task, attempt } = next
+    const lease: Lease = {
+      event,
+      task,
+      attempt,
+      instance,
+      stage: 'reserved',
+      deadlineMs,
+      outcome: undefined,
+      onLost: undefined,
+    }
+    instance.inFlight++
+    this.#leases.set(task.sequence, lease)
+    this.#timer.wakeAt(nextLookMs(lease, deadlineMs - reservedMsMax))
+    return lease
+  }
+
+  /** Starts the timeout of the instance, which ends at `deadlineMs`. */
+  setDeadline(lease: Lease, deadlineMs: number): void {
+    lease.deadlineMs = deadlineMs
+    this.#timer.wakeAt(nextLookMs(lease, deadlineMs - lease.instance.options.ackTimeoutMs))
+  }
+
+  /** Removes a delivery from its instance. */
+  release(lease: Lease): void {
+    lease.instance.inFlight--
+    this.#leases.delete(lease.task.sequence)
+    if (this.#leases.size + this.#retries.size === 0) this.#timer.stop()
+  }
+
+  /** Delivers the event again at `dueMs`, as this attempt. */
+  retry(task: Task, attempt: number, dueMs: number): void {
+    this.#retries.add({ task: placeOf(task), attempt, dueMs })
+    if (!this.#stopped) this.#timer.wakeAt(dueMs)
+  }
+
+  /** Keeps an event back until `unpark`. */
+  park({ task, attempt }: NextDelivery): void {
+    this.#parked.push({ task: placeOf(task), attempt, dueMs: 0 })
+  }
+
+  /** Makes the parked events due. */
+  unpark(): void {
+    for (const retry of this.#parked.splice(0)) this.#retries.add(retry)
+  }
+
+  /** Removes and returns the first event whose retry is due. */
+  takeDue(): Retry | undefined {
+    return this.#retries.size === 0 ? undefined : this.#retries.takeDue(this.#elapsedMs())
+  }
+
+  /** Drops all events; instances hold nothing any more. */
+  clear(): void {
+    for (const { instance } of this.#leases.values()) instance.inFlight--
+    this.#leases.clear()
+    this.#retries.clear()
+    this.#parked = []
+  }
+
+  /** Stops the timer. */
+  stop(): void {
+    this.#stopped = true
+    this.#timer.stop()
+  }
+
+  #wake(dueMs: number): void {
+    const nowMs = this.#elapsedMs()
+    const expired: Lease[] = []
+    for (const lease of this.#leases.values()) {
+      if (nowMs - dueMs >= lateTimerMs && suffersStalls(lease)) allowForStall(lease, dueMs, nowMs)
+      if (lease.deadlineMs <= nowMs) expired.push(lease)
+      else this.#timer.wakeAt(nextLookMs(lease, nowMs))
+    }
+    this.#timer.wakeAt(this.#retries.nextDueMs(nowMs))
+    this.#onDue(expired)
+  }
+}
+
+/** True if its ack or extension waits while this process is blocked; see `silence-timer.ts`. */
+function suffersStalls({ instance }: Lease): boolean {
+  return instance.isRemote || instance.usesRun
+}
+
+function nextLookMs(lease: Lease, nowMs: number): number {
+  if (!suffersStalls(lease)) return lease.deadlineMs
+  return Math.min(lease.deadlineMs, nowMs + silenceStepMs(lease.instance.options.ackTimeoutMs))
+}
+
+/** Gives a delivery the time that it had left when the late timer was due. */
+function allowForStall(lease: Lease, dueMs: number, nowMs: number): void {
+  let leftMs = lease.deadlineMs - dueMs
+  if (leftMs <= 0 && lease.hadGrace === undefined) {
+    lease.hadGrace = true
+    leftMs = stallGraceMs
+  }
+  const { ackTimeoutMs } = lease.instance.options
+  lease.deadlineMs = Math.max(lease.deadlineMs, nowMs + Math.min(leftMs, ackTimeoutMs))
+}
+
+/** A task without the payload, because many events may wait. */
+function placeOf(task: Task): Task {
+  const { topic, id, sequence } = task
+  return task instanceof LogEvent ? { topic, id, sequence } : task
+}

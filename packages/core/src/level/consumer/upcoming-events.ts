@@ -1,0 +1,53 @@
+import type { EventReader } from '../../contract/api/read-api.js'
+import type { LogEvent } from '../../contract/api/log-event.js'
+
+/**
+ * A consumer's new events. It reads one array from the reader at a time and returns its events one
+ * by one.
+ */
+export class UpcomingEvents {
+  readonly #batches: AsyncIterator<LogEvent[]>
+  readonly #onArrival: () => void
+  readonly #onFailure: (error: unknown) => void
+  #events: readonly LogEvent[] = []
+  #at = 0
+  #reading = false
+  #closed = false
+
+  /** `onArrival` is called when new events arrive after there were none. */
+  constructor(reader: EventReader, onArrival: () => void, onFailure: (error: unknown) => void) {
+    this.#batches = reader.batches()
+    this.#onArrival = onArrival
+    this.#onFailure = onFailure
+  }
+
+  /** Returns the next event if it was already read; otherwise starts to read it. */
+  take(): LogEvent | undefined {
+    const event = this.#events[this.#at]
+    if (event !== undefined) this.#at++
+    else if (!this.#reading) void this.#read()
+    return event
+  }
+
+  /** Stops reading and calls no more callbacks. */
+  async close(): Promise<void> {
+    this.#closed = true
+    this.#events = []
+    await this.#batches.return?.()
+  }
+
+  async #read(): Promise<void> {
+    this.#reading = true
+    this.#events = []
+    try {
+      const { value, done } = await this.#batches.next()
+      if (this.#closed || done === true) return
+      this.#events = value
+      this.#at = 0
+      this.#reading = false
+      this.#onArrival()
+    } catch (error) {
+      if (!this.#closed) this.#onFailure(error)
+    }
+  }
+}

@@ -1,0 +1,34 @@
+/** Operations of the application, which a cursor writes in the batch of its commit. */
+import { describeValue } from '../../contract/arguments/names.js'
+import { ArgumentError } from '../../contract/errors.js'
+import type { OperationOptions } from '../store/database.js'
+import type { StoreOperation } from '../store/store.js'
+
+/** An operation of abstract-level's `batch`, on the log's database or on one of its sublevels. */
+export type BatchOperation =
+  | ({ type: 'put'; key: unknown; value: unknown } & OperationOptions)
+  | ({ type: 'del'; key: unknown } & OperationOptions)
+
+export interface CursorCommitOptions {
+  /**
+   * Operations to write in the same atomic batch as the cursor. A projection in the log's own
+   * database then changes exactly once for each event.
+   */
+  operations?: readonly BatchOperation[] | undefined
+}
+
+/** Throws ArgumentError for an invalid operation. */
+export function storeOperation(operation: BatchOperation): StoreOperation {
+  if (operation?.type === 'put') {
+    const { type, key, value, ...options } = operation
+    return { type, key, value, options }
+  }
+  if (operation?.type === 'del') {
+    const { type, key, ...options } = operation
+    return { type, key, options }
+  }
+  throw new ArgumentError(
+    `An operation must be { type: 'put' | 'del', sublevel, key, value }; got ` +
+      describeValue(operation),
+  )
+}

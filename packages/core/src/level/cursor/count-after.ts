@@ -1,0 +1,128 @@
+/** Counts the events of several topics after an id, without reading all of them. */
+import type { CheckedSelector, CheckedTopics } from '../../contract/arguments/position.js'
+import type { Block } from '../../contract/format/block.js'
+import { lagStepBytes } from '../../contract/limits.js'
+import { lagCommitsMax } from '../tuning.js'
+import { trailingId, within } from '../store/keyspace.js'
+import type { Store } from '../store/store.js'
+import { blockAt } from '../store/stored-entry.js'
+import { damageAround } from '../store/damaged-range.js'
+import { blocksOfCommit } from '../store/commit-blocks.js'
+import type { TopicState, TopicStates } from '../state/topic-state.js'
+
+type Several = CheckedSelector & { type: 'prefix' }
+
+interface Count {
+  count: number
+  /** True if there are further topics. */
+  isPartial: boolean
+}
+
+interface CountContext {
+  store: Store
+  states: TopicStates
+  largeBlocks?: LargeBlocks | undefined
+}
+
+/** The large blocks that a list has read, by their topics and last ids. Each of its counts would read them again. */
+export type LargeBlocks = Map<string, Map<bigint, Pick<Block, 'firstId' | 'firstSequence'>>>
+
+interface CountLimit {
+  /** The count looks at so many commits at most, and at as many topics. */
+  stepsMax?: number
+  /** Called for each of them. */
+  onStep?: () => void
+}
+
+export async function countAfter(
+  context: CountContext,
+  selector: CheckedTopics,
+  id: bigint,
+  { stepsMax = Infinity, onStep }: CountLimit = {},
+): Promise<Count> {
+  const { store, states } = context
+  let topics: Iterable<string> | AsyncIterable<string>
+  if (selector.type === 'prefix') {
+    const commitsMax = Math.min(stepsMax, lagCommitsMax)
+    topics =
+      (await topicsAfter(store, selector, id, commitsMax, onStep)) ?? allTopics(store, selector)
+  } else topics = selector.type === 'topic' ? [selector.topic] : selector.topics
+  let count = 0
+  let left = stepsMax
+  for await (const topic of topics) {
+    if (left-- === 0) return { count, isPartial: true }
+    onStep?.()
+    const state = await states.load(topic)
+    if (state.lastId <= id) continue
+    const next = await sequenceAfter(context, state, id)
+    if (next === undefined) continue
+    // Sequences have no gaps, so the first event after the id tells how many there are.
+    count += Math.max(state.lastSequence - Math.max(next - 1, state.trimmed.sequence), 0)
+  }
+  return { count, isPartial: false }
+}
+
+/**
+ * The topics with events after an id, as the commits after it name them; undefined if there are so
+ * many commits that it is faster to look at each topic.
+ */
+async function topicsAfter(
+  store: Store,
+  selector: Several,
+  id: bigint,
+  commitsMax: number,
+  onStep: CountLimit['onStep'],
+): Promise<Set<string> | undefined> {
+  const { commits } = store.keyspaces
+  const range = { ...commits.range(), gte: commits.idKey(id + 1n) }
+  const topics = new Set<string>()
+  let count = 0
+  for await (const entry of store.scan(range, { limit: commitsMax + 1 })) {
+    if (++count > commitsMax) return undefined
+    onStep?.()
+    for (const { topic, lastId } of await blocksOfCommit(store, entry)) {
+      if (lastId > id && selector.matches(topic)) topics.add(topic)
+    }
+  }
+  return topics
+}
+
+async function* allTopics(store: Store, { prefix }: Several): AsyncGenerator<string> {
+  const { topics } = store.keyspaces
+  const range = prefix === '' ? topics.range() : topics.rangeOf(prefix)
+  for await (const [key] of store.scan(range, { keysOnly: true })) yield topics.text(key)
+}
+
+async function sequenceAfter(
+  { store, largeBlocks }: CountContext,
+  state: TopicState,
+  id: bigint,
+): Promise<number | undefined> {
+  const { topic } = state
+  const range = { gte: state.eventKey(id + 1n), lt: within(state.eventsPrefix).lt }
+  const large = largeBlocks?.get(topic)
+  if (large !== undefined) {
+    for await (const [key] of store.scan(range, { keysOnly: true, limit: 1 })) {
+      const known = large.get(trailingId(key))
+      if (known) return known.firstSequence + Math.max(Number(id + 1n - known.firstId), 0)
+    }
+  }
+  const found = await store.first(range)
+  if (found === undefined) return undefined
+  const [key, value] = found
+  const lastId = trailingId(key)
+  const block = blockAt(topic, key, value)
+  const isDamaged = block instanceof Error
+  // All events of a damaged block count.
+  const { firstId, firstSequence } = isDamaged
+    ? {
+        firstId: lastId,
+        firstSequence: (await damageAround(store, { topic, lastId })).firstSequence,
+      }
+    : block
+  // The ids of a merged block have gaps.
+  if (isDamaged || (value.length > lagStepBytes && !block.isMerged)) {
+    largeBlocks?.set(topic, new Map(large).set(lastId, { firstId, firstSequence }))
+  }
+  return firstSequence + (isDamaged ? 0 : block.indexOf(id + 1n))
+}

@@ -1,0 +1,119 @@
+import type { CursorDescription, CursorsOptions } from '../../contract/api/cursor-api.js'
+import type { TopicSelector } from '../../contract/api/read-api.js'
+import { checkCursors } from '../../contract/arguments/cursors-options.js'
+import {
+  areAmong,
+  checkCursorTopics,
+  isOverSeveral,
+  nameOfPrefix,
+  topicsOfCursor,
+} from '../../contract/arguments/cursor-topics.js'
+import { dateOf } from '../../contract/clock.js'
+import { readCursor } from '../store/cursor-entries.js'
+import { type KeyRange, compareBytes, within } from '../store/keyspace.js'
+import { nameBytes } from '../../contract/arguments/names.js'
+import { selects } from '../../contract/arguments/position.js'
+import type { Store } from '../store/store.js'
+import { lagOf } from './track.js'
+import { trackOf } from './track-of.js'
+import type { CursorContext } from './cursor-context.js'
+import { countDelayed, recount } from './delayed-events.js'
+import { areReleased } from './letter-notes.js'
+import { waitsToInherit } from './namesakes.js'
+import { ReadBudget } from './read-budget.js'
+import { countedEventsMax, listedLagStepsMax } from '../../contract/limits.js'
+
+/** Options that only an embedded log has. */
+export interface OwnCursorsOptions extends CursorsOptions {
+  /**
+   * Lists only cursors of topics whose names start with this. For servers, whose callers may not
+   * see all topics.
+   */
+  prefix?: string | undefined
+  /** Lists only cursors over all topics with a prefix, if the prefix starts with this. @deprecated Use `among`. */
+  over?: string | undefined
+  /**
+   * Lists a cursor over several topics only if each of its topics is among these. Without `topic`, it lists no
+   * cursor of a single topic.
+   */
+  among?: readonly TopicSelector[] | undefined
+}
+
+/** What each consumer has given up, by the name of its topics and its own, with a colon between them. */
+export type FailedWork = ReadonlyMap<
+  string,
+  Required<Pick<CursorDescription, 'failed' | 'lastDeadLetter'>>
+>
+
+/** Cursors in the order of their topics and consumers. */
+export async function listCursors(
+  context: CursorContext,
+  failedWork: () => Promise<FailedWork>,
+  { prefix = '', over, among, ...options }: OwnCursorsOptions = {},
+): Promise<CursorDescription[]> {
+  const { topic, after, limit } = checkCursors(options)
+  if (prefix !== '') nameBytes('topic', prefix)
+  const { store } = context
+  const { cursors } = store.keyspaces
+  const one = topic === undefined || isOverSeveral(topic) ? undefined : topic
+  const start = among ? nameOfPrefix('') : over === undefined ? prefix : nameOfPrefix(over)
+  const ranges: KeyRange[] = [
+    topic === undefined ? cursors.rangeOf(start) : within(cursors.topicPrefix(topic)),
+  ]
+  if (one !== undefined && among?.length !== 0) ranges.push(cursors.rangeOf(nameOfPrefix('')))
+  const afterKey = after && cursors.nameKey(after.topic, after.consumer)
+  const found: CursorDescription[] = []
+  // A consumer's lag is exact, so no budget can end its count.
+  const forLags: CursorContext = { largeBlocks: new Map(), ...context }
+  const forRetries = new ReadBudget(context, listedLagStepsMax).context
+  const forRecounts = new ReadBudget(context, countedEventsMax)
+  for await (const [key, value] of scanAfter(store, ranges, afterKey)) {
+    const { topic: of, name } = cursors.names(key)
+    // Names of several topics start with '*', as those of single topics may.
+    if (topic === undefined && prefix !== '' && isOverSeveral(of)) continue
+    if (topic !== undefined && of !== topic && !(one && selects(topicsOfCursor(of), one))) continue
+    // Reads from memory would keep timers and sockets waiting.
+    await store.root.dueTurn?.()
+    const topics = checkCursorTopics(of)
+    if (among && of !== topic && !areAmong(topics.selector, among)) continue
+    const track = trackOf(forLags, topics)
+    const record = (await readCursor(store, key, value))?.record
+    if (record === undefined || record.report !== undefined || areReleased(name, record)) continue
+    if (waitsToInherit(record)) continue
+    const counts = await recount(forRecounts, topics, name, record)
+    const counted = counts?.record ?? record
+    const delivered = await track.delivered(counted)
+    const noted = delivered.retrying + (await countDelayed(forRetries, topics, name, record))
+    const retrying = counts?.delayed ?? noted
+    const inFlight = Math.max(delivered.inFlight, retrying)
+    found.push({
+      topic: of,
+      consumer: name,
+      id: record.id,
+      sequence: record.sequence,
+      updatedAt: dateOf(record.updatedAt),
+      hold: record.hold,
+      acknowledgedAhead: track.acknowledgedAhead(record),
+      ...(inFlight > 0 && { inFlight }),
+      ...(retrying > 0 && { retrying }),
+      lag: await lagOf(track, counted),
+    })
+    if (found.length === limit) break
+  }
+  if (found.length === 0) return found
+  const failed = await failedWork()
+  return found.map((cursor) => ({ ...cursor, ...failed.get(`${cursor.topic}:${cursor.consumer}`) }))
+}
+
+/** Yields the entries of separate ranges in the order of their keys, from behind the key `after` on. */
+async function* scanAfter(
+  store: Store,
+  ranges: readonly KeyRange[],
+  after: Uint8Array | undefined,
+): AsyncGenerator<readonly [Uint8Array, Uint8Array]> {
+  for (const { gte, ...end } of ranges.toSorted((a, b) => compareBytes(a.gte!, b.gte!))) {
+    // An `after` that lies before the range excludes none of its cursors.
+    const isInside = after !== undefined && compareBytes(after, gte!) >= 0
+    yield* store.scan(isInside ? { gt: after, ...end } : { gte: gte!, ...end })
+  }
+}

@@ -1,0 +1,325 @@
+import type {
+  CursorApi,
+  CursorPosition,
+  CursorReadOptions,
+  EventReference,
+} from '../../contract/api/cursor-api.js'
+import type {
+  ConsistencyOptions,
+  EventReader,
+  Position,
+  ReadTopics,
+} from '../../contract/api/read-api.js'
+import { LogEvent } from '../../contract/api/log-event.js'
+import { checkNumber, checkOptions } from '../../contract/arguments/arguments.js'
+import { dateOf } from '../../contract/clock.js'
+import { checkConsistencyOptions } from '../../contract/arguments/consistency.js'
+import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
+import { replayConsumer } from '../../contract/arguments/dead-letter-options.js'
+import { notesMovedBackError } from '../../contract/arguments/dead-letter-refusals.js'
+import { deleteCursor } from './cursor-deletion.js'
+import { heldQueries } from './held-queries.js'
+import { type CheckedQuery, checkQuery } from '../../contract/arguments/event-query.js'
+import {
+  type OwnCursorOptions,
+  checkCursor,
+  checkReference,
+} from '../../contract/cursor/cursor-options.js'
+import { type CursorCommitOptions, storeOperation } from './batch-operations.js'
+import { type Placement, placeCursor } from './cursor-placement.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import { isOf } from '../../contract/format/dead-letter-origin.js'
+import type { StoredReplays } from '../format/replay-record.js'
+import { newCursor } from '../format/cursor-entry.js'
+import { alreadyCommittedError } from '../../contract/cursor/cursor-errors.js'
+import { checkSession } from './cursor-session.js'
+import { GoetheError } from '../../contract/errors.js'
+import { checkPoint } from '../../contract/arguments/history-options.js'
+import { type CheckedPosition, checkPosition } from '../../contract/arguments/position.js'
+import type { StoreOperation } from '../store/store.js'
+import { type Track, lagOf } from './track.js'
+import { trackOf } from './track-of.js'
+import { withJson } from '../../contract/api/result-json.js'
+import { countedEventsMax } from '../../contract/limits.js'
+import type { CursorContext } from './cursor-context.js'
+import { recount } from './delayed-events.js'
+import { ReadBudget } from './read-budget.js'
+
+/** The named position of a consumer; see `CursorApi`. */
+export class Cursor implements CursorApi {
+  readonly topic: string
+  readonly consumer: string
+  readonly #context: CursorContext
+  readonly #of: CursorTopics
+  readonly #track: Track
+  readonly #match: CheckedQuery | undefined
+  readonly #hold: boolean | undefined
+  readonly #point: string | undefined
+  /** The session under which this object owns the cursor. */
+  #session: number | undefined
+
+  /** @internal */
+  constructor(
+    context: CursorContext,
+    topics: ReadTopics,
+    consumer: string,
+    options?: OwnCursorOptions,
+  ) {
+    checkOptions(options, ['match', 'hold', 'session', 'point'])
+    this.#of = checkCursor(topics, consumer, options?.hold)
+    if (options?.session !== undefined) {
+      this.#session = checkNumber('session', options.session, { default: 0, min: 0 })
+    }
+    if (options?.point !== undefined) this.#point = checkPoint('point', options.point)
+    this.#match = checkQuery(options?.match)
+    this.topic = this.#of.name
+    this.consumer = consumer
+    this.#context = context
+    this.#track = trackOf(context, this.#of)
+    this.#hold = options?.hold
+  }
+
+  /** The session in which this object owns the cursor; undefined until it takes the cursor over. */
+  get session(): number | undefined {
+    return this.#session
+  }
+
+  /**
+   * Takes over the cursor, as iterating over `read` does; with `from`, it first moves the cursor
+   * there. Resolves with the event after which reading continues; its sequence is 0 and its id 0n
+   * before the first event.
+   */
+  async begin(from?: Position): Promise<EventReference> {
+    this.#context.assertOpen()
+    const { id, sequence } = await this.#begin(this.#position(from))
+    return { id, sequence }
+  }
+
+  /**
+   * Reads from after the committed position, or from the start if there is none. With `from`, it
+   * first moves the cursor there. Each iteration takes over the cursor.
+   */
+  read(options: CursorReadOptions = {}): EventReader {
+    checkOptions(options, ['from', 'limit', 'follow', 'signal'])
+    const { from, limit, follow, signal } = options
+    const position = this.#position(from)
+    const begin = async (): Promise<CheckedPosition> => {
+      const { id } = await this.#begin(position)
+      return { type: 'id', id: id + 1n }
+    }
+    return this.#context.readFrom(this.#of.selector, begin, {
+      limit,
+      follow,
+      signal,
+      match: this.#match,
+    })
+  }
+
+  /**
+   * Commits the position: all events up to and including this one are handled. Writes `operations`
+   * in the same atomic batch. Rejects with GOETHE_FENCED if somebody else took over the cursor,
+   * GOETHE_ALREADY_COMMITTED if the cursor is already at or past this event, GOETHE_OPERATION if an
+   * operation cannot be written, and GOETHE_WRITE_FAILED.
+   */
+  async commit(event: EventReference, options: CursorCommitOptions = {}): Promise<void> {
+    this.#context.assertOpen()
+    checkOptions(options, ['operations'])
+    const { id, sequence } = checkReference(event, this.topic)
+    const operations = (options.operations ?? []).map(storeOperation)
+    const { cursors } = this.#context
+    let isOwner = false
+    const again = operations.length === 0
+    const change = (record: CursorRecord, checkExists: () => void): CursorRecord => {
+      checkExists()
+      isOwner = this.#session !== undefined
+      const session = this.#nextSession(record)
+      const isRepeated = again && record.id === id
+      if (!isRepeated) this.#checkAhead(record, event)
+      // Only now, because a rejected commit does not take over the cursor.
+      this.#session = session
+      const holding =
+        session === record.session ? { hold: this.#hold ?? record.hold } : this.#holding(record)
+      if (isRepeated) return { ...record, session, ...holding }
+      const updatedAt = this.#context.clock.now()
+      return { ...this.#track.moved(record, { id, sequence }), updatedAt, session, ...holding }
+    }
+    const { topic, consumer } = this
+    await cursors.inTurn(topic, consumer, this.#find(event, operations), (check) =>
+      cursors.change(topic, consumer, (record) => change(record, check), { operations }),
+    )
+    if (!isOwner) cursors.tell(this.topic, this.consumer, 'taken')
+  }
+
+  /**
+   * Moves the cursor, so that the next read starts with the first event at or after the position.
+   * Current readers of the cursor are fenced; consumers with this name continue from there.
+   */
+  async seek(position: Exclude<Position, { cursor: string }>): Promise<void> {
+    this.#context.assertOpen()
+    await this.#move(checkPosition(position, this.#isOfOneTopic))
+  }
+
+  async lag(options?: ConsistencyOptions): Promise<number> {
+    await this.#begins(options)
+    const record = await this.#context.cursors.read(this.topic, this.consumer)
+    if (this.#match !== undefined) return this.#countMatching(record)
+    const budget = new ReadBudget(this.#context, countedEventsMax)
+    const counts = record && (await recount(budget, this.#of, this.consumer, record))
+    return lagOf(this.#track, counts?.record ?? record)
+  }
+
+  async position(options?: ConsistencyOptions): Promise<CursorPosition | undefined> {
+    await this.#begins(options)
+    const record = await this.#context.cursors.position(this.topic, this.consumer)
+    if (record === undefined || record.updatedAt === 0n) return undefined
+    const { id, sequence, updatedAt } = record
+    return withJson({ id, sequence, updatedAt: dateOf(updatedAt) })
+  }
+
+  async delete(): Promise<void> {
+    this.#context.assertOpen()
+    const giveUp = (): void => void (this.#session = undefined)
+    await deleteCursor(this.#context, this.topic, this.consumer, giveUp).catch((error: unknown) => {
+      giveUp()
+      throw error
+    })
+  }
+
+  /** See `Track.find`. A log need not look up an event that it has returned itself. */
+  async #find(event: EventReference, operations: readonly StoreOperation[]): Promise<() => void> {
+    if (operations.length > 0) await this.#validate(operations)
+    if (!(event instanceof LogEvent))
+      await this.#context.guard.checkCommit(this.#of, this.consumer, event.id, this.#point)
+    return this.#track.find(event)
+  }
+
+  get #isOfOneTopic(): boolean {
+    return this.#of.selector.type === 'topic'
+  }
+
+  #position(from: Position | undefined): CheckedPosition | undefined {
+    return from === undefined ? undefined : checkPosition(from, this.#isOfOneTopic)
+  }
+
+  /**
+   * Runs before a read of the cursor's position; waits for the latest state if the read is
+   * linearizable.
+   */
+  async #begins(options: ConsistencyOptions | undefined): Promise<void> {
+    this.#context.assertOpen()
+    const consistency = checkConsistencyOptions(options)
+    if (consistency === 'linearizable') await this.#context.store.confirm()
+  }
+
+  /** Counts the events that match and are not handled, by reading them. */
+  async #countMatching(record = newCursor(this.topic)): Promise<number> {
+    const begin = (): Promise<CheckedPosition> =>
+      Promise.resolve({ type: 'id', id: record.id + 1n })
+    const reader = this.#context.readFrom(this.#of.selector, begin, { match: this.#match })
+    let count = 0
+    for await (const events of reader.batches()) {
+      for (const event of events) if (!this.#track.isAcknowledged(record, event)) count++
+    }
+    for (const replays of record.replays ?? []) count += await this.#countReplays(replays)
+    return count
+  }
+
+  async #countReplays({ topic, firstId, ahead }: StoredReplays): Promise<number> {
+    const begin = (): Promise<CheckedPosition> => Promise.resolve({ type: 'id', id: firstId })
+    const options = { match: this.#match }
+    let count = 0
+    let span = 0
+    for await (const event of this.#context.readFrom({ type: 'topic', topic }, begin, options)) {
+      while (span < ahead.spans.length && ahead.spans[span]!.to < event.sequence) span++
+      const isOpen = ahead.spans[span]?.attempts !== undefined
+      if (isOpen && isOf(event, this.topic, this.consumer)) count++
+    }
+    return count
+  }
+
+  #begin(position: CheckedPosition | undefined): Promise<CursorRecord> {
+    if (position !== undefined) return this.#move(position, this.#match)
+    return this.#context.cursors.takeOver(
+      this.topic,
+      this.consumer,
+      (before) => ({
+        session: this.#context.guard.nextSession(before),
+        ...this.#holding(before, this.#match),
+      }),
+      this.#own,
+    )
+  }
+
+  /** The next call of this object may share the write, so it needs the session before that ends. */
+  readonly #own = ({ session }: CursorRecord): void => {
+    this.#session = session
+  }
+
+  async #move(position: CheckedPosition, match?: CheckedQuery): Promise<CursorRecord> {
+    const { cursors, clock } = this.#context
+    const placement: Placement = (before, place) => ({
+      ...before,
+      ...newCursor(this.topic),
+      ...place,
+      ...this.#keptNotes(before, place, position),
+      updatedAt: clock.now(),
+      session: this.#context.guard.nextSession(before),
+      ...this.#holding({ ...newCursor(this.topic), hold: before.hold }, match),
+      postponed: undefined,
+      // The consumer delivers all events from here on, and does not inherit from the same cursors again.
+      inherited: before.inherited && { ...before.inherited, finished: [] },
+    })
+    return placeCursor(this.#context, this.#of, this.consumer, position, placement, {
+      onAccepted: this.#own,
+      onStored: () => cursors.tell(this.topic, this.consumer, 'moved'),
+    })
+  }
+
+  /** No move of the cursor `dead-letter-replay` forgets that a dead letter was retried or discarded. */
+  #keptNotes(
+    before: CursorRecord,
+    place: EventReference,
+    position: CheckedPosition,
+  ): Partial<CursorRecord> {
+    if (this.consumer !== replayConsumer || !this.#isOfOneTopic) return {}
+    const isBehind = place.sequence < before.sequence
+    if (isBehind && position.type === 'start') throw notesMovedBackError(this.topic)
+    // A program that moves the cursor past old dead letters cannot know that a replay has moved it further.
+    const { id, sequence, acknowledged } = isBehind ? before : this.#track.moved(before, place)
+    return { id, sequence, acknowledged }
+  }
+
+  /** What the cursor holds for a new owner: all events, unless the owner reads with a query. */
+  #holding(before: CursorRecord, match?: CheckedQuery): Pick<CursorRecord, 'hold' | 'queries'> {
+    const hold = this.#hold ?? before.hold
+    if (!hold) return { hold }
+    return { hold, queries: heldQueries(before, match) }
+  }
+
+  /**
+   * The session of this object, or a new one if it has none yet. Throws if somebody else took over
+   * the cursor.
+   */
+  #nextSession(record: CursorRecord): number {
+    if (this.#session === undefined) return this.#context.guard.nextSession(record)
+    checkSession(record, this.#session, this.topic, this.consumer)
+    return this.#session
+  }
+
+  #checkAhead(record: CursorRecord, event: EventReference): void {
+    if (!this.#track.isPassed(record, event)) return
+    throw alreadyCommittedError(this.topic, this.consumer, record, event)
+  }
+
+  async #validate(operations: readonly StoreOperation[]): Promise<void> {
+    try {
+      await this.#context.store.validate(operations)
+    } catch (cause) {
+      throw new GoetheError(
+        'GOETHE_OPERATION',
+        `An operation of the cursor commit is invalid: ${(cause as Error).message}`,
+        { cause },
+      )
+    }
+  }
+}

@@ -1,0 +1,189 @@
+/** Finds the events that wait for a retry. A record has spans of them, and not each one. */
+import type { LogEvent } from '../../contract/api/log-event.js'
+import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
+import {
+  type CheckedPosition,
+  type CheckedTopics,
+  atMostBeyond,
+} from '../../contract/arguments/position.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import { isCopyWithin, isOf, originalOf } from '../../contract/format/dead-letter-origin.js'
+import { type WorkAhead, isDelayed } from '../format/work-ahead.js'
+import { countedEventsMax } from '../../contract/limits.js'
+import type { CursorContext } from './cursor-context.js'
+import { HashedQuery, hashedLabels } from './hashed-query.js'
+import { QueryStarts } from './query-starts.js'
+import { type ReadBudget, endsCount } from './read-budget.js'
+
+/** The events to which spans refer. */
+interface Spanned {
+  readonly ahead: WorkAhead
+  readonly selector: CheckedTopics
+  readonly firstId: bigint
+  /** What the spans have of an event: its id or its sequence. */
+  placeOf(event: LogEvent): bigint
+  isOwn(event: LogEvent): boolean
+}
+
+interface Delayed {
+  readonly event: LogEvent
+  readonly attempts: number
+  /** UNIX nanoseconds. */
+  readonly dueAt: bigint
+}
+
+/** Counts those of a consumer of several topics, and the dead letters that went back to any consumer. */
+export async function countDelayed(
+  context: CursorContext,
+  topics: CursorTopics,
+  consumer: string,
+  record: CursorRecord,
+): Promise<number> {
+  let count = 0
+  for (const spanned of spannedOf(topics, consumer, record))
+    count += await countIn(context, spanned)
+  return count
+}
+
+/**
+ * The record of several topics does not show which of its events were removed or committed, so this corrects its counts
+ * by reading. Resolves to undefined if none is open, or if there are more to read than the budget allows.
+ */
+export async function recount(
+  budget: ReadBudget,
+  topics: CursorTopics,
+  consumer: string,
+  record: CursorRecord,
+): Promise<{ delayed: number; record: CursorRecord } | undefined> {
+  if (budget.isSpent || !record.ahead?.spans.some(isOpen)) return undefined
+  let delayed = 0
+  const counted: WorkAhead[] = []
+  for (const spanned of spannedOf(topics, consumer, record)) {
+    const found = await readOpen(budget.context, spanned)
+    budget.spend(found.readCount)
+    if (!found.isWhole) return undefined
+    delayed += found.delayed
+    counted.push({ ...spanned.ahead, open: Math.min(spanned.ahead.open ?? Infinity, found.open) })
+  }
+  const [ahead, ...letters] = counted
+  const replays = record.replays?.map((replay, index) => ({ ...replay, ahead: letters[index]! }))
+  return { delayed, record: { ...record, ahead, replays } }
+}
+
+/** Yields those of the topics in their order, and then the dead letters that went back. */
+export async function* delayedEvents(
+  context: CursorContext,
+  topics: CursorTopics,
+  consumer: string,
+  record: CursorRecord,
+): AsyncGenerator<Delayed> {
+  const { storedAt = 0n, ranges = [] } = record.postponed ?? {}
+  for (const { from: first, to, delayMs } of ranges) {
+    // A commit leaves the ranges as they are.
+    const from = Math.max(first, record.sequence + 1)
+    if (from > to) continue
+    const begin = () => Promise.resolve({ type: 'sequence', sequence: from } as const)
+    for await (const event of context.readFrom(topics.selector, begin, { limit: to - from + 1 })) {
+      if (event.sequence > to) break
+      const attempts = record.attempts.get(event.sequence) ?? 1
+      yield { event, attempts, dueAt: dueAtOf(storedAt, delayMs) }
+    }
+  }
+  for (const { ahead, selector, firstId, placeOf, isOwn } of spannedOf(topics, consumer, record)) {
+    const areLetters = ahead !== record.ahead
+    for (const [index, span] of ahead.spans.entries()) {
+      if (!isDelayed(span)) continue
+      const { to, attempts = 0, delayMs } = span
+      const after = ahead.spans[index - 1]?.to
+      const begin = async (): Promise<CheckedPosition> => {
+        if (after === undefined) return { type: 'id', id: firstId }
+        return areLetters
+          ? { type: 'sequence', sequence: Number(after) + 1 }
+          : { type: 'id', id: after + 1n }
+      }
+      const dueAt = dueAtOf(ahead.storedAt, delayMs)
+      for await (const event of context.readFrom(selector, begin, {})) {
+        if (placeOf(event) <= to && isOwn(event))
+          yield { event: areLetters ? originalOf(event)! : event, attempts, dueAt }
+        if (placeOf(event) >= to) break
+      }
+    }
+  }
+}
+
+/** True for events that are delayed or in flight. */
+function isOpen({ attempts }: WorkAhead['spans'][number]): boolean {
+  return attempts !== undefined
+}
+
+/** A delay may be longer than a Date can tell. */
+function dueAtOf(storedAt: bigint, delayMs: number): bigint {
+  return atMostBeyond(storedAt + BigInt(delayMs) * 1_000_000n)
+}
+
+function* spannedOf(
+  { name, selector }: CursorTopics,
+  consumer: string,
+  { id, ahead, replays = [], queries }: CursorRecord,
+): Generator<Spanned> {
+  if (ahead !== undefined) {
+    const starts = new QueryStarts()
+    const hashed = queries && starts.restore(queries).map(({ text }) => new HashedQuery(text))
+    yield {
+      ahead,
+      selector,
+      firstId: id + 1n,
+      placeOf: (event) => event.id,
+      isOwn: (event) => {
+        if (isCopyWithin(selector, event)) return false
+        if (hashed === undefined) return true
+        const labels = hashedLabels(event)
+        return hashed.some((query) => starts.applies(query, event.id) && query.matches(labels))
+      },
+    }
+  }
+  for (const { topic, firstId, ahead: letters } of replays) {
+    yield {
+      ahead: letters,
+      selector: { type: 'topic', topic },
+      firstId,
+      placeOf: ({ sequence }) => BigInt(sequence),
+      isOwn: (event) => isOf(event, name, consumer),
+    }
+  }
+}
+
+async function countIn(context: CursorContext, spanned: Spanned): Promise<number> {
+  const { spans, open } = spanned.ahead
+  const delayed = spans.filter(isDelayed)
+  const openSpans = spans.filter(isOpen).length
+  // Neighbours share a span only if they are due at the same time, which is rare.
+  if (delayed.length === 0 || open === openSpans) return delayed.length
+  if (open !== undefined && delayed.length === openSpans) return open
+  return Math.max((await readOpen(context, spanned)).delayed, delayed.length)
+}
+
+/** Counts the events that are not handled, and those of them that are delayed. */
+async function readOpen(
+  context: CursorContext,
+  { ahead: { spans }, selector, firstId, placeOf, isOwn }: Spanned,
+): Promise<{ open: number; delayed: number; readCount: number; isWhole: boolean }> {
+  const last = spans.findLast(isOpen)
+  const begin = () => Promise.resolve({ type: 'id', id: firstId } as const)
+  let [open, delayed, readCount, at] = [0, 0, 0, 0]
+  if (last === undefined) return { open, delayed, readCount, isWhole: true }
+  try {
+    for await (const event of context.readFrom(selector, begin, { limit: countedEventsMax })) {
+      if (placeOf(event) > last.to) break
+      readCount++
+      while (spans[at]!.to < placeOf(event)) at++
+      if (spans[at]!.attempts === undefined || !isOwn(event)) continue
+      open++
+      if (isDelayed(spans[at]!)) delayed++
+    }
+    return { open, delayed, readCount, isWhole: readCount < countedEventsMax }
+  } catch (error) {
+    if (!endsCount(error)) throw error
+    return { open, delayed, readCount, isWhole: false }
+  }
+}

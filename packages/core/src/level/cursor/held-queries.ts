@@ -1,0 +1,47 @@
+/** The queries that a cursor with `hold` stores for a new owner. */
+import type { CheckedQuery } from '../../contract/arguments/event-query.js'
+import { interruptedMark } from '../format/cursor-queries.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import { absentQueriesMax } from '../../contract/limits.js'
+import { HashedQuery } from './hashed-query.js'
+import { QueryStarts } from './query-starts.js'
+
+/** Only a consumer's queries tell which events its spans have. So they stay, and the owner's begins behind the spans. */
+export function heldQueries(
+  record: CursorRecord,
+  match: CheckedQuery | undefined,
+): CursorRecord['queries'] {
+  const { id, ahead, queries } = record
+  const own = HashedQuery.of(match)
+  const stored = { text: own.text, waitMs: 0 }
+  if (ahead === undefined && hasDeliveries(record)) {
+    // Without its queries, the consumer would pass over its retries. The query for all events bounds the list.
+    if (queries === undefined || queries.some(({ text }) => text === own.text || text === ''))
+      return queries
+    return [...queries, queries.length < absentQueriesMax ? stored : { text: '', waitMs: 0 }]
+  }
+  const aheadId = ahead?.spans.at(-1)?.to
+  if (aheadId === undefined || queries === undefined) return match && [stored]
+  const starts = new QueryStarts()
+  const kept = starts.restore(queries).filter(({ text, waitMs }) => {
+    const query = new HashedQuery(text)
+    const isNeeded = waitMs > 0 || starts.applies(query, aheadId)
+    if (!isNeeded) starts.delete(query)
+    return isNeeded
+  })
+  if (!kept.some(({ text }) => text === own.text)) {
+    kept.push(stored)
+    starts.set(own, aheadId)
+  }
+  starts.addTo(kept, id)
+  return kept
+}
+
+/** Whether a consumer of one topic has delivered events that are not settled. */
+function hasDeliveries({ sequence, deliveredTo, attempts, queries = [] }: CursorRecord): boolean {
+  return (
+    deliveredTo > sequence ||
+    attempts.size > 0 ||
+    queries.some(({ text }) => text.startsWith(interruptedMark))
+  )
+}

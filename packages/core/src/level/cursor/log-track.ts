@@ -1,0 +1,78 @@
+import type { EventReference } from '../../contract/api/cursor-api.js'
+import { allTopics } from '../../contract/arguments/cursor-topics.js'
+import type { CheckedTopics } from '../../contract/arguments/position.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import { type StoredSpan, type WorkAhead, noWorkAhead } from '../format/work-ahead.js'
+import { countAfter } from './count-after.js'
+import { eventNotFoundError } from '../../contract/cursor/cursor-errors.js'
+import type { Track, TrackContext } from './track.js'
+
+/** Cursors over several topics stand at an id. */
+export class LogTrack implements Track {
+  readonly #context: TrackContext
+  readonly #selector: CheckedTopics
+
+  constructor(context: TrackContext, selector: CheckedTopics) {
+    this.#context = context
+    this.#selector = selector
+  }
+
+  find({ id }: EventReference): Promise<() => void> {
+    // Every id up to the last one is a place in the log, also if its event was trimmed meanwhile.
+    const check = (): void => {
+      const lastId = this.#context.lastId()
+      if (id > 0n && id <= lastId) return
+      throw eventNotFoundError(allTopics, { id, sequence: 0 }, { id: lastId, sequence: 0 })
+    }
+    return Promise.resolve(check)
+  }
+
+  isPassed(record: CursorRecord, { id }: EventReference): boolean {
+    return id <= record.id
+  }
+
+  moved(record: CursorRecord, event: EventReference): CursorRecord {
+    const { spans, ...ahead } = record.ahead ?? noWorkAhead
+    let { id } = event
+    const left = spans.filter(({ to }) => to > id)
+    while (left[0] !== undefined && left[0].attempts === undefined) id = left.shift()!.to
+    // Some of the open events may be before the new position.
+    return {
+      ...record,
+      id,
+      ahead: { ...ahead, spans: left, open: left.some(isOpen) ? undefined : 0 },
+    }
+  }
+
+  isAcknowledged({ ahead }: CursorRecord, { id }: EventReference): boolean {
+    const span = ahead?.spans.find(({ to }) => to >= id)
+    return span !== undefined && !isOpen(span)
+  }
+
+  delivered({ ahead }: CursorRecord): Promise<{ inFlight: number; retrying: number }> {
+    const spans = ahead?.spans ?? []
+    const isDelivered = spans.some(({ attempts }) => (attempts ?? 0) > 0)
+    // `countDelayed` counts the events in spans.
+    return Promise.resolve({ inFlight: isDelivered ? (ahead?.open ?? 0) : 0, retrying: 0 })
+  }
+
+  acknowledgedAhead({ ahead }: CursorRecord): number {
+    return (ahead?.spans ?? []).reduce((sum, { acknowledged }) => sum + acknowledged, 0)
+  }
+
+  async lag(record: CursorRecord | undefined): Promise<number> {
+    const { open, spans }: WorkAhead = record?.ahead ?? noWorkAhead
+    const id = record?.id ?? 0n
+    if (open !== undefined) return open + (await this.#countAfter(spans.at(-1)?.to ?? id))
+    const ahead = this.acknowledgedAhead(record!)
+    return Math.max((await this.#countAfter(id)) - ahead, 0)
+  }
+
+  async #countAfter(id: bigint): Promise<number> {
+    return (await countAfter(this.#context, this.#selector, id)).count
+  }
+}
+
+function isOpen({ attempts }: StoredSpan): boolean {
+  return attempts !== undefined
+}

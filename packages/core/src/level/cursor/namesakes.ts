@@ -1,0 +1,93 @@
+/** Finds the cursors that share a consumer's name. A program that changes its topics leaves such cursors behind. */
+import {
+  type CursorTopics,
+  checkCursorTopics,
+  isOverSeveral,
+  nameOfPrefix,
+  shareTopic,
+} from '../../contract/arguments/cursor-topics.js'
+import type { CheckedTopics } from '../../contract/arguments/position.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import type { CursorContext } from './cursor-context.js'
+
+export interface Namesake {
+  readonly topics: CursorTopics
+  readonly record: CursorRecord
+}
+
+/** True for a record that only has a session or settings so far. */
+export function hasNoPosition({ updatedAt, sequence }: CursorRecord): boolean {
+  return updatedAt === 0n && sequence === 0
+}
+
+/** True for a record that only tells where the added topics of a waiting heir start. */
+export function waitsToInherit(record: CursorRecord): boolean {
+  return hasNoPosition(record) && record.inherited !== undefined
+}
+
+/** It remembers what it has read, so each call of the log needs its own. */
+export class Namesakes {
+  readonly #context: Pick<CursorContext, 'store' | 'cursors'>
+  readonly #records = new Map<string, CursorRecord | undefined>()
+  /** The names of the topics of all cursors over several topics, by consumer. */
+  #several: Map<string, string[]> | undefined
+
+  constructor(context: Pick<CursorContext, 'store' | 'cursors'>) {
+    this.#context = context
+  }
+
+  /** The cursor with exactly these topics, if it has a position. */
+  async one(topics: string, consumer: string): Promise<Namesake | undefined> {
+    const name = `${topics}:${consumer}`
+    if (!this.#records.has(name))
+      this.#records.set(name, await this.#context.cursors.read(topics, consumer))
+    const record = this.#records.get(name)
+    if (record === undefined || hasNoPosition(record) || record.report !== undefined)
+      return undefined
+    return { topics: checkCursorTopics(topics), record }
+  }
+
+  /** The cursors with a position that read at least one of these topics. */
+  async all(selector: CheckedTopics, consumer: string): Promise<Namesake[]> {
+    const singles = await this.#singleTopics(selector, consumer)
+    return [
+      ...(await this.#read(singles, consumer)),
+      ...(await this.overSeveral(selector, consumer)),
+    ]
+  }
+
+  /** Like `all`, without the cursors of a single topic. */
+  async overSeveral(selector: CheckedTopics, consumer: string): Promise<Namesake[]> {
+    this.#several ??= await this.#scan(nameOfPrefix(''))
+    const names = this.#several.get(consumer) ?? []
+    const sharing = names.filter((name) => shareTopic(checkCursorTopics(name).selector, selector))
+    return this.#read(sharing, consumer)
+  }
+
+  async #singleTopics(selector: CheckedTopics, consumer: string): Promise<readonly string[]> {
+    if (selector.type === 'topic') return [selector.topic]
+    if (selector.type === 'list') return selector.topics
+    const names = (await this.#scan(selector.prefix)).get(consumer) ?? []
+    return names.filter((name) => !isOverSeveral(name))
+  }
+
+  async #read(names: readonly string[], consumer: string): Promise<Namesake[]> {
+    const found: Namesake[] = []
+    for (const name of names) {
+      const namesake = await this.one(name, consumer)
+      if (namesake !== undefined) found.push(namesake)
+    }
+    return found
+  }
+
+  async #scan(start: string): Promise<Map<string, string[]>> {
+    const { store } = this.#context
+    const { cursors } = store.keyspaces
+    const byConsumer = new Map<string, string[]>()
+    for await (const [key] of store.scan(cursors.rangeOf(start))) {
+      const { topic, name } = cursors.names(key)
+      if (byConsumer.get(name)?.push(topic) === undefined) byConsumer.set(name, [topic])
+    }
+    return byConsumer
+  }
+}

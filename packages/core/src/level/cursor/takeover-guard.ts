@@ -1,0 +1,94 @@
+/**
+ * Protects the cursors of a log with a bucket. A writer that is cut off goes on beside its successor, so a client can
+ * arrive with a session or an event that only the other writer had.
+ */
+import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
+import { type Point, pointOfText } from '../../contract/arguments/history-point.js'
+import { type CheckedTopics, checkReadTopics } from '../../contract/arguments/position.js'
+import { dateOf } from '../../contract/clock.js'
+import { GoetheError } from '../../contract/errors.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import type { IdSpan } from '../format/pack.js'
+import { type Lineage, includes } from '../../contract/history/lineage.js'
+import { removedRangesMax } from '../tuning.js'
+
+interface GuardContext {
+  /** False without a bucket, and in a cluster, which never takes back what a reader has seen. */
+  isReplaceable(): boolean
+  now(): bigint
+  lastId(): bigint
+  lineage(): Lineage
+  /** The id of the first event at or after this one. */
+  nextId(topics: CheckedTopics, id: bigint): Promise<bigint | undefined>
+  committedId(topics: string, consumer: string): Promise<bigint | undefined>
+}
+
+export class TakeoverGuard {
+  readonly #context: GuardContext
+  /** What the latest trims and deletions of this opening have removed. */
+  readonly #removed: IdSpan[] = []
+  /** The highest id that its earlier ones have removed. */
+  #forgottenId = 0n
+
+  constructor(context: GuardContext) {
+    this.#context = context
+  }
+
+  /** Two writers would count to the same number, so their sessions follow the clock. */
+  nextSession({ session }: CursorRecord): number {
+    const context = this.#context
+    return Math.max(session + 1, context.isReplaceable() ? dateOf(context.now()).getTime() : 0)
+  }
+
+  /** Call it before the events are gone. */
+  noteRemoved(blocks: readonly IdSpan[], throughId: bigint): void {
+    if (!this.#context.isReplaceable()) return
+    for (const { firstId, lastId } of blocks) {
+      this.#removed.push({ firstId, lastId: lastId < throughId ? lastId : throughId })
+    }
+    for (const { lastId } of this.#removed.splice(0, this.#removed.length - removedRangesMax)) {
+      if (lastId > this.#forgottenId) this.#forgottenId = lastId
+    }
+  }
+
+  /**
+   * Rejects with GOETHE_EVENT_NOT_FOUND if the event may be another writer's, and the commit would pass others. Only
+   * the point of its read tells that for certain, because two writers can give out the same id.
+   */
+  async checkCommit(
+    { name, selector }: CursorTopics,
+    consumer: string,
+    id: bigint,
+    point?: string,
+  ): Promise<void> {
+    const context = this.#context
+    if (!context.isReplaceable()) return
+    const isForeign = point !== undefined && (await this.#isForeign(id, pointOfText(point)!))
+    // The track of one topic looks up the event itself.
+    if (!isForeign && (selector.type === 'topic' || (await this.#knows(id)))) return
+    const committedId = (await context.committedId(name, consumer)) ?? 0n
+    const openId = await context.nextId(selector, committedId + 1n)
+    if (openId === undefined || openId > id) return
+    throw new GoetheError(
+      'GOETHE_EVENT_NOT_FOUND',
+      `Event ${id} may come from a replaced writer of the bucket. The commit could skip ` +
+        'events, so read from the cursor again',
+    )
+  }
+
+  /** True if the read has left this log's history, perhaps before it reached the id. */
+  async #isForeign(id: bigint, point: Point): Promise<boolean> {
+    const lineage = this.#context.lineage()
+    if (id > point.lastId || (await includes(lineage, point)) !== false) return false
+    return (await includes(lineage, { ...point, lastId: id })) !== true
+  }
+
+  async #knows(id: bigint): Promise<boolean> {
+    if (id <= 0n || id > this.#context.lastId()) return false
+    return (
+      (await this.#context.nextId(checkReadTopics('*'), id)) === id ||
+      id <= this.#forgottenId ||
+      this.#removed.some(({ firstId, lastId }) => firstId <= id && id <= lastId)
+    )
+  }
+}

@@ -1,0 +1,46 @@
+/**
+ * What a cursor moves along: the events of one topic, by their sequences, or those of several, by
+ * their ids.
+ */
+import type { EventReference } from '../../contract/api/cursor-api.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import type { Store } from '../store/store.js'
+import type { TopicStates } from '../state/topic-state.js'
+import type { LogEvent } from '../../contract/api/log-event.js'
+import type { LargeBlocks } from './count-after.js'
+
+export interface Track {
+  /**
+   * Rejects with GOETHE_EVENT_NOT_FOUND unless the event exists. The returned function checks that
+   * again at the moment of a commit.
+   */
+  find(event: EventReference): Promise<() => void>
+  /** Whether the position is at or after the event. */
+  isPassed(record: CursorRecord, event: EventReference): boolean
+  /** Moves the position to a later event, and past those that were acknowledged right after it. */
+  moved(record: CursorRecord, event: EventReference): CursorRecord
+  /** Whether an event after the position was acknowledged. */
+  isAcknowledged(record: CursorRecord, event: EventReference): boolean
+  /** Number of events after the position that were acknowledged. */
+  acknowledgedAhead(record: CursorRecord): number
+  /** Number of events that were delivered and are not handled, and how many of them wait for a retry. */
+  delivered(record: CursorRecord): Promise<{ inFlight: number; retrying: number }>
+  /** Number of events that are not handled, without dead letters that went back. */
+  lag(record: CursorRecord | undefined): Promise<number>
+}
+
+/** Number of events that are not handled, with the dead letters that went back to the consumer. */
+export async function lagOf(track: Track, record: CursorRecord | undefined): Promise<number> {
+  const replays = record?.replays ?? []
+  return replays.reduce((sum, { ahead }) => sum + (ahead.open ?? 0), await track.lag(record))
+}
+
+export interface TrackContext {
+  store: Store
+  states: TopicStates
+  largeBlocks?: LargeBlocks
+  /** The last id of the log. */
+  lastId(): bigint
+  /** Reads the event with this id, if it still exists. */
+  readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
+}

@@ -1,0 +1,508 @@
+import { EventEmitter } from 'events'
+import type TypedEmitter from 'typed-emitter'
+import type { EventLogApi } from '../contract/api/api.js'
+import type { LogBucket } from '../contract/api/bucket-api.js'
+import type {
+  AppendAllOptions,
+  AppendConditions,
+  AppendEntry,
+  AppendOptions,
+  NewEvent,
+  Payload,
+  Receipt,
+  ScheduleOptions,
+} from '../contract/api/append-api.js'
+import type {
+  ConsumerDescription,
+  ConsumerOptions,
+  DescribeConsumerOptions,
+} from '../contract/api/consumer-api.js'
+import type { CursorDescription } from '../contract/api/cursor-api.js'
+import type { DeadLetterAction, ReplayResult } from '../contract/api/dead-letter-api.js'
+import type {
+  ConsistencyOptions,
+  EventOf,
+  EventShape,
+  Position,
+  ReadOptions,
+  ReadTopics,
+  SeekOptions,
+  TopicSelector,
+} from '../contract/api/read-api.js'
+import type {
+  HistogramBucket,
+  HistogramOptions,
+  Retention,
+  TopicDescription,
+  TopicsOptions,
+  TrimOptions,
+  TrimResult,
+} from '../contract/api/topic-api.js'
+import type {
+  ByteSink,
+  ExportOptions,
+  ImportOptions,
+  RedactOptions,
+  RedactResult,
+  TransferResult,
+  VerifyOptions,
+  VerifyStep,
+} from '../contract/api/upkeep-api.js'
+import type { HistoryOptions, HistoryResult } from '../contract/api/history-api.js'
+import { checkHistory } from '../contract/arguments/history-options.js'
+import type { RunOutcome, ScheduledOptions } from '../contract/api/schedule-api.js'
+import type { WaitingEvent } from '../contract/api/waiting-event.js'
+import { optionsToSchedule } from '../contract/append/schedule-check.js'
+import { isGoetheError } from '../contract/errors.js'
+import { checkRunScheduled } from '../contract/schedule/scheduled-check.js'
+import { listWaiting } from './schedule/waiting-list.js'
+import { checkOptions, checkSignal } from '../contract/arguments/arguments.js'
+import { checkConsistencyOptions } from '../contract/arguments/consistency.js'
+import { Consumer } from './consumer/consumer.js'
+import { sharedHandlersOf } from '../contract/consumer/running-handlers.js'
+import { checkConsumerOptions } from '../contract/consumer/consumer-options.js'
+import { Cursor } from './cursor/cursor.js'
+import { type OwnCursorsOptions, listCursors } from './cursor/cursor-list.js'
+import type { OwnCursorOptions } from '../contract/cursor/cursor-options.js'
+import type { Database } from './store/database.js'
+import { exportLog } from './upkeep/transfer/export-log.js'
+import { histogramOf } from './read/histogram.js'
+import { importLog } from './upkeep/transfer/import-log.js'
+import { LogLifecycle } from './log-lifecycle.js'
+import type { LogEvent } from '../contract/api/log-event.js'
+import type { LogEventMap } from './log-events.js'
+import { LogParts } from './log-parts.js'
+import type { LogStatus } from './log-status.js'
+import { nameBytes } from '../contract/arguments/names.js'
+import { type OpenedLog, openLog } from './open-log.js'
+import { type CheckedOptions, type EventLogOptions, checkLogOptions } from './options.js'
+import { replayDeadLetters, settleDeadLetter } from './consumer/replay-dead-letters.js'
+import type { OwnReplayOptions } from '../contract/arguments/dead-letter-options.js'
+import { describeConsumer } from './consumer/consumer-description.js'
+import { checkRetention, checkTrim } from '../contract/arguments/trim-options.js'
+import type { OwnErasureOptions } from './upkeep/space/erasures.js'
+import { redactEvents, redactLettersOf } from './upkeep/erasure/redact.js'
+import type { Reader } from '../contract/read/reader.js'
+import { withJson } from '../contract/api/result-json.js'
+import { storeRetention } from './upkeep/trim/retention.js'
+import { checkTopics } from '../contract/arguments/topics-options.js'
+import { existingTopic, topicNames } from './read/topic-catalog.js'
+import { deletedTopics } from './store/deletion-notes.js'
+import { type OwnDeleteOptions, deleteTopic, trimTopic } from './upkeep/trim/trim.js'
+import { verifyLog } from './upkeep/verify/verify.js'
+import { Work, type WorkOptions } from './append/work.js'
+import type {
+  ProjectionDescription,
+  ProjectionReport,
+  ReportOptions,
+} from '../contract/api/projection-api.js'
+import { describeProjections } from './cursor/projection-list.js'
+
+const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<LogEventMap>
+
+/**
+ * An append-only log of events in topics, on any abstract-level database. Wrong arguments are
+ * reported as ArgumentError, everything else as GoetheError: methods that return a promise reject
+ * with it, the others throw it. After `close`, all methods fail with GOETHE_CLOSED.
+ *
+ * Emits `append`, `commit`, `trim`, `delete`, `clock`, `deadLetter`, `error` and `close`; see
+ * LogEventMap. An `error` without a listener is not thrown, because the calls that it concerns
+ * reject anyway.
+ */
+export class EventLog extends TypedEventEmitter implements EventLogApi {
+  /** Identifies this log; it never changes. A restored copy gets another one. */
+  readonly id: string
+  readonly #parts: LogParts
+  readonly #indexIntervalMs: number
+  readonly #lifecycle: LogLifecycle
+
+  private constructor(opened: OpenedLog, options: CheckedOptions) {
+    super()
+    this.id = opened.meta.logId
+    this.#indexIntervalMs = opened.meta.index.intervalMs
+    this.#parts = new LogParts(opened, options, this)
+    this.#lifecycle = new LogLifecycle(this.#parts, () => this.emit('close'))
+  }
+
+  /**
+   * Opens a log on a database, and creates one if the database is empty. Also opens the database if
+   * it is not open yet. Reads only a few entries, however large the log is, unless the index
+   * interval changed. Rejects with GOETHE_LOCKED if the store is in use, with GOETHE_INVALID_STORE,
+   * GOETHE_FORMAT, GOETHE_CORRUPT, and with GOETHE_UNAVAILABLE if the log is opened read-only while
+   * its time index is being rebuilt.
+   */
+  static async open(database: Database, options?: EventLogOptions): Promise<EventLog> {
+    const checked = checkLogOptions(options)
+    return openLog(database, checked, async (opened) => {
+      const log = new EventLog(opened, checked)
+      await log.#lifecycle.begin(checked)
+      return log
+    })
+  }
+
+  append(
+    topic: string,
+    payloads: Payload | NewEvent | readonly (Payload | NewEvent)[],
+    options?: AppendOptions,
+  ): Promise<Receipt> {
+    // Not an async function, which would cost two more promises for each append.
+    return new Promise((resolve) => {
+      const { validator, access, committer } = this.#parts
+      const part = validator.part(topic, payloads, options as AppendConditions | undefined)
+      const signal = options?.signal
+      if (signal !== undefined) checkSignal(signal)
+      const parts = [part]
+      const refusal = access.refusal() ?? validator.refusal(parts)
+      if (refusal !== undefined) throw refusal
+      const bytes = validator.queueBytes(part)
+      let workOptions: WorkOptions | undefined = signal && { parts, bytes, signal }
+      if (part.changes !== undefined)
+        workOptions = this.#parts.scheduleWriter.work(parts, bytes, signal)
+      const end = (outcome: Receipt[] | Promise<never>): void => {
+        resolve(Array.isArray(outcome) ? outcome[0]! : outcome)
+      }
+      committer.submit(new Work(parts, bytes, workOptions, end))
+    })
+  }
+
+  async appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]> {
+    checkSignal(options?.signal)
+    const { validator, access, committer } = this.#parts
+    const parts = validator.parts(entries, options)
+    const refusal = access.refusal() ?? validator.refusal(parts)
+    if (refusal !== undefined) throw refusal
+    const bytes = parts.reduce((sum, part) => sum + validator.queueBytes(part), 0)
+    const signal = options?.signal
+    const schedules = parts.some(({ changes }) => changes !== undefined)
+    return committer.commit(
+      schedules ? this.#parts.scheduleWriter.work(parts, bytes, signal) : { parts, bytes, signal },
+    )
+  }
+
+  async schedule(
+    topic: string,
+    event: Payload | NewEvent,
+    options: ScheduleOptions,
+  ): Promise<void> {
+    await this.append(topic, [], optionsToSchedule(event, options))
+  }
+
+  async unschedule(topic: string, key: string): Promise<void> {
+    await this.append(topic, [], { unschedule: [{ key }] })
+  }
+
+  async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
+    this.#assertOpen()
+    return listWaiting(this.#parts.store, topics, options)
+  }
+
+  async runScheduled(topic: string, position: string): Promise<RunOutcome> {
+    checkRunScheduled(topic, position)
+    this.#assertWritable()
+    return this.#parts.dueTimer.runNow(position)
+  }
+
+  /**
+   * Resolves when the log has appended the waiting events that are due, unless `holdScheduled` is on. The log
+   * does that by itself; a test calls this after it has moved the clock.
+   */
+  async appendDue(): Promise<void> {
+    this.#assertWritable()
+    this.#lifecycle.startUpkeep()
+    await this.#parts.dueTimer.appendDue()
+  }
+
+  read<Shape extends EventShape = never>(
+    topics: ReadTopics,
+    options: ReadOptions = {},
+  ): Reader<EventOf<Shape>> {
+    this.#assertOpen()
+    return this.#parts.readers.read(topics, options) as Reader<EventOf<Shape>>
+  }
+
+  async seek(
+    topic: string,
+    position: Position,
+    options: SeekOptions = {},
+  ): Promise<LogEvent | undefined> {
+    this.#assertOpen()
+    return this.#parts.readers.positions.seek(topic, position, options)
+  }
+
+  cursor(topics: ReadTopics, consumer: string, options?: OwnCursorOptions): Cursor {
+    this.#assertOpen()
+    return new Cursor(this.#parts.forCursors, topics, consumer, options)
+  }
+
+  consumer(selector: ReadTopics, consumer: string, options?: ConsumerOptions): Consumer {
+    this.#assertOpen()
+    const { topics, from, ...settings } = checkConsumerOptions(selector, options)
+    nameBytes('consumer', consumer)
+    const { groups, forCursors } = this.#parts
+    return new Consumer(topics.name, consumer, settings, forCursors.clock, {
+      handlers: sharedHandlersOf(this) ?? groups.handlers,
+      group: () => {
+        this.#assertOpen()
+        return groups.group(topics, consumer, from)
+      },
+      watch: () => {
+        // Only the log that writes knows the instances.
+        this.#assertWritable()
+        return groups.watch(topics, consumer, from, settings)
+      },
+    })
+  }
+
+  async topics(options: TopicsOptions = {}): Promise<string[]> {
+    this.#assertOpen()
+    const { prefix, after, limit, trimmedAfter, deletedAfter } = checkTopics(options)
+    if (deletedAfter !== undefined) {
+      return deletedTopics(this.#parts.store, deletedAfter, prefix, after, limit)
+    }
+    if (trimmedAfter !== undefined) {
+      return this.#parts.trimmedTopics.names(trimmedAfter, prefix, after, limit)
+    }
+    return topicNames(this.#parts.store, prefix, after, limit)
+  }
+
+  async describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription> {
+    this.#assertOpen()
+    nameBytes('topic', topic)
+    if (checkConsistencyOptions(options) === 'linearizable') await this.#parts.store.confirm()
+    return withJson(await this.#parts.descriptions.describe(topic))
+  }
+
+  async histogram(
+    topics: TopicSelector,
+    options: HistogramOptions = {},
+  ): Promise<HistogramBucket[]> {
+    this.#assertOpen()
+    const { store, states } = this.#parts
+    return histogramOf(store, states, this.#indexIntervalMs, topics, options)
+  }
+
+  async cursors(options: OwnCursorsOptions = {}): Promise<CursorDescription[]> {
+    this.#assertOpen()
+    const { forCursors, letters } = this.#parts
+    return (await listCursors(forCursors, () => letters.count(), options)).map(withJson)
+  }
+
+  async projections(): Promise<ProjectionDescription[]> {
+    this.#assertOpen()
+    const { access, forCursors, reports } = this.#parts
+    // A log that refuses writes hears no heartbeats.
+    const listed = await describeProjections(forCursors, await reports.all(), (entry) =>
+      access.refusal() === undefined ? reports.isRunning(entry) : undefined,
+    )
+    return listed.map(withJson)
+  }
+
+  async reportProjection(
+    topics: ReadTopics,
+    name: string,
+    report: ProjectionReport | null,
+    options?: ReportOptions,
+  ): Promise<void> {
+    const { access, reports } = this.#parts
+    await access.edit(() => reports.store(topics, name, report, options))
+  }
+
+  async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
+    this.#assertWritable()
+    const before = checkTrim(topic, options)
+    const { access, states, readers, forTrims } = this.#parts
+    const result = await access.edit(async () => {
+      await existingTopic(states, topic)
+      const firstKept = await readers.positions.firstIdAt(topic, before)
+      return await trimTopic(forTrims, topic, firstKept - 1n, 'edit')
+    })
+    if (result.count > 0) this.emit('trim', { topic, ...result })
+    return this.#confirmed(result)
+  }
+
+  async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
+    const { access, forRedactions } = this.#parts
+    return this.#confirmed(await access.edit(() => redactEvents(forRedactions, topics, options)))
+  }
+
+  async waitForErasure(options?: OwnErasureOptions): Promise<void> {
+    this.#assertOpen()
+    checkOptions(options, ['signal', 'upTo'])
+    checkSignal(options?.signal)
+    await this.#parts.erasures.wait(options)
+  }
+
+  async replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult> {
+    const { access, forCursors, groups } = this.#parts
+    const replay = () => replayDeadLetters(forCursors, groups, topic, options)
+    return this.#confirmed(await access.edit(replay))
+  }
+
+  async settleDeadLetter(
+    topic: string,
+    id: bigint,
+    action: DeadLetterAction,
+    within?: OwnReplayOptions['within'],
+  ): Promise<boolean> {
+    const { access, forCursors, groups } = this.#parts
+    const settle = () => settleDeadLetter(forCursors, groups, topic, id, action, within)
+    return (await this.#confirmed({ count: await access.edit(settle) })).count === 1
+  }
+
+  async describeConsumer(
+    topics: ReadTopics,
+    consumer: string,
+    options?: DescribeConsumerOptions,
+  ): Promise<ConsumerDescription> {
+    this.#assertOpen()
+    return describeConsumer(this.#parts.forCursors, this.#parts.groups, topics, consumer, options)
+  }
+
+  async setRetention(topic: string, retention: Retention | null): Promise<void> {
+    this.#assertWritable()
+    const checked = checkRetention(retention)
+    nameBytes('topic', topic)
+    await this.#parts.access.edit(() => storeRetention(this.#parts.forTrims, topic, checked))
+    this.#parts.retention.note(topic, checked)
+  }
+
+  /**
+   * Enforces the retention of every topic now, by the current time of the clock. This also confirms
+   * a clock that jumped ahead, which the regular enforcement does not follow at once (see the event
+   * `retentionHeld`).
+   */
+  async enforceRetention(): Promise<void> {
+    this.#assertWritable()
+    this.#parts.time.confirm()
+    await this.#parts.retention.enforce('edit')
+  }
+
+  async deleteTopic(topic: string, options?: OwnDeleteOptions): Promise<void> {
+    this.#assertWritable()
+    checkOptions(options, ['lastId'])
+    nameBytes('topic', topic)
+    const { access, forTrims, forRedactions, retention, reports } = this.#parts
+    await access.edit(async () => {
+      await deleteTopic(forTrims, topic, options, {
+        keepsReplays: true,
+        eraseCopies: (lastId) => redactLettersOf(forRedactions, topic, lastId),
+      }).catch(async (error: unknown) => {
+        // A projection may have reported an error after an earlier deletion.
+        if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) {
+          await reports.eraseMessages({ type: 'topic', topic })
+        }
+        throw error
+      })
+      retention.note(topic, null)
+      this.#parts.groups.errors.clear()
+      this.emit('delete', topic)
+      // A projection may have reported an error during the deletion.
+      await reports.eraseMessages({ type: 'topic', topic })
+    })
+  }
+
+  async history(options?: HistoryOptions): Promise<HistoryResult> {
+    this.#assertOpen()
+    const { history, removals } = this.#parts
+    const checked = checkHistory(options)
+    if (checked.of === undefined) return history.describe(checked)
+    return { removals: await removals.versionOf(checked.of), ...(await history.describe(checked)) }
+  }
+
+  verify(options: VerifyOptions = {}): AsyncIterableIterator<VerifyStep> {
+    this.#assertOpen()
+    checkOptions(options, ['signal'])
+    checkSignal(options.signal)
+    return verifyLog(this.#parts.store, BigInt(this.#indexIntervalMs) * 1_000_000n, options.signal)
+  }
+
+  async exportTo(sink: ByteSink, options: ExportOptions = {}): Promise<TransferResult> {
+    this.#assertOpen()
+    const { store, feed, format, history, forTrims: holds } = this.#parts
+    const exported = { logId: this.id, lastId: () => feed.lastId, format, history, holds }
+    return withJson(await exportLog(store, exported, sink, options))
+  }
+
+  async importFrom(
+    source: AsyncIterable<Uint8Array>,
+    options: ImportOptions = {},
+  ): Promise<TransferResult> {
+    const { access, retention, forImports } = this.#parts
+    const run = (): Promise<TransferResult> => importLog(forImports, source, options)
+    try {
+      return withJson(await access.whileImporting(() => retention.around(run)))
+    } finally {
+      this.#lifecycle.findWaiting()
+    }
+  }
+
+  /**
+   * Resolves once this log has everything that was acknowledged or shown to any client before the
+   * call. That is at once, unless its store is one of several replicas. Reads with `consistency:
+   * 'linearizable'` do this themselves. Rejects as the store does, with GOETHE_NOT_LEADER or
+   * GOETHE_UNAVAILABLE.
+   */
+  async confirm(): Promise<void> {
+    this.#assertOpen()
+    await this.#parts.store.confirm()
+  }
+
+  /** State and counters of the log, for metrics. */
+  status(): LogStatus {
+    const { store, access, feed, committer, recent, retention, counts } = this.#parts
+    const bucket = this.bucket?.status()
+    return withJson({
+      id: this.id,
+      lastId: feed.lastId,
+      durability: store.durability,
+      indexIntervalMs: this.#indexIntervalMs,
+      features: this.#parts.format.features,
+      writable: access.refusal() === undefined && bucket?.role !== 'stopped',
+      commits: counts.commits,
+      appendedEvents: counts.events,
+      appendedBytes: counts.bytes,
+      queuedBytes: committer.queuedBytes,
+      waitingAppends: committer.waiting,
+      recentBytes: recent.bytes,
+      storeReads: store.reads,
+      segments: store.root.space,
+      indexBuildBlocks: store.eventIndex?.builtBlocks,
+      clockBehindMs: counts.clockBehindMs,
+      retentionHeldMs: retention.heldMs,
+      pendingErasures: this.#parts.erasures.pending,
+      scheduledOverdueMs: this.#parts.dueTimer.overdueMs,
+      ...(bucket && { bucket }),
+    })
+  }
+
+  /** The bucket of a log that was opened with one. */
+  get bucket(): LogBucket | undefined {
+    return this.#parts.store.root.bucket
+  }
+
+  /**
+   * Finishes the accepted work, ends readers and consumers, and closes the database. If the log is
+   * on a sublevel, the application's database stays open. Idempotent.
+   */
+  close(): Promise<void> {
+    return this.#lifecycle.close()
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
+  /** Only a write shows a former leader that it is behind, so it may not say that there was nothing to do. */
+  async #confirmed<Result extends { count: number }>(result: Result): Promise<Result> {
+    if (result.count === 0) await this.#parts.store.confirm()
+    return result
+  }
+
+  #assertOpen(): void {
+    this.#parts.access.assertOpen()
+  }
+
+  #assertWritable(): void {
+    this.#parts.access.assertWritable()
+  }
+}

@@ -1,0 +1,30 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { checking } from '../../../tests-support/seeds.js'
+import { type BlockName, decodeCommit, encodeCommit, withoutBlocksOf } from './commit-record.js'
+
+const names: fc.Arbitrary<BlockName[]> = fc.array(
+  fc.record({
+    topic: fc.constantFrom('a', 'b', 'ab', 'größe', 'x'.repeat(200)),
+    lastId: fc.bigInt({ min: 0n, max: 5n }),
+  }),
+  { maxLength: 20 },
+)
+
+it('a commit without some blocks of a topic lists all others', () => {
+  fc.assert(
+    fc.property(
+      names,
+      fc.constantFrom('a', 'ab', 'größe'),
+      fc.bigInt({ min: 0n, max: 5n }),
+      (all, topic, end) => {
+        const left = all.filter((name) => name.topic !== topic || name.lastId >= end)
+        const bytes = encodeCommit(all)
+        const result = withoutBlocksOf(bytes, Buffer.from(topic), (lastId) => lastId < end)
+        if (left.length === all.length) expect(result).toBe(bytes)
+        else expect(result && decodeCommit(result)).toEqual(left.length === 0 ? undefined : left)
+      },
+    ),
+    checking(500),
+  )
+})

@@ -1,0 +1,54 @@
+import type { Retention } from '../../contract/api/topic-api.js'
+import { RecordReader, RecordWriter } from '../../contract/format/record.js'
+
+/** The stored state of a topic, in addition to its events. */
+export interface TopicRecord {
+  /** The id of the topic's very first event. */
+  createdId: bigint
+  retention: Retention | null
+  trimmed: Trimmed
+}
+
+/** The part of a topic that was trimmed from its start. */
+export interface Trimmed {
+  /** Events up to this id are removed, even if their block still exists. */
+  id: bigint
+  /** The sequence of the last removed event. */
+  sequence: number
+  /** Payload bytes of the removed blocks. */
+  bytes: number
+}
+
+export const nothingTrimmed: Trimmed = { id: 0n, sequence: 0, bytes: 0 }
+
+/** Encodes the value of a `topics` entry. Retention limits are stored plus one; 0 means none. */
+export function encodeTopicRecord(record: TopicRecord): Uint8Array {
+  const { createdId, retention, trimmed } = record
+  const bound = (value: number | undefined): number => (value === undefined ? 0 : value + 1)
+  return new RecordWriter()
+    .id(createdId)
+    .id(trimmed.id)
+    .number(trimmed.sequence)
+    .number(trimmed.bytes)
+    .number(bound(retention?.ageMs))
+    .number(bound(retention?.bytes))
+    .number(bound(retention?.count))
+    .seal()
+}
+
+/** Throws RecordError if the bytes are damaged. */
+export function decodeTopicRecord(bytes: Uint8Array): TopicRecord {
+  const reader = new RecordReader(bytes)
+  const createdId = reader.id()
+  const trimmed = { id: reader.id(), sequence: reader.number(), bytes: reader.number() }
+  const ageMs = reader.number()
+  const maxBytes = reader.number()
+  const count = reader.number()
+  if (ageMs + maxBytes + count === 0) return { createdId, trimmed, retention: null }
+  const retention: Retention = {
+    ...(ageMs > 0 && { ageMs: ageMs - 1 }),
+    ...(maxBytes > 0 && { bytes: maxBytes - 1 }),
+    ...(count > 0 && { count: count - 1 }),
+  }
+  return { createdId, trimmed, retention }
+}

@@ -1,0 +1,73 @@
+/**
+ * Writes the span of this opening, in the batch of its first change. So an opening that only reads or tidies up
+ * leaves the history as it is, and nobody has to tell a log that it is a copy. Later appends cost nothing, because
+ * their ids tell the place.
+ */
+import type { Span } from '../../contract/format/span-record.js'
+import type { Store, StoreOperation } from '../store/store.js'
+import { addSpan, newSpan, putSpan, spanKey } from './span-entries.js'
+import type { StoredHistory } from './stored-history.js'
+
+/**
+ * What a commit without events means for the history:
+ *
+ * - `change`: it changes a cursor or a waiting event. An import would undo that, so it refuses the log.
+ * - `edit`: it trims or redacts events, deletes a topic or sets a retention. Only the points of exports count that.
+ */
+export type Effect = 'change' | 'edit'
+
+export class SpanWriter {
+  readonly #store: Store
+  readonly #history: StoredHistory
+  readonly #isHalfImported: () => boolean
+  #isPaused = false
+  /** As it is after the commits in flight. */
+  #own: Span | undefined
+  #key: Uint8Array | undefined
+
+  constructor(store: Store, history: StoredHistory, isHalfImported: () => boolean) {
+    this.#store = store
+    this.#history = history
+    this.#isHalfImported = isHalfImported
+  }
+
+  /** True until a commit with events needs no operation any more. */
+  get awaitsEvent(): boolean {
+    return this.#own === undefined || this.#own.firstId === 0n
+  }
+
+  /** The operations for the first commit with events. `afterId` is the last id before it. */
+  forEvents(afterId: bigint, firstId: bigint): StoreOperation[] {
+    return this.#write({ ...this.#spanAfter(afterId), firstId })
+  }
+
+  /** The operations for a commit without events that has an effect. */
+  forEffect(effect: Effect, lastId: bigint): StoreOperation[] {
+    if (this.#isPaused || this.#isHalfImported()) return []
+    const span = this.#spanAfter(lastId)
+    if (effect === 'edit') return this.#write({ ...span, edits: span.edits + 1 })
+    return this.#write({ ...span, changes: span.changes + 1 })
+  }
+
+  /** Ends the span, because the next ones come from an export. No commit may be in flight. */
+  pause(): void {
+    this.#isPaused = true
+    this.#own = undefined
+  }
+
+  resume(): void {
+    this.#isPaused = false
+  }
+
+  #spanAfter(lastId: bigint): Span {
+    return this.#own ?? newSpan(this.#history.length + 1, lastId)
+  }
+
+  #write(span: Span): StoreOperation[] {
+    const isNew = this.#own === undefined
+    this.#own = span
+    if (!isNew) return [putSpan(this.#store, span, this.#key)]
+    this.#key = spanKey(this.#store, span.number)
+    return addSpan(this.#store, span)
+  }
+}

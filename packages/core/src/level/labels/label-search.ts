@@ -1,0 +1,237 @@
+/** Finds the blocks that may have an event that matches a query, part of the log by part. */
+import type { CheckedQuery, Term } from '../../contract/arguments/event-query.js'
+import { sectionReadsMax } from '../tuning.js'
+import { labelHash } from '../../contract/format/label-hash.js'
+import type { KnownSection, LabelIndex } from './label-index.js'
+import { partOf } from './label-parts.js'
+import { type Postings, decodePart, partKey, rangeMark, sectionKey } from './label-records.js'
+import type { Store } from '../store/store.js'
+import { decoded } from '../store/stored-entry.js'
+
+/**
+ * Blocks that follow each other in the log, by the ids of the last event of the first and the last
+ * block. Most spans are one block.
+ */
+export interface BlockSpan {
+  readonly first: bigint
+  readonly last: bigint
+}
+
+/** What was found in a part of the log. */
+export interface Found {
+  /** In the order of the log. */
+  readonly spans: readonly BlockSpan[]
+  /** The next search continues after this id, or in reverse before it. Undefined at the end. */
+  readonly next: bigint | undefined
+}
+
+/** An item of a query by the hashes of its labels. Each element has alternatives. */
+type HashedItem = readonly (readonly number[])[]
+
+interface SearchedPart {
+  readonly section: KnownSection
+  readonly number: number
+  /** Undefined until it is read; an error if it is damaged or gone. */
+  postings: Postings | Error | undefined
+}
+
+const noPostings: Postings = { hashes: new Uint32Array(0), ids: new BigUint64Array(0) }
+
+export class LabelSearch {
+  readonly #store: Store
+  readonly #index: LabelIndex
+  readonly #items: readonly HashedItem[]
+  readonly #hashes: number[] = []
+  /** The place of each hash in `#hashes`. A query with one label needs none. */
+  #places: Map<number, number> | undefined
+
+  constructor(store: Store, index: LabelIndex, { items }: CheckedQuery) {
+    this.#store = store
+    this.#index = index
+    this.#items = items.map(({ types, tags }) => {
+      const item = tags.map((tag) => [this.#add('tag', tag)])
+      if (types !== undefined) item.push(types.map((type) => this.#add('type', type)))
+      return item
+    })
+  }
+
+  /** Searches the blocks whose last id is higher than `after`. */
+  async following(after: bigint): Promise<Found> {
+    const sections = this.#index.sections.filter(({ lastId }) => lastId > after)
+    if (sections.length === 0) {
+      return { spans: this.#recent().filter(({ last }) => last > after), next: undefined }
+    }
+    const some = sections.slice(0, sectionReadsMax)
+    const spans = await this.#spansIn(some)
+    if (spans === undefined) return this.following(after)
+    return { spans: spans.filter(({ last }) => last > after), next: some.at(-1)!.lastId }
+  }
+
+  /** Searches the blocks whose last id is lower than `before`, the last ones first. */
+  async preceding(before: bigint): Promise<Found> {
+    const { sections } = this.#index
+    const covered = sections.at(-1)?.lastId ?? 0n
+    if (before > covered + 1n) {
+      const spans = this.#recent().filter(({ first }) => first < before)
+      return { spans, next: covered === 0n ? undefined : covered + 1n }
+    }
+    const count = sections.filter((_, at) => (sections[at - 1]?.lastId ?? 0n) + 1n < before).length
+    const from = Math.max(count - sectionReadsMax, 0)
+    const spans = await this.#spansIn(sections.slice(from, count))
+    if (spans === undefined) return this.preceding(before)
+    const next = from === 0 ? undefined : sections[from - 1]!.lastId + 1n
+    return { spans: spans.filter(({ first }) => first < before), next }
+  }
+
+  #add(kind: 'type' | 'tag', { bytes }: Term): number {
+    const hash = labelHash(kind, bytes)
+    const hashes = this.#hashes
+    if (hashes.length === 0) hashes.push(hash)
+    else {
+      this.#places ??= new Map([[hashes[0]!, 0]])
+      if (!this.#places.has(hash)) this.#places.set(hash, hashes.push(hash) - 1)
+    }
+    return hash
+  }
+
+  #recent(): BlockSpan[] {
+    const { recent, unknown } = this.#index
+    const spans = this.#spans((hash) => recent.find(hash).map((id) => ({ first: id, last: id })))
+    return unknown.length === 0 ? spans : united([...spans, ...unknown])
+  }
+
+  /** Undefined if a section was merged meanwhile: the label index then knows the new one. */
+  async #spansIn(sections: readonly KnownSection[]): Promise<BlockSpan[] | undefined> {
+    const unread: SearchedPart[] = []
+    const parts = sections.map((section) => this.#partsOf(section, unread))
+    if (unread.length > 0) {
+      await this.#read(unread)
+      const known = this.#index.sections
+      if (!sections.every((section) => known.includes(section))) return undefined
+    }
+    const spans: BlockSpan[] = []
+    sections.forEach((section, at) => {
+      const found = this.#spans((hash) => {
+        const { postings } = parts[at]![this.#places?.get(hash) ?? 0]!
+        return section.isDamaged || postings instanceof Error
+          ? [this.#wholeOf(section)]
+          : spansOf(postings!, hash)
+      })
+      for (const span of found) spans.push(span)
+    })
+    return spans
+  }
+
+  /** Where a section or its part is damaged, any of its blocks may have the label. */
+  #wholeOf(section: KnownSection): BlockSpan {
+    const { sections } = this.#index
+    const before = sections[sections.indexOf(section) - 1]
+    return { first: (before?.lastId ?? 0n) + 1n, last: section.lastId }
+  }
+
+  /** The part of a section for each label of the query. Adds those to `unread` that are not in memory. */
+  #partsOf(section: KnownSection, unread: SearchedPart[]): SearchedPart[] {
+    const parts: SearchedPart[] = []
+    const byNumber = new Map<number, SearchedPart>()
+    for (const hash of this.#hashes) {
+      const number = partOf(hash, section.partBits)
+      let part = byNumber.get(number)
+      if (part === undefined) {
+        const postings = this.#index.cache.get(section.cacheKey - number) as Postings | undefined
+        part = { section, number, postings }
+        byNumber.set(number, part)
+        if (postings === undefined) unread.push(part)
+      }
+      parts.push(part)
+    }
+    return parts
+  }
+
+  async #read(parts: readonly SearchedPart[]): Promise<void> {
+    const { labels } = this.#store.keyspaces
+    const keys = parts.map(({ section, number }) => partKey(labels, section, number))
+    const values = await this.#store.getMany(keys)
+    for (const [index, part] of parts.entries()) {
+      const value = values[index]
+      if (value !== undefined)
+        this.#take(
+          part,
+          decoded(() => decodePart(value)),
+        )
+    }
+    const missing = parts.filter(({ postings }) => postings === undefined)
+    if (missing.length === 0) return
+    // A part without labels is not stored. But a read may also see a merge before the label index learns of it.
+    const stored = await this.#store.getMany(
+      missing.map(({ section }) => sectionKey(labels, 's', section)),
+    )
+    for (const [index, part] of missing.entries()) {
+      this.#take(part, stored[index] ? noPostings : new Error('The section was replaced'))
+    }
+  }
+
+  #take(part: SearchedPart, postings: Postings | Error): void {
+    part.postings = postings
+    if (postings instanceof Error) return
+    const bytes = 200 + postings.hashes.byteLength + postings.ids.byteLength
+    this.#index.cache.set(part.section.cacheKey - part.number, postings, bytes)
+  }
+
+  /** The blocks that may match, in their order. `find` returns the blocks with a label. */
+  #spans(find: (hash: number) => BlockSpan[]): BlockSpan[] {
+    if (this.#hashes.length === 1) return united(find(this.#hashes[0]!))
+    // Thousands of items may share a label, so each label is searched once and taken once.
+    const labels = new Map<number, { spans: BlockSpan[]; weight: number }>()
+    for (const hash of this.#hashes) {
+      const spans = find(hash)
+      labels.set(hash, { spans, weight: weight(spans) })
+    }
+    const weightOf = (alternatives: readonly number[]): number =>
+      alternatives.reduce((sum, hash) => sum + labels.get(hash)!.weight, 0)
+    // Every label has to be in the block, so the rarest one is enough to find it.
+    const taken = this.#items.flatMap((item) =>
+      item.reduce((rarest, other) => (weightOf(other) < weightOf(rarest) ? other : rarest)),
+    )
+    return united([...new Set(taken)].flatMap((hash) => labels.get(hash)!.spans))
+  }
+}
+
+function spansOf({ hashes, ids }: Postings, hash: number): BlockSpan[] {
+  const spans: BlockSpan[] = []
+  for (let at = placeOf(hashes, hash, 0); at >= 0; at = placeOf(hashes, hash, at + 1)) {
+    const first = ids[at]!
+    if (first < rangeMark) spans.push({ first, last: first })
+    else {
+      // The end of the range is the next id of the label.
+      at = placeOf(hashes, hash, at + 1)
+      spans.push({ first: first - rangeMark, last: ids[at]! - rangeMark })
+    }
+  }
+  return spans
+}
+
+/** Like `indexOf`, which takes twice as long. */
+function placeOf(hashes: Uint32Array, hash: number, from: number): number {
+  const wanted = hash | 0
+  for (let at = from, end = hashes.length; at < end; at++)
+    if ((hashes[at]! | 0) === wanted) return at
+  return -1
+}
+
+/** A range has many blocks. */
+function weight(spans: readonly BlockSpan[]): number {
+  return spans.reduce((sum, { first, last }) => sum + (first === last ? 1 : Infinity), 0)
+}
+
+/** Sorts spans, and joins those that overlap. */
+function united(spans: BlockSpan[]): BlockSpan[] {
+  if (spans.every(({ first }, at) => at === 0 || first > spans[at - 1]!.last)) return spans
+  spans.sort((one, other) => (one.first < other.first ? -1 : one.first > other.first ? 1 : 0))
+  const result: BlockSpan[] = []
+  for (const span of spans) {
+    const before = result.at(-1)
+    if (before === undefined || span.first > before.last) result.push(span)
+    else if (span.last > before.last) result[result.length - 1] = { ...before, last: span.last }
+  }
+  return result
+}

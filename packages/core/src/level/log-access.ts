@@ -1,0 +1,107 @@
+/** Tells whether a log is open and takes writes. Every operation checks this first. */
+import { GoetheError, closedError } from '../contract/errors.js'
+import type { ImportMeta } from './store/meta.js'
+
+export class LogAccess {
+  readonly #readOnly: (() => GoetheError) | undefined
+  readonly #failure: () => GoetheError | undefined
+  /** The import that created this log, if any; it may be incomplete. */
+  imported: ImportMeta | undefined
+  /**
+   * True on a directory that is open without its bucket, until the program writes. Any write would make the directory
+   * diverge, so the log stores nothing that only follows from reading.
+   */
+  onlyReads = false
+  /** Defined while an import runs. It resolves when that has ended, or the log closes. */
+  importEnd: Promise<void> | undefined
+  #endImport = (): void => undefined
+  #isImporting = false
+  readonly #edits = new Set<Promise<unknown>>()
+  #isClosed = false
+
+  /**
+   * `readOnly` returns the error for writes if the log is read-only; `failure` returns the error of
+   * the write that failed, if one has.
+   */
+  constructor(
+    readOnly: (() => GoetheError) | undefined,
+    imported: ImportMeta | undefined,
+    failure: () => GoetheError | undefined,
+  ) {
+    this.#readOnly = readOnly
+    this.imported = imported
+    this.#failure = failure
+  }
+
+  /** True during an import, and after an incomplete one. */
+  get isImporting(): boolean {
+    return this.#isImporting || this.imported?.complete === false
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#endImport()
+  }
+
+  assertOpen(): void {
+    if (this.#isClosed) throw closedError()
+  }
+
+  assertWritable(): void {
+    const refusal = this.refusal()
+    if (refusal !== undefined) throw refusal
+  }
+
+  /** The reason why the log takes no writes at the moment, if there is one. */
+  refusal(): GoetheError | undefined {
+    if (this.#isClosed) return closedError()
+    if (this.#readOnly !== undefined) return this.#readOnly()
+    if (this.isImporting) return incompleteImportError()
+    return this.#failure()
+  }
+
+  /** Runs a write of several steps, for which an import has to wait. Rejects if the log takes no writes. */
+  async edit<Result>(run: () => Promise<Result>): Promise<Result> {
+    this.assertWritable()
+    const running = run()
+    this.#edits.add(running)
+    try {
+      return await running
+    } finally {
+      this.#edits.delete(running)
+    }
+  }
+
+  /** Runs an import after the edits in progress, and blocks all other writes meanwhile. Rejects if no import may start. */
+  async whileImporting<Result>(run: () => Promise<Result>): Promise<Result> {
+    this.assertOpen()
+    if (this.#readOnly !== undefined) throw this.#readOnly()
+    if (this.#isImporting) {
+      throw new GoetheError(
+        'GOETHE_NOT_EMPTY',
+        'Another import into this log is running; wait until it ends',
+      )
+    }
+    this.#isImporting = true
+    this.importEnd = new Promise((resolve) => {
+      this.#endImport = () => {
+        this.importEnd = undefined
+        resolve()
+      }
+    })
+    try {
+      if (this.#edits.size > 0) await Promise.allSettled(this.#edits)
+      return await run()
+    } finally {
+      this.#isImporting = false
+      this.#endImport()
+    }
+  }
+}
+
+export function incompleteImportError(): GoetheError {
+  return new GoetheError(
+    'GOETHE_IMPORT_INCOMPLETE',
+    'An import into this log is incomplete; call importFrom() with the same export again',
+  )
+}

@@ -1,0 +1,82 @@
+/** Starts and stops the parts of a log, in the order in which they need each other. */
+import { closedError } from '../contract/errors.js'
+import type { LogParts } from './log-parts.js'
+import type { CheckedOptions } from './options.js'
+
+export class LogLifecycle {
+  readonly #parts: LogParts
+  readonly #onClose: () => void
+  #hasUpkeep = false
+  #closing: Promise<void> | undefined
+
+  constructor(parts: LogParts, onClose: () => void) {
+    this.#parts = parts
+    this.#onClose = onClose
+  }
+
+  async begin({ readOnly }: CheckedOptions): Promise<void> {
+    const { feed, time, committer, space, labels, format, store } = this.#parts
+    try {
+      await feed.findEnd()
+      await this.#parts.history.load()
+      await labels.load(format.has('attributes'))
+      await this.#parts.erasures.load()
+    } catch (error) {
+      feed.close()
+      this.#parts.erasures.stop()
+      throw error
+    }
+    space.start()
+    if (readOnly !== undefined) return void committer.close(readOnly)
+    time.begin(feed.lastId)
+    if (!store.root.isOffline) return this.startUpkeep()
+    this.#parts.access.onlyReads = true
+    store.root.on('write', this.startUpkeep)
+  }
+
+  /** Starts the work that writes by itself. */
+  readonly startUpkeep = (): void => {
+    const { store, retention, labelMerges, blockMerges } = this.#parts
+    if (this.#hasUpkeep || this.#closing !== undefined) return
+    this.#hasUpkeep = true
+    this.#parts.access.onlyReads = false
+    store.root.off('write', this.startUpkeep)
+    this.#parts.erasures.insist()
+    retention.start()
+    labelMerges.start()
+    blockMerges.start()
+    this.findWaiting()
+  }
+
+  findWaiting(): void {
+    if (this.#hasUpkeep && this.#parts.format.has('schedules')) this.#parts.dueTimer.start()
+  }
+
+  close(): Promise<void> {
+    return (this.#closing ??= this.#close())
+  }
+
+  async #close(): Promise<void> {
+    const { retention, groups, committer, recent, feed, space, store, labelMerges, blockMerges } =
+      this.#parts
+    this.#parts.access.close()
+    store.root.beginClose?.()
+    this.#parts.throttle.end()
+    await this.#parts.dueTimer.close()
+    await retention.close()
+    await labelMerges.close()
+    await blockMerges.close()
+    await this.#parts.packs.close()
+    await groups.close(closedError())
+    await this.#parts.reports.settled()
+    await this.#parts.cursors.queued()
+    await this.#parts.erasures.close()
+    await committer.close(closedError)
+    recent.close(closedError())
+    await space.close()
+    this.#parts.removals.close()
+    feed.close()
+    await store.close()
+    this.#onClose()
+  }
+}

@@ -1,0 +1,433 @@
+/** Creates the parts of an open log and connects them. */
+import type TypedEmitter from 'typed-emitter'
+import { AppendValidator } from './append/append-validator.js'
+import type { Clock } from '../contract/clock.js'
+import { BlockMerges } from './upkeep/merges/block-merges.js'
+import { ByteCache } from './byte-cache.js'
+import { Committer } from './append/committer.js'
+import { ConsumerGroups } from './consumer/consumer-groups.js'
+import type { CursorContext } from './cursor/cursor-context.js'
+import { placeCursor } from './cursor/cursor-placement.js'
+import { TakeoverGuard } from './cursor/takeover-guard.js'
+import { CursorStore } from './cursor/cursor-store.js'
+import { GoetheError } from '../contract/errors.js'
+import { SpanWriter } from './history/span-writer.js'
+import { StoredHistory } from './history/stored-history.js'
+import type { ImportContext } from './upkeep/transfer/import-log.js'
+import { LabelAges } from './state/label-ages.js'
+import { LabelIndex } from './labels/label-index.js'
+import { LabelMerges } from './upkeep/merges/label-merges.js'
+import { LogAccess } from './log-access.js'
+import type { LogEventMap } from './log-events.js'
+import type { CheckedPosition } from '../contract/arguments/position.js'
+import type { OpenedLog } from './open-log.js'
+import type { CheckedOptions } from './options.js'
+import { Packs } from './upkeep/merges/packs.js'
+import { ProducerStates } from './state/producer-states.js'
+import { Readers } from './read/readers.js'
+import { Removals } from './read/removals.js'
+import { Recent } from './state/recent.js'
+import type { RedactContext } from './upkeep/erasure/redact.js'
+import { RemovedEvents } from './store/removed-events.js'
+import { RetentionSchedule } from './upkeep/trim/retention-schedule.js'
+import { RetentionTime } from '../contract/removal/retention-time.js'
+import { DueTimer } from './schedule/due-timer.js'
+import { ScheduleWriter } from './schedule/schedule-writer.js'
+import { SpaceRecovery } from './upkeep/space/space-recovery.js'
+import type { Store } from './store/store.js'
+import { StoreFormat } from './store/store-format.js'
+import { TopicStates } from './state/topic-state.js'
+import type { TrimContext } from './upkeep/trim-context.js'
+import { WriteFeed } from './state/write-feed.js'
+import { Rewrites } from './upkeep/rewrites.js'
+import { TrimThrottle } from './upkeep/trim-throttle.js'
+import { TrimmedTopics } from './read/trimmed-topics.js'
+import { TopicDescriptions } from './read/topic-descriptions.js'
+import { ErasedTopics } from './state/erased-topics.js'
+import { Erasures } from './upkeep/space/erasures.js'
+import { ProjectionReports } from './cursor/projection-reports.js'
+import { inheritProgress } from './consumer/inheritance.js'
+import { LetterCounts } from './consumer/letter-counts.js'
+
+export class LogParts {
+  readonly store: Store
+  readonly format: StoreFormat
+  readonly history: StoredHistory
+  readonly removals: Removals
+  readonly access: LogAccess
+  readonly states: TopicStates
+  readonly recent: Recent
+  readonly feed: WriteFeed
+  readonly ages = new LabelAges()
+  readonly labels: LabelIndex
+  readonly labelMerges: LabelMerges
+  readonly blockMerges: BlockMerges
+  readonly packs: Packs
+  readonly throttle: TrimThrottle
+  readonly descriptions: TopicDescriptions
+  readonly trimmedTopics: TrimmedTopics
+  readonly validator: AppendValidator
+  readonly committer: Committer
+  readonly cursors: CursorStore
+  readonly readers: Readers
+  readonly groups: ConsumerGroups
+  /** The time by which retention measures the age of events. */
+  readonly time: RetentionTime
+  readonly retention: RetentionSchedule
+  readonly space: SpaceRecovery
+  readonly erasures: Erasures
+  readonly reports: ProjectionReports
+  readonly letters: LetterCounts
+  readonly dueTimer: DueTimer
+  readonly scheduleWriter: ScheduleWriter
+  /** Counters since the log was opened. */
+  readonly counts = { commits: 0, events: 0, bytes: 0, clockBehindMs: 0 }
+  readonly #erased = new ErasedTopics()
+  readonly #rewrites = new Rewrites()
+  readonly #spans: SpanWriter
+  readonly #guard = this.#newGuard()
+  readonly #clock: Clock
+  readonly #intervalNs: bigint
+  readonly #emitter: TypedEmitter<LogEventMap>
+
+  /** Does not read from the store. `emitter` emits the events of the log. */
+  constructor(
+    { store, meta }: OpenedLog,
+    options: CheckedOptions,
+    emitter: TypedEmitter<LogEventMap>,
+  ) {
+    this.store = store
+    this.format = new StoreFormat(store, meta.format, options.keepFormat)
+    this.history = new StoredHistory(store, () => this.feed.lastId, meta.import)
+    this.removals = new Removals(store, meta.logId)
+    this.#spans = new SpanWriter(
+      store,
+      this.history,
+      () => this.access.imported?.complete === false,
+    )
+    this.labels = new LabelIndex(store, new ByteCache(options.cacheBytesMax))
+    this.#clock = options.clock
+    this.#intervalNs = BigInt(meta.index.intervalMs) * 1_000_000n
+    this.#emitter = emitter
+    this.time = new RetentionTime(options, meta.time)
+    this.states = new TopicStates(store, {
+      intervalNs: this.#intervalNs,
+      lastId: () => this.feed.lastId,
+    })
+    this.descriptions = new TopicDescriptions(store, this.states)
+    this.trimmedTopics = new TrimmedTopics(store, () => this.feed.trimmedId)
+    this.recent = new Recent(options.recentBytesMax)
+    const producers = new ProducerStates(store)
+    const removed = new RemovedEvents(store.keyspaces.events)
+    const { states, recent, format, ages, labels } = this
+    this.feed = new WriteFeed({
+      store,
+      states,
+      producers,
+      recent,
+      removed,
+      erased: this.#erased,
+      format,
+      history: this.history,
+      ages,
+      labels,
+    })
+    this.throttle = new TrimThrottle(options.clock, () => this.counts.bytes)
+    this.validator = new AppendValidator(
+      options.eventBytesMax,
+      options.clock,
+      this.states,
+      this.format,
+    )
+    this.committer = this.#newCommitter(producers, options)
+    store.onFailure((error) => this.#fail(error))
+    const onError = (error: GoetheError): void => this.#emitError(error)
+    const jobs = { clock: options.clock, committer: this.committer, onError }
+    this.space = new SpaceRecovery(store, removed, jobs)
+    this.labelMerges = new LabelMerges({ store, index: labels, ...jobs })
+    const rewriting = { store, format, rewrites: this.#rewrites, ...jobs }
+    this.packs = new Packs(rewriting)
+    this.blockMerges = new BlockMerges({
+      ...rewriting,
+      onStep: (throughId) => this.packs.noteMerged(throughId),
+      intervalNs: this.#intervalNs,
+      throughId: meta.mergedThroughId,
+    })
+    this.feed.onBlocks = (count) => {
+      this.packs.noteBlocks()
+      this.blockMerges.noteBlocks(count)
+    }
+    this.access = new LogAccess(options.readOnly, meta.import, () => this.committer.failure)
+    this.cursors = new CursorStore(store, this.format, this.committer, this.access)
+    this.readers = this.#newReaders()
+    this.groups = this.#newGroups()
+    store.root.whenReplaced?.((reason) => {
+      // Clients of a server retry this code, so their live readers continue on the next writer.
+      if (reason.code === 'GOETHE_UNAVAILABLE') this.recent.endWaits(reason)
+      return this.groups.handOver(reason)
+    })
+    this.erasures = this.#newErasures(options)
+    this.feed.onPendingErasure = (erasure) => {
+      this.erasures.note(erasure)
+      this.removals.noteErasure(erasure)
+    }
+    this.reports = this.#newReports()
+    this.letters = new LetterCounts(this.forCursors)
+    this.retention = this.#newRetention(options.retentionIntervalMs)
+    this.dueTimer = this.#newDueTimer(options)
+    this.scheduleWriter = new ScheduleWriter({
+      store,
+      format,
+      time: options.scheduleClock,
+      timer: this.dueTimer,
+      lastId: () => this.feed.lastId,
+    })
+  }
+
+  /** The parts of the log that cursors use. */
+  get forCursors(): CursorContext {
+    return {
+      store: this.store,
+      clock: this.#clock,
+      states: this.states,
+      cursors: this.cursors,
+      guard: this.#guard,
+      lastId: () => this.feed.lastId,
+      placeBefore: (topics, position) => this.readers.positions.placeBefore(topics, position),
+      readFrom: (topics, begin, options) => this.readers.readFrom(topics, begin, options),
+      readOne: (topic, id) => this.readers.positions.readOne(topic, id),
+      assertOpen: () => {
+        this.access.assertOpen()
+      },
+    }
+  }
+
+  /** The parts of the log that trimming and deleting topics use. */
+  get forTrims(): TrimContext {
+    return {
+      store: this.store,
+      states: this.states,
+      committer: this.committer,
+      format: this.format,
+      rewrites: this.#rewrites,
+      intervalNs: this.#intervalNs,
+      packs: this.packs,
+      throttle: this.throttle,
+      erasures: this.erasures,
+      lastId: () => this.feed.lastId,
+      now: () => this.time.now(),
+      onRemove: (blocks, throughId) => this.#guard.noteRemoved(blocks, throughId),
+      forgetCursors: (topic) => {
+        this.cursors.forgetTopic(topic)
+      },
+      read: (topics, match, afterId) => this.readers.matching(topics, match, afterId),
+      holds: () => this.cursors.holds,
+    }
+  }
+
+  get forRedactions(): RedactContext {
+    return {
+      ...this.forTrims,
+      eraseMessages: (topics) => this.reports.eraseMessages(topics),
+      redactInMemory: (redact, topics) => {
+        this.groups.redact(redact, topics)
+      },
+    }
+  }
+
+  get forImports(): ImportContext {
+    return {
+      store: this.store,
+      format: this.format,
+      history: this.history,
+      spans: this.#spans,
+      states: this.states,
+      committer: this.committer,
+      intervalNs: this.#intervalNs,
+      lastId: () => this.feed.lastId,
+      imported: () => this.access.imported,
+      onProgress: (imported) => {
+        this.access.imported = imported
+      },
+      trim: this.forTrims,
+      onCursors: () => {
+        this.cursors.reload()
+      },
+    }
+  }
+
+  /** The store is gone, so no event will come for those who wait. */
+  #fail(error: GoetheError): void {
+    this.committer.fail(error)
+    this.groups.close(error).catch(() => undefined)
+    this.recent.close(error)
+  }
+
+  #newCommitter(producers: ProducerStates, options: CheckedOptions): Committer {
+    const { counts } = this
+    const emitter = this.#emitter
+    return new Committer({
+      store: this.store,
+      format: this.format,
+      spans: this.#spans,
+      ages: this.ages,
+      memory: this.feed.memory,
+      findConflict: (conflict) => this.readers.firstConflict(conflict),
+      states: this.states,
+      producers,
+      clock: options.clock,
+      intervalNs: this.#intervalNs,
+      queueBytesMax: options.queueBytesMax,
+      clockBehindNs: options.clockBehindNs,
+      lastId: () => this.feed.lastId,
+      onCommit: (commit, receipts) => {
+        counts.commits++
+        counts.events += commit.events
+        counts.bytes += commit.bytes
+        this.time.arrived(commit.lastId)
+        if (emitter.listenerCount('append') > 0) {
+          for (const receipt of receipts)
+            if (!receipt.repeated && receipt.count > 0) emitter.emit('append', receipt)
+        }
+        if (emitter.listenerCount('commit') > 0) emitter.emit('commit', commit)
+      },
+      onClock: (behindNs) => {
+        counts.clockBehindMs = Number(behindNs / 1_000_000n)
+        if (behindNs > 0n) emitter.emit('clock', { behindMs: counts.clockBehindMs })
+      },
+      onFailure: (error) => {
+        this.#emitError(error)
+      },
+    })
+  }
+
+  #newReaders(): Readers {
+    return new Readers({
+      store: this.store,
+      states: this.states,
+      recent: this.recent,
+      removals: this.removals,
+      erased: this.#erased,
+      cursors: this.cursors,
+      labels: this.labels,
+      intervalNs: this.#intervalNs,
+      lastId: () => this.feed.lastId,
+      assertOpen: () => {
+        this.access.assertOpen()
+      },
+    })
+  }
+
+  #newGroups(): ConsumerGroups {
+    const { forCursors, readers } = this
+    return new ConsumerGroups({
+      clock: this.#clock,
+      cursors: this.cursors,
+      follow: (topics, from, match, onCaughtUp) => {
+        const begin = (): Promise<CheckedPosition> => Promise.resolve(from)
+        return readers.readFrom(topics, begin, { follow: true, match, onCaughtUp })
+      },
+      hasAfter: async (topics, id, match) =>
+        (await readers.nextId(topics, id + 1n, match)) !== undefined,
+      confirm: () => this.store.confirm().then(() => this.dueTimer.settle()),
+      readFrom: (topic, id) => readers.read(topic, { from: id }),
+      readOne: (topic, id) => readers.positions.readOne(topic, id),
+      placeCursor: (topics, consumer, position, placement) =>
+        placeCursor(forCursors, topics, consumer, position, placement),
+      inherit: (workers, heir) => inheritProgress(forCursors, workers, heir),
+      onFull: (full) => {
+        this.#emitter.emit('consumerFull', full)
+      },
+      onNarrowed: (narrowed) => {
+        this.#emitter.emit('consumerNarrowed', narrowed)
+      },
+      onDeadLetter: (dead) => {
+        this.#emitter.emit('deadLetter', dead)
+      },
+    })
+  }
+
+  #newErasures({ clock, readOnly }: CheckedOptions): Erasures {
+    return new Erasures({
+      store: this.store,
+      committer: this.committer,
+      clock,
+      readOnly,
+      lastId: () => this.feed.lastId,
+      releaseReaders: () => {
+        this.readers.release()
+      },
+      onError: (error) => {
+        this.#emitError(error)
+      },
+    })
+  }
+
+  #newDueTimer({ clock, scheduleClock, holdScheduled }: CheckedOptions): DueTimer {
+    return new DueTimer({
+      store: this.store,
+      states: this.states,
+      committer: this.committer,
+      clock,
+      time: scheduleClock,
+      paused: holdScheduled,
+      findConflict: (conflict) => this.readers.firstConflict(conflict),
+      isWritable: () => this.access.refusal() === undefined,
+      isRestored: () => this.#isRestored(),
+      onError: (error) => {
+        this.#emitError(error)
+      },
+    })
+  }
+
+  #newGuard(): TakeoverGuard {
+    return new TakeoverGuard({
+      isReplaceable: () => this.store.root.whenReplaced !== undefined,
+      now: () => this.#clock.now(),
+      lastId: () => this.feed.lastId,
+      lineage: () => this.history.eventLineage,
+      nextId: (topics, id) => this.readers.nextId(topics, id),
+      committedId: async (topics, consumer) => (await this.cursors.position(topics, consumer))?.id,
+    })
+  }
+
+  #newReports(): ProjectionReports {
+    return new ProjectionReports({
+      store: this.store,
+      format: this.format,
+      committer: this.committer,
+      clock: this.#clock,
+      readOne: (topic, id) => this.readers.positions.readOne(topic, id),
+      onlyReads: () => this.access.onlyReads,
+      oblige: (spans) => this.erasures.oblige(spans),
+    })
+  }
+
+  #newRetention(intervalMs: number): RetentionSchedule {
+    const context = {
+      isImporting: () => this.access.isImporting,
+      isRestored: () => this.#isRestored(),
+      ...this.forTrims,
+    }
+    return new RetentionSchedule(context, this.time, this.#clock, intervalMs, {
+      trim: (topic, result) => {
+        this.#emitter.emit('trim', { topic, ...result })
+      },
+      held: (clockAheadMs) => {
+        this.#emitter.emit('retentionHeld', { clockAheadMs })
+      },
+      error: (error) => {
+        if (error instanceof GoetheError) this.#emitError(error)
+      },
+    })
+  }
+
+  #isRestored(): boolean {
+    return this.access.imported?.throughId === this.feed.lastId
+  }
+
+  #emitError(error: GoetheError): void {
+    // Without a listener, the emitter would throw the error in the middle of a commit.
+    if (this.#emitter.listenerCount('error') > 0) this.#emitter.emit('error', error)
+  }
+}

@@ -1,0 +1,306 @@
+/**
+ * Supplies the blocks for one iteration of a reader: from the store until it has no more, and then,
+ * with `follow`, from the recent commits as they arrive. The change-over leaves no gap. The source
+ * notes the ordinal of the next commit before it starts to read the store; all later commits have
+ * that ordinal or a higher one, and the ids tell which events the store has already supplied.
+ */
+import { type AbortSignalLike, onAbort } from '../../contract/api/abort-signal.js'
+import { beyondAllIds } from '../../contract/arguments/position.js'
+import { BlockRange } from '../../contract/format/block-range.js'
+import { abortedError } from '../../contract/errors.js'
+import { readAheadBytes } from '../tuning.js'
+import { type Recent, type TopicFilter, matches } from '../state/recent.js'
+import type { BlockScan } from './topic-scan.js'
+import type { ErasedTopics } from '../state/erased-topics.js'
+
+/** The last event that was read. */
+interface LastRead {
+  id: bigint
+  sequence: number
+}
+
+interface BlockSourceOptions {
+  /** The first id to read; in reverse, the highest. */
+  firstId: bigint
+  /** The first sequence to read, if `firstId` may be before it. */
+  firstSequence?: number | undefined
+  filter: TopicFilter
+  follow: boolean
+  recent: Recent
+  reverse: boolean
+  erased: ErasedTopics
+  /** The sources that have a scan. */
+  scanning: Set<BlockSource>
+  /** The last id of the log. */
+  lastId(): bigint
+  /** The last trimmed id of the topic. Needed if the scans have no snapshot. */
+  trimmedId?: (() => bigint) | undefined
+  /** Reads the last removed id from the store. Returns undefined if `trimmedId` knows all that the store shows. */
+  storedTrim?: (() => Promise<bigint> | undefined) | undefined
+  /** See `Store.written`. */
+  written(): Promise<void>
+  /**
+   * Starts to read the store at an id; `last` is the event that was read before, if there is one.
+   */
+  scan(firstId: bigint, last: LastRead | undefined): Promise<BlockScan> | BlockScan
+  signal: AbortSignalLike | undefined
+  /** Called each time that the source has supplied everything and waits for new events. */
+  onCaughtUp(): void
+  /** Throws GOETHE_CLOSED once the log is closed. */
+  assertOpen(): void
+}
+
+export class BlockSource {
+  readonly #options: BlockSourceOptions
+  #nextId: bigint
+  #firstSequence: number | undefined
+  #last: LastRead | undefined
+  #scan: BlockScan | undefined
+  /** The ordinal of the recent commit to continue with after the store. */
+  #ordinal = 0
+  #live = false
+  #cancel: (() => void) | undefined
+  readonly #stopFollowing: (() => void) | undefined
+  readonly #stopListening: (() => void) | undefined
+  #ended = false
+  /** The count of erasures that the scan and the supplied blocks reflect. */
+  #erasures: number
+  #isReading = false
+  #mustRelease = false
+  /** Where the log ended for the first scan. Without `follow`, later scans stop there too. */
+  #endId = 0n
+  #hasEnd = false
+  /** The id behind the events that were supplied first. */
+  #secondId: bigint | undefined
+  /** The last result of `storedTrim`. */
+  #storedTrim = 0n
+  /** True unless the source has read all its events at one moment. */
+  #mayTear = false
+
+  constructor(options: BlockSourceOptions) {
+    this.#options = options
+    this.#nextId = options.firstId
+    this.#firstSequence = options.firstSequence
+    this.#erasures = options.erased.count
+    this.#stopFollowing = options.follow ? options.recent.follow() : undefined
+    this.#stopListening = options.signal && onAbort(options.signal, () => this.#cancel?.())
+  }
+
+  /**
+   * Returns the next blocks, or undefined at the end. Rejects with GOETHE_ABORTED and the errors of
+   * reading.
+   */
+  async next(): Promise<BlockRange[] | undefined> {
+    for (;;) {
+      if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
+      if (this.#ended) return undefined
+      this.#options.assertOpen()
+      if (this.isStale) this.release()
+      this.#erasures = this.#options.erased.count
+      if (this.#scan?.isFinished === true && !this.#mayTear) {
+        this.#leaveStore()
+        this.release()
+        continue
+      }
+      const wasLive = this.#live
+      const ranges = wasLive ? this.#nextRecent() : await this.#nextStored()
+      if (ranges.length > 0) {
+        const { block, lastId: id, to } = ranges.at(-1)!
+        this.#last = { id, sequence: block.firstSequence + to - 1 }
+        this.#nextId = this.#options.reverse ? ranges.at(-1)!.firstId - 1n : id + 1n
+        this.#secondId ??= this.#nextId
+        const wanted = this.#fromFirstSequence(ranges)
+        if (wanted.length > 0) return wanted
+        continue
+      }
+      // Commits that arrived during the scan come first; only then does the reader wait.
+      if (!wasLive || !this.#live) continue
+      this.#options.onCaughtUp()
+      await this.#wait()
+    }
+  }
+
+  /** True if events were erased that the source may have read before. */
+  get isStale(): boolean {
+    const { erased, filter } = this.#options
+    if (erased.count === this.#erasures) return false
+    if (erased.hasSince(this.#erasures, filter)) return true
+    this.#erasures = erased.count
+    return false
+  }
+
+  /** True if a trim has overtaken the source, which may thus have supplied some of its events and skipped others. */
+  get isTorn(): boolean {
+    if (this.#options.reverse || this.#secondId === undefined) return false
+    return this.#trimmedId >= this.#secondId
+  }
+
+  get #trimmedId(): bigint {
+    const known = this.#options.trimmedId?.() ?? 0n
+    return known > this.#storedTrim ? known : this.#storedTrim
+  }
+
+  /** Continues with an event that it has supplied before. */
+  rewind(id: bigint): void {
+    this.release()
+    this.#nextId = id
+    this.#last = undefined
+    this.#live = false
+  }
+
+  /** Closes the scan, which keeps old bytes in the store. The next call of `next` opens another one. */
+  release(): void {
+    this.#mustRelease = this.#isReading
+    if (this.#isReading) return
+    const { scanning, follow, reverse } = this.#options
+    scanning.delete(this)
+    this.#hasEnd = !follow && !reverse && this.#endId > 0n
+    // The next scan reports a store that fails.
+    this.#scan?.close().catch(() => undefined)
+    this.#scan = undefined
+  }
+
+  async close(): Promise<void> {
+    this.#options.scanning.delete(this)
+    this.#ended = true
+    this.#stopFollowing?.()
+    this.#stopListening?.()
+    this.#cancel?.()
+    const scan = this.#scan
+    this.#scan = undefined
+    if (scan !== undefined) await scan.close()
+  }
+
+  async #nextStored(): Promise<BlockRange[]> {
+    this.#isReading = true
+    try {
+      const { reverse, follow, lastId, written, storedTrim } = this.#options
+      const earlierId = lastId()
+      let ranges = await this.#scanned()
+      // Other calls must know an event by the time that a reader has it.
+      if ((ranges.at(reverse ? 0 : -1)?.lastId ?? 0n) > lastId()) await written()
+      const isFirst = this.#secondId === undefined && ranges.length > 0
+      const mayBeLast =
+        this.#secondId !== undefined && (ranges.length === 0 || ranges[0]!.firstId > this.#endId)
+      if (isFirst) this.#mayTear = this.#scan?.mayTear === true
+      if (storedTrim !== undefined && this.#mayTear && (isFirst || mayBeLast)) {
+        const reading = storedTrim()
+        if (reading !== undefined) this.#storedTrim = await reading
+        // A trim during the first step may have left some of its events.
+        if (isFirst) ranges = after(this.#trimmedId, ranges)
+      }
+      if (!follow && !reverse && this.isStale) {
+        // The end must not move past a deletion, or the read would go on in the topic that was made anew.
+        this.#endId ||= earlierId
+        this.#hasEnd = true
+      }
+      return this.#upToEnd(ranges)
+    } finally {
+      this.#isReading = false
+      if (this.#mustRelease || this.#scan === undefined) this.release()
+    }
+  }
+
+  #fromFirstSequence(ranges: BlockRange[]): BlockRange[] {
+    const first = this.#firstSequence
+    if (first === undefined) return ranges
+    const at = ranges.findIndex(({ block, to }) => block.firstSequence + to > first)
+    if (at === -1) return []
+    this.#firstSequence = undefined
+    const { block, from, to } = ranges[at]!
+    const rest = new BlockRange(block, Math.max(from, first - block.firstSequence), to)
+    return [rest, ...ranges.slice(at + 1)]
+  }
+
+  #upToEnd(ranges: BlockRange[]): BlockRange[] {
+    const id = ranges.at(-1)?.lastId ?? 0n
+    if (id <= this.#endId) return ranges
+    if (!this.#hasEnd) {
+      const lastId = this.#options.lastId()
+      this.#endId = id > lastId ? id : lastId
+      return ranges
+    }
+    const left = ranges
+      .map((range) => range.within(0n, this.#endId))
+      .filter(({ count }) => count > 0)
+    if (left.length === 0) this.#ended = true
+    return left
+  }
+
+  async #scanned(): Promise<BlockRange[]> {
+    if (this.#scan === undefined) {
+      this.#options.scanning.add(this)
+      this.#mayTear = this.#secondId !== undefined
+      this.#ordinal = this.#options.recent.nextOrdinal
+      const opening = this.#options.scan(this.#nextId, this.#last)
+      const scan = opening instanceof Promise ? await opening : opening
+      if (this.#ended) {
+        await scan.close()
+        return []
+      }
+      this.#scan = scan
+    }
+    const scan = this.#scan
+    try {
+      const ranges = await scan.next()
+      if (ranges.length > 0) return ranges
+    } catch (error) {
+      // An iterator that was closed meanwhile rejects.
+      if (!this.#ended) throw error
+    } finally {
+      // The scan may have opened another iterator after the source was closed.
+      if (this.#ended) await scan.close()
+    }
+    await this.#scan?.close()
+    this.#leaveStore()
+    return []
+  }
+
+  #leaveStore(): void {
+    this.#scan = undefined
+    if (this.#options.follow) this.#live = true
+    else this.#ended = true
+  }
+
+  /** Returns the available recent commits, up to about the amount that a scan reads at a time. */
+  #nextRecent(): BlockRange[] {
+    const ranges: BlockRange[] = []
+    let bytes = 0
+    while (bytes < readAheadBytes) {
+      const commit = this.#options.recent.get(this.#ordinal)
+      if (commit === undefined) break
+      if (commit === 'dropped') {
+        // The reader is too slow for the commits kept in memory, so it returns to the store.
+        this.#live = ranges.length > 0
+        break
+      }
+      for (const block of commit.blocks) {
+        if (block.lastId < this.#nextId || !matches(this.#options.filter, block.topic)) continue
+        ranges.push(BlockRange.between(block, this.#nextId, block.lastId))
+        bytes += block.bytes.length
+      }
+      this.#ordinal++
+    }
+    return ranges
+  }
+
+  async #wait(): Promise<void> {
+    const { recent, filter, signal } = this.#options
+    const { promise, cancel } = recent.wait(filter)
+    this.#cancel = () => {
+      cancel(abortedError(signal ?? {}))
+    }
+    try {
+      this.#ordinal = await promise
+    } catch (error) {
+      if (!this.#ended || signal?.aborted) throw error
+    } finally {
+      this.#cancel = undefined
+    }
+  }
+}
+
+function after(id: bigint, ranges: BlockRange[]): BlockRange[] {
+  if (ranges.length === 0 || ranges[0]!.firstId > id) return ranges
+  return ranges.map((range) => range.within(id + 1n, beyondAllIds)).filter(({ count }) => count > 0)
+}

@@ -1,0 +1,245 @@
+/**
+ * Reads what the event index finds: the blocks of a topic, or the events with a tag. Where the event index cannot tell,
+ * or another scan is faster, it hands the rest of the read over to that.
+ */
+import type { CheckedQuery } from '../../contract/arguments/event-query.js'
+import { beyondAllIds } from '../../contract/arguments/position.js'
+import type { BlockRange } from '../../contract/format/block-range.js'
+import type { GoetheError } from '../../contract/errors.js'
+import { firstPostingsMax, searchedPostingsMax } from '../tuning.js'
+import type { TopicFilter } from '../state/recent.js'
+import type { TopicState, TopicStates } from '../state/topic-state.js'
+import { damageAround, damagedEventsError } from '../store/damaged-range.js'
+import type { EventIndex, FoundEvents } from '../store/event-index.js'
+import type { Store } from '../store/store.js'
+import type { HitBlocks, HitRanges } from './hit-blocks.js'
+import { lostCommitError } from './listing-check.js'
+import { type SearchCost, passedHitBytes, passedPostingBytes } from './search-cost.js'
+import { type BlockScan, type TopicPlace, firstKeptId } from './topic-scan.js'
+
+export interface DirectContext {
+  readonly states: TopicStates
+  readonly blocks: HitBlocks
+  /** The last id of the log that readers may see. */
+  lastId(): bigint
+}
+
+export interface DirectRead {
+  readonly store: Store
+  /** Without a query, the scan reads a whole topic forward. */
+  readonly match: CheckedQuery | undefined
+  readonly reverse: boolean
+  /** The reader needs the blocks as they are stored, not excerpts. */
+  readonly asStored: boolean
+}
+
+interface DirectStart {
+  /** Undefined for several topics. */
+  readonly state: TopicState | undefined
+  readonly filter: TopicFilter
+  /** The first id to read, or in reverse the last one. */
+  readonly id: bigint
+  /** The event that the reader has read before. */
+  readonly last: TopicPlace | undefined
+  /** True if `otherwise` is faster for anything that one search does not find. */
+  readonly searchesOnce: boolean
+  /** Undefined if no scan of keys can be cheaper. */
+  readonly cost: SearchCost | undefined
+  otherwise(id: bigint, last: TopicPlace | undefined): BlockScan
+}
+
+export class DirectScan implements BlockScan {
+  readonly #context: DirectContext
+  readonly #read: DirectRead
+  readonly #start: DirectStart
+  /**
+   * The last id of the log when the scan began. The scan has no snapshot, and must not go on in a topic that was
+   * deleted and made anew. The event index also learns of a write before the log does.
+   */
+  readonly #endId: bigint
+  /** The last id of the topic at that time. */
+  readonly #topicEnd: bigint
+  /** The next id to search; undefined at the end. */
+  #from: bigint | undefined
+  /** In a scan without a query: the last event that was read, if the next block must follow it. */
+  #last: TopicPlace | undefined
+  /** True once a search has ended at its limit. */
+  #hasMore = false
+  /** The block that could not be read at the last attempt. */
+  #doubted: bigint | undefined
+  #damage: GoetheError | undefined
+  #other: BlockScan | undefined
+
+  constructor(context: DirectContext, read: DirectRead, start: DirectStart) {
+    const { state, id, last } = start
+    this.#context = context
+    this.#read = read
+    this.#start = start
+    this.#endId = context.lastId()
+    this.#topicEnd = state?.lastId ?? 0n
+    this.#from = this.#searchFrom(id)
+    this.#last = last ?? (state && id <= state.trimmed.id + 1n ? state.trimmed : undefined)
+  }
+
+  async next(): Promise<BlockRange[]> {
+    const { store, match, reverse } = this.#read
+    const { state, filter, cost, otherwise } = this.#start
+    for (;;) {
+      if (this.#other !== undefined) return this.#nextOf(this.#other)
+      if (this.#damage !== undefined) throw this.#damage
+      const from = this.#from
+      if (from === undefined) return []
+      if (cost?.isDue === true) {
+        this.#other = await cost.cheaperScan(from)
+        continue
+      }
+      // The search of a topic may have passed the ids of small blocks that a later, merged one has now.
+      const unread = match === undefined ? this.#firstUnread() : from
+      const finding = this.#find(from)
+      const all = finding instanceof Promise ? await finding : finding
+      const found = all && upTo(this.#endId, all, reverse)
+      const reading =
+        found && this.#context.blocks.read(store, found.hits, filter, match === undefined)
+      const read = reading instanceof Promise ? await reading : reading
+      if (read === undefined || (match === undefined && !this.#isWhole(found!, read))) {
+        this.#other = otherwise(unread, match === undefined ? this.#last : undefined)
+        continue
+      }
+      cost?.waste(this.#wastedBytes(found!, read))
+      this.#hasMore ||= found!.next !== undefined
+      this.#from = this.#searchFrom(behind(found!, read.count, from, reverse))
+      const kept = state
+        ? keptIn(read.ranges, state, unread, reverse)
+        : await this.#kept(read.ranges)
+      if (read.unreadable !== undefined) await this.#doubt(read.unreadable)
+      if (kept.length > 0) return kept
+    }
+  }
+
+  get mayTear(): boolean {
+    return this.#other === undefined ? this.#from !== undefined : this.#other.mayTear === true
+  }
+
+  get isFinished(): boolean {
+    return this.#from === undefined && this.#other === undefined && this.#damage === undefined
+  }
+
+  async close(): Promise<void> {
+    await this.#other?.close()
+  }
+
+  async #nextOf(other: BlockScan): Promise<BlockRange[]> {
+    const ranges = await other.next()
+    if (this.#read.reverse || (ranges.at(-1)?.lastId ?? 0n) <= this.#endId) return ranges
+    return ranges.map((range) => range.within(0n, this.#endId)).filter(({ count }) => count > 0)
+  }
+
+  /** Where a search from an id begins, if it skips the trimmed events. Their postings may still be there. */
+  #searchFrom(id: bigint | undefined): bigint | undefined {
+    const { state } = this.#start
+    if (state === undefined || id === undefined) return id
+    if (state.record === undefined) return undefined
+    const keptId = firstKeptId(state)
+    return id >= keptId ? id : this.#read.reverse ? undefined : keptId
+  }
+
+  #firstUnread(): bigint {
+    const { id } = this.#start
+    return this.#last === undefined || this.#last.id < id ? id : this.#last.id + 1n
+  }
+
+  #find(from: bigint): ReturnType<EventIndex['find']> {
+    const { store, match, reverse, asStored } = this.#read
+    const { state, searchesOnce } = this.#start
+    if (searchesOnce && this.#hasMore) return undefined
+    return store.eventIndex!.find({
+      topic: state?.topic,
+      items: match?.items,
+      from,
+      reverse,
+      limit: this.#postingsMax,
+      withBytes: !asStored,
+    })
+  }
+
+  get #postingsMax(): number {
+    return this.#hasMore ? searchedPostingsMax : firstPostingsMax
+  }
+
+  #wastedBytes({ hits, next }: FoundEvents, { passed }: HitRanges): number {
+    const postings = next === undefined ? 0 : Math.max(this.#postingsMax - hits.length, 0)
+    return postings * passedPostingBytes + passed * passedHitBytes
+  }
+
+  /** True if the blocks of a topic have no gap. A scan of the keys finds out what a gap means. */
+  #isWhole({ hits, next }: FoundEvents, read: HitRanges): boolean {
+    if (read.unreadable !== undefined) return false
+    let last = this.#last
+    for (const { block } of read.ranges) {
+      const isFirst = last === this.#last
+      if (last !== undefined && block.firstSequence !== last.sequence + 1) {
+        // The first block may contain events that were trimmed or already read.
+        if (!isFirst || block.firstSequence > last.sequence || block.lastSequence < last.sequence)
+          return false
+      }
+      last = { id: block.lastId, sequence: block.lastSequence }
+    }
+    const isAtEnd = next === undefined && read.count === hits.length
+    if (isAtEnd && (last?.id ?? this.#start.id - 1n) < this.#topicEnd) return false
+    this.#last = last
+    return true
+  }
+
+  /** A block may have gone since the search. If the next search finds it too, it is damaged. */
+  async #doubt({ topic, lastId }: NonNullable<HitRanges['unreadable']>): Promise<void> {
+    const { store } = this.#read
+    if (this.#doubted !== lastId) this.#doubted = lastId
+    else if (topic === undefined) this.#damage = lostCommitError(store, lastId)
+    else this.#damage = damagedEventsError(await damageAround(store, { topic, lastId }))
+  }
+
+  async #kept(ranges: readonly BlockRange[]): Promise<BlockRange[]> {
+    const { states } = this.#context
+    const kept: BlockRange[] = []
+    for (const range of ranges) {
+      const { topic } = range.block
+      const state = states.peek(topic) ?? (await states.load(topic))
+      kept.push(...keptIn([range], state, 0n, false))
+    }
+    return kept
+  }
+}
+
+/** Leaves out the hits behind an id. */
+function upTo(lastId: bigint, found: FoundEvents, reverse: boolean): FoundEvents {
+  const { hits, next } = found
+  const passesEnd = !reverse && next !== undefined && next > lastId
+  if (!passesEnd && (hits.at(reverse ? 0 : -1)?.id ?? 0n) <= lastId) return found
+  return { hits: hits.filter(({ id }) => id <= lastId), next: reverse ? next : undefined }
+}
+
+/** The id with which a scan goes on after so many hits; undefined at its end. */
+function behind(
+  { hits, next }: FoundEvents,
+  count: number,
+  from: bigint,
+  reverse: boolean,
+): bigint | undefined {
+  if (count === hits.length) return next
+  return count === 0 ? from : hits[count - 1]!.id + (reverse ? -1n : 1n)
+}
+
+/** Leaves out trimmed events, and those before the start of a forward read. */
+function keptIn(
+  ranges: BlockRange[],
+  state: TopicState,
+  from: bigint,
+  reverse: boolean,
+): BlockRange[] {
+  // The topic was deleted meanwhile, so nothing tells which of these events were trimmed.
+  if (state.record === undefined) return []
+  const keptId = firstKeptId(state)
+  const firstId = reverse || from < keptId ? keptId : from
+  if (ranges.length === 0 || ranges.at(reverse ? -1 : 0)!.firstId >= firstId) return ranges
+  return ranges.map((range) => range.within(firstId, beyondAllIds)).filter(({ count }) => count > 0)
+}

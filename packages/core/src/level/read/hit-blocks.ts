@@ -1,0 +1,155 @@
+/** Turns the hits of the event index into verified events. It reads a block by its key if a hit has no sound bytes. */
+import { Block } from '../../contract/format/block.js'
+import { BlockError } from '../../contract/format/block-error.js'
+import { BlockRange } from '../../contract/format/block-range.js'
+import type { BlockName } from '../format/commit-record.js'
+import { mapped } from '../../contract/support/mapped.js'
+import { matchedBlocksAtATime, namedTopicsMax } from '../tuning.js'
+import { type TopicFilter, matches } from '../state/recent.js'
+import { blocksOfCommit } from '../store/commit-blocks.js'
+import type { Hit } from '../store/event-index.js'
+import type { Store } from '../store/store.js'
+
+export interface HitRanges {
+  readonly ranges: BlockRange[]
+  /** The number of hits that these ranges cover. */
+  readonly count: number
+  /** The number of hits that were left out, because they belong to other topics. */
+  readonly passed: number
+  /** The block of the next hit, if it is damaged or gone. Its topic is undefined if no commit names it. */
+  readonly unreadable?: { readonly topic: string | undefined; readonly lastId: bigint }
+}
+
+/** Hits in a row that one block serves. */
+interface Stretch {
+  readonly topic: string
+  readonly first: Hit
+  last: Hit
+  /** The number of hits before it. */
+  readonly at: number
+  block: Block | undefined
+  /** The number of its key among those that are read; -1 if the hit had the block. */
+  readonly key: number
+}
+
+export class HitBlocks {
+  /** The event index knows topics only by their codes. A code means the same name for ever. */
+  readonly #topics = new Map<bigint, string>()
+
+  /** Takes the first hits, or all. With `areBlocks`, each stands for its whole block. */
+  read(
+    store: Store,
+    hits: readonly Hit[],
+    filter: TopicFilter,
+    areBlocks: boolean,
+  ): HitRanges | Promise<HitRanges> {
+    const stretches: Stretch[] = []
+    const names: BlockName[] = []
+    let count = 0
+    let passed = 0
+    for (; count < hits.length; count++) {
+      const hit = hits[count]!
+      const topic = typeof filter === 'string' ? filter : this.#topics.get(hit.topicCode)
+      if (topic === undefined && count > 0) break
+      if (topic === undefined) return this.#readNamed(store, hits, filter, areBlocks)
+      if (!matches(filter, topic)) {
+        passed++
+        continue
+      }
+      const before = stretches[stretches.length - 1]
+      if (before?.block === undefined && before?.last.blockId === hit.blockId) {
+        before.last = hit
+        continue
+      }
+      const block = blockOf(topic, hit.bytes, hit.blockId, hit.id)
+      // The merged blocks of several topics take turns.
+      let key = block === undefined && topic !== filter ? placeOf(names, hit.blockId) : -1
+      if (block === undefined && key < 0) {
+        if (names.length === matchedBlocksAtATime) break
+        key = names.push({ topic, lastId: hit.blockId }) - 1
+      }
+      stretches.push({ topic, first: hit, last: hit, at: count, block, key })
+    }
+    if (names.length === 0) return rangesOf(stretches, count, passed, areBlocks)
+    const keys = store.keyspaces.events.blockKeys(names)
+    const take = (values: readonly (Uint8Array | undefined)[]): HitRanges => {
+      const blocks = mapped(names, ({ topic, lastId }, at) => blockOf(topic, values[at], lastId))
+      for (const stretch of stretches) if (stretch.key >= 0) stretch.block = blocks[stretch.key]
+      return rangesOf(stretches, count, passed, areBlocks)
+    }
+    const values = store.getNow(keys)
+    return values === undefined ? store.getMany(keys).then(take) : take(values)
+  }
+
+  /** Learns the topics of the first hits from their commits. */
+  async #readNamed(
+    store: Store,
+    hits: readonly Hit[],
+    filter: TopicFilter,
+    areBlocks: boolean,
+  ): Promise<HitRanges> {
+    const unknown = new Map<bigint, bigint>()
+    for (const { topicCode, blockId } of hits) {
+      if (unknown.size === matchedBlocksAtATime) break
+      if (!this.#topics.has(topicCode) && !unknown.has(topicCode)) unknown.set(topicCode, blockId)
+    }
+    const topics = await Promise.all(Array.from(unknown.values(), (id) => topicOf(store, id)))
+    if (this.#topics.size + unknown.size > namedTopicsMax) this.#topics.clear()
+    for (const [at, code] of [...unknown.keys()].entries())
+      if (topics[at] !== undefined) this.#topics.set(code, topics[at])
+    const { topicCode, blockId: lastId } = hits[0]!
+    if (this.#topics.has(topicCode)) return this.read(store, hits, filter, areBlocks)
+    return { ranges: [], count: 0, passed: 0, unreadable: { topic: undefined, lastId } }
+  }
+}
+
+async function topicOf(store: Store, blockId: bigint): Promise<string | undefined> {
+  const { commits } = store.keyspaces
+  const key = commits.idKey(blockId)
+  // Only a block that is not the last one of its commit needs a search.
+  const value = await store.get(key)
+  const entry = value ? [key, value] : await store.first({ ...commits.range(), gte: key })
+  const names = entry && (await blocksOfCommit(store, entry as [Uint8Array, Uint8Array]))
+  return names?.find(({ lastId }) => lastId === blockId)?.topic
+}
+
+function placeOf(names: readonly BlockName[], id: bigint): number {
+  return names.findIndex(({ lastId }) => lastId === id)
+}
+
+/** Undefined unless the bytes are intact, and end with the block or with the event of an excerpt. */
+function blockOf(
+  topic: string,
+  bytes: Uint8Array | undefined,
+  lastId: bigint,
+  excerptId = lastId,
+): Block | undefined {
+  if (bytes === undefined) return undefined
+  try {
+    const block = Block.decode(topic, bytes)
+    return block.lastId === excerptId || block.lastId === lastId ? block : undefined
+  } catch (error) {
+    if (error instanceof BlockError) return undefined
+    throw error
+  }
+}
+
+function rangesOf(
+  stretches: readonly Stretch[],
+  count: number,
+  passed: number,
+  areBlocks: boolean,
+): HitRanges {
+  const ranges: BlockRange[] = []
+  for (const { topic, first, last, at, block } of stretches) {
+    if (block === undefined)
+      return { ranges, count: at, passed, unreadable: { topic, lastId: first.blockId } }
+    const [low, high] = first.id < last.id ? [first.id, last.id] : [last.id, first.id]
+    const isWhole = areBlocks || (block.count === 1 && block.firstId === low)
+    const range = isWhole
+      ? new BlockRange(block, 0, block.count)
+      : BlockRange.between(block, low, high)
+    if (range.count > 0) ranges.push(range)
+  }
+  return { ranges, count, passed }
+}

@@ -1,0 +1,312 @@
+/**
+ * Reads the blocks of several topics from the store, in the order of the log. The `commits` entries
+ * name the blocks of each commit; the scan reads those whose topics match. If blocks were merged since
+ * their commits were read, it reads the commits again. Where a pack has the blocks, it reads that instead.
+ */
+import { BlockRange } from '../../contract/format/block-range.js'
+import type { BlockName } from '../format/commit-record.js'
+import type { Block } from '../../contract/format/block.js'
+import { RangeOrder, inReadOrder, neededAt } from './range-order.js'
+import { trailingId, within } from '../store/keyspace.js'
+import { type TopicFilter, matches } from '../state/recent.js'
+import { BlockFetches } from './block-fetches.js'
+import { ListingCheck, isIndexed } from './listing-check.js'
+import { PackFetches } from './pack-fetches.js'
+import type { IdSpan } from '../format/pack.js'
+import { packedBlocksMin } from '../tuning.js'
+import type { Store } from '../store/store.js'
+import type { StoreEntry, StoreScan } from '../store/store-scan.js'
+import { decodeTopicRecord } from '../format/topic-record.js'
+import { type BlockScan, firstKeptId, gapError } from './topic-scan.js'
+import { blockAt, reading } from '../store/stored-entry.js'
+import { TopicPlaces } from './topic-places.js'
+import { topicRecords } from './topic-catalog.js'
+import { damageAround, damagedEventsError } from '../store/damaged-range.js'
+import { blocksOfCommit } from '../store/commit-blocks.js'
+import type { GoetheError } from '../../contract/errors.js'
+
+/** Maximum number of topics whose next sequence and trimmed start one scan remembers. */
+const topicsMax = 65_536
+
+/** Bytes of `commits` entries that name several hundred blocks. */
+const fewBytes = 16 * 1024
+
+interface LogScanOptions {
+  reverse?: boolean | undefined
+  /** The number of blocks after which the caller probably stops. */
+  needed?: number | undefined
+  /** The scan ends early when it has skipped so many blocks of other topics in a row. */
+  skippedMax?: number | undefined
+  /** The last id of the log. With it, the scan notices missing commits if the database has an event index. */
+  lastId?: bigint | undefined
+  /** Takes no packs, which would hide the damage of a block. */
+  asStored?: boolean | undefined
+}
+
+export class LogScan implements BlockScan {
+  readonly #store: Store
+  readonly #filter: TopicFilter
+  /** The next id to read. */
+  #id: bigint
+  readonly #reverse: boolean
+  #scan: StoreScan | undefined
+  readonly #endId: bigint | undefined
+  /** Belongs to `#scan`. */
+  #check: ListingCheck | undefined
+  readonly #fetches: BlockFetches
+  readonly #packs: PackFetches | undefined
+  #order: RangeOrder
+  /** The last ids of blocks that were not as their commits say, since the last events were returned. */
+  readonly #changed = new Set<bigint>()
+  /** The block at which the scan ends, and why. */
+  #damage: { name: BlockName; error: GoetheError } | undefined
+  readonly #skippedMax: number
+  #skipped = 0
+  /** For each topic, the last event that was read. */
+  readonly #before = new TopicPlaces()
+  /** For topics with blocks of several events, the first id that is not trimmed. */
+  readonly #keptIds = new Map<string, bigint>()
+
+  /** Reads ids from `id` on, or in reverse up to it. */
+  constructor(
+    store: Store,
+    filter: TopicFilter,
+    id: bigint,
+    {
+      reverse = false,
+      needed,
+      skippedMax = Infinity,
+      asStored = false,
+      lastId,
+    }: LogScanOptions = {},
+  ) {
+    const isLong = !reverse && (needed ?? Infinity) >= packedBlocksMin
+    if (isLong && !asStored && store.root.uncompress) this.#packs = new PackFetches(store, id)
+    this.#fetches = new BlockFetches(store, needed)
+    this.#skippedMax = skippedMax
+    this.#endId = store.eventIndex && lastId
+    this.#store = store
+    this.#filter = filter
+    this.#id = id
+    this.#order = new RangeOrder(reverse)
+    this.#reverse = reverse
+  }
+
+  /** True if the scan ended early, because too many blocks in a row belong to other topics. */
+  get isSparse(): boolean {
+    return this.#skipped >= this.#skippedMax
+  }
+
+  async next(): Promise<BlockRange[]> {
+    for (;;) {
+      if (this.#damage !== undefined) throw this.#damage.error
+      const pack = this.isSparse ? undefined : this.#packs && (await this.#packs.next())
+      if (pack !== undefined && pack.firstId <= this.#id) {
+        const packed = await this.#readPack(pack)
+        if (packed.length > 0) return packed
+        continue
+      }
+      if (!(await this.#list(pack))) {
+        if (pack === undefined || this.isSparse) return []
+        this.#id = pack.firstId
+        continue
+      }
+      if (!(await this.#read())) {
+        await this.#beginAgain()
+        continue
+      }
+      const ranges = this.#takeReady()
+      if (ranges.length === 0) continue
+      this.#id = this.#order.endOf(ranges.at(-1)!) + (this.#reverse ? -1n : 1n)
+      this.#changed.clear()
+      return ranges
+    }
+  }
+
+  async close(): Promise<void> {
+    await this.#scan?.close()
+    await this.#fetches.settled()
+    await this.#packs?.settled()
+  }
+
+  /** Leaves the ids of the pack to the commits if anything is in doubt. */
+  async #readPack({ lastId }: IdSpan): Promise<BlockRange[]> {
+    await this.#scan?.close()
+    this.#scan = undefined
+    this.#fetches.begin([])
+    const all = await this.#packs!.take()
+    if (all === undefined) return []
+    const blocks = all.filter(
+      (block) => block.lastId >= this.#id && matches(this.#filter, block.topic),
+    )
+    if (!(await this.#meet(blocks))) return []
+    if (this.#before.size > topicsMax) this.#before.clear()
+    for (let at = 0; at < blocks.length; at++) {
+      const block = blocks[at]!
+      const doubt = this.#gapBefore(block)
+      const error = doubt && (await doubt)
+      if (error !== undefined) {
+        this.#damage = { name: block, error }
+        const unread = blocks.slice(at).map(({ firstId }) => firstId)
+        return this.#order.takeBefore(unread.reduce((low, id) => (id < low ? id : low)))
+      }
+      this.#order.add(this.#range(block))
+    }
+    this.#id = lastId + 1n
+    this.#skipped = blocks.length > 0 ? 0 : this.#skipped + all.length
+    return this.#order.takeBefore()
+  }
+
+  /** Takes the events before the first block that was not read. */
+  #takeReady(): BlockRange[] {
+    const next = this.#damage?.name ?? this.#fetches.next
+    return this.#order.takeBefore(next && neededAt(next, this.#reverse))
+  }
+
+  /** Reads commits until there are blocks to fetch. Returns false at the end, or at the pack. */
+  async #list(pack: IdSpan | undefined): Promise<boolean> {
+    const scan = (this.#scan ??= await this.#open(pack))
+    while (this.#fetches.next === undefined) {
+      const entries = this.isSparse ? [] : await scan.next()
+      if (this.isSparse) return false
+      const listed: BlockName[] = []
+      for (const entry of entries) {
+        const found = blocksOfCommit(this.#store, entry)
+        const names = Array.isArray(found) ? found : await found
+        for (const name of inReadOrder(names, this.#reverse)) listed.push(name)
+      }
+      await this.#check?.check(listed, this.#listedThrough(entries.at(-1), pack))
+      if (entries.length === 0) return false
+      const wanted = listed.filter(({ topic, lastId }) => {
+        return (this.#reverse || lastId >= this.#id) && matches(this.#filter, topic)
+      })
+      this.#fetches.begin(wanted)
+      this.#skipped = wanted.length > 0 ? 0 : this.#skipped + listed.length
+    }
+    return true
+  }
+
+  /** The id up to which the commits were read, if this is the last entry. Without one, they have ended. */
+  #listedThrough(last: StoreEntry | undefined, pack: IdSpan | undefined): bigint {
+    if (last !== undefined) return trailingId(last[0])
+    return this.#reverse ? 0n : pack === undefined ? this.#endId! : pack.firstId - 1n
+  }
+
+  /** Continues with the commits as they are now. */
+  async #beginAgain(): Promise<void> {
+    await this.close()
+    this.#scan = undefined
+    this.#fetches.begin([])
+    this.#order = new RangeOrder(this.#reverse)
+    // The next block of a topic may begin with events that were read before.
+    this.#before.clear()
+    this.#keptIds.clear()
+  }
+
+  /** Returns false if blocks were merged since their commits were read. */
+  async #read(): Promise<boolean> {
+    const { names, keys, values: fetched } = this.#fetches.take()
+    let values = await fetched
+    const decode = (): (Block | Error)[] =>
+      names.map(({ topic }, at) => blockAt(topic, keys[at]!, values[at]))
+    let blocks = decode()
+    if (!(await this.#meet(blocks))) {
+      values = await this.#store.getMany(keys)
+      blocks = decode()
+    }
+    if (this.#before.size > topicsMax) this.#before.clear()
+    let bytes = 0
+    for (let index = 0; index < names.length; index++) {
+      const name = names[index]!
+      const value = values[index]
+      if (value === undefined && (await this.#isRemoved(name))) continue
+      // A block that is still missing after its commit was read again is reported as damaged.
+      const block = blocks[index]!
+      const isDamaged = block instanceof Error
+      const isChanged = isDamaged
+        ? value === undefined
+        : block.isMerged && name.merged === undefined
+      if (isChanged && !this.#changed.has(name.lastId)) {
+        this.#changed.add(name.lastId)
+        return false
+      }
+      const doubt = isDamaged ? this.#damageAt(name, block) : this.#gapBefore(block)
+      const error = doubt && (await doubt)
+      if (error !== undefined) {
+        this.#damage = { name, error }
+        break
+      }
+      if (isDamaged) continue
+      bytes += block.bytes.length
+      this.#order.add(this.#range(block))
+    }
+    this.#fetches.note(names.length, bytes)
+    return true
+  }
+
+  /** Undefined if a reverse scan begins before the damage, in the same commit. */
+  async #damageAt(name: BlockName, cause: Error): Promise<GoetheError | undefined> {
+    const damage = await damageAround(this.#store, name)
+    return this.#reverse && damage.firstId > this.#id
+      ? undefined
+      : damagedEventsError(damage, cause)
+  }
+
+  /** Only a gap needs a promise. */
+  #gapBefore(block: Block): Promise<GoetheError | undefined> | undefined {
+    if (this.#reverse) return undefined
+    const before = this.#before.pass(block)
+    return before && gapError(this.#store, block.topic, before, block)
+  }
+
+  #range(block: Block): BlockRange {
+    if (block.count === 1 && !this.#reverse && this.#keptIds.size === 0)
+      return new BlockRange(block, 0, 1)
+    const firstId = this.#keptIds.get(block.topic) ?? 0n
+    return this.#reverse
+      ? BlockRange.between(block, firstId, this.#id)
+      : BlockRange.between(block, firstId > this.#id ? firstId : this.#id, block.lastId)
+  }
+
+  /**
+   * Loads the trimmed start of the blocks' topics. A block of one event needs none, because a trim deletes it.
+   * Returns false if a topic has no record: it may have been deleted since the blocks were read.
+   */
+  async #meet(blocks: readonly (Block | Error)[]): Promise<boolean> {
+    if (this.#keptIds.size > topicsMax) this.#keptIds.clear()
+    const fresh = new Set<string>()
+    for (const block of blocks) {
+      if (block instanceof Error || block.count === 1) continue
+      if (!this.#keptIds.has(block.topic)) fresh.add(block.topic)
+    }
+    const records = await topicRecords(this.#store, [...fresh])
+    for (const [topic, record] of records) {
+      this.#keptIds.set(topic, firstKeptId({ record, trimmed: record.trimmed }))
+    }
+    return records.size === fresh.size
+  }
+
+  /** True if a block that a commit names was trimmed meanwhile, or deleted with its topic. */
+  async #isRemoved({ topic, lastId }: BlockName): Promise<boolean> {
+    const key = this.#store.keyspaces.topics.key(topic)
+    const bytes = await this.#store.get(key)
+    if (bytes === undefined) return !(await isIndexed(this.#store, { topic, lastId }))
+    const record = reading('topics', key, topic, () => decodeTopicRecord(bytes))
+    return record.createdId > lastId || record.trimmed.id >= lastId
+  }
+
+  async #open(pack: IdSpan | undefined): Promise<StoreScan> {
+    const { commits } = this.#store.keyspaces
+    const { gte, lt } = within(commits.prefix)
+    const from = commits.idKey(this.#id)
+    const endId = this.#endId
+    if (endId !== undefined) {
+      const first = this.#reverse && this.#id > endId ? endId : this.#id
+      this.#check = new ListingCheck(this.#store, first, this.#reverse)
+    }
+    // A scan that may end soon reads little at a time.
+    const size = this.#skippedMax === Infinity ? {} : { bytesAtATime: fewBytes }
+    if (this.#reverse) return this.#store.scanBack({ gte, lt }, from, size)
+    return this.#store.scan({ gte: from, lt: pack ? commits.idKey(pack.firstId) : lt }, size)
+  }
+}

@@ -1,0 +1,273 @@
+import type { EventReference } from '../../contract/api/cursor-api.js'
+import type { ReadOptions, ReadTopics } from '../../contract/api/read-api.js'
+import { checkBoolean, checkSignal } from '../../contract/arguments/arguments.js'
+import type { CheckedConflict } from '../../contract/append/append-part.js'
+import type { CheckedQuery } from '../../contract/arguments/event-query.js'
+import { BlockSource } from './block-source.js'
+import type { LogEvent } from '../../contract/api/log-event.js'
+import {
+  type CheckedPosition,
+  type CheckedSelector,
+  type CheckedTopics,
+  beyondAllIds,
+} from '../../contract/arguments/position.js'
+import { checkLimit, checkRead } from '../../contract/read/read-options.js'
+import { type RangeSource, Reader, type RemovalFeed } from '../../contract/read/reader.js'
+import type { Recent } from '../state/recent.js'
+import type { Store } from '../store/store.js'
+import { topicRecords } from './topic-catalog.js'
+import type { LabelIndex } from '../labels/label-index.js'
+import { type ScanNeeds, Scans } from './scans.js'
+import { firstKeptId } from './topic-scan.js'
+import { isShort } from '../state/topic-state.js'
+import { withDamageLast } from './damage-detours.js'
+import { checkIdUnit } from './id-units.js'
+import type { ErasedTopics } from '../state/erased-topics.js'
+import { Positions, type PositionsContext } from './positions.js'
+
+interface ReadersContext extends PositionsContext {
+  recent: Recent
+  erased: ErasedTopics
+  removals: RemovalFeed
+  labels: LabelIndex
+  assertOpen(): void
+}
+
+/** Options of reads whose start is found when they begin. */
+interface ForwardOptions extends Pick<ReadOptions, 'limit' | 'follow' | 'signal'> {
+  match?: CheckedQuery | undefined
+  /** A view of the store that counts what the scans read. */
+  store?: Store | undefined
+  /**
+   * Called each time that a reader that follows has read everything and waits, with the last event of
+   * the topics, whether it matches or not. For several topics, the last id of the log.
+   */
+  onCaughtUp?: ((last: EventReference) => void) | undefined
+}
+
+interface SourceOptions extends Pick<ForwardOptions, 'match' | 'signal' | 'onCaughtUp' | 'store'> {
+  reverse: boolean
+  follow: boolean
+  /** The most events that the reader needs. Without a query, the source then reads fewer blocks. */
+  limit?: number
+  /** The reader needs the blocks as they are stored, not copies of the events that match. */
+  asStored?: boolean
+}
+
+/** Creates readers, and opens their sources of blocks. */
+export class Readers {
+  readonly positions: Positions
+  readonly #context: ReadersContext
+  readonly #scanning = new Set<BlockSource>()
+  readonly #scans: Scans
+
+  constructor(context: ReadersContext) {
+    this.#context = context
+    this.positions = new Positions(context)
+    this.#scans = new Scans(context)
+  }
+
+  read(topics: ReadTopics, options: ReadOptions): Reader {
+    const { selector, from, reverse, follow, consistency, bounds } = checkRead(topics, options)
+    const { signal } = options
+    const { store, assertOpen } = this.#context
+    const { match, limit, to } = bounds
+    const openLocal = (): Promise<BlockSource> => {
+      const source = { reverse, follow, signal, match, limit }
+      // A read from the end must find that end without waiting.
+      const doubt = this.positions.checkUnit(from) ?? checkIdUnit(store, to)
+      return (
+        doubt?.then(() => this.#open(selector, from, source)) ?? this.#open(selector, from, source)
+      )
+    }
+    const open = (): Promise<BlockSource> => {
+      assertOpen()
+      return consistency === 'linearizable' ? store.confirm().then(openLocal) : openLocal()
+    }
+    const reader = new Reader(open, bounds)
+    reader.removals = this.#context.removals
+    return reader
+  }
+
+  /** Has all readers close their scans, so that the store can drop what these still see. */
+  release(): void {
+    for (const source of this.#scanning) source.release()
+  }
+
+  /**
+   * Reads the events after an id that match a query, also dead letters, with the stored blocks. If damaged
+   * events may match, it rejects after the others.
+   */
+  matching(selector: CheckedSelector, match: CheckedQuery | undefined, afterId: bigint): Reader {
+    const options = { reverse: false, follow: false, match, asStored: true }
+    const open = async (): Promise<RangeSource> =>
+      withDamageLast((id) =>
+        this.#open(selector, { type: 'id', id: id > afterId ? id : afterId + 1n }, options),
+      )
+    return new Reader(open, { reverse: false, limit: Infinity, to: undefined, match })
+  }
+
+  /** Finds the first event that prevents an append. */
+  async firstConflict({ selector, query, after }: CheckedConflict): Promise<LogEvent | undefined> {
+    const from = { type: 'id', id: after + 1n } as const
+    const open = (): Promise<BlockSource> =>
+      this.#open(selector, from, { reverse: false, follow: false, match: query })
+    const bounds = {
+      reverse: false,
+      limit: 1,
+      to: undefined,
+      match: query,
+      withoutCopiesIn: selector,
+    }
+    return (await new Reader(open, bounds).toArray())[0]
+  }
+
+  /** Reads forward. Each iteration calls `begin` to get its start. */
+  readFrom(
+    selector: CheckedTopics,
+    begin: () => Promise<CheckedPosition>,
+    { match, signal, onCaughtUp, ...options }: ForwardOptions,
+  ): Reader {
+    checkSignal(signal)
+    const follow = checkBoolean('follow', options.follow)
+    const bounds = {
+      reverse: false,
+      limit: checkLimit(options.limit),
+      match,
+      withoutCopiesIn: match && selector,
+      to: undefined,
+    }
+    const open = async (): Promise<BlockSource> => {
+      this.#context.assertOpen()
+      const from = await begin()
+      const { limit } = bounds
+      return this.#open(selector, from, {
+        reverse: false,
+        follow,
+        signal,
+        match,
+        limit,
+        onCaughtUp,
+        store: options.store,
+      })
+    }
+    return new Reader(open, bounds)
+  }
+
+  /** The id of the first event at or after this one. */
+  async nextId(
+    topics: CheckedTopics,
+    id: bigint,
+    match?: CheckedQuery,
+  ): Promise<bigint | undefined> {
+    const begin = (): Promise<CheckedPosition> => Promise.resolve({ type: 'id', id })
+    return (await this.readFrom(topics, begin, { match, limit: 1 }).toArray())[0]?.id
+  }
+
+  #open(
+    selector: CheckedTopics,
+    from: CheckedPosition,
+    options: SourceOptions,
+  ): Promise<BlockSource> {
+    return selector.type === 'topic'
+      ? this.#openTopic(selector.topic, from, options)
+      : this.#openLog(selector, from, options)
+  }
+
+  async #openTopic(
+    topic: string,
+    from: CheckedPosition,
+    options: SourceOptions,
+  ): Promise<BlockSource> {
+    const { store, states, recent, erased, lastId, assertOpen } = this.#context
+    const { reverse, follow, signal, onCaughtUp } = options
+    const needs = needsOf(options, store)
+    // Events that arrive while the state loads are behind the end.
+    const endId = reverse ? beyondAllIds : lastId() + 1n
+    const state = states.loadNow(topic) ?? (await states.load(topic))
+    const knownId = from.type === 'start' ? 0n : from.type === 'end' ? endId : undefined
+    const start =
+      from.type === 'sequence' && !reverse
+        ? await this.positions.startAt(state, from.sequence)
+        : {
+            firstId: knownId ?? (await this.positions.firstId(state, from, reverse)),
+            firstSequence: undefined,
+          }
+    return new BlockSource({
+      filter: topic,
+      // An iterator reads a long topic at one moment.
+      trimmedId:
+        follow || (options.match === undefined && !isShort(state))
+          ? undefined
+          : () => (states.peek(topic) ?? state).trimmed.id,
+      // Without a query, the sequences show a gap.
+      storedTrim:
+        follow || reverse || options.match === undefined
+          ? undefined
+          : () => this.#storedTrim(topic),
+      firstId: start.firstId,
+      firstSequence: start.firstSequence,
+      follow,
+      reverse,
+      erased,
+      scanning: this.#scanning,
+      written: () => store.written(),
+      lastId,
+      recent,
+      signal,
+      onCaughtUp: () => {
+        const current = states.peek(topic)
+        if (current !== undefined) {
+          onCaughtUp?.({ id: current.lastId, sequence: current.lastSequence })
+        }
+      },
+      assertOpen,
+      scan: (id, last) => {
+        const current = states.peek(topic)
+        if (current !== undefined) return this.#scans.ofTopic(current, id, last, needs)
+        return states.load(topic).then((loaded) => this.#scans.ofTopic(loaded, id, last, needs))
+      },
+    })
+  }
+
+  /** The store may show a write before it reports it. A member of a cluster cannot tell when one is under way. */
+  #storedTrim(topic: string): Promise<bigint> | undefined {
+    const { store } = this.#context
+    if (!store.isDeleting && store.root.localCopy === undefined) return undefined
+    return topicRecords(store, [topic]).then((records) => {
+      const record = records.get(topic)
+      return record === undefined ? 0n : firstKeptId({ record, trimmed: record.trimmed }) - 1n
+    })
+  }
+
+  async #openLog(
+    selector: Exclude<CheckedTopics, { type: 'topic' }>,
+    from: CheckedPosition,
+    options: SourceOptions,
+  ): Promise<BlockSource> {
+    const { store, recent, erased, lastId, assertOpen } = this.#context
+    const { reverse, follow, signal, onCaughtUp } = options
+    const needs = needsOf(options, store)
+    const first = from.type === 'id' ? from.id : from.type === 'end' ? lastId() + 1n : 0n
+    return new BlockSource({
+      firstId: reverse && from.type === 'end' ? beyondAllIds : first,
+      filter: selector.matches,
+      follow,
+      reverse,
+      erased,
+      scanning: this.#scanning,
+      written: () => store.written(),
+      lastId,
+      recent,
+      signal,
+      onCaughtUp: () => onCaughtUp?.({ id: lastId(), sequence: 0 }),
+      assertOpen,
+      scan: (id) => this.#scans.ofLog(selector, id, needs),
+    })
+  }
+}
+
+function needsOf(options: SourceOptions, store: Store): ScanNeeds {
+  const { match, reverse, limit, asStored = false } = options
+  return { store: options.store ?? store, match, reverse, limit, asStored }
+}

@@ -1,0 +1,135 @@
+/**
+ * Tells whether topics have lost events, so that a state which was folded from them can be used again. It stores
+ * nothing, and listens to the store only after the first question.
+ */
+import { type CheckedTopics, readsTopic } from '../../contract/arguments/position.js'
+import { contentHash } from '../../contract/format/content-hash.js'
+import { decodeTopicRecord } from '../format/topic-record.js'
+import { removalSelectorsMax, removalTopicsMax } from '../tuning.js'
+import type { RemovalFeed } from '../../contract/read/reader.js'
+import { ErasedTopics } from '../state/erased-topics.js'
+import type { WrittenOperation } from '../store/database.js'
+import { type PendingErasure, nameStartOfSpan } from '../store/erasure-records.js'
+import { within } from '../store/keyspace.js'
+import { randomLogId } from '../store/meta.js'
+import type { Store } from '../store/store.js'
+import { bytesOfText } from '../../contract/text/utf8.js'
+
+interface Version {
+  readonly topics: CheckedTopics
+  /** A hash of the stored notes of redactions. All members and openings of a log agree on it. */
+  redactions: Promise<string> | undefined
+  /** Lasts until the next removal. It is random, because a counter would tell of other topics. */
+  name: string | undefined
+}
+
+export class Removals implements RemovalFeed {
+  listener: RemovalFeed['listener']
+  readonly #store: Store
+  readonly #logId: string
+  readonly #recent = new ErasedTopics()
+  readonly #ofTopic = new Map<string, Version>()
+  readonly #ofSeveral = new Map<string, Version>()
+  #isListening = false
+  #isClosed = false
+
+  constructor(store: Store, logId: string) {
+    this.#store = store
+    this.#logId = logId
+  }
+
+  get isSettled(): boolean {
+    return !this.#store.isDeleting && this.#store.root.localCopy === undefined
+  }
+
+  mark(): number {
+    if (!this.#isListening && !this.#isClosed) this.#store.root.on('write', this.#onWrite)
+    this.#isListening = true
+    return this.#recent.count
+  }
+
+  hasSince(mark: number, topics: CheckedTopics): boolean {
+    const filter = topics.type === 'topic' ? topics.topic : topics.matches
+    return this.#isClosed || this.#recent.hasSince(mark, filter)
+  }
+
+  async settle(): Promise<void> {
+    await this.#store.confirm()
+    if (this.#store.isDeleting) await this.#store.written()
+  }
+
+  /** Returns `redactions.name`; see `Version`. It covers each removal that a read has met before the call. */
+  async versionOf(topics: CheckedTopics): Promise<string> {
+    this.mark()
+    await this.settle()
+    const version = this.#version(topics)
+    const name = (version.name ??= randomLogId().slice(-17))
+    try {
+      return `${await (version.redactions ??= this.#hashRedactions(topics))}.${name}`
+    } catch (error) {
+      version.redactions = undefined
+      throw error
+    }
+  }
+
+  noteErasure({ spans = [] }: PendingErasure): void {
+    for (const span of spans) if (nameStartOfSpan(span) === undefined) this.#note(span.topic, true)
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#store.root.off('write', this.#onWrite)
+    this.listener?.clear()
+  }
+
+  readonly #onWrite = (operations: WrittenOperation[]): void => {
+    const { topics } = this.#store.keyspaces
+    for (const { type, encodedKey: key, encodedValue: value } of operations) {
+      if (!(key instanceof Uint8Array) || !topics.owns(key)) continue
+      // In the result of several batches, a pending erasure may have come and gone.
+      const isErasure = type === 'del' || operations[0]!.isResult === true
+      if (isErasure || decodeTopicRecord(value as Uint8Array).trimmed.id > 0n)
+        this.#note(topics.text(key), isErasure)
+    }
+  }
+
+  #note(topic: string, isErasure: boolean): void {
+    this.#recent.note(topic)
+    for (const version of [this.#ofTopic.get(topic), ...this.#ofSeveral.values()]) {
+      if (version === undefined || !readsTopic(version.topics, topic)) continue
+      version.name = undefined
+      if (isErasure) version.redactions = undefined
+    }
+    this.listener?.noteRemoval(topic, isErasure)
+  }
+
+  #version(topics: CheckedTopics): Version {
+    const isOne = topics.type === 'topic'
+    const versions = isOne ? this.#ofTopic : this.#ofSeveral
+    const key = isOne ? topics.topic : nameStartsOf(topics).join('')
+    let version = versions.get(key)
+    if (version !== undefined) return version
+    if (versions.size >= (isOne ? removalTopicsMax : removalSelectorsMax)) versions.clear()
+    versions.set(key, (version = { topics, redactions: undefined, name: undefined }))
+    return version
+  }
+
+  async #hashRedactions(topics: CheckedTopics): Promise<string> {
+    const { meta } = this.#store.keyspaces
+    let hash = contentHash(bytesOfText(this.#logId))
+    let count = 0
+    for (const start of nameStartsOf(topics)) {
+      for await (const [, note] of this.#store.scan(within(meta.key(`redacted:${start}`)))) {
+        hash = contentHash(note, hash)
+        count++
+      }
+    }
+    return `${count}-${hash.toString(16)}`
+  }
+}
+
+function nameStartsOf(topics: CheckedTopics): string[] {
+  if (topics.type === 'prefix') return [topics.prefix]
+  const names = topics.type === 'topic' ? [topics.topic] : topics.topics.toSorted()
+  return names.map((name) => `${name}:`)
+}

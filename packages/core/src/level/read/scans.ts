@@ -1,0 +1,198 @@
+/** Chooses how a read finds its blocks in the store. */
+import type { CheckedTopics } from '../../contract/arguments/position.js'
+import type { LabelIndex } from '../labels/label-index.js'
+import { LabelSearch } from '../labels/label-search.js'
+import { scannedEventsMax } from '../tuning.js'
+import type { TopicFilter } from '../state/recent.js'
+import { type TopicState, type TopicStates, isShort } from '../state/topic-state.js'
+import { isDirect } from '../store/event-index.js'
+import { withDetour } from './damage-detours.js'
+import { type DirectContext, type DirectRead, DirectScan } from './direct-scan.js'
+import { HitBlocks } from './hit-blocks.js'
+import { LogScan } from './log-scan.js'
+import { MatchScan } from './match-scan.js'
+import { PrefixScan } from './prefix-scan.js'
+import { SearchCost, type WantedTopics, labelSearchBytes } from './search-cost.js'
+import { type BlockScan, ReverseTopicScan, type TopicPlace, TopicScan } from './topic-scan.js'
+import { TopicsScan, selectedStates } from './topics-scan.js'
+
+type SeveralTopics = Exclude<CheckedTopics, { type: 'topic' }>
+
+interface ScansContext {
+  states: TopicStates
+  labels: LabelIndex
+  lastId(): bigint
+}
+
+/** What all scans of one read have in common. */
+export interface ScanNeeds extends DirectRead {
+  /** The most events that the reader needs. Without a query, a scan then reads fewer blocks. */
+  readonly limit: number | undefined
+}
+
+export class Scans {
+  readonly #context: ScansContext
+  readonly #direct: DirectContext
+
+  constructor(context: ScansContext) {
+    this.#context = context
+    this.#direct = { states: context.states, lastId: context.lastId, blocks: new HitBlocks() }
+  }
+
+  /** Reads a topic from an id on, or in reverse up to it. `last` is the event that the reader has read before. */
+  ofTopic(
+    state: TopicState,
+    id: bigint,
+    last: TopicPlace | undefined,
+    needs: ScanNeeds,
+  ): BlockScan {
+    const { store, match, reverse } = needs
+    const otherwise = (from: bigint, before: TopicPlace | undefined): BlockScan =>
+      this.#portableOfTopic(state, from, before, needs)
+    const goesDirect = match === undefined ? !reverse && isShort(state) : isDirect(match)
+    if (store.eventIndex === undefined || !goesDirect) return otherwise(id, last)
+    // Other topics may have the same tag very often.
+    const searchesOnce = match !== undefined && isSmall(state)
+    const cost = match === undefined || searchesOnce ? undefined : this.#costInTopic(state, needs)
+    const start = { state, filter: state.topic, id, last, searchesOnce, cost, otherwise }
+    return new DirectScan(this.#direct, needs, start)
+  }
+
+  /** The same for several topics. */
+  ofLog(selector: SeveralTopics, id: bigint, needs: ScanNeeds): BlockScan {
+    const { store, match } = needs
+    if (match === undefined) return this.#plainOfLog(selector, id, needs)
+    const filter = selector.matches
+    const scan = (from: bigint): BlockScan => this.#plainOfLog(selector, from, needs)
+    // Short topics of a list are read faster than the label index.
+    const firstBytes = selector.type === 'list' ? labelSearchBytes : 0
+    const otherwise = (from: bigint): BlockScan =>
+      this.#byLabels(filter, from, needs, scan, this.#costInLog(selector, needs, firstBytes))
+    if (store.eventIndex === undefined || !isDirect(match)) return otherwise(id)
+    const cost = this.#costInLog(selector, needs, 0)
+    const start = {
+      state: undefined,
+      filter,
+      id,
+      last: undefined,
+      searchesOnce: false,
+      cost,
+      otherwise,
+    }
+    return new DirectScan(this.#direct, needs, start)
+  }
+
+  /** Reads all events of the topics. */
+  #plainOfLog(selector: SeveralTopics, id: bigint, needs: ScanNeeds): BlockScan {
+    const { store, reverse, asStored } = needs
+    const { states } = this.#context
+    const [needed, lastId] = [neededBlocks(needs), this.#context.lastId()]
+    return isWholeLog(selector)
+      ? new LogScan(store, selector.matches, id, { reverse, needed, asStored, lastId })
+      : new PrefixScan({ store, states, selector, id, lastId, reverse, needed })
+  }
+
+  /** Needs nothing but the entries of the log, so it works on any database. */
+  #portableOfTopic(
+    state: TopicState,
+    id: bigint,
+    last: TopicPlace | undefined,
+    needs: ScanNeeds,
+  ): BlockScan {
+    if (needs.match === undefined) return plainOfTopic(state, id, last, needs)
+    if (isSmall(state)) return this.#scanForQuery(state, id, last, needs)
+    const scan = (from: bigint): BlockScan => plainOfTopic(state, from, undefined, needs)
+    return this.#byLabels(state.topic, id, needs, scan, this.#costInTopic(state, needs))
+  }
+
+  /** Reads all events of the topic instead of searching. */
+  #scanForQuery(
+    state: TopicState,
+    id: bigint,
+    last: TopicPlace | undefined,
+    needs: ScanNeeds,
+  ): BlockScan {
+    const scan = (from: bigint): BlockScan => plainOfTopic(state, from, undefined, needs)
+    return this.#aroundDamage(plainOfTopic(state, id, last, needs), state.topic, id, needs, scan)
+  }
+
+  #costInTopic(state: TopicState, needs: ScanNeeds): SearchCost {
+    return new SearchCost({
+      states: () => Promise.resolve([state]),
+      scan: (_, id) => this.#scanForQuery(state, id, undefined, needs),
+    })
+  }
+
+  #costInLog(
+    selector: SeveralTopics,
+    needs: ScanNeeds,
+    firstBytes: number,
+  ): SearchCost | undefined {
+    if (isWholeLog(selector)) return undefined
+    const { store, reverse } = needs
+    const { states } = this.#context
+    const lastId = this.#context.lastId()
+    const plain = (from: bigint): BlockScan => this.#plainOfLog(selector, from, needs)
+    const topics: WantedTopics = {
+      states: (countMax) => selectedStates({ store, states, selector }, countMax),
+      scan: (loaded, id) => {
+        const merged = new TopicsScan(loaded, { store, id, lastId, reverse, needed: undefined })
+        return this.#aroundDamage(merged, selector.matches, id, needs, plain)
+      },
+    }
+    return new SearchCost(topics, firstBytes)
+  }
+
+  /** Only the labels can tell that damaged events do not match. So they take over where a scan from `id` meets any. */
+  #aroundDamage(
+    first: BlockScan,
+    filter: TopicFilter,
+    id: bigint,
+    needs: ScanNeeds,
+    scan: (id: bigint) => BlockScan,
+  ): BlockScan {
+    return withDetour(first, ({ firstId: low, lastId: high }) => {
+      const from = needs.reverse ? (high < id ? high : id) : low > id ? low : id
+      return this.#byLabels(filter, from, needs, scan, undefined)
+    })
+  }
+
+  #byLabels(
+    filter: TopicFilter,
+    id: bigint,
+    { store, match, reverse }: ScanNeeds,
+    scan: (id: bigint) => BlockScan,
+    cost: SearchCost | undefined,
+  ): BlockScan {
+    const { states, labels } = this.#context
+    const search = new LabelSearch(store, labels, match!)
+    return new MatchScan({ store, states, search, filter, id, reverse, cost, scan })
+  }
+}
+
+/** Reads all events of the topic. */
+function plainOfTopic(
+  state: TopicState,
+  id: bigint,
+  before: TopicPlace | undefined,
+  needs: ScanNeeds,
+): BlockScan {
+  const needed = neededBlocks(needs)
+  return needs.reverse
+    ? new ReverseTopicScan(needs.store, state, id, { needed })
+    : new TopicScan(needs.store, state, id, { before, needed })
+}
+
+function isWholeLog(selector: SeveralTopics): boolean {
+  return selector.type === 'prefix' && selector.prefix === ''
+}
+
+/** True if a query reads all events of the topic faster than it searches for many of them. */
+function isSmall({ lastSequence, trimmed }: TopicState): boolean {
+  return lastSequence - trimmed.sequence <= scannedEventsMax
+}
+
+/** Each block has at least one event. With a query, most events may not match. */
+function neededBlocks({ match, limit }: ScanNeeds): number | undefined {
+  return match === undefined ? limit : undefined
+}

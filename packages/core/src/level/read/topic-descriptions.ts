@@ -1,0 +1,81 @@
+/** Describes topics. A list asks for many neighbours at once, and one scan of the time index answers for them. */
+import type { TopicDescription } from '../../contract/api/topic-api.js'
+import { TopicState, type TopicStates } from '../state/topic-state.js'
+import { compareBytes, within } from '../store/keyspace.js'
+import type { Store } from '../store/store.js'
+import type { StoreEntry } from '../store/store-scan.js'
+import { readTimeIndexEntry } from './time-index.js'
+import { describeTopic, existingTopic, topicRecords } from './topic-catalog.js'
+
+/** Fewer topics are not worth a scan. */
+const topicsMin = 8
+
+/** To scan so many entries costs about as much as to load a topic. */
+const entriesPerTopic = 32
+
+export class TopicDescriptions {
+  readonly #store: Store
+  readonly #states: TopicStates
+  /** The topics that were asked for in this turn. */
+  #next: { topics: Set<string>; found: Promise<Map<string, TopicState>> } | undefined
+
+  constructor(store: Store, states: TopicStates) {
+    this.#store = store
+    this.#states = states
+  }
+
+  /** Rejects with GOETHE_TOPIC_NOT_FOUND. */
+  async describe(topic: string): Promise<TopicDescription> {
+    const scanned = this.#states.peek(topic) === undefined ? await this.#scanned(topic) : undefined
+    return describeTopic(this.#store, scanned ?? (await existingTopic(this.#states, topic)))
+  }
+
+  async #scanned(topic: string): Promise<TopicState | undefined> {
+    if (this.#next === undefined) {
+      const topics = new Set<string>()
+      const found = Promise.resolve().then(() => {
+        this.#next = undefined
+        // After an error each topic is loaded by itself, so that only a damaged one fails.
+        return scanStates(this.#store, topics).catch(() => new Map<string, TopicState>())
+      })
+      this.#next = { topics, found }
+    }
+    this.#next.topics.add(topic)
+    return (await this.#next.found).get(topic)
+  }
+}
+
+/** The states of those topics that a scan of limited length finds. Later writes do not change them. */
+async function scanStates(
+  store: Store,
+  topics: ReadonlySet<string>,
+): Promise<Map<string, TopicState>> {
+  const states = new Map<string, TopicState>()
+  if (topics.size < topicsMin) return states
+  const entries = await lastEntries(store, topics)
+  for (const [topic, record] of await topicRecords(store, [...entries.keys()])) {
+    const last = readTimeIndexEntry(topic, ...entries.get(topic)!)
+    // The topic was trimmed or created again since the scan.
+    if (last.lastId < record.createdId || last.lastId <= record.trimmed.id) continue
+    states.set(topic, Object.assign(new TopicState(topic, store), last, { record }))
+  }
+  return states
+}
+
+async function lastEntries(
+  store: Store,
+  topics: ReadonlySet<string>,
+): Promise<Map<string, StoreEntry>> {
+  const { index } = store.keyspaces
+  const prefixes = Array.from(topics, (topic) => index.topicPrefix(topic)).sort(compareBytes)
+  const range = { gte: prefixes[0]!, lt: within(prefixes.at(-1)!).lt }
+  const entries = new Map<string, StoreEntry>()
+  let left = topics.size * entriesPerTopic
+  for await (const entry of store.scan(range, { limit: left })) {
+    const topic = index.topic(entry[0])
+    // The topic at which the scan stops may have more entries.
+    if (--left === 0) entries.delete(topic)
+    else if (topics.has(topic)) entries.set(topic, entry)
+  }
+  return entries
+}

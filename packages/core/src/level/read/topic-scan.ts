@@ -1,0 +1,264 @@
+/**
+ * Reads the blocks of one topic from the store, in the order of ids or in reverse. Sequences have
+ * no gaps, so the scan notices a missing block at the next one, or at the end.
+ */
+import type { Block } from '../../contract/format/block.js'
+import { BlockRange } from '../../contract/format/block-range.js'
+import { type GoetheError, damageError } from '../../contract/errors.js'
+import { trailingId, within } from '../store/keyspace.js'
+import type { Store } from '../store/store.js'
+import type { StoreScan } from '../store/store-scan.js'
+import { decodeTopicRecord } from '../format/topic-record.js'
+import { blockAt, reading } from '../store/stored-entry.js'
+import type { TopicState } from '../state/topic-state.js'
+import { damageAround, damagedEventsError } from '../store/damaged-range.js'
+
+/** Reads blocks from the store. */
+export interface BlockScan {
+  /** The next blocks; an empty array at the end. Returns all events before damage, and then rejects. */
+  next(): Promise<BlockRange[]>
+  close(): Promise<void>
+  /** After the first step: true if the scan of a topic goes on without a snapshot. */
+  readonly mayTear?: boolean
+  /** True if the scan knows that it has nothing more to return, to report or to close. */
+  readonly isFinished?: boolean
+}
+
+/** An event of a topic. */
+export interface TopicPlace {
+  id: bigint
+  sequence: number
+}
+
+interface TopicScanOptions {
+  /** The last event that was read, if the scan continues an earlier one. */
+  before?: TopicPlace | undefined
+  /** The number of blocks after which the caller probably stops. */
+  needed?: number | undefined
+  /** About how many bytes to read at a time. */
+  bytesAtATime?: number | undefined
+}
+
+/** Reads the blocks of a topic from the one that contains `firstId` on. */
+export class TopicScan implements BlockScan {
+  readonly #store: Store
+  readonly #state: TopicState
+  readonly #scan: StoreScan
+  readonly #firstId: bigint
+  /** The last sequence when the scan began; if the scan ends before it, events are missing. */
+  readonly #lastSequence: number
+  readonly #lastId: bigint
+  #before: TopicPlace | undefined
+  #isFirst = true
+  #damage: GoetheError | undefined
+
+  constructor(
+    store: Store,
+    state: TopicState,
+    firstId: bigint,
+    { before, ...size }: TopicScanOptions = {},
+  ) {
+    const { trimmed } = state
+    const firstKept = firstKeptId(state)
+    this.#store = store
+    this.#state = state
+    this.#firstId = firstId > firstKept ? firstId : firstKept
+    this.#lastSequence = this.#firstId > state.lastId ? 0 : state.lastSequence
+    this.#lastId = state.lastId
+    this.#before = before ?? (firstId <= trimmed.id + 1n ? trimmed : undefined)
+    const { lt } = within(state.eventsPrefix)
+    this.#scan = store.scan({ gte: state.eventKey(this.#firstId), lt }, size)
+  }
+
+  async next(): Promise<BlockRange[]> {
+    const ranges: BlockRange[] = []
+    while (ranges.length === 0) {
+      if (this.#damage !== undefined) throw this.#damage
+      const entries = await this.#scan.next()
+      if (entries.length === 0) {
+        this.#damage = await this.#gapAtEnd()
+        if (this.#damage === undefined) break
+      }
+      for (const [key, value] of entries) {
+        const { topic } = this.#state
+        const block = blockAt(topic, key, value)
+        if (block instanceof Error) {
+          const damage = await damageAround(this.#store, { topic, lastId: trailingId(key) })
+          this.#damage = damagedEventsError(damage, block)
+          break
+        }
+        const gap = this.#gapBefore(block)
+        this.#damage = gap && (await gap)
+        if (this.#damage !== undefined) break
+        const range = BlockRange.between(block, this.#firstId, block.lastId)
+        if (range.count > 0) ranges.push(range)
+      }
+    }
+    return ranges
+  }
+
+  close(): Promise<void> {
+    return this.#scan.close()
+  }
+
+  /** Only a gap needs a promise. */
+  #gapBefore(block: Block): Promise<GoetheError | undefined> | undefined {
+    const before = this.#before
+    const isFirst = this.#isFirst
+    this.#before = { id: block.lastId, sequence: block.lastSequence }
+    this.#isFirst = false
+    if (before === undefined || block.firstSequence === before.sequence + 1) return undefined
+    // The first block may contain events that were trimmed or already read.
+    const overlaps = block.firstSequence <= before.sequence && block.lastSequence >= before.sequence
+    if (isFirst && overlaps) return undefined
+    return gapError(this.#store, this.#state.topic, before, block)
+  }
+
+  async #gapAtEnd(): Promise<GoetheError | undefined> {
+    const last = this.#before?.sequence ?? 0
+    if (last >= this.#lastSequence) return undefined
+    const before = this.#before ?? { id: this.#firstId - 1n, sequence: this.#lastSequence - 1 }
+    const next = { firstId: this.#lastId + 1n, firstSequence: this.#lastSequence + 1 }
+    return gapError(this.#store, this.#state.topic, before, next)
+  }
+}
+
+/** Reads the blocks of a topic in reverse, from the one that contains `lastId`. */
+export class ReverseTopicScan implements BlockScan {
+  readonly #store: Store
+  readonly #state: TopicState
+  readonly #lastId: bigint
+  readonly #size: Omit<TopicScanOptions, 'before'>
+  /** The state forgets its trim when the topic is deleted, but the scan may still see the blocks. */
+  #trimmedId: bigint
+  #scan: StoreScan | undefined
+  /** The block that was read last. */
+  #after: Block | undefined
+  #damage: GoetheError | undefined
+
+  constructor(
+    store: Store,
+    state: TopicState,
+    lastId: bigint,
+    size: Omit<TopicScanOptions, 'before'> = {},
+  ) {
+    this.#size = size
+    this.#store = store
+    this.#state = state
+    this.#lastId = lastId
+    this.#trimmedId = state.trimmed.id
+  }
+
+  async next(): Promise<BlockRange[]> {
+    const scan = (this.#scan ??= await this.#open())
+    const ranges: BlockRange[] = []
+    while (ranges.length === 0) {
+      if (this.#damage !== undefined) throw this.#damage
+      const entries = await scan.next()
+      if (entries.length === 0) {
+        this.#damage = await this.#gapAtStart()
+        if (this.#damage === undefined) break
+      }
+      for (const [key, value] of entries) {
+        const { topic } = this.#state
+        const block = blockAt(topic, key, value)
+        if (block instanceof Error) {
+          const damage = await damageAround(this.#store, { topic, lastId: trailingId(key) })
+          if (damage.firstId > this.#lastId) continue
+          this.#damage = damagedEventsError(damage, block)
+          break
+        }
+        if (this.#after !== undefined && block.lastSequence + 1 !== this.#after.firstSequence) {
+          const before = { id: block.lastId, sequence: block.lastSequence }
+          this.#damage = await gapError(this.#store, topic, before, this.#after)
+          if (this.#damage !== undefined) break
+        }
+        this.#after = block
+        const { trimmed } = this.#state
+        if (trimmed.id > this.#trimmedId) this.#trimmedId = trimmed.id
+        const range = BlockRange.between(block, this.#trimmedId + 1n, this.#lastId)
+        if (range.count > 0) ranges.push(range)
+      }
+    }
+    return ranges
+  }
+
+  async close(): Promise<void> {
+    await this.#scan?.close()
+  }
+
+  async #gapAtStart(): Promise<GoetheError | undefined> {
+    const { topic, trimmed } = this.#state
+    const first = this.#after
+    if (first === undefined || first.firstSequence <= trimmed.sequence + 1) return undefined
+    return gapError(this.#store, topic, trimmed, first)
+  }
+
+  /**
+   * The key of a block has its last id, so the first key at or after `lastId` is the block that
+   * contains it.
+   */
+  async #open(): Promise<StoreScan> {
+    const { eventsPrefix, lastId } = this.#state
+    const range = within(eventsPrefix)
+    if (this.#lastId >= lastId) return this.#store.scan(range, { reverse: true, ...this.#size })
+    return this.#store.scanBack(range, this.#state.eventKey(this.#lastId), this.#size)
+  }
+}
+
+/**
+ * The lowest id that an event of the topic can have now. An event from before the topic was created
+ * belongs to a deleted topic of the same name.
+ */
+export function firstKeptId({ trimmed, record }: Pick<TopicState, 'trimmed' | 'record'>): bigint {
+  return record === undefined || record.createdId <= trimmed.id ? trimmed.id + 1n : record.createdId
+}
+
+/** Reads the first blocks of a scan and closes it. */
+export async function onceOf(scan: BlockScan): Promise<BlockRange[]> {
+  try {
+    return await scan.next()
+  } finally {
+    await scan.close()
+  }
+}
+
+/** Decodes a block; if it is damaged, throws GOETHE_CORRUPT with its key. */
+export function decodeBlock(topic: string, key: Uint8Array, value: Uint8Array): Block {
+  return reading('events', key, topic, () => {
+    const block = blockAt(topic, key, value)
+    if (block instanceof Error) throw block
+    return block
+  })
+}
+
+/**
+ * Checks why sequences are missing. Returns GOETHE_CORRUPT unless the topic's record shows
+ * that they were trimmed, or that the topic was deleted and created again.
+ */
+export async function gapError(
+  store: Store,
+  topic: string,
+  before: TopicPlace,
+  next: Pick<Block, 'firstId' | 'firstSequence'>,
+): Promise<GoetheError | undefined> {
+  const key = store.keyspaces.topics.key(topic)
+  const bytes = await store.get(key)
+  if (bytes === undefined) return undefined
+  const { createdId, trimmed } = reading('topics', key, topic, () => decodeTopicRecord(bytes))
+  if (createdId > (before.id > 0n ? before.id : next.firstId)) return undefined
+  if (trimmed.sequence + 1 >= next.firstSequence) return undefined
+  const firstSequence = Math.max(before.sequence, trimmed.sequence) + 1
+  const lastSequence = next.firstSequence - 1
+  if (firstSequence > lastSequence) {
+    const message = `Topic '${topic}' has sequence ${next.firstSequence} twice`
+    return damageError(message, { details: { topic } })
+  }
+  const ids = { firstId: before.id + 1n, lastId: next.firstId - 1n }
+  const error = damageError(
+    `Topic '${topic}' lacks its events of sequence ${firstSequence} to ${lastSequence}`,
+    { details: { topic, firstSequence, lastSequence, ...ids } },
+  )
+  store.noteDamage(error)
+  return error
+}

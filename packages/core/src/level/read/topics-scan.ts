@@ -1,0 +1,119 @@
+/** Reads several topics side by side, so that the cost does not depend on other topics. */
+import type { CheckedTopics } from '../../contract/arguments/position.js'
+import { damagedRangeOf } from '../../contract/errors.js'
+import type { BlockRange } from '../../contract/format/block-range.js'
+import type { TopicState, TopicStates } from '../state/topic-state.js'
+import type { Store } from '../store/store.js'
+import { readAheadBytes } from '../tuning.js'
+import { RangeOrder } from './range-order.js'
+import { topicNames } from './topic-catalog.js'
+import { type BlockScan, ReverseTopicScan, TopicScan } from './topic-scan.js'
+
+/** Each topic needs a scan of its own. */
+export const mergedTopicsMax = 3000
+
+interface Selection {
+  readonly store: Store
+  readonly states: TopicStates
+  readonly selector: Exclude<CheckedTopics, { type: 'topic' }>
+}
+
+/** Resolves with undefined if there are more than `countMax` topics. */
+export async function selectedStates(
+  { store, states, selector }: Selection,
+  countMax: number,
+): Promise<TopicState[] | undefined> {
+  const limit = Math.min(countMax, mergedTopicsMax)
+  const topics =
+    selector.type === 'list'
+      ? selector.topics
+      : await topicNames(store, selector.prefix, undefined, limit + 1)
+  return topics.length > limit ? undefined : Promise.all(topics.map((topic) => states.load(topic)))
+}
+
+interface TopicsScanOptions {
+  readonly store: Store
+  /** The first id to read, or in reverse the last one. */
+  readonly id: bigint
+  /** The last event of the log before the topics were listed. Later ones are not read. */
+  readonly lastId: bigint
+  readonly reverse: boolean
+  readonly needed: number | undefined
+}
+
+/** A topic that is being read. */
+interface Lane {
+  readonly scan: BlockScan
+  /** The id of the last event that was read, until the reader has got it. */
+  end: bigint | undefined
+  /** True if damaged events follow `end`. */
+  isDamaged?: boolean
+}
+
+/** Reads the blocks of several topics in the order of their events. */
+export class TopicsScan implements BlockScan {
+  #lanes: readonly Lane[]
+  readonly #order: RangeOrder
+  readonly #lastId: bigint
+  readonly #reverse: boolean
+
+  constructor(topics: readonly TopicState[], options: TopicsScanOptions) {
+    const { store, id, lastId, reverse, needed } = options
+    this.#order = new RangeOrder(reverse)
+    this.#lastId = lastId
+    this.#reverse = reverse
+    const size = { needed, bytesAtATime: readAheadBytes / topics.length }
+    this.#lanes = topics.map((state) => ({
+      scan: reverse
+        ? new ReverseTopicScan(store, state, id < lastId ? id : lastId, size)
+        : new TopicScan(store, state, id, size),
+      end: undefined,
+    }))
+  }
+
+  async next(): Promise<BlockRange[]> {
+    await this.#fill()
+    const ends = this.#lanes.map(({ end }) => end!)
+    if (ends.length === 0) return []
+    // Up to here, the next events of all topics are known.
+    const end = ends.reduce((one, other) => (one > other === this.#reverse ? one : other))
+    for (const lane of this.#lanes) if (lane.end === end) lane.end = undefined
+    const ranges = this.#order.takeBefore(this.#reverse ? end - 1n : end + 1n)
+    return ranges.length > 0 ? ranges : this.next()
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#lanes.map(({ scan }) => scan.close()))
+  }
+
+  /** Reads the next blocks of topics that have none left, and drops those that have ended. */
+  async #fill(): Promise<void> {
+    // A lane that went on after the failure of another one could open an iterator that nobody closes.
+    const results = await Promise.allSettled(
+      this.#lanes.map(async (lane) => {
+        if (lane.end !== undefined) return
+        for (const range of await this.#nextOf(lane)) {
+          const part = range.within(0n, this.#lastId)
+          if (part.count > 0) lane.end = this.#order.endOf(part)
+          this.#order.add(part)
+        }
+        if (lane.end === undefined) await lane.scan.close()
+      }),
+    )
+    for (const result of results) if (result.status === 'rejected') throw result.reason
+    this.#lanes = this.#lanes.filter(({ end }) => end !== undefined)
+  }
+
+  /** Damage ends the scan only after the earlier events of the other topics, when the lane is read again. */
+  async #nextOf(lane: Lane): Promise<BlockRange[]> {
+    try {
+      return await lane.scan.next()
+    } catch (error) {
+      const damaged = damagedRangeOf(error)
+      if (damaged === undefined || lane.isDamaged === true) throw error
+      lane.isDamaged = true
+      lane.end = this.#reverse ? damaged.lastId + 1n : damaged.firstId - 1n
+      return []
+    }
+  }
+}

@@ -1,0 +1,218 @@
+/**
+ * Passes the store's `write` events on to the parts of the log that cache entries in memory. They
+ * learn of commits only in this way. So it does not matter who wrote them: this log, or a leader
+ * whose entries a replicated store applies.
+ */
+import { Block } from '../../contract/format/block.js'
+import type { WrittenOperation } from '../store/database.js'
+import { decodeTimeIndexEntry } from '../format/time-index-entry.js'
+import { trailingId } from '../store/keyspace.js'
+import { BlockMemory } from './block-memory.js'
+import type { ProducerStates } from './producer-states.js'
+import { ProducerResults } from '../format/producers.js'
+import type { LabelIndex } from '../labels/label-index.js'
+import type { LabelAges } from './label-ages.js'
+import type { StoredHistory } from '../history/stored-history.js'
+import type { Recent } from './recent.js'
+import type { RemovedEvents } from '../store/removed-events.js'
+import type { Store } from '../store/store.js'
+import type { StoreFormat } from '../store/store-format.js'
+import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
+import type { TopicState, TopicStates } from './topic-state.js'
+import { LeaderErasures } from '../legacy/leader-erasures.js'
+import { type PendingErasure, readPendingErasure } from '../store/erasure-records.js'
+import type { ErasedTopics } from './erased-topics.js'
+
+interface WriteFeedContext {
+  readonly store: Store
+  readonly states: TopicStates
+  readonly producers: ProducerStates
+  readonly recent: Recent
+  readonly removed: RemovedEvents
+  readonly erased: ErasedTopics
+  readonly format: StoreFormat
+  readonly history: StoredHistory
+  readonly ages: LabelAges
+  readonly labels: LabelIndex
+}
+
+export class WriteFeed {
+  readonly #context: WriteFeedContext
+  readonly #listener = (operations: WrittenOperation[]): void => {
+    if (operations[0]?.isResult === true) this.#onResult(operations)
+    else this.#onWrite(operations)
+  }
+  /** Gets the bytes of new blocks back. Whoever keeps a block or a view of it must set `isShared`. */
+  readonly memory: BlockMemory
+  /** The last id of the log that readers may see; 0n for an empty one. */
+  lastId = 0n
+  /** No event with a higher id was trimmed since the log was opened. */
+  trimmedId = 0n
+  /** Called with the number of new blocks of a write. */
+  onBlocks: (count: number) => void = () => undefined
+  onPendingErasure: (erasure: PendingErasure) => void = () => undefined
+  readonly #earlierLeader: LeaderErasures
+
+  constructor(context: WriteFeedContext) {
+    this.#context = context
+    this.#earlierLeader = new LeaderErasures(context.store)
+    this.memory = new BlockMemory(context.store.root.writeNow !== undefined)
+    context.store.root.on('write', this.#listener)
+  }
+
+  /**
+   * Reads the last id of the log. Commits during this read arrive as `write` events, because a
+   * leader's entries do not wait until a follower has opened its log.
+   */
+  async findEnd(): Promise<void> {
+    const last = await this.#context.store.first(this.#context.store.keyspaces.commits.range(), {
+      reverse: true,
+    })
+    if (last !== undefined) this.#committed(last[0])
+  }
+
+  close(): void {
+    this.#context.store.root.off('write', this.#listener)
+  }
+
+  /** In the result of several batches, a block may have old and new events, and a topic may have begun anew. */
+  #onResult(operations: WrittenOperation[]): void {
+    const { store, states, recent } = this.#context
+    const { events, topics } = store.keyspaces
+    const grown = new Map<string, Block>()
+    const others: WrittenOperation[] = []
+    for (const operation of operations) {
+      const key = operation.encodedKey as Uint8Array
+      const value = operation.encodedValue as Uint8Array | undefined
+      if (value !== undefined && events.owns(key)) {
+        const topic = events.topic(key)
+        if (trailingId(key) > this.lastId) grown.set(topic, new Block(topic, value))
+        this.#rewritten(key, value)
+        continue
+      }
+      others.push(operation)
+      const state = value && topics.owns(key) ? states.peek(topics.text(key)) : undefined
+      if (
+        state?.record !== undefined &&
+        state.record.createdId !== decodeTopicRecord(value!).createdId
+      )
+        state.forget()
+    }
+    this.#onWrite(others)
+    for (const [topic, { lastId, lastSequence }] of grown) {
+      if (lastId > this.lastId) this.lastId = lastId
+      const state = states.peek(topic)
+      if (state === undefined) states.invalidate(topic)
+      else Object.assign(state, { lastId, lastSequence })
+    }
+    if (grown.size > 0) recent.skip([...grown.values()])
+  }
+
+  #onWrite(operations: WrittenOperation[]): void {
+    const { events, commits, index, topics, producers, labels, meta } =
+      this.#context.store.keyspaces
+    const blocks: Block[] = []
+    const released: Block[] = []
+    let endId = this.lastId
+    for (const { type, encodedKey: key, encodedValue: value, isReleased } of operations) {
+      if (!(key instanceof Uint8Array)) continue
+      const put = type === 'put' && value instanceof Uint8Array ? value : undefined
+      if (events.owns(key)) {
+        const id = put === undefined ? 0n : trailingId(key)
+        if (put === undefined) this.#context.removed.noteBlock(key)
+        else if (id > endId) {
+          endId = id
+          blocks.push(this.#block(events.topic(key), put))
+          if (isReleased === true) released.push(blocks.at(-1)!)
+        } else this.#rewritten(key, put)
+      } else if (index.owns(key)) {
+        if (put !== undefined) this.#indexed(key, put)
+      } else if (topics.owns(key)) {
+        this.#topic(topics.text(key), put)
+      } else if (producers.owns(key)) {
+        const results = put === undefined ? ProducerResults.none : new ProducerResults(put)
+        this.#context.producers.replace(producers.text(key), results)
+      } else if (commits.owns(key)) {
+        if (put !== undefined) this.#committed(key)
+        else this.#context.removed.noteCommit(key)
+      } else if (labels.owns(key)) this.#context.labels.noteWrite(key, put)
+      else if (meta.owns(key)) {
+        this.#context.history.noteWrite(key, put)
+        if (put !== undefined) this.#meta(key, put)
+      }
+    }
+    const missing = this.#earlierLeader.takeMissing(operations, this.lastId)
+    if (missing !== undefined) this.#meta(...missing)
+    if (blocks.length === 0) return
+    this.#context.recent.add(blocks)
+    for (const { isShared, bytes } of released) if (!isShared) this.memory.giveBack(bytes)
+    this.onBlocks(blocks.length)
+  }
+
+  #meta(key: Uint8Array, value: Uint8Array): void {
+    const { store, format, recent, erased } = this.#context
+    format.noteWrite(key, value)
+    const erasure = readPendingErasure(store, [key, value])
+    if (erasure === undefined) return
+    this.#earlierLeader.notePendingErasure()
+    recent.clear()
+    for (const { topic } of erasure.spans ?? []) erased.note(topic)
+    this.onPendingErasure(erasure)
+  }
+
+  #committed(key: Uint8Array): void {
+    const id = trailingId(key)
+    if (id > this.lastId) this.lastId = id
+    this.#context.ages.noteWritten(id)
+  }
+
+  #block(topic: string, bytes: Uint8Array): Block {
+    const block = new Block(topic, bytes)
+    const state = this.#context.states.peek(topic)
+    if (state === undefined) this.#context.states.invalidate(topic)
+    else {
+      state.lastId = block.lastId
+      state.lastSequence = block.lastSequence
+    }
+    return block
+  }
+
+  /** An old block was merged, trimmed or redacted. */
+  #rewritten(key: Uint8Array, bytes: Uint8Array): void {
+    const { store, states } = this.#context
+    const topic = store.keyspaces.events.topic(key)
+    const state = states.peek(topic)
+    if (state !== undefined) state.first = undefined
+    this.#earlierLeader.noteRewrite(topic, key, bytes)
+  }
+
+  #indexed(key: Uint8Array, bytes: Uint8Array): void {
+    const { store, states } = this.#context
+    const state = states.peek(store.keyspaces.index.topic(key))
+    if (state !== undefined) state.bytes = Math.max(state.bytes, decodeTimeIndexEntry(bytes).bytes)
+  }
+
+  #topic(topic: string, bytes: Uint8Array | undefined): void {
+    if (bytes === undefined) this.#earlierLeader.noteDeletion(topic, this.lastId)
+    const record = bytes && decodeTopicRecord(bytes)
+    if (record !== undefined && record.trimmed.id > this.trimmedId)
+      this.trimmedId = record.trimmed.id
+    const state = this.#context.states.peek(topic)
+    if (state === undefined) this.#context.states.invalidate(topic)
+    else if (record === undefined) state.forget()
+    else this.#described(state, record)
+  }
+
+  /**
+   * Updates the state from a topic's record. An import may create a topic whose last events were
+   * trimmed; only its record knows them.
+   */
+  #described(state: TopicState, record: TopicRecord): void {
+    const { id, sequence, bytes } = record.trimmed
+    state.record = record
+    state.bytes = Math.max(state.bytes, bytes)
+    if (sequence < state.lastSequence) return
+    state.lastId = id
+    state.lastSequence = sequence
+  }
+}

@@ -1,0 +1,53 @@
+/** Translates the errors of abstract-level into errors of the log. */
+import { type DirectoryLockRefusal, describeLockHolder } from '@goethe/directory-lock'
+import { GoetheError, damageError, isGoetheError } from '../../contract/errors.js'
+
+/** Throws the error for a failed read. */
+export function throwReadError(error: unknown): never {
+  const { code, message } = error as { code?: unknown; message?: string }
+  if (code === 'LEVEL_CORRUPTION' || code === 'GOETHE_CORRUPT') {
+    throw damageError(`The store is corrupt: ${message}`, { cause: error })
+  }
+  // The code of a DOMException is a number.
+  if (typeof code === 'string' && code.endsWith('_NOT_OPEN')) {
+    throw new GoetheError(
+      'GOETHE_CLOSED',
+      'The store was closed; keep it open until the log has closed',
+      { cause: error },
+    )
+  }
+  throw new GoetheError(
+    'GOETHE_READ_FAILED',
+    `The store could not be read: ${message}; check the storage, and retry`,
+    {
+      cause: error,
+    },
+  )
+}
+
+/** Creates the error for a database that could not be opened, with its directory. */
+export function openError(error: unknown, directory: string | undefined): GoetheError {
+  const cause = (error as { cause?: { code?: string; message?: string } }).cause
+  // A store of this project knows what is wrong with its files.
+  if (isGoetheError(cause)) return cause
+  if (cause?.code === 'LEVEL_LOCKED') {
+    // Only the text of LevelDB's message tells whether this process holds the lock.
+    const isOwn = /already held by process/.test(cause.message ?? '')
+    const holder = directory === undefined ? undefined : describeLockHolder(directory)
+    return lockedError({ isOwn, holder }, error)
+  }
+  const reason = cause?.message ?? (error as Error).message
+  return new GoetheError('GOETHE_INVALID_STORE', `The store could not be opened: ${reason}`, {
+    cause: error,
+  })
+}
+
+/** Creates the error for a store that is already open. */
+export function lockedError({ isOwn, holder }: DirectoryLockRefusal, cause?: unknown): GoetheError {
+  const where = `${isOwn ? 'this' : 'another'} process${holder === undefined ? '' : ` (${holder})`}`
+  return new GoetheError(
+    'GOETHE_LOCKED',
+    `The store is already open in ${where}; only one log at a time can use it`,
+    { cause },
+  )
+}

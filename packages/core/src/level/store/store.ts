@@ -1,0 +1,356 @@
+/**
+ * The abstract-level database below the log. The log accesses it only through its root and with
+ * complete keys. So one batch can span the log's and the application's sublevels, and
+ * abstract-level adds no prefix to each operation on the hot path.
+ */
+import type { Durability } from '../../contract/api/append-api.js'
+import {
+  type ByteOperation,
+  type Database,
+  type DatabaseBatch,
+  type DatabaseSnapshot,
+  type OperationOptions,
+  readViews,
+  rootOf,
+  views,
+} from './database.js'
+import { ArgumentError, GoetheError } from '../../contract/errors.js'
+import { type EventIndex, eventIndexOf } from './event-index.js'
+import { type KeyRange, type Keyspaces, compareBytes, keyspaces } from './keyspace.js'
+import { orderedWritesMax } from '../tuning.js'
+import { describeValue } from '../../contract/arguments/names.js'
+import { claim, releaseClaim } from './store-claim.js'
+import { openLocked } from './store-directory.js'
+import { openError, throwReadError } from './store-errors.js'
+import {
+  type ScanOptions,
+  type StoreEntry,
+  StoreScan,
+  openIterator,
+  ownValue,
+} from './store-scan.js'
+import { OpenReads } from './open-reads.js'
+
+/**
+ * One entry of a batch. Without `options`, key and value are bytes of the log, and the key is
+ * complete.
+ */
+export type StoreOperation =
+  | { type: 'put'; key: unknown; value: unknown; options?: OperationOptions }
+  | { type: 'del'; key: unknown; options?: OperationOptions }
+
+const lazyWrite = { sync: false }
+
+export class Store {
+  readonly root: Database
+  readonly keyspaces: Keyspaces
+  readonly durability: Durability
+  /** Undefined unless the database indexes the blocks of this log. */
+  readonly eventIndex: EventIndex | undefined
+  /**
+   * Maximum number of writes in flight: one, unless the database declares
+   * `supports.orderedBatches`, which means that it carries out writes in the order of the calls and
+   * none after a failed one.
+   */
+  readonly writesMax: number
+  /** Number of reads from the database; tests pin it. */
+  reads = 0
+  /** True while a write is under way that deletes keys. No other write runs beside such a one. */
+  isDeleting = false
+  readonly openReads = new OpenReads()
+  readonly #prefix: string
+  readonly #writeOptions: { sync: boolean }
+  /** Encoding options for the log's operations; undefined if the database uses views by default. */
+  readonly #viewOptions: typeof views | undefined
+  #lastWrite: Promise<void> | undefined
+  #withNextWrite: StoreOperation | undefined
+  #stopListening: (() => void) | undefined
+
+  private constructor(root: Database, prefix: string, durability: 'os' | 'fsync') {
+    this.root = root
+    this.#prefix = prefix
+    this.keyspaces = keyspaces(prefix)
+    this.eventIndex = eventIndexOf(root, this.keyspaces.events.prefix)
+    this.durability = durabilityOf(root, durability)
+    this.writesMax = root.supports.orderedBatches === true ? orderedWritesMax : 1
+    this.#writeOptions = { sync: this.durability === 'fsync' }
+    const usual = root.keyEncoding().name === 'view' && root.valueEncoding().name === 'view'
+    this.#viewOptions = usual ? undefined : views
+  }
+
+  /**
+   * Opens the database if it is not open yet, and claims it (or this sublevel of it). Rejects with
+   * GOETHE_LOCKED if a log is already open there, otherwise with GOETHE_INVALID_STORE.
+   */
+  static async open(database: Database, durability: 'os' | 'fsync'): Promise<Store> {
+    if (typeof database !== 'object' || database === null || !('supports' in database)) {
+      throw new ArgumentError(
+        `A store must be an abstract-level database, such as new ClassicLevel('./data'); ` +
+          `got ${describeValue(database)}`,
+      )
+    }
+    const { root, prefix } = rootOf(database)
+    await openLocked(root, checkFeatures)
+    try {
+      await database.open()
+    } catch (error) {
+      throw openError(error, undefined)
+    }
+    const store = new Store(root, prefix, durability)
+    claim(root, prefix)
+    return store
+  }
+
+  /** Reads a few keys at once. Returns undefined if the caller must use `getMany`. */
+  getNow(
+    keys: readonly Uint8Array[],
+    checked?: Uint8Array,
+  ): (Uint8Array | undefined)[] | undefined {
+    try {
+      const values = this.root.getNow?.(keys, false, checked)
+      if (values !== undefined) this.reads++
+      return values
+    } catch (error) {
+      return throwReadError(error)
+    }
+  }
+
+  async get(key: Uint8Array, snapshot?: DatabaseSnapshot): Promise<Uint8Array | undefined> {
+    const now = snapshot === undefined ? this.getNow([key]) : undefined
+    if (now !== undefined) return now[0]
+    this.reads++
+    const options = snapshot === undefined ? readViews : { snapshot, ...readViews }
+    return this.#counted(this.root.get(key, options)) as Promise<Uint8Array | undefined>
+  }
+
+  async getMany(
+    keys: Uint8Array[],
+    snapshot?: DatabaseSnapshot,
+  ): Promise<(Uint8Array | undefined)[]> {
+    if (keys.length === 0) return []
+    const now = snapshot === undefined ? this.getNow(keys) : undefined
+    if (now !== undefined) return now
+    this.reads++
+    const options = snapshot === undefined ? readViews : { snapshot, ...readViews }
+    const values = this.#counted(this.root.getMany(keys, options)) as Promise<
+      (Uint8Array | undefined)[]
+    >
+    return this.durability === 'memory' ? (await values).map(ownValue) : values
+  }
+
+  /** The first entry of a range, or the last one in reverse. */
+  async first(
+    range: KeyRange,
+    options: { reverse?: boolean; snapshot?: DatabaseSnapshot | undefined } = {},
+  ): Promise<StoreEntry | undefined> {
+    this.reads++
+    const iterator = openIterator(this.root, {
+      reverse: options.reverse ?? false,
+      limit: 1,
+      ...range,
+      ...readViews,
+      ...(options.snapshot && { snapshot: options.snapshot }),
+    })
+    const read = this.openReads.begin()
+    try {
+      return (await iterator.next()) as StoreEntry | undefined
+    } catch (error) {
+      return throwReadError(error)
+    } finally {
+      await this.#counted(iterator.close(), read)
+    }
+  }
+
+  /** Reads a range in order, `readAheadBytes` at a time. */
+  scan(range: KeyRange, options: ScanOptions = {}): StoreScan {
+    return new StoreScan(this.root, range, options, this.openReads, () => {
+      this.reads++
+    })
+  }
+
+  /** Reads a range in reverse, from the first entry at or after `key`, or from its end. */
+  async scanBack(
+    range: Required<Pick<KeyRange, 'gte' | 'lt'>>,
+    key: Uint8Array,
+    options: ScanOptions = {},
+  ): Promise<StoreScan> {
+    for (;;) {
+      const containing = await this.first({ gte: key, lt: range.lt })
+      const { gte } = range
+      const scan = this.scan(containing === undefined ? range : { gte, lte: containing[0] }, {
+        ...options,
+        reverse: true,
+      })
+      if (containing === undefined) return scan
+      const first = await scan.peek().catch(async (error: unknown) => {
+        // An open scan would hold up every erasure.
+        await scan.close()
+        throw error
+      })
+      if (first !== undefined && compareBytes(first[0], containing[0]) === 0) return scan
+      // The entry was removed or merged with a later one before the scan began.
+      await scan.close()
+    }
+  }
+
+  /** Tells a replicated database that its local copy is damaged, so that it can get another one. */
+  noteDamage(error: GoetheError): void {
+    this.root.localCopy?.onDamage?.(error)
+  }
+
+  /** Calls back if the database fails by itself, until `release`. */
+  onFailure(listener: (error: GoetheError) => void): void {
+    this.#stopListening = this.root.onFailure?.(listener)
+  }
+
+  /** A snapshot of the database, if it supports snapshots. */
+  snapshot(): DatabaseSnapshot | undefined {
+    if (!this.root.supports.explicitSnapshots) return undefined
+    try {
+      return this.openReads.watch(this.root.snapshot())
+    } catch (error) {
+      return throwReadError(error)
+    }
+  }
+
+  /**
+   * Writes all operations or none, with the log's durability. A `lazy` write does not wait for the
+   * disk.
+   */
+  async write(operations: readonly StoreOperation[], lazy = false): Promise<void> {
+    if (this.#withNextWrite !== undefined) operations = [this.#withNextWrite, ...operations]
+    const batch = this.root.batch()
+    try {
+      const isAdded = operations.every(isBytes) && batch.setBytes?.(operations) === true
+      if (!isAdded) for (const operation of operations) this.#add(batch, operation)
+    } catch (error) {
+      await batch.close()
+      throw error
+    }
+    this.#withNextWrite = undefined
+    this.#lastWrite = batch.write(lazy ? lazyWrite : this.#writeOptions)
+    this.isDeleting = operations.some(({ type }) => type === 'del')
+    try {
+      await this.#lastWrite
+    } finally {
+      this.isDeleting = false
+    }
+  }
+
+  /** Like `write`, at once. Returns false if the caller must use `write`. */
+  writeNow(operations: readonly StoreOperation[], lazy: boolean): boolean {
+    if (this.#withNextWrite !== undefined || !operations.every(isBytes)) return false
+    return this.root.writeNow?.(operations, this.#writeOptions.sync && !lazy) === true
+  }
+
+  /** Resolves when the writes under way have ended. A read may find their entries before that. */
+  async written(): Promise<void> {
+    await this.#lastWrite?.catch(() => undefined)
+  }
+
+  /** Makes this the first operation of the next write, if one comes. */
+  addToNextWrite(operation: StoreOperation): void {
+    this.#withNextWrite = operation
+  }
+
+  /**
+   * Resolves once reads return everything that was acknowledged to any client before. That is at
+   * once, unless the database is replicated and declares `supports.confirm`.
+   */
+  async confirm(): Promise<void> {
+    this.root.checkPlace?.()
+    if (this.root.supports.confirm === true) await this.root.confirm!()
+  }
+
+  /** Checks that the operations can be written; otherwise throws abstract-level's error. */
+  async validate(operations: readonly StoreOperation[]): Promise<void> {
+    const batch = this.root.batch()
+    try {
+      for (const operation of operations) this.#add(batch, operation)
+    } finally {
+      await batch.close()
+    }
+  }
+
+  /**
+   * Whether closing the store closes its files. It does not for a sublevel or a replica's local
+   * database.
+   */
+  get closesFiles(): boolean {
+    return this.#prefix === '' && this.root.localCopy === undefined
+  }
+
+  /** Closes the database that `EventLog.open` opened; the root of a sublevel stays open. */
+  async close(): Promise<void> {
+    this.release()
+    if (this.#prefix !== '') return
+    try {
+      await this.root.close()
+    } catch (error) {
+      // After a failed last write the database still counts as open, and its directory would stay locked.
+      await this.root.close().catch(() => undefined)
+      throw error
+    }
+  }
+
+  /** Releases the claim without closing the database. */
+  release(): void {
+    this.#stopListening?.()
+    releaseClaim(this.root, this.#prefix)
+  }
+
+  /** Counts a read as open until the promise settles. */
+  async #counted<Result>(reading: Promise<Result>, read = this.openReads.begin()): Promise<Result> {
+    try {
+      return await reading
+    } catch (error) {
+      return throwReadError(error)
+    } finally {
+      read.end()
+    }
+  }
+
+  #add(batch: DatabaseBatch, operation: StoreOperation): void {
+    const { type, key } = operation
+    const options = operation.options ?? this.#viewOptions
+    if (type === 'del') {
+      if (options === undefined) batch.del(key)
+      else batch.del(key, options)
+    } else if (options === undefined) batch.put(key, operation.value)
+    else batch.put(key, operation.value, options)
+  }
+}
+
+/** True for the operations of the log itself; those of an application may need encodings and prefixes. */
+function isBytes(operation: StoreOperation): operation is ByteOperation {
+  const { options } = operation
+  return options === undefined || options.checksum !== undefined || options.replaces === true
+}
+
+/** Throws GOETHE_INVALID_STORE if the database lacks a feature that the log needs. */
+function checkFeatures({ supports }: Database): void {
+  if (supports.events !== undefined && supports.events.write !== true) {
+    throw new GoetheError(
+      'GOETHE_INVALID_STORE',
+      'The package of the store is too old: it does not report writes. Install a ' +
+        'newer one: classic-level 3, memory-level 3, browser-level 3 or level 10',
+    )
+  }
+  const { view, buffer } = supports.encodings
+  if (!view && !buffer) {
+    throw new GoetheError(
+      'GOETHE_INVALID_STORE',
+      'The store does not support binary keys; use one that does, such as classic-level',
+    )
+  }
+}
+
+/**
+ * Returns the durability that the store really has. abstract-level has no feature flag for `sync`.
+ * Only LevelDB and its relatives honour it, and only they declare `createIfMissing`; for all others
+ * the log does not promise an fsync.
+ */
+function durabilityOf(root: Database, asked: 'os' | 'fsync'): Durability {
+  if (root.supports.permanence === false) return 'memory'
+  return root.supports.createIfMissing ? asked : 'os'
+}

@@ -1,0 +1,145 @@
+/**
+ * Replaces the content of events, and of their dead letters, by a mark that says when and why. Ids,
+ * sequences and types stay, so that readers and cursors notice nothing. Each step rewrites a block in one
+ * atomic batch, so a crash between two steps leaves some events for the next call.
+ */
+import type { TopicSelector } from '../../../contract/api/read-api.js'
+import type { RedactOptions, RedactResult } from '../../../contract/api/upkeep-api.js'
+import { checkRedact } from '../../../contract/arguments/erasure-options.js'
+import {
+  type CheckedSelector,
+  checkSelector,
+  selects,
+} from '../../../contract/arguments/position.js'
+import { isGoetheError } from '../../../contract/errors.js'
+import type { Redactor } from '../../../contract/format/redaction-mark.js'
+import type { Reader } from '../../../contract/read/reader.js'
+import { deadLetterTopics } from '../../store/erasure-records.js'
+import type { TrimContext } from '../trim-context.js'
+import { checkBareLetters } from '../../legacy/bare-letters.js'
+import { earlierLetterNotes } from '../../legacy/earlier-letters.js'
+import { redactStored } from './redact-block.js'
+import { redactorOfLetters, redactorOfMatches } from '../../../contract/removal/redactors.js'
+import { eraseTrimmedRemains } from './trimmed-remains.js'
+import { eraseFormerWaiting, redactWaiting } from './waiting-events.js'
+
+export interface RedactContext extends TrimContext {
+  /** See `ProjectionReports.eraseMessages`. */
+  eraseMessages(topics: CheckedSelector): Promise<void>
+  /** See `ConsumerGroups.redact`. */
+  redactInMemory(redact: Redactor, topics?: readonly string[]): void
+}
+
+/** See `EventLog.redact`. */
+export async function redactEvents(
+  context: RedactContext,
+  topics: TopicSelector,
+  options: RedactOptions,
+): Promise<RedactResult> {
+  const checked = checkRedact(topics, options)
+  const { query, dryRun } = checked
+  // These come first: one that the log appends meanwhile is then among the stored events.
+  const mayWait = context.format.has('schedules')
+  let count = mayWait ? await redactWaiting(context, topics, query, dryRun) : 0
+  const throughId = context.lastId()
+  const redact = redactorOfMatches(topics, checked, throughId, context.now())
+  const everywhere = (afterId: bigint): Reader => context.read(checkSelector('*'), query, afterId)
+  if (dryRun) {
+    for await (const event of everywhere(0n)) if (redact(event) !== undefined) count++
+    return { count }
+  }
+  // Damage must not keep the content of the other events.
+  let damage: Error | undefined
+  const noteDamage = (error: unknown): number => {
+    // Damage may stop the store, and then explains each later error.
+    if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw damage ?? error
+    damage ??= error
+    return 0
+  }
+  count += await redactFound(context, everywhere(0n), redact).catch(noteDamage)
+  count += await redactCopies(context, redact, throughId, (afterId) => [everywhere(afterId)]).catch(
+    noteDamage,
+  )
+  await context.eraseMessages(checkSelector(topics))
+  await eraseTrimmedRemains(context, (topic) => selects(topics, topic))
+  if (context.format.has('schedules')) await eraseFormerWaiting(context, topics)
+  if (damage !== undefined) throw damage
+  return { count }
+}
+
+/** Redacts the dead letters of a topic's events up to an id, because the topic is being deleted. */
+export async function redactLettersOf(
+  context: RedactContext,
+  topic: string,
+  throughId: bigint,
+): Promise<void> {
+  const { store } = context
+  const redact = redactorOfLetters(topic, throughId, context.now())
+  await redactInMemory(context, redact, [topic])
+  const bare = await checkBareLetters(context, topic)
+  if (bare.size > 0) await eraseTrimmedRemains(context, (name) => bare.has(name))
+  await context.eraseMessages({ type: 'topic', topic })
+  const notes = await earlierLetterNotes(store)
+  if (notes !== undefined) {
+    // No search finds trimmed dead letters.
+    await eraseTrimmedRemains(context, () => false)
+    await context.committer.change(async () => notes)
+  }
+  const letterTopics = new Set<string>()
+  const findLetterTopics = async (): Promise<string[]> => {
+    for (const letterTopic of await deadLetterTopics(store, topic)) letterTopics.add(letterTopic)
+    return [...letterTopics]
+  }
+  if ((await findLetterTopics()).length === 0) return
+  await redactCopies(context, redact, 0n, async (afterId) =>
+    (await findLetterTopics()).map((letterTopic) =>
+      context.read(checkSelector(letterTopic), undefined, afterId),
+    ),
+  )
+  await eraseTrimmedRemains(context, (name) => letterTopics.has(name))
+}
+
+/**
+ * Redacts what consumers hold, and the dead letters after an id. A consumer may copy a dead letter while
+ * this goes on, so it searches the end of the log until it finds nothing.
+ */
+async function redactCopies(
+  context: RedactContext,
+  redact: Redactor,
+  afterId: bigint,
+  search: (afterId: bigint) => Reader[] | Promise<Reader[]>,
+): Promise<number> {
+  await redactInMemory(context, redact)
+  const lastId = context.lastId()
+  let count = 0
+  for (const reader of await search(afterId)) count += await redactFound(context, reader, redact)
+  return count === 0 ? 0 : count + (await redactCopies(context, redact, lastId, search))
+}
+
+/** Also waits for the dead letters that are in the queue, so that a search finds them. */
+async function redactInMemory(
+  context: RedactContext,
+  redact: Redactor,
+  topics?: readonly string[],
+): Promise<void> {
+  context.redactInMemory(redact, topics)
+  await context.committer.change(async () => [])
+}
+
+async function redactFound(
+  context: RedactContext,
+  reader: Reader,
+  redact: Redactor,
+): Promise<number> {
+  let count = 0
+  for await (const ranges of reader.blocks()) {
+    const found = new Map<string, bigint[]>()
+    for (const event of ranges.flatMap((range) => range.events())) {
+      if (redact(event) === undefined) continue
+      if (!found.has(event.topic)) found.set(event.topic, [])
+      found.get(event.topic)!.push(event.id)
+    }
+    for (const [topic, ids] of found) count += await redactStored(context, topic, ids, redact)
+  }
+  return count
+}

@@ -1,0 +1,165 @@
+/**
+ * Frees the disk space of removed events in the background, once they take enough space.
+ * It compacts one part after the other, with pauses.
+ */
+import { elapsedMsOf } from '../../../contract/clock.js'
+import { isGoetheError } from '../../../contract/errors.js'
+import { Serial } from '../../../contract/support/serial.js'
+import { BackgroundJob, type JobContext } from '../background-job.js'
+import { type SizedRange, bytesOfAll, jointRanges } from './joint-ranges.js'
+import { leftovers } from './leftovers.js'
+import { StepPauses } from '../step-pauses.js'
+import { closingCompactionMs } from '../../../contract/limits.js'
+import {
+  compactionBytesMin,
+  compactionEntriesMin,
+  compactionDelayMs,
+  leftoversDelayMs,
+} from '../../tuning.js'
+import type { EmptyRange, RemovedEvents, RemovedRange } from '../../store/removed-events.js'
+import type { Store } from '../../store/store.js'
+import { StoreCompaction } from '../../store/store-compaction.js'
+import { throwReadError } from '../../store/store-errors.js'
+
+export class SpaceRecovery {
+  readonly #store: Store
+  readonly #removed: RemovedEvents
+  readonly #context: JobContext
+  readonly #elapsedMs: () => number
+  readonly #pauses: StepPauses
+  readonly #compaction: StoreCompaction | undefined
+  /** The bytes of ranges that are too small for a compaction. If a range grows, a new object replaces it. */
+  readonly #small = new WeakMap<RemovedRange, number>()
+  readonly #jobs: BackgroundJob[] = []
+  readonly #serial = new Serial()
+  #isClosed = false
+
+  constructor(store: Store, removed: RemovedEvents, context: JobContext) {
+    this.#store = store
+    this.#removed = removed
+    this.#context = context
+    this.#elapsedMs = elapsedMsOf(context.clock)
+    this.#pauses = new StepPauses(context.clock, 'background')
+    this.#compaction = StoreCompaction.of(store.root)
+  }
+
+  /** Starts the background work. Does nothing if the store has no compaction. */
+  start(): void {
+    const compaction = this.#compaction
+    if (compaction === undefined) return
+    const large = this.#newJob(async () => {
+      await this.#compactRemoved(compaction, () => !this.#isClosed)
+      joint.cancel()
+      joint.beginIn(compactionDelayMs)
+    })
+    const isQuiet = (): boolean => !this.#isClosed && !large.isPlanned && !large.isRunning
+    const joint = this.#newJob(() => this.#compactJoint(compaction, isQuiet))
+    this.#removed.onChange = () => large.beginIn(compactionDelayMs)
+    this.#newJob(() => this.#compactLeftovers(compaction)).beginIn(leftoversDelayMs)
+  }
+
+  /**
+   * Stops the background work. Before the store closes its files, it compacts the latest removed
+   * events as far as time allows. If the files stay open, this continues in the background.
+   */
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#pauses.end()
+    await Promise.all(this.#jobs.map((job) => job.close()))
+    if (this.#compaction === undefined) return
+    const { closesFiles } = this.#store
+    const endMs = this.#elapsedMs() + closingCompactionMs
+    const hasTime = (): boolean => !closesFiles || this.#elapsedMs() < endMs
+    // The next opening finds what a failure leaves.
+    const rest = this.#compactRemoved(this.#compaction, hasTime).catch(() => undefined)
+    if (closesFiles) await rest
+  }
+
+  /** Only one of these jobs compacts at a time. */
+  #newJob(work: () => Promise<void>): BackgroundJob {
+    const job = new BackgroundJob(this.#context, () => this.#serial.run(work).catch(throwAsOwn))
+    this.#jobs.push(job)
+    return job
+  }
+
+  async #compactRemoved(compaction: StoreCompaction, mayGoOn: () => boolean): Promise<void> {
+    for (const removed of this.#removed.ranges()) {
+      if (!mayGoOn()) return
+      if (!(await this.#isWorthwhile(compaction, removed))) continue
+      const taken = this.#removed.take(removed)
+      await this.#compactTaken(compaction, taken.range, [taken], mayGoOn)
+    }
+  }
+
+  /** Compacts small ranges together, once trims and merges pause. */
+  async #compactJoint(compaction: StoreCompaction, isQuiet: () => boolean): Promise<void> {
+    if (!isQuiet()) return
+    const small = this.#removed
+      .ranges()
+      .map((one) => ({ ...one, bytes: this.#small.get(one) ?? 0 }))
+    if (bytesOfAll(small) < compactionBytesMin) return
+    for await (const { range, parts } of jointRanges(compaction, small)) {
+      const taken = parts.map((part) => this.#removed.take(part))
+      await this.#compactTaken(compaction, range, taken, () => !this.#isClosed)
+      if (!isQuiet()) return
+    }
+  }
+
+  /** Compacts a range around some removed ones. These wait again unless it reaches the end. */
+  async #compactTaken(
+    compaction: StoreCompaction,
+    range: EmptyRange,
+    removed: readonly RemovedRange[],
+    mayGoOn: () => boolean,
+  ): Promise<void> {
+    let isDone = false
+    try {
+      isDone = await this.#inParts(compaction, range, mayGoOn)
+    } finally {
+      if (!isDone) for (const one of removed) this.#removed.add(one)
+    }
+  }
+
+  /** Frees the space of events that were removed before the log was opened. */
+  async #compactLeftovers(compaction: StoreCompaction): Promise<void> {
+    const mayGoOn = (): boolean => !this.#isClosed
+    const small: SizedRange[] = []
+    for await (const range of leftovers(this.#store, compaction)) {
+      if (!mayGoOn()) return
+      const bytes = await compaction.sizeOf(range)
+      if (bytes < compactionBytesMin) small.push({ range, bytes })
+      else await this.#inParts(compaction, range, mayGoOn)
+    }
+    for await (const { range } of jointRanges(compaction, small)) {
+      await this.#inParts(compaction, range, mayGoOn)
+    }
+  }
+
+  async #isWorthwhile(compaction: StoreCompaction, removed: RemovedRange): Promise<boolean> {
+    if ((removed.entries ?? 0) >= compactionEntriesMin) return true
+    if (this.#small.has(removed)) return false
+    const bytes = await compaction.sizeOf(removed.range)
+    if (bytes >= compactionBytesMin) return true
+    this.#small.set(removed, bytes)
+    return false
+  }
+
+  /** Compacts each part of a range. Returns true if it reached the end of the range. */
+  async #inParts(
+    compaction: StoreCompaction,
+    range: EmptyRange,
+    mayGoOn: () => boolean,
+  ): Promise<boolean> {
+    for await (const part of compaction.parts(range)) {
+      if (!mayGoOn()) return false
+      await this.#pauses.run(() => compaction.compact(part))
+    }
+    return true
+  }
+}
+
+/** A compaction calls the database itself, so its errors are not translated yet. */
+function throwAsOwn(error: unknown): never {
+  if (isGoetheError(error)) throw error
+  return throwReadError(error)
+}

@@ -1,0 +1,416 @@
+/**
+ * Writes a log as one stream of frames: the records of its topics, its commits in order, then the
+ * cursors, producers and waiting events. An incremental export leaves out only older commits; it has all records.
+ * If the store has snapshots, the export shows one moment.
+ */
+import type { ByteSink, ExportOptions, TransferResult } from '../../../contract/api/upkeep-api.js'
+import { type Output, checkExport, outputOf } from '../../../contract/arguments/transfer-options.js'
+import type { Block } from '../../../contract/format/block.js'
+import type { BlockName } from '../../format/commit-record.js'
+import { contentHash } from '../../../contract/format/content-hash.js'
+import { GoetheError, abortedError, damageError, isGoetheError } from '../../../contract/errors.js'
+import { appendId, trailingId, within } from '../../store/keyspace.js'
+import { RecordReader, RecordWriter } from '../../../contract/format/record.js'
+import type { Store } from '../../store/store.js'
+import type { StoreEntry } from '../../store/store-scan.js'
+import { decodeTopicRecord } from '../../format/topic-record.js'
+import { blockAt, decoded, reading } from '../../store/stored-entry.js'
+import { type FrameType, encodeFrame } from '../../../contract/format/transfer-frame.js'
+import { partsOf } from '../../../contract/format/block-parts.js'
+import { BlockRange } from '../../../contract/format/block-range.js'
+import { blocksPerEntryMax } from '../../tuning.js'
+import { RangeOrder, inReadOrder, neededAt } from '../../read/range-order.js'
+import { exportVersionOf } from '../../../contract/format/features.js'
+import { dateOf } from '../../../contract/clock.js'
+import { lostMark } from '../../../contract/format/lost-mark.js'
+import { blocksOfCommit } from '../../store/commit-blocks.js'
+import { exportedCursor } from './exported-cursor.js'
+import { deletionFrames } from './exported-deletions.js'
+import { ExportMarks } from './export-marks.js'
+import { redactionsPrefix } from '../../store/erasure-records.js'
+import { redactedSince } from '../erasure/exported-redactions.js'
+import { nameOfKey, waitingRange } from '../../store/waiting-entries.js'
+import { checkPoint } from '../../../contract/arguments/history-options.js'
+import { textOfPoint, pointOfText } from '../../../contract/arguments/history-point.js'
+import { partsOfName } from '../../../contract/arguments/waiting-position.js'
+import { writeHeader } from '../../../contract/format/export-header.js'
+import {
+  type MarkedRange,
+  type RecordType,
+  recordMark,
+} from '../../../contract/format/marked-ranges.js'
+import { lossOfMarks, withLoss, withoutLoss } from '../../../contract/history/losses.js'
+import { incompleteImportError } from '../../log-access.js'
+import { damageAround } from '../../store/damaged-range.js'
+import { readImport } from '../../store/meta.js'
+import { pointOfHeader } from '../../../contract/transfer/export-point.js'
+import { type HoldContext, firstHold } from '../trim-holds.js'
+import { type StoredHistory, spansFrom } from '../../history/stored-history.js'
+import type { StoreFormat } from '../../store/store-format.js'
+
+interface ExportedLog {
+  logId: string
+  lastId(): bigint
+  format: StoreFormat
+  history: StoredHistory
+  holds: HoldContext
+}
+
+interface StoredRecord {
+  type: RecordType
+  topic: string
+  name: string
+  value: Uint8Array
+  /** Why the record cannot be read, although its value may be intact. */
+  cause?: Error | undefined
+}
+
+/** See `EventLog.exportTo`. */
+export async function exportLog(
+  store: Store,
+  log: ExportedLog,
+  sink: ByteSink,
+  options: ExportOptions,
+): Promise<TransferResult> {
+  const after = checkExport(options)
+  const output = outputOf(sink)
+  let exporter: Exporter | undefined
+  try {
+    if (options.since !== undefined) await checkContinues(store, log, options.since)
+    exporter = new Exporter(store, log, after, output, options)
+    const result = await exporter.run()
+    await output.close()
+    return result
+  } catch (error) {
+    await output.abort(error)
+    throw error
+  } finally {
+    await exporter?.close()
+  }
+}
+
+async function checkContinues(
+  store: Store,
+  { history }: ExportedLog,
+  since: string,
+): Promise<void> {
+  const point = pointOfText(checkPoint('since', since))!
+  if ((await history.includes(point)) !== false) return
+  // The export before may have marks for damaged events of this log. But a restored log keeps the marks that this
+  // log had imported, also after a later import has mended them here.
+  const isOwnDamage = point.lastId > ((await readImport(store, undefined))?.throughId ?? -1n)
+  if (isOwnDamage && (await history.includes(withoutLoss(point))) !== false) return
+  throw new GoetheError(
+    'GOETHE_DIVERGED',
+    `The log lacks changes that the previous export has (point ${since}): it was restored to an earlier ` +
+      'state, repaired with losses, or is an independent copy. Make a full export',
+  )
+}
+
+class Exporter {
+  readonly #store: Store
+  readonly #log: ExportedLog
+  readonly #after: bigint
+  readonly #output: Output
+  readonly #options: ExportOptions
+  readonly #snapshot: ReturnType<Store['snapshot']>
+  readonly #marks: ExportMarks
+  /** The last id that the log had reported at the start. */
+  readonly #knownId: bigint
+  readonly #features: StoreFormat['features']
+  /** Stored blocks that the commits have named. */
+  #blockCount = 0
+  #events = 0
+  #bytes = 0
+  /** The hash of all records; it changes if anything but events changes. */
+  #recordsHash = contentHash(new Uint8Array())
+
+  constructor(
+    store: Store,
+    log: ExportedLog,
+    after: bigint,
+    output: Output,
+    options: ExportOptions,
+  ) {
+    this.#store = store
+    this.#log = log
+    this.#after = after
+    this.#output = output
+    this.#options = options
+    this.#snapshot = store.snapshot()
+    this.#knownId = log.lastId()
+    this.#features = log.format.features
+    this.#marks = new ExportMarks({
+      store,
+      snapshot: this.#snapshot,
+      after,
+      mark: lostMark(dateOf(this.#knownId)),
+      onDamage: (error) => this.#leaveOut(error),
+    })
+  }
+
+  async close(): Promise<void> {
+    await this.#snapshot?.close()
+  }
+
+  async run(): Promise<TransferResult> {
+    const { logId } = this.#log
+    const lastId = await this.#findLastId()
+    const { topics } = this.#store.keyspaces
+    // The marks of damaged events have attributes.
+    const forMarks = this.#options.onDamage === undefined ? [] : (['attributes'] as const)
+    const version = exportVersionOf([...this.#features, ...forMarks], this.#after > 0n)
+    const after = this.#after
+    const imported = await readImport(this.#store, this.#snapshot)
+    if (imported?.complete === false) throw incompleteImportError()
+    const loss = lossOfMarks(imported?.marked)
+    const known = await spansFrom(this.#store, after, this.#snapshot)
+    // Without a snapshot, a span may have begun since.
+    const spans = known
+      .filter(({ afterId }) => afterId <= lastId)
+      .map((span) => withLoss(span, loss))
+    const marked = this.#options.onDamage === undefined ? [] : await this.#findDamage(lastId)
+    const waiting = await this.#store.first(waitingRange(this.#store), { snapshot: this.#snapshot })
+    const header = { version, logId, after, lastId, spans, hasWaiting: !!waiting, marked }
+    await this.#write('header', writeHeader(header))
+    await this.#checkTables()
+    for await (const entry of this.#scan(topics.range())) await this.#topic(entry, lastId)
+    await this.#redactions()
+    for await (const frame of deletionFrames(this.#store, this.#after, this.#snapshot))
+      await this.#write('commit', frame)
+    await this.#commits(lastId)
+    await this.#checkComplete()
+    for await (const record of this.#records()) await this.#record(record)
+    await this.#checkTables()
+    const end = new RecordWriter().number(this.#events).number(this.#bytes).id(lastId)
+    await this.#write('end', end.number(this.#recordsHash))
+    const point = textOfPoint(pointOfHeader(header)!)
+    return { logId, events: this.#events, bytes: this.#bytes, lastId, point }
+  }
+
+  /**
+   * Reads the last id from the snapshot, which may have a commit that the log was not notified of
+   * yet.
+   */
+  async #findLastId(): Promise<bigint> {
+    const snapshot = this.#snapshot
+    if (snapshot === undefined) return this.#knownId
+    const range = this.#store.keyspaces.commits.range()
+    const last = await this.#store.first(range, { reverse: true, snapshot })
+    return last === undefined ? 0n : trailingId(last[0])
+  }
+
+  async #checkTables(): Promise<void> {
+    const { root } = this.#store
+    await (root.localCopy?.database ?? root).checkTables?.()
+  }
+
+  /** The header names the damage, so that an import knows it before it changes anything. */
+  async #findDamage(lastId: bigint): Promise<MarkedRange[]> {
+    const ranges: MarkedRange[] = []
+    const passed = new Map<string, bigint>()
+    for await (const [, names] of this.#commitsUpTo(lastId)) {
+      for (const name of names) {
+        if (name.lastId <= (passed.get(name.topic) ?? this.#after)) continue
+        if (!((await this.#stored(name)) instanceof Error)) continue
+        const range = await damageAround(this.#store, name, this.#snapshot)
+        passed.set(name.topic, range.lastId)
+        ranges.push(range)
+      }
+    }
+    for await (const record of this.#records())
+      if (damageOf(record)) ranges.push(recordMark(record.type, record.topic, record.name))
+    return ranges
+  }
+
+  /** Cursors come last, so the frame also tells which events they keep from the retention. */
+  async #topic([key, value]: StoreEntry, lastId: bigint): Promise<void> {
+    const topic = this.#store.keyspaces.topics.text(key)
+    const { retention } = reading('topics', key, topic, () => decodeTopicRecord(value))
+    const frame = new RecordWriter().text(topic).bytes(value)
+    const hold =
+      retention &&
+      (await firstHold(this.#log.holds, topic, lastId).catch((error: unknown) => {
+        // The export reports a damaged cursor when it comes to it.
+        if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+      }))
+    await this.#writeRecord('topic', hold ? frame.id(hold.id) : frame)
+  }
+
+  async *#records(): AsyncGenerator<StoredRecord> {
+    const { cursors, producers } = this.#store.keyspaces
+    for await (const [key, value] of this.#scan(cursors.range())) {
+      const cursor = await exportedCursor(this.#store, this.#snapshot, key, value)
+      if (cursor !== undefined) yield { type: 'cursor', ...cursor, ...cursors.names(key) }
+    }
+    for await (const [key, value] of this.#scan(producers.range()))
+      yield { type: 'producer', value, ...producers.names(key) }
+    for await (const [stored, value] of this.#scan(waitingRange(this.#store))) {
+      if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
+      const { topic, key } = partsOfName(nameOfKey(this.#store, stored))
+      yield { type: 'waiting', value, topic, name: key }
+    }
+  }
+
+  /** A damaged record would make the whole export useless, because an import refuses it. */
+  async #record(record: StoredRecord): Promise<void> {
+    const { type, topic, name, value } = record
+    const damage = damageOf(record)
+    if (damage !== undefined) return this.#leaveOut(damage)
+    const frame = new RecordWriter()
+    if (type === 'waiting') frame.text(`${topic}:${name}`)
+    else frame.text(topic).text(name)
+    await this.#writeRecord(type, frame.bytes(value))
+  }
+
+  /** Repeats the events of earlier exports that were redacted since. They do not count as exported. */
+  async #redactions(): Promise<void> {
+    let hasAny = false
+    for await (const note of this.#scan(within(redactionsPrefix(this.#store)))) {
+      if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
+      this.#recordsHash = contentHash(note[1], this.#recordsHash)
+      const blocks = await redactedSince(this.#store, note, this.#after, this.#snapshot).catch(
+        (error: unknown) => {
+          if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+          throw lostRedaction(error)
+        },
+      )
+      if (blocks === undefined) continue
+      hasAny = true
+      if (blocks.length > 0)
+        await this.#write('commit', commitRecord(blocks.at(-1)!.lastId, blocks))
+    }
+    // Some of the events may be trimmed. A commit with the id 0 has an import erase all trimmed events.
+    if (hasAny) await this.#write('commit', commitRecord(0n, []))
+  }
+
+  async #commits(lastId: bigint): Promise<void> {
+    for await (const [id, names] of this.#commitsUpTo(lastId)) {
+      await this.#commit(id, names)
+      this.#options.onProgress?.({ events: this.#events, bytes: this.#bytes, lastId: id })
+    }
+  }
+
+  async *#commitsUpTo(lastId: bigint): AsyncGenerator<[id: bigint, names: BlockName[]]> {
+    if (this.#after >= lastId) return
+    const { commits } = this.#store.keyspaces
+    const range = { gte: commits.idKey(this.#after + 1n), lte: commits.idKey(lastId) }
+    for await (const entry of this.#scan(range)) {
+      if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
+      yield [trailingId(entry[0]), await blocksOfCommit(this.#store, entry, this.#snapshot)]
+    }
+  }
+
+  /**
+   * Merged blocks become small ones again, which every version of Goethe knows. Their commit may then
+   * need several frames, and may have events of the export before.
+   */
+  async #commit(id: bigint, names: BlockName[]): Promise<void> {
+    const order = new RangeOrder(false)
+    let blocks: Block[] = []
+    for (const [index, name] of inReadOrder(names, false).entries()) {
+      for (const block of name.lastId > this.#after ? await this.#blocks(name, names) : []) {
+        order.add(BlockRange.between(block, this.#after + 1n, name.lastId))
+      }
+      const next = names[index + 1]
+      for (const range of order.takeBefore(next && neededAt(next, false))) {
+        for (const part of range.block.isMerged ? partsOf(range) : [range.block]) {
+          if (blocks.length === blocksPerEntryMax) {
+            await this.#writeCommit(blocks.at(-1)!.lastId, blocks)
+            blocks = []
+          }
+          blocks.push(part)
+        }
+      }
+    }
+    await this.#writeCommit(id, blocks)
+  }
+
+  async #writeCommit(id: bigint, blocks: readonly Block[]): Promise<void> {
+    for (const block of blocks) {
+      this.#events += block.count
+      this.#bytes += block.payloadBytes
+    }
+    await this.#write('commit', commitRecord(id, blocks))
+  }
+
+  /** Returns a verified block, marks for a damaged one, or nothing if it was trimmed after its commit was read. */
+  async #blocks(name: BlockName, names: readonly BlockName[]): Promise<Block[]> {
+    const block = await this.#stored(name, () => this.#blockCount++)
+    if (block instanceof Error) return this.#marks.blocksFor(name, names, block)
+    return block === undefined ? [] : [block]
+  }
+
+  async #stored(name: BlockName, onFound?: () => void): Promise<Block | Error | undefined> {
+    const key = appendId(this.#store.keyspaces.events.topicPrefix(name.topic), name.lastId)
+    const bytes = await this.#store.get(key, this.#snapshot)
+    if (bytes !== undefined) onFound?.()
+    else if (await this.#isRemoved(name)) return undefined
+    return blockAt(name.topic, key, bytes)
+  }
+
+  async #isRemoved({ topic, lastId }: BlockName): Promise<boolean> {
+    const key = this.#store.keyspaces.topics.key(topic)
+    const value = await this.#store.get(key, this.#snapshot)
+    const record = value && reading('topics', key, topic, () => decodeTopicRecord(value))
+    return record === undefined || record.createdId > lastId || record.trimmed.id >= lastId
+  }
+
+  #leaveOut(error: GoetheError): void {
+    const { onDamage } = this.#options
+    if (onDamage === undefined) throw error
+    onDamage(error)
+  }
+
+  /** Counts the blocks of a full export, which would lack those of a missing commit. */
+  async #checkComplete(): Promise<void> {
+    const snapshot = this.#snapshot
+    if (this.#after > 0n || snapshot === undefined) return
+    const range = this.#store.keyspaces.events.range()
+    let unlisted = -this.#blockCount
+    for await (const _ of this.#store.scan(range, { keysOnly: true, snapshot })) unlisted++
+    if (unlisted > 0) throw damageError(`The commits of the log lack ${unlisted} of its blocks`)
+  }
+
+  async *#scan(range: object): AsyncGenerator<StoreEntry> {
+    yield* this.#store.scan(range, { snapshot: this.#snapshot })
+  }
+
+  async #writeRecord(type: FrameType, content: RecordWriter): Promise<void> {
+    const frame = encodeFrame({ type, content: content.seal() })
+    this.#recordsHash = contentHash(frame, this.#recordsHash)
+    await this.#output.write(frame)
+  }
+
+  async #write(type: FrameType, content: RecordWriter): Promise<void> {
+    await this.#output.write(encodeFrame({ type, content: content.seal() }))
+  }
+}
+
+/** No later export repeats a redaction, so one that is left out would leave the content in each restored log. */
+function lostRedaction(cause: GoetheError): GoetheError {
+  return damageError(
+    `An incremental export must repeat the latest redactions, but one is damaged: ${cause.message}. ` +
+      'Make full exports until one has an event that came after the redaction, and restore them only into new logs',
+    { cause, details: cause.details },
+  )
+}
+
+function damageOf(record: StoredRecord): GoetheError | undefined {
+  const { type, topic, name, value } = record
+  const cause = record.cause ?? decoded(() => new RecordReader(value))
+  if (!(cause instanceof Error)) return undefined
+  const owner = type === 'waiting' ? 'the waiting event' : type
+  const message = `The record of ${owner} '${name}' in '${topic}' is damaged: ${cause.message}`
+  return damageError(message, { cause, details: { topic } })
+}
+
+function commitRecord(id: bigint, blocks: readonly Block[]): RecordWriter {
+  const size = blocks.reduce(
+    (sum, { topic, bytes }) => sum + 3 * topic.length + bytes.length + 16,
+    32,
+  )
+  const writer = new RecordWriter(size).id(id).number(blocks.length)
+  for (const { topic, bytes } of blocks) writer.text(topic).bytes(bytes)
+  return writer
+}

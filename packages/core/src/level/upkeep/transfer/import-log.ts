@@ -1,0 +1,350 @@
+/**
+ * Restores an export frame by frame, each commit as it was. Each batch stores the progress together
+ * with the events. So an interrupted import continues where it stopped when it is called with the
+ * same export again. Until the end frame, the log rejects all other writes. All checks that can refuse an
+ * export come before the first change.
+ */
+import type { ImportOptions, TransferResult } from '../../../contract/api/upkeep-api.js'
+import { checkImport } from '../../../contract/arguments/transfer-options.js'
+import { Block } from '../../../contract/format/block.js'
+import { partsOf } from '../../../contract/format/block-parts.js'
+import { timeIndexEntriesOf } from '../../format/block-intervals.js'
+import { commitKey, encodeCommitLabels } from '../../labels/label-records.js'
+import { encodeCommit } from '../../format/commit-record.js'
+import { GoetheError, abortedError } from '../../../contract/errors.js'
+import { featuresOfExport } from '../../../contract/format/features.js'
+import type { SpanWriter } from '../../history/span-writer.js'
+import { importedBlocksMax } from '../../../contract/limits.js'
+import { importedDeletions } from './exported-deletions.js'
+import { ImportBatch, type ImportBatchContext } from './import-batch.js'
+import { lackingTopics } from './import-lacks.js'
+import { RecordsImport, type RecordsContext } from './import-records.js'
+import { encodeTimeIndexEntry } from '../../format/time-index-entry.js'
+import { textOfPoint } from '../../../contract/arguments/history-point.js'
+import {
+  type ExportHeader,
+  readHeader,
+  readVersion,
+} from '../../../contract/format/export-header.js'
+import { type MarkedRange, isRecordMark } from '../../../contract/format/marked-ranges.js'
+import { pointOfHeader } from '../../../contract/transfer/export-point.js'
+import { type HistoryContext, importedSpans, sourcePoint } from './import-history.js'
+import {
+  type ExportedTopic,
+  type ExportedTopics,
+  checkMarks,
+  isMarked,
+  ownMarks,
+  planTopics,
+  readTopic,
+} from './import-topics.js'
+import { RecordReader } from '../../../contract/format/record.js'
+import { redactionNote } from '../../store/erasure-records.js'
+import type { StoreOperation } from '../../store/store.js'
+import { reading } from '../../store/stored-entry.js'
+import { type Frame, decodeFrames } from '../../../contract/format/transfer-frame.js'
+import { BlockRange } from '../../../contract/format/block-range.js'
+import { mayHaveRedactions } from '../../../contract/format/redaction-mark.js'
+import { letterNotes } from '../../store/erasure-records.js'
+import { importRedactions } from '../erasure/exported-redactions.js'
+import { eraseTrimmedRemains } from '../erasure/trimmed-remains.js'
+
+export interface ImportContext extends ImportBatchContext, RecordsContext, HistoryContext {
+  spans: SpanWriter
+  intervalNs: bigint
+  /** Called after stored cursors were replaced. */
+  onCursors(): void
+}
+
+/** See `EventLog.importFrom`. */
+export async function importLog(
+  context: ImportContext,
+  source: AsyncIterable<Uint8Array>,
+  options: ImportOptions,
+): Promise<TransferResult> {
+  checkImport(source, options)
+  const importer = new Importer(context, options)
+  try {
+    for await (const frame of decodeFrames(source)) {
+      if (options.signal?.aborted) throw abortedError(options.signal)
+      await importer.take(frame)
+    }
+  } finally {
+    context.spans.resume()
+    await importer.close()
+  }
+  return importer.result()
+}
+
+/** Writes the commits and records of an export. */
+interface Target {
+  batch: ImportBatch
+  records: RecordsImport
+}
+
+/** The import, as its header describes it. */
+interface Import {
+  header: ExportHeader
+  /** Undefined if the log is ahead of the export, which then has nothing new. */
+  batch: ImportBatch | undefined
+}
+
+class Importer {
+  readonly #context: ImportContext
+  readonly #options: ImportOptions
+  #import: Import | undefined
+  /** The topics of the export so far. Undefined after the last one. */
+  #topics: Map<string, ExportedTopic> | undefined = new Map()
+  #into: Target | undefined
+  #lacking: string[] = []
+  #events = 0
+  #bytes = 0
+  #result: TransferResult | undefined
+
+  constructor(context: ImportContext, options: ImportOptions) {
+    this.#context = context
+    this.#options = options
+  }
+
+  async take({ type, content }: Frame): Promise<void> {
+    const reader = reading('export', content.subarray(0, 0), undefined, () => {
+      return new RecordReader(content)
+    })
+    if (type === 'header') return this.#header(reader)
+    if (this.#import === undefined || this.#result !== undefined) throw unordered(type)
+    if (type === 'topic') {
+      if (this.#topics === undefined) throw unordered(type)
+      return void this.#topics.set(...readTopic(this.#context.store, reader))
+    }
+    if (this.#topics !== undefined) await this.#begin(this.#import, this.#topics)
+    const into = this.#into
+    if (type === 'end') {
+      if (into !== undefined) await this.#end(into)
+      const { header } = this.#import
+      const point = pointOfHeader(header)
+      const lastId = reading('export', content.subarray(0, 0), undefined, () => lastIdOf(reader))
+      this.#result = {
+        logId: header.logId,
+        events: this.#events,
+        bytes: this.#bytes,
+        lastId,
+        ...(point && { point: textOfPoint(point) }),
+        ...(this.#lacking.length > 0 && { lackingTopics: this.#lacking }),
+      }
+      return
+    }
+    if (into === undefined) return
+    const { batch, records } = into
+    if (type === 'commit') await this.#commit(into, reader)
+    if (type === 'cursor') await records.cursor(reader.text(), reader.text(), reader.bytes())
+    if (type === 'producer') await records.producer(reader.text(), reader.text(), reader.bytes())
+    if (type === 'waiting') await records.waiting.add(reader.text(), reader.bytes())
+    await batch.writeIfFull()
+  }
+
+  result(): TransferResult {
+    if (this.#result !== undefined) return this.#result
+    throw new GoetheError(
+      'GOETHE_CORRUPT',
+      this.#import === undefined
+        ? 'This is not an export: it has no header'
+        : 'The export is incomplete; to continue, import the complete export',
+    )
+  }
+
+  async close(): Promise<void> {
+    await this.#into?.records.close()
+  }
+
+  async #header(reader: RecordReader): Promise<void> {
+    if (this.#import !== undefined) throw unordered('header')
+    const version = readVersion(reader)
+    const features = featuresOfExport(version)
+    if (features === undefined) {
+      throw new GoetheError(
+        'GOETHE_FORMAT',
+        `The export has version ${version}, which this version of Goethe does not know. ` +
+          'Import it with a newer version',
+      )
+    }
+    const header = reading('export', new Uint8Array(0), undefined, () =>
+      readHeader(reader, version),
+    )
+    const { logId } = header
+    // Writes that the log has accepted before the import count as its own.
+    await this.#context.committer.change(async () => {
+      this.#context.spans.pause()
+      return []
+    })
+    const logLastId = this.#context.lastId()
+    this.#checkFollows(header, logLastId)
+    const spans = await importedSpans(this.#context, header)
+    const start = {
+      logId,
+      throughId: logLastId,
+      point: textOfPoint(sourcePoint(header)),
+      goal: this.#context.imported()?.goal,
+      marked: this.#markedAfter(header),
+    }
+    const batch = spans && new ImportBatch(this.#context, start, spans)
+    for (const feature of features) batch?.need(feature)
+    if (header.hasWaiting) batch?.need('schedules')
+    this.#import = { header, batch }
+    // Nothing can refuse the export any more. Nobody may take the empty log for the restored one.
+    if (logLastId === 0n) await batch?.write({ complete: false })
+  }
+
+  /** Makes the last checks that can refuse the export, and only then changes the log. */
+  async #begin({ header, batch }: Import, topics: ExportedTopics): Promise<void> {
+    this.#topics = undefined
+    const marked = this.#marked()
+    checkMarks(marked, header, topics)
+    if (batch !== undefined) {
+      const plan = await planTopics(this.#context.trim, header, topics)
+      this.#into = { batch, records: new RecordsImport(this.#context, batch, plan, header.marked) }
+      await this.#into.records.begin()
+    }
+    // From here on, the incomplete import keeps other trims out.
+    const marks = ownMarks(marked, header, topics)
+    this.#lacking = await lackingTopics(this.#context.store, this.#context.lastId(), topics, marks)
+  }
+
+  /** The marks of events that the log has. An incomplete import has listed those too that it did not reach. */
+  #marked(): MarkedRange[] {
+    const { marked = [] } = this.#context.imported() ?? {}
+    return marked.filter((range) => !isRecordMark(range) && range.firstId <= this.#context.lastId())
+  }
+
+  /** The marks that the log has after the import. It keeps its own copy of an event that the export has lost. */
+  #markedAfter({ marked }: ExportHeader): MarkedRange[] {
+    const own = this.#marked()
+    const isNew = ({ topic, lastId }: MarkedRange): boolean =>
+      lastId > this.#context.lastId() && !isMarked(own, topic, lastId)
+    return [...own, ...marked.filter(isNew), ...marked.filter(isRecordMark)]
+  }
+
+  /** Throws GOETHE_NOT_EMPTY unless the export continues this log. */
+  #checkFollows({ logId, after }: ExportHeader, lastId: bigint): void {
+    const imported = this.#context.imported()
+    const goesOn = imported?.logId === logId && imported.throughId === lastId
+    if (goesOn && after > lastId) {
+      throw new GoetheError(
+        'GOETHE_NOT_EMPTY',
+        `The export starts after event ${after}, but this log ends with ${lastId}; ` +
+          'import the exports between them first',
+      )
+    }
+    if (goesOn || (lastId === 0n && after === 0n)) return
+    throw new GoetheError(
+      'GOETHE_NOT_EMPTY',
+      lastId > 0n
+        ? 'The log already has other events; import the export into an empty log'
+        : `The export contains only the events after ${after}; import the previous export first`,
+    )
+  }
+
+  async #commit(into: Target, reader: RecordReader): Promise<void> {
+    const { keyspaces } = this.#context.store
+    const { batch } = into
+    const id = reader.id()
+    const blocks: Block[] = []
+    const redacted: Block[] = []
+    const count = reader.number()
+    if (id === 0n && count === 0 && !reader.ended) return this.#deletions(batch, reader)
+    if (count > importedBlocksMax) {
+      throw new GoetheError(
+        'GOETHE_CORRUPT',
+        `A commit of the export has ${count} blocks, but can have at most ${importedBlocksMax}; use an intact backup`,
+      )
+    }
+    for (let left = count; left > 0; left--) {
+      const topic = reader.text()
+      // A copy, because the source may change or reuse its bytes.
+      const bytes = reader.bytes().slice()
+      const key = keyspaces.events.key(topic)
+      const block = reading('events', key, topic, () => Block.decode(topic, bytes))
+      if (block.firstId <= batch.throughId && mayHaveRedactions(block)) redacted.push(block)
+      blocks.push(...eventsAfter(batch.throughId, block))
+    }
+    const erasesTrimmed = id === 0n && batch.throughId > 0n
+    if (redacted.length > 0 || erasesTrimmed) {
+      // A redaction changes the record of its topic, which may still be in the batch.
+      await batch.writeGoal()
+      // The exported log may have redacted after any of its events, so each export up to these must hear of it.
+      const trim = { ...this.#context.trim, lastId: () => this.#import!.header.lastId }
+      await importRedactions(trim, redacted, batch.throughId)
+      if (erasesTrimmed) await eraseTrimmedRemains(trim, () => false)
+    }
+    // The log already has this commit, from the interrupted import or an earlier export.
+    if (id <= batch.throughId) return
+    for (const block of blocks) await this.#block(into, block)
+    const names = blocks.map(({ topic, lastId }) => ({ topic, lastId }))
+    batch.throughId = id
+    batch.add({ type: 'put', key: keyspaces.commits.idKey(id), value: encodeCommit(names) }, 0)
+    this.#options.onProgress?.({ events: this.#events, bytes: this.#bytes, lastId: id })
+  }
+
+  #deletions(batch: ImportBatch, reader: RecordReader): void {
+    const read = (): StoreOperation[] => importedDeletions(this.#context.store, reader)
+    for (const note of reading('export', new Uint8Array(0), undefined, read)) batch.add(note, 64)
+  }
+
+  async #block({ batch, records }: Target, block: Block): Promise<void> {
+    const { topic, bytes } = block
+    const { topicBytes } = records
+    const state = await this.#context.states.load(topic)
+    const before = topicBytes.get(topic) ?? state.bytes
+    const hashes = block.attributes?.hashes()
+    if (hashes !== undefined) {
+      batch.need('attributes')
+      if (block.attributes!.hasKeys) batch.need('idempotency')
+      const key = commitKey(this.#context.store.keyspaces.labels, block.lastId)
+      const value = encodeCommitLabels([{ id: block.lastId, hashes }])
+      batch.add({ type: 'put', key, value }, value.length)
+    }
+    if (block.attributes?.hasMetadata === true) {
+      for (const note of letterNotes(this.#context.store, topic, block.attributes.events()))
+        batch.add(note, 0)
+    }
+    batch.add({ type: 'put', key: state.eventKey(block.lastId), value: bytes }, bytes.length)
+    // An earlier export of this log may have these events with their content, if it has gone back to a snapshot.
+    if (mayHaveRedactions(block))
+      batch.add(redactionNote(this.#context.store, this.#import!.header.lastId, block, bytes), 64)
+    for (const entry of timeIndexEntriesOf(block, this.#context.intervalNs, before)) {
+      const key = state.indexKey(entry.start)
+      batch.add({ type: 'put', key, value: encodeTimeIndexEntry(entry) }, 0)
+      this.#bytes += entry.bytes - (topicBytes.get(topic) ?? before)
+      topicBytes.set(topic, entry.bytes)
+    }
+    this.#events += block.count
+  }
+
+  async #end({ batch, records }: Target): Promise<void> {
+    await records.end()
+    await batch.write({ complete: true })
+    this.#context.onCursors()
+  }
+}
+
+/**
+ * The events of a block that the log does not have yet. A commit may have others as well, if it was merged
+ * since the export before.
+ */
+function eventsAfter(id: bigint, block: Block): Block[] {
+  const from = block.indexOf(id + 1n)
+  return from === 0 ? [block] : partsOf(new BlockRange(block, from, block.count))
+}
+
+/** The third field of an end frame, after the numbers of events and bytes. */
+function lastIdOf(reader: RecordReader): bigint {
+  reader.number()
+  reader.number()
+  return reader.id()
+}
+
+function unordered(type: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_CORRUPT',
+    `The export has a ${type} frame in the wrong place; use an intact backup`,
+  )
+}

@@ -1,0 +1,137 @@
+/** Finds the events that a trim must keep, because a consumer has yet to handle them. */
+import { allTopics, topicsOfCursor } from '../../contract/arguments/cursor-topics.js'
+import { replayConsumer } from '../../contract/arguments/dead-letter-options.js'
+import { anyOf } from '../../contract/arguments/event-match.js'
+import type { CheckedQuery } from '../../contract/arguments/event-query.js'
+import { type CheckedSelector, selects } from '../../contract/arguments/position.js'
+import { HashedQuery, hashedLabels } from '../cursor/hashed-query.js'
+import { areReleased } from '../cursor/letter-notes.js'
+import { isGoetheError } from '../../contract/errors.js'
+import { decodeCursor } from '../format/cursor-entry.js'
+import type { Reader } from '../../contract/read/reader.js'
+import { findSequence, idOf } from '../read/time-index.js'
+import type { TopicStates } from '../state/topic-state.js'
+import { loadCursor } from '../store/cursor-entries.js'
+import { within } from '../store/keyspace.js'
+import type { Store } from '../store/store.js'
+import { decoded, reading } from '../store/stored-entry.js'
+
+export interface HoldContext {
+  store: Store
+  states: TopicStates
+  intervalNs: bigint
+  /** Reads the matching events after an id, also dead letters. */
+  read(topics: CheckedSelector, match: CheckedQuery | undefined, afterId: bigint): Reader
+}
+
+/** A consumer needs the events after this id. */
+interface Hold {
+  readonly consumer: string
+  readonly id: bigint
+}
+
+/** A consumer needs only those of these events that match. */
+interface QueryHold extends Hold {
+  readonly query: HashedQuery
+}
+
+/** The hold that keeps the most events of a topic. It is exact up to `throughId`. */
+export async function firstHold(
+  context: HoldContext,
+  topic: string,
+  throughId: bigint,
+): Promise<Hold | undefined> {
+  const { store } = context
+  const { cursors } = store.keyspaces
+  let first = await firstReplayHold(context, topic)
+  const withQueries: QueryHold[] = []
+  // All cursors over several topics have keys with the same prefix.
+  for (const prefix of [cursors.topicPrefix(topic), cursors.topicPrefix(allTopics)]) {
+    for await (const [key, value] of store.scan(within(prefix))) {
+      const { topic: of, name } = cursors.names(key)
+      if (!selects(topicsOfCursor(of), topic)) continue
+      const record = reading('cursors', key, topic, () => decodeCursor(of, value))
+      if (!record.hold) continue
+      const hold = { consumer: name, id: record.id }
+      const queries = record.queries?.map(({ text }) => new HashedQuery(text))
+      if (queries === undefined) first = earlier(first, hold)
+      else withQueries.push(...queries.map((query) => ({ ...hold, query })))
+    }
+  }
+  if (withQueries.length === 0) return first
+  const endId = first !== undefined && first.id < throughId ? first.id : throughId
+  return earlier(first, await firstWanted(context, topic, withQueries, endId))
+}
+
+function earlier(one: Hold | undefined, other: Hold): Hold {
+  return one !== undefined && one.id <= other.id ? one : other
+}
+
+/** The hold of the first dead letter that went back to its consumer and is not handled. */
+export async function firstReplayHold(
+  { store, states, intervalNs }: HoldContext,
+  topic: string,
+): Promise<Hold | undefined> {
+  const { cursors } = store.keyspaces
+  // Any cursor may have dead letters of this topic, but only after a replay.
+  const bytes = await store.get(cursors.nameKey(topic, replayConsumer))
+  if (bytes === undefined) return undefined
+  const notes = decoded(() => decodeCursor(topic, bytes))
+  if (!(notes instanceof Error) && areReleased(replayConsumer, notes)) return undefined
+  const state = await states.load(topic)
+  const isOfTopic = (replays: { topic: string }): boolean => replays.topic === topic
+  let first: Hold | undefined
+  for await (const [key, value] of store.scan(cursors.range())) {
+    const { topic: of, name } = cursors.names(key)
+    const head = decoded(() => decodeCursor(of, value))
+    if (head instanceof Error || !head.replays?.some(isOfTopic)) continue
+    const cursor = await loadCursor(store, key, value)
+    if (cursor === undefined || cursor instanceof Error) continue
+    const { firstId = 0n, ahead } = cursor.record.replays?.find(isOfTopic) ?? {}
+    const spans = ahead?.spans ?? []
+    const open = spans.findIndex(
+      ({ to, attempts }) => attempts !== undefined && to > state.trimmed.sequence,
+    )
+    if (open < 0) continue
+    const found = findSequence(store, state, intervalNs, Number(spans[open - 1]?.to ?? 0n) + 1)
+    const spanId = await unlessDamaged(found.then(idOf), firstId)
+    const id = (spanId > firstId ? spanId : firstId) - 1n
+    if (first === undefined || id < first.id) first = { consumer: name, id }
+  }
+  return first
+}
+
+/** The hold before the first event that one of the queries wants. One read serves all, and ends at `endId`. */
+async function firstWanted(
+  { states, read }: HoldContext,
+  topic: string,
+  holds: readonly QueryHold[],
+  endId: bigint,
+): Promise<Hold> {
+  const oldest = holds.reduce<Hold>(earlier, holds[0]!)
+  const { lastId } = await states.load(topic)
+  if (oldest.id >= lastId || oldest.id >= endId) return oldest
+  const search = async (): Promise<Hold> => {
+    const match = anyOf(holds.map(({ query }) => query.wider))
+    for await (const event of read({ type: 'topic', topic }, match, oldest.id)) {
+      const labels = hashedLabels(event)
+      const hold =
+        event.id > endId
+          ? oldest
+          : holds.find(({ id, query }) => id < event.id && query.matches(labels))
+      if (hold !== undefined) return { consumer: hold.consumer, id: event.id - 1n }
+    }
+    return { consumer: oldest.consumer, id: lastId }
+  }
+  return unlessDamaged(search(), oldest)
+}
+
+/** Damage must not prevent the trim that removes it. */
+async function unlessDamaged<Place>(exact: Promise<Place>, safe: Place): Promise<Place> {
+  try {
+    return await exact
+  } catch (error) {
+    if (isGoetheError(error, 'GOETHE_CORRUPT')) return safe
+    throw error
+  }
+}

@@ -1,0 +1,102 @@
+/** Finds the events of a topic that exceed its retention. */
+import { trailingId, within } from '../../store/keyspace.js'
+import type { RetentionTime } from '../../../contract/removal/retention-time.js'
+import { findSequence, idOf } from '../../read/time-index.js'
+import { firstOf } from '../../read/topic-catalog.js'
+import { blockAt } from '../../store/stored-entry.js'
+import { damageAround } from '../../store/damaged-range.js'
+import { damagedBytes } from './damaged-bytes.js'
+import type { TopicState } from '../../state/topic-state.js'
+import type { TrimContext } from '../trim-context.js'
+
+interface BeyondRetention {
+  /** Events up to this id exceed a limit; undefined if none does. */
+  throughId: bigint | undefined
+  /**
+   * True if retention keeps events that are too old by the wall clock, because it does not trust
+   * the clock.
+   */
+  isHeld: boolean
+}
+
+export async function beyondRetention(
+  context: TrimContext,
+  state: TopicState,
+  time: RetentionTime,
+): Promise<BeyondRetention> {
+  const { record, trimmed, lastSequence } = state
+  if (record?.retention == null || trimmed.sequence >= lastSequence) {
+    return { throughId: undefined, isHeld: false }
+  }
+  const { ageMs, bytes, count } = record.retention
+  const aged = ageMs === undefined ? undefined : await beyondAge(context, state, ageMs, time)
+  let through = aged?.throughId ?? trimmed.id
+  const raise = (id: bigint): void => {
+    if (id > through) through = id
+  }
+  if (count !== undefined && lastSequence - trimmed.sequence > count) {
+    const first = lastSequence - count + 1
+    raise(idOf(await findSequence(context.store, state, context.intervalNs, first)) - 1n)
+  }
+  if (bytes !== undefined) raise(await beyondBytes(context, state, bytes))
+  return {
+    throughId: through > trimmed.id ? through : undefined,
+    isHeld: aged?.isHeld ?? false,
+  }
+}
+
+async function beyondAge(
+  { store }: TrimContext,
+  state: TopicState,
+  ageMs: number,
+  time: RetentionTime,
+): Promise<BeyondRetention> {
+  const firstId = (await firstOf(store, state))?.id
+  if (firstId === undefined) return { throughId: undefined, isHeld: false }
+  const through = time.idOfAge(ageMs)
+  if (firstId <= through) return { throughId: through, isHeld: false }
+  const byClock = through + BigInt(time.aheadMs) * 1_000_000n
+  return { throughId: undefined, isHeld: firstId <= byClock }
+}
+
+/**
+ * Reads only the blocks that will be trimmed: from the start of the topic until the rest is small
+ * enough.
+ */
+async function beyondBytes(
+  context: TrimContext,
+  state: TopicState,
+  bytes: number,
+): Promise<bigint> {
+  let excess = state.bytes - state.trimmed.bytes - bytes
+  let through = state.trimmed.id
+  if (excess <= 0) return through
+  const range = { ...within(state.eventsPrefix), gte: state.eventKey(through + 1n) }
+  for await (const [key, value] of context.store.scan(range)) {
+    if (trailingId(key) <= through) continue
+    for (const { lastId, payloadBytes } of await partsAt(context, state, key, value)) {
+      excess -= payloadBytes
+      if (excess < 0) return through
+      through = lastId
+    }
+  }
+  return through
+}
+
+/** Divides a block into the parts that retention removes as a whole. */
+async function partsAt(
+  context: TrimContext,
+  state: TopicState,
+  key: Uint8Array,
+  value: Uint8Array,
+): Promise<{ lastId: bigint; payloadBytes: number }[]> {
+  const { topic } = state
+  const block = blockAt(topic, key, value)
+  if (block instanceof Error) {
+    const damage = await damageAround(context.store, { topic, lastId: trailingId(key) })
+    return [{ lastId: damage.lastId, payloadBytes: await damagedBytes(context, state, damage) }]
+  }
+  if (!block.isMerged) return [block]
+  // The events of a merged block go one by one, as they would have before.
+  return block.events().map(({ id, payload }) => ({ lastId: id, payloadBytes: payload.length }))
+}

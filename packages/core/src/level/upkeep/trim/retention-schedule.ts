@@ -1,0 +1,162 @@
+/** Enforces retention periodically: trims the oldest events that exceed a limit. */
+import type { Retention, TrimResult } from '../../../contract/api/topic-api.js'
+import type { Clock } from '../../../contract/clock.js'
+import { queueBytesPerPayload } from '../../../contract/limits.js'
+import { retentionTimeOperation } from '../../store/meta.js'
+import { beyondRetention } from './retention-bounds.js'
+import type { RetentionTime } from '../../../contract/removal/retention-time.js'
+import { reading } from '../../store/stored-entry.js'
+import { decodeTopicRecord } from '../../format/topic-record.js'
+import type { Effect } from '../../history/span-writer.js'
+import { trimTopic } from './trim.js'
+import { BackgroundJob } from '../background-job.js'
+import type { TrimContext } from '../trim-context.js'
+
+interface RetentionListener {
+  trim(topic: string, result: TrimResult): void
+  /**
+   * Called when retention keeps events because it does not trust the clock, which is this far
+   * ahead.
+   */
+  held(clockAheadMs: number): void
+  error(error: unknown): void
+}
+
+interface RetentionContext extends TrimContext {
+  /** True during an import and after an incomplete one. The cursors that hold events come last. */
+  isImporting(): boolean
+  /** True while the log has no other events than those that an import gave it. */
+  isRestored(): boolean
+}
+
+/** Periodically trims the topics of a log to their retention. */
+export class RetentionSchedule {
+  readonly #context: RetentionContext
+  readonly #time: RetentionTime
+  readonly #job: BackgroundJob
+  readonly #intervalMs: number
+  readonly #on: RetentionListener
+  /** Topics with a retention. The set has all of them once the schedule has looked for them. */
+  readonly #topics = new Set<string>()
+  #hasLooked = false
+  /** The job and callers of `enforce` share a run. */
+  #running: Promise<void> | undefined
+  /**
+   * Milliseconds by which the clock is ahead while retention keeps events because of that;
+   * otherwise 0.
+   */
+  #heldMs = 0
+
+  constructor(
+    context: RetentionContext,
+    time: RetentionTime,
+    clock: Clock,
+    intervalMs: number,
+    on: RetentionListener,
+  ) {
+    this.#context = context
+    this.#time = time
+    const { committer } = context
+    this.#job = new BackgroundJob({ clock, committer, onError: on.error }, async () => {
+      // The next import would drop the edits of a standby, and so end the standby's own incremental backups.
+      await this.enforce(context.isRestored() ? undefined : 'edit').catch(on.error)
+      this.start()
+    })
+    this.#intervalMs = intervalMs
+    this.#on = on
+  }
+
+  /**
+   * How many milliseconds the clock is ahead of the retention time, while retention keeps events
+   * because of that; 0 otherwise.
+   */
+  get heldMs(): number {
+    return this.#heldMs
+  }
+
+  /** Starts to trim periodically, after a whole interval. */
+  start(): void {
+    this.#job.cancel()
+    this.#job.beginIn(this.#intervalMs)
+  }
+
+  /** Records that a topic got a retention or lost it. */
+  note(topic: string, retention: Retention | null): void {
+    if (retention === null) this.#topics.delete(topic)
+    else this.#topics.add(topic)
+  }
+
+  /**
+   * Runs an import after the current run. The next run waits a whole interval, because another import may follow,
+   * with a longer retention or a hold.
+   */
+  async around<Result>(runImport: () => Promise<Result>): Promise<Result> {
+    if (this.#running !== undefined) await this.#running.catch(() => undefined)
+    try {
+      return await runImport()
+    } finally {
+      this.#topics.clear()
+      this.#hasLooked = false
+      if (this.#job.isPlanned) this.start()
+    }
+  }
+
+  /** Trims every topic to its retention now. */
+  enforce(effect?: Effect): Promise<void> {
+    this.#running ??= this.#enforce(effect).finally(() => {
+      this.#running = undefined
+    })
+    return this.#running
+  }
+
+  /** Stops the schedule; resolves when the current run has ended. */
+  async close(): Promise<void> {
+    await Promise.allSettled([this.#job.close(), this.#running])
+  }
+
+  async #enforce(effect: Effect | undefined): Promise<void> {
+    if (this.#context.isImporting()) return
+    if (!this.#hasLooked) await this.#find()
+    this.#time.arrived(this.#context.lastId())
+    let isHeld = false
+    for (const topic of this.#topics) {
+      if (this.#job.isClosed || this.#context.isImporting()) return
+      // During a trim, the state may still count blocks that are gone. Later ones would go in their place.
+      const beyond = await this.#context.rewrites.run(async () =>
+        beyondRetention(this.#context, await this.#context.states.load(topic), this.#time),
+      )
+      isHeld ||= beyond.isHeld
+      if (beyond.throughId === undefined) continue
+      const result = await trimTopic(this.#context, topic, beyond.throughId, effect)
+      if (result.count > 0) this.#on.trim(topic, result)
+    }
+    const wasHeld = this.#heldMs > 0
+    this.#heldMs = isHeld ? this.#time.aheadMs : 0
+    if (isHeld && !wasHeld) this.#on.held(this.#heldMs)
+    if (this.#topics.size > 0) await this.#storeTime()
+  }
+
+  /**
+   * Stores the retention time, so that after a restart the log still knows when events arrived, and
+   * still does not trust a wrong clock.
+   */
+  async #storeTime(): Promise<void> {
+    const time = this.#time.takeChange()
+    if (time === undefined) return
+    await this.#context.committer.commit({
+      parts: [],
+      bytes: queueBytesPerPayload,
+      operations: () => [retentionTimeOperation(this.#context.store, time)],
+    })
+  }
+
+  async #find(): Promise<void> {
+    const { topics } = this.#context.store.keyspaces
+    for await (const [key, value] of this.#context.store.scan(topics.range())) {
+      const topic = topics.text(key)
+      const { retention } = reading('topics', key, topic, () => decodeTopicRecord(value))
+      if (retention !== null) this.#topics.add(topic)
+    }
+    this.#hasLooked = true
+  }
+}

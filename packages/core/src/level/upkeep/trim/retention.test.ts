@@ -1,0 +1,139 @@
+import { MemoryLevel } from 'memory-level'
+import { expect, it } from 'vitest'
+import { EventLog, type EventLogOptions, type LogEventMap } from '../../../index.js'
+import { type ManualClock, manualClock } from '../../../testing.js'
+
+const one = new Uint8Array([1])
+const minute = 60_000
+const day = 24 * 60 * minute
+const year = 365 * day
+
+function jump(clock: ManualClock, ms: number): void {
+  clock.set(clock.now() + BigInt(ms) * 1_000_000n)
+}
+
+function open(
+  clock: ManualClock,
+  database = new MemoryLevel<string, string>(),
+  options: EventLogOptions = {},
+): Promise<EventLog> {
+  return EventLog.open(database, { clock, ...options })
+}
+
+/** Resolves with the next event of this name. */
+function next<Name extends keyof LogEventMap>(
+  log: EventLog,
+  name: Name,
+): Promise<Parameters<LogEventMap[Name]>[0]> {
+  return new Promise((resolve) => {
+    log.once(name, resolve as never)
+  })
+}
+
+it('keeps young events when the clock jumps ahead, tells of it, and goes on after a day', async () => {
+  const clock = manualClock()
+  await using log = await open(clock)
+  await log.append('a', [one, one])
+  await log.setRetention('a', { ageMs: 2 * day })
+  jump(clock, year)
+  const held = next(log, 'retentionHeld')
+  clock.advance(minute)
+  expect(await held).toEqual({ clockAheadMs: year })
+  expect(log.status().retentionHeldMs).toBe(year)
+  expect((await log.describe('a')).count).toBe(2)
+  const begin = clock.elapsedMs()
+  let trimmed: unknown
+  log.once('trim', (result) => (trimmed = result))
+  while (trimmed === undefined) {
+    clock.advance(minute)
+    await new Promise((resolve) => setImmediate(resolve))
+  }
+  expect(trimmed).toMatchObject({ topic: 'a', count: 2 })
+  expect(clock.elapsedMs() - begin).toBeGreaterThanOrEqual(day - minute)
+})
+
+it('removes old events at once when a program enforces retention itself', async () => {
+  const clock = manualClock()
+  await using log = await open(clock)
+  await log.append('a', one)
+  await log.setRetention('a', { ageMs: 2 * day })
+  jump(clock, year)
+  await log.enforceRetention()
+  expect((await log.describe('a')).count).toBe(0)
+})
+
+it('keeps young events when it is opened with a clock that is ahead', async () => {
+  const clock = manualClock()
+  const database = new MemoryLevel<string, string>()
+  const before = await open(clock, database)
+  await before.append('a', one)
+  await before.setRetention('a', { ageMs: day })
+  await before.close()
+  jump(clock, year)
+  await using log = await open(clock, database)
+  const held = next(log, 'retentionHeld')
+  clock.advance(minute)
+  await held
+  expect((await log.describe('a')).count).toBe(1)
+})
+
+it('removes events at their age although one append was made with a clock a year ahead', async () => {
+  const clock = manualClock()
+  jump(clock, year)
+  const database = new MemoryLevel<string, string>()
+  const before = await open(clock, database)
+  await before.append('a', one)
+  jump(clock, -year)
+  await before.append('a', one)
+  await before.setRetention('a', { ageMs: day })
+  clock.advance(minute)
+  await before.append('a', one)
+  await before.enforceRetention()
+  await before.close()
+  clock.advance(day - minute)
+  await using log = await open(clock, database)
+  await log.enforceRetention()
+  expect((await log.describe('a')).first?.sequence).toBe(3)
+  clock.advance(minute)
+  await log.enforceRetention()
+  expect((await log.describe('a')).count).toBe(0)
+})
+
+it('measures age by the time that it is given', async () => {
+  const clock = manualClock()
+  const right = clock.now()
+  jump(clock, year)
+  await using log = await open(clock, undefined, { retentionNow: () => right })
+  await log.append('a', one)
+  await log.setRetention('a', { ageMs: 1 })
+  await log.enforceRetention()
+  expect((await log.describe('a')).count).toBe(1)
+})
+
+it('writes nothing while no event is beyond its bounds', async () => {
+  const clock = manualClock()
+  const database = new MemoryLevel<string, string>()
+  await using log = await open(clock, database)
+  await log.append('a', one)
+  await log.setRetention('a', { ageMs: day, count: 10, bytes: 10 })
+  let writes = 0
+  database.on('write', () => writes++)
+  clock.advance(minute)
+  await log.enforceRetention()
+  expect(writes).toBe(0)
+})
+
+it('keeps an event that came after a small step back of a clock that is confirmed later', async () => {
+  const clock = manualClock()
+  const database = new MemoryLevel<string, string>()
+  const first = await open(clock, database)
+  await first.append('a', one)
+  await first.setRetention('a', { ageMs: day })
+  await first.close()
+  clock.advance(2 * day)
+  await using log = await open(clock, database)
+  jump(clock, -1000)
+  await log.append('a', one)
+  await log.enforceRetention()
+  expect(await log.describe('a')).toMatchObject({ count: 1, first: { sequence: 2 } })
+})
