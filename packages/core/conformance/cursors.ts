@@ -1,5 +1,5 @@
 import type { Cursor } from '../src/level/cursor/cursor.js'
-import type { BatchOperation } from '../src/contract/cursor/cursor-options.js'
+import type { BatchOperation } from '../src/level/cursor/batch-operations.js'
 import { assertEqual, assertRejects } from './assert.js'
 import type { Suite, TestDatabase } from './suite.js'
 import {
