@@ -1,6 +1,6 @@
 import type { PGlite } from '@electric-sql/pglite'
 import type { PostgresConnection, PostgresPool } from '../src/index.js'
-import { nextTurn } from '../src/next-turn.js'
+import { nextTurn } from '@goethe/core/engine'
 
 /** PGlite is PostgreSQL inside this process. It has one session, so this is a pool of one connection. */
 export function pglitePool(database: PGlite): PostgresPool {
