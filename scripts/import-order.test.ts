@@ -1,11 +1,42 @@
+import { readFileSync, readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { type Import, circlesOf, sourceImports } from './import-order.mjs'
 
+const imports = sourceImports()
+
+/** The imports of the files whose paths match. */
+function importsOf(pattern: RegExp): Import[] {
+  const found = imports.filter(([from]) => pattern.test(from))
+  if (found.length === 0) throw new Error(`No file that matches ${pattern} has an import`)
+  return found
+}
+
 test('imports between packages, folders and files point one way', () => {
-  const imports = sourceImports()
   expect(imports).toContainEqual(['server/src/goethe', 'server/src/server-context'])
   expect(imports).toContainEqual(['server/src/goethe', 'core'])
   expect(circlesOf(imports)).toEqual([])
+})
+
+test("core's contract, and its entry point for engines, import only the contract", () => {
+  const ofContract = importsOf(/^core\/src\/(contract\/|engine$)/)
+  expect(ofContract.filter(([, to]) => !to.startsWith('core/src/contract/'))).toEqual([])
+})
+
+test('the engine in PostgreSQL imports no other package or entry point than core/engine', () => {
+  const outside = importsOf(/^postgres\/src\//).filter(([, to]) => !to.startsWith('postgres/'))
+  expect(outside.filter(([, to]) => to !== 'core/engine')).toEqual([])
+})
+
+test("the root of core's sources has only the contract, the engine and the entry points", () => {
+  const names = readdirSync(new URL('../packages/core/src', import.meta.url))
+  const core = JSON.parse(
+    readFileSync(new URL('../packages/core/package.json', import.meta.url), 'utf8'),
+  )
+  const entries = Object.keys(core.exports).map(
+    (path) => `${path === '.' ? 'index' : path.slice(2)}.ts`,
+  )
+  const allowed = ['README.md', 'contract', 'level', ...entries]
+  expect(names.filter((name) => !allowed.includes(name.replace('.test.', '.')))).toEqual([])
 })
 
 test.each<[string, Import, Import]>([
@@ -19,9 +50,9 @@ test.each<[string, Import, Import]>([
 })
 
 test('a folder may import some files beside it, and be imported by others', () => {
-  const imports: Import[] = [
+  const mixed: Import[] = [
     ['a/src/store', 'a/src/store/1'],
     ['a/src/store/1', 'a/src/errors'],
   ]
-  expect(circlesOf(imports)).toEqual([])
+  expect(circlesOf(mixed)).toEqual([])
 })

@@ -13,6 +13,16 @@ test.each(readdirSync(packages))('src/README.md names every folder of %s', (name
   expect(folders.filter((folder) => !section.includes(folder))).toEqual([])
 })
 
+test.each(['contract', 'level'])("core's README has a row for every folder of %s/", (floor) => {
+  const folders = readdirSync(new URL(`core/src/${floor}`, packages), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map((entry) => `| \`${entry.name}/\` |`)
+  const table = pageOf('core')
+    .split('\n\n')
+    .find((text) => text.startsWith(`| \`${floor}/\` |`))
+  expect(folders.filter((row) => !table?.includes(row))).toEqual([])
+})
+
 test('these pages and ARCHITECTURE.md name no file that does not exist', () => {
   const all = [page, ...readdirSync(packages).map(pageOf)].join('\n')
   const named = [...all.matchAll(/`((?:[a-z]+\/)*[a-z0-9-]+\.ts)`/g)].map(([, path]) => path ?? '')
