@@ -6,7 +6,7 @@ import { root } from '../scripts/run.mjs'
 
 /**
  * Bundles the `main.ts` of a folder of tests with the sources of the packages. Resolves with the path of the program.
- * In the bundle, core's `tuning.ts` and `limits.ts` each have a function `setLimits`.
+ * In the bundle, `tuning.ts` and `limits.ts` of core and postgres each have a function `setLimits`.
  *
  * @param {string} folder
  * @param {import('esbuild').Plugin[]} [plugins]
@@ -21,6 +21,7 @@ export async function bundleSources(folder, plugins = [], checkout) {
     format: 'esm',
     platform: 'node',
     target: 'node20.19',
+    loader: { '.sql': 'text' },
     external: ['classic-level', 'fs-native-extensions'],
     tsconfig: join(checkout ?? root, 'tsconfig.base.json'),
     alias: {
@@ -38,12 +39,18 @@ export async function bundleSources(folder, plugins = [], checkout) {
 const changeableLimits = {
   name: 'changeable-limits',
   setup({ onLoad }) {
-    onLoad({ filter: /core[/\\]src[/\\](\w+[/\\])?(tuning|limits)\.ts$/ }, async ({ path }) => {
-      const source = await readFile(path, 'utf8')
-      const names = source.match(/(?<=^export const )\w+/gm)?.join()
-      const setter = `export function setLimits(limits) { ({ ${names} } = limits) }`
-      return { contents: source.replaceAll('export const ', 'export let ') + setter, loader: 'ts' }
-    })
+    onLoad(
+      { filter: /(core|postgres)[/\\]src[/\\](\w+[/\\])?(tuning|limits)\.ts$/ },
+      async ({ path }) => {
+        const source = await readFile(path, 'utf8')
+        const names = source.match(/(?<=^export const )\w+/gm)?.join()
+        const setter = `export function setLimits(limits) { ({ ${names} } = limits) }`
+        return {
+          contents: source.replaceAll('export const ', 'export let ') + setter,
+          loader: 'ts',
+        }
+      },
+    )
   },
 }
 

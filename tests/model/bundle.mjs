@@ -24,6 +24,11 @@ function packagesOf(checkout) {
       onResolve({ filter: /^(\.\.\/)+packages\// }, ({ path, resolveDir }) => {
         // The simulated disk is a part of the model, and that of an earlier version can do less.
         if (path.endsWith('/forgetful-disk.js')) return undefined
+        if (
+          path.includes('/packages/postgres/') &&
+          !existsSync(join(checkout, 'packages/postgres'))
+        )
+          return { path, namespace: 'lacking' }
         const other = join(checkout, relative(root, join(resolveDir, path))).replace(/js$/, 'ts')
         // Earlier versions of core lack these two folders, and some have their tuning among the limits.
         const flat = other.replace(/(?<=core[/\\]src[/\\])(contract|level)[/\\]/, '')

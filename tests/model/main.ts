@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { checked } from './check.js'
 import { makeFolder } from './disk/folder.js'
+import { startServer } from './postgres/server.js'
 import { contracts, guarantees, ofBuckets } from './promises.js'
 import { type SeedOptions, runSeed } from './seed.js'
 import { type WayName, wayNames, wayOf } from './ways/index.js'
@@ -19,7 +20,7 @@ const help = `npm run model -- [options]
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
   --without A,B    leaves out these operations of operations/index.ts, or branches, command, damage,
-                   before, exists, idle, keepTags, keys, lists, reload, replace, reports
+                   before, exists, idle, keepTags, keys, lists, reload, replace, reports, within
   --damage-open-leveldb
                    also damages the files of LevelDB while the log is open, which the store can miss
   --checkout DIR   tests the packages of another installed clone`
@@ -84,6 +85,8 @@ async function runSeeds(): Promise<void> {
   if (values.way !== undefined && !wayNames.includes(values.way))
     refuse(`There is no way '${values.way}'`)
   const folder = makeFolder()
+  await using server = values.way === 'postgres' ? await startServer(jobs) : undefined
+  const database = server?.address
   const reports: (Report & { way: WayName })[] = []
   let next = 0
   const job = async (): Promise<void> => {
@@ -103,7 +106,7 @@ async function runSeeds(): Promise<void> {
       })
       const without = values.without?.split(',') ?? []
       const { trace, 'damage-open-leveldb': damagesOpenLevelDb } = values
-      const report = await ask(child, { seed, way, without, trace, damagesOpenLevelDb })
+      const report = await ask(child, { seed, way, without, trace, damagesOpenLevelDb, database })
       reports.push({ ...report, way })
       if (report.failure === undefined) continue
       console.log(`Seed ${seed} fails on ${way}: ${report.failure}\n  ${commandFor(seed, way)}`)

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process'
 import { beforeAll, expect, it } from 'vitest'
+import { hasPostgres } from '../../packages/postgres/tests-support/postgres-server.js'
 import { bundleModel } from './bundle.mjs'
 
 let program: string
@@ -49,6 +50,14 @@ it('a log with a bucket keeps the promises of buckets', { timeout: 900_000 }, as
   }
   expect(unchecked).toEqual([])
 })
+
+it.skipIf(!hasPostgres)(
+  'a log in PostgreSQL keeps its promises',
+  { timeout: 900_000 },
+  async () => {
+    await assertPasses(12, 'postgres')
+  },
+)
 
 // Few seeds, because these ways are slow and do not repeat exactly.
 it.each([

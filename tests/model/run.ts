@@ -35,7 +35,8 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
   for (let rounds = random.chance(0.05) ? 12 : 4; rounds > 0; rounds--) {
     const work = () => schedules.during(() => callAtRandom(world, mix))
     await inRound(world, random.pick([1, 2, 4, 6]), work)
-    if (random.chance(0.03)) await inRound(world, 1, () => backups.replaceLog())
+    if (random.chance(0.03) && !without.includes('backUp'))
+      await inRound(world, 1, () => backups.replaceLog())
   }
   await inRound(world, 1, () => schedules.during(() => schedules.finish()))
   await inRound(world, 1, async () => {
@@ -44,7 +45,7 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
     await backups.finish()
     await consumers.finish()
     for (const topic of world.choose.topicNames) await describe(world, topic)
-    await verify(way.forTransfers ?? way.log)
+    if (!without.includes('verify')) await verify(way.forTransfers ?? way.log)
     if (!without.includes('waitForErasure')) await operations.waitForErasure.run()
   })
   if (way.damageable !== undefined && !without.includes('damage')) {
@@ -69,6 +70,7 @@ async function inRound(world: World, callers: number, work: () => Promise<unknow
   await world.attempt('round', work)
   await Promise.all(round.stops.map((stop) => stop()))
   await round.beforeReopening?.()
+  await way.settle?.()
   if (round.isInterrupted) await way.reopen()
   await readHistory(world)
   await world.points.judge(world.log)
@@ -84,7 +86,8 @@ async function callAtRandom(world: World, mix: readonly NamedOperation[]): Promi
     undefined,
   ])
   // If a receipt is lost and its events are removed, nobody can tell that they were stored.
-  const losesAnswers = fault !== undefined && way.log !== way.embedded
+  const isHarmless = fault === undefined || (fault === 'disconnect' && way.repeatsCalls)
+  const losesAnswers = !isHarmless && way.log !== way.embedded
   const barred = losesAnswers && random.pick(['adds', 'removes', 'removes'])
   const allowed = mix.filter(({ effect }) => effect !== barred)
   const faultAt = random.int(0, callsPerRound / 2)

@@ -9,6 +9,7 @@ import { BrokenPromise, show } from './check.js'
 import { recentBytesMax, run } from './run.js'
 import { shrinkLimits } from './sizes.js'
 import { type WayName, ways } from './ways/index.js'
+import type { Way } from './ways/way.js'
 import { World } from './world.js'
 
 export interface SeedOptions {
@@ -18,6 +19,8 @@ export interface SeedOptions {
   /** Names of operations to leave out. Also 'exists' and 'keepTags', which an earlier release refuses. */
   readonly without: readonly string[]
   readonly damagesOpenLevelDb: boolean
+  /** The address of PostgreSQL, for the way that needs it. */
+  readonly database: string | undefined
 }
 
 /** A seed hangs if it takes more turns. With files or sockets, that is at least a minute of waiting. */
@@ -47,10 +50,11 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
     }
     return { ...sizes, ...hold, clock, retentionIntervalMs: 1e12 }
   }
-  trace('limits', shrinkLimits(options.seed))
-  const way = ways[options.way]({ random, logOptions })
+  trace('limits', shrinkLimits(options.seed, options.way === 'postgres' ? 'postgres' : 'core'))
+  const way: Way = ways[options.way]({ random, database: options.database, trace, logOptions })
+  const without = [...options.without, ...(way.lacks ?? [])]
   const over = new AbortController()
-  const world: World = new World(random, clock, way, options.without, trace, over.signal)
+  const world: World = new World(random, clock, way, without, trace, over.signal)
   const running = run(world, { ofOpenLevelDb: options.damagesOpenLevelDb }).then(() => way.close())
   try {
     await Promise.race([running, keepTime(world, () => lastTraced), uncaught(over.signal)])

@@ -1,15 +1,13 @@
 /** Tiny limits, so that a short log takes the paths of a long one. */
 import { crc32 } from 'node:zlib'
 import * as limits from '../../packages/core/src/level/tuning.js'
+import * as postgresLimits from '../../packages/postgres/src/limits.js'
 import { Random } from '../../packages/core/tests-support/random.js'
 
-type Limits = Record<keyof typeof limits, number>
-
-// bundle-sources.mjs adds the function.
-const { setLimits, ...usual } = limits as unknown as Limits & { setLimits(all: Limits): void }
-
 /** Ranges of limits. Those of one group make sense only together. */
-const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
+type Groups<Module> = Partial<Record<keyof Module, [number, number]>>[]
+
+const groups: Groups<typeof limits> = [
   { blockBytesMax: [100, 1000], labelledBlockBytesMax: [150, 1000] },
   { commitBytesMax: [200, 4000] },
   { commitAheadBytesMin: [1, 200] },
@@ -48,15 +46,39 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
   { scannedTopicBytes: [1, 500] },
 ]
 
+const postgresGroups: Groups<typeof postgresLimits> = [
+  { callPartsMax: [1, 4] },
+  { callBytesMax: [1, 1000] },
+  { pageEventsMax: [2, 12] },
+  { pageBytesMax: [100, 2000] },
+  { readsPerStatementMax: [1, 3], readStatementsMax: [1, 2] },
+  { dueEventsMax: [1, 3] },
+  { consumerStepsMax: [2, 12] },
+  { aheadStreakMin: [1, 2], aheadKeptMs: [5, 100] },
+]
+
+/** These waits are in real time, so no seed can skip them. */
+const postgresWaits = { dueFirstLookMs: 100, dueLookMsMax: 200, cursorCheckMs: 200 }
+
+const [usual, usualOfPostgres] = [{ ...limits }, { ...postgresLimits, ...postgresWaits }]
+
 /** Sets the limits of all logs in this process, and returns those that are tiny. */
-export function shrinkLimits(seed: number): Partial<Limits> {
-  const entries = groups.flatMap((group) => {
+export function shrinkLimits(seed: number, engine: 'core' | 'postgres' = 'core'): object {
+  return engine === 'core'
+    ? shrink(seed, usual, groups)
+    : shrink(seed, usualOfPostgres, postgresGroups)
+}
+
+function shrink(seed: number, module: object, ranges: Groups<Record<string, number>>): object {
+  const entries = ranges.flatMap((group) => {
     // Each group has its own numbers, so that a new one changes nothing else in a seed.
     const random = new Random(crc32(`${seed} ${Object.keys(group)[0]}`))
-    const ranges = random.chance(0.7) ? Object.entries(group) : []
-    return ranges.map(([name, range]) => [name, random.int(...range)] as const)
+    const own = random.chance(0.7) ? Object.entries(group) : []
+    return own.map(([name, range]) => [name, random.int(...range!)] as const)
   })
   const tiny = Object.fromEntries(entries)
-  setLimits({ ...usual, ...tiny })
+  // bundle-sources.mjs adds the function.
+  const { setLimits } = module as { setLimits(all: object): void }
+  setLimits({ ...module, ...tiny })
   return tiny
 }

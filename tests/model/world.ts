@@ -12,7 +12,7 @@ import { Points } from './branches/points.js'
 import { Choices } from './choices.js'
 import { History } from './history/history.js'
 import type { Span } from './history/span.js'
-import type { Way } from './ways/way.js'
+import type { Upkeep, Way } from './ways/way.js'
 
 /** The errors of calls that meet a crash, a closing log or a change of the leader. */
 const interruptions: readonly GoetheErrorCode[] = [
@@ -87,6 +87,11 @@ export class World {
     return this.way.log
   }
 
+  /** Undefined if callers cannot start the log's upkeep. */
+  get upkeep(): Upkeep | undefined {
+    return this.way.forUpkeep ?? this.way.embedded
+  }
+
   /** No time that the clock has shown is later. */
   get latestTime(): bigint {
     return this.clock.now() + this.#setBack
@@ -143,6 +148,7 @@ export class World {
     if (this.round.isDamaged) return this.#notesDamage(error)
     if (this.round.hasOtherDirectory && ofOtherDirectory.includes(error.code)) return true
     if (this.way.disconnectCodes?.includes(error.code)) return true
+    if (this.way.repeatsCalls && !this.round.isInterrupted) return false
     return (this.round.isInterrupted ? interruptions : lostAnswers).includes(error.code)
   }
 

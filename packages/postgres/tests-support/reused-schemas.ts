@@ -3,11 +3,17 @@ import { type PostgresPool, schemaSql } from '../src/index.js'
 /** Gives tests empty logs. To empty a schema takes a fraction of the time to create one and to compile its functions. */
 export class ReusedSchemas {
   readonly #free: string[] = []
+  readonly #prefix: string
   #count = 0
+
+  /** Processes that share a database each need their own prefix. */
+  constructor(prefix = 'Log') {
+    this.#prefix = prefix
+  }
 
   /** The name needs quotation marks in SQL. */
   take(): string {
-    return this.#free.pop() ?? `Log-${++this.#count}`
+    return this.#free.pop() ?? `${this.#prefix}-${++this.#count}`
   }
 
   /** Leaves only the rows that a new log has. */

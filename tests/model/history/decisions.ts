@@ -1,6 +1,6 @@
 /** Judges why the log has stored, refused or repeated an append. */
 import type { AppendConditions, Expectation, IdempotencyOptions, Receipt } from '@goethe/core'
-import { check, checkEqual } from '../check.js'
+import { check } from '../check.js'
 import { promiseFor } from './answers.js'
 import type { Append, History } from './history.js'
 import { type Span, isBefore } from './span.js'
@@ -32,28 +32,23 @@ export function judgeStored(history: History, { entries, firstEvents, span }: Ap
 }
 
 /** Checks that no later call to the same topic has overtaken an append. */
-export function judgeTurn({ firstEvents, span }: Append): void {
-  for (const first of firstEvents) {
-    const { previous } = first
-    check(
-      'One order',
-      !previous || previous.stored.begun <= span.begun,
-      previous,
-      'overtakes',
-      first,
-    )
+export function judgeTurn(history: History, call: Append): void {
+  for (const first of call.firstEvents) {
+    const overtaking = history
+      .of(first.topic)
+      .find((event) => event.id < first.id && hasTurnBefore(call, callOf(history, event)))
+    check('One order', overtaking === undefined, overtaking, 'overtakes', first)
   }
 }
 
 /** Checks that an append which stored nothing had a reason. `answer` is a code, or repeated receipts. */
 export function judgeNotStored(
   history: History,
-  { entries, span }: Append,
+  call: Append,
   answer: string | readonly Receipt[],
 ): void {
-  const hasReason = entries.map((entry: Entry, at) => {
-    // Appends to a topic get their turns in the order of the calls.
-    let last = history.of(entry.topic).findLast(({ stored }) => stored.begun < span.begun)
+  const { entries, span } = call
+  const isExplained = (entry: Entry, at: number, last: StoredEvent | undefined): boolean => {
     const since = { begun: last?.stored.begun ?? 0, ended: span.ended }
     if (last && history.mayBeDeleted(entry.topic, since)) {
       const isGone = history.deletions.some(({ topic, isDone, span: own }) => {
@@ -70,14 +65,40 @@ export function judgeNotStored(
     const same = produced.find(({ sequence }) => sequence === entry.producer!.sequence)
     if (typeof answer !== 'string') {
       const { firstId, count } = answer[at]!
-      checkEqual('Retries are safe', entry, [firstId, count], [same?.first.id, same?.count])
-      return true
+      return firstId === same?.first.id && count === same.count
     }
     // The log refuses an `appendAll` that repeats only some of its entries.
     if (same !== undefined) return entries.length > 1
     return produced.length > 0 && produced[0]!.sequence + 1 !== entry.producer!.sequence
-  })
-  check('A refusal has a reason', hasReason.includes(true), answer, span, entries)
+  }
+  const hasReason = entries.map((entry, at) =>
+    endsAt(history, entry.topic, call).some((last) => isExplained(entry, at, last)),
+  )
+  if (typeof answer === 'string')
+    check('A refusal has a reason', hasReason.includes(true), answer, span, entries)
+  else check('Retries are safe', !hasReason.includes(false), entries, 'got', answer)
+}
+
+/** The events with which a topic may have ended when a call got its turn. With one queue, there is only one. */
+function endsAt(history: History, topic: string, call: Append): (StoredEvent | undefined)[] {
+  const events = history.of(topic)
+  const first = events.findLastIndex((event) => hasTurnBefore(callOf(history, event), call))
+  const ends = [events[first]]
+  for (const event of events.slice(first + 1)) {
+    if (hasTurnBefore(call, callOf(history, event))) break
+    ends.push(event)
+  }
+  return ends
+}
+
+function hasTurnBefore(one: Append, other: Append): boolean {
+  return one.queue === other.queue
+    ? one.span.begun < other.span.begun
+    : isBefore(one.span, other.span)
+}
+
+function callOf(history: History, { stored }: StoredEvent): Append {
+  return history.appends.find(({ span }) => span === stored)!
 }
 
 function isMet(expect: Expectation | undefined, last: StoredEvent | undefined): boolean {
@@ -107,7 +128,7 @@ function eventsAfter(history: History, { unless }: Entry): StoredEvent[] {
 function producedUpTo(history: History, { producer }: Entry, last: StoredEvent | undefined) {
   const produced: { first: StoredEvent; sequence: number; count: number }[] = []
   for (let first = last; first && producer; first = first.previous) {
-    const { entries, firstEvents } = history.appends.find(({ span }) => span === first.stored)!
+    const { entries, firstEvents } = callOf(history, first)
     const entry: Entry | undefined = entries[firstEvents.indexOf(first)]
     if (entry?.producer?.id !== producer.id) continue
     produced.push({ first, sequence: entry.producer.sequence, count: entry.payloads.length })

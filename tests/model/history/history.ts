@@ -21,6 +21,8 @@ export interface Append {
     readonly topic: string
     readonly payloads: readonly Content[]
   })[]
+  /** Calls with the same object here get their turns in the order in which they began. */
+  readonly queue: object
   outcome: readonly Receipt[] | 'refused' | 'unknown'
   /** After the round: the first event of each entry, or none if nothing was stored. */
   firstEvents: StoredEvent[]

@@ -1,4 +1,14 @@
-import { type GoetheError, type GoetheErrorCode, type Receipt, isGoetheError } from '@goethe/core'
+import {
+  type AppendAllOptions,
+  type AppendEntry,
+  type AppendOptions,
+  type NewEvent,
+  type Payload,
+  type GoetheError,
+  type GoetheErrorCode,
+  type Receipt,
+  isGoetheError,
+} from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import { type Entry, judgeNotStored, judgeStored, judgeTurn } from '../history/decisions.js'
 import type { Append } from '../history/history.js'
@@ -6,10 +16,12 @@ import { isAnsweredByKey, judgeKeyStored } from '../history/keys.js'
 import { secretLength } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
 import { read } from './reads.js'
+import { inTransaction, usesTransaction } from './transactions.js'
 
 /** The name of a projection that only reports. */
 export const lazyReporter = 'lazy'
 
+const refusals = ['GOETHE_ABORTED', 'GOETHE_CONFLICT', 'GOETHE_PRODUCER_SEQUENCE'] as const
 const unknownOutcomes = ['GOETHE_DEADLINE', 'GOETHE_OUTCOME_UNKNOWN', 'GOETHE_WRITE_FAILED']
 
 /** Several appends at once, so that they share commits. */
@@ -30,7 +42,7 @@ export async function appendSome(world: World): Promise<void> {
       entries[0]!.idempotencyKey = random.pick(['k', 'k', 'l'])
       entries[0]!.fingerprint = random.pick(['f', 'f', 'f', 'g'])
     }
-    return append(world, entries)
+    return append(world, entries, { mayUseTransaction: true })
   })
   const isLazy = !world.without.includes('reports') && random.chance(0.2)
   await Promise.all([...calls, isLazy && writeLazily(world)])
@@ -52,7 +64,8 @@ export async function decide(world: World): Promise<void> {
   const after = (await read(world, { topics, match })).at(-1)?.id
   const calls = Array.from({ length: random.int(1, 4) }, () => {
     const unless = { in: topics, match, after }
-    return append(world, [{ topic: choose.topic(), payloads: [choose.content()], unless }])
+    const entry = { topic: choose.topic(), payloads: [choose.content()], unless }
+    return append(world, [entry], { mayUseTransaction: true })
   })
   await Promise.all(calls)
 }
@@ -107,15 +120,23 @@ export function entryFor(world: World, topic: string, hasProducer: boolean): Ent
   return entry
 }
 
-/** Resolves to the receipts, or to the code of an error that may happen. `onError` gets that error. */
+interface HowToAppend {
+  /** Allows a transaction of the application, which may also roll back. */
+  readonly mayUseTransaction?: boolean
+  /** Gets an error that may happen. */
+  onError?(error: unknown): void
+}
+
+/** Resolves to the receipts, or to the code of an error that may happen. */
 export async function append(
   world: World,
   entries: readonly Entry[],
-  onError?: (error: unknown) => void,
+  { mayUseTransaction = false, onError }: HowToAppend = {},
 ): Promise<Receipt[] | GoetheErrorCode> {
   const { history, round } = world
   const span = world.begin('append', ...entries)
-  const call: Append = { span, entries, outcome: 'unknown', firstEvents: [] }
+  const log = mayUseTransaction && usesTransaction(world) ? undefined : world.log
+  const call: Append = { span, entries, queue: log ?? {}, outcome: 'unknown', firstEvents: [] }
   history.appends.push(call)
   round.judges.push(() => {
     judgeStored(history, call)
@@ -125,15 +146,17 @@ export async function append(
       (one) =>
         (one.expect ?? one.unless ?? one.producer ?? one.idempotencyKey ?? one.time) !== undefined,
     )
-    if (!isConditional || !round.hasFault) judgeTurn(call)
+    if (!isConditional || !round.hasFault) judgeTurn(history, call)
   })
   try {
-    const sent = orCode(send(world, entries), 'GOETHE_CONFLICT', 'GOETHE_PRODUCER_SEQUENCE')
-    const answer = await world.end(span, sent)
+    const sent = log ? send(log, entries) : sendInTransaction(world, entries)
+    const judged = sent.then((receipts) => judgeReceipts(world, entries, receipts))
+    const answer = await world.end(span, orCode(judged, ...refusals))
     call.outcome = typeof answer === 'string' ? 'refused' : answer
     round.judges.push(() => {
       // The reason may be an append that was not stored after all.
       if (call.firstEvents.length > 0 || round.hasFault) return
+      if (log === undefined && mayRollBack(entries, answer)) return
       if (!isAnsweredByKey(history, call, answer)) judgeNotStored(history, call, answer)
     })
     return answer
@@ -148,18 +171,51 @@ export async function append(
   }
 }
 
-async function send(
-  { log, trace, way, round }: World,
-  entries: readonly Entry[],
-): Promise<Receipt[]> {
+/** A log, or a transaction. */
+interface Appender<One, All> {
+  append(
+    topic: string,
+    payloads: Payload | NewEvent | (Payload | NewEvent)[],
+    options: AppendOptions,
+  ): Promise<One>
+  appendAll(entries: AppendEntry[], options?: AppendAllOptions): Promise<All>
+}
+
+function send<One, All>(to: Appender<One, All>, entries: readonly Entry[]): Promise<One | All> {
   const { topic, payloads, ...conditions } = entries[0]!
   const events = payloads.map((one) => (Object.keys(one).length > 1 ? one : one.payload))
   const { idempotencyKey, fingerprint, ...first } = entries[0]!
   const key = idempotencyKey === undefined ? undefined : { idempotencyKey, fingerprint }
-  const receipts =
-    entries.length > 1
-      ? await log.appendAll([first, ...entries.slice(1)], key)
-      : [await log.append(topic, events.length > 1 ? events : events[0]!, conditions)]
+  return entries.length > 1
+    ? to.appendAll([first, ...entries.slice(1)], key)
+    : to.append(topic, events.length > 1 ? events : events[0]!, conditions)
+}
+
+/** A transaction makes one call of the entries, or one of each if no entry can then refuse a later one. */
+async function sendInTransaction(world: World, entries: readonly Entry[]): Promise<Receipt[]> {
+  const areApart = entries.slice(1).every(({ expect, unless }) => (expect ?? unless) === undefined)
+  const calls = areApart && world.random.chance(0.7) ? entries.map((one) => [one]) : [entries]
+  const results = await inTransaction<Receipt | Receipt[]>(world, async (within) => {
+    const staged = []
+    for (const own of calls) staged.push(await send(within, own))
+    return staged
+  })
+  return results.flat()
+}
+
+/** A transaction may roll back by itself. It also fails where the log would repeat a receipt. */
+function mayRollBack(entries: readonly Entry[], answer: unknown): boolean {
+  const mayRepeat = entries.some((one) => (one.idempotencyKey ?? one.producer) !== undefined)
+  return answer === 'GOETHE_ABORTED' || (answer === 'GOETHE_CONFLICT' && mayRepeat)
+}
+
+function judgeReceipts(
+  { trace, way, round }: World,
+  entries: readonly Entry[],
+  answer: Receipt | Receipt[],
+): Receipt[] {
+  const receipts = [answer].flat()
+  const key = entries[0]!.idempotencyKey
   trace(...receipts)
   for (const [at, receipt] of receipts.entries()) {
     const { firstId, lastId, firstSequence, lastSequence, count, repeated } = receipt

@@ -161,8 +161,10 @@ function judgedLog(world: World): DecisionLog {
         return { topic, payloads: payloads as Content[], expect, unless, ...key }
       },
     )
-    const answer = await append(world, parts, (error) => {
-      throw error
+    const answer = await append(world, parts, {
+      onError(error) {
+        throw error
+      },
     })
     if (typeof answer === 'string')
       throw new core.GoetheError(answer, 'The append of a command failed')

@@ -79,7 +79,8 @@ export class Removals {
     const set = world.begin('setRetention', { topic, retention })
     const refusal = await this.#change(topic, set, world.log.setRetention(topic, retention))
     this.#retentions.set(topic, own)
-    if (refusal !== undefined || world.way.embedded === undefined) return
+    const { upkeep } = world
+    if (refusal !== undefined || upkeep === undefined) return
 
     const span = world.begin('enforceRetention')
     const retentions = new Map(this.#retentions)
@@ -101,7 +102,7 @@ export class Removals {
         newer(event).filter(({ stored }) => isBefore(stored, span)).length >=
           (retention?.count ?? Infinity),
     })
-    await world.end(span, world.way.embedded.enforceRetention())
+    await world.end(span, upkeep.enforceRetention())
   }
 
   async deleteTopic(): Promise<void> {

@@ -2,7 +2,7 @@
  * Scheduled events. The log may append them only while callers run, so that the history can take in a round.
  * Those of `laterTopic` never become due, so that topic can be deleted at any time.
  */
-import type { WaitingEvent } from '@goethe/core'
+import type { NewEvent, ScheduleOptions, WaitingEvent } from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import type { History } from '../history/history.js'
 import {
@@ -16,11 +16,18 @@ import { type Selection, StoredEvent } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
 import { append, entryFor } from './appends.js'
 import { Recurrences } from './recurrences.js'
+import { inTransaction, usesTransaction } from './transactions.js'
 
 const promise = 'Scheduled events come once'
 const laterTopic = 'later'
 const farAway = new Date('2400-01-01')
 const linearizable = { consistency: 'linearizable' } as const
+
+/** A log, or a transaction. */
+interface Scheduler<Result> {
+  schedule(topic: string, event: NewEvent, options: ScheduleOptions): Promise<Result>
+  unschedule(topic: string, key: string): Promise<Result>
+}
 
 export class Schedules {
   readonly #calls: ScheduleCall[] = []
@@ -39,6 +46,7 @@ export class Schedules {
     if (world.history.scheduled.length === 0 && !this.recurrences.isUsed) return
     // This waits for a commit of due events that has begun.
     await world.attempt('unschedule', () => world.log.unschedule(dueTopic, 'none'))
+    await world.way.settle?.()
     const { latestTime } = world
     world.round.judges.push(
       () => this.#judgeRound(round, latestTime),
@@ -64,20 +72,23 @@ export class Schedules {
     }
     if (random.chance(0.5)) {
       const span = world.begin('schedule', name, options)
-      const call = register(span, () => call.latestTime !== undefined || undefined)
-      await world.end(
-        span,
+      let tookEffect: boolean | undefined
+      const call = register(span, () => tookEffect)
+      const send = <Result>(to: Scheduler<Result>): Promise<Result> =>
         planned
-          ? log.schedule(name.topic, planned.content, options!)
-          : log.unschedule(name.topic, name.key),
-      )
-      call.latestTime = world.latestTime
+          ? to.schedule(name.topic, planned.content, options!)
+          : to.unschedule(name.topic, name.key)
+      const sent: Promise<unknown> = usesTransaction(world)
+        ? inTransaction(world, async (within) => [await send(within)])
+        : send(log)
+      tookEffect = (await world.end(span, orCode(sent, 'GOETHE_ABORTED'))) !== 'GOETHE_ABORTED'
+      if (tookEffect) call.latestTime = world.latestTime
       return
     }
     const entry = entryFor(world, choose.topic(), random.chance(0.25))
     if (planned) entry.schedule = [{ ...name, ...options, event: planned.content }]
     else entry.unschedule = [name]
-    const appending = append(world, [entry])
+    const appending = append(world, [entry], { mayUseTransaction: true })
     const own = world.history.appends.at(-1)!
     const call = register(own.span, () => own.firstEvents.length > 0)
     await appending
@@ -124,12 +135,12 @@ export class Schedules {
 
   async appendDue(): Promise<void> {
     const { world } = this
-    const { embedded } = world.way
-    if (embedded === undefined) return
+    const { upkeep } = world
+    if (upkeep === undefined) return
     const span = world.begin('appendDue')
     const before = { now: world.clock.now(), setBack: world.latestTime - world.clock.now() }
-    await world.end(span, embedded.appendDue())
-    const waiting = await embedded.scheduled(dueTopic)
+    await world.end(span, upkeep.appendDue())
+    const waiting = await upkeep.scheduled(dueTopic)
     if (world.round.isInterrupted || world.latestTime - world.clock.now() !== before.setBack) return
     for (const event of this.#find(waiting, world.history.scheduled)) {
       check(

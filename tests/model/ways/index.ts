@@ -1,6 +1,7 @@
 import { FollowerWay } from './follower.js'
 import { LevelDbWay } from './leveldb.js'
 import { MemoryWay } from './memory.js'
+import { PostgresWay } from './postgres.js'
 import { SegmentsWay } from './segments.js'
 import { ServedWay } from './served.js'
 import { SharedWay } from './shared.js'
@@ -14,13 +15,14 @@ export const ways = {
   http: (options) => new ServedWay('http', options),
   follower: (options) => new FollowerWay(options),
   shared: (options) => new SharedWay(options),
+  postgres: (options) => new PostgresWay(options),
 } satisfies Record<string, (options: WayOptions) => Way>
 
 /** 'bucket' has calls and checks of its own, in ../bucket. */
 export type WayName = keyof typeof ways | 'bucket'
 export const wayNames = [...Object.keys(ways), 'bucket']
 
-/** The ways of some remainders of a seed by fifty. All others take 'segments'. Only `--way` chooses 'bucket'. */
+/** The ways of some remainders of a seed by fifty. All others take 'segments'. Only `--way` chooses 'bucket' or 'postgres'. */
 const remainders: Partial<Record<WayName, number[]>> = {
   memory: [0, 6, 13, 19, 25, 31, 38, 44],
   leveldb: [10],

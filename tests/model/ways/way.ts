@@ -1,15 +1,20 @@
 import type { EventLog, EventLogApi, EventLogOptions, GoetheErrorCode } from '@goethe/core'
+import type { TransactionLog } from '@goethe/postgres'
 import type { Random } from '../../../packages/core/tests-support/random.js'
 
 /** A way into a log, and the faults that can happen on it. */
 export interface Way {
-  /** What callers use. `reopen` replaces it. */
+  /** What callers use. `reopen` replaces it. With several processes, each use may get another one's log. */
   readonly log: EventLogApi
   /** The log for the methods that `log` lacks. */
   readonly forTransfers?: EventLogApi
   readonly forConsumers?: EventLogApi
   /** The log behind `log`, for the methods of an embedded one. */
   readonly embedded?: EventLog
+  /** The log for the upkeep that callers can start, if there is no embedded one. */
+  readonly forUpkeep?: Upkeep
+  /** What the engine cannot do, by the names that `--without` takes. */
+  readonly lacks?: readonly string[]
   /** Other members' logs. */
   readonly members?: readonly EventLogApi[]
   /** True if no thread and no socket takes part, so that a seed always gives the same run. */
@@ -32,6 +37,12 @@ export interface Way {
   disconnect?(): void | Promise<void>
   /** What a call that cannot be repeated, such as `verify`, may also fail with after `disconnect`. */
   readonly disconnectCodes?: readonly GoetheErrorCode[]
+  /** True if `disconnect` costs no caller its answer, because the log repeats each call. */
+  readonly repeatsCalls?: boolean
+  /** Begins a transaction of the application. */
+  begin?(): Promise<Transaction>
+  /** Waits for the writes that are under way although no caller waits for them. */
+  settle?(): Promise<void>
   /** Waits until `log` shows all that was acknowledged. */
   catchUp?(): Promise<void>
   /** All that the store has, read past the log. */
@@ -39,6 +50,15 @@ export interface Way {
   /** Closes the log if it is open, and opens it. With 'empty', it opens a new one. */
   reopen(how?: 'empty'): Promise<void>
   close(): Promise<void>
+}
+
+export type Upkeep = Pick<EventLog, 'appendDue' | 'enforceRetention' | 'scheduled'>
+
+export interface Transaction {
+  readonly log: TransactionLog
+  query(text: string): Promise<unknown>
+  /** Rejects as `errorOfCommit` explains. */
+  end(how: 'commit' | 'rollback'): Promise<void>
 }
 
 export interface Replaceable {
@@ -57,6 +77,9 @@ export interface Damageable {
 
 export interface WayOptions {
   readonly random: Random
+  /** The address of PostgreSQL, for the way that needs it. */
+  readonly database: string | undefined
+  trace(...facts: unknown[]): void
   /** Returns other options for each time that a log opens. */
   logOptions(): EventLogOptions
 }

@@ -1,0 +1,152 @@
+import { setTimeout } from 'node:timers/promises'
+import type { EventLogApi, GoetheError } from '@goethe/core'
+// Not by their names, because the clone of `--checkout` may lack the package.
+import * as postgres from '@goethe/postgres'
+import { check } from '../check.js'
+import { Link } from '../postgres/link.js'
+import { type Database, databaseAt } from '../postgres/server.js'
+import type { Transaction, Upkeep, Way, WayOptions } from './way.js'
+
+interface Process {
+  readonly log: postgres.PostgresLog
+  readonly link: Link
+  /** True once it closes or dies. */
+  hasEnded?: true
+}
+
+/**
+ * Several logs on one schema stand for processes, and each call goes to any of them. They close and die. In most
+ * seeds they lose statements and answers all the time. That counts as no fault, because no caller may notice it.
+ */
+export class PostgresWay implements Way {
+  readonly isRemote = true
+  readonly repeatsCalls = true
+  readonly lacks = ['backUp', 'branches', 'verify']
+  readonly #database: Database
+  readonly #schema: string
+  readonly #lossShare: number
+  #processes: Process[] = []
+  /** The first failure of work in the background. */
+  #failure: GoetheError | undefined
+
+  constructor(private readonly options: WayOptions) {
+    this.#database = databaseAt(options.database!)
+    this.#schema = this.#database.schemas.take()
+    this.#lossShare = options.random.pick([0, 0.02, 0.1, 0.3])
+  }
+
+  get log(): EventLogApi {
+    // It lacks only the methods that `lacks` leaves out.
+    return this.#pick().log as unknown as EventLogApi
+  }
+
+  get forUpkeep(): Upkeep {
+    return this.#pick().log
+  }
+
+  async begin(): Promise<Transaction> {
+    const client = await this.#database.pool.connect()
+    let log: postgres.TransactionLog
+    try {
+      log = this.#pick().log.within(client)
+    } catch (error) {
+      client.release()
+      throw error
+    }
+    await client.query('begin')
+    const end = async (how: string): Promise<void> => {
+      try {
+        await client.query(how)
+      } catch (error) {
+        throw postgres.errorOfCommit(error)
+      } finally {
+        client.release()
+      }
+    }
+    return { log, query: (text) => client.query(text), end }
+  }
+
+  async interrupt(): Promise<void> {
+    const { random } = this.options
+    const ending = random.shuffle(this.#processes).slice(0, random.int(1, 3))
+    for (const process of ending) {
+      if (random.chance(0.7)) process.link.die()
+      process.hasEnded = true
+    }
+    if (random.chance(0.3)) this.disconnect()
+    await Promise.all(ending.map(({ log }) => log.close()))
+  }
+
+  disconnect(): void {
+    this.#pick().link.cut()
+  }
+
+  async settle(): Promise<void> {
+    while (this.#processes.some(({ link }) => link.isWriting)) await setTimeout(1)
+    check('A refusal has a reason', this.#failure === undefined, 'a log emits', this.#failure)
+  }
+
+  /** Only rows count, because PostgreSQL keeps old bytes in its files. */
+  async storedBytes(): Promise<[string, Buffer][]> {
+    const sql = postgres.schemaSql({ schema: this.#schema })
+    const dumps = [...sql.matchAll(/^create (?:unlogged )?table (\S+)/gm)].map(([, table]) => {
+      return `select '${table}' as name, coalesce(string_agg(t::text, ''), '') as text from ${table} t`
+    })
+    const { rows } = await this.#database.pool.query(dumps.join(' union all '))
+    return rows.map(({ name, text }) => [name, Buffer.from(text)])
+  }
+
+  /** Replaces the processes that have ended, or all of them if none has. The schema of a new way is empty. */
+  async reopen(): Promise<void> {
+    const ended = this.#processes.filter(({ hasEnded }) => hasEnded)
+    const hasDied = this.#processes.some(({ link }) => link.isDead)
+    await this.#close(ended.length > 0 ? ended : this.#processes)
+    const length = Math.max(this.options.random.int(2, 3) - this.#processes.length, 1)
+    this.#processes.push(...(await Promise.all(Array.from({ length }, () => this.#open()))))
+    if (hasDied) await this.#outliveTheDead()
+  }
+
+  async close(): Promise<void> {
+    await this.#close(this.#processes)
+    await this.#database.schemas.giveBack(this.#database.pool, this.#schema)
+  }
+
+  #pick(): Process {
+    const living = this.#processes.filter(({ hasEnded }) => !hasEnded)
+    return this.options.random.pick(living.length > 0 ? living : this.#processes)
+  }
+
+  async #open(): Promise<Process> {
+    const { random, trace, logOptions } = this.options
+    const { clock, holdScheduled, index = {}, retentionIntervalMs } = logOptions()
+    const link = new Link(this.#database.pool, random, trace)
+    const log = await postgres.openPostgresLog(link, {
+      schema: this.#schema,
+      // No machine is too slow for this.
+      deadlineMs: 300_000,
+      pollIntervalMs: random.pick([10, 30]),
+      clock,
+      holdScheduled,
+      index,
+      retentionIntervalMs,
+    })
+    link.lossShare = this.#lossShare
+    return { log: log.on('error', (error) => link.isDead || (this.#failure ??= error)), link }
+  }
+
+  async #close(ending: readonly Process[]): Promise<void> {
+    await Promise.all(ending.map(({ log }) => log.close()))
+    await this.settle()
+    this.#processes = this.#processes.filter((process) => !ending.includes(process))
+  }
+
+  /** Brings about now what the log does some time after a death, so that the history finds it in the same round. */
+  async #outliveTheDead(): Promise<void> {
+    const { log } = this.#pick()
+    // Any append marks the events that the dead have left.
+    await log.unschedule('none', 'none')
+    await log.waitForErasure()
+    // No consumer runs between the rounds. The database counts the silence of an instance in real time.
+    await this.#database.pool.query(`update "${this.#schema}".instances set lives_until = now()`)
+  }
+}
