@@ -54,7 +54,7 @@ describe.skipIf(!hasPostgres)('redactions and deletions', () => {
       break
     }
     const [{ topic, id, sequence }] = (await log.read('a').toArray()) as [never]
-    const error = { message: 'SECRET', event: { topic, id, sequence } }
+    const error = { message: 'SECRET', attempts: 1, event: { topic, id, sequence } }
     await log.reportProjection('a', 'list', { version: 1, state: 'failed', error })
   }
 
