@@ -263,7 +263,7 @@ export function appendTests({ group, test }: Suite): void {
 
     test(
       'eventBytesMax bounds the UTF-8 bytes of a text',
-      { needs: ['embedded'], options: { eventBytesMax: 10 } },
+      { needs: ['inProcess'], options: { eventBytesMax: 10 } },
       async ({ log }) => {
         await log.append('sizes', 'ü'.repeat(5))
         await assertRejects('GOETHE_EVENT_TOO_LARGE', log.append('sizes', 'ü'.repeat(6)))
@@ -272,7 +272,7 @@ export function appendTests({ group, test }: Suite): void {
 
     test(
       'eventBytesMax bounds an event',
-      { needs: ['embedded'], options: { eventBytesMax: 10 } },
+      { needs: ['inProcess'], options: { eventBytesMax: 10 } },
       async ({ log }) => {
         await log.append('sizes', noise(10))
         await assertRejects('GOETHE_EVENT_TOO_LARGE', log.append('sizes', noise(11)))

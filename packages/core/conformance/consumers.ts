@@ -367,7 +367,7 @@ export function consumerTests({ group, test }: Suite): void {
 
     test(
       'extend starts the time-out anew',
-      { needs: ['clock', 'embedded'] },
+      { needs: ['clock', 'inProcess'] },
       async ({ log, clock }) => {
         await log.append(topic, numbered('o', 1))
         const { deliveries } = start(log, { ackTimeoutMs: 1000 })
@@ -532,10 +532,10 @@ export function consumerTests({ group, test }: Suite): void {
       await assertSound(subject.log)
     })
 
-    test("the log emits 'deadLetter'", { needs: ['embedded'] }, async ({ log, embedded }) => {
+    test("the log emits 'deadLetter'", { needs: ['inProcess'] }, async ({ log, inProcess }) => {
       await log.append(topic, payload('bad'))
       const emitted: unknown[] = []
-      embedded.on('deadLetter', ({ event, consumer, deadLetter, attempts }) => {
+      inProcess.on('deadLetter', ({ event, consumer, deadLetter, attempts }) => {
         emitted.push([event.text(), consumer, deadLetter, attempts])
       })
       const { deliveries } = start(log, dead)

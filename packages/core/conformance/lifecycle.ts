@@ -21,12 +21,12 @@ export function lifecycleTests({ group, test }: Suite): void {
       await assertRejects('GOETHE_CLOSED', log.topics())
     })
 
-    test('the id stays after reopening', { needs: ['embedded', 'reopen'] }, async (subject) => {
-      const { id } = subject.embedded
+    test('the id stays after reopening', { needs: ['inProcess', 'reopen'] }, async (subject) => {
+      const { id } = subject.inProcess
       assert(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/.test(id), id)
       await subject.reopen()
-      assertEqual(subject.embedded.id, id)
-      assert((await subject.another()).embedded.id !== id, 'another log has the same id')
+      assertEqual(subject.inProcess.id, id)
+      assert((await subject.another()).inProcess.id !== id, 'another log has the same id')
     })
 
     test('a second log on the same store is GOETHE_LOCKED', { needs: ['embedded'] }, async (s) => {
@@ -134,11 +134,15 @@ export function lifecycleTests({ group, test }: Suite): void {
       assertEqual(embedded.status().clockBehindMs, 0)
     })
 
-    test("'close' is emitted once", { needs }, async ({ log, embedded }) => {
+    test("'close' is emitted once", { needs: ['inProcess'] }, async ({ log, inProcess }) => {
       let closed = 0
-      embedded.on('close', () => closed++)
+      inProcess.on('close', () => closed++)
       await Promise.all([log.close(), log.close()])
       assertEqual(closed, 1)
+    })
+
+    test('a closed log is not writable', { needs }, async ({ log, embedded }) => {
+      await log.close()
       assertEqual(embedded.status().writable, false)
     })
 

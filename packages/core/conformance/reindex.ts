@@ -6,16 +6,16 @@ const minute = 60_000_000_000n
 
 export function reindexTests({ group, test }: Suite): void {
   group('index', () => {
-    const needs = ['embedded', 'reopen'] as const
+    const needs = ['inProcess', 'reopen'] as const
 
     test(
       'the interval can be chosen when the log is made',
       {
-        needs: ['embedded'],
+        needs: ['inProcess'],
         options: { index: { interval: '15m' } },
       },
-      async ({ log, embedded }) => {
-        assertEqual(embedded.status().indexIntervalMs, 900_000)
+      async ({ log, inProcess }) => {
+        assertEqual((await inProcess.status()).indexIntervalMs, 900_000)
         for (const at of [1n, 14n, 16n, 50n]) {
           await log.append('a', noise(10), { time: at * minute })
         }
@@ -45,7 +45,7 @@ export function reindexTests({ group, test }: Suite): void {
         ['15m', 900_000],
       ] as const) {
         await subject.reopen({ index: { interval } })
-        assertEqual(subject.embedded.status().indexIntervalMs, ms)
+        assertEqual((await subject.inProcess.status()).indexIntervalMs, ms)
         await assertSound(subject.log)
         const counted = new Map<number, number>()
         for (const { id } of events) {
@@ -68,7 +68,7 @@ export function reindexTests({ group, test }: Suite): void {
     test('the interval stays when none is given', { needs }, async (subject) => {
       await subject.reopen({ index: { interval: '1d' } })
       await subject.reopen()
-      assertEqual(subject.embedded.status().indexIntervalMs, 86_400_000)
+      assertEqual((await subject.inProcess.status()).indexIntervalMs, 86_400_000)
     })
   })
 }

@@ -4,7 +4,9 @@
  * itself) is a trait; a test that needs one that is not there is not declared at all.
  */
 import type { AbstractLevel } from 'abstract-level'
+import type TypedEmitter from 'typed-emitter'
 import type { EventLogApi } from '../src/contract/api/api.js'
+import type { SharedEventMap } from '../src/contract/api/shared-events.js'
 import { type Database, rootOf } from '../src/level/store/database.js'
 import type { EventLog } from '../src/level/event-log.js'
 import type { EventLogOptions } from '../src/level/options.js'
@@ -17,7 +19,9 @@ export type Trait =
   | 'clock'
   /** It can be closed and opened again with all that it holds. */
   | 'reopen'
-  /** It is an EventLog in this process, whose database the test may use too. */
+  /** It runs in this process, so it has an `id`, `enforceRetention` and the events that all engines emit. */
+  | 'inProcess'
+  /** It is an EventLog in this process, whose database the test may use too. This includes 'inProcess'. */
   | 'embedded'
 
 /** Methods of the contract that some logs do not have, such as clients for browsers. */
@@ -61,6 +65,13 @@ export interface ConformanceOptions extends TestFunctions {
   lacks?: readonly Lacking[]
 }
 
+/** What a log with the trait 'inProcess' has beyond the contract. */
+interface InProcessLog extends Pick<TypedEmitter<SharedEventMap>, 'on' | 'once'> {
+  readonly id: string
+  enforceRetention(): Promise<void>
+  status(): { indexIntervalMs: number } | Promise<{ indexIntervalMs: number }>
+}
+
 type TestBody = (subject: Subject) => Promise<void>
 
 interface TestNeeds {
@@ -99,6 +110,7 @@ export class Suite {
   /** Whether the log under test has what a test needs. */
   has(need: Trait | Lacking): boolean {
     const { traits = [], lacks = [] } = this.#options
+    if (need === 'inProcess' && traits.includes('embedded')) return true
     return need === 'verify' || need === 'transfer' ? !lacks.includes(need) : traits.includes(need)
   }
 
@@ -144,6 +156,10 @@ class Subject {
 
   get log(): EventLogApi {
     return this.#opened.log
+  }
+
+  get inProcess(): InProcessLog {
+    return this.#opened.log as EventLogApi & InProcessLog
   }
 
   /** The log as what only the embedded one is. */

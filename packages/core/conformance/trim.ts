@@ -139,9 +139,9 @@ export function trimTests({ group, test }: Suite): void {
       await assertSound(log)
     })
 
-    test("the log emits 'trim'", { needs: ['embedded'] }, async ({ log, embedded }) => {
+    test("the log emits 'trim'", { needs: ['inProcess'] }, async ({ log, inProcess }) => {
       const emitted: unknown[] = []
-      embedded.on('trim', (trimmed) => emitted.push(trimmed))
+      inProcess.on('trim', (trimmed) => emitted.push(trimmed))
       await log.append(topic, numbered('o', 5))
       await log.trim(topic, { before: 4 })
       await log.trim(topic, { before: 2 })
@@ -198,7 +198,7 @@ export function trimTests({ group, test }: Suite): void {
   })
 
   group('retention', () => {
-    const needs = ['embedded'] as const
+    const needs = ['inProcess'] as const
 
     test('setRetention is described, and null takes it back', async ({ log }) => {
       await log.append(topic, payload('o'))
@@ -212,56 +212,56 @@ export function trimTests({ group, test }: Suite): void {
       await assertRejects('GOETHE_TOPIC_NOT_FOUND', log.setRetention(topic, { count: 1 }))
     })
 
-    test('count keeps the newest events', { needs }, async ({ log, embedded }) => {
+    test('count keeps the newest events', { needs }, async ({ log, inProcess }) => {
       await log.append(topic, numbered('o', 10))
       await log.append('other', numbered('x', 10))
       await log.setRetention(topic, { count: 3 })
-      await embedded.enforceRetention()
+      await inProcess.enforceRetention()
       assertEqual(sequences(await eventsOf(log, topic)), [8, 9, 10])
       assertEqual((await eventsOf(log, 'other')).length, 10)
       await assertSound(log)
     })
 
-    test('ageMs keeps what is younger', { needs }, async ({ log, embedded, clock }) => {
+    test('ageMs keeps what is younger', { needs }, async ({ log, inProcess, clock }) => {
       for (const number of range(1, 5)) {
         await log.append(topic, payload(`${number}`))
         clock.advance(1000)
       }
       await log.setRetention(topic, { ageMs: 2500 })
-      await embedded.enforceRetention()
+      await inProcess.enforceRetention()
       assertEqual(sequences(await eventsOf(log, topic)), [4, 5])
       clock.advance(10_000)
-      await embedded.enforceRetention()
+      await inProcess.enforceRetention()
       assertEqual(await eventsOf(log, topic), [])
       assertEqual((await log.append(topic, payload('6'))).firstSequence, 6)
     })
 
-    test('bytes keeps about so many of the newest', { needs }, async ({ log, embedded }) => {
+    test('bytes keeps about so many of the newest', { needs }, async ({ log, inProcess }) => {
       for (const number of range(1, 10)) await log.append(topic, noise(100, number))
       await log.setRetention(topic, { bytes: 350 })
-      await embedded.enforceRetention()
+      await inProcess.enforceRetention()
       const { bytes } = await log.describe(topic)
       assert(bytes >= 350 && bytes <= 450, `${bytes} bytes are left`)
       await assertSound(log)
     })
 
-    test('a holding cursor comes first', { needs }, async ({ log, embedded }) => {
+    test('a holding cursor comes first', { needs }, async ({ log, inProcess }) => {
       await log.append(topic, numbered('o', 10))
       await log.cursor(topic, 'mailer', { hold: true }).seek(5)
       await log.setRetention(topic, { count: 1 })
-      await embedded.enforceRetention()
+      await inProcess.enforceRetention()
       assertEqual(sequences(await eventsOf(log, topic)), range(5, 10))
     })
 
     test(
       'it is enforced from time to time, after reopening too',
-      { needs: ['embedded', 'reopen'], options: { retentionIntervalMs: 1000 } },
+      { needs: ['inProcess', 'reopen'], options: { retentionIntervalMs: 1000 } },
       async (subject) => {
         await subject.log.append(topic, numbered('o', 10))
         await subject.log.setRetention(topic, { count: 4 })
         const trimmed = (): Promise<number> => {
           return new Promise((resolve) => {
-            subject.embedded.once('trim', ({ throughSequence }) => {
+            subject.inProcess.once('trim', ({ throughSequence }) => {
               resolve(throughSequence)
             })
           })
@@ -277,18 +277,22 @@ export function trimTests({ group, test }: Suite): void {
       },
     )
 
-    test('a restored topic is kept within its bounds', { needs }, async (subject) => {
-      await subject.log.append(topic, numbered('o', 10))
-      await subject.log.setRetention(topic, { count: 20 })
-      const chunks: Uint8Array[] = []
-      await subject.log.exportTo((chunk) => chunks.push(chunk))
-      const other = await subject.another()
-      await other.embedded.enforceRetention()
-      await other.log.importFrom(iterable(chunks))
-      await other.log.append(topic, numbered('p', 20))
-      await other.embedded.enforceRetention()
-      assertEqual((await eventsOf(other.log, topic)).length, 20)
-    })
+    test(
+      'a restored topic is kept within its bounds',
+      { needs: [...needs, 'transfer'] },
+      async (subject) => {
+        await subject.log.append(topic, numbered('o', 10))
+        await subject.log.setRetention(topic, { count: 20 })
+        const chunks: Uint8Array[] = []
+        await subject.log.exportTo((chunk) => chunks.push(chunk))
+        const other = await subject.another()
+        await other.inProcess.enforceRetention()
+        await other.log.importFrom(iterable(chunks))
+        await other.log.append(topic, numbered('p', 20))
+        await other.inProcess.enforceRetention()
+        assertEqual((await eventsOf(other.log, topic)).length, 20)
+      },
+    )
   })
 
   group('deleteTopic', () => {
@@ -364,9 +368,9 @@ export function trimTests({ group, test }: Suite): void {
       assertEqual(texts(await log.cursor(topic, 'mailer').read().toArray()), ['n1', 'n2'])
     })
 
-    test("the log emits 'delete'", { needs: ['embedded'] }, async ({ log, embedded }) => {
+    test("the log emits 'delete'", { needs: ['inProcess'] }, async ({ log, inProcess }) => {
       const deleted: string[] = []
-      embedded.on('delete', (name) => deleted.push(name))
+      inProcess.on('delete', (name) => deleted.push(name))
       await log.append(topic, payload(''))
       await log.deleteTopic(topic)
       assertEqual(deleted, [topic])
