@@ -257,9 +257,7 @@ export function cursorTests({ group, test }: Suite): void {
         await assertRejects('GOETHE_CLOSED', call)
       }
     })
-  })
 
-  group('cursor: a topic that is born again', () => {
     test('a cursor never stands where the new topic has no event', async ({ log }) => {
       const moveAfter = async (turns: number): Promise<void> => {
         for (let turn = 0; turn < turns; turn++) await Promise.resolve()

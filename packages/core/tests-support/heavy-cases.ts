@@ -17,6 +17,7 @@ const heavyCases = [
 /** The cases that come next. They repeat calls or races hundreds of times. */
 const longCases = [
   '1,200 blocks are removed',
+  'a cursor never stands where the new topic has no event',
   'a log larger than what is read at a time',
   'appends in flight to a hundred topics',
   'decisions on the same events never contradict each other (seed 2)',
