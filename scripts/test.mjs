@@ -55,6 +55,7 @@ const quickTests = [
   'etcd-coordinator.int.test.ts',
   'forwarding-conformance.int.test.ts',
   'postgres/src/{,pooled-}conformance.int.test.ts',
+  'postgres/src/standbys.int.test.ts',
   'replicated-level-conformance.int.test.ts',
 ].map(without)
 
