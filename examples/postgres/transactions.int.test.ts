@@ -3,7 +3,7 @@ import { sql } from 'drizzle-orm'
 import { drizzle } from 'drizzle-orm/node-postgres'
 import { type PostgresLog, type PostgresTransaction, openPostgresLog } from 'goethe/postgres'
 import knex from 'knex'
-import { Kysely, PostgresDialect } from 'kysely'
+import { CamelCasePlugin, Kysely, ParseJSONResultsPlugin, PostgresDialect } from 'kysely'
 import { Pool } from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import {
@@ -35,7 +35,11 @@ describe.skipIf(!hasPostgres)('an order in one transaction', () => {
     log = await openPostgresLog(pool)
     await pool.query(readFileSync(new URL('schema.sql', import.meta.url), 'utf8'))
     const ofDrizzle = drizzle(pool)
-    const ofKysely = new Kysely<withKysely.Tables>({ dialect: new PostgresDialect({ pool }) })
+    const ofKysely = new Kysely<withKysely.Tables>({
+      dialect: new PostgresDialect({ pool }),
+      // These plugins change the rows that the log's statements return.
+      plugins: [new CamelCasePlugin(), new ParseJSONResultsPlugin()],
+    })
     ofKnex = knex({ client: 'pg', connection: server.address })
     libraries = {
       pg: { placeOrder: (...args) => withPg.placeOrder(pool, log, ...args), database: pool },

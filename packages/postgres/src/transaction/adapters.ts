@@ -1,6 +1,5 @@
 /** Runs a statement in the application's transaction, through the public API of whichever library has begun it. */
 import { ArgumentError } from '@goethe/core/engine'
-import type { Row } from '../database/attempt.js'
 
 /**
  * An open transaction in the log's database: a client of `pg` after BEGIN, or the transaction of Kysely, Knex or
@@ -17,8 +16,10 @@ export type PostgresTransaction =
   | { raw(text: string, values: any[]): unknown }
   | { $queryRawUnsafe(text: string, ...values: any[]): PromiseLike<unknown> }
 
-/** The text has `$1`, `$2` and so on once each, in that order. Resolves to the column `answer` of the only row. */
-export type Ask = (text: string, values: unknown[]) => Promise<string>
+/** The text has `$1`, `$2` and so on once each, in that order. Resolves to the JSON in the only row's `answer`, parsed. */
+export type Ask = (text: string, values: unknown[]) => Promise<unknown>
+
+type Row = { readonly answer?: unknown }
 
 type Run = (text: string, values: unknown[]) => unknown
 
@@ -29,8 +30,10 @@ export function askIn(transaction: PostgresTransaction): Ask {
   const run = runnerOf(transaction)
   return async (text, values) => {
     const result = (await run(text, values)) as Row[] | { rows?: Row[] } | undefined
-    const answer = (Array.isArray(result) ? result : result?.rows)?.[0]?.['answer']
-    if (typeof answer === 'string') return answer
+    const answer = (Array.isArray(result) ? result : result?.rows)?.[0]?.answer
+    if (typeof answer === 'string') return JSON.parse(answer)
+    // A plugin of the library may have parsed the text, as Kysely's ParseJSONResultsPlugin does.
+    if (answer !== undefined) return answer
     throw new ArgumentError(
       "The adapter of within() must run the statement, and resolve to its rows or to an object with 'rows'",
     )

@@ -146,7 +146,7 @@ export class TransactionLog {
       this.#parts.context.database.schema,
     )
     try {
-      return JSON.parse(await this.#ask(text, values)) as Answer
+      return (await this.#ask(text, values)) as Answer
     } catch (error) {
       throw errorOfStaging(error)
     }
