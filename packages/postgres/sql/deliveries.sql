@@ -129,6 +129,13 @@ begin
   c.wakes := c.wakes + 1;
 end $$;
 
+create function goethe.line_up_again(c goethe.cursors, d goethe.deliveries) returns void language plpgsql as $$
+begin
+  d := goethe.line_up(c, d, (select e from goethe.stored_events e where e.id = d.id));
+  update goethe.deliveries set lanes = nullif(d.lanes, '{}'), place = d.place, blockers = d.blockers
+    where cursor = c.number and id = d.id;
+end $$;
+
 -- Call this after a change of `orders`, and after deleting deliveries that were not the first in their lanes.
 create function goethe.rebuild_lanes(inout c goethe.cursors) language plpgsql as $$
 declare
@@ -139,9 +146,21 @@ begin
   for d in select * from goethe.deliveries
     where cursor = c.number and (c.orders <> '{}' or lanes is not null) order by rank, id
   loop
-    d := goethe.line_up(c, d, (select e from goethe.stored_events e where e.id = d.id));
-    update goethe.deliveries set lanes = nullif(d.lanes, '{}'), place = d.place, blockers = d.blockers
-      where cursor = c.number and id = d.id;
+    perform goethe.line_up_again(c, d);
+  end loop;
+end $$;
+
+-- Gives up all other orders. The deliveries line up as they stood, so no leased one gets behind another, and the leases last.
+create function goethe.keep_orders(inout c goethe.cursors, wanted text[]) language plpgsql as $$
+declare
+  d goethe.deliveries;
+begin
+  if wanted @> c.orders then return; end if;
+  c.orders := array(select name from unnest(c.orders) name where name = any (wanted));
+  c.wakes := c.wakes + 1;
+  delete from goethe.lanes where cursor = c.number;
+  for d in select * from goethe.deliveries where cursor = c.number and lanes is not null order by place loop
+    perform goethe.line_up_again(c, d);
   end loop;
 end $$;
 

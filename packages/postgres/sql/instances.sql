@@ -1,7 +1,7 @@
 -- The instances of a consumer, in all processes. They bring it their queries and their orders.
 --
 -- Each call of an instance shows that it lives. One that is silent for too long counts as gone, and is back with its
--- next call. The row of an instance outlasts it for a while, so that the events of its query wait for its return.
+-- next call. The row of an instance outlasts it for a while, so that its query and its order wait for its return.
 --
 -- The requests here have { topics, consumer, instance, query, orderBy, silenceMs, absenceMs }.
 
@@ -10,6 +10,7 @@ create table goethe.instances (
   instance text collate "C",
   -- Null for all events.
   query jsonb,
+  order_by text collate "C",
   -- In real time, whichever clock the log has.
   lives_until timestamptz not null,
   -- In the time of the cursor. Null until the instance has left, or another one has noticed its silence.
@@ -69,9 +70,11 @@ declare
   gathered record;
 begin
   delete from goethe.instances i where i.cursor = c.number and i.instance <> request->>'instance'
-    and (is_first or (not goethe.is_running(i) and i.query is not distinct from request->'query'));
-  insert into goethe.instances (cursor, instance, query, lives_until)
-    values (c.number, request->>'instance', request->'query', now() + (request->>'silenceMs')::int * interval '1 ms')
+    and (is_first or (not goethe.is_running(i)
+      and (i.query, i.order_by) is not distinct from (request->'query', request->>'orderBy')));
+  insert into goethe.instances (cursor, instance, query, order_by, lives_until)
+    values (c.number, request->>'instance', request->'query', request->>'orderBy',
+      now() + (request->>'silenceMs')::int * interval '1 ms')
     on conflict (cursor, instance) do update set lives_until = excluded.lives_until, left_at = null;
   if not c.orders @> own_order or (is_first and c.orders <> own_order) then
     c.orders := case when is_first then own_order else c.orders || own_order end;
@@ -82,7 +85,7 @@ begin
   narrowed_after := gathered.narrowed_after;
 end $$;
 
--- Notices silent instances, and gives up the queries of those that have been away for { absenceMs }.
+-- Notices silent instances, and gives up the queries and the orders of those that have been away for { absenceMs }.
 create function goethe.review_instances(inout c goethe.cursors, request jsonb, out narrowed_after text)
 language plpgsql as $$
 declare
@@ -92,6 +95,7 @@ begin
   delete from goethe.instances
     where cursor = c.number and goethe.later(left_at, (request->>'absenceMs')::int) <= c.clock_at;
   if not found then return; end if;
+  c := goethe.keep_orders(c, array(select order_by from goethe.instances where cursor = c.number));
   gathered := goethe.gather_queries(c);
   c := gathered.c;
   narrowed_after := gathered.narrowed_after;
@@ -144,7 +148,7 @@ begin
   elsif is_new and exists (select from goethe.namesakes(c.topics, c.consumer)) then
     warning := 'startsAnew';
   end if;
-  if request ? 'instance' then
+  if jsonb_exists(request, 'instance') then
     if c.server_start <> pg_postmaster_start_time() then c := goethe.outlast_restart(c, request); end if;
     step := goethe.enlist(c, request, goethe.count_workers(c.number) = 0);
     c := step.c;
@@ -154,7 +158,7 @@ begin
     c.session := c.team;
   end if;
   perform goethe.save_cursor(c);
-  if is_new or sources <> '{}' or request ? 'instance' then perform goethe.note_change(); end if;
+  if is_new or sources <> '{}' or jsonb_exists(request, 'instance') then perform goethe.note_change(); end if;
   return jsonb_build_object('team', c.team, 'moves', c.moves, 'warning', warning, 'narrowedAfter', narrowed_after);
 end $$;
 

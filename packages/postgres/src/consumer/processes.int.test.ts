@@ -192,6 +192,33 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     expect(narrowed.mock.calls).toEqual([[{ topic: 'jobs', consumer: 'worker', after: 0n }]])
   })
 
+  test('gives up the order of an earlier release after ten minutes, and keeps its leases', async () => {
+    const clock = manualClock()
+    const log = await database.open({ clock })
+    await log.append('jobs', ['earlier', 'later'])
+    const earlier = log.consumer('jobs', 'worker', { orderBy: 'topic' })
+    await (await nextOf(earlier)).ack()
+    const options = { orderBy: 'account', ackTimeoutMs: 3_600_000 }
+    const later = log.consumer('jobs', 'worker', options)
+    await (await nextOf(later)).ack()
+    await earlier.close()
+    await log.append(
+      'jobs',
+      ['a1', 'a2', 'b1'].map((payload) => ({ payload, tags: [`account:${payload[0]}`] })),
+    )
+    const held = await nextOf(later)
+    // One more instance of the later release must not make the log forget the earlier one too soon.
+    const next = nextOf(log.consumer('jobs', 'worker', options))
+    await expect.poll(() => count(log.schema, 'blockers > 0')).toBe(2)
+
+    clock.advance(600_000)
+    await held.extend()
+    expect((await next).event.text()).toBe('b1')
+    expect(await count(log.schema, 'blockers > 0')).toBe(1)
+    await held.ack()
+    expect((await nextOf(later)).event.text()).toBe('a2')
+  })
+
   test('keeps what another process has redacted out of errors and dead letters', async () => {
     const log = await database.open()
     const secret = { tags: ['person:ada'], payload: 'secret', metadata: { name: 'secret' } }
@@ -213,8 +240,12 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
 
   test('goes on after an outage, and keeps the leases that it could not extend', async () => {
     const clock = manualClock()
-    const log = await database.open({ clock: manualClock(), deadlineMs: 1000 })
-    const other = await database.open({ schema: log.schema, clock })
+    const other = await database.open({ clock })
+    const log = await database.open({
+      schema: other.schema,
+      clock: manualClock(),
+      deadlineMs: 1000,
+    })
     await log.append('jobs', ['held', 'unanswered'])
     const consumer = log.consumer('jobs', 'worker')
     const [held, unanswered] = [await nextOf(consumer), await nextOf(consumer)]
