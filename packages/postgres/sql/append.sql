@@ -239,14 +239,14 @@ begin
     perform goethe.commit_durably();
     perform goethe.mark();
     answer := jsonb_build_object('outcomes', outcomes, 'isUntidy', goethe.is_untidy(),
-      'dueInMs', case when request ? 'schedules' then goethe.due_in_ms(request) end);
+      'dueInMs', case when jsonb_exists(request, 'schedules') then goethe.due_in_ms(request) end);
   exception when others then
     -- The events are stored, so the process must not take this error for a refusal.
     raise 'The events were stored, but not marked: %', sqlerrm using errcode = 'GT003';
   end;
   commit;
 
-  if request ? 'notify' then
+  if jsonb_exists(request, 'notify') then
     -- PostgreSQL lets only one commit with a notification run at a time, so this one must not wait for the disk.
     set local synchronous_commit = off;
     perform pg_notify(request->>'notify', '');

@@ -228,7 +228,7 @@ begin
     end loop;
     update goethe.instances set last_call = this_call, outcome = refused,
       lives_until = now() + (request->>'silenceMs')::int * interval '1 ms',
-      left_at = case when request ? 'leaves' then c.clock_at end
+      left_at = case when jsonb_exists(request, 'leaves') then c.clock_at end
     where cursor = c.number and instance = request->>'instance';
     step := goethe.review_instances(c, request);
     c := step.c;
@@ -239,7 +239,8 @@ begin
       take := goethe.lease_ready(c, request, take);
     end if;
     if not take.is_full then
-      read_max := case when request ? 'searches' then steps_max else least(count_max - cardinality(take.ids), steps_max) end;
+      read_max := case when jsonb_exists(request, 'searches') then steps_max
+        else least(count_max - cardinality(take.ids), steps_max) end;
       step := goethe.read_on(c, read_max, mark);
       c := step.c;
       if step.count > 0 then take := goethe.lease_ready(c, request, take); end if;
@@ -247,7 +248,7 @@ begin
       has_more := step.count = read_max;
     end if;
     has_more := has_more or take.is_full or take.cleared > 0;
-    has_changed := has_changed or take.ids <> '{}' or take.cleared > 0 or request ? 'leaves';
+    has_changed := has_changed or take.ids <> '{}' or take.cleared > 0 or jsonb_exists(request, 'leaves');
 
     -- This comes last, because it locks the log.
     if letters <> '{}' then

@@ -127,7 +127,9 @@ begin
       and goethe.reads(topics, topic) order by name limit count_max)
     order by name limit count_max
   loop
-    if not failed ? c.consumer then failed := failed || jsonb_build_object(c.consumer, goethe.failed_work(c.consumer)); end if;
+    if not jsonb_exists(failed, c.consumer) then
+      failed := failed || jsonb_build_object(c.consumer, goethe.failed_work(c.consumer));
+    end if;
     described := described || (goethe.describe_cursor(c, mark) || coalesce(failed->c.consumer->c.topics, '{}'));
   end loop;
   return to_jsonb(described);

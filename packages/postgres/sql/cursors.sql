@@ -142,7 +142,9 @@ declare
   mark bigint := goethe.last_mark();
 begin
   id := (wanted->>'id')::bigint;
-  if wanted ? 'sequence' then id := (goethe.event_at(topics, (wanted->>'sequence')::bigint, mark)).id; end if;
+  if jsonb_exists(wanted, 'sequence') then
+    id := (goethe.event_at(topics, (wanted->>'sequence')::bigint, mark)).id;
+  end if;
   id := greatest(least(id - 1, mark), 0);
   sequence := 0;
   if goethe.is_several(topics) then return; end if;
@@ -173,7 +175,7 @@ declare
   c goethe.cursors := goethe.lock_cursor(request, true);
   place record;
 begin
-  if request ? 'to' then
+  if jsonb_exists(request, 'to') then
     place := goethe.place_before(c.topics, request->'to');
     if goethe.is_notes(c) and place.sequence < c.read_sequence then return '{"movesNotesBack": true}'; end if;
     delete from goethe.deliveries where cursor = c.number and not is_replay;
@@ -184,7 +186,7 @@ begin
     c.updated_at := goethe.now(request);
     if goethe.is_notes(c) then c := goethe.pass_letters(c); end if;
   end if;
-  c := goethe.take_over(c, request, not request ? 'to');
+  c := goethe.take_over(c, request, not jsonb_exists(request, 'to'));
   perform goethe.save_cursor(c), goethe.note_change();
   place := goethe.position_of(c);
   return jsonb_build_object('id', place.id::text, 'sequence', place.sequence, 'session', c.session);

@@ -96,7 +96,7 @@ begin
     select * into e from goethe.stored_events where id = letter.id;
     continue when not found or e.id <= notes.read_id
       or exists (select from goethe.letters l where l.topic = e.topic and l.id = e.id and l.is_settled);
-    if not request ? 'discards' then
+    if not jsonb_exists(request, 'discards') then
       owner := goethe.owner_of(letter.consumer, letter.topics, e.origin_topics[1]);
       if owner.number is null or (goethe.count_workers(owner.number) > 0 and not goethe.is_redacted(e)
         and goethe.who_wants(owner.number, e) = 'nobody') then

@@ -140,7 +140,7 @@ begin
   if count > 0 then
     perform goethe.note_change();
     perform goethe.mark();
-    if request ? 'notify' then perform pg_notify(request->>'notify', ''); end if;
+    if jsonb_exists(request, 'notify') then perform pg_notify(request->>'notify', ''); end if;
   end if;
   return jsonb_build_object('count', count, 'nowMs', now_ms,
     'nextMs', (select w.at_ms from goethe.waiting w

@@ -6,7 +6,7 @@ create function goethe.has_open_work(c goethe.cursors, request jsonb, has_worker
 language plpgsql stable as $$
 declare
   now bigint := goethe.time_of(c, request);
-  waits boolean := request ? 'waitsForRetries';
+  waits boolean := jsonb_exists(request, 'waitsForRetries');
 begin
   if has_workers then
     if goethe.has_ready(c) then return true; end if;
@@ -52,8 +52,9 @@ begin
   if not is_busy then
     for e in select * from goethe.find(goethe.search_in(request->>'topics', query), coalesce(c.read_id, 0), mark, steps_max) loop
       seen := seen + 1;
-      is_busy := seen = steps_max or not (goethe.was_finished(c.number, e.topic, e.id) or (not request ? 'waitsForRetries'
-        and goethe.is_behind_retry(c, goethe.lanes_of(c.orders, e, false), null, goethe.time_of(c, request))));
+      is_busy := seen = steps_max or not (goethe.was_finished(c.number, e.topic, e.id)
+        or (not jsonb_exists(request, 'waitsForRetries')
+          and goethe.is_behind_retry(c, goethe.lanes_of(c.orders, e, false), null, goethe.time_of(c, request))));
       exit when is_busy;
     end loop;
   end if;

@@ -106,7 +106,7 @@ begin
     outcome := outcomes->n;
     n := n + 1;
     -- A repeated append fails too, because its transaction would repeat the application's other changes.
-    if not outcome ? 'stored' then
+    if not jsonb_exists(outcome, 'stored') then
       raise 'The log refused an append of this transaction' using errcode = 'GT001',
         detail = jsonb_build_object('outcome', outcome, 'terms', own.terms),
         hint = 'Pass this error to errorOfCommit() to get the reason.';
@@ -135,7 +135,7 @@ declare
 begin
   if outcome is not null then
     -- PostgreSQL lets only one commit with a notification run at a time, so the application's commit sends none.
-    if request ? 'notify' then perform pg_notify(request->>'notify', ''); end if;
+    if jsonb_exists(request, 'notify') then perform pg_notify(request->>'notify', ''); end if;
     return jsonb_build_object('state', 'committed', 'outcome', outcome,
       'hasStandby', current_setting('synchronous_standby_names') <> '');
   end if;
