@@ -106,6 +106,23 @@ describe.skipIf(!hasPostgres)('opening', () => {
     expect((await log.append('a', 'x')).firstSequence).toBe(1)
   })
 
+  test('the documented rights include functions, for a database that does not give them to everybody', async () => {
+    const { schema } = await database.open()
+    const page = await readFile(new URL('../../../docs/postgres.md', import.meta.url), 'utf8')
+    const grants = page.match(/^grant .* to app;/gm)!.join('\n')
+    await database.pool.query(`
+      create role careful login;
+      revoke execute on all routines in schema ${schema} from public;
+      ${grants.replaceAll('goethe to app', `${schema} to careful`)}`)
+    const log = await database.open(
+      { schema },
+      database.newPool({ connectionString: as('careful') }),
+    )
+    await log.schedule('a', 'x', { key: 'k', delayMs: 0 })
+    await log.appendDue()
+    expect((await log.append('a', 'y')).firstSequence).toBe(2)
+  })
+
   test('the owner of an empty schema needs no right to create schemas', async () => {
     await database.pool.query(
       'create role tenant login; create schema "tenant-1" authorization tenant',
