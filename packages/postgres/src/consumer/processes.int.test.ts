@@ -212,7 +212,7 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     await expect.poll(() => count(log.schema, 'blockers > 0')).toBe(2)
 
     clock.advance(600_000)
-    await held.extend()
+    held.extend()
     expect((await next).event.text()).toBe('b1')
     expect(await count(log.schema, 'blockers > 0')).toBe(1)
     await held.ack()
