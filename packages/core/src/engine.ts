@@ -95,3 +95,37 @@ export type { StoredRetentionTime } from './contract/format/retention-time-recor
 export * from './contract/removal/redactors.js'
 export * from './contract/removal/open-replays.js'
 export * from './contract/removal/retention-time.js'
+
+// Histories
+export type { Span } from './contract/format/span-record.js'
+export * from './contract/history/lineage.js'
+export { lossOfMarks, withLoss } from './contract/history/losses.js'
+
+// Exports, and the records in them
+export * from './contract/arguments/transfer-options.js'
+export { HashedQuery } from './contract/cursor/hashed-query.js'
+export { reportedQuery } from './contract/cursor/reported-query.js'
+export * from './contract/cursor/spanned-events.js'
+export { Block } from './contract/format/block.js'
+export { encodeEvents } from './contract/format/block-parts.js'
+export { BytePool } from './contract/format/byte-pool.js'
+export { decodeCursor, encodeCursor, newCursor } from './contract/format/cursor-entry.js'
+export type { CursorRecord } from './contract/format/cursor-record.js'
+export type { ExportHeader } from './contract/format/export-header.js'
+export { type LogFeature, exportVersionOf } from './contract/format/features.js'
+export type { InheritedWork } from './contract/format/inherited-work.js'
+export type { RecordType } from './contract/format/marked-ranges.js'
+export { ProducerResults } from './contract/format/producers.js'
+export type { StoredReport } from './contract/format/projection-record.js'
+export type { StoredReplays } from './contract/format/replay-record.js'
+export type { SequenceRange } from './contract/format/sequence-ranges.js'
+export {
+  type WaitingContent,
+  decodeWaiting,
+  encodeWaiting,
+} from './contract/format/waiting-record.js'
+export { type StoredSpan, isDelayed } from './contract/format/work-ahead.js'
+export { pointOfHeader } from './contract/transfer/export-point.js'
+export * from './contract/transfer/export-writer.js'
+export * from './contract/transfer/read-export.js'
+export * from './contract/transfer/transfer-rules.js'

@@ -46,7 +46,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a recurring event leaves the format open to releases that end it',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/level/format/waiting-record.ts',
+    file: 'packages/core/src/contract/format/waiting-record.ts',
     before: ", 'recurrences']",
     after: ']',
     tests: ['packages/core/src/contract/schedule/occurrence.test.ts'],

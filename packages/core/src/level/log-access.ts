@@ -1,6 +1,7 @@
 /** Tells whether a log is open and takes writes. Every operation checks this first. */
 import { GoetheError, closedError } from '../contract/errors.js'
 import type { ImportMeta } from './store/meta.js'
+import { runningImportError } from '../contract/transfer/transfer-rules.js'
 
 export class LogAccess {
   readonly #readOnly: (() => GoetheError) | undefined
@@ -76,12 +77,7 @@ export class LogAccess {
   async whileImporting<Result>(run: () => Promise<Result>): Promise<Result> {
     this.assertOpen()
     if (this.#readOnly !== undefined) throw this.#readOnly()
-    if (this.#isImporting) {
-      throw new GoetheError(
-        'GOETHE_NOT_EMPTY',
-        'Another import into this log is running; wait until it ends',
-      )
-    }
+    if (this.#isImporting) throw runningImportError()
     this.#isImporting = true
     this.importEnd = new Promise((resolve) => {
       this.#endImport = () => {

@@ -3,12 +3,28 @@ import type { ReadTopics } from '../api/read-api.js'
 import { type CheckedTopics, topicsArgument } from '../arguments/position.js'
 import { GoetheError } from '../errors.js'
 import { projectionsMax } from '../limits.js'
+import { contentHash } from '../format/content-hash.js'
+import { bytesOfText } from '../text/utf8.js'
 
 export const goneMessage = 'The event is redacted or removed, so the log keeps no message about it'
 
 /** The order of a list does not change a projection. */
 export function listedTopics(selector: CheckedTopics): ReadTopics {
   return selector.type === 'list' ? [...selector.topics].sort() : topicsArgument(selector)
+}
+
+export const reportConsumerPrefix = '.projection/'
+
+/**
+ * The consumer whose cursor over all topics has the report in a store and in an export. It has hashes, because the
+ * topics and the name may be longer than the name of a consumer.
+ */
+export function reportConsumer(topics: ReadTopics, name: string): string {
+  const texts = [JSON.stringify(topics), name]
+  return (
+    reportConsumerPrefix +
+    texts.map((text) => contentHash(bytesOfText(text)).toString(16)).join('-')
+  )
 }
 
 export function tooManyProjections(): GoetheError {

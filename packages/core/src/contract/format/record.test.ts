@@ -2,17 +2,14 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { decodeCommit, encodeCommit } from '../../level/format/commit-record.js'
-import { decodeCursorRecord, encodeCursorRecord } from '../../level/format/cursor-record.js'
+import { decodeCursorRecord, encodeCursorRecord } from './cursor-record.js'
 import { decodeTimeIndexEntry, encodeTimeIndexEntry } from '../../level/format/time-index-entry.js'
 import { crc32 } from './crc32.js'
 import { noteCrc32 } from './known-crc32.js'
-import {
-  decodeLogCursorRecord,
-  encodeLogCursorRecord,
-} from '../../level/format/log-cursor-record.js'
-import { type ProducerResult, ProducerResults } from '../../level/format/producers.js'
+import { decodeLogCursorRecord, encodeLogCursorRecord } from './log-cursor-record.js'
+import { type ProducerResult, ProducerResults } from './producers.js'
 import { RecordError, RecordReader, RecordWriter } from './record.js'
-import { decodeTopicRecord, encodeTopicRecord } from '../../level/format/topic-record.js'
+import { decodeTopicRecord, encodeTopicRecord } from './topic-record.js'
 
 const id = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n })
 const number = fc.oneof(fc.maxSafeNat(), fc.nat(300))

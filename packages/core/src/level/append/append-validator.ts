@@ -8,7 +8,7 @@ import type {
 import { nameBytes } from '../../contract/arguments/names.js'
 import type { Clock } from '../../contract/clock.js'
 import type { GoetheError } from '../../contract/errors.js'
-import { featuresToWait } from '../format/waiting-record.js'
+import { featuresToWait } from '../../contract/format/waiting-record.js'
 import { futureTimeMsMax } from '../../contract/limits.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { StoreFormat } from '../store/store-format.js'

@@ -10,9 +10,9 @@ import { type CommitPlan, planCommit } from './commit.js'
 import { decodeTimeIndexEntry } from '../format/time-index-entry.js'
 import { keyspaces, trailingId } from '../store/keyspace.js'
 import { blockBytesMax } from '../tuning.js'
-import { ProducerResults } from '../format/producers.js'
+import { ProducerResults } from '../../contract/format/producers.js'
 import type { Store } from '../store/store.js'
-import { decodeTopicRecord } from '../format/topic-record.js'
+import { decodeTopicRecord } from '../../contract/format/topic-record.js'
 import { TopicState } from '../state/topic-state.js'
 
 const spaces = keyspaces('')

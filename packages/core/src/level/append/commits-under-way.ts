@@ -3,7 +3,7 @@
  * state. Nobody else sees it before it is written.
  */
 import type { CommitPlan } from './commit.js'
-import { ProducerResults } from '../format/producers.js'
+import { ProducerResults } from '../../contract/format/producers.js'
 import type { TopicHead } from './topic-draft.js'
 
 export class CommitsUnderWay {

@@ -1,6 +1,6 @@
 import type { GoetheError } from '../../contract/errors.js'
 import { producerResultsMax } from '../../contract/limits.js'
-import { type ProducerResult, ProducerResults } from '../format/producers.js'
+import { type ProducerResult, ProducerResults } from '../../contract/format/producers.js'
 import { sequenceRefusal, unorderedParts } from '../../contract/append/refusals.js'
 import type { Placed } from './topic-draft.js'
 

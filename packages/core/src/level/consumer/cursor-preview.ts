@@ -1,7 +1,7 @@
 /** A copy of a stored cursor in memory. A group that works on it finds out what is to do, and changes nothing. */
 import { hasNoPosition } from '../cursor/namesakes.js'
-import { newCursor } from '../format/cursor-entry.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import { newCursor } from '../../contract/format/cursor-entry.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { GroupCursorContext } from './group-cursor.js'
 
 type CursorAccess = Pick<GroupCursorContext, 'cursors' | 'placeCursor'>

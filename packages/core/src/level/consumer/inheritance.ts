@@ -11,14 +11,14 @@ import { placeCursor } from '../cursor/cursor-placement.js'
 import { type TopicLetters, withdrawLetters } from '../cursor/letter-notes.js'
 import { type Namesake, Namesakes, hasNoPosition, waitsToInherit } from '../cursor/namesakes.js'
 import { isGoetheError } from '../../contract/errors.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import {
   type FinishedEvents,
   type FinishedRange,
   type InheritedWork,
   inheritedAfter,
   nothingInherited,
-} from '../format/inherited-work.js'
+} from '../../contract/format/inherited-work.js'
 import {
   startedTooLateWarning,
   startsAnewWarning,

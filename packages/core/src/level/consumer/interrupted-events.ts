@@ -2,7 +2,7 @@
  * Events whose only attempt was interrupted, and does not count. Their handlers have begun, so a narrower query must not
  * pass over them as it does with new events.
  */
-import { type StoredQuery, interruptedMark } from '../format/cursor-queries.js'
+import { type StoredQuery, interruptedMark } from '../../contract/format/cursor-queries.js'
 import { type Lease, isLastAttempt } from './group-instance.js'
 
 /** The cursor stores their ids as a query for a type that no event has, which changes nothing for a released version. */

@@ -1,10 +1,10 @@
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
-import type { CursorRecord } from '../format/cursor-record.js'
-import { newLogCursorRecord } from '../format/log-cursor-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import { newLogCursorRecord } from '../../contract/format/log-cursor-record.js'
 import { EventSpans, type SpanState, settled } from '../format/event-spans.js'
-import { overdueMs } from '../format/postponed-events.js'
-import { noWorkAhead } from '../format/work-ahead.js'
+import { overdueMs } from '../../contract/format/postponed-events.js'
+import { noWorkAhead } from '../../contract/format/work-ahead.js'
 import type { Progress, Task } from './progress.js'
 
 /** An event of one of several topics. `sequence` is its number among the events of the consumer. */

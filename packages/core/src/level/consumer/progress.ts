@@ -1,6 +1,6 @@
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 
 /**
  * An event that a consumer has to handle. An event of a single topic is its own task. A consumer of

@@ -1,8 +1,8 @@
 import type { GivenBack, GivenLetter } from '../cursor/cursor-store.js'
 import { EventSpans, type SpanState, settled } from '../format/event-spans.js'
-import { overdueMs } from '../format/postponed-events.js'
-import type { StoredReplays } from '../format/replay-record.js'
-import { noWorkAhead } from '../format/work-ahead.js'
+import { overdueMs } from '../../contract/format/postponed-events.js'
+import type { StoredReplays } from '../../contract/format/replay-record.js'
+import { noWorkAhead } from '../../contract/format/work-ahead.js'
 import type { Task, TaskProgress } from './progress.js'
 
 interface ReplayTask extends Task {

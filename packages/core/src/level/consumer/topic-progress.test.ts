@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { LogEvent } from '../../contract/api/log-event.js'
-import { newCursorRecord } from '../format/cursor-record.js'
+import { newCursorRecord } from '../../contract/format/cursor-record.js'
 import { TopicProgress } from './topic-progress.js'
 
 it('moves on after it has passed acknowledged events that it does not read again', () => {

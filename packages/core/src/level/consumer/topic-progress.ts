@@ -1,9 +1,9 @@
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
-import { type CursorRecord, newCursorRecord } from '../format/cursor-record.js'
+import { type CursorRecord, newCursorRecord } from '../../contract/format/cursor-record.js'
 import { DeliveryAttempts } from '../format/delivery-attempts.js'
-import { PostponedEvents } from '../format/postponed-events.js'
-import { SequenceRanges } from '../format/sequence-ranges.js'
+import { PostponedEvents } from '../../contract/format/postponed-events.js'
+import { SequenceRanges } from '../../contract/format/sequence-ranges.js'
 import type { Progress } from './progress.js'
 
 /** Progress by sequences, for a consumer of one topic. */

@@ -1,5 +1,5 @@
-import type { CursorRecord } from '../format/cursor-record.js'
-import { decodeTopicRecord } from '../format/topic-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import { decodeTopicRecord } from '../../contract/format/topic-record.js'
 import { damageAround } from '../store/damaged-range.js'
 import { appendId, trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'

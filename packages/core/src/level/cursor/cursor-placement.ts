@@ -4,7 +4,7 @@
  */
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { CursorStore } from './cursor-store.js'
 import type { CheckedPosition, CheckedTopics } from '../../contract/arguments/position.js'
 import type { TopicStates } from '../state/topic-state.js'

@@ -8,8 +8,13 @@ import type { AppendPart } from '../../contract/append/append-part.js'
 import type { Committer } from '../append/committer.js'
 import { isGoetheError } from '../../contract/errors.js'
 import { unsettledRows } from '../format/cursor-deltas.js'
-import { decodeCursor, encodeCursor, featuresOfCursor, newCursor } from '../format/cursor-entry.js'
-import { type CursorRecord, hasManyRanges } from '../format/cursor-record.js'
+import {
+  decodeCursor,
+  encodeCursor,
+  featuresOfCursor,
+  newCursor,
+} from '../../contract/format/cursor-entry.js'
+import { type CursorRecord, hasManyRanges } from '../../contract/format/cursor-record.js'
 import { queueBytesPerPayload } from '../../contract/limits.js'
 import { cursorStatesMax, wholeCursorRowsMax } from '../tuning.js'
 import { type LogAccess, incompleteImportError } from '../log-access.js'

@@ -1,29 +1,14 @@
 /** Finds the events that wait for a retry. A record has spans of them, and not each one. */
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
-import {
-  type CheckedPosition,
-  type CheckedTopics,
-  atMostBeyond,
-} from '../../contract/arguments/position.js'
-import type { CursorRecord } from '../format/cursor-record.js'
-import { isCopyWithin, isOf, originalOf } from '../../contract/format/dead-letter-origin.js'
-import { type WorkAhead, isDelayed } from '../format/work-ahead.js'
+import { type CheckedPosition, atMostBeyond } from '../../contract/arguments/position.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import { originalOf } from '../../contract/format/dead-letter-origin.js'
+import { type WorkAhead, isDelayed } from '../../contract/format/work-ahead.js'
 import { countedEventsMax } from '../../contract/limits.js'
 import type { CursorContext } from './cursor-context.js'
-import { HashedQuery, hashedLabels } from './hashed-query.js'
-import { QueryStarts } from './query-starts.js'
 import { type ReadBudget, endsCount } from './read-budget.js'
-
-/** The events to which spans refer. */
-interface Spanned {
-  readonly ahead: WorkAhead
-  readonly selector: CheckedTopics
-  readonly firstId: bigint
-  /** What the spans have of an event: its id or its sequence. */
-  placeOf(event: LogEvent): bigint
-  isOwn(event: LogEvent): boolean
-}
+import { type Spanned, spannedOf } from '../../contract/cursor/spanned-events.js'
 
 interface Delayed {
   readonly event: LogEvent
@@ -119,38 +104,6 @@ function isOpen({ attempts }: WorkAhead['spans'][number]): boolean {
 /** A delay may be longer than a Date can tell. */
 function dueAtOf(storedAt: bigint, delayMs: number): bigint {
   return atMostBeyond(storedAt + BigInt(delayMs) * 1_000_000n)
-}
-
-function* spannedOf(
-  { name, selector }: CursorTopics,
-  consumer: string,
-  { id, ahead, replays = [], queries }: CursorRecord,
-): Generator<Spanned> {
-  if (ahead !== undefined) {
-    const starts = new QueryStarts()
-    const hashed = queries && starts.restore(queries).map(({ text }) => new HashedQuery(text))
-    yield {
-      ahead,
-      selector,
-      firstId: id + 1n,
-      placeOf: (event) => event.id,
-      isOwn: (event) => {
-        if (isCopyWithin(selector, event)) return false
-        if (hashed === undefined) return true
-        const labels = hashedLabels(event)
-        return hashed.some((query) => starts.applies(query, event.id) && query.matches(labels))
-      },
-    }
-  }
-  for (const { topic, firstId, ahead: letters } of replays) {
-    yield {
-      ahead: letters,
-      selector: { type: 'topic', topic },
-      firstId,
-      placeOf: ({ sequence }) => BigInt(sequence),
-      isOwn: (event) => isOf(event, name, consumer),
-    }
-  }
 }
 
 async function countIn(context: CursorContext, spanned: Spanned): Promise<number> {

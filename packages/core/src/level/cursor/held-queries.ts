@@ -1,10 +1,10 @@
 /** The queries that a cursor with `hold` stores for a new owner. */
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
-import { interruptedMark } from '../format/cursor-queries.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import { interruptedMark } from '../../contract/format/cursor-queries.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { absentQueriesMax } from '../../contract/limits.js'
-import { HashedQuery } from './hashed-query.js'
-import { QueryStarts } from './query-starts.js'
+import { HashedQuery } from '../../contract/cursor/hashed-query.js'
+import { QueryStarts } from '../../contract/cursor/query-starts.js'
 
 /** Only a consumer's queries tell which events its spans have. So they stay, and the owner's begins behind the spans. */
 export function heldQueries(

@@ -5,11 +5,11 @@
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { DeadLetterOrigin } from '../../contract/api/dead-letter-api.js'
 import { replayConsumer } from '../../contract/arguments/dead-letter-options.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { isOf, originOf } from '../../contract/format/dead-letter-origin.js'
 import { EventSpans } from '../format/event-spans.js'
-import type { StoredReplays } from '../format/replay-record.js'
-import type { SequenceRange } from '../format/sequence-ranges.js'
+import type { StoredReplays } from '../../contract/format/replay-record.js'
+import type { SequenceRange } from '../../contract/format/sequence-ranges.js'
 import type { CursorContext } from './cursor-context.js'
 
 export interface LetterReference extends EventReference {

@@ -7,7 +7,7 @@ import {
   shareTopic,
 } from '../../contract/arguments/cursor-topics.js'
 import type { CheckedTopics } from '../../contract/arguments/position.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { CursorContext } from './cursor-context.js'
 
 export interface Namesake {

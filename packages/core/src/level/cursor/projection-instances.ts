@@ -1,7 +1,7 @@
 /** Knows which instances of projections run. This is only in memory, so a heartbeat writes nothing. */
 import type { CheckedReport } from '../../contract/arguments/projection-report.js'
 import { type Clock, elapsedMsOf } from '../../contract/clock.js'
-import type { StoredReport } from '../format/projection-record.js'
+import type { StoredReport } from '../../contract/format/projection-record.js'
 import {
   projectionInstancesMax,
   projectionSilenceMs,

@@ -3,15 +3,15 @@ import type { ProjectionDescription, ProjectionError } from '../../contract/api/
 import { type CheckedTopics, checkReadTopics } from '../../contract/arguments/position.js'
 import { dateOf } from '../../contract/clock.js'
 import { isCopyWithin } from '../../contract/format/dead-letter-origin.js'
-import type { StoredError, StoredReport } from '../format/projection-record.js'
+import type { StoredError, StoredReport } from '../../contract/format/projection-record.js'
 import { countedEventsMax, listedLagStepsMax } from '../../contract/limits.js'
 import { countAfter } from './count-after.js'
 import type { CursorContext } from './cursor-context.js'
-import { HashedQuery, hashedLabels } from './hashed-query.js'
+import { HashedQuery, hashedLabels } from '../../contract/cursor/hashed-query.js'
 import type { ReportEntry } from './projection-reports.js'
 import { ReadBudget, endsCount } from './read-budget.js'
 import { nameOf } from './report-places.js'
-import { isCut } from './reported-query.js'
+import { isCut } from '../../contract/cursor/reported-query.js'
 
 type Lag = Pick<ProjectionDescription, 'lag' | 'isLagPartial' | 'lagMs'>
 

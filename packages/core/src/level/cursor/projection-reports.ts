@@ -24,10 +24,13 @@ import {
 import type { Clock } from '../../contract/clock.js'
 import { GoetheError, isGoetheError } from '../../contract/errors.js'
 import { allTopics } from '../../contract/arguments/cursor-topics.js'
-import { decodeCursor } from '../format/cursor-entry.js'
-import type { CursorRecord } from '../format/cursor-record.js'
-import { encodeLogCursorRecord, newLogCursorRecord } from '../format/log-cursor-record.js'
-import type { StoredError, StoredReport } from '../format/projection-record.js'
+import { decodeCursor } from '../../contract/format/cursor-entry.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import {
+  encodeLogCursorRecord,
+  newLogCursorRecord,
+} from '../../contract/format/log-cursor-record.js'
+import type { StoredError, StoredReport } from '../../contract/format/projection-record.js'
 import { isRedacted } from '../../contract/format/redaction-mark.js'
 import { lowerVersionMs, projectionsMax, queueBytesPerPayload } from '../../contract/limits.js'
 import type { EventSpan } from '../store/erasure-records.js'
@@ -35,7 +38,7 @@ import { isReportKey, reportKey, reportsRange, reportsSpan } from '../store/proj
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { decoded } from '../store/stored-entry.js'
-import { HashedQuery } from './hashed-query.js'
+import { HashedQuery } from '../../contract/cursor/hashed-query.js'
 import { ProjectionInstances } from './projection-instances.js'
 import { crowdedPlaces } from './report-places.js'
 import {
@@ -44,7 +47,7 @@ import {
   tooManyProjections,
 } from '../../contract/cursor/report-rules.js'
 import { ReportTurns } from '../../contract/cursor/report-turns.js'
-import { reportedQuery } from './reported-query.js'
+import { reportedQuery } from '../../contract/cursor/reported-query.js'
 
 interface ReportsContext {
   store: Store
@@ -164,7 +167,7 @@ export class ProjectionReports {
 
   async #find(topics: ReadTopics, name: string): Promise<Found> {
     const { store } = this.#context
-    const key = reportKey(store, JSON.stringify(topics), name)
+    const key = reportKey(store, topics, name)
     const value = await store.get(key)
     const before = value && entryOf(key, value)
     if (before !== undefined) checkSame(before.report, topics, name)

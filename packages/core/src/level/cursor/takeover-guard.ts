@@ -7,7 +7,7 @@ import { type Point, pointOfText } from '../../contract/arguments/history-point.
 import { type CheckedTopics, checkReadTopics } from '../../contract/arguments/position.js'
 import { dateOf } from '../../contract/clock.js'
 import { GoetheError } from '../../contract/errors.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { IdSpan } from '../format/pack.js'
 import { type Lineage, includes } from '../../contract/history/lineage.js'
 import { removedRangesMax } from '../tuning.js'

@@ -1,7 +1,7 @@
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import { LogEvent } from '../../contract/api/log-event.js'
 import type { GoetheError } from '../../contract/errors.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { TopicState } from '../state/topic-state.js'
 import { eventNotFoundError } from '../../contract/cursor/cursor-errors.js'
 import type { Track, TrackContext } from './track.js'

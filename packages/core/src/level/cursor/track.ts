@@ -3,7 +3,7 @@
  * their ids.
  */
 import type { EventReference } from '../../contract/api/cursor-api.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { Store } from '../store/store.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { LogEvent } from '../../contract/api/log-event.js'

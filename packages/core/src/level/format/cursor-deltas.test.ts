@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { encodeDelta, headOf, withDeltas } from './cursor-deltas.js'
-import { type CursorRecord, newCursorRecord } from './cursor-record.js'
-import type { StoredSpan } from './work-ahead.js'
+import { type CursorRecord, newCursorRecord } from '../../contract/format/cursor-record.js'
+import type { StoredSpan } from '../../contract/format/work-ahead.js'
 
 /** Few keys and values, so that successive records share rows. */
 const rows = <Row>(rowOf: (key: number, value: number) => Row): fc.Arbitrary<Row[]> =>

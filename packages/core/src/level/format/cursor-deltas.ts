@@ -3,8 +3,8 @@
  * So long lists are stored as deltas: the first has all rows, and each further one has what a commit has changed.
  * The rest of the record is the head, which stays in the cursor's own entry.
  */
-import type { CursorRecord } from './cursor-record.js'
-import type { PostponedRecord } from './postponed-events.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import type { PostponedRecord } from '../../contract/format/postponed-events.js'
 import { RecordReader, RecordWriter } from '../../contract/format/record.js'
 import {
   ChangedRows,
@@ -13,8 +13,13 @@ import {
   changeBetween,
   writeChange,
 } from './row-changes.js'
-import type { SequenceRange } from './sequence-ranges.js'
-import { type StoredSpan, isDelayed, readSpan, writeSpan } from './work-ahead.js'
+import type { SequenceRange } from '../../contract/format/sequence-ranges.js'
+import {
+  type StoredSpan,
+  isDelayed,
+  readSpan,
+  writeSpan,
+} from '../../contract/format/work-ahead.js'
 
 /** The rows that grow with unsettled events. Acknowledged ranges do not count, because bits keep them small. */
 export function unsettledRows({ attempts, postponed, ahead, replays = [] }: CursorRecord): number {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
-import { newCursorRecord } from './cursor-record.js'
+import { newCursorRecord } from '../../contract/format/cursor-record.js'
 import { DeliveryAttempts } from './delivery-attempts.js'
 
 const step = fc.oneof(

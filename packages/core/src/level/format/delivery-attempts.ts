@@ -3,7 +3,7 @@
  * thousands of events may be in flight. Most events were delivered once, so one sequence
  * (`deliveredTo`) covers all of them, and only the exceptions have a count of their own.
  */
-import type { CursorRecord } from './cursor-record.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 
 export class DeliveryAttempts {
   readonly #others: Map<number, number>

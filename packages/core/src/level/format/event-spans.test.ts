@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8'
 import { runInThisContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { EventSpans } from './event-spans.js'
-import { noWorkAhead } from './work-ahead.js'
+import { noWorkAhead } from '../../contract/format/work-ahead.js'
 
 test('all spans have one shape, because each commit reads them all', () => {
   setFlagsFromString('--allow-natives-syntax')

@@ -3,8 +3,8 @@
  * event has the ids from behind the event before it up to its own, so that neighbours with the same
  * state join to one span.
  */
-import { overdueMs } from './postponed-events.js'
-import { type StoredSpan, type WorkAhead, isDelayed } from './work-ahead.js'
+import { overdueMs } from '../../contract/format/postponed-events.js'
+import { type StoredSpan, type WorkAhead, isDelayed } from '../../contract/format/work-ahead.js'
 
 interface EventSpan {
   /** The last id of the span, which begins right after the one before. */

@@ -7,7 +7,7 @@ import type { HistogramBucket, HistogramOptions } from '../../contract/api/topic
 import { type HistogramRange, checkHistogram } from '../../contract/arguments/histogram-options.js'
 import { dateOf } from '../../contract/clock.js'
 import { type TimeIndexEntry, intervalStart } from '../format/time-index-entry.js'
-import { nothingTrimmed } from '../format/topic-record.js'
+import { nothingTrimmed } from '../../contract/format/topic-record.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { timeIndexEntryBefore, readTimeIndexEntry } from './time-index.js'

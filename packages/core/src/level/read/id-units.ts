@@ -1,7 +1,7 @@
 /** Refuses a bigint that is a time in the wrong unit, such as `BigInt(Date.now())`. As an id, it is in 1970. */
 import { plainIdMin, unitMistake } from '../../contract/arguments/id-unit.js'
 import type { ArgumentError } from '../../contract/errors.js'
-import { decodeTopicRecord } from '../format/topic-record.js'
+import { decodeTopicRecord } from '../../contract/format/topic-record.js'
 import { trailingId } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { decoded } from '../store/stored-entry.js'

@@ -4,7 +4,7 @@
  */
 import { type CheckedTopics, readsTopic } from '../../contract/arguments/position.js'
 import { contentHash } from '../../contract/format/content-hash.js'
-import { decodeTopicRecord } from '../format/topic-record.js'
+import { decodeTopicRecord } from '../../contract/format/topic-record.js'
 import { removalSelectorsMax, removalTopicsMax } from '../tuning.js'
 import type { RemovalFeed } from '../../contract/read/reader.js'
 import { ErasedTopics } from '../state/erased-topics.js'

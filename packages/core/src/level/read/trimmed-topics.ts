@@ -2,7 +2,7 @@
  * Lists the topics from which events after an id were trimmed. Projections ask before their
  * transactions, and the usual answer, that there is none, needs no read.
  */
-import { decodeTopicRecord } from '../format/topic-record.js'
+import { decodeTopicRecord } from '../../contract/format/topic-record.js'
 import type { Store } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
 import { topicRange } from './topic-catalog.js'

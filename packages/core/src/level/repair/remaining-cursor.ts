@@ -1,7 +1,7 @@
 /** Reads what is left of a cursor. */
-import { decodeCursor } from '../format/cursor-entry.js'
-import type { CursorRecord } from '../format/cursor-record.js'
-import { noWorkAhead } from '../format/work-ahead.js'
+import { decodeCursor } from '../../contract/format/cursor-entry.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import { noWorkAhead } from '../../contract/format/work-ahead.js'
 import { loadCursor } from '../store/cursor-entries.js'
 import type { Rebuild } from './rebuild.js'
 import { type Remnant, decodeRemnant } from './remains.js'

@@ -1,7 +1,11 @@
 /** Decides which blocks belong to a topic, and where it begins and ends. */
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { Block } from '../../contract/format/block.js'
-import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
+import {
+  type TopicRecord,
+  decodeTopicRecord,
+  nothingTrimmed,
+} from '../../contract/format/topic-record.js'
 import { appendId, trailingId, within } from '../store/keyspace.js'
 import { BlockChain, type Gap, startOf } from './block-chain.js'
 import { DisplacedBlocks } from './displaced-blocks.js'

@@ -1,12 +1,12 @@
 /** Copies the records of waiting events, and derives their order from them. */
 import { partsOfName, positionOf } from '../../contract/arguments/waiting-position.js'
-import { BytePool } from '../format/byte-pool.js'
+import { BytePool } from '../../contract/format/byte-pool.js'
 import {
   type WaitingRecord,
   decodeWaiting,
   encodeWaiting,
   featuresToWait,
-} from '../format/waiting-record.js'
+} from '../../contract/format/waiting-record.js'
 import { Calendar } from '../../contract/schedule/calendar.js'
 import { nameOfKey, putWaiting, waitingRange } from '../store/waiting-entries.js'
 import type { Rebuild } from './rebuild.js'

@@ -11,8 +11,12 @@ import { termsOf } from '../../contract/arguments/event-query.js'
 import { partsOfName, positionOf } from '../../contract/arguments/waiting-position.js'
 import { type Clock, elapsedMsOf } from '../../contract/clock.js'
 import { type GoetheError, isGoetheError } from '../../contract/errors.js'
-import type { BytePool } from '../format/byte-pool.js'
-import { type WaitingRecord, decodeWaiting, encodeWaiting } from '../format/waiting-record.js'
+import type { BytePool } from '../../contract/format/byte-pool.js'
+import {
+  type WaitingRecord,
+  decodeWaiting,
+  encodeWaiting,
+} from '../../contract/format/waiting-record.js'
 import {
   dueBytesMax,
   dueConditionsMax,

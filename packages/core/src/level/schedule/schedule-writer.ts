@@ -7,14 +7,14 @@ import {
   positionOf,
   waitingName,
 } from '../../contract/arguments/waiting-position.js'
-import type { BytePool } from '../format/byte-pool.js'
+import type { BytePool } from '../../contract/format/byte-pool.js'
 import type { LogFeature } from '../../contract/format/features.js'
 import {
   type WaitingContent,
   decodeWaiting,
   encodeWaiting,
   featuresToWait,
-} from '../format/waiting-record.js'
+} from '../../contract/format/waiting-record.js'
 import { scheduleTimeMsMax } from '../../contract/limits.js'
 import { waitingReadsMax } from '../tuning.js'
 import { mapped } from '../../contract/support/mapped.js'

@@ -1,6 +1,6 @@
 import { producerStatesMax } from '../tuning.js'
 import { LoadedStates } from './loaded-states.js'
-import { ProducerResults } from '../format/producers.js'
+import { ProducerResults } from '../../contract/format/producers.js'
 import type { Store } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
 

@@ -14,7 +14,11 @@ import type { EventSearch, FoundEvents } from '../store/event-index.js'
 import { nameBytes } from '../../contract/arguments/names.js'
 import type { Store } from '../store/store.js'
 import { blockAt, decoded, reading } from '../store/stored-entry.js'
-import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
+import {
+  type TopicRecord,
+  decodeTopicRecord,
+  nothingTrimmed,
+} from '../../contract/format/topic-record.js'
 import type { StoreEntry } from '../store/store-scan.js'
 
 export interface FirstEvent extends EventReference {

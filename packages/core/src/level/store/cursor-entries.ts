@@ -4,8 +4,8 @@
  */
 import { contentHash } from '../../contract/format/content-hash.js'
 import { encodeDelta, headOf, unsettledRows, withDeltas } from '../format/cursor-deltas.js'
-import { decodeCursor, encodeCursor } from '../format/cursor-entry.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import { decodeCursor, encodeCursor } from '../../contract/format/cursor-entry.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { RecordError } from '../../contract/format/record.js'
 import { deltaBytesPerRowMax, deltaEntryBytes, deltasMax } from '../tuning.js'
 import { type KeyRange, type Keyspaces, compareBytes, within } from './keyspace.js'

@@ -11,14 +11,7 @@ import { type KeyRange, compareBytes, within } from './keyspace.js'
 import type { Store, StoreOperation } from './store.js'
 import type { StoreEntry } from './store-scan.js'
 import { decoded } from './stored-entry.js'
-
-interface Deletion {
-  readonly topic: string
-  /** The last event of the topic. */
-  readonly lastId: bigint
-  /** The last id of the log at the deletion. */
-  readonly atId: bigint
-}
+import type { Deletion } from '../../contract/transfer/export-writer.js'
 
 const keyStart = 'deleted:'
 const idDigits = 20

@@ -3,28 +3,24 @@
  * exports, replicas, repairs and earlier versions keep them as they keep cursors.
  */
 import { allTopics } from '../../contract/arguments/cursor-topics.js'
-import { contentHash } from '../../contract/format/content-hash.js'
-import { bytesOfText } from '../../contract/text/utf8.js'
 import type { EventSpan } from './erasure-records.js'
 import { type KeyRange, compareBytes, within } from './keyspace.js'
 import type { Store } from './store.js'
+import type { ReadTopics } from '../../contract/api/read-api.js'
+import { reportConsumer, reportConsumerPrefix } from '../../contract/cursor/report-rules.js'
 
 type Keyed = Pick<Store, 'keyspaces'>
-
-const consumerPrefix = '.projection/'
 
 /** In a pending erasure, this stands for the error messages in earlier reports. */
 export const reportsSpan: EventSpan = { topic: allTopics, firstId: 0n, lastId: 0n }
 
-/** The key has hashes, because the topics and the name may be longer than the name of a consumer. */
-export function reportKey({ keyspaces }: Keyed, topicsText: string, name: string): Uint8Array {
-  const hashes = [topicsText, name].map((text) => contentHash(bytesOfText(text)).toString(16))
-  return keyspaces.cursors.nameKey(allTopics, consumerPrefix + hashes.join('-'))
+export function reportKey({ keyspaces }: Keyed, topics: ReadTopics, name: string): Uint8Array {
+  return keyspaces.cursors.nameKey(allTopics, reportConsumer(topics, name))
 }
 
 /** Has all reports, and perhaps cursors with similar names. */
 export function reportsRange({ keyspaces }: Keyed): Required<Pick<KeyRange, 'gte' | 'lt'>> {
-  return within(keyspaces.cursors.nameKey(allTopics, consumerPrefix))
+  return within(keyspaces.cursors.nameKey(allTopics, reportConsumerPrefix))
 }
 
 export function isReportKey(store: Keyed, key: Uint8Array): boolean {

@@ -14,9 +14,9 @@ import {
   timeOfPosition,
   waitingName,
 } from '../../contract/arguments/waiting-position.js'
-import { BytePool } from '../format/byte-pool.js'
+import { BytePool } from '../../contract/format/byte-pool.js'
 import { RecordReader } from '../../contract/format/record.js'
-import { decodeWaiting, encodeSize } from '../format/waiting-record.js'
+import { decodeWaiting, encodeSize } from '../../contract/format/waiting-record.js'
 import { putText } from '../../contract/text/utf8.js'
 import { type KeyRange, type Keyspaces, within } from './keyspace.js'
 import type { Store, StoreOperation } from './store.js'

@@ -2,7 +2,7 @@
 import type { LogEvent } from '../../../contract/api/log-event.js'
 import type { Block } from '../../../contract/format/block.js'
 import { encodeEvents } from '../../../contract/format/block-parts.js'
-import { encodeTopicRecord } from '../../format/topic-record.js'
+import { encodeTopicRecord } from '../../../contract/format/topic-record.js'
 import type { Effect } from '../../history/span-writer.js'
 import { decodeBlock } from '../../read/topic-scan.js'
 import type { TopicState } from '../../state/topic-state.js'

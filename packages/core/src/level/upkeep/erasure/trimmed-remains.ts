@@ -3,7 +3,7 @@
  * query finds these events any more, so a redaction erases all of them.
  */
 import { isGoetheError } from '../../../contract/errors.js'
-import { decodeTopicRecord } from '../../format/topic-record.js'
+import { decodeTopicRecord } from '../../../contract/format/topic-record.js'
 import { deletesPerBatch } from '../../tuning.js'
 import { type EventSpan, redactionNote } from '../../store/erasure-records.js'
 import { reading } from '../../store/stored-entry.js'

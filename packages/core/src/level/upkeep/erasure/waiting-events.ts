@@ -3,7 +3,7 @@ import type { TopicSelector } from '../../../contract/api/read-api.js'
 import { type CheckedQuery, isMatch } from '../../../contract/arguments/event-query.js'
 import { checkSelector } from '../../../contract/arguments/position.js'
 import { waitingName } from '../../../contract/arguments/waiting-position.js'
-import { decodeWaiting } from '../../format/waiting-record.js'
+import { decodeWaiting } from '../../../contract/format/waiting-record.js'
 import {
   type WaitingFilter,
   findWaiting,

@@ -8,7 +8,7 @@ import type { EmptyRange } from '../../store/removed-events.js'
 import { reading } from '../../store/stored-entry.js'
 import type { Store } from '../../store/store.js'
 import type { StoreCompaction } from '../../store/store-compaction.js'
-import { decodeTopicRecord } from '../../format/topic-record.js'
+import { decodeTopicRecord } from '../../../contract/format/topic-record.js'
 
 /** Topics that one call measures together. */
 const topicsPerGroup = 256

@@ -7,15 +7,13 @@ import type { ByteSink, ExportOptions, TransferResult } from '../../../contract/
 import { type Output, checkExport, outputOf } from '../../../contract/arguments/transfer-options.js'
 import type { Block } from '../../../contract/format/block.js'
 import type { BlockName } from '../../format/commit-record.js'
-import { contentHash } from '../../../contract/format/content-hash.js'
 import { GoetheError, abortedError, damageError, isGoetheError } from '../../../contract/errors.js'
 import { appendId, trailingId, within } from '../../store/keyspace.js'
-import { RecordReader, RecordWriter } from '../../../contract/format/record.js'
+import { RecordReader } from '../../../contract/format/record.js'
 import type { Store } from '../../store/store.js'
 import type { StoreEntry } from '../../store/store-scan.js'
-import { decodeTopicRecord } from '../../format/topic-record.js'
+import { decodeTopicRecord } from '../../../contract/format/topic-record.js'
 import { blockAt, decoded, reading } from '../../store/stored-entry.js'
-import { type FrameType, encodeFrame } from '../../../contract/format/transfer-frame.js'
 import { partsOf } from '../../../contract/format/block-parts.js'
 import { BlockRange } from '../../../contract/format/block-range.js'
 import { blocksPerEntryMax } from '../../tuning.js'
@@ -25,7 +23,6 @@ import { dateOf } from '../../../contract/clock.js'
 import { lostMark } from '../../../contract/format/lost-mark.js'
 import { blocksOfCommit } from '../../store/commit-blocks.js'
 import { exportedCursor } from './exported-cursor.js'
-import { deletionFrames } from './exported-deletions.js'
 import { ExportMarks } from './export-marks.js'
 import { redactionsPrefix } from '../../store/erasure-records.js'
 import { redactedSince } from '../erasure/exported-redactions.js'
@@ -33,7 +30,6 @@ import { nameOfKey, waitingRange } from '../../store/waiting-entries.js'
 import { checkPoint } from '../../../contract/arguments/history-options.js'
 import { textOfPoint, pointOfText } from '../../../contract/arguments/history-point.js'
 import { partsOfName } from '../../../contract/arguments/waiting-position.js'
-import { writeHeader } from '../../../contract/format/export-header.js'
 import {
   type MarkedRange,
   type RecordType,
@@ -47,6 +43,11 @@ import { pointOfHeader } from '../../../contract/transfer/export-point.js'
 import { type HoldContext, firstHold } from '../trim-holds.js'
 import { type StoredHistory, spansFrom } from '../../history/stored-history.js'
 import type { StoreFormat } from '../../store/store-format.js'
+import { type Deletion, ExportWriter } from '../../../contract/transfer/export-writer.js'
+import { divergedExportError } from '../../../contract/transfer/transfer-rules.js'
+import { deletionNotesFrom, deletionOf } from '../../store/deletion-notes.js'
+
+const deletionsPerFrame = 1000
 
 interface ExportedLog {
   logId: string
@@ -100,18 +101,14 @@ async function checkContinues(
   // log had imported, also after a later import has mended them here.
   const isOwnDamage = point.lastId > ((await readImport(store, undefined))?.throughId ?? -1n)
   if (isOwnDamage && (await history.includes(withoutLoss(point))) !== false) return
-  throw new GoetheError(
-    'GOETHE_DIVERGED',
-    `The log lacks changes that the previous export has (point ${since}): it was restored to an earlier ` +
-      'state, repaired with losses, or is an independent copy. Make a full export',
-  )
+  throw divergedExportError(since)
 }
 
 class Exporter {
   readonly #store: Store
   readonly #log: ExportedLog
   readonly #after: bigint
-  readonly #output: Output
+  readonly #writer: ExportWriter
   readonly #options: ExportOptions
   readonly #snapshot: ReturnType<Store['snapshot']>
   readonly #marks: ExportMarks
@@ -120,10 +117,6 @@ class Exporter {
   readonly #features: StoreFormat['features']
   /** Stored blocks that the commits have named. */
   #blockCount = 0
-  #events = 0
-  #bytes = 0
-  /** The hash of all records; it changes if anything but events changes. */
-  #recordsHash = contentHash(new Uint8Array())
 
   constructor(
     store: Store,
@@ -135,7 +128,7 @@ class Exporter {
     this.#store = store
     this.#log = log
     this.#after = after
-    this.#output = output
+    this.#writer = new ExportWriter(output)
     this.#options = options
     this.#snapshot = store.snapshot()
     this.#knownId = log.lastId()
@@ -172,20 +165,18 @@ class Exporter {
     const marked = this.#options.onDamage === undefined ? [] : await this.#findDamage(lastId)
     const waiting = await this.#store.first(waitingRange(this.#store), { snapshot: this.#snapshot })
     const header = { version, logId, after, lastId, spans, hasWaiting: !!waiting, marked }
-    await this.#write('header', writeHeader(header))
+    await this.#writer.header(header)
     await this.#checkTables()
     for await (const entry of this.#scan(topics.range())) await this.#topic(entry, lastId)
     await this.#redactions()
-    for await (const frame of deletionFrames(this.#store, this.#after, this.#snapshot))
-      await this.#write('commit', frame)
+    await this.#deletions()
     await this.#commits(lastId)
     await this.#checkComplete()
     for await (const record of this.#records()) await this.#record(record)
     await this.#checkTables()
-    const end = new RecordWriter().number(this.#events).number(this.#bytes).id(lastId)
-    await this.#write('end', end.number(this.#recordsHash))
+    await this.#writer.end(lastId)
     const point = textOfPoint(pointOfHeader(header)!)
-    return { logId, events: this.#events, bytes: this.#bytes, lastId, point }
+    return { logId, events: this.#writer.events, bytes: this.#writer.bytes, lastId, point }
   }
 
   /**
@@ -223,18 +214,16 @@ class Exporter {
     return ranges
   }
 
-  /** Cursors come last, so the frame also tells which events they keep from the retention. */
   async #topic([key, value]: StoreEntry, lastId: bigint): Promise<void> {
     const topic = this.#store.keyspaces.topics.text(key)
-    const { retention } = reading('topics', key, topic, () => decodeTopicRecord(value))
-    const frame = new RecordWriter().text(topic).bytes(value)
+    const record = reading('topics', key, topic, () => decodeTopicRecord(value))
     const hold =
-      retention &&
+      record.retention &&
       (await firstHold(this.#log.holds, topic, lastId).catch((error: unknown) => {
         // The export reports a damaged cursor when it comes to it.
         if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
       }))
-    await this.#writeRecord('topic', hold ? frame.id(hold.id) : frame)
+    await this.#writer.topic(topic, record, hold ? hold.id : undefined)
   }
 
   async *#records(): AsyncGenerator<StoredRecord> {
@@ -257,18 +246,15 @@ class Exporter {
     const { type, topic, name, value } = record
     const damage = damageOf(record)
     if (damage !== undefined) return this.#leaveOut(damage)
-    const frame = new RecordWriter()
-    if (type === 'waiting') frame.text(`${topic}:${name}`)
-    else frame.text(topic).text(name)
-    await this.#writeRecord(type, frame.bytes(value))
+    await this.#writer.record(type, topic, name, value)
   }
 
-  /** Repeats the events of earlier exports that were redacted since. They do not count as exported. */
+  /** Repeats the events of earlier exports that were redacted since. */
   async #redactions(): Promise<void> {
     let hasAny = false
     for await (const note of this.#scan(within(redactionsPrefix(this.#store)))) {
       if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
-      this.#recordsHash = contentHash(note[1], this.#recordsHash)
+      this.#writer.hash(note[1])
       const blocks = await redactedSince(this.#store, note, this.#after, this.#snapshot).catch(
         (error: unknown) => {
           if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
@@ -277,17 +263,29 @@ class Exporter {
       )
       if (blocks === undefined) continue
       hasAny = true
-      if (blocks.length > 0)
-        await this.#write('commit', commitRecord(blocks.at(-1)!.lastId, blocks))
+      if (blocks.length > 0) await this.#writer.redacted(blocks)
     }
-    // Some of the events may be trimmed. A commit with the id 0 has an import erase all trimmed events.
-    if (hasAny) await this.#write('commit', commitRecord(0n, []))
+    if (hasAny) await this.#writer.eraseTrimmed()
+  }
+
+  /** An incremental export has only the deletions after its start. */
+  async #deletions(): Promise<void> {
+    const deletions: Deletion[] = []
+    for await (const note of this.#scan(deletionNotesFrom(this.#store, this.#after))) {
+      if (deletions.push(deletionOf(this.#store, note)) === deletionsPerFrame)
+        await this.#writer.deletions(deletions.splice(0))
+    }
+    if (deletions.length > 0) await this.#writer.deletions(deletions)
   }
 
   async #commits(lastId: bigint): Promise<void> {
     for await (const [id, names] of this.#commitsUpTo(lastId)) {
       await this.#commit(id, names)
-      this.#options.onProgress?.({ events: this.#events, bytes: this.#bytes, lastId: id })
+      this.#options.onProgress?.({
+        events: this.#writer.events,
+        bytes: this.#writer.bytes,
+        lastId: id,
+      })
     }
   }
 
@@ -316,22 +314,14 @@ class Exporter {
       for (const range of order.takeBefore(next && neededAt(next, false))) {
         for (const part of range.block.isMerged ? partsOf(range) : [range.block]) {
           if (blocks.length === blocksPerEntryMax) {
-            await this.#writeCommit(blocks.at(-1)!.lastId, blocks)
+            await this.#writer.commit(blocks.at(-1)!.lastId, blocks)
             blocks = []
           }
           blocks.push(part)
         }
       }
     }
-    await this.#writeCommit(id, blocks)
-  }
-
-  async #writeCommit(id: bigint, blocks: readonly Block[]): Promise<void> {
-    for (const block of blocks) {
-      this.#events += block.count
-      this.#bytes += block.payloadBytes
-    }
-    await this.#write('commit', commitRecord(id, blocks))
+    await this.#writer.commit(id, blocks)
   }
 
   /** Returns a verified block, marks for a damaged one, or nothing if it was trimmed after its commit was read. */
@@ -375,16 +365,6 @@ class Exporter {
   async *#scan(range: object): AsyncGenerator<StoreEntry> {
     yield* this.#store.scan(range, { snapshot: this.#snapshot })
   }
-
-  async #writeRecord(type: FrameType, content: RecordWriter): Promise<void> {
-    const frame = encodeFrame({ type, content: content.seal() })
-    this.#recordsHash = contentHash(frame, this.#recordsHash)
-    await this.#output.write(frame)
-  }
-
-  async #write(type: FrameType, content: RecordWriter): Promise<void> {
-    await this.#output.write(encodeFrame({ type, content: content.seal() }))
-  }
 }
 
 /** No later export repeats a redaction, so one that is left out would leave the content in each restored log. */
@@ -403,14 +383,4 @@ function damageOf(record: StoredRecord): GoetheError | undefined {
   const owner = type === 'waiting' ? 'the waiting event' : type
   const message = `The record of ${owner} '${name}' in '${topic}' is damaged: ${cause.message}`
   return damageError(message, { cause, details: { topic } })
-}
-
-function commitRecord(id: bigint, blocks: readonly Block[]): RecordWriter {
-  const size = blocks.reduce(
-    (sum, { topic, bytes }) => sum + 3 * topic.length + bytes.length + 16,
-    32,
-  )
-  const writer = new RecordWriter(size).id(id).number(blocks.length)
-  for (const { topic, bytes } of blocks) writer.text(topic).bytes(bytes)
-  return writer
 }

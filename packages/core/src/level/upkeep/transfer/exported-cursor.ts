@@ -1,5 +1,5 @@
 /** An export has each cursor as one record, also if the store has it as deltas. */
-import { decodeCursor, encodeCursor } from '../../format/cursor-entry.js'
+import { decodeCursor, encodeCursor } from '../../../contract/format/cursor-entry.js'
 import { type CursorReads, loadCursor } from '../../store/cursor-entries.js'
 import type { DatabaseSnapshot } from '../../store/database.js'
 import type { Store } from '../../store/store.js'

@@ -20,6 +20,7 @@ import type { StoredHistory } from '../../history/stored-history.js'
 import type { ImportMeta } from '../../store/meta.js'
 import type { Store, StoreOperation } from '../../store/store.js'
 import { waitingRange } from '../../store/waiting-entries.js'
+import { otherHistoryError, ownChangesError } from '../../../contract/transfer/transfer-rules.js'
 
 export interface HistoryContext {
   store: Store
@@ -53,14 +54,15 @@ export async function importedSpans(
     // Until an import ends, the spans of the log count only its events.
     const isHalfway = context.imported()?.complete === false
     const point = theirs && isHalfway ? { ...theirs, changes: undefined, edits: 0 } : theirs
-    if (point && (await includes(lineage, point)) === false) throw otherHistory(theirs!, history)
+    if (point && (await includes(lineage, point)) === false)
+      throw otherHistoryError(theirs!, history.point)
     return undefined
   }
   // A standby may trim and erase by itself. The spans of the export take the place of those edits.
   const spanName = context.imported()?.spanName
   const base = await beforeEdits(lineage, spanName)
   const last = await base.spanOf(base.length)
-  if (await hasOwnChanges(context, last)) throw ownChanges()
+  if (await hasOwnChanges(context, last)) throw ownChangesError()
   const own = spanName === undefined ? barePoint(base.lastId) : endPoint(last, base.lastId)
   const continues = theirs && (await includes(lineageOf(spans, lastId), own))
   if (continues === true) {
@@ -75,7 +77,7 @@ export async function importedSpans(
   const isSame = theirs && textOfPoint(theirs) === textOfPoint(endPoint(last, base.lastId))
   if (lastId === context.lastId() && !isSame && (await isAhead(lineage, theirs, base)))
     return undefined
-  if (continues === false) throw otherHistory(theirs!, history)
+  if (continues === false) throw otherHistoryError(theirs!, history.point)
   // An earlier version took part, so the spans of the log may not tell how it came to the state of the export.
   const stale: StoreOperation[] = []
   for await (const [key] of store.scan(spansRange(store), { keysOnly: true }))
@@ -153,27 +155,10 @@ async function isAhead(
   )
 }
 
-function ownChanges(): GoetheError {
-  return new GoetheError(
-    'GOETHE_NOT_EMPTY',
-    'The log has its own changes of cursors or waiting events, which the import would undo; import all exports ' +
-      'into a new log, and start its consumers afterwards',
-  )
-}
-
 function halfImported(goal: Point): GoetheError {
   return new GoetheError(
     'GOETHE_NOT_EMPTY',
     `An incomplete import of another export (point ${textOfPoint(goal)}) has removed events from this log. Import ` +
       'that export or a later one, or import all exports into a new log',
-  )
-}
-
-function otherHistory(theirs: Point, { point }: StoredHistory): GoetheError {
-  return new GoetheError(
-    'GOETHE_NOT_EMPTY',
-    `The export (point ${textOfPoint(theirs)}) is from another history than this log (point ` +
-      `${textOfPoint(point)}): the exported log was restored, repaired or copied in between. Import a full ` +
-      'export into a new log',
   )
 }

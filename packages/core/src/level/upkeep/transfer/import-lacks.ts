@@ -1,12 +1,10 @@
 /** Finds the topics in which an import leaves a log without events of the exported log, whoever has removed them. */
 import type { MarkedRange } from '../../../contract/format/marked-ranges.js'
-import { decodeTopicRecord } from '../../format/topic-record.js'
+import { decodeTopicRecord } from '../../../contract/format/topic-record.js'
 import type { Store } from '../../store/store.js'
 import { reading } from '../../store/stored-entry.js'
 import type { ExportedTopics } from './import-topics.js'
-
-/** The result of an import must fit into one message. */
-const lackingTopicsMax = 1000
+import { lackingTopicsMax } from '../../../contract/transfer/transfer-rules.js'
 
 /** `lastId` is that of the log before the import. `marks` stand for events that the exported log may have. */
 export async function lackingTopics(

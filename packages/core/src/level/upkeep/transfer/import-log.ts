@@ -11,43 +11,32 @@ import { partsOf } from '../../../contract/format/block-parts.js'
 import { timeIndexEntriesOf } from '../../format/block-intervals.js'
 import { commitKey, encodeCommitLabels } from '../../labels/label-records.js'
 import { encodeCommit } from '../../format/commit-record.js'
-import { GoetheError, abortedError } from '../../../contract/errors.js'
-import { featuresOfExport } from '../../../contract/format/features.js'
+import { abortedError } from '../../../contract/errors.js'
+import type { LogFeature } from '../../../contract/format/features.js'
 import type { SpanWriter } from '../../history/span-writer.js'
-import { importedBlocksMax } from '../../../contract/limits.js'
-import { importedDeletions } from './exported-deletions.js'
 import { ImportBatch, type ImportBatchContext } from './import-batch.js'
 import { lackingTopics } from './import-lacks.js'
 import { RecordsImport, type RecordsContext } from './import-records.js'
 import { encodeTimeIndexEntry } from '../../format/time-index-entry.js'
 import { textOfPoint } from '../../../contract/arguments/history-point.js'
-import {
-  type ExportHeader,
-  readHeader,
-  readVersion,
-} from '../../../contract/format/export-header.js'
+import type { ExportHeader } from '../../../contract/format/export-header.js'
 import { type MarkedRange, isRecordMark } from '../../../contract/format/marked-ranges.js'
-import { pointOfHeader } from '../../../contract/transfer/export-point.js'
 import { type HistoryContext, importedSpans, sourcePoint } from './import-history.js'
-import {
-  type ExportedTopic,
-  type ExportedTopics,
-  checkMarks,
-  isMarked,
-  ownMarks,
-  planTopics,
-  readTopic,
-} from './import-topics.js'
-import { RecordReader } from '../../../contract/format/record.js'
+import { type ExportedTopics, checkMarks, isMarked, ownMarks, planTopics } from './import-topics.js'
 import { redactionNote } from '../../store/erasure-records.js'
-import type { StoreOperation } from '../../store/store.js'
-import { reading } from '../../store/stored-entry.js'
-import { type Frame, decodeFrames } from '../../../contract/format/transfer-frame.js'
 import { BlockRange } from '../../../contract/format/block-range.js'
 import { mayHaveRedactions } from '../../../contract/format/redaction-mark.js'
 import { letterNotes } from '../../store/erasure-records.js'
 import { importRedactions } from '../erasure/exported-redactions.js'
 import { eraseTrimmedRemains } from '../erasure/trimmed-remains.js'
+import {
+  type ExportPart,
+  type ExportedTopic,
+  readExport,
+} from '../../../contract/transfer/read-export.js'
+import { checkFollows, importResult } from '../../../contract/transfer/transfer-rules.js'
+import { noteOf } from '../../store/deletion-notes.js'
+import { waitingName } from '../../../contract/arguments/waiting-position.js'
 
 export interface ImportContext extends ImportBatchContext, RecordsContext, HistoryContext {
   spans: SpanWriter
@@ -65,15 +54,15 @@ export async function importLog(
   checkImport(source, options)
   const importer = new Importer(context, options)
   try {
-    for await (const frame of decodeFrames(source)) {
+    for await (const part of readExport(source)) {
       if (options.signal?.aborted) throw abortedError(options.signal)
-      await importer.take(frame)
+      await importer.take(part)
     }
   } finally {
     context.spans.resume()
     await importer.close()
   }
-  return importer.result()
+  return importer.result!
 }
 
 /** Writes the commits and records of an export. */
@@ -90,6 +79,8 @@ interface Import {
 }
 
 class Importer {
+  /** Undefined until the end of the export. */
+  result: TransferResult | undefined
   readonly #context: ImportContext
   readonly #options: ImportOptions
   #import: Import | undefined
@@ -99,77 +90,40 @@ class Importer {
   #lacking: string[] = []
   #events = 0
   #bytes = 0
-  #result: TransferResult | undefined
 
   constructor(context: ImportContext, options: ImportOptions) {
     this.#context = context
     this.#options = options
   }
 
-  async take({ type, content }: Frame): Promise<void> {
-    const reader = reading('export', content.subarray(0, 0), undefined, () => {
-      return new RecordReader(content)
-    })
-    if (type === 'header') return this.#header(reader)
-    if (this.#import === undefined || this.#result !== undefined) throw unordered(type)
-    if (type === 'topic') {
-      if (this.#topics === undefined) throw unordered(type)
-      return void this.#topics.set(...readTopic(this.#context.store, reader))
-    }
-    if (this.#topics !== undefined) await this.#begin(this.#import, this.#topics)
+  async take(part: ExportPart): Promise<void> {
+    if (part.type === 'header') return this.#header(part.header, part.features)
+    if (part.type === 'topic') return void this.#topics!.set(part.topic, part)
+    if (this.#topics !== undefined) await this.#begin(this.#import!, this.#topics)
     const into = this.#into
-    if (type === 'end') {
+    if (part.type === 'end') {
       if (into !== undefined) await this.#end(into)
-      const { header } = this.#import
-      const point = pointOfHeader(header)
-      const lastId = reading('export', content.subarray(0, 0), undefined, () => lastIdOf(reader))
-      this.#result = {
-        logId: header.logId,
-        events: this.#events,
-        bytes: this.#bytes,
-        lastId,
-        ...(point && { point: textOfPoint(point) }),
-        ...(this.#lacking.length > 0 && { lackingTopics: this.#lacking }),
-      }
+      const progress = { events: this.#events, bytes: this.#bytes, lastId: part.lastId }
+      this.result = importResult(this.#import!.header, progress, this.#lacking)
       return
     }
     if (into === undefined) return
     const { batch, records } = into
-    if (type === 'commit') await this.#commit(into, reader)
-    if (type === 'cursor') await records.cursor(reader.text(), reader.text(), reader.bytes())
-    if (type === 'producer') await records.producer(reader.text(), reader.text(), reader.bytes())
-    if (type === 'waiting') await records.waiting.add(reader.text(), reader.bytes())
+    if (part.type === 'commit') await this.#commit(into, part.id, part.blocks)
+    if (part.type === 'deletions')
+      for (const deletion of part.deletions) batch.add(noteOf(this.#context.store, deletion), 64)
+    if (part.type === 'cursor') await records.cursor(part.topic, part.name, part.bytes)
+    if (part.type === 'producer') await records.producer(part.topic, part.name, part.bytes)
+    if (part.type === 'waiting')
+      await records.waiting.add(waitingName(part.topic, part.name), part.bytes)
     await batch.writeIfFull()
-  }
-
-  result(): TransferResult {
-    if (this.#result !== undefined) return this.#result
-    throw new GoetheError(
-      'GOETHE_CORRUPT',
-      this.#import === undefined
-        ? 'This is not an export: it has no header'
-        : 'The export is incomplete; to continue, import the complete export',
-    )
   }
 
   async close(): Promise<void> {
     await this.#into?.records.close()
   }
 
-  async #header(reader: RecordReader): Promise<void> {
-    if (this.#import !== undefined) throw unordered('header')
-    const version = readVersion(reader)
-    const features = featuresOfExport(version)
-    if (features === undefined) {
-      throw new GoetheError(
-        'GOETHE_FORMAT',
-        `The export has version ${version}, which this version of Goethe does not know. ` +
-          'Import it with a newer version',
-      )
-    }
-    const header = reading('export', new Uint8Array(0), undefined, () =>
-      readHeader(reader, version),
-    )
+  async #header(header: ExportHeader, features: readonly LogFeature[]): Promise<void> {
     const { logId } = header
     // Writes that the log has accepted before the import count as its own.
     await this.#context.committer.change(async () => {
@@ -177,7 +131,7 @@ class Importer {
       return []
     })
     const logLastId = this.#context.lastId()
-    this.#checkFollows(header, logLastId)
+    checkFollows(header, this.#context.imported(), logLastId)
     const spans = await importedSpans(this.#context, header)
     const start = {
       logId,
@@ -223,46 +177,12 @@ class Importer {
     return [...own, ...marked.filter(isNew), ...marked.filter(isRecordMark)]
   }
 
-  /** Throws GOETHE_NOT_EMPTY unless the export continues this log. */
-  #checkFollows({ logId, after }: ExportHeader, lastId: bigint): void {
-    const imported = this.#context.imported()
-    const goesOn = imported?.logId === logId && imported.throughId === lastId
-    if (goesOn && after > lastId) {
-      throw new GoetheError(
-        'GOETHE_NOT_EMPTY',
-        `The export starts after event ${after}, but this log ends with ${lastId}; ` +
-          'import the exports between them first',
-      )
-    }
-    if (goesOn || (lastId === 0n && after === 0n)) return
-    throw new GoetheError(
-      'GOETHE_NOT_EMPTY',
-      lastId > 0n
-        ? 'The log already has other events; import the export into an empty log'
-        : `The export contains only the events after ${after}; import the previous export first`,
-    )
-  }
-
-  async #commit(into: Target, reader: RecordReader): Promise<void> {
+  async #commit(into: Target, id: bigint, exported: readonly Block[]): Promise<void> {
     const { keyspaces } = this.#context.store
     const { batch } = into
-    const id = reader.id()
     const blocks: Block[] = []
     const redacted: Block[] = []
-    const count = reader.number()
-    if (id === 0n && count === 0 && !reader.ended) return this.#deletions(batch, reader)
-    if (count > importedBlocksMax) {
-      throw new GoetheError(
-        'GOETHE_CORRUPT',
-        `A commit of the export has ${count} blocks, but can have at most ${importedBlocksMax}; use an intact backup`,
-      )
-    }
-    for (let left = count; left > 0; left--) {
-      const topic = reader.text()
-      // A copy, because the source may change or reuse its bytes.
-      const bytes = reader.bytes().slice()
-      const key = keyspaces.events.key(topic)
-      const block = reading('events', key, topic, () => Block.decode(topic, bytes))
+    for (const block of exported) {
       if (block.firstId <= batch.throughId && mayHaveRedactions(block)) redacted.push(block)
       blocks.push(...eventsAfter(batch.throughId, block))
     }
@@ -282,11 +202,6 @@ class Importer {
     batch.throughId = id
     batch.add({ type: 'put', key: keyspaces.commits.idKey(id), value: encodeCommit(names) }, 0)
     this.#options.onProgress?.({ events: this.#events, bytes: this.#bytes, lastId: id })
-  }
-
-  #deletions(batch: ImportBatch, reader: RecordReader): void {
-    const read = (): StoreOperation[] => importedDeletions(this.#context.store, reader)
-    for (const note of reading('export', new Uint8Array(0), undefined, read)) batch.add(note, 64)
   }
 
   async #block({ batch, records }: Target, block: Block): Promise<void> {
@@ -333,18 +248,4 @@ class Importer {
 function eventsAfter(id: bigint, block: Block): Block[] {
   const from = block.indexOf(id + 1n)
   return from === 0 ? [block] : partsOf(new BlockRange(block, from, block.count))
-}
-
-/** The third field of an end frame, after the numbers of events and bytes. */
-function lastIdOf(reader: RecordReader): bigint {
-  reader.number()
-  reader.number()
-  return reader.id()
-}
-
-function unordered(type: string): GoetheError {
-  return new GoetheError(
-    'GOETHE_CORRUPT',
-    `The export has a ${type} frame in the wrong place; use an intact backup`,
-  )
 }

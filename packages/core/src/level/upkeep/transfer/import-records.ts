@@ -3,7 +3,7 @@
  * An export has all records, so the import removes all others from the log. The log keeps its own copy of a damaged
  * record that the export leaves out.
  */
-import { decodeCursor, featuresOfCursor } from '../../format/cursor-entry.js'
+import { decodeCursor, featuresOfCursor } from '../../../contract/format/cursor-entry.js'
 import {
   type MarkedRange,
   type RecordType,
@@ -15,11 +15,11 @@ import type { TopicsPlan } from './import-topics.js'
 import { WaitingImport } from './import-waiting.js'
 import { allDeltas, cursorOfDelta } from '../../store/cursor-entries.js'
 import { type Keyspace, compareBytes } from '../../store/keyspace.js'
-import { ProducerResults } from '../../format/producers.js'
+import { ProducerResults } from '../../../contract/format/producers.js'
 import type { Store } from '../../store/store.js'
 import { StoredBeside } from './stored-beside.js'
 import { reading } from '../../store/stored-entry.js'
-import { type TopicRecord, encodeTopicRecord } from '../../format/topic-record.js'
+import { type TopicRecord, encodeTopicRecord } from '../../../contract/format/topic-record.js'
 import type { TopicStates } from '../../state/topic-state.js'
 import { deleteTopic, trimThrough } from '../trim/trim.js'
 import type { TrimContext } from '../trim-context.js'

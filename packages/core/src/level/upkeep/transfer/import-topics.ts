@@ -3,20 +3,13 @@
  * at the end of a log. So it refuses an export with events that the log has lost, or that its retention has removed.
  */
 import type { Retention } from '../../../contract/api/topic-api.js'
-import { GoetheError } from '../../../contract/errors.js'
 import type { ExportHeader } from '../../../contract/format/export-header.js'
 import type { MarkedRange } from '../../../contract/format/marked-ranges.js'
-import type { RecordReader } from '../../../contract/format/record.js'
-import { type TopicRecord, decodeTopicRecord } from '../../format/topic-record.js'
-import type { Store } from '../../store/store.js'
+import { type TopicRecord, decodeTopicRecord } from '../../../contract/format/topic-record.js'
 import { reading } from '../../store/stored-entry.js'
 import type { TrimContext } from '../trim-context.js'
-
-export interface ExportedTopic {
-  readonly record: TopicRecord
-  /** Consumers of the exported log keep the events after this id from the retention. */
-  readonly heldId: bigint | undefined
-}
+import type { ExportedTopic } from '../../../contract/transfer/read-export.js'
+import { topicRefusal } from '../../../contract/transfer/transfer-rules.js'
 
 export type ExportedTopics = ReadonlyMap<string, ExportedTopic>
 
@@ -29,15 +22,6 @@ export interface TopicsPlan {
   readonly records: Map<string, TopicRecord>
   /** The log has deleted these topics of the export itself. */
   readonly skipped: Set<string>
-}
-
-/** Reads a topic frame. */
-export function readTopic(store: Store, reader: RecordReader): [string, ExportedTopic] {
-  const topic = reader.text()
-  return reading('topics', store.keyspaces.topics.key(topic), topic, () => {
-    const record = decodeTopicRecord(reader.bytes())
-    return [topic, { record, heldId: reader.ended ? undefined : reader.id() }]
-  })
 }
 
 /** Rejects with GOETHE_NOT_EMPTY if the log cannot get the events of the export. */
@@ -66,7 +50,7 @@ export async function planTopics(
     missing.delete(topic)
     const { trimmed, retention } = theirs.record
     if (isCurrent && trimmed.sequence < known.trimmed.sequence && keepsLonger(theirs, known)) {
-      throw refusal(
+      throw topicRefusal(
         topic,
         `lacks the sequences ${trimmed.sequence + 1} to ${known.trimmed.sequence} in this log, and the ` +
           'exported log keeps them longer',
@@ -80,7 +64,7 @@ export async function planTopics(
     if (record.createdId > context.lastId()) plan.records.set(topic, record)
     // The older events of the topic are gone, so newer ones cannot follow them.
     else if (hasNewEvents)
-      throw refusal(topic, 'was deleted in this log, but not in the exported log')
+      throw topicRefusal(topic, 'was deleted in this log, but not in the exported log')
     else plan.skipped.add(topic)
   }
   return plan
@@ -96,7 +80,7 @@ export function checkMarks(
     ({ lastId }) => lastId > header.after && lastId <= header.lastId,
   )
   if (mark === undefined) return
-  throw refusal(
+  throw topicRefusal(
     mark.topic,
     `has a mark for the lost event ${mark.lastId} in this log, but the export has that event`,
   )
@@ -130,12 +114,4 @@ function keepsLonger({ record, heldId }: ExportedTopic, own: TopicRecord): boole
 
 function isSame(one: Retention | null, other: Retention | null): boolean {
   return one?.ageMs === other?.ageMs && one?.bytes === other?.bytes && one?.count === other?.count
-}
-
-function refusal(topic: string, reason: string): GoetheError {
-  return new GoetheError(
-    'GOETHE_NOT_EMPTY',
-    `Topic '${topic}' ${reason}; import all exports into a new log`,
-    { details: { topic } },
-  )
 }

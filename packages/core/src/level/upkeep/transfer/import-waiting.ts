@@ -1,6 +1,6 @@
 /** Makes the waiting events of a log equal to those of an export. */
 import { partsOfName, positionOf } from '../../../contract/arguments/waiting-position.js'
-import { decodeWaiting, featuresToWait } from '../../format/waiting-record.js'
+import { decodeWaiting, featuresToWait } from '../../../contract/format/waiting-record.js'
 import { waitingSpan } from '../../store/erasure-records.js'
 import { compareBytes } from '../../store/keyspace.js'
 import type { StoreOperation } from '../../store/store.js'

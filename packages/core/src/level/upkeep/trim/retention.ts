@@ -2,7 +2,7 @@
 import type { Retention } from '../../../contract/api/topic-api.js'
 import { assert } from '../../../contract/errors.js'
 import { existingTopic } from '../../read/topic-catalog.js'
-import { encodeTopicRecord } from '../../format/topic-record.js'
+import { encodeTopicRecord } from '../../../contract/format/topic-record.js'
 import { compareBytes } from '../../store/keyspace.js'
 import type { TrimContext } from '../trim-context.js'
 

@@ -1,7 +1,7 @@
 import { Block } from '../../../contract/format/block.js'
 import { timeIndexEntriesOf } from '../../format/block-intervals.js'
 import { type TimeIndexEntry, intervalStart } from '../../format/time-index-entry.js'
-import { nothingTrimmed } from '../../format/topic-record.js'
+import { nothingTrimmed } from '../../../contract/format/topic-record.js'
 import type { VerifyStep } from '../../../contract/api/upkeep-api.js'
 import { type Phase, type VerifyReads, problem } from './verify-reads.js'
 import { decoded } from '../../store/stored-entry.js'

@@ -1,7 +1,7 @@
 import type { VerifyStep } from '../../../contract/api/upkeep-api.js'
 import { isOverSeveral } from '../../../contract/arguments/cursor-topics.js'
 import { Block } from '../../../contract/format/block.js'
-import type { CursorRecord } from '../../format/cursor-record.js'
+import type { CursorRecord } from '../../../contract/format/cursor-record.js'
 import { loadCursor } from '../../store/cursor-entries.js'
 import { trailingId } from '../../store/keyspace.js'
 import { type VerifyReads, problem } from './verify-reads.js'

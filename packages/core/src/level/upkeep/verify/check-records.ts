@@ -1,8 +1,8 @@
 import { readPendingErasure } from '../../store/erasure-records.js'
 import type { VerifyStep } from '../../../contract/api/upkeep-api.js'
 import { partsOfName } from '../../../contract/arguments/waiting-position.js'
-import { ProducerResults } from '../../format/producers.js'
-import { decodeTopicRecord } from '../../format/topic-record.js'
+import { ProducerResults } from '../../../contract/format/producers.js'
+import { decodeTopicRecord } from '../../../contract/format/topic-record.js'
 import {
   decodeCommitLabels,
   decodePart,

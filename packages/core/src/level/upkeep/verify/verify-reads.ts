@@ -6,7 +6,7 @@ import type { AbortSignalLike } from '../../../contract/api/abort-signal.js'
 import type { VerifyStep } from '../../../contract/api/upkeep-api.js'
 import { type GoetheError, abortedError, isGoetheError } from '../../../contract/errors.js'
 import type { BlockName } from '../../format/commit-record.js'
-import { type TopicRecord, decodeTopicRecord } from '../../format/topic-record.js'
+import { type TopicRecord, decodeTopicRecord } from '../../../contract/format/topic-record.js'
 import {
   type KeyRange,
   type Keyspace,

@@ -2,8 +2,8 @@
  * A report stores only the beginning of a large query. That part matches some of the projection's events and no
  * others, so the log counts a lag that may be too low, but raises no false alarm.
  */
-import { reportedQueryMax, tagsMax } from '../../contract/limits.js'
-import { bytesOfText, textOfBytes } from '../../contract/text/utf8.js'
+import { reportedQueryMax, tagsMax } from '../limits.js'
+import { bytesOfText, textOfBytes } from '../text/utf8.js'
 
 const [typeEnd, tagEnd, itemEnd] = ['\u0001', '\u0002', '\u0003']
 

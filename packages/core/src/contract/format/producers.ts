@@ -3,8 +3,8 @@
  * the append also stores the producer's last results, so that the log can answer a retry with the
  * first result.
  */
-import { producerResultsMax } from '../../contract/limits.js'
-import { RecordReader, RecordWriter, idBytes } from '../../contract/format/record.js'
+import { producerResultsMax } from '../limits.js'
+import { RecordReader, RecordWriter, idBytes } from './record.js'
 
 /** Maximum bytes of one result: three numbers and an id. */
 const resultBytesMax = 3 * 8 + idBytes

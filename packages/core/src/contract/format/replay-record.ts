@@ -2,7 +2,7 @@
  * Dead letters that went back to their consumer, which has not handled them yet. They are often
  * neighbours in their topic, so spans of sequences take few bytes for many of them.
  */
-import type { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import type { RecordReader, RecordWriter } from './record.js'
 import { type WorkAhead, readWorkAhead, writeWorkAhead } from './work-ahead.js'
 
 /** The dead letters of one dead-letter topic. */

@@ -1,15 +1,10 @@
 /** A query as a cursor stores it. A tag may name a person, and no redaction reaches a cursor, so it has only hashes of tags. */
-import { EventAttributes } from '../../contract/api/event-attributes.js'
-import type { LogEvent } from '../../contract/api/log-event.js'
-import { queryOfText, textOfQuery } from '../../contract/arguments/event-match.js'
-import {
-  type CheckedQuery,
-  type QueryTerms,
-  isMatch,
-  queryOf,
-} from '../../contract/arguments/event-query.js'
-import { labelHash } from '../../contract/format/label-hash.js'
-import { bytesOfText } from '../../contract/text/utf8.js'
+import { EventAttributes } from '../api/event-attributes.js'
+import type { LogEvent } from '../api/log-event.js'
+import { queryOfText, textOfQuery } from '../arguments/event-match.js'
+import { type CheckedQuery, type QueryTerms, isMatch, queryOf } from '../arguments/event-query.js'
+import { labelHash } from '../format/label-hash.js'
+import { bytesOfText } from '../text/utf8.js'
 
 const anyEvent: QueryTerms = { types: undefined, tags: [] }
 

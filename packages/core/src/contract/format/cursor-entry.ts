@@ -1,5 +1,5 @@
 /** The values of `cursors` entries: cursors of one topic and cursors over several have different records. */
-import { isOverSeveral, listMark } from '../../contract/arguments/cursor-topics.js'
+import { isOverSeveral, listMark } from '../arguments/cursor-topics.js'
 import { decodeWithTaggedFields, encodeWithTaggedFields, hasTaggedFields } from './cursor-fields.js'
 import {
   type CursorRecord,
@@ -7,7 +7,7 @@ import {
   encodeCursorRecord,
   newCursorRecord,
 } from './cursor-record.js'
-import type { LogFeature } from '../../contract/format/features.js'
+import type { LogFeature } from './features.js'
 import {
   decodeLogCursorRecord,
   encodeLogCursorRecord,

@@ -5,7 +5,7 @@
  */
 import type { CursorRecord } from './cursor-record.js'
 import { readInheritedWork, writeInheritedWork } from './inherited-work.js'
-import { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import { RecordReader, RecordWriter } from './record.js'
 
 interface TaggedField {
   /** It never changes, and no other field gets it. */

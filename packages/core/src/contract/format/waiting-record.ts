@@ -2,18 +2,18 @@
  * The record of a waiting event: its time, its order, its payload, type, tags and metadata, and its condition
  * as JSON. An empty text stands for a part that the event lacks. A recurring event ends with its recurrence as JSON.
  */
-import type { ConflictingEvents } from '../../contract/api/append-api.js'
-import { EventAttributes } from '../../contract/api/event-attributes.js'
-import type { Recurrence } from '../../contract/api/schedule-api.js'
-import type { WaitingTime } from '../../contract/arguments/waiting-position.js'
-import { putText } from '../../contract/text/utf8.js'
+import type { ConflictingEvents } from '../api/append-api.js'
+import { EventAttributes } from '../api/event-attributes.js'
+import type { Recurrence } from '../api/schedule-api.js'
+import type { WaitingTime } from '../arguments/waiting-position.js'
+import { putText } from '../text/utf8.js'
 import type { BytePool } from './byte-pool.js'
-import { crc32Of } from '../../contract/format/crc32.js'
-import type { LogFeature } from '../../contract/format/features.js'
-import { putUint32LittleEndian } from '../../contract/format/fixed-integers.js'
-import { RecordReader } from '../../contract/format/record.js'
-import { putVarint, varintBytes } from '../../contract/format/varint.js'
-import { conditionOfText, textOfCondition } from '../../contract/format/condition-text.js'
+import { crc32Of } from './crc32.js'
+import type { LogFeature } from './features.js'
+import { putUint32LittleEndian } from './fixed-integers.js'
+import { RecordReader } from './record.js'
+import { putVarint, varintBytes } from './varint.js'
+import { conditionOfText, textOfCondition } from './condition-text.js'
 
 export interface WaitingContent {
   readonly payload: Uint8Array

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../../tests-support/seeds.js'
 import { readAcknowledged, writeAcknowledged } from './acknowledged-bits.js'
-import { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import { RecordReader, RecordWriter } from './record.js'
 import { type SequenceRange, SequenceRanges } from './sequence-ranges.js'
 
 function encoded(ranges: readonly SequenceRange[]): Uint8Array {

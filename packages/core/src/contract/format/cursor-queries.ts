@@ -1,5 +1,5 @@
 /** The queries with which a cursor is read, as its record keeps them. */
-import type { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import type { RecordReader, RecordWriter } from './record.js'
 
 export interface StoredQuery {
   /** That of a `HashedQuery`; empty for all events. */

@@ -1,5 +1,5 @@
-import type { Retention } from '../../contract/api/topic-api.js'
-import { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import type { Retention } from '../api/topic-api.js'
+import { RecordReader, RecordWriter } from './record.js'
 
 /** The stored state of a topic, in addition to its events. */
 export interface TopicRecord {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { EventAttributes } from '../../contract/api/event-attributes.js'
+import { EventAttributes } from '../api/event-attributes.js'
 import { BytePool } from './byte-pool.js'
 import { decodeWaiting, encodeWaiting } from './waiting-record.js'
 

@@ -6,7 +6,7 @@
  * and the bits of the events after it, the first in the lowest bit of the first byte. They are stored in
  * parts: the number of zero bytes, the number of bytes ff, the number of other bytes, and those bytes.
  */
-import { type RecordReader, RecordWriter } from '../../contract/format/record.js'
+import { type RecordReader, RecordWriter } from './record.js'
 import type { SequenceRange } from './sequence-ranges.js'
 
 const full = 0xff

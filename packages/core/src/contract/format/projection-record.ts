@@ -1,9 +1,9 @@
 /** The last report of a projection. It is the last field of the record of a cursor, which earlier versions skip. */
-import type { FailedEvent, ProjectionState } from '../../contract/api/projection-api.js'
-import type { ReadTopics } from '../../contract/api/read-api.js'
-import { isTopicList } from '../../contract/arguments/position.js'
-import { projectionStates } from '../../contract/arguments/projection-report.js'
-import type { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import type { FailedEvent, ProjectionState } from '../api/projection-api.js'
+import type { ReadTopics } from '../api/read-api.js'
+import { isTopicList } from '../arguments/position.js'
+import { projectionStates } from '../arguments/projection-report.js'
+import type { RecordReader, RecordWriter } from './record.js'
 
 export interface StoredReport {
   readonly name: string

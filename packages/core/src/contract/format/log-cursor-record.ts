@@ -1,6 +1,6 @@
 import { queriesToStore, readQueries, writeQueries } from './cursor-queries.js'
 import { type CursorRecord, newCursorRecord } from './cursor-record.js'
-import { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import { RecordReader, RecordWriter } from './record.js'
 import { readReplays, writeReplays } from './replay-record.js'
 import { noWorkAhead, readWorkAhead, writeWorkAhead } from './work-ahead.js'
 import { readReport, writeReport } from './projection-record.js'

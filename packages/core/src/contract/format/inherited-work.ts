@@ -2,9 +2,9 @@
  * What a consumer has inherited from cursors with its name and other topics. Their finished events lie between the
  * events of the added topics, so the consumer's own spans would need an entry for each of them.
  */
-import { checkCursorTopics } from '../../contract/arguments/cursor-topics.js'
-import { readsTopic } from '../../contract/arguments/position.js'
-import type { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import { checkCursorTopics } from '../arguments/cursor-topics.js'
+import { readsTopic } from '../arguments/position.js'
+import type { RecordReader, RecordWriter } from './record.js'
 
 export interface InheritedWork {
   /** The cursors from which the consumer has inherited, with the sessions that they had then. */

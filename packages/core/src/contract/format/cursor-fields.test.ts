@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { decodeCursor, encodeCursor, featuresOfCursor, newCursor } from './cursor-entry.js'
-import { RecordError, RecordWriter } from '../../contract/format/record.js'
+import { RecordError, RecordWriter } from './record.js'
 
 const deltas = { count: 3, hash: 2 ** 32 - 1, postponedAt: 9n }
 

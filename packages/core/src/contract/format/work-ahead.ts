@@ -3,7 +3,7 @@
  * sequence, so the record divides the ids after the position into spans. All events of a span have
  * the same state, and each span begins right after the one before.
  */
-import type { RecordReader, RecordWriter } from '../../contract/format/record.js'
+import type { RecordReader, RecordWriter } from './record.js'
 
 export interface WorkAhead {
   /** When the delays were stored, in UNIX nanoseconds. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { EventAttributes } from '../../contract/api/event-attributes.js'
+import { EventAttributes } from '../api/event-attributes.js'
 import { HashedQuery } from '../cursor/hashed-query.js'
 import { decodeCursor, encodeCursor, newCursor } from './cursor-entry.js'
 import { queriesToStore } from './cursor-queries.js'
