@@ -6,6 +6,7 @@ import { type PostgresScenario, near, slow } from './scenario'
 import { batches, loneAppends, transactions } from './scenarios/appends'
 import { manyClients, manyProcesses, oneClient } from './scenarios/commands'
 import { tenfoldEvents, tenfoldLane, tenfoldRetries, tenfoldTopics } from './scenarios/growth'
+import { imports } from './scenarios/imports'
 import { batchedJobs, jobStart, singleJobs } from './scenarios/jobs'
 import { appendMemory, readMemory } from './scenarios/memory'
 import { roundTrips } from './scenarios/round-trips'
@@ -27,6 +28,7 @@ const scenarios: readonly PostgresScenario[] = [
     batchedJobs,
     jobStart,
     batches,
+    imports,
   ].flatMap((workload) => [near(workload), slow(workload)]),
 ]
 

@@ -75,6 +75,8 @@ begin
       return jsonb_build_object('stage', 'done', 'count', 0, 'isWhole', false, 'heldBy', held_by);
     end if;
   end if;
+  -- This fails during an import. A stored erasure would go on after that, although its call has failed.
+  perform goethe.lock_log();
   insert into goethe.erasures (name, topics, options, began_at, through_id)
     values (request->>'name', request->'topics', request->>'options', goethe.now(request), goethe.last_id());
   return goethe.erasure_state(request->>'name');

@@ -9,8 +9,10 @@ create table goethe.spans (
   -- The last id and the last change before the span.
   after_id bigint not null,
   after_change bigint not null,
-  -- See `incarnation`.
-  incarnation text not null
+  -- See `incarnation`. It is empty if an import has written or ended the span.
+  incarnation text not null,
+  -- The span as the export had it.
+  imported jsonb
 );
 
 -- A row for each recent change of cursors or waiting events. One counter would make all of them wait for its row.
@@ -29,15 +31,16 @@ begin
   return coalesce((select number from goethe.changes order by number desc limit 1), 0);
 end $$;
 
--- Begins a new span if this is the first change of an incarnation.
+-- Begins a new span if this is the first change of an incarnation. An incomplete import fails the change here.
 create function goethe.continue_history() returns void language plpgsql as $$
 begin
   if (select incarnation from goethe.spans order by number desc limit 1) = goethe.incarnation() then return; end if;
   perform pg_advisory_xact_lock('goethe.log'::regclass::oid::int, 0);
+  perform goethe.refuse_during_import();
   insert into goethe.spans (number, after_id, after_change, incarnation)
-    select number + 1, goethe.last_id(), goethe.last_change(), goethe.incarnation()
+    select coalesce(max(number), 0) + 1, goethe.last_id(), goethe.last_change(), goethe.incarnation()
     from (select * from goethe.spans order by number desc limit 1) latest
-    where incarnation <> goethe.incarnation()
+    having max(incarnation) is distinct from goethe.incarnation()
     on conflict do nothing;
 end $$;
 
@@ -49,26 +52,24 @@ begin
   insert into goethe.changes default values;
 end $$;
 
--- Answers the span of the id { at } or else the last span, the span with the number { span } and its end, and the
--- log's own end. With the search { of }, it also answers the last removals of those topics.
+-- A span as core compares it. The log counts no edits in its own spans.
+create function goethe.describe_span(s goethe.spans) returns jsonb language plpgsql stable as $$
+begin
+  return coalesce(s.imported, jsonb_build_object(
+    'number', s.number, 'name', s.name, 'afterId', s.after_id::text, 'firstId', '0', 'edits', 0,
+    'changes', coalesce((select after_change from goethe.spans where number = s.number + 1), goethe.last_change())));
+end $$;
+
+-- Answers the log's last id and its last span, behind the span with the number { span } and the one after that. With
+-- the search { of }, it also answers the last removals of those topics.
 create function goethe.history(request jsonb) returns jsonb language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
-  at_id bigint := request->>'at';
   asked bigint := request->>'span';
-  mark bigint := goethe.last_mark();
-  change bigint := goethe.last_change();
-  own goethe.spans;
-  following goethe.spans;
+  last bigint := (select number from goethe.spans order by number desc limit 1);
 begin
-  select * into own from goethe.spans where at_id is null or after_id < at_id or number = 1 order by number desc limit 1;
-  select * into following from goethe.spans where number = asked + 1;
-  return jsonb_build_object(
-    'span', own.number, 'name', own.name, 'lastId', mark::text, 'changes', change,
-    'removals', case when request ? 'of' then goethe.last_removals(request->'of') end,
-    'asked', (select jsonb_build_object(
-        'name', name,
-        'lastId', least(following.after_id, mark)::text,
-        'changes', coalesce(following.after_change, change))
-      from goethe.spans where number = asked));
+  return jsonb_build_object('lastId', goethe.last_mark()::text, 'isImporting', goethe.is_importing(),
+    'spans', array(select goethe.describe_span(s) from goethe.spans s
+      where number = any (array[asked, asked + 1, last]) order by number),
+    'removals', case when jsonb_exists(request, 'of') then goethe.last_removals(request->'of') end);
 end $$;

@@ -4,13 +4,14 @@
 -- `cursors.sources` has the `last_use` of each source at that time, so the heir inherits again only after a source was
 -- used again. `cursors.start_id` is where a cursor began that had nothing to inherit.
 
--- Events that a cursor skips: those up to `through_id` that are not in `open_ids`, and whose topic belongs to each
--- name in `within` and to none in `outside`. The row goes once the cursor has passed them.
+-- Events that a cursor skips: those after `after_id` and up to `through_id` that are not in `open_ids`, and whose topic
+-- belongs to each name in `within` and to none in `outside`. The row goes once the cursor has passed them.
 create table goethe.inherited (
   cursor bigint,
   number bigint default nextval('goethe.numbers'),
   within text[] collate "C" not null,
   outside text[] collate "C" not null default '{}',
+  after_id bigint not null default 0,
   through_id bigint not null,
   open_ids bigint[] not null default '{}',
   primary key (cursor, number)
@@ -19,7 +20,7 @@ create table goethe.inherited (
 create function goethe.was_finished(by_cursor bigint, topic text, id bigint) returns boolean
 language plpgsql stable as $$
 begin
-  return exists (select from goethe.inherited i where i.cursor = by_cursor and id <= i.through_id
+  return exists (select from goethe.inherited i where i.cursor = by_cursor and id > i.after_id and id <= i.through_id
     and not exists (select from unnest(i.within) topics where not goethe.reads(topics, topic))
     and not exists (select from unnest(i.outside) topics where goethe.reads(topics, topic))
     and id <> all (i.open_ids));
@@ -105,8 +106,8 @@ begin
     insert into goethe.inherited (cursor, within, through_id, open_ids)
       values (c.number, array[source.topics], source.read_id,
         array(select id from goethe.deliveries where cursor = source.number and not is_replay));
-    insert into goethe.inherited (cursor, within, outside, through_id, open_ids)
-      select c.number, i.within || source.topics, i.outside, i.through_id, i.open_ids
+    insert into goethe.inherited (cursor, within, outside, after_id, through_id, open_ids)
+      select c.number, i.within || source.topics, i.outside, i.after_id, i.through_id, i.open_ids
       from goethe.inherited i where i.cursor = source.number;
     for e in select x.* from goethe.deliveries d, lateral (select * from goethe.stored_events where id = d.id offset 0) x
       where d.cursor = source.number and d.is_replay and goethe.reads(c.topics, x.origin_topics[1])

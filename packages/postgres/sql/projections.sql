@@ -70,6 +70,7 @@ declare
   given goethe.projections := jsonb_populate_record(null::goethe.projections, request->'report');
   former goethe.projections;
 begin
+  perform goethe.refuse_during_import();
   if given.error is not null or not exists (select from goethe.projections p where p.key = given.key) then
     perform goethe.lock_projections();
   end if;
@@ -104,6 +105,7 @@ end $$;
 -- Takes the projection { key } off the list. Its running instances stay, because it may be listed again.
 create function goethe.remove_projection(request jsonb) returns jsonb language plpgsql set jit = off as $$
 begin
+  perform goethe.refuse_during_import();
   delete from goethe.projections p where p.key = request->>'key';
   delete from goethe.projection_instances i where (i.key, i.instance) in (
     select s.key, s.instance from goethe.projection_instances s

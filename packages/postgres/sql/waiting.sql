@@ -95,6 +95,8 @@ begin
     continue when not part ? 'changes';
     perform goethe.change_waiting(part->'changes', payloads, (part->'shift')::int, now);
   end loop;
+  -- An import may have begun since the first line. From here on, it waits for this transaction.
+  perform goethe.refuse_during_import();
 end $$;
 
 -- The bytes by which a waiting event counts towards the size of a page or a step.
@@ -135,6 +137,12 @@ begin
   end if;
 end $$;
 
+create function goethe.describe_waiting(w goethe.waiting) returns jsonb language sql stable as $$
+  select jsonb_build_object(
+    'topic', w.topic, 'key', w.key, 'atMs', w.at_ms, 'order', w.number, 'type', w.type, 'tags', w.tags,
+    'metadata', w.metadata, 'payload', encode(w.payload, 'base64'), 'unless', w.unless, 'recurrence', w.recurrence)
+$$;
+
 -- Answers { nowMs, events } for the request of `waiting_after` with { afterMs, afterNumber, limit, bytesMax }.
 -- With an incremental sort, a page could read all events of its topic through the primary key.
 create function goethe.list_waiting(request jsonb) returns jsonb language plpgsql stable
@@ -148,9 +156,7 @@ begin
   for w in select * from goethe.waiting_after(
     request, (request->>'afterMs')::bigint, (request->>'afterNumber')::bigint, (request->>'limit')::int)
   loop
-    events := events || jsonb_build_object(
-      'topic', w.topic, 'key', w.key, 'atMs', w.at_ms, 'order', w.number, 'type', w.type, 'tags', w.tags,
-      'metadata', w.metadata, 'payload', encode(w.payload, 'base64'), 'unless', w.unless, 'recurrence', w.recurrence);
+    events := events || goethe.describe_waiting(w);
     bytes_left := bytes_left - goethe.size_of_waiting(w);
     exit when bytes_left <= 0;
   end loop;

@@ -64,3 +64,10 @@ export const aheadKeptMs = 250
 
 /** Another process continues a redaction or a deletion that has had no step for this long. */
 export const erasureIdleMs = 30_000
+
+/** One step of an import stores at most so many events or records, and about `callBytesMax`. */
+export const importedRowsMax = 5000
+
+/** The blocks and commits of an export are about as large as those that a directory writes itself. */
+export const exportedBlockBytes: number = 16 * 1024
+export const exportedBlocksMax = 100

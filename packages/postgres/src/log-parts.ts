@@ -14,6 +14,7 @@ import { Erasures } from './removal/erasures.js'
 import { Retentions } from './removal/retention.js'
 import { ProjectionReports } from './reports/projection-reports.js'
 import { DueEvents } from './schedule/due-events.js'
+import { Imports } from './transfer/import-log.js'
 import { Tidying } from './upkeep.js'
 
 export class LogParts {
@@ -26,6 +27,7 @@ export class LogParts {
   readonly erasures: Erasures
   readonly retentions: Retentions
   readonly consumers: Consumers
+  readonly imports: Imports
 
   constructor(database: Database, facts: LogFacts, options: CheckedOptions, emit: Emit) {
     const onDue = (dueInMs: number): void => this.dueEvents.note(dueInMs)
@@ -39,6 +41,11 @@ export class LogParts {
     this.erasures = new Erasures(context, this.readers)
     this.retentions = new Retentions(context)
     this.consumers = new Consumers(context, this.readers, () => this.dueEvents.settle())
+    this.imports = new Imports(context, () => {
+      this.readers.noteErasure()
+      this.dueEvents.expect()
+      context.watcher.poke()
+    })
   }
 
   /** Does once what a long-running process does in the background. */

@@ -4,6 +4,7 @@ import type {
   AppendAllOptions,
   AppendEntry,
   AppendOptions,
+  ByteSink,
   ConsistencyOptions,
   ConsumerApi,
   ConsumerDescription,
@@ -16,13 +17,16 @@ import type {
   DescribeConsumerOptions,
   Durability,
   ErasureOptions,
+  EventLogApi,
   EventOf,
   EventReader,
   EventShape,
+  ExportOptions,
   HistogramBucket,
   HistogramOptions,
   HistoryOptions,
   HistoryResult,
+  ImportOptions,
   LogEvent,
   NewEvent,
   Payload,
@@ -45,8 +49,11 @@ import type {
   TopicDescription,
   TopicSelector,
   TopicsOptions,
+  TransferResult,
   TrimOptions,
   TrimResult,
+  VerifyOptions,
+  VerifyStep,
   WaitingEvent,
 } from '@goethe/core/engine'
 import { optionsToSchedule, erasing, withJson } from '@goethe/core/engine'
@@ -66,6 +73,8 @@ import { listProjections } from './reports/projection-list.js'
 import { listWaiting, runWaiting } from './schedule/waiting-events.js'
 import type { PostgresTransaction } from './transaction/adapters.js'
 import { TransactionLog } from './transaction/transaction-log.js'
+import { exportLog } from './transfer/export-log.js'
+import { verifyLog } from './transfer/verify.js'
 
 const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<PostgresLogEventMap>
 
@@ -85,7 +94,7 @@ export interface PostgresLogStatus {
  * A call retries after a lost connection. If the database stays away until `deadlineMs`, the call rejects with
  * GOETHE_UNAVAILABLE if it had no effect, and with GOETHE_OUTCOME_UNKNOWN if it may have had one.
  */
-export class PostgresLog extends TypedEventEmitter {
+export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   /** Identifies this log; it never changes. */
   readonly id: string
   readonly #parts: LogParts
@@ -274,6 +283,24 @@ export class PostgresLog extends TypedEventEmitter {
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {
     return await historyOf(this.#context.database, options)
+  }
+
+  /** Checks that the tables of the log agree with each other. Appends go on meanwhile. */
+  verify(options: VerifyOptions = {}): AsyncIterableIterator<VerifyStep> {
+    return verifyLog(this.#context, options)
+  }
+
+  /** Keeps one connection of the pool until it ends, so a sink that calls the log needs a second one. */
+  async exportTo(sink: ByteSink, options: ExportOptions = {}): Promise<TransferResult> {
+    return withJson(await exportLog(this.#context, sink, options))
+  }
+
+  /** Until the import is complete, the writes of all processes reject with GOETHE_IMPORT_INCOMPLETE. */
+  async importFrom(
+    source: AsyncIterable<Uint8Array>,
+    options: ImportOptions = {},
+  ): Promise<TransferResult> {
+    return withJson(await this.#open.imports.run(source, options))
   }
 
   /** Asks the database for the state of the log. */

@@ -51,12 +51,13 @@ export class Tidying {
   }
 }
 
-/** Emits the error of background work. A process that may only read leaves that work to others, in silence. */
+/** Emits the error of background work. A process that may only read, or whose log is being imported, is silent. */
 export function reportFailure(emit: LogContext['emit'], error: unknown): void {
   if (!isGoetheError(error)) {
     const message = `Work in the background failed, and the log will try it again: ${String(error)}`
     return emit('error', new GoetheError('GOETHE_INTERNAL', message, { cause: error }))
   }
+  if (error.code === 'GOETHE_IMPORT_INCOMPLETE') return
   const state = sqlStateOf(error.cause)
   if (error.code !== 'GOETHE_CLOSED' && state !== '42501' && state !== '25006') emit('error', error)
 }

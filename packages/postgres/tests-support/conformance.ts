@@ -1,5 +1,4 @@
 /** Runs core's conformance suite on a pool. */
-import type { EventLogApi } from '@goethe/core'
 import {
   type OpenOptions,
   type OpenedLog,
@@ -31,7 +30,7 @@ export function postgresConformance(
       retentionIntervalMs,
     })
     return {
-      log: log as unknown as EventLogApi,
+      log,
       reopen: (next) => open(schema, next),
       remove: () => schemas.giveBack(pool(), schema),
     }
@@ -42,7 +41,6 @@ export function postgresConformance(
     it: filter(withoutCasesLeftOut(it)),
     open: (options) => open(schemas.take(), options),
     traits: ['clock', 'reopen'],
-    lacks: ['verify', 'transfer'],
   })
 }
 

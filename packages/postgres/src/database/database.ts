@@ -8,6 +8,7 @@ import { type Query, type Row, attempt } from './attempt.js'
 import { isPanic, lateError, refusalOf } from './failures.js'
 import type { OpenedPool } from './pool.js'
 import { inSchema } from './schema-name.js'
+import { Snapshot } from './snapshot.js'
 
 export interface DatabaseOptions {
   readonly schema: string
@@ -68,6 +69,11 @@ export class Database {
   /** Runs several statements on one connection, while the log opens. A failure repeats all of them. */
   withConnection(work: (query: Query) => Promise<void>): Promise<void> {
     return this.#retry(false, work)
+  }
+
+  /** Takes a connection until the caller ends the snapshot. */
+  snapshot(): Snapshot {
+    return new Snapshot(this.#pool.pool, this.schema, this.deadlineMs)
   }
 
   /** Returns a name that no other call of any process has. */

@@ -19,6 +19,13 @@ const refusals: readonly [start: string, code: GoetheErrorCode, advice: string][
   ['GT002', 'GOETHE_INVALID_ARGUMENT', 'Use that level, or schedule the event with delayMs: 0'],
   ['GT004', 'GOETHE_INVALID_ARGUMENT', "Pass within() an open transaction in the log's database"],
   ['GT005', 'GOETHE_LIMIT', 'Put several events into one call, or use several transactions'],
+  [
+    'GT010',
+    'GOETHE_IMPORT_INCOMPLETE',
+    'Wait for its end, or call importFrom() with the same export again',
+  ],
+  ['GT011', 'GOETHE_NOT_EMPTY', 'Run one import at a time'],
+  ['GT012', 'GOETHE_CORRUPT', 'Use a complete, intact backup'],
   ['54', 'GOETHE_LIMIT', 'Send less in one call'],
   ['XX001', 'GOETHE_CORRUPT', 'The database is damaged; restore it from a backup'],
   ['XX002', 'GOETHE_CORRUPT', 'An index of the database is damaged; rebuild it with REINDEX'],
@@ -106,7 +113,7 @@ function refused(
 }
 
 /** A host with several addresses fails with one error for each, and without a message. */
-function messageOf(error: unknown): string {
+export function messageOf(error: unknown): string {
   if (error instanceof AggregateError) return error.errors.map(messageOf).join('; ')
   return error instanceof Error ? error.message : String(error)
 }

@@ -2,25 +2,26 @@
 import {
   type HistoryOptions,
   type HistoryResult,
+  type Lineage,
   type Point,
+  type Span,
+  beforeEdits,
   checkHistory,
+  endPoint,
+  eventPoint,
+  includes,
   pointOfText,
   textOfPoint,
 } from '@goethe/core/engine'
 import type { Database } from '../database/database.js'
-import { textOfId } from '../database/ids.js'
 import { searchOf } from '../database/search.js'
-
-interface SpanEnd {
-  readonly name: string
-  readonly lastId: string
-  readonly changes: number
-}
+import { type SpanRow, spanOfRow } from './spans.js'
 
 /** The answer of `history` in history.sql. */
-interface Answer extends SpanEnd {
-  readonly span: number
-  readonly asked: SpanEnd | null
+interface Answer {
+  readonly lastId: string
+  readonly isImporting: boolean
+  readonly spans: readonly SpanRow[]
   readonly removals: LastRemovals | null
 }
 
@@ -34,37 +35,46 @@ export async function historyOf(
   database: Database,
   options: HistoryOptions | undefined,
 ): Promise<HistoryResult> {
-  const { at, includes, of } = checkHistory(options)
-  const earlier = includes === undefined ? undefined : pointOfText(includes)
-  const answer = await database.ask<Answer>('history', {
-    at: at === undefined ? undefined : textOfId(at),
-    span: earlier?.span,
-    of: of && searchOf(of, undefined, false),
-  })
-  const { span, name, lastId, changes } = answer
+  const { at, includes: text, of } = checkHistory(options)
+  const earlier = text === undefined ? undefined : pointOfText(text)
+  const request = { span: earlier?.span, of: of && searchOf(of, undefined, false) }
+  const answer = await database.ask<Answer>('history', request)
+  const lineage = lineageOfAnswer(database, answer)
+  // An incomplete import leaves no state that another log has had.
+  const id = at ?? (answer.isImporting ? lineage.lastId : undefined)
   return {
-    point: textOfPoint({
-      span,
-      name,
-      lastId: at ?? BigInt(lastId),
-      changes: at === undefined ? changes : undefined,
-      edits: 0,
-    }),
-    includes: earlier && isIncluded(earlier, answer),
+    point: textOfPoint(await (id === undefined ? statePoint(lineage) : eventPoint(lineage, id))),
+    includes: earlier && (await includes(lineage, earlier)),
     ...(answer.removals && { removals: textOfRemovals(answer.removals) }),
   }
+}
+
+export async function readLineage(database: Database): Promise<Lineage> {
+  return lineageOfAnswer(database, await database.ask<Answer>('history'))
+}
+
+/** Only the last span changes, so a search can ask for the others later. */
+function lineageOfAnswer(database: Database, { lastId, spans }: Answer): Lineage {
+  const known = [...spans]
+  const length = spans.at(-1)?.number ?? 0
+  const spanOf = async (span: number): Promise<Span | undefined> => {
+    const find = (): SpanRow | undefined => known.find(({ number }) => number === span)
+    if (span < 1 || span > length) return undefined
+    if (!find()) known.push(...(await database.ask<Answer>('history', { span })).spans)
+    const row = find()
+    return row && spanOfRow(row)
+  }
+  return { lastId: BigInt(lastId), length, spanOf }
+}
+
+/** Edits do not move the point. Only imported spans count them. */
+async function statePoint(lineage: Lineage): Promise<Point> {
+  const { length } = await beforeEdits(lineage)
+  return { ...endPoint(await lineage.spanOf(length), lineage.lastId), edits: 0 }
 }
 
 /** Core's decide/version.ts reads the redactions before the dot, and takes '0-' for none. */
 function textOfRemovals({ removal, redaction }: LastRemovals): string {
   const redactions = redaction === '0' ? '0-' : `1-${BigInt(redaction).toString(36)}`
   return `${redactions}.${BigInt(removal).toString(36)}`
-}
-
-function isIncluded(point: Point, { lastId, asked }: Answer): boolean | undefined {
-  if (point.lastId > BigInt(lastId)) return false
-  // A bare id does not tell which history it comes from.
-  if (point.name === '') return undefined
-  if (asked?.name !== point.name) return false
-  return point.lastId <= BigInt(asked.lastId) && (point.changes ?? 0) <= asked.changes
 }

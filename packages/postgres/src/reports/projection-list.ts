@@ -23,7 +23,7 @@ interface Listed extends Pick<
   readonly message: string | null
 }
 
-interface ListedError {
+export interface ListedError {
   readonly at: string
   readonly attempts: number
   readonly event?: Omit<FailedEvent, 'id'> & { readonly id: string }

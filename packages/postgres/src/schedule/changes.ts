@@ -61,7 +61,10 @@ function timeOf({ atMs, delayMs, recurrence }: CheckedSchedule, nowMs: number | 
   return { at_ms: calendar.next(recurrence, nowMs) ?? scheduleTimeMsMax, recurrence: text }
 }
 
-function conditionOf({ topic, unless }: CheckedSchedule): object | undefined {
+export function conditionOf({
+  topic,
+  unless,
+}: Pick<CheckedSchedule, 'topic' | 'unless'>): object | undefined {
   if (unless === undefined) return undefined
   const { selector, query, after } = checkConflict(topic, unless)
   return {

@@ -5,6 +5,7 @@ import {
   type RunOutcome,
   type ScheduledOptions,
   type TopicSelector,
+  type WaitingContent,
   WaitingEvent,
   checkRunScheduled,
   checkScheduled,
@@ -20,7 +21,7 @@ import type { Database } from '../database/database.js'
 import { type WaitingPlace, placeOf, planOf } from './plans.js'
 
 /** An event of `list_waiting` in waiting.sql. */
-interface Listed extends WaitingPlace {
+export interface Listed extends WaitingPlace {
   readonly type: string | null
   readonly tags: string[]
   readonly metadata: string | null
@@ -80,18 +81,20 @@ function positionOfListed(event: Listed): string {
 }
 
 function eventOf(event: Listed): WaitingEvent {
-  const { topic, key, atMs, type, tags, metadata, payload, unless, recurrence } = event
+  const { topic, key, atMs } = event
+  const position = positionOfListed(event)
+  return new WaitingEvent({ topic, key, at: new Date(atMs), position, ...contentOf(event) })
+}
+
+export function contentOf(event: Listed): Required<WaitingContent> {
+  const { type, tags, metadata, payload, unless, recurrence } = event
   const isPlain = type === null && tags.length === 0 && metadata === null
-  return new WaitingEvent({
-    topic,
-    key,
-    at: new Date(atMs),
-    position: positionOfListed(event),
+  return {
     payload: new Uint8Array(Buffer.from(payload, 'base64')),
     attributes: isPlain
       ? undefined
       : new EventAttributes(type ?? undefined, tags, metadata ?? undefined),
     unless: unless === null ? undefined : conditionOfText(unless),
     recurrence: recurrence === null ? undefined : (JSON.parse(recurrence) as Recurrence),
-  })
+  }
 }

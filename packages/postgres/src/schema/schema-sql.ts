@@ -9,9 +9,11 @@ import deliveries from '../../sql/deliveries.sql'
 import due from '../../sql/due.sql'
 import erasure from '../../sql/erasure.sql'
 import events from '../../sql/events.sql'
+import exporting from '../../sql/export.sql'
 import history from '../../sql/history.sql'
 import holds from '../../sql/holds.sql'
 import idle from '../../sql/idle.sql'
+import importing from '../../sql/import.sql'
 import inheritance from '../../sql/inheritance.sql'
 import instances from '../../sql/instances.sql'
 import log from '../../sql/log.sql'
@@ -24,6 +26,7 @@ import tidy from '../../sql/tidy.sql'
 import topics from '../../sql/topics.sql'
 import transactions from '../../sql/transactions.sql'
 import trim from '../../sql/trim.sql'
+import verify from '../../sql/verify.sql'
 import views from '../../sql/views.sql'
 import waiting from '../../sql/waiting.sql'
 import { checkSchemaName, inSchema } from '../database/schema-name.js'
@@ -57,6 +60,9 @@ const files = [
   trim,
   retention,
   erasure,
+  exporting,
+  importing,
+  verify,
   // Upkeep and the views come last.
   tidy,
   views,

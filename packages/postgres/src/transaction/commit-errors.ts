@@ -20,7 +20,7 @@ const explained = /^(GT...|42501|25006|53100)$/
  */
 export function errorOfCommit(error: unknown): unknown {
   const raised = raisedIn(error)
-  if (raised?.code === 'GT005') return refusalOf(raised, true)
+  if (raised?.code === 'GT005' || raised?.code === 'GT010') return refusalOf(raised, true)
   if (raised?.code !== 'GT001' || raised.detail === undefined) return error
   const { outcome, terms } = JSON.parse(raised.detail) as { outcome: Outcome; terms: string }
   const parts = partsOf(terms)

@@ -1,0 +1,154 @@
+/** Turns a cursor into core's record. The tables list the events that are open, and the record those that are finished. */
+import {
+  type CursorRecord,
+  type InheritedWork,
+  type SequenceRange,
+  type StoredReplays,
+  type StoredSpan,
+  encodeCursor,
+  isOverSeveral,
+  newCursor,
+} from '@goethe/core/engine'
+import { type ItemRow, type NamedRecord, hashedTextOf } from './records.js'
+
+/** See `export_deliveries` in export.sql. */
+type Delivery = readonly [
+  topic: string,
+  id: string,
+  sequence: number,
+  attempts: number,
+  delayMs: number | null,
+  before: string,
+]
+
+/** The notes of a dead-letter topic without their cursor. */
+interface ExportedNotes {
+  readonly topics: string
+  readonly consumer: string
+  readonly settled: readonly [from: number, to: number, toId: string][] | null
+}
+
+/** The answer of `export_cursor`. */
+interface ExportedCursor extends ExportedNotes {
+  readonly readId: string
+  readonly readSequence: number
+  readonly updatedAt: string
+  readonly session: number
+  readonly hold: boolean
+  readonly query: readonly ItemRow[] | null
+  readonly deliveries: readonly Delivery[]
+  readonly replays: readonly Delivery[]
+  /** The number of finished events after the last delivery. */
+  readonly lastFinished: number
+  readonly sources: Readonly<Record<string, number>>
+  readonly finished: readonly ({
+    readonly topics: string
+    readonly except: string[]
+    readonly ranges: [from: string, toId: string][]
+  } | null)[]
+}
+
+export function exportedCursor(row: ExportedCursor | ExportedNotes): NamedRecord {
+  const { topics, consumer } = row
+  const record = 'readId' in row ? recordOf(row) : newCursor(topics)
+  const settled = (row.settled ?? []).map(([from, to, id]) => ({ from, to, toId: BigInt(id) }))
+  const bytes = encodeCursor(topics, withAcknowledged(record, settled))
+  return { type: 'cursor', topic: topics, name: consumer, bytes }
+}
+
+function recordOf(row: ExportedCursor): CursorRecord {
+  const { topics, session, hold, query, deliveries, replays } = row
+  // A consumer of core finds its open events by the stored queries. The empty text finds all of them.
+  const text = deliveries.length + replays.length > 0 ? '' : query && hashedTextOf(query)
+  const record: CursorRecord = {
+    ...newCursor(topics),
+    ...{ updatedAt: BigInt(row.updatedAt), session, hold },
+    queries: text === null ? undefined : [{ text, waitMs: 0 }],
+    replays: replaysOf(row),
+    inherited: inheritedOf(row),
+  }
+  return isOverSeveral(topics) ? withSpans(record, row) : withSequences(record, row)
+}
+
+/** For a cursor of one topic. */
+function withSequences(record: CursorRecord, row: ExportedCursor): CursorRecord {
+  const finished: SequenceRange[] = []
+  const attempts = new Map<number, number>()
+  const ranges: { from: number; to: number; delayMs: number }[] = []
+  const deliveredTo = row.deliveries.findLast(([, , , count]) => count > 0)?.[2] ?? 0
+  let from = 1
+  for (const [, , sequence, count, delayMs, before] of row.deliveries) {
+    if (from < sequence) finished.push({ from, to: sequence - 1, toId: BigInt(before) })
+    if (sequence <= deliveredTo && count !== 1) attempts.set(sequence, count)
+    if (delayMs !== null) ranges.push({ from: sequence, to: sequence, delayMs })
+    from = sequence + 1
+  }
+  if (from <= row.readSequence)
+    finished.push({ from, to: row.readSequence, toId: BigInt(row.readId) })
+  const postponed = ranges.length === 0 ? undefined : { storedAt: record.updatedAt, ranges }
+  return withAcknowledged({ ...record, attempts, deliveredTo, postponed }, finished)
+}
+
+/** A range that follows the position moves it. */
+function withAcknowledged(record: CursorRecord, ranges: readonly SequenceRange[]): CursorRecord {
+  const [first, ...acknowledged] = ranges
+  if (first === undefined) return record
+  if (first.from > record.sequence + 1) return { ...record, acknowledged: ranges }
+  return { ...record, id: first.toId, sequence: first.to, acknowledged }
+}
+
+/** For a cursor of several topics. */
+function withSpans(record: CursorRecord, row: ExportedCursor): CursorRecord {
+  const { deliveries, lastFinished } = row
+  const readId = BigInt(row.readId)
+  if (deliveries.length === 0) return { ...record, id: readId }
+  const id = BigInt(deliveries[0]![1]) - 1n
+  const spans = spansOf(id, deliveries, ([, own]) => BigInt(own))
+  if (spans.at(-1)!.to < readId) spans.push(finishedSpan(readId, lastFinished))
+  return { ...record, id, ahead: { storedAt: record.updatedAt, open: deliveries.length, spans } }
+}
+
+function replaysOf({ replays, updatedAt }: ExportedCursor): StoredReplays[] | undefined {
+  if (replays.length === 0) return undefined
+  return [...new Set(replays.map(([topic]) => topic))].map((topic) => {
+    const own = replays.filter(([of]) => of === topic)
+    const spans = spansOf(0n, own, ([, , sequence]) => BigInt(sequence))
+    const ahead = { storedAt: BigInt(updatedAt), open: own.length, spans }
+    return { topic, firstId: BigInt(own[0]![1]), ahead }
+  })
+}
+
+/** Each delivery gets a span of its own, and so does each gap between them. */
+function spansOf(
+  after: bigint,
+  deliveries: readonly Delivery[],
+  placeOf: (delivery: Delivery) => bigint,
+): StoredSpan[] {
+  const spans: StoredSpan[] = []
+  for (const delivery of deliveries) {
+    const [, , , attempts, delayMs, before] = delivery
+    const to = placeOf(delivery)
+    if ((spans.at(-1)?.to ?? after) < to - 1n) spans.push(finishedSpan(to - 1n, Number(before)))
+    const span = { to, attempts, acknowledged: 0, delayMs: delayMs ?? 0 }
+    spans.push(delayMs === 0 ? { isOverdue: true, ...span } : span)
+  }
+  return spans
+}
+
+function finishedSpan(to: bigint, acknowledged: number): StoredSpan {
+  return { to, attempts: undefined, acknowledged, delayMs: 0 }
+}
+
+function inheritedOf(row: ExportedCursor): InheritedWork | undefined {
+  const sources = Object.entries(row.sources).map(([topics, lastUse]) => {
+    return { topics, session: Math.abs(lastUse) }
+  })
+  const finished = row.finished
+    .filter((entry) => entry !== null)
+    .map(({ topics, except, ranges }) => ({
+      topics,
+      except,
+      ranges: ranges.map(([from, toId]) => ({ from: BigInt(from), toId: BigInt(toId) })),
+    }))
+  return sources.length === 0 ? undefined : { sources, finished }
+}

@@ -1,0 +1,174 @@
+/** Turns core's record of a cursor into rows. The record has ranges of events, and `deliveries` needs each open one. */
+import {
+  type CursorRecord,
+  LogEvent,
+  type Spanned,
+  checkCursorTopics,
+  isDelayed,
+  isOverSeveral,
+  replayConsumer,
+  spannedOf,
+  storedAttributes,
+} from '@goethe/core/engine'
+import type { CursorName } from '../cursor/requests.js'
+import { textOfId } from '../database/ids.js'
+import { pageEventsMax } from '../limits.js'
+import type { ImportSteps } from './import-steps.js'
+
+/** The argument of `place_before` in cursors.sql. */
+type Place = { readonly id: string } | { readonly sequence: number }
+
+/** An event that waits for a retry has a delay, which counts from `storedAt`. */
+type OpenState = [attempts: number, storedAt: string, delayMs: number | undefined]
+
+interface OpenRange {
+  readonly first: Place
+  readonly behind: Place
+  /** Undefined for an event that is not open. */
+  stateOf(event: LogEvent): OpenState | undefined
+}
+
+/** Ranges of one topic, or of the topics of a cursor. */
+export interface OpenWork {
+  readonly topics: string
+  readonly isReplay: boolean
+  readonly ranges: OpenRange[]
+}
+
+/** An element of `events_in_ranges` in import.sql. */
+type Found = [number, string, number, string, string | null, string[], string | null]
+
+const afterId = (id: bigint): Place => ({ id: textOfId(id + 1n) })
+const afterSequence = (sequence: number | bigint): Place => ({ sequence: Number(sequence) + 1 })
+
+export function rowOfCursor(name: CursorName, record: CursorRecord): object {
+  const { id, sequence, hold, ahead, acknowledged, inherited } = record
+  // An heir without a position only waits, and its one entry tells where its added topics start.
+  const waits = record.updatedAt === 0n && inherited !== undefined
+  const lastRead = isNotes(name) ? sequence : lastReadOf(record)
+  return {
+    ...name,
+    hold,
+    read_id: textOfId(ahead?.spans.at(-1)?.to ?? id),
+    read_sequence: sequence,
+    unread: lastRead > sequence ? afterSequence(lastRead) : undefined,
+    updated_at: textOfId(record.updatedAt),
+    // The record does not tell where the cursor began. So it may have skipped all events before its position.
+    start_id: inherited?.sources.length ? 0 : textOfId(id),
+    // The sessions of this log are positive, so none of them can equal an imported one.
+    last_use: -record.session,
+    sources: Object.fromEntries(inherited?.sources.map((one) => [one.topics, -one.session]) ?? []),
+    kept_end: waits ? textOfId(inherited.finished[0]?.ranges[0]?.toId ?? 0n) : undefined,
+    finished: (waits ? undefined : inherited)?.finished.flatMap(({ topics, except, ranges }) =>
+      ranges.map(({ from, toId }) => {
+        const first = isOverSeveral(topics) ? afterId(from - 1n) : afterSequence(from - 1n)
+        return { topics, outside: except, first, through_id: textOfId(toId) }
+      }),
+    ),
+    settled: isNotes(name)
+      ? [{ from: 1, to: sequence }, ...acknowledged].map(({ from, to }) =>
+          [from - 1, to].map(afterSequence),
+        )
+      : undefined,
+  }
+}
+
+export function openWorkOf(name: CursorName, record: CursorRecord): OpenWork[] {
+  if (isNotes(name)) return []
+  const { topics, consumer } = name
+  const work = [...spannedOf(checkCursorTopics(topics), consumer, record)].map((spanned) => {
+    const { selector } = spanned
+    const isReplay = selector.type === 'topic'
+    return { topics: isReplay ? selector.topic : topics, isReplay, ranges: rangesOf(spanned) }
+  })
+  return [{ topics, isReplay: false, ranges: gapsOf(record) }, ...work].filter(
+    ({ ranges }) => ranges.length > 0,
+  )
+}
+
+/** The log must have the cursor and its events. */
+export async function importDeliveries(
+  steps: ImportSteps,
+  name: CursorName,
+  { topics, isReplay, ranges }: OpenWork,
+): Promise<void> {
+  const limit = pageEventsMax
+  while (ranges.length > 0) {
+    const asked = ranges.slice(0, limit).map(({ first, behind }) => [first, behind])
+    const found = await steps.ask<Found[]>('events_in_ranges', { topics, ranges: asked, limit })
+    const rows = found.flatMap(([index, id, sequence, topic, type, tags, metadata]) => {
+      const attributes = storedAttributes(type ?? undefined, tags, metadata ?? undefined)
+      const event = new LogEvent(BigInt(id), sequence, topic, new Uint8Array(0), attributes)
+      const state = ranges[index]!.stateOf(event)
+      return state ? [[id, ...state]] : []
+    })
+    if (rows.length > 0) await steps.take('import_deliveries', { ...name, isReplay, rows })
+    if (found.length < limit) ranges.splice(0, limit)
+    else {
+      const [index, id] = found.at(-1)!
+      ranges.splice(0, index + 1, { ...ranges[index]!, first: afterId(BigInt(id)) })
+    }
+  }
+}
+
+function isNotes({ topics, consumer }: CursorName): boolean {
+  return consumer === replayConsumer && !isOverSeveral(topics)
+}
+
+/** The last sequence of which the record of one topic says anything. */
+function lastReadOf({ sequence, acknowledged, deliveredTo, attempts }: CursorRecord): number {
+  let last = Math.max(sequence, deliveredTo, acknowledged.at(-1)?.to ?? 0)
+  for (const counted of attempts.keys()) last = Math.max(last, counted)
+  return last
+}
+
+/** The events of one topic between its acknowledged ranges. */
+function gapsOf(record: CursorRecord): OpenRange[] {
+  const { storedAt = 0n, ranges = [] } = record.postponed ?? {}
+  const stateOf: OpenRange['stateOf'] = ({ sequence }) => {
+    const attempts = record.attempts.get(sequence) ?? (sequence <= record.deliveredTo ? 1 : 0)
+    return [attempts, textOfId(storedAt), rangeWith(ranges, sequence)?.delayMs]
+  }
+  const gaps: OpenRange[] = []
+  let after = record.sequence
+  for (const { from, to } of [...record.acknowledged, { from: lastReadOf(record) + 1, to: 0 }]) {
+    if (from > after + 1)
+      gaps.push({ first: afterSequence(after), behind: { sequence: from }, stateOf })
+    after = Math.max(after, to)
+  }
+  return gaps
+}
+
+/** The open spans of several topics, or of replayed dead letters. */
+function rangesOf({ ahead, selector, firstId, isOwn }: Spanned): OpenRange[] {
+  const after = selector.type === 'topic' ? afterSequence : afterId
+  return ahead.spans.flatMap((span, index) => {
+    const { to, attempts, delayMs } = span
+    if (attempts === undefined) return []
+    const state: OpenState = [
+      attempts,
+      textOfId(ahead.storedAt),
+      isDelayed(span) ? delayMs : undefined,
+    ]
+    return {
+      first: index === 0 ? afterId(firstId - 1n) : after(ahead.spans[index - 1]!.to),
+      behind: after(to),
+      stateOf: (event) => (event.id >= firstId && isOwn(event) ? state : undefined),
+    }
+  })
+}
+
+/** The ranges ascend, and may be many. */
+function rangeWith<Range extends { from: number; to: number }>(
+  ranges: readonly Range[],
+  sequence: number,
+): Range | undefined {
+  for (let low = 0, high = ranges.length; low < high;) {
+    const middle = (low + high) >>> 1
+    const range = ranges[middle]!
+    if (range.to < sequence) low = middle + 1
+    else if (range.from > sequence) high = middle
+    else return range
+  }
+  return undefined
+}

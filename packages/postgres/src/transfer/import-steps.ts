@@ -1,0 +1,58 @@
+/** Sends the steps of one import to the functions of import.sql. */
+import { type AbortSignalLike, abortedError } from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import { callBytesMax, importedRowsMax } from '../limits.js'
+
+export class ImportSteps {
+  readonly #context: LogContext
+  readonly #signal: AbortSignalLike | undefined
+  readonly #owner: string
+  #batch: { operation: string; field: string; rows: unknown[]; bytes: number } | undefined
+
+  constructor(context: LogContext, signal: AbortSignalLike | undefined) {
+    this.#context = context
+    this.#signal = signal
+    this.#owner = context.database.newCall()
+  }
+
+  /** Throws if the log has closed, or if the caller has aborted the import. */
+  check(): void {
+    this.#context.lifecycle.assertOpen()
+    if (this.#signal?.aborted) throw abortedError(this.#signal)
+  }
+
+  /** Rows for the same field of the same operation share a step. `bytes` is about the size of the row. */
+  async add(operation: string, field: string, row: unknown, bytes: number): Promise<void> {
+    if (this.#batch?.operation !== operation || this.#batch.field !== field) await this.#flush()
+    const batch = (this.#batch ??= { operation, field, rows: [], bytes: 0 })
+    batch.rows.push(row)
+    batch.bytes += bytes
+    if (batch.rows.length >= importedRowsMax || batch.bytes >= callBytesMax) await this.#flush()
+  }
+
+  /** Takes a step after the rows so far. */
+  async take<Answer>(operation: string, request: object = {}): Promise<Answer> {
+    await this.#flush()
+    this.check()
+    return await this.#context.database.changeOnce(operation, { owner: this.#owner, ...request })
+  }
+
+  /** Takes a step for each page of names, until one answers that it was the last. */
+  async walk(operation: string): Promise<void> {
+    let after: string | null = ''
+    while (after !== null) after = await this.take<string | null>(operation, { after })
+  }
+
+  /** Reads what the steps so far have stored. */
+  async ask<Answer>(operation: string, request: object = {}): Promise<Answer> {
+    await this.#flush()
+    this.check()
+    return await this.#context.database.ask(operation, request)
+  }
+
+  async #flush(): Promise<void> {
+    const batch = this.#batch
+    this.#batch = undefined
+    if (batch !== undefined) await this.take(batch.operation, { [batch.field]: batch.rows })
+  }
+}

@@ -1,0 +1,193 @@
+import { readFileSync, readdirSync } from 'node:fs'
+import { EventLog } from '@goethe/core'
+import type { ConsumerOptions, EventLogApi, ReadTopics } from '@goethe/core/engine'
+import { type ManualClock, manualClock } from '@goethe/core/testing'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { steadyLevel } from '../../../core/tests-support/unsteady-level.js'
+import { answersOf, move, sourceOf } from '../../tests-support/exports.js'
+import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { useDatabase } from '../../tests-support/test-database.js'
+
+const hourMs = 3_600_000
+const dead = { maxAttempts: 3, deadLetter: 'dead' }
+const producer = { id: 'till', sequence: 7 }
+const paid = { match: { types: ['Paid'] } }
+const heir = { inheritProgress: true }
+
+/** Settles the next events of a consumer. The numbers of their data say how. */
+async function work(
+  log: EventLogApi,
+  [topics, name, options]: [ReadTopics, string, ConsumerOptions?],
+  count: number,
+  { retried = [], buried = [] }: { retried?: number[]; buried?: number[] } = {},
+): Promise<string[]> {
+  const seen: string[] = []
+  const consumer = log.consumer(topics, name, { maxInFlight: 1, ...options })
+  for await (const { event, attempt, ack, nack } of consumer) {
+    const { n } = event.data as { n: number }
+    const isLast = seen.push(`${n}/${attempt}`) === count
+    if (retried.includes(n)) await nack({ delayMs: hourMs + n })
+    else await (buried.includes(n) ? nack({ permanent: true, error: 'no' }) : ack())
+    if (isLast) break
+  }
+  await consumer.close()
+  return seen
+}
+
+/** Gives a log every kind of record. The clock stands still, so the ids have no gaps. */
+async function fill(log: EventLogApi): Promise<void> {
+  for (let n = 1; n <= 12; n++) {
+    const event = { type: n % 3 ? 'Added' : 'Paid', tags: [`order:${n % 4}`], data: { n } }
+    await log.append(n % 2 ? 'shop-a' : 'shop-b', { ...event, metadata: { z: '\0', a: n } })
+  }
+  await log.append('tills', [new Uint8Array([0, 255]), ''], { producer })
+  await log.append('tills-2', 'once', { idempotencyKey: 'key' })
+  await log.append('people', { tags: ['person:1', 'course:1'], payload: 'SECRET' })
+  await log.redact('people', { match: { tags: ['person:1'] }, reason: 'no', keepTags: ['course'] })
+  await log.append('kept', ['1', '2', '3', '4'])
+  await log.trim('kept', { before: 3 })
+  await log.setRetention('kept', { count: 100, ageMs: 1000 * hourMs })
+  await log.cursor('kept', 'holder', { hold: true }).seek(4)
+  await log.append('emptied', ['1', '2'])
+  await log.trim('emptied', { before: 3 })
+
+  await work(log, ['shop-a', 'one', dead], 6, { retried: [3, 9], buried: [5, 7, 11] })
+  await work(log, [{ prefix: 'shop-' }, 'several', dead], 12, { retried: [2, 8], buried: [4] })
+  await work(log, [['shop-a', 'shop-b'], 'some', paid], 4, { retried: [3, 9] })
+  const letters = await log.read('dead').toArray()
+  await log.settleDeadLetter('dead', letters[1]!.id, 'retry')
+  await work(log, ['shop-a', 'one', dead], 1, { retried: [7] })
+  await log.settleDeadLetter('dead', letters[3]!.id, 'retry')
+  await work(log, ['shop-b', 'heir'], 6, { retried: [4] })
+  await work(log, [['shop-a', 'shop-b'], 'heir', heir], 1)
+
+  const unless = { match: { tags: ['order:1'] }, in: 'shop-a', after: 5n }
+  await log.schedule('mails', { type: 'Due', data: { n: 1 } }, { key: 'b', delayMs: hourMs })
+  await log.schedule('mails', new Uint8Array(100).fill(92), { key: 'a', delayMs: hourMs })
+  await log.schedule('mails-2', 'never', { key: 'c', delayMs: hourMs, unless })
+  await log.schedule('mails', 'daily', { key: 'd', cron: '0 9 * * *', timeZone: 'Europe/Berlin' })
+  const [{ topic, id, sequence }] = (await log.read('shop-a').toArray()) as [never]
+  const error = { message: 'no \0', attempts: 2, event: { topic, id, sequence } }
+  await log.reportProjection('shop-a', 'list', { version: 2, state: 'failed', error, ...paid })
+  await log.reportProjection({ prefix: 'shop-' }, 'sums', { version: 1, state: 'ok', lastId: id })
+  await log.append('gone', 'last')
+  await log.deleteTopic('gone')
+}
+
+/** What the log does next. */
+async function futureOf(log: EventLogApi, clock: ManualClock): Promise<object> {
+  const repeated = [
+    await log.append('tills', [new Uint8Array([0, 255]), ''], { producer }),
+    await log.append('tills-2', 'once', { idempotencyKey: 'key' }),
+  ]
+  const next = await log.append('emptied', 'next')
+  clock.advance(1)
+  await log.schedule('mails', 'later', { key: '0', delayMs: hourMs - 1 })
+  clock.advance(2 * hourMs)
+  const mails = await log.read('mails', { follow: true, limit: 3 }).toArray()
+  const seen = [
+    await work(log, ['shop-a', 'one', dead], 3),
+    await work(log, [{ prefix: 'shop-' }, 'several', dead], 3),
+    await work(log, [['shop-a', 'shop-b'], 'some', paid], 2),
+    await work(log, [['shop-a', 'shop-b'], 'heir', heir], 6),
+  ]
+  return {
+    receipts: [...repeated, next].map((one) => [one.repeated, one.firstId, one.firstSequence]),
+    mails: mails.map((event) => event.text()),
+    seen: seen.map((numbers) => numbers.sort()),
+    replayed: (await log.replayDeadLetters('dead')).count,
+    trimmed: await log.trim('kept', { before: 5 }),
+  }
+}
+
+describe.skipIf(!hasPostgres)('a move', () => {
+  const database = useDatabase()
+
+  async function open(engine: string): Promise<{ log: EventLogApi; clock: ManualClock }> {
+    const clock = manualClock()
+    const log = await (engine === 'postgres'
+      ? database.open({ clock })
+      : EventLog.open(steadyLevel(), { clock }))
+    onTestFinished(() => log.close())
+    return { log, clock }
+  }
+
+  test.each([
+    ['directory', 'postgres'],
+    ['postgres', 'directory'],
+  ])('from %s to %s and back keeps every answer', async (home, away) => {
+    const [first, second, third] = [await open(home), await open(away), await open(home)]
+    await fill(first.log)
+    const { point } = await first.log.history()
+    const answers = await answersOf(first.log)
+    const withoutQuery = await first.log.cursors({ topic: '*:shop-' })
+    await move(first.log, second.log)
+    await move(second.log, third.log)
+    for (const { log } of [second, third]) {
+      expect(await answersOf(log)).toEqual(answers)
+      expect(await log.cursors({ topic: '*:shop-' })).toEqual(withoutQuery)
+      expect(await log.history({ includes: point })).toEqual({ point, includes: true })
+    }
+    const future = await futureOf(first.log, first.clock)
+    expect(future).toMatchObject({ seen: { 0: ['3/2', '7/2', '9/2'] }, replayed: 2 })
+    for (const { log, clock } of [second, third]) {
+      expect(await futureOf(log, clock)).toEqual(future)
+      expect((await log.history({ includes: point })).includes).toBe(true)
+    }
+  })
+
+  test.each([
+    ['directory', 'postgres'],
+    ['postgres', 'directory'],
+    ['postgres', 'postgres'],
+  ])('from %s to %s takes all later changes with an increment', async (home, away) => {
+    const [{ log }, { log: copy }] = [await open(home), await open(away)]
+    await log.append(
+      'long',
+      Array.from({ length: 2500 }, (_, n) => ({ data: { n } })),
+    )
+    await log.append('reborn', ['1', '2'])
+    await fill(log)
+    const { point: since } = await move(log, copy)
+    await log.redact('shop-a', { match: { tags: ['order:1'] }, reason: 'asked' })
+    await log.trim('long', { before: 2400 })
+    await log.deleteTopic('reborn')
+    await log.append('reborn', '3')
+    await log.deleteTopic('tills')
+    await log.setRetention('kept', null)
+    await log.unschedule('mails', 'a')
+    await log.cursor('kept', 'holder').delete()
+    await log.cursor(['shop-a', 'shop-b'], 'some').delete()
+    await log.reportProjection('shop-a', 'list', null)
+    expect(await move(log, copy, { since })).toMatchObject({ events: 1 })
+    expect(await answersOf(copy)).toEqual(await answersOf(log))
+    expect(await copy.read('*', { match: { tags: ['order:1'] } }).toArray()).toEqual([])
+  })
+
+  test('keeps more open events than one page has', async () => {
+    const [{ log }, { log: copy }] = [await open('directory'), await open('postgres')]
+    await log.append(
+      'a',
+      Array.from({ length: 3300 }, (_, n) => ({ data: { n } })),
+    )
+    const retried = Array.from({ length: 3300 }, (_, n) => n).filter((n) => n < 1100 || n % 2)
+    await work(log, ['a', 'worker'], 3300, { retried })
+    await move(log, copy)
+    expect(await copy.cursors()).toEqual(await log.cursors())
+    expect(await copy.cursors()).toMatchObject([{ retrying: 2200, lag: 2200 }])
+  })
+
+  const fixtures = new URL('../../../store/fixtures/', import.meta.url)
+  const names = readdirSync(fixtures, { recursive: true, encoding: 'utf8' })
+
+  test.each(names.filter((name) => name.endsWith('export')))('takes %s', async (name) => {
+    const bytes = new Uint8Array(readFileSync(new URL(name, fixtures)))
+    const [{ log }, { log: copy }] = [await open('directory'), await open('postgres')]
+    const { lastId, point } = await log.importFrom(sourceOf([bytes]))
+    expect(await copy.importFrom(sourceOf([bytes]))).toMatchObject({
+      lastId,
+      ...(point && { point }),
+    })
+    expect(await answersOf(copy)).toEqual(await answersOf(log))
+  })
+})

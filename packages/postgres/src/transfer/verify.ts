@@ -1,0 +1,59 @@
+/** Walks through the checks of verify.sql. */
+import {
+  type AbortSignalLike,
+  type VerifyOptions,
+  type VerifyStep,
+  abortedError,
+  checkOptions,
+  checkSignal,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import { callBytesMax, pageEventsMax } from '../limits.js'
+
+type Phase = Extract<VerifyStep, { type: 'progress' }>['phase']
+type Keyspace = Extract<VerifyStep, { type: 'problem' }>['keyspace']
+
+const checks: readonly [operation: string, phase: Phase, keyspace: Keyspace][] = [
+  ['verify_events', 'events', 'events'],
+  ['verify_tags', 'index', 'labels'],
+  ['verify_cursors', 'cursors', 'cursors'],
+  ['verify_topics', 'records', 'topics'],
+  ['verify_producers', 'records', 'producers'],
+]
+
+interface Page {
+  readonly count: number
+  readonly after: unknown
+  readonly problems: readonly [topic: string | null, key: string, message: string][] | null
+}
+
+export function verifyLog(
+  context: LogContext,
+  options: VerifyOptions,
+): AsyncIterableIterator<VerifyStep> {
+  checkOptions(options, ['signal'])
+  checkSignal(options.signal)
+  return stepsOf(context, options.signal)
+}
+
+async function* stepsOf(
+  { database, lifecycle }: LogContext,
+  signal: AbortSignalLike | undefined,
+): AsyncGenerator<VerifyStep, undefined> {
+  let checked = 0
+  for (const [operation, phase, keyspace] of checks) {
+    for (let page: Page | undefined; page?.count !== 0;) {
+      lifecycle.assertOpen()
+      if (signal?.aborted) throw abortedError(signal)
+      const request = { after: page?.after, limit: pageEventsMax, bytesMax: callBytesMax }
+      page = await database.ask<Page>(operation, request)
+      for (const [topic, text, message] of page.problems ?? []) {
+        const key = Buffer.from(text).toString('hex')
+        yield { type: 'problem', keyspace, topic: topic ?? undefined, key, message }
+      }
+      checked += page.count
+      yield { type: 'progress', phase, checked }
+    }
+  }
+  return undefined
+}

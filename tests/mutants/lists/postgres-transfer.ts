@@ -1,0 +1,35 @@
+/** Bugs in the SQL of exports and imports. */
+import type { Mutant } from '../mutant.js'
+
+const move = 'packages/postgres/src/transfer/move.int.test.ts'
+const processes = 'packages/postgres/src/transfer/processes.int.test.ts'
+
+export const mutants: Mutant[] = [
+  {
+    name: 'an incomplete import in PostgreSQL lets other processes write',
+    promise: 'Acknowledged events are stored',
+    file: 'packages/postgres/sql/history.sql',
+    before: 'perform goethe.refuse_during_import();',
+    after: 'perform goethe.is_importing();',
+    tests: [processes],
+    title: 'refuses the writes',
+  },
+  {
+    name: 'an import in PostgreSQL undoes the changes of its own cursors',
+    promise: 'Acknowledged events are stored',
+    file: 'packages/postgres/sql/import.sql',
+    before: "if former.stage is distinct from 'copying' and",
+    after: "if former.stage = 'copying' and",
+    tests: [processes],
+    title: 'moved a cursor',
+  },
+  {
+    name: 'an incremental export from PostgreSQL leaves out a redaction',
+    promise: 'Erasure is finished',
+    file: 'packages/postgres/sql/export.sql',
+    before: 'and id <= after_id and',
+    after: 'and id = after_id and',
+    tests: [move],
+    title: 'from postgres to postgres',
+  },
+]
