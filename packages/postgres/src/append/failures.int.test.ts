@@ -176,6 +176,23 @@ describe.skipIf(!hasPostgres)('appends and failures', () => {
     expect(await textsOf(log)).toEqual(['1'])
   })
 
+  test('the error names a statement timeout, also if the deadline cuts off the last attempt', async () => {
+    const { schema } = await database.open()
+    const pool = faultyPool(database.pool)
+    const log = await database.open({ schema, deadlineMs: 3000 }, pool)
+    const timeout = new Error('canceling statement due to statement timeout')
+    const failures = [Object.assign(timeout, { code: '57014', severity: 'ERROR' })]
+    pool.intercept = async (text, run) => {
+      if (!isAppend(text)) return run()
+      if (failures.length > 0) throw failures.shift()
+      return new Promise(() => undefined)
+    }
+    await expect(log.append('a', '1')).rejects.toMatchObject({
+      code: 'GOETHE_OUTCOME_UNKNOWN',
+      message: expect.stringMatching(/statement timeout/),
+    })
+  })
+
   test('tidying keeps the last mark and recent answers', async () => {
     const log = await database.open()
     const { schema } = log

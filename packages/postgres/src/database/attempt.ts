@@ -13,6 +13,8 @@ export type Attempt<Result> =
       readonly error: unknown
       /** False if the attempt has got no connection. */
       readonly wasSent: boolean
+      /** True if the time limit has ended the attempt. */
+      readonly isLate?: boolean
     }
 
 const clock = systemClock()
@@ -42,7 +44,10 @@ export function attempt<Result>(
     const onNotice = ({ routine }: { routine?: string }): void => {
       isUnreplicated ||= routine === 'SyncRepWaitForLSN'
     }
-    const cancelTimer = clock.setTimer(() => fail(lateError(connection !== undefined)), timeoutMs)
+    const cancelTimer = clock.setTimer(() => {
+      const wasSent = connection !== undefined
+      end({ error: lateError(wasSent), wasSent, isLate: true })
+    }, timeoutMs)
 
     const run = async (): Promise<void> => {
       const given = await pool.connect()

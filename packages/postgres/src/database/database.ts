@@ -121,10 +121,13 @@ export class Database {
     let mayHaveHappened = false
     // Later attempts only find a server that is down, and this tells why.
     let panic: unknown
+    let cause: unknown
     for (let failures = 0; ; failures++) {
       const outcome = await attempt(this.#pool.pool, leftMs(), work)
       if ('result' in outcome) return outcome.result
-      const { error, wasSent } = outcome
+      const { error, wasSent, isLate } = outcome
+      // The deadline may cut off an attempt that would have failed like the one before, as by a statement timeout.
+      if (failures === 0 || !(isLate && wasSent)) cause = error
       if (isPanic(error)) panic = error
       const refusal = isPanic(error) ? undefined : refusalOf(error, wasSent)
       // A refusal says nothing about an earlier attempt, so only a success can settle that one.
@@ -132,9 +135,9 @@ export class Database {
       mayHaveHappened ||= changes && wasSent
       const delayMs = failures === 0 ? 0 : backoffMs(failures - 1, Math.random, retryDelayMsMax)
       if (leftMs() > delayMs + attemptMsMin) await this.pause(delayMs)
-      else throw lateError(panic ?? error, this.deadlineMs, mayHaveHappened)
+      else throw lateError(panic ?? cause, this.deadlineMs, mayHaveHappened)
       // The process may have stood still for longer than the log keeps answers.
-      if (leftMs() <= 0) throw lateError(panic ?? error, this.deadlineMs, mayHaveHappened)
+      if (leftMs() <= 0) throw lateError(panic ?? cause, this.deadlineMs, mayHaveHappened)
     }
   }
 }
