@@ -1,7 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { sql } from 'drizzle-orm'
 import { drizzle } from 'drizzle-orm/node-postgres'
-import { type PostgresLog, type PostgresTransaction, openPostgresLog } from 'goethe/postgres'
+import {
+  type PostgresLog,
+  type PostgresTransaction,
+  openPostgresLog,
+  schemaSql,
+} from 'goethe/postgres'
 import knex from 'knex'
 import { CamelCasePlugin, Kysely, ParseJSONResultsPlugin, PostgresDialect } from 'kysely'
 import { Pool } from 'pg'
@@ -62,6 +67,14 @@ describe.skipIf(!hasPostgres)('an order in one transaction', () => {
     await log.close()
     await Promise.all([pool.end(), ofKnex.destroy()])
     await server[Symbol.asyncDispose]()
+  })
+
+  test('a migration of Knex creates a log', async () => {
+    const schema = 'migrated'
+    await ofKnex.transaction((transaction) => transaction.raw(schemaSql({ schema })))
+    const migrated = await openPostgresLog(pool, { schema, createSchema: false })
+    expect((await migrated.append('orders', 'event')).firstSequence).toBe(1)
+    await migrated.close()
   })
 
   describe.each(['pg', 'Drizzle', 'Kysely', 'Knex'])('with %s', (name) => {

@@ -63,7 +63,7 @@ declare
   of_topic text := request->'topics'->>'topic';
   held_by text;
 begin
-  if not request ? 'options' then
+  if not jsonb_exists(request, 'options') then
     if not exists (select from goethe.topics where topic = of_topic)
       and not exists (select from goethe.waiting where topic = of_topic) then
       -- A projection may have reported an error after an earlier deletion.
@@ -154,7 +154,7 @@ declare
   event record;
   events jsonb[] := '{}';
 begin
-  if request ? 'search' then
+  if jsonb_exists(request, 'search') then
     ids := array(select id from goethe.find(request->'search', after, last_id, count_max));
   else
     ids := array(select t.id from goethe.tags t
@@ -245,5 +245,6 @@ create function goethe.pending_erasures(request jsonb) returns jsonb language sq
   select coalesce(jsonb_agg(jsonb_build_object(
     'name', name, 'topics', topics, 'options', options, 'state', goethe.erasure_state(name)) order by began_at), '[]')
   from goethe.erasures
-  where not request ? 'idleMs' or abs(extract(epoch from now() - stepped_at)) * 1000 >= (request->>'idleMs')::int
+  where not jsonb_exists(request, 'idleMs')
+    or abs(extract(epoch from now() - stepped_at)) * 1000 >= (request->>'idleMs')::int
 $$;

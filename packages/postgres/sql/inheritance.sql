@@ -60,11 +60,11 @@ $$;
 create function goethe.sources_of(request jsonb) returns bigint[] language plpgsql stable as $$
 declare
   c goethe.cursors := goethe.cursor_of(request);
-  inherits boolean := request ? 'inherits';
+  inherits boolean := jsonb_exists(request, 'inherits');
 begin
   if not inherits and c.updated_at > 0 then return '{}'; end if;
   return array(select other.number from goethe.namesakes(request->>'topics', request->>'consumer') other
-    where (inherits or other.sources ? (request->>'topics')) and not goethe.has_inherited(c, other));
+    where (inherits or jsonb_exists(other.sources, request->>'topics')) and not goethe.has_inherited(c, other));
 end $$;
 
 create function goethe.have_workers(numbers bigint[]) returns boolean language plpgsql stable as $$

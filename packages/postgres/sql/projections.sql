@@ -76,8 +76,8 @@ begin
   end if;
   select * into former from goethe.projections p where p.key = given.key for update;
   if not found and (select count(*) from goethe.projections) >= (request->>'countMax')::int then return 'false'; end if;
-  if request ? 'instance' then perform goethe.note_projection_instance(request); end if;
-  given.has_heartbeats := request ? 'instance' and former.has_heartbeats is not false;
+  if jsonb_exists(request, 'instance') then perform goethe.note_projection_instance(request); end if;
+  given.has_heartbeats := jsonb_exists(request, 'instance') and former.has_heartbeats is not false;
 
   -- While an update runs two versions, the lower one reports only after a silence.
   if given.version < former.version and now - former.updated_at < (request->>'lowerVersionMs')::bigint * 1000000 then

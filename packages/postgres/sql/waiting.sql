@@ -92,7 +92,7 @@ begin
   -- This comes first, because it takes the log's lock once after each start of the server.
   perform goethe.note_change();
   for part in select jsonb_array_elements(request->'parts') loop
-    continue when not part ? 'changes';
+    continue when not jsonb_exists(part, 'changes');
     perform goethe.change_waiting(part->'changes', payloads, (part->'shift')::int, now);
   end loop;
   -- An import may have begun since the first line. From here on, it waits for this transaction.
@@ -112,7 +112,7 @@ declare
   prefix text := request->>'prefix';
   topics text[];
 begin
-  if request ? 'key' then
+  if jsonb_exists(request, 'key') then
     return query select * from (
         select * from goethe.waiting w where w.topic = of_topic and w.key = request->>'key' offset 0) w
       where (w.at_ms, w.number) > (after_ms, after_number);

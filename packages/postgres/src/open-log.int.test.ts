@@ -36,6 +36,14 @@ test.each(['', 'a"b', "a'b", 'a$$b', 'a.b', 'pg_log', 'x'.repeat(64)])(
   },
 )
 
+test('the SQL of the schema has no question mark, which Knex and others take for a parameter', () => {
+  const lines = schemaSql().split('\n')
+  expect(
+    lines.filter((line) => line.includes('?')),
+    'write jsonb_exists(a, b) for a ? b',
+  ).toEqual([])
+})
+
 test('a server that is not there is unavailable, and the error lacks the password', async () => {
   const address = `postgres://ada:hush@127.0.0.1:${await freePort()}/shop`
   const error = await failureOf(openPostgresLog(address, { deadlineMs: 200 }))
