@@ -17,12 +17,14 @@ import {
 
 const dead = { maxAttempts: 1, deadLetter: 'unsent' }
 const inherits = { inheritProgress: true }
+const both = ['mails', 'texts']
 
 export function changedConsumerTests(suite: Suite): void {
   suite.group('a consumer with other topics', () => {
     warningTests(suite)
     inheritanceTests(suite)
     rolloutTests(suite)
+    returnTests(suite)
   })
   suite.group('the dead letters of a changed consumer', () => {
     unwantedLetterTests(suite)
@@ -75,6 +77,37 @@ function warningTests({ test }: Suite): void {
     assertEqual((await work(log, ['videos', 'digests'])).warnings, [])
     assertEqual((await work(log, { prefix: 'orders' })).warnings, [])
   })
+
+  const faxes = { match: { types: ['Fax'] } }
+  const mails = { match: { types: ['Mail'] } }
+  const queries: [name: string, before: ConsumerOptions, after: ConsumerOptions, warns: boolean][] =
+    [
+      ['another', faxes, mails, true],
+      ['its first', {}, mails, true],
+      ['the same', faxes, faxes, false],
+      ['a wider', faxes, { match: { types: ['Fax', 'Mail'] } }, false],
+      ['no', faxes, {}, false],
+    ]
+  for (const [name, before, after, warns] of queries) {
+    test(`${warns ? 'warns' : 'does not warn'} if it inherits with ${name} match`, async ({
+      log,
+    }) => {
+      for (const [earlier, later] of [
+        ['mails', both],
+        [['clips', 'videos'], 'clips'],
+      ] as const) {
+        await log.append([earlier].flat()[0]!, { type: 'Fax', payload: 'fax' })
+        await acknowledge(log, earlier, 1, [], before)
+        const { handled, warnings } = await work(log, later, { ...inherits, ...after })
+        assertEqual(handled, warns ? [] : ['fax'])
+        assertEqual(
+          warnings.map((text) => text.includes("'match'")),
+          warns ? [true] : [],
+        )
+        assertEqual((await work(log, later, { ...inherits, ...after })).warnings, [])
+      }
+    })
+  }
 
   test('refuses wrong options', async ({ log }) => {
     for (const wrong of [{ inheritProgress: 'videos' }, { onWarning: 'log' }] as object[])
@@ -203,6 +236,31 @@ function rolloutTests({ test }: Suite): void {
     await idle
   })
 
+  for (const restarts of [false, true]) {
+    const title = `loses no event of a topic that it adds from 'end'${restarts ? ', also after a restart' : ''}`
+    test(title, { needs: restarts ? ['reopen'] : [] }, async (subject) => {
+      const options = { ...inherits, from: 'end' } as const
+      await appendTexts(subject.log, 'texts', 'before')
+      await appendTexts(subject.log, 'mails', 'mail')
+      const earlier = subject.log.consumer('mails', 'mailer')
+      await (await nextOf(iterate(earlier))).ack()
+      let later = start(subject.log, both, options)
+      // Over HTTP, a worker hears the warning only when its long request for events ends.
+      later.consumer.idle().catch(() => undefined)
+      await later.warned
+      await appendTexts(subject.log, 'texts', 'meanwhile')
+      assertEqual(await namesOf(subject.log), ['mails'])
+      assertEqual(await subject.log.cursors({ topic: 'texts' }), [])
+      if (restarts) await later.consumer.close()
+      await earlier.close()
+      if (restarts) {
+        await subject.reopen()
+        later = start(subject.log, both, options)
+      }
+      assertEqual((await later.stop()).handled, ['meanwhile'])
+    })
+  }
+
   test('repeats nothing after a rollback, or after the next rollout', async ({ log }) => {
     await appendInTurns(log, 1)
     await work(log, 'videos')
@@ -213,6 +271,60 @@ function rolloutTests({ test }: Suite): void {
       await appendTexts(log, 'digests', `d${round}`)
       assertEqual(await work(log, 'videos'), { handled: [`v${round}`], warnings: [] })
     }
+  })
+}
+
+function returnTests({ test }: Suite): void {
+  const changes: [ReadTopics, ReadTopics][] = [
+    ['mails', both],
+    [both, 'mails'],
+    [both, { prefix: 'mail' }],
+  ]
+  for (const [before, after] of changes) {
+    const change = `${JSON.stringify(before)} to ${JSON.stringify(after)}`
+    test(`goes back and forth without the option, with its dead letters: ${change}`, async ({
+      log,
+    }) => {
+      await work(log, before)
+      await appendTexts(log, 'mails', 'failed')
+      await giveUp(log, after, inherits)
+      assertEqual((await work(log, before)).handled, [])
+      await log.replayDeadLetters('unsent')
+      assertEqual((await work(log, before)).handled, ['failed'])
+      for (const topics of [after, before, after]) {
+        await appendTexts(log, 'mails', 'next')
+        assertEqual(await work(log, topics), { handled: ['next'], warnings: [] })
+      }
+    })
+
+    test(
+      `repeats nothing if the earlier worker starts at the same time: ${change}`,
+      { needs: ['inProcess'] },
+      async ({ log }) => {
+        await work(log, before)
+        for (const round of range(1, 4)) {
+          await appendTexts(log, 'mails', 'a', 'b')
+          const starts = [() => work(log, after, inherits), () => work(log, before)]
+          if (round % 2 === 0) starts.reverse()
+          const results = await Promise.all(starts.map((begin) => begin()))
+          assertEqual(
+            results.flatMap(({ handled }) => handled),
+            ['a', 'b'],
+            `round ${round}`,
+          )
+        }
+      },
+    )
+  }
+
+  test("takes its progress back to a cursor that began at the 'end'", async ({ log }) => {
+    await appendTexts(log, 'mails', 'skipped')
+    await appendTexts(log, 'pushes', 'open')
+    await appendTexts(log, 'texts', 'skipped')
+    await work(log, both, { from: 'end' })
+    await appendTexts(log, 'mails', 'finished')
+    await acknowledge(log, ['mails', 'pushes'], 2, ['finished'], inherits)
+    assertEqual(await work(log, both, { from: 'end' }), { handled: [], warnings: [] })
   })
 }
 
@@ -277,6 +389,21 @@ function movedLetterTests({ test }: Suite): void {
     const { count, refused } = await log.replayDeadLetters('unsent')
     assertEqual([count, refused?.count], [1, 1])
     assertEqual((await work(log, ['mails', 'pushes'])).handled, ['mail'])
+  })
+
+  test('stay while only workers with other topics run, until their cursor is deleted', async ({
+    log,
+  }) => {
+    await appendTexts(log, 'mails', 'failed')
+    await giveUp(log, 'mails')
+    await work(log, both, { from: 'end' })
+    await appendTexts(log, 'texts', 'text')
+    const later = start(log, both)
+    await later.consumer.idle()
+    await assertStay(log, 1, 'delete the cursor')
+    await log.cursor('mails', 'mailer').delete()
+    assertEqual(await log.replayDeadLetters('unsent'), { count: 1, unknown: 0 })
+    assertEqual((await later.stop()).handled, ['text', 'failed'])
   })
 
   test('stay apart while two cursors have the same name', async ({ log }) => {
@@ -349,6 +476,20 @@ function settledLetterTests({ test }: Suite): void {
     await log.replayDeadLetters('unsent')
     assertEqual((await work(log, 'mails')).handled, ['failed'])
   })
+
+  test('stay settled after a seek of dead-letter-replay to a letter that it has passed', async ({
+    log,
+  }) => {
+    await appendTexts(log, 'mails', 'a', 'b', 'c', 'd', 'e')
+    await giveUp(log, 'mails')
+    for (const { id, sequence } of await eventsOf(log, 'unsent'))
+      if (sequence !== 4) await log.settleDeadLetter('unsent', id, 'discard')
+    const notes = log.cursor('unsent', 'dead-letter-replay')
+    for (const position of [2, new Date(0)]) await notes.seek(position)
+    assertEqual((await notes.position())?.sequence, 3)
+    await log.replayDeadLetters('unsent')
+    assertEqual((await work(log, 'mails')).handled, ['d'])
+  })
 }
 
 /** Appends v1, d1, v2, d2 and so on to the topics `videos` and `digests`. */
@@ -359,21 +500,40 @@ async function appendInTurns(log: EventLogApi, count: number): Promise<void> {
   }
 }
 
+interface Release {
+  readonly consumer: ConsumerApi
+  /** Resolves with the first warning. */
+  readonly warned: Promise<void>
+  /** Stops the worker once it is idle. */
+  stop(): Promise<{ handled: string[]; warnings: string[] }>
+}
+
+/** Starts a release of the mailer. */
+function start(log: EventLogApi, topics: ReadTopics, options: ConsumerOptions = {}): Release {
+  const handled: string[] = []
+  const warnings: string[] = []
+  let onWarning!: (message: string) => void
+  const warned = new Promise<void>((resolve) => {
+    onWarning = (message) => {
+      warnings.push(message)
+      resolve()
+    }
+  })
+  const consumer = log.consumer(topics, 'mailer', { onWarning, ...options })
+  const running = consumer.run((event) => void handled.push(event.text()))
+  // `stop` reports the error.
+  running.catch(() => undefined)
+  const stop = () => untilIdle(consumer, running).then(() => ({ handled, warnings }))
+  return { consumer, warned, stop }
+}
+
 /** Runs a release of the mailer until it is idle. */
-async function work(
+function work(
   log: EventLogApi,
   topics: ReadTopics,
   options: ConsumerOptions = {},
-): Promise<{ handled: string[]; warnings: string[] }> {
-  const handled: string[] = []
-  const warnings: string[] = []
-  const onWarning = (message: string): void => void warnings.push(message)
-  const consumer = log.consumer(topics, 'mailer', { onWarning, ...options })
-  await untilIdle(
-    consumer,
-    consumer.run((event) => void handled.push(event.text())),
-  )
-  return { handled, warnings }
+): ReturnType<Release['stop']> {
+  return start(log, topics, options).stop()
 }
 
 /** Makes dead letters of all waiting events. */

@@ -118,13 +118,14 @@ declare
   described jsonb[] := '{}';
 begin
   for c in
-    (select * from goethe.cursors where topic is null and name > after order by name limit count_max)
-    union all
-    (select * from goethe.cursors where name > after and name > topic || ':' and name < topic || ';' and topics = topic
+    (select * from goethe.cursors where topic is null and name > after and not goethe.waits_to_inherit(cursors)
       order by name limit count_max)
     union all
+    (select * from goethe.cursors where name > after and name > topic || ':' and name < topic || ';' and topics = topic
+      and not goethe.waits_to_inherit(cursors) order by name limit count_max)
+    union all
     (select * from goethe.cursors where not goethe.is_several(topic) and name > after and name > '*:' and name < '*;'
-      and goethe.reads(topics, topic) order by name limit count_max)
+      and goethe.reads(topics, topic) and not goethe.waits_to_inherit(cursors) order by name limit count_max)
     order by name limit count_max
   loop
     if not jsonb_exists(failed, c.consumer) then

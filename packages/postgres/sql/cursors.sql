@@ -40,6 +40,7 @@ create table goethe.cursors (
   server_start timestamptz not null default pg_postmaster_start_time(),
   -- See inheritance.sql.
   start_id bigint not null default 0,
+  kept_end bigint,
   last_use bigint not null default nextval('goethe.numbers'),
   sources jsonb not null default '{}'
 ) with (fillfactor = 50);
@@ -87,6 +88,11 @@ create function goethe.lock_cursors() returns void language sql as $$
   select pg_advisory_xact_lock('goethe.cursors'::regclass::oid::int, 0)
 $$;
 
+-- Waits for the work on several cursors, and keeps it out.
+create function goethe.share_cursors() returns void language sql as $$
+  select pg_advisory_xact_lock_shared('goethe.cursors'::regclass::oid::int, 0)
+$$;
+
 -- The cursor of { topics, consumer }. All its fields are null if there is none.
 create function goethe.cursor_of(request jsonb) returns goethe.cursors language plpgsql stable as $$
 begin
@@ -97,7 +103,7 @@ create function goethe.lock_cursor(request jsonb, creates boolean) returns goeth
 declare
   c goethe.cursors;
 begin
-  perform pg_advisory_xact_lock_shared('goethe.cursors'::regclass::oid::int, 0);
+  perform goethe.share_cursors();
   loop
     select * into c from goethe.cursors
       where name = (request->>'topics') || ':' || (request->>'consumer') for no key update;
@@ -168,7 +174,7 @@ begin
 end $$;
 
 -- Takes the cursor over, and moves it to the position { to } if there is one. Its workers go on from there.
--- Answers { id, sequence, session }, or { movesNotesBack }.
+-- Answers { id, sequence, session }, or { movesNotesBack } if the position { isStart }.
 create function goethe.begin_cursor(request jsonb) returns jsonb language plpgsql
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
@@ -177,7 +183,12 @@ declare
 begin
   if jsonb_exists(request, 'to') then
     place := goethe.place_before(c.topics, request->'to');
-    if goethe.is_notes(c) and place.sequence < c.read_sequence then return '{"movesNotesBack": true}'; end if;
+    if goethe.is_notes(c) and place.sequence < c.read_sequence then
+      if jsonb_exists(request, 'isStart') then return '{"movesNotesBack": true}'; end if;
+      -- A program that moves the cursor past old dead letters cannot know that a replay has moved it further.
+      place.id := c.read_id;
+      place.sequence := c.read_sequence;
+    end if;
     delete from goethe.deliveries where cursor = c.number and not is_replay;
     delete from goethe.inherited where cursor = c.number;
     c := goethe.rebuild_lanes(c);

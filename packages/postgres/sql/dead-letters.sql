@@ -36,21 +36,39 @@ begin
     letter->>'topic', letter_id, sequence, c.consumer, c.topics, split_part(letter->>'originTopics', E'\t', 1), false);
 end $$;
 
+-- The cursors of a consumer's name that have a position and read a topic.
+create function goethe.readers_of(of_consumer text, topic text) returns goethe.cursors[] language plpgsql stable as $$
+begin
+  return array(
+    select c from goethe.cursors c where c.consumer = of_consumer and c.topics = topic and c.updated_at > 0
+    union all
+    select c from goethe.cursors c where c.consumer = of_consumer and c.topics >= '*' and c.topics < '*;'
+      and goethe.is_several(c.topics) and goethe.reads(c.topics, topic) and c.updated_at > 0);
+end $$;
+
 -- The cursor to which a dead letter belongs today. That is the one that gave it up. If that was deleted, or another one
 -- has inherited from it, it is the most recent cursor with the same name that reads the event's topic.
 create function goethe.owner_of(of_consumer text, consumer_topics text, origin_topic text) returns goethe.cursors
 language plpgsql stable as $$
 declare
-  readers goethe.cursors[] := array(
-    select c from goethe.cursors c where c.consumer = of_consumer and c.topics = origin_topic and c.updated_at > 0
-    union all
-    select c from goethe.cursors c where c.consumer = of_consumer and c.topics >= '*' and c.topics < '*;'
-      and goethe.is_several(c.topics) and goethe.reads(c.topics, origin_topic) and c.updated_at > 0);
+  readers goethe.cursors[] := goethe.readers_of(of_consumer, origin_topic);
 begin
   return (select readers[n] from generate_subscripts(readers, 1) n
     order by exists (select from unnest(readers) heir where goethe.has_inherited(heir, readers[n])),
       (readers[n]).topics <> consumer_topics, (readers[n]).updated_at desc
     limit 1);
+end $$;
+
+-- Why a dead letter cannot go back to its owner; null if it can.
+create function goethe.refusal_of_letter(owner goethe.cursors, e goethe.stored_events) returns text
+language plpgsql stable as $$
+begin
+  if owner.number is null then return 'noConsumer'; end if;
+  if goethe.count_workers(owner.number) > 0 then
+    return case when not goethe.is_redacted(e) and goethe.who_wants(owner.number, e) = 'nobody' then 'noWorker' end;
+  end if;
+  return case when goethe.have_workers(array(
+    select number from unnest(goethe.readers_of(owner.consumer, e.origin_topics[1])))) then 'otherTopics' end;
 end $$;
 
 -- Settles the letters that the cursor of notes has passed, and moves it past the settled ones that follow.
@@ -72,7 +90,7 @@ begin
 end $$;
 
 -- Replays or { discards } up to { limit } of the { letters } of a { topic }, each of which is { id, consumer, topics }.
--- Answers their { count }, and those that stay as { refused }: [index, the owner's topics or null if it has none].
+-- Answers their { count }, and those that stay as { refused }: [index, the refusal, the owner's topics].
 create function goethe.settle_letters(request jsonb) returns jsonb language plpgsql
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
@@ -82,6 +100,7 @@ declare
   letter record;
   e goethe.stored_events;
   owner goethe.cursors;
+  refusal text;
   owners bigint[] := '{}';
   count int := 0;
   refused jsonb[] := '{}';
@@ -98,9 +117,9 @@ begin
       or exists (select from goethe.letters l where l.topic = e.topic and l.id = e.id and l.is_settled);
     if not jsonb_exists(request, 'discards') then
       owner := goethe.owner_of(letter.consumer, letter.topics, e.origin_topics[1]);
-      if owner.number is null or (goethe.count_workers(owner.number) > 0 and not goethe.is_redacted(e)
-        and goethe.who_wants(owner.number, e) = 'nobody') then
-        refused := refused || jsonb_build_array(letter.ordinality - 1, owner.topics);
+      refusal := goethe.refusal_of_letter(owner, e);
+      if refusal is not null then
+        refused := refused || jsonb_build_array(letter.ordinality - 1, refusal, owner.topics);
         continue;
       end if;
       perform goethe.add_delivery(owner, e, true);

@@ -3,6 +3,7 @@
 -- The heir reads from the first event that one of these sources has not finished, and skips what they have finished.
 -- `cursors.sources` has the `last_use` of each source at that time, so the heir inherits again only after a source was
 -- used again. `cursors.start_id` is where a cursor began that had nothing to inherit.
+-- `cursors.kept_end` is the last id at the time when an heir with `from: 'end'` first had to wait.
 
 -- Events that a cursor skips: those after `after_id` and up to `through_id` that are not in `open_ids`, and whose topic
 -- belongs to each name in `within` and to none in `outside`. The row goes once the cursor has passed them.
@@ -55,21 +56,44 @@ language sql immutable as $$
   select coalesce((heir.sources->>source.topics)::bigint = source.last_use, false)
 $$;
 
--- The cursors from which the consumer of a request has yet to inherit. Without { inherits }, only a consumer whose own
--- cursor an heir has deleted takes its progress back.
+-- The cursors from which the consumer of a request has yet to inherit. Without { inherits }, a consumer only takes its
+-- progress back from its own heirs, as after a rollback.
 create function goethe.sources_of(request jsonb) returns bigint[] language plpgsql stable as $$
 declare
   c goethe.cursors := goethe.cursor_of(request);
   inherits boolean := jsonb_exists(request, 'inherits');
 begin
-  if not inherits and c.updated_at > 0 then return '{}'; end if;
   return array(select other.number from goethe.namesakes(request->>'topics', request->>'consumer') other
-    where (inherits or jsonb_exists(other.sources, request->>'topics')) and not goethe.has_inherited(c, other));
+    where not goethe.has_inherited(c, other) and (inherits or case
+      when c.updated_at > 0 then goethe.has_inherited(other, c)
+      else jsonb_exists(other.sources, request->>'topics') end));
 end $$;
 
 create function goethe.have_workers(numbers bigint[]) returns boolean language plpgsql stable as $$
 begin
   return exists (select from unnest(numbers) number where goethe.count_workers(number) > 0);
+end $$;
+
+-- Whether a row only has `kept_end`, and is no cursor yet.
+create function goethe.waits_to_inherit(c goethe.cursors) returns boolean language sql immutable as $$
+  select c.updated_at = 0 and c.kept_end is not null
+$$;
+
+-- The added topics of an heir get events while it waits, and its process may restart meanwhile.
+create function goethe.keep_end(request jsonb) returns void language plpgsql as $$
+declare
+  c goethe.cursors := goethe.lock_cursor(request, true);
+begin
+  update goethe.cursors set kept_end = goethe.last_mark() where number = c.number and updated_at = 0 and kept_end is null;
+end $$;
+
+-- Whether an heir with this query may pass over events that the sources with these numbers have wanted.
+create function goethe.narrows_sources(heir_query jsonb, numbers bigint[]) returns boolean language plpgsql stable as $$
+begin
+  return heir_query is not null and exists (select from goethe.cursors source where source.number = any (numbers)
+    and (goethe.is_narrower(heir_query, source.query) or exists (
+      select from goethe.deliveries d where d.cursor = source.number and not d.is_replay
+        and exists (select from goethe.stored_events e where e.id = d.id and not goethe.matches(heir_query, e) offset 0))));
 end $$;
 
 -- Whether a cursor has begun behind an event that one of the sources with these numbers has not finished.
@@ -78,7 +102,8 @@ language plpgsql stable as $$
 begin
   return exists (select from goethe.cursors source,
     goethe.find(goethe.search_in(source.topics, null), (goethe.position_of(source)).id, c.start_id, 1)
-    where source.number = any (numbers));
+    where source.number = any (numbers)
+      and not jsonb_exists(source.sources, c.topics) and not jsonb_exists(c.sources, source.topics));
 end $$;
 
 -- A new heir stands at its `from`. The caller has the lock of all cursors.
@@ -118,7 +143,10 @@ begin
     c.hold := c.hold or source.hold;
     c.sources := c.sources || jsonb_build_object(source.topics, source.last_use);
     if goethe.covers(c.topics, source.topics) then perform goethe.drop_cursor(source);
-    else perform goethe.save_cursor(goethe.rebuild_lanes(source));
+    else
+      -- A worker that was only silent must not go on beside the heir.
+      if source.team is not null then source.team := nextval('goethe.numbers'); end if;
+      perform goethe.save_cursor(goethe.rebuild_lanes(source));
     end if;
   end loop;
   delete from goethe.deliveries d

@@ -114,35 +114,51 @@ begin
 end $$;
 
 -- Gives a consumer its first position { from }, or the progress that it inherits. Then the { instance } joins it,
--- if there is one. Answers { team, moves, warning, narrowedAfter }, or { waits, change } while it cannot inherit yet.
+-- if there is one. Answers { team, moves, warning, narrowedAfter }, or { waits, change } while it cannot inherit yet,
+-- or { isOvertaken } if the caller must ask again.
 create function goethe.join_consumer(request jsonb) returns jsonb language plpgsql
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
   sources bigint[] := goethe.sources_of(request);
   c goethe.cursors;
+  waits boolean;
   is_new boolean;
   warning text;
   place record;
   step record;
   narrowed_after text;
 begin
-  if sources <> '{}' then
-    if goethe.have_workers(sources) then return jsonb_build_object('waits', true, 'change', goethe.last_change()); end if;
-    perform goethe.lock_cursors();
-    sources := goethe.sources_of(request);
-    if goethe.have_workers(sources) then return jsonb_build_object('waits', true, 'change', goethe.last_change()); end if;
+  if sources = '{}' then
+    perform goethe.share_cursors();
+    -- An heir may have come first. Two calls that both added the lock of all cursors to the shared one would deadlock.
+    if goethe.sources_of(request) <> '{}' then return '{"isOvertaken": true}'; end if;
+  else
+    waits := goethe.have_workers(sources);
+    if not waits then
+      perform goethe.lock_cursors();
+      sources := goethe.sources_of(request);
+      waits := goethe.have_workers(sources);
+    end if;
+    if waits then
+      if jsonb_exists(request, 'isFromEnd') then perform goethe.keep_end(request); end if;
+      return jsonb_build_object('waits', true, 'change', goethe.last_change());
+    end if;
   end if;
   c := goethe.lock_cursor(request, true);
   is_new := c.updated_at = 0;
   if is_new then
-    place := goethe.place_before(c.topics, request->'from');
+    place := goethe.place_before(c.topics, case
+      when jsonb_exists(request, 'isFromEnd') and c.kept_end is not null and sources <> '{}'
+      then jsonb_build_object('id', c.kept_end + 1) else request->'from' end);
     c.read_id := place.id;
     c.read_sequence := place.sequence;
     c.start_id := place.id;
     c.updated_at := goethe.now(request);
   end if;
   if sources <> '{}' then
-    if is_new or not goethe.has_skipped_backlog(c, sources) then c := goethe.inherit(c, sources, is_new);
+    if is_new or not goethe.has_skipped_backlog(c, sources) then
+      if goethe.narrows_sources(request->'query', sources) then warning := 'narrowerHeir'; end if;
+      c := goethe.inherit(c, sources, is_new);
     else warning := 'startedTooLate';
     end if;
   elsif is_new and exists (select from goethe.namesakes(c.topics, c.consumer)) then

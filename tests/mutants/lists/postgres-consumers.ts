@@ -41,4 +41,22 @@ export const mutants: Mutant[] = [
     tests,
     title: 'has redacted',
   },
+  {
+    name: 'an heir in PostgreSQL starts its added topics at the end of its wait',
+    promise: 'No gap, no duplicate',
+    file: 'packages/postgres/sql/inheritance.sql',
+    before: 'set kept_end = goethe.last_mark()',
+    after: 'set kept_end = null',
+    tests: ['packages/postgres/src/conformance.int.test.ts'],
+    title: 'loses no event of a topic that it adds',
+  },
+  {
+    name: 'a silent worker in PostgreSQL goes on beside its heir',
+    promise: 'No gap, no duplicate',
+    file: 'packages/postgres/sql/inheritance.sql',
+    before: 'if source.team is not null then',
+    after: 'if false then',
+    tests,
+    title: 'fences a silent worker',
+  },
 ]

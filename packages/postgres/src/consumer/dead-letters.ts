@@ -11,6 +11,7 @@ import {
   noConsumerReason,
   noWorkerReason,
   originOf,
+  otherTopicsReason,
   refusedRetryError,
   replayConsumer,
   topicsOf,
@@ -25,7 +26,13 @@ interface Letter {
 
 interface Answer {
   readonly count: number
-  readonly refused: readonly [index: number, owner: string | null][]
+  readonly refused: readonly [index: number, refusal: keyof typeof refusals, owner: string | null][]
+}
+
+const refusals = {
+  noConsumer: noConsumerReason,
+  noWorker: noWorkerReason,
+  otherTopics: otherTopicsReason,
 }
 
 export async function replayDeadLetters(
@@ -105,11 +112,9 @@ async function settle(
     database.changeOnce<Answer>('settle_letters', request),
   )
   watcher.poke()
-  const reasons = refused.map(([index, owner]) => {
+  const reasons = refused.map(([index, refusal, owner]) => {
     const { consumer, topic: originTopic } = letters[index]!.origin
-    return owner === null
-      ? noConsumerReason(consumer, originTopic)
-      : noWorkerReason(consumer, owner)
+    return refusals[refusal](consumer, owner ?? originTopic)
   })
   return { count, reasons }
 }

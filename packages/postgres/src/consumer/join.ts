@@ -1,6 +1,7 @@
 /** The start of a consumer; see `join_consumer` in instances.sql. */
 import {
   absentQueryMs,
+  narrowerHeirWarning,
   startedTooLateWarning,
   startsAnewWarning,
   waitsForWorkersWarning,
@@ -20,8 +21,13 @@ export interface Joined {
 type Answer =
   | (Joined & { warning: keyof typeof warnings | null; narrowedAfter: string | null })
   | { waits: true; change: number }
+  | { isOvertaken: true }
 
-const warnings = { startsAnew: startsAnewWarning, startedTooLate: startedTooLateWarning }
+const warnings = {
+  startsAnew: startsAnewWarning,
+  startedTooLate: startedTooLateWarning,
+  narrowerHeir: narrowerHeirWarning,
+}
 
 /** What an instance says about itself in each call. */
 export function instanceOf({ name, settings }: ConsumerContext, instance: string): object {
@@ -53,8 +59,11 @@ export async function join(
     try {
       context.lifecycle.assertOpen()
       answer = await database.change<Answer>('join_consumer', {
-        ...(instance === undefined ? name : instanceOf(context, instance)),
+        ...(instance === undefined
+          ? { ...name, query: queryOf(settings.match) }
+          : instanceOf(context, instance)),
         from: await placeOf(readers.positions, name.topics, settings.from),
+        isFromEnd: settings.from.type === 'end' || undefined,
         inherits: settings.inheritProgress || undefined,
       })
     } catch (error) {
@@ -64,6 +73,7 @@ export async function join(
     } finally {
       onAnswer?.()
     }
+    if ('isOvertaken' in answer) continue
     if ('waits' in answer) {
       onWarning(waitsForWorkersWarning(name.consumer, name.topics))
       await news.untilChange({ change: answer.change }, stop)

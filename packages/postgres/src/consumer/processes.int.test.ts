@@ -34,6 +34,16 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     (await database.pool.query(`select count(*)::int from ${schema}.deliveries where ${where}`))
       .rows[0].count
 
+  test('fences a silent worker whose cursor stays after another one has inherited from it', async () => {
+    const log = await database.open()
+    await log.append('mails', ['first', 'second'])
+    const held = await nextOf(log.consumer(['mails', 'texts'], 'mailer', { maxInFlight: 1 }))
+    await database.pool.query(`update ${log.schema}.instances set lives_until = now()`)
+    const heir = log.consumer('mails', 'mailer', { inheritProgress: true })
+    expect((await nextOf(heir)).event.text()).toBe('first')
+    await expect(held.ack()).rejects.toMatchObject({ code: 'GOETHE_FENCED' })
+  })
+
   test('keeps its order in three processes, also for events in two lanes', async () => {
     const log = await database.open()
     const events = numbers(600).map((payload, index) => ({

@@ -118,7 +118,8 @@ export class CursorCalls implements CursorTransport {
     return this.#change(async () => {
       const position = from === undefined ? undefined : checkPosition(from, !isOverSeveral(topic))
       const to = position && (await placeOf(this.#readers.positions, topic, position))
-      const request = { ...this.#name, to, hold, query }
+      const isStart = position?.type === 'start' || undefined
+      const request = { ...this.#name, to, isStart, hold, query }
       const answer = await this.#context.database.changeOnce<Begun>('begin_cursor', request)
       if ('movesNotesBack' in answer) throw notesMovedBackError(topic)
       return { ...referenceOf(answer), session: answer.session }

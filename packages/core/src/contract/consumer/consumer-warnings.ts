@@ -27,6 +27,14 @@ export function waitsForWorkersWarning(consumer: string, topics: string): string
   )
 }
 
+export function narrowerHeirWarning(consumer: string, topics: string): string {
+  return (
+    `Consumer '${consumer}' of ${describeTopics(topics)} inherits from other topics, and its 'match' may leave out ` +
+    'events that this name has wanted there. It passes over those events, even unfinished retries, and makes no ' +
+    'dead letters of them. To get them, move the cursor back and start a worker with the earlier query'
+  )
+}
+
 /** Returns a function that reports each warning once, and never throws. */
 export function warnOnce(
   onWarning = (message: string): void => console.warn(message),

@@ -166,6 +166,7 @@ export class GroupCursor {
       consumer: this.#consumer,
       from,
       asks: [...this.#instances].some(({ options }) => options.inheritProgress),
+      queries: Array.from(this.#instances, ({ options }) => options.match),
       warn: (message) => {
         for (const { options } of this.#instances) options.onWarning?.(message)
       },

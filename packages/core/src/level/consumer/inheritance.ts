@@ -3,13 +3,16 @@
  * After a crash between the steps, the next start repeats them. A replayed dead letter may then count as failed again.
  */
 import { type CursorTopics, areAmong } from '../../contract/arguments/cursor-topics.js'
+import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import { type CheckedPosition, topicsArgument } from '../../contract/arguments/position.js'
 import type { TopicSelector } from '../../contract/api/read-api.js'
 import type { CursorContext } from '../cursor/cursor-context.js'
 import { deleteCursor } from '../cursor/cursor-deletion.js'
 import { placeCursor } from '../cursor/cursor-placement.js'
+import { HashedQuery } from '../../contract/cursor/hashed-query.js'
 import { type TopicLetters, withdrawLetters } from '../cursor/letter-notes.js'
 import { type Namesake, Namesakes, hasNoPosition, waitsToInherit } from '../cursor/namesakes.js'
+import { QueryStarts } from '../../contract/cursor/query-starts.js'
 import { isGoetheError } from '../../contract/errors.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import {
@@ -20,11 +23,13 @@ import {
   nothingInherited,
 } from '../../contract/format/inherited-work.js'
 import {
+  narrowerHeirWarning,
   startedTooLateWarning,
   startsAnewWarning,
   waitsForWorkersWarning,
 } from '../../contract/consumer/consumer-warnings.js'
 import type { InheritanceTurns } from './inheritance-turns.js'
+import { InterruptedEvents } from './interrupted-events.js'
 import { hasInherited } from './letter-owners.js'
 import { giveBackAgain } from './replay-dead-letters.js'
 
@@ -35,6 +40,8 @@ export interface Heir {
   readonly from: CheckedPosition
   /** True if one of its instances has `inheritProgress`. */
   readonly asks: boolean
+  /** The `match` of each instance. */
+  readonly queries: readonly (CheckedQuery | undefined)[]
   warn(message: string): void
   isOver(): boolean
   /** Tells that the consumer goes on with its cursor. From then on, other heirs wait for its workers. */
@@ -171,9 +178,19 @@ async function inherit(
   } finally {
     for (const letters of withdrawn) await giveBackAgain(context, letters)
   }
+  if (isStored && sources.some((source) => isNarrower(heir, source)))
+    heir.warn(narrowerHeirWarning(consumer, heir.topics.name))
   // A cursor with further topics stays, because it alone knows their progress.
   for (const source of isStored ? sources : [])
     if (covers(heir.topics, source)) await deleteCursor(context, source.topics.name, consumer)
+}
+
+/** Whether the heir may pass over events that the source has wanted. */
+function isNarrower(heir: Heir, { record }: Namesake): boolean {
+  const own = heir.queries.map((query) => HashedQuery.of(query))
+  const stored = record.queries ?? [{ text: '', waitMs: 0 }]
+  const earlier = new InterruptedEvents().restore(new QueryStarts().restore(stored))
+  return earlier.some(({ text }) => !new HashedQuery(text).isWithin(own))
 }
 
 /** A worker that returns to a marked cursor looks for the heir, and so does not repeat its work. */

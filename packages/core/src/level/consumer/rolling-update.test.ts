@@ -1,3 +1,4 @@
+/** The cases that need this engine's order of steps or its format. conformance/changed-consumers.ts has the others. */
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
 import { type ConsumerOptions, EventLog, type ReadTopics, holdFormat } from '../../index.js'
@@ -7,29 +8,6 @@ const dead = { maxAttempts: 1, deadLetter: 'unsent' }
 const both = ['mails', 'texts']
 
 describe('a rolling update', () => {
-  it.each([false, true])(
-    "loses no event of a topic that it adds from 'end' (restart: %s)",
-    async (restarts) => {
-      const db = new MemoryLevel()
-      let log = await EventLog.open(db)
-      await log.append('texts', 'before')
-      const earlier = start(log, 'mails', { from: 'end' })
-      await earlier.consumer.idle()
-      let later = start(log, both, { ...inherits, from: 'end' })
-      await later.warned
-      await log.append('texts', 'meanwhile')
-      expect((await log.cursors()).map(({ topic }) => topic)).toEqual(['mails'])
-      if (restarts) {
-        await log.close()
-        await db.open()
-        log = await EventLog.open(db)
-        later = start(log, both, { ...inherits, from: 'end' })
-      } else await earlier.stop()
-      expect(await later.stop()).toEqual(['meanwhile'])
-      await log.close()
-    },
-  )
-
   const changes: [ReadTopics, ReadTopics][] = [
     ['mails', both],
     [both, 'mails'],
@@ -53,41 +31,9 @@ describe('a rolling update', () => {
       }
     },
   )
-
-  it.each(changes)(
-    'from %j to %j goes back and forth without the option, with its dead letters',
-    async (before, after) => {
-      await using log = await EventLog.open(new MemoryLevel())
-      await start(log, before).stop()
-      await log.append('mails', 'failed')
-      await giveUp(log, after, inherits)
-      expect(await start(log, before).stop()).toEqual([])
-      await log.replayDeadLetters('unsent')
-      expect(await start(log, before).stop()).toEqual(['failed'])
-      for (const topics of [after, before, after]) {
-        await log.append('mails', 'next')
-        expect(await start(log, topics).stop()).toEqual(['next'])
-      }
-    },
-  )
 })
 
 describe('a dead letter of earlier topics', () => {
-  it('stays while only workers with other topics run, until its cursor is deleted', async () => {
-    await using log = await EventLog.open(new MemoryLevel())
-    await log.append('mails', 'failed')
-    await giveUp(log, 'mails')
-    await start(log, both, { from: 'end' }).stop()
-    await log.append('texts', 'text')
-    const later = start(log, both)
-    await later.consumer.idle()
-    const { count, refused } = await log.replayDeadLetters('unsent')
-    expect([count, refused?.reason]).toEqual([0, expect.stringContaining('delete the cursor')])
-    await log.cursor('mails', 'mailer').delete()
-    expect(await log.replayDeadLetters('unsent')).toEqual({ count: 1, unknown: 0 })
-    expect(await later.stop()).toEqual(['text', 'failed'])
-  })
-
   it.each([false, true])(
     'never goes to another cursor in a log that release 0.4 opens (hold: %s)',
     async (holds) => {
@@ -105,21 +51,7 @@ describe('a dead letter of earlier topics', () => {
   )
 })
 
-it('a program may move the cursor dead-letter-replay past letters that it has passed', async () => {
-  await using log = await EventLog.open(new MemoryLevel())
-  await log.append('mails', ['a', 'b', 'c', 'd', 'e'])
-  await giveUp(log, 'mails')
-  for (const { id, sequence } of await log.read('unsent').toArray())
-    if (sequence !== 4) await log.settleDeadLetter('unsent', id, 'discard')
-  for (const position of [2, new Date(0)])
-    await log.cursor('unsent', 'dead-letter-replay').seek(position)
-  await log.replayDeadLetters('unsent')
-  expect(await start(log, 'mails').stop()).toEqual(['d'])
-})
-
 interface Worker {
-  readonly consumer: ReturnType<EventLog['consumer']>
-  readonly warned: Promise<string>
   /** Stops the worker once it is idle, and resolves with the texts of its events. */
   stop(): Promise<string[]>
 }
@@ -131,9 +63,7 @@ function start(
   fails = false,
 ): Worker {
   const handled: string[] = []
-  let onWarning!: (message: string) => void
-  const warned = new Promise<string>((resolve) => (onWarning = resolve))
-  const consumer = log.consumer(topics, 'mailer', { onWarning, ...options })
+  const consumer = log.consumer(topics, 'mailer', { onWarning: () => undefined, ...options })
   const running = consumer.run((event, delivery) =>
     fails ? delivery.nack() : void handled.push(event.text()),
   )
@@ -144,9 +74,9 @@ function start(
     await running
     return handled
   }
-  return { consumer, warned, stop }
+  return { stop }
 }
 
-async function giveUp(log: EventLog, topics: ReadTopics, options?: ConsumerOptions): Promise<void> {
-  await start(log, topics, { ...dead, ...options }, true).stop()
+async function giveUp(log: EventLog, topics: ReadTopics): Promise<void> {
+  await start(log, topics, dead, true).stop()
 }
