@@ -14,7 +14,8 @@ import {
   texts,
 } from './support.js'
 
-export function transferTests({ group, test }: Suite): void {
+export function transferTests(suite: Suite): void {
+  const { group, test } = suite
   group('export and import', () => {
     test('a restored log has the same events under the same ids', async (subject) => {
       await fill(subject.log)
@@ -323,15 +324,16 @@ export function transferTests({ group, test }: Suite): void {
 
     test(
       'an export that is written to while it runs is of one moment',
-      { needs: ['embedded'] },
+      { needs: ['inProcess'] },
       async (s) => {
         await fill(s.log)
         const before = await everything(s.log)
         const chunks: Uint8Array[] = []
+        const hasSnapshots = !suite.has('embedded') || s.database.supports.explicitSnapshots
         await s.log.exportTo(async (chunk) => {
           chunks.push(chunk)
           await s.log.append('a', payload('meanwhile'))
-          if (s.database.supports.explicitSnapshots) await s.log.trim('b', { before: 100 })
+          if (hasSnapshots) await s.log.trim('b', { before: 100 })
         })
         const restored = await s.another()
         await restored.log.importFrom(chunksOf(chunks))

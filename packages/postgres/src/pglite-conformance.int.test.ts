@@ -5,6 +5,9 @@ import { postgresConformance } from '../tests-support/conformance.js'
 import { pglitePool } from '../tests-support/pglite-pool.js'
 import type { PostgresPool } from './index.js'
 
+/** An export occupies one connection until it ends. */
+const needsTwoConnections = 'an export that is written to while it runs is of one moment'
+
 describe('PGlite', () => {
   let database: PGlite
   let pool: PostgresPool
@@ -13,5 +16,10 @@ describe('PGlite', () => {
     pool = pglitePool(database)
   })
   afterAll(() => database.close())
-  postgresConformance('with one connection', () => pool, withoutLongCases)
+  postgresConformance(
+    'with one connection',
+    () => pool,
+    (declare) =>
+      withoutLongCases((title, body) => title === needsTwoConnections || declare(title, body)),
+  )
 })

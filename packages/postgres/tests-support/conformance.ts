@@ -40,7 +40,7 @@ export function postgresConformance(
     describe,
     it: filter(withoutCasesLeftOut(it)),
     open: (options) => open(schemas.take(), options),
-    traits: ['clock', 'reopen'],
+    traits: ['clock', 'reopen', 'inProcess'],
   })
 }
 
