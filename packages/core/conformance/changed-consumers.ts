@@ -450,6 +450,17 @@ function movedLetterTests({ test }: Suite): void {
 }
 
 function settledLetterTests({ test }: Suite): void {
+  test('stay settled if their consumer is deleted with its topic', async ({ log }) => {
+    await appendTexts(log, 'mails', 'open')
+    await giveUp(log, 'mails')
+    assertEqual((await log.replayDeadLetters('unsent')).count, 1)
+    await log.deleteTopic('mails')
+    await appendTexts(log, 'mails', 'new')
+    assertEqual((await work(log, 'mails')).handled, ['new'])
+    assertEqual((await log.replayDeadLetters('unsent')).count, 0)
+    await assertSound(log)
+  })
+
   test('stay settled after the cursor dead-letter-replay is deleted', async ({ log }) => {
     await appendTexts(log, 'mails', 'waiting', 'failed', 'discarded')
     await giveUp(log, 'mails')

@@ -61,6 +61,8 @@ declare
   c goethe.cursors;
 begin
   for c in select * from goethe.cursors where name > of_topic || ':' and name < of_topic || ';' loop
+    -- The events of its replayed dead letters go too, so these must not count as failed again.
+    delete from goethe.deliveries where cursor = c.number;
     perform goethe.drop_cursor(c);
   end loop;
   delete from goethe.letters where topic = of_topic;
