@@ -164,16 +164,28 @@ export class Consumers {
     const { world } = this
     const letters = world.history.of(deadLetterTopic)
     if (letters.length === 0) return
-    const { id } = world.random.pick(letters)
+    const letter = world.random.pick(letters)
+    const { id, origin, stored } = letter
     const action = world.random.pick(['retry', 'discard'] as const)
     const span = world.begin('settleDeadLetter', { id, action })
     for (const work of this.#works) {
       if (action === 'retry') work.replays.push({ span, limit: 1 })
       else work.discarded.add(id)
     }
-    if (await world.end(span, world.log.settleDeadLetter(deadLetterTopic, id, action)))
-      this.#replayed++
-    const again = await world.log.settleDeadLetter(deadLetterTopic, id, 'retry')
+    const settle = (how: typeof action) =>
+      orCode(world.log.settleDeadLetter(deadLetterTopic, id, how), 'GOETHE_CONFLICT')
+    const answer = await world.end(span, settle(action))
+    if (answer === 'GOETHE_CONFLICT') {
+      // The letter stays if its consumer is gone, or if no running instance wants it.
+      const { topics, narrow, wide } = this.#works.find(
+        ({ consumer }) => consumer.name === origin!.consumer,
+      )!.consumer
+      const mayStay =
+        narrow !== wide || world.history.mayBeDeleted(topics, { ...span, begun: stored.begun })
+      return check('A refusal has a reason', action === 'retry' && mayStay, letter, 'stays')
+    }
+    if (answer) this.#replayed++
+    const again = await settle('retry')
     checkEqual('Handled work does not come again', 'a second settlement', again, false)
   }
 
