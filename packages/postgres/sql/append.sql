@@ -50,6 +50,11 @@ create type goethe.part as (
 -- The first event that prevents an append, as [id, topic, type].
 create function goethe.conflict(search jsonb, after bigint, through bigint) returns jsonb language plpgsql stable as $$
 begin
+  -- Most conditions have a tag without any newer event. One look into its index is much cheaper than a search.
+  if search->'tags' is not null then
+    perform from goethe.tags t where t.tag = search->'tags'->>0 and t.id > after order by t.id limit 1;
+    if not found then return null; end if;
+  end if;
   return (select jsonb_build_array(id::text, topic, type) from goethe.find(search, after, through, 1));
 end $$;
 
@@ -245,11 +250,4 @@ begin
     raise 'The events were stored, but not marked: %', sqlerrm using errcode = 'GT003';
   end;
   commit;
-
-  if jsonb_exists(request, 'notify') then
-    -- PostgreSQL lets only one commit with a notification run at a time, so this one must not wait for the disk.
-    set local synchronous_commit = off;
-    perform pg_notify(request->>'notify', '');
-    commit;
-  end if;
 end $$;

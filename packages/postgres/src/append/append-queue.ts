@@ -16,6 +16,7 @@ import {
 import { type LogContext, channelOf } from '../context.js'
 import { callBytesMax, callPartsMax } from '../limits.js'
 import { hasCron } from '../schedule/changes.js'
+import { Notifier } from '../live/notifier.js'
 import type { CheckedAppend } from './append-check.js'
 import { type Outcome, resultOf } from './outcomes.js'
 import { writeRequestOf } from './write-request.js'
@@ -40,6 +41,7 @@ interface Listeners {
 
 export class AppendQueue {
   readonly #context: LogContext
+  readonly #notifier: Notifier | undefined
   readonly #listeners: Listeners
   /** A set keeps its order, and lets an aborted append leave. */
   readonly #waiting = new Set<Waiting>()
@@ -48,6 +50,8 @@ export class AppendQueue {
 
   constructor(context: LogContext, listeners: Listeners) {
     this.#context = context
+    const { database, facts, options } = context
+    if (options.listen !== undefined) this.#notifier = new Notifier(database, channelOf(facts))
     this.#listeners = listeners
     context.lifecycle.onClose(() => this.#sending)
   }
@@ -106,16 +110,11 @@ export class AppendQueue {
   }
 
   async #send(appends: readonly Waiting[]): Promise<void> {
-    const { database, facts, options, watcher } = this.#context
+    const { database, facts, watcher } = this.#context
     const nowMs = hasCron(appends) ? await database.ask<number>('time_ms') : undefined
     const { request, payloads } = writeRequestOf(appends, nowMs)
     const schedules = appends.some(({ parts }) => parts.some(({ changes }) => changes)) || undefined
-    const notify = options.listen === undefined ? undefined : channelOf(facts)
-    const values = [
-      database.newCall(),
-      database.textOf({ notify, schedules, ...request }),
-      payloads,
-    ]
+    const values = [database.newCall(), database.textOf({ schedules, ...request }), payloads]
     const [row] = await database.write('call goethe.append($1, $2, $3)', values)
     const { outcomes, isUntidy, dueInMs } = JSON.parse(row!['answer']!) as Answer
     for (const [index, { parts, resolve }] of appends.entries()) {
@@ -123,6 +122,7 @@ export class AppendQueue {
       resolve(Array.isArray(result) ? result : rejectionAtCaller(result))
     }
     watcher.poke()
+    this.#notifier?.notify()
     if (dueInMs !== null) this.#listeners.onDue(dueInMs)
     if (isUntidy) this.#listeners.onUntidy()
   }
