@@ -11,9 +11,6 @@ import { ReusedSchemas } from './reused-schemas.js'
 
 type Declare = TestFunctions['it']
 
-/** The cases that do not apply, by their titles, with the reasons. docs/postgres.md lists them. */
-export const casesLeftOut: Readonly<Record<string, string>> = {}
-
 export function postgresConformance(
   name: string,
   pool: () => PostgresPool,
@@ -38,12 +35,8 @@ export function postgresConformance(
   eventLogConformance({
     name,
     describe,
-    it: filter(withoutCasesLeftOut(it)),
+    it: filter(it),
     open: (options) => open(schemas.take(), options),
     traits: ['clock', 'reopen', 'inProcess'],
   })
-}
-
-function withoutCasesLeftOut(declare: Declare): Declare {
-  return (title, body) => title in casesLeftOut || declare(title, body)
 }
