@@ -118,6 +118,8 @@ export class History {
 
   #addAppend(append: Append, all: readonly LogEvent[], scan: Span): void {
     const { entries, outcome, span } = append
+    if (outcome === 'unknown') span.ended = scan.begun - 0.5
+    if (this.#senderOfEvents(append) !== append) return
     // A repeated receipt is that of another call, or of the client's first attempt at this one.
     const firsts =
       typeof outcome === 'string' || outcome[0]!.repeated
@@ -128,7 +130,6 @@ export class History {
     if (outcome === 'refused') {
       check('Unknown outcomes have their own codes', firsts.length === 0, 'refused:', firsts)
     }
-    if (outcome === 'unknown') span.ended = scan.begun - 0.5
     if (firsts.length === 0) return
     check('All or nothing', firsts.length === entries.length, entries, 'left', firsts)
     append.firstEvents = entries.map(({ topic, payloads }, entry) => {
@@ -140,6 +141,17 @@ export class History {
       for (const event of events) this.#add(event)
       return events[0]!
     })
+  }
+
+  /** After an unknown outcome, a decision with a key sends the same events again. Only one of these calls stores them. */
+  #senderOfEvents(append: Append): Append {
+    const hasStored = ({ outcome }: Append): boolean =>
+      typeof outcome !== 'string' && !outcome[0]!.repeated
+    if (hasStored(append)) return append
+    const same = this.appends.filter(({ entries }) => {
+      return entries[0]!.payloads[0] === append.entries[0]!.payloads[0]
+    })
+    return same.find(hasStored) ?? same.find(({ outcome }) => outcome === 'unknown') ?? append
   }
 
   #addScheduled(event: LogEvent, scan: Span): void {
