@@ -26,7 +26,7 @@ begin
       (select 'schedules' from goethe.waiting limit 1),
       (select 'recurrences' from goethe.waiting where recurrence is not null limit 1),
       (select 'lists' from goethe.cursors where starts_with(topics, '*::') limit 1),
-      (select 'fields' from goethe.cursors where sources <> '{}' limit 1)], null));
+      (select 'fields' from goethe.cursors where sources <> '{}' or kept_end is not null limit 1)], null));
 end $$;
 
 -- The name for the topics that all these names have; null if they have none in common.
@@ -86,7 +86,7 @@ begin
     'lastFinished', goethe.count_between(c.topics,
       (select coalesce(max(id), c.read_id) from goethe.open_deliveries(c.number, null) where not is_replay), c.read_id),
     'settled', case when goethe.is_notes(c) then goethe.export_settled(c.topics, c.read_id) end,
-    'sources', c.sources,
+    'sources', c.sources, 'keptEnd', case when goethe.waits_to_inherit(c) then c.kept_end::text end,
     'finished', array(select goethe.export_inherited(i) from goethe.inherited i where i.cursor = c.number order by number));
 end $$;
 

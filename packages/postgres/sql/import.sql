@@ -342,8 +342,10 @@ begin
       c.read_id := place.id;
       c.read_sequence := place.sequence;
     end if;
-    insert into goethe.cursors (topics, consumer, read_id, read_sequence, updated_at, hold, start_id, last_use, sources)
-      values (c.topics, c.consumer, c.read_id, c.read_sequence, c.updated_at, c.hold, c.start_id, c.last_use, c.sources)
+    insert into goethe.cursors
+      (topics, consumer, read_id, read_sequence, updated_at, hold, start_id, last_use, sources, kept_end)
+      values (c.topics, c.consumer, c.read_id, c.read_sequence, c.updated_at, c.hold, c.start_id, c.last_use, c.sources,
+        c.kept_end)
       returning number into c.number;
     insert into goethe.inherited (cursor, within, outside, after_id, through_id)
       select c.number, array[f.topics], f.outside, (goethe.place_before(f.topics, f.first)).id, f.through_id

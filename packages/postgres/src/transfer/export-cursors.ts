@@ -40,6 +40,7 @@ interface ExportedCursor extends ExportedNotes {
   readonly replays: readonly Delivery[]
   /** The number of finished events after the last delivery. */
   readonly lastFinished: number
+  readonly keptEnd: string | null
   readonly sources: Readonly<Record<string, number>>
   readonly finished: readonly ({
     readonly topics: string
@@ -140,6 +141,11 @@ function finishedSpan(to: bigint, acknowledged: number): StoredSpan {
 }
 
 function inheritedOf(row: ExportedCursor): InheritedWork | undefined {
+  if (row.keptEnd !== null) {
+    // Core takes only the range of a waiting heir from this entry, so it excepts all topics.
+    const ranges = [{ from: 0n, toId: BigInt(row.keptEnd) }]
+    return { sources: [], finished: [{ topics: row.topics, except: [row.topics], ranges }] }
+  }
   const sources = Object.entries(row.sources).map(([topics, lastUse]) => {
     return { topics, session: Math.abs(lastUse) }
   })

@@ -58,7 +58,7 @@ export function rowOfCursor(name: CursorName, record: CursorRecord): object {
     // The sessions of this log are positive, so none of them can equal an imported one.
     last_use: -record.session,
     sources: Object.fromEntries(inherited?.sources.map((one) => [one.topics, -one.session]) ?? []),
-    kept_end: waits ? textOfId(inherited.finished[0]?.ranges[0]?.toId ?? 0n) : undefined,
+    kept_end: waits ? inherited.finished[0]?.ranges[0]?.toId.toString() : undefined,
     finished: (waits ? undefined : inherited)?.finished.flatMap(({ topics, except, ranges }) =>
       ranges.map(({ from, toId }) => {
         const first = isOverSeveral(topics) ? afterId(from - 1n) : afterSequence(from - 1n)

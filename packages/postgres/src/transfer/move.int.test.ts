@@ -164,6 +164,29 @@ describe.skipIf(!hasPostgres)('a move', () => {
     expect(await copy.read('*', { match: { tags: ['order:1'] } }).toArray()).toEqual([])
   })
 
+  test.each([
+    ['directory', 'postgres'],
+    ['postgres', 'directory'],
+  ])("from %s to %s keeps where a waiting heir has found the 'end'", async (home, away) => {
+    const [{ log }, { log: copy }] = [await open(home), await open(away)]
+    const append = (topic: string, n: number) => log.append(topic, { data: { n } })
+    await append('a', 1)
+    await append('b', 2)
+    await log.consumer('a', 'heir')[Symbol.asyncIterator]().next()
+    const options = { from: 'end', ...heir } as const
+    let onWarning!: () => void
+    const waits = new Promise<void>((resolve) => (onWarning = resolve))
+    const waiting = log.consumer(['a', 'b'], 'heir', { onWarning, ...options })
+    const running = waiting.run(() => undefined)
+    await waits
+    await waiting.close()
+    await running
+    await append('b', 3)
+    await move(log, copy)
+    await copy.append('b', { data: { n: 4 } })
+    expect(await work(copy, [['a', 'b'], 'heir', options], 3)).toEqual(['1/1', '3/1', '4/1'])
+  })
+
   test('keeps more open events than one page has', async () => {
     const [{ log }, { log: copy }] = [await open('directory'), await open('postgres')]
     await log.append(
