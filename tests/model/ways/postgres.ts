@@ -21,7 +21,7 @@ interface Process {
 export class PostgresWay implements Way {
   readonly isRemote = true
   readonly repeatsCalls = true
-  readonly lacks = ['backUp', 'branches', 'verify']
+  readonly lacks = ['backUp', 'branches']
   readonly #database: Database
   readonly #schema: string
   readonly #lossShare: number
@@ -36,8 +36,7 @@ export class PostgresWay implements Way {
   }
 
   get log(): EventLogApi {
-    // It lacks only the methods that `lacks` leaves out.
-    return this.#pick().log as unknown as EventLogApi
+    return this.#pick().log
   }
 
   get forUpkeep(): Upkeep {
