@@ -3,12 +3,14 @@ import { createReadStream, createWriteStream } from 'node:fs'
 import { Writable } from 'node:stream'
 import { openLog } from 'goethe'
 import { openPostgresLog } from 'goethe/postgres'
+import { Pool } from 'pg'
 
+const pool = new Pool({ connectionString: process.env.DATABASE_URL })
 const from = await openLog('./my-log')
 await from.append('orders', 'Faust')
 
 //#region
-const to = await openPostgresLog(process.env.DATABASE_URL, { holdScheduled: true })
+const to = await openPostgresLog(pool, { holdScheduled: true })
 
 async function copy(file, options) {
   await from.exportTo(Writable.toWeb(createWriteStream(file)), options)
@@ -27,3 +29,4 @@ for await (const step of to.verify()) {
 }
 await Promise.all([from.close(), to.close()])
 //#endregion
+await pool.end()
