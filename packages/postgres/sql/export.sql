@@ -87,6 +87,7 @@ begin
       (select coalesce(max(id), c.read_id) from goethe.open_deliveries(c.number, null) where not is_replay), c.read_id),
     'settled', case when goethe.is_notes(c) then goethe.export_settled(c.topics, c.read_id) end,
     'sources', c.sources, 'keptEnd', case when goethe.waits_to_inherit(c) then c.kept_end::text end,
+    'hasHeir', exists (select from goethe.namesakes(c.topics, c.consumer) heir where jsonb_exists(heir.sources, c.topics)),
     'finished', array(select goethe.export_inherited(i) from goethe.inherited i where i.cursor = c.number order by number));
 end $$;
 

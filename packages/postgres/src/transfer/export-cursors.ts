@@ -42,6 +42,8 @@ interface ExportedCursor extends ExportedNotes {
   readonly lastFinished: number
   readonly keptEnd: string | null
   readonly sources: Readonly<Record<string, number>>
+  /** True if another cursor has inherited from this one. */
+  readonly hasHeir: boolean
   readonly finished: readonly ({
     readonly topics: string
     readonly except: string[]
@@ -156,5 +158,7 @@ function inheritedOf(row: ExportedCursor): InheritedWork | undefined {
       except,
       ranges: ranges.map(([from, toId]) => ({ from: BigInt(from), toId: BigInt(toId) })),
     }))
-  return sources.length === 0 ? undefined : { sources, finished }
+  if (sources.length > 0) return { sources, finished }
+  // After a rollback, core looks for the heirs of a cursor only if its record has this field.
+  return row.hasHeir && row.updatedAt !== '0' ? { sources: [], finished: [] } : undefined
 }

@@ -187,6 +187,20 @@ describe.skipIf(!hasPostgres)('a move', () => {
     expect(await work(copy, [['a', 'b'], 'heir', options], 3)).toEqual(['1/1', '3/1', '4/1'])
   })
 
+  test.each([
+    ['directory', 'postgres'],
+    ['postgres', 'directory'],
+  ])('from %s to %s lets a rolled-back consumer take its progress back', async (home, away) => {
+    const [{ log }, { log: copy }] = [await open(home), await open(away)]
+    await log.append('a', { data: { n: 1 } })
+    await work(log, [['a', 'b'], 'worker'], 1)
+    await log.append('a', { data: { n: 2 } })
+    await work(log, [['a', 'c'], 'worker', heir], 1)
+    await log.append('a', { data: { n: 3 } })
+    await move(log, copy)
+    expect(await work(copy, [['a', 'b'], 'worker'], 1)).toEqual(['3/1'])
+  })
+
   test('keeps more open events than one page has', async () => {
     const [{ log }, { log: copy }] = [await open('directory'), await open('postgres')]
     await log.append(
