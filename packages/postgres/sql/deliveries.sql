@@ -68,13 +68,15 @@ create function goethe.is_redacted(e goethe.stored_events) returns boolean langu
   select coalesce(starts_with(e.metadata, '{"redacted":{"at":'), false)
 $$;
 
+-- The name of a tag's lane is a hash, because a leased delivery keeps its lanes when a redaction removes the tag.
 create function goethe.lanes_of(orders text[], e goethe.stored_events, is_replay boolean) returns text[]
-language plpgsql immutable as $$
+language plpgsql stable as $$
 begin
   return array(
-    select tag from unnest(e.tags) tag, unnest(orders) name where name <> 'topic' and starts_with(tag, name || ':')
+    select left(encode(sha256(convert_to(tag, 'UTF8')), 'base64'), 22)
+    from unnest(e.tags) tag, unnest(orders) name where name <> 'topic' and starts_with(tag, name || ':')
     union
-    -- No tag contains a line break.
+    -- No hash contains a line break.
     select E'topic\n' || case when is_replay then e.origin_topics[1] else e.topic end
     where 'topic' = any (orders) and e.id is not null);
 end $$;

@@ -232,6 +232,7 @@ begin
   if job.name is null then return goethe.erasure_state(request->>'name'); end if;
   perform goethe.lock_cursors();
   perform goethe.forget_errors();
+  perform goethe.forget_lanes();
   perform goethe.clear_projection_messages(job.topics);
   delete from goethe.erasures where name = job.name;
   insert into goethe.calls (call, answer) values (job.name,

@@ -49,7 +49,7 @@ describe.skipIf(!hasPostgres)('redactions and deletions', () => {
     await log.schedule('a', secret, { key: 'later', ...later })
     await giveUp(log, 'a', 'dead')
     await giveUp(log, 'dead', 'twice-dead')
-    for await (const { nack } of log.consumer('a', 'retrier')) {
+    for await (const { nack } of log.consumer(['a', 'other'], 'retrier', { orderBy: 'person' })) {
       await nack({ error: 'SECRET', ...later })
       break
     }
@@ -64,6 +64,33 @@ describe.skipIf(!hasPostgres)('redactions and deletions', () => {
   }
 
   for (const [name, erase] of Object.entries(erasures)) {
+    test(`after a ${name}, only a running event keeps the others of its value back`, async () => {
+      const { log, other } = await openTwo()
+      const of = (order: number) => ({ tags: [...secret.tags, `order:${order}`], payload: '' })
+      await log.append('a', [of(1), of(1), of(2)])
+      await log.append('b', [
+        { tags: ['order:2'], payload: 'behind the running one' },
+        { tags: ['order:1'], payload: 'behind the delayed one' },
+      ])
+      const consumer = log.consumer(['a', 'b'], 'worker', { orderBy: 'order' })
+      const deliveries = consumer[Symbol.asyncIterator]()
+      async function next() {
+        for (;;) {
+          const delivery = (await deliveries.next()).value!
+          if (!delivery.event.redacted) return delivery
+          await delivery.ack()
+        }
+      }
+      await (await next()).nack(later)
+      const running = await next()
+
+      await erase(other)
+      expect((await next()).event.text()).toBe('behind the delayed one')
+      await running.ack()
+      expect((await next()).event.text()).toBe('behind the running one')
+      await consumer.close()
+    })
+
     test(`a ${name} leaves the content in no table`, async () => {
       const log = await database.open()
       await spread(log)
