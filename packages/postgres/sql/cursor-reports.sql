@@ -158,7 +158,7 @@ declare
   c goethe.cursors := goethe.cursor_of(request);
   count_max int := request->>'limit';
   now bigint := goethe.now(request);
-  cursor_now bigint := goethe.time_of(c, request);
+  cursor_now bigint := goethe.time_of(c, jsonb_build_object('now', now));
 begin
   return jsonb_build_object(
     'instances', goethe.count_workers(c.number),

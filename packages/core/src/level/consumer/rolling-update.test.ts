@@ -45,7 +45,7 @@ describe('a dead letter of earlier topics', () => {
       await start(log, both, { from: 'end' }).stop()
       const { refused } = await log.replayDeadLetters('unsent')
       expect(refused?.reason).toEqual(holds ? expect.stringContaining("'fields'") : undefined)
-      expect(log.status().features.includes('fields')).toBe(!holds)
+      expect(log.status().features?.includes('fields')).toBe(!holds)
       expect(await start(log, both).stop()).toEqual(holds ? [] : ['failed'])
     },
   )
