@@ -137,9 +137,11 @@ export class Consumers {
       const options = { match, ackTimeoutMs: 3_600_000, ...change }
       const stop = this.#instance(work, options, async () => 'ack', topics)
       const cursor = this.#log.cursor(topics, name, { match })
-      if (world.without.includes('idle'))
+      const usesIdle = !world.without.includes('idle')
+      // An heir's skipped events count as lag until an instance passes them, and `idle` may overtake its start.
+      if (!usesIdle || (change.inheritProgress && world.way.isRemote))
         await world.until(`${name} has no lag`, async () => (await cursor.lag()) === 0)
-      else await this.#untilIdle(work, { topics, ...change }, () => cursor.lag())
+      if (usesIdle) await this.#untilIdle(work, { topics, ...change }, () => cursor.lag())
       await stop()
       world.round.judges.push(() => work.judgeDone())
     }
