@@ -154,9 +154,9 @@ create function goethe.find(search jsonb, after bigint, through bigint, count_ma
 returns setof goethe.stored_events language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
-  s goethe.search := jsonb_populate_record(null::goethe.search, search);
-  items jsonb := s.items;
-  direction int := case when backwards then -1 else 1 end;
+  s goethe.search;
+  items jsonb;
+  direction int;
   chosen record;
   key text;
   ids bigint[] := '{}';
@@ -164,7 +164,29 @@ declare
   sorted int := 0;
 begin
   if after >= through then return; end if;
+  -- Most searches load an entity: one topic, or the few events with one tag in it. They need no choice of a path.
+  if not backwards and search - 'tags' = jsonb_build_object('topics', jsonb_build_array(search->'topics'->0)) then
+    key := search->'topics'->>0;
+    if search->'tags' is null then
+      return query select * from goethe.stored_events e
+        where e.topic = any (array[key]) and e.id > after and e.id <= through order by e.topic, e.id limit count_max;
+      return;
+    elsif search->'tags'->1 is null then
+      ids := array(select t.id from goethe.tags t
+        where t.tag = search->'tags'->>0 and t.id > after and t.id <= through order by t.id limit 64);
+      if cardinality(ids) < 64 then
+        return query select * from goethe.stored_events e
+          where e.id = any (ids) and e.topic || '' = key order by e.id limit count_max;
+        return;
+      end if;
+      ids := '{}';
+    end if;
+  end if;
+
+  s := jsonb_populate_record(null::goethe.search, search);
+  items := s.items;
   s.items := null;
+  direction := case when backwards then -1 else 1 end;
   for item in 0 .. coalesce(jsonb_array_length(items), 1) - 1 loop
     if items is not null then s := jsonb_populate_record(s, items->item); end if;
     chosen := goethe.shortest_path(s, after, through);
