@@ -49,6 +49,24 @@ begin
   return null;
 end $$;
 
+-- Most settlements are acks of deliveries without lanes. This applies those in one statement, and returns their
+-- leases by their ids.
+create function goethe.settle_plain_acks(c goethe.cursors, settlements jsonb) returns jsonb language plpgsql as $$
+declare
+  ids bigint[];
+  leases jsonb;
+begin
+  if c.orders <> '{}' then return null; end if;
+  select array_agg((s->>'id')::bigint), jsonb_object_agg(s->>'id', s->'lease') into ids, leases
+    from jsonb_array_elements(settlements) s where s->>'action' = 'ack';
+  if ids is null then return null; end if;
+  with ended as (
+    delete from goethe.deliveries
+    where cursor = c.number and id = any (ids) and lease || '' = leases->>(id::text) and lanes is null returning id, lease)
+  select jsonb_object_agg(id, lease) into leases from ended;
+  return leases;
+end $$;
+
 -- Makes deliveries ready whose lease has run out or whose retry is due. Returns whether there were any.
 create function goethe.release_due(c goethe.cursors, count_max int) returns boolean language plpgsql as $$
 declare
@@ -111,6 +129,8 @@ declare
   e goethe.stored_events;
   fate text;
   begins boolean;
+  leased bigint[] := '{}';
+  begun bigint[] := '{}';
 begin
   for d in select * from goethe.deliveries
     where cursor = c.number and due_at is null and blockers = 0 and not is_parked order by rank
@@ -130,16 +150,19 @@ begin
       take.cleared := take.cleared + 1;
     else
       begins := cardinality(take.ids) < wanted;
-      if not begins and (d.is_suspect or d.attempts + 1 >= attempts_max) then take.is_full := true; return; end if;
-      begins := begins and fate = 'deliver' and coalesce(d.attempts < attempts_max, true);
-      update goethe.deliveries set lease = token, due_at = until, attempts = attempts + begins::int, is_begun = begins
-        where cursor = c.number and id = d.id;
+      if not begins and (d.is_suspect or d.attempts + 1 >= attempts_max) then take.is_full := true; exit; end if;
+      if begins and fate = 'deliver' and coalesce(d.attempts < attempts_max, true) then begun := begun || d.id; end if;
+      leased := leased || d.id;
       take.ids := take.ids || d.id;
       take.bytes := take.bytes + goethe.size_of(e);
     end if;
     take.is_full := cardinality(take.ids) >= count_max or take.bytes >= bytes_max or take.cleared >= steps_max;
     exit when take.is_full;
   end loop;
+  if leased = '{}' then return; end if;
+  update goethe.deliveries
+    set lease = token, due_at = until, attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun)
+    where cursor = c.number and id = any (leased);
 end $$;
 
 -- The events of leases as `read` returns them, and [attempts, is begun, is replay, error] for each.
@@ -185,6 +208,7 @@ declare
   own goethe.instances;
   s goethe.settlement;
   step record;
+  acked jsonb;
   refusal text;
   letters goethe.settlement[] := '{}';
   -- The reasons for refused settlements, by their index.
@@ -218,8 +242,11 @@ begin
       step := goethe.enlist(c, request, false);
       c := step.c;
     end if;
+    acked := goethe.settle_plain_acks(c, request->'settlements');
+    has_changed := acked is not null;
     for s in select * from jsonb_populate_recordset(null::goethe.settlement, request->'settlements') loop
       index := index + 1;
+      continue when s.action = 'ack' and acked->>(s.id::text) = s.lease;
       refusal := goethe.settle(c, s);
       if refusal is not null then refused := refused || jsonb_build_object(index, refusal); continue; end if;
       if s.action = 'bury' then letters := letters || s; end if;

@@ -184,15 +184,26 @@ create function goethe.read_on(inout c goethe.cursors, count_max int, mark bigin
 language plpgsql as $$
 declare
   has_inherited boolean := exists (select from goethe.inherited where cursor = c.number);
+  search jsonb := goethe.search_in(c.topics, c.query);
   e goethe.stored_events;
+  last_id bigint;
 begin
   count := 0;
-  for e in select * from goethe.find(goethe.search_in(c.topics, c.query), c.read_id, mark, count_max) loop
-    count := count + 1;
-    continue when has_inherited and goethe.was_finished(c.number, e.topic, e.id);
-    perform goethe.add_delivery(c, e, false);
-  end loop;
-  c := goethe.read_through(c, case when count = count_max then e.id else mark end);
+  if c.orders = '{}' and not has_inherited then
+    -- No delivery depends on the one before, so they share an insert.
+    with added as (
+      insert into goethe.deliveries (cursor, id, topic, sequence, rank)
+      select c.number, id, topic, sequence, id from goethe.find(search, c.read_id, mark, count_max) returning id)
+    select count(*), max(id) into count, last_id from added;
+  else
+    for e in select * from goethe.find(search, c.read_id, mark, count_max) loop
+      count := count + 1;
+      last_id := e.id;
+      continue when has_inherited and goethe.was_finished(c.number, e.topic, e.id);
+      perform goethe.add_delivery(c, e, false);
+    end loop;
+  end if;
+  c := goethe.read_through(c, case when count = count_max then last_id else mark end);
   if has_inherited then delete from goethe.inherited where cursor = c.number and through_id <= c.read_id; end if;
 end $$;
 
