@@ -36,8 +36,12 @@ export class LogParts {
     this.tidying = new Tidying(context, () => this.erasures.continueAbandoned())
     this.dueEvents = new DueEvents(context)
     this.reports = new ProjectionReports(context)
-    this.appends = new AppendQueue(context, { onUntidy: () => void this.tidying.run(), onDue })
     this.readers = new Readers(context)
+    this.appends = new AppendQueue(context, {
+      beforeCall: () => this.readers.positions.endsFound(),
+      onUntidy: () => void this.tidying.run(),
+      onDue,
+    })
     this.erasures = new Erasures(context, this.readers)
     this.retentions = new Retentions(context)
     this.consumers = new Consumers(context, this.readers, () => this.dueEvents.settle())

@@ -27,7 +27,7 @@ export const mutants: Mutant[] = [
     name: 'a lease ahead in PostgreSQL uses up an attempt',
     promise: 'Exactly once in a database',
     file,
-    before: 'attempts = attempts + begins::int, is_begun = begins',
+    before: 'attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun)',
     after: 'attempts = attempts + 1, is_begun = true',
     tests,
     title: 'had leased ahead',

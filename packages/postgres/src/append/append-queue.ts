@@ -35,6 +35,8 @@ interface Answer {
 
 /** Hears of the work that an answer has shown. */
 interface Listeners {
+  /** The queue sends its next call when this has resolved. */
+  beforeCall(): Promise<unknown> | undefined
   onUntidy(): void
   onDue(dueInMs: number): void
 }
@@ -85,6 +87,7 @@ export class AppendQueue {
     for (await nextTurn(); this.#waiting.size > 0; await nextTurn()) {
       const appends = this.#take()
       try {
+        await this.#listeners.beforeCall()
         await this.#send(appends)
       } catch (error) {
         for (const { resolve } of appends)

@@ -61,7 +61,8 @@ export class CursorCalls implements CursorTransport {
     signal?: AbortSignalLike,
   ): Promise<EventReference & { session: number }> {
     if (signal?.aborted) throw abortedError(signal)
-    return this.#begin(from, queryOf(this.#cursor.match))
+    const begun = this.#begin(from, queryOf(this.#cursor.match))
+    return from === 'end' ? this.#readers.positions.findEnd(begun) : begun
   }
 
   async seek(position: Position): Promise<number> {

@@ -20,6 +20,7 @@ interface FoundSequence {
 
 export class Positions {
   readonly #database: Database
+  readonly #ends = new Set<Promise<unknown>>()
 
   constructor(database: Database) {
     this.#database = database
@@ -35,7 +36,7 @@ export class Positions {
       case 'start':
         return { id: 0n }
       case 'end':
-        return { id: backwards ? idMax : (await this.lastId()) + 1n }
+        return { id: backwards ? idMax : (await this.findEnd(this.lastId())) + 1n }
       case 'id':
         await this.checkUnit(position.id)
         return { id: position.id }
@@ -55,6 +56,24 @@ export class Positions {
   /** The last id that readers may see. */
   async lastId(): Promise<bigint> {
     return BigInt((await this.#database.ask<{ mark: string }>('news')).mark)
+  }
+
+  /** Waits for a call that looks up the position 'end' for a read. */
+  async findEnd<Result>(call: Promise<Result>): Promise<Result> {
+    this.#ends.add(call)
+    try {
+      return await call
+    } finally {
+      this.#ends.delete(call)
+    }
+  }
+
+  /**
+   * Resolves when the reads from 'end' that have begun have found that end; undefined if there are none. An append
+   * waits for this, so a program that starts to follow a topic and then appends to it gets its own event.
+   */
+  endsFound(): Promise<unknown> | undefined {
+    return this.#ends.size === 0 ? undefined : Promise.allSettled(this.#ends)
   }
 
   /** Rejects with ArgumentError for a time in the wrong unit. Only a doubtful id costs a round trip. */

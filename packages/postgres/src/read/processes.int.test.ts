@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { faultyPool } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { decide } from '../index.js'
@@ -50,6 +51,26 @@ describe.skipIf(!hasPostgres)('several processes', () => {
     other.release()
     expect(await appended).toMatchObject({ code: 'GOETHE_CONFLICT' })
   })
+
+  test.each(['log', 'cursor'])(
+    "a %s's read from 'end' gets the append that follows it, however long it takes to find that end",
+    async (kind) => {
+      const pool = faultyPool(database.pool)
+      const log = await database.open({}, pool)
+      pool.intercept = async (text, run) => {
+        // An append that did not wait would end during these round trips.
+        if (/\.(news|change)\(/.test(text)) for (const _ of range(20)) await log.topics()
+        return run()
+      }
+      const options = { from: 'end', follow: true, limit: 1 } as const
+      const live = (
+        kind === 'log' ? log.read('a', options) : log.cursor('a', 'reader').read(options)
+      ).toArray()
+      await log.append('a', 'first')
+      await log.append('a', 'second')
+      expect((await live)[0]!.text()).toBe('first')
+    },
+  )
 
   test('a notification wakes a reader long before its next poll', async () => {
     const options = {
