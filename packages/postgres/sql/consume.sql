@@ -49,20 +49,29 @@ begin
   return null;
 end $$;
 
+-- The rows of some deliveries. With `cursor = … and id = any (…)`, the planner may walk all deliveries of the cursor.
+create function goethe.rows_of(of_cursor bigint, ids bigint[]) returns tid[] language plpgsql stable as $$
+begin
+  return array(select (select ctid from goethe.deliveries d where d.cursor = of_cursor and d.id = own.id)
+    from unnest(ids) own (id));
+end $$;
+
 -- Most settlements are acks of deliveries without lanes. This applies those in one statement, and returns their
 -- leases by their ids.
 create function goethe.settle_plain_acks(c goethe.cursors, settlements jsonb) returns jsonb language plpgsql as $$
 declare
   ids bigint[];
   leases jsonb;
+  places tid[];
 begin
   if c.orders <> '{}' then return null; end if;
   select array_agg((s->>'id')::bigint), jsonb_object_agg(s->>'id', s->'lease') into ids, leases
     from jsonb_array_elements(settlements) s where s->>'action' = 'ack';
   if ids is null then return null; end if;
+  places := goethe.rows_of(c.number, ids);
   with ended as (
     delete from goethe.deliveries
-    where cursor = c.number and id = any (ids) and lease || '' = leases->>(id::text) and lanes is null returning id, lease)
+    where ctid = any (places) and lease || '' = leases->>(id::text) and lanes is null returning id, lease)
   select jsonb_object_agg(id, lease) into leases from ended;
   return leases;
 end $$;
@@ -131,6 +140,7 @@ declare
   begins boolean;
   leased bigint[] := '{}';
   begun bigint[] := '{}';
+  places tid[];
 begin
   for d in select * from goethe.deliveries
     where cursor = c.number and due_at is null and blockers = 0 and not is_parked order by rank
@@ -160,9 +170,10 @@ begin
     exit when take.is_full;
   end loop;
   if leased = '{}' then return; end if;
+  places := goethe.rows_of(c.number, leased);
   update goethe.deliveries
     set lease = token, due_at = until, attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun)
-    where cursor = c.number and id = any (leased);
+    where ctid = any (places);
 end $$;
 
 -- The events of leases as `read` returns them, and [attempts, is begun, is replay, error] for each.
