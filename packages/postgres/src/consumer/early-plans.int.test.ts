@@ -37,8 +37,8 @@ describe.skipIf(!hasPostgres)(
         await consume(team, 0, settle(await consume(team, 1, []), 'ack'))
         await consume(team, 0, settle(await consume(team, 1000, []), 'return'))
         // One job passes over the dead entries of the indexes, which PostgreSQL then skips.
-      await consume(team, 0, settle(await consume(team, 1, []), 'ack'))
-      await client.query('begin')
+        await consume(team, 0, settle(await consume(team, 1, []), 'ack'))
+        await client.query('begin')
         const before = await ask(rowsRead, schema)
         const last = await consume(team, 1, [])
         await consume(team, 0, settle(last, 'ack'))
