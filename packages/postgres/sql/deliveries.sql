@@ -22,7 +22,7 @@ create table goethe.deliveries (
   attempts int not null default 0,
   -- In the time of the cursor; see `time_of`.
   due_at bigint,
-  -- Names the call that has leased it. Whoever knows this token can end the lease.
+  -- Names the call that has leased it. Any process that has this token can end the lease.
   lease text collate "C",
   -- True if the lease began an attempt. One that was leased ahead does so only when its instance reports that.
   is_begun boolean not null default false,

@@ -1,5 +1,5 @@
 /**
- * What lies between one process and the database. It loses statements and answers, and ends with its process.
+ * A link connects one process to the database. It loses statements and answers, and ends with its process.
  *
  * All links borrow the connections of one pool. A connection whose loss was only pretended goes back there.
  */

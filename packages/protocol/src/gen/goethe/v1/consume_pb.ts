@@ -353,7 +353,7 @@ export type ConsumeResponse = Message<"goethe.v1.ConsumeResponse"> & {
   knowsInheritance: boolean;
 
   /**
-   * What the operator of the program should know, such as that changed topics start anew.
+   * A warning for the operator of the program, such as that changed topics start anew.
    *
    * @generated from field: repeated string warnings = 9;
    */
