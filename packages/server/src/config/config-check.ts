@@ -6,6 +6,7 @@ import { clusterProblems } from './cluster-check.js'
 import type { Config } from './config.js'
 import { isAuthRequired } from './config-auth.js'
 import { isLoopback } from './loopback.js'
+import { postgresProblems } from './postgres-check.js'
 
 /** Returns a sentence for each conflict between the settings. */
 export function configProblems(config: Config): string[] {
@@ -17,6 +18,7 @@ export function configProblems(config: Config): string[] {
     ...sizeProblems(config),
     ...formatProblems(config),
     ...bucketProblems(config),
+    ...postgresProblems(config),
     ...clusterProblems(config),
   ]
 }

@@ -34,10 +34,8 @@ export function printConfig(config: Config): string {
 
 function entry(setting: Setting, name: string, value: unknown): string[] {
   if (value === undefined) return [`# ${name}:`]
-  const shown = masked(shownValue(setting, value), setting.secret ?? [])
-  return stringify({ [name]: shown }, { lineWidth: 0 })
-    .trimEnd()
-    .split('\n')
+  const shown = masked({ [name]: shownValue(setting, value) }, setting.secret ?? [])
+  return stringify(shown, { lineWidth: 0 }).trimEnd().split('\n')
 }
 
 function shownValue({ kind }: Setting, value: unknown): unknown {

@@ -15,7 +15,7 @@ export interface Setting {
   readonly default: unknown
   /** Describes the setting in sentences. */
   readonly description: string
-  /** Keys inside the value whose values are never shown. */
+  /** Keys whose values are never shown: keys inside the value, or the last part of the setting's own key. */
   readonly secret?: readonly string[]
   /** The flag, such as `--grpc-port`. */
   readonly flag: string
@@ -187,6 +187,37 @@ const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[
     { type: 'switch' },
     false,
     'Follows the bucket and serves only reads, while another server writes to it.',
+  ],
+  [
+    'postgres.url',
+    url('an address such as postgres://user:password@host/database'),
+    undefined,
+    'Serves the log in this PostgreSQL database instead of a directory. Any number of servers can do so at once.',
+    ['url'],
+  ],
+  [
+    'postgres.schema',
+    text('the name of a schema, such as goethe'),
+    'goethe',
+    'PostgreSQL schema that holds the log and nothing else.',
+  ],
+  [
+    'postgres.createSchema',
+    { type: 'switch' },
+    true,
+    'Creates the log if its schema is missing or empty. Turn it off if your migrations create it.',
+  ],
+  [
+    'postgres.poolSize',
+    count(2, 1000),
+    10,
+    'Largest number of connections for the calls of this server. It opens one more to check the database.',
+  ],
+  [
+    'postgres.pollIntervalMs',
+    duration(1, minute),
+    100,
+    'How often live readers and consumers ask the database for the events of other servers.',
   ],
   ['grpc.host', host, '127.0.0.1', 'Address on which the gRPC server listens.'],
   ['grpc.port', port, 1337, 'Port of the gRPC server.'],
@@ -546,7 +577,7 @@ export function settings(): Setting[] {
 
 /** `--cluster etcd` is shorter than `--cluster-mode etcd`. */
 function nameOf(key: string): string {
-  return key === 'cluster.mode' || key === 'bucket.url' ? key.split('.')[0]! : key
+  return ['cluster.mode', 'bucket.url', 'postgres.url'].includes(key) ? key.split('.')[0]! : key
 }
 
 function kebab(key: string): string {

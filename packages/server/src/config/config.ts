@@ -22,6 +22,13 @@ export interface Config {
     takeOver: boolean
     replica: boolean
   }
+  postgres?: {
+    url: string | undefined
+    schema: string
+    createSchema: boolean
+    poolSize: number
+    pollIntervalMs: number
+  }
   grpc: { host: string; port: number }
   http: {
     host: string
