@@ -183,6 +183,9 @@ importers:
       goethe:
         specifier: workspace:*
         version: link:../..
+      pg:
+        specifier: 8.23.1
+        version: 8.23.1
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -396,6 +399,9 @@ importers:
       '@goethe/input':
         specifier: workspace:^
         version: link:../input
+      '@goethe/postgres':
+        specifier: workspace:^
+        version: link:../postgres
       '@goethe/protocol':
         specifier: workspace:^
         version: link:../protocol
@@ -411,6 +417,9 @@ importers:
       commander:
         specifier: ^14.0.3
         version: 14.0.3
+      pg:
+        specifier: ^8.23.1
+        version: 8.23.1
       picocolors:
         specifier: ^1.1.1
         version: 1.1.1

@@ -1,4 +1,16 @@
-export type { PostgresConnection, PostgresPool } from './database/pool.js'
+export {
+  type CreatePoolOptions,
+  type PostgresConnection,
+  type PostgresPool,
+  createPool,
+  shownAddress,
+} from './database/pool.js'
+export {
+  type DatabaseState,
+  type InspectOptions,
+  type LogState,
+  inspectDatabase,
+} from './inspect-database.js'
 export type { PostgresLogEventMap } from './log-events.js'
 export { openPostgresLog } from './open-log.js'
 export type { PostgresLogOptions } from './options.js'

@@ -99,6 +99,12 @@ export function lateError(
   )
 }
 
+/** The error for a single attempt that got no answer. */
+export function unreachableError(cause: unknown): GoetheError {
+  const message = `PostgreSQL is unreachable: ${messageOf(cause)}`
+  return new GoetheError('GOETHE_UNAVAILABLE', message, { cause, details: { retryDelayMs } })
+}
+
 function refused(
   code: GoetheErrorCode,
   problem: string,

@@ -1,5 +1,11 @@
 /** The pool of connections: the application's own, or one that the log opens for an address. */
-import { ArgumentError, GoetheError, describeValue } from '@goethe/core/engine'
+import {
+  ArgumentError,
+  GoetheError,
+  checkNumber,
+  checkOptions,
+  describeValue,
+} from '@goethe/core/engine'
 
 /** The part of a client of `pg` that the log uses. */
 export interface PostgresConnection {
@@ -17,6 +23,11 @@ export interface PostgresPool {
   listenerCount?(event: 'error'): number
 }
 
+export interface CreatePoolOptions {
+  /** The most connections that the pool opens. Default: 8. */
+  connectionsMax?: number | undefined
+}
+
 export interface OpenedPool {
   readonly pool: PostgresPool
   /** Ends the pool if the log has opened it. */
@@ -26,22 +37,44 @@ export interface OpenedPool {
 /** A process sends one append and at most four reads at a time. The rest is for consumers and upkeep. */
 const ownConnectionsMax = 8
 
+/** Without this limit, connections to a host that has vanished would fill the pool for minutes. */
+const connectTimeoutMs = 10_000
+
 export async function openPool(source: PostgresPool | string): Promise<OpenedPool> {
   if (typeof source !== 'string') return { pool: guarded(checkPool(source)), end: async () => {} }
-  checkAddress(source)
-  const { Pool } = await loadDriver()
-  const pool = new Pool({
-    connectionString: source,
-    max: ownConnectionsMax,
-    allowExitOnIdle: true,
-    keepAlive: true,
-    fallback_application_name: 'goethe',
+  const pool = await createPool(source)
+  return { pool, end: () => pool.end() }
+}
+
+/**
+ * Creates a pool for an address, for example to share it among several logs. It connects on first use, and the error of
+ * an idle connection does not end the process. Call its `end()` after you have closed the logs.
+ */
+export async function createPool(
+  address: string,
+  options: CreatePoolOptions = {},
+): Promise<PostgresPool & { end(): Promise<void> }> {
+  checkAddress(address)
+  checkOptions(options, ['connectionsMax'])
+  const max = checkNumber('connectionsMax', options.connectionsMax, {
+    default: ownConnectionsMax,
+    min: 1,
   })
-  return { pool: guarded(pool), end: () => pool.end() }
+  const { Pool } = await loadDriver()
+  return guarded(
+    new Pool({
+      connectionString: address,
+      max,
+      connectionTimeoutMillis: connectTimeoutMs,
+      allowExitOnIdle: true,
+      keepAlive: true,
+      fallback_application_name: 'goethe',
+    }),
+  )
 }
 
 /** A pool without a listener for errors ends the process when the server closes an idle connection. */
-function guarded(pool: PostgresPool): PostgresPool {
+function guarded<Pool extends PostgresPool>(pool: Pool): Pool {
   if (pool.listenerCount?.('error') === 0) pool.on?.('error', () => undefined)
   return pool
 }
@@ -70,6 +103,17 @@ export function checkAddress(address: string): void {
   throw new ArgumentError(
     'The address of the database is not a valid URL; write special characters of a password with encodeURIComponent()',
   )
+}
+
+/** Returns an address for messages. It has no password, and no parameters, because those can hold secrets too. */
+export function shownAddress(address: string): string {
+  checkAddress(address)
+  const hasHost = URL.canParse(address)
+  const url = new URL(hasHost ? address : address.replace('@/', '@localhost/'))
+  // If a password has an unescaped '/', '?' or '#', its parts may look like a port and a path.
+  if (`${url.pathname}${url.search}${url.hash}`.includes('@')) return 'postgres://...'
+  const user = url.username === '' ? '' : `${url.username}@`
+  return `postgres://${user}${hasHost ? url.host : ''}${url.pathname}`
 }
 
 export async function loadDriver(): Promise<typeof import('pg').default> {

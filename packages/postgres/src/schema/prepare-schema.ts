@@ -22,14 +22,22 @@ export async function prepareSchema(database: Database, mayCreate: boolean): Pro
       if (!mayCreate) throw missingLog(schema)
       await create(query, schema)
     }
-    const [log] = await query(`select oldest_version::text as oldest from "${schema}".log`)
-    if (log === undefined) throw incompleteLog(schema)
-    if (Number(log['oldest']) > schemaVersion) throw newerLog(schema, Number(log['oldest']))
+    await checkedVersion(query, schema)
   })
 }
 
+/** Returns the version of an existing log's schema. Throws if this program cannot use that log. */
+export async function checkedVersion(query: Query, schema: string): Promise<number> {
+  const [log] = await query(
+    `select version::text, oldest_version::text as oldest from "${schema}".log`,
+  )
+  if (log === undefined) throw incompleteLog(schema)
+  if (Number(log['oldest']) > schemaVersion) throw newerLog(schema, Number(log['oldest']))
+  return Number(log['version'])
+}
+
 /** Throws if the database or the schema cannot hold a log. */
-async function hasLog(query: Query, schema: string): Promise<boolean> {
+export async function hasLog(query: Query, schema: string): Promise<boolean> {
   const { version, encoding, relations, known } = (await query(inspection, [schema]))[0]!
   if (Number(version) < serverVersionMin) {
     const major = Math.floor(Number(version) / 10_000)

@@ -1,0 +1,99 @@
+/** Reports the state of a database and of its log, for health checks and metrics. */
+import { checkNumber, checkOptions } from '@goethe/core/engine'
+import { type Query, attempt } from './database/attempt.js'
+import { refusalOf, unreachableError } from './database/failures.js'
+import { type PostgresPool, openPool } from './database/pool.js'
+import { checkSchemaName, inSchema } from './database/schema-name.js'
+import { deadlineMsMax } from './limits.js'
+import { checkedVersion, hasLog } from './schema/prepare-schema.js'
+
+export interface InspectOptions {
+  /** The schema of the log. Default: 'goethe'. */
+  schema?: string | undefined
+  /** How long to wait for the database. Default: 5,000. */
+  timeoutMs?: number | undefined
+}
+
+export interface DatabaseState {
+  /** The version of PostgreSQL, such as '18.1'. */
+  serverVersion: string
+  /** How long one statement took. */
+  roundTripMs: number
+  /** True for a standby, and for a database or a role whose transactions are read-only. */
+  isReadOnly: boolean
+  /** The setting `fsync`. Without it, a power cut can damage the database. */
+  fsync: boolean
+  /** The setting `synchronous_commit` of the pool's connections. For its own commits, the log raises 'off' to 'on'. */
+  synchronousCommit: string
+  /** True if `synchronous_standby_names` is set. */
+  hasSynchronousStandbys: boolean
+  /** Undefined if the schema has no log yet. */
+  log: LogState | undefined
+}
+
+export interface LogState {
+  id: string
+  schemaVersion: number
+  /** True while an import is running, or after it was interrupted. The log refuses other writes meanwhile. */
+  isImporting: boolean
+  /** How many connections are waiting for the lock that each append takes. */
+  lockWaiters: number
+  /** How long the first of them has been waiting; 0 if there is none. */
+  lockWaitMs: number
+  /** The `pid` in `pg_stat_activity` of the connection that holds that lock. */
+  lockHolder: number | undefined
+}
+
+const settingsSql = `
+  select json_build_object(
+    'serverVersion', split_part(current_setting('server_version'), ' ', 1),
+    'isReadOnly', current_setting('transaction_read_only') = 'on',
+    'fsync', current_setting('fsync') = 'on',
+    'synchronousCommit', current_setting('synchronous_commit'),
+    'hasSynchronousStandbys', current_setting('synchronous_standby_names') <> '')::text as answer`
+
+/** The lock is that of `lock_log` in log.sql. */
+const logSql = `
+  select json_strip_nulls(json_build_object(
+    'id', (select id from goethe.log),
+    'isImporting', goethe.is_importing(),
+    'lockWaiters', count(*) filter (where not granted),
+    'lockWaitMs', greatest(round(extract(epoch from clock_timestamp() - min(waitstart)) * 1000), 0),
+    'lockHolder', min(pid) filter (where granted)))::text as answer
+  from pg_catalog.pg_locks
+  where locktype = 'advisory' and classid = 'goethe.log'::regclass and objid = 0 and objsubid = 2
+    and database = (select oid from pg_catalog.pg_database where datname = current_database())`
+
+/**
+ * Asks the database for its state. It tries once, changes nothing, and does not wait for the log's lock.
+ *
+ * Rejects with GOETHE_UNAVAILABLE if the database does not answer in time, and otherwise as `openPostgresLog` does.
+ */
+export async function inspectDatabase(
+  source: PostgresPool | string,
+  options: InspectOptions = {},
+): Promise<DatabaseState> {
+  checkOptions(options, ['schema', 'timeoutMs'])
+  const schema = checkSchemaName(options.schema)
+  const timeoutMs = checkNumber('timeoutMs', options.timeoutMs, {
+    default: 5000,
+    min: 1,
+    max: deadlineMsMax,
+  })
+  const opened = await openPool(source)
+  const outcome = await attempt(opened.pool, timeoutMs, (query) => stateOf(query, schema))
+  // The end of a pool waits for a connection that is still opening.
+  void opened.end()
+  if ('result' in outcome) return outcome.result
+  if (outcome.isLate) throw unreachableError(new Error(`no answer came within ${timeoutMs} ms`))
+  throw refusalOf(outcome.error, outcome.wasSent) ?? unreachableError(outcome.error)
+}
+
+async function stateOf(query: Query, schema: string): Promise<DatabaseState> {
+  const ask = async (sql: string) => JSON.parse((await query(inSchema(sql, schema)))[0]!['answer']!)
+  const start = performance.now()
+  const server = { ...(await ask(settingsSql)), roundTripMs: performance.now() - start }
+  if (!(await hasLog(query, schema))) return { ...server, log: undefined }
+  const schemaVersion = await checkedVersion(query, schema)
+  return { ...server, log: { schemaVersion, ...(await ask(logSql)) } }
+}
