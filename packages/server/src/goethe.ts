@@ -3,43 +3,28 @@
  * it; stopping runs these steps in reverse.
  */
 import { setMaxListeners } from 'node:events'
-import {
-  type Clock,
-  type Commit,
-  type EventLog,
-  type EventLogOptions,
-  systemClock,
-} from '@goethe/core'
-import { checkMemberDirectory, hasBucket, openLog as openStore } from '@goethe/store'
+import { type Clock, type EventLog, systemClock } from '@goethe/core'
 import { Admission } from './limits/admission.js'
-import { observeCluster } from './cluster/cluster-metrics.js'
-import type { ClusteredStoreOptions } from './cluster/clustered-store.js'
 import { authorized } from './auth/authorized-log.js'
 import { ServedAuth } from './auth/served-auth.js'
 import { limitFailedAttempts } from './auth/failed-attempts.js'
 import { guardOwnTopics } from './auth/own-topics-guard.js'
 import { RunningCalls } from './auth/running-calls.js'
 import { Tickets } from './auth/tickets.js'
-import { memberSecrets } from './cluster/member-security.js'
-import { bucketOptionsOf } from './config/bucket-options.js'
-import { fewestInSync } from './config/cluster-check.js'
 import type { Config } from './config/config.js'
 import { configWarnings } from './config/config-check.js'
 import { Connections, type ConnectionsOptions } from './limits/connections.js'
-import { type BucketOpener, bucketOpener, warnOfBucket } from './store/configured-bucket.js'
-import { DataDirectory } from './store/data-directory.js'
-import { DiskGuard } from './store/disk-guard.js'
-import { type DiskSpace, diskSpace } from './store/disk-space.js'
+import { sharedSecrets } from './config/secret-files.js'
+import { openConfiguredStore } from './configured-store.js'
+import type { DiskSpace } from './directory/disk-space.js'
 import { startGrpc } from './grpc/grpc-server.js'
 import { startHttp } from './http/http-server.js'
 import { type Identify, type Identity, serverItself } from './identity.js'
 import { type Logger, createLogger } from './observe/log-writer.js'
 import { Metrics } from './observe/metrics.js'
 import { connectionsWithin, openFilesMax } from './limits/open-files.js'
-import { keepFormatOf } from './store/held-format.js'
 import type { LogStore, StoreState } from './store/log-store.js'
 import type { ServedLog } from './store/served-log.js'
-import { ServedStore } from './store/served-store.js'
 import { ServedTls } from './tls/served-tls.js'
 import type { Address, Listener, ServerContext } from './server-context.js'
 import { StepStack } from './step-stack.js'
@@ -135,8 +120,9 @@ export async function startParts(
   const metrics = new Metrics()
   const admission = new Admission(config.limits, clock)
   const connections = startConnections(config, { clock, logger, metrics })
-  const parts = { ...dependencies, metrics, admission }
-  const { store, guard } = await startStore(config, parts, steps)
+  const store = await openConfiguredStore({ ...dependencies, config, metrics, admission, steps })
+  // Handing over leadership takes a moment, so it gets this time even if the deadline has passed.
+  steps.done('log', (deadlineMs) => store.close(Math.max(deadlineMs, handOverMsMin)))
   const auth = new ServedAuth({ config, clock, logger })
   const identify = limitFailedAttempts(dependencies.identify ?? auth.identify, config.limits, clock)
   const runningCalls = new RunningCalls(clock)
@@ -149,10 +135,6 @@ export async function startParts(
   const stopping = new AbortController()
   // Every open stream listens to this signal, so Node.js must not warn of many listeners.
   setMaxListeners(0, stopping.signal)
-  const bucket = bucketOptionsOf(config)
-  const bucketWarnings: string[] = []
-  if (bucket !== undefined)
-    void warnOfBucket(bucket, bucketWarnings, { signal: stopping.signal, clock, logger })
   const context: ServerContext = {
     config,
     clock,
@@ -162,7 +144,7 @@ export async function startParts(
     admission,
     connections,
     identify,
-    tickets: new Tickets(clock, await memberSecrets(config)),
+    tickets: new Tickets(clock, await sharedSecrets(config)),
     runningCalls,
     logFor: (identity, { forward } = { forward: true }) => {
       const logs = identity === serverItself ? whole : guarded
@@ -172,24 +154,16 @@ export async function startParts(
     refusal: () => store.refusal,
     cluster: store.cluster,
     bucket: () => store.log.bucket,
-    bucketWarnings,
+    bucketWarnings: store.bucketWarnings,
     stopping: stopping.signal,
   }
   metrics.observe({
     status: () => (store.isReadable ? store.log.status() : undefined),
     writable: () => store.state.type === 'open',
-    isBucketFailing: () => bucket && store.isBucketFailing,
+    isBucketFailing: () => (config.bucket?.url === undefined ? undefined : store.isBucketFailing),
     isReplica: config.bucket?.replica === true,
-    disk: () => ({
-      freeBytes: guard.freeBytes,
-      totalBytes: guard.totalBytes,
-      reserveBytes: config.disk.reserveBytes,
-    }),
     inFlightBytes: () => admission.inFlightBytes,
   })
-  if (store.cluster !== undefined) {
-    observeCluster(metrics.registry, store.cluster, store.forwarded)
-  }
   // The listeners stop at the same time, because each may need the whole deadline.
   const listeners: ServerParts['listeners'] = []
   steps.done('listeners', async (deadlineMs) => {
@@ -279,162 +253,3 @@ const handOverMsMin = 2000
 
 /** Time in which a rolling deployment removes the server that has handed its bucket over. */
 const handedOverMs = 60_000
-
-/**
- * Retry delay that the server tells callers while no member leads. It is short, because a cluster
- * soon has a new leader.
- */
-const electionRetryMs = 200
-
-/** Opens the log and starts the guard that watches its disk. */
-async function startStore(
-  config: Config,
-  {
-    clock,
-    logger,
-    space = diskSpace,
-    openLog,
-    metrics,
-    admission,
-  }: Parameters<typeof start>[1] & { metrics: Metrics; admission: Admission },
-  steps: StepStack,
-): Promise<{ store: LogStore; guard: DiskGuard }> {
-  const { checkIntervalMs, reserveBytes } = config.disk
-  const directory = new DataDirectory(config.data)
-  steps.done('directory', async () => directory.close())
-  let store: LogStore | undefined
-  const guard = new DiskGuard({
-    directory: config.data,
-    reserveBytes,
-    checkIntervalMs,
-    clock,
-    space: () => space(directory.path),
-    onCheck: () => {
-      void store?.recover()
-    },
-    onChange: (reason) => {
-      if (reason === undefined) logger.info('The disk has enough free space again')
-      else logger.error({ data: config.data }, reason)
-    },
-    onError: (error) => {
-      logger.warn({ error }, 'The free disk space cannot be determined')
-    },
-  })
-  const shared = {
-    guard,
-    logger,
-    retryDelayMs: checkIntervalMs,
-    onCommit: (commit: Commit) => {
-      metrics.commit(commit)
-    },
-  }
-  store = await (config.cluster.mode === 'none'
-    ? ServedStore.open({
-        ...shared,
-        isReplaced: () => directory.isReplaced,
-        ...(openLog ? { open: openLog } : openerOf(config, directory, { clock, logger, guard })),
-      })
-    : openClustered(config, directory, clock, { ...shared, admission }))
-  const opened = store
-  // Handing over leadership takes a moment, so it gets this time even if the deadline has passed.
-  steps.done('log', (deadlineMs) => opened.close(Math.max(deadlineMs, handOverMsMin)))
-  // The guard starts after the log, which creates the directory.
-  await guard.start()
-  steps.done('disk guard', () => guard.stop())
-  return { store, guard }
-}
-
-interface OpeningParts {
-  readonly clock: Clock
-  readonly logger: Logger
-  readonly guard: DiskGuard
-}
-
-function openerOf(
-  config: Config,
-  directory: DataDirectory,
-  parts: OpeningParts,
-): BucketOpener | Pick<BucketOpener, 'open'> {
-  const { clock, logger, guard } = parts
-  const bucket = bucketOptionsOf(config)
-  if (bucket === undefined) {
-    return {
-      open: () =>
-        directory.open((data, isFirst) => openConfigured({ ...config, data }, isFirst, parts)),
-    }
-  }
-  const options = {
-    ...logOptionsOf(config, clock, guard),
-    bucket,
-    durability: config.durability,
-    readOnly: config.bucket?.replica,
-    reserveBytes: config.disk.reserveBytes,
-  }
-  return bucketOpener(directory, options, clock, logger)
-}
-
-async function openConfigured(
-  config: Config,
-  create: boolean,
-  { clock, logger, guard }: OpeningParts,
-): Promise<EventLog> {
-  const { data, durability } = config
-  const log = await openStore(data, {
-    ...logOptionsOf(config, clock, guard),
-    create,
-    durability: durability === 'bucket' ? 'fsync' : durability,
-    reserveBytes: config.disk.reserveBytes,
-  })
-  if (log.status().segments === undefined) {
-    logger.info(
-      { data },
-      'The log has no segments, which make it faster. `goethe upgrade` adds them',
-    )
-  } else if (await hasBucket(data).catch(() => false)) {
-    logger.warn({ data }, 'The log has had a bucket, but bucket.url is not set: nothing is copied')
-  }
-  return log
-}
-
-/** Loads the cluster code only for members of a cluster. */
-async function openClustered(
-  config: Config,
-  directory: DataDirectory,
-  clock: Clock,
-  shared: Pick<ClusteredStoreOptions, 'logger' | 'onCommit' | 'admission'> & {
-    readonly guard: DiskGuard
-  },
-): Promise<LogStore> {
-  await checkMemberDirectory(config.data)
-  const { ClusteredStore } = await import('./cluster/clustered-store.js')
-  const { openMember } = await import('./cluster/open-member.js')
-  const { guard, logger } = shared
-  const place = bucketOptionsOf(config)
-  return ClusteredStore.open({
-    ...shared,
-    bucket: place && (await import('@goethe/bucket')).clusterBucket(place, clock),
-    clock,
-    retryDelayMs: electionRetryMs,
-    forward: config.cluster.forward,
-    fewestInSync: fewestInSync(config.cluster),
-    logOptions: logOptionsOf(config, clock, guard),
-    open: (listener, features) =>
-      directory.open((data) =>
-        openMember({ config: { ...config, data }, clock, logger, listener, features, guard }),
-      ),
-  })
-}
-
-function logOptionsOf(config: Config, clock: Clock, guard: DiskGuard): EventLogOptions {
-  const { index, eventBytesMax, queueBytesMax, trustClock } = config
-  return {
-    index,
-    eventBytesMax,
-    queueBytesMax,
-    trustClock,
-    // Due events are appends, so they must leave the reserve of the disk alone.
-    holdScheduled: config.holdScheduled === true || (() => guard.reason !== undefined),
-    clock,
-    keepFormat: keepFormatOf(config),
-  }
-}

@@ -23,7 +23,7 @@ import {
 } from '../../store/tests-support/replaced-directory.js'
 import { tempFolder } from '../tests-support/temp-folder.js'
 import { type TestServer, startTestServer } from '../tests-support/test-server.js'
-import { DataDirectory } from './store/data-directory.js'
+import { DataDirectory } from './directory/data-directory.js'
 
 let folder: string
 let data: string

@@ -2,7 +2,7 @@
  * `@goethe/server/store`: opens the directory of a log without a server. It loads in a fraction of
  * the time of the whole package.
  */
-export { diskSpace } from './store/disk-space.js'
+export { diskSpace } from './directory/disk-space.js'
 export {
   absolutePath,
   hasSegments,
@@ -14,5 +14,5 @@ export {
   syncDirectory,
 } from '@goethe/store'
 export { repairLog } from '@goethe/cluster/repair'
-export type { DiskSpace } from './store/disk-space.js'
+export type { DiskSpace } from './directory/disk-space.js'
 export type { OpenLogOptions as StoreOptions } from '@goethe/store'

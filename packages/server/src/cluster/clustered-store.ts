@@ -13,8 +13,8 @@ import {
 } from '@goethe/core'
 import type { ClusterBucket } from '@goethe/core/contract'
 import type { Admission } from '../limits/admission.js'
-import type { DiskGuard } from '../store/disk-guard.js'
-import { warnOfHeldRetention } from '../store/held-retention.js'
+import type { DiskGuard } from '../directory/disk-guard.js'
+import { warnOfHeldRetention } from '../directory/held-retention.js'
 import type { Logger } from '../observe/log-writer.js'
 import { logConsumers } from '../store/log-consumers.js'
 import type { LogStore, StoreState } from '../store/log-store.js'
@@ -50,6 +50,7 @@ export interface ClusteredStoreOptions {
   readonly clock: Clock
   /** The retry delay in refusals of requests that may soon succeed. */
   readonly retryDelayMs: number
+  readonly bucketWarnings?: readonly string[] | undefined
   onCommit?(commit: Commit): void
 }
 
@@ -131,6 +132,10 @@ export class ClusteredStore implements LogStore {
 
   get isBucketFailing(): boolean {
     return this.#memberLog.isBucketFailing
+  }
+
+  get bucketWarnings(): readonly string[] | undefined {
+    return this.#options.bucketWarnings
   }
 
   get refusal(): GoetheError | undefined {

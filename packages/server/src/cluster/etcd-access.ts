@@ -5,7 +5,8 @@
 import type { EtcdCoordinatorOptions } from '@goethe/cluster'
 import type { Config } from '../config/config.js'
 import { watchFiles } from '../tls/renewed-files.js'
-import { type MemberSecurityOptions, fileText } from './member-security.js'
+import { fileText } from '../config/secret-files.js'
+import type { MemberSecurityOptions } from './member-security.js'
 
 type EtcdAccess = Pick<EtcdCoordinatorOptions, 'tls' | 'watchTls' | 'user'>
 

@@ -12,7 +12,6 @@ interface MetricsSources {
   /** Returns undefined without a bucket. */
   isBucketFailing?(): boolean | undefined
   isReplica?: boolean
-  disk(): { freeBytes: number | undefined; totalBytes: number | undefined; reserveBytes: number }
   inFlightBytes(): number
 }
 
@@ -177,18 +176,21 @@ export class Metrics {
     }
   }
 
+  /** Adds a gauge whose value is read when it is requested. A store adds its own gauges so. */
+  gauge(name: string, help: string, value: () => number | undefined): void {
+    new Gauge({
+      name: `goethe_${name}`,
+      help,
+      registers: [this.registry],
+      collect() {
+        this.set(value() ?? Number.NaN)
+      },
+    })
+  }
+
   /** Adds the metrics whose values are read when they are requested. */
   observe(sources: MetricsSources): void {
-    const gauge = (name: string, help: string, value: () => number | undefined): void => {
-      new Gauge({
-        name: `goethe_${name}`,
-        help,
-        registers: [this.registry],
-        collect() {
-          this.set(value() ?? Number.NaN)
-        },
-      })
-    }
+    const gauge = this.gauge.bind(this)
     const status = (): LogStatus | undefined => sources.status()
     gauge('log_writable', '1 while the log accepts appends.', () => (sources.writable() ? 1 : 0))
     gauge('log_last_id_seconds', 'The time of the last id, in UNIX seconds.', () => {
@@ -289,14 +291,5 @@ export class Metrics {
     gauge('in_flight_bytes', 'Bytes of appends that were received but not answered.', () => {
       return sources.inFlightBytes()
     })
-    gauge('disk_free_bytes', 'Free bytes of the disk of the log.', () => sources.disk().freeBytes)
-    gauge('disk_total_bytes', 'Bytes of the disk of the log.', () => sources.disk().totalBytes)
-    gauge(
-      'disk_reserve_bytes',
-      'The log rejects appends while the disk has less free space than this.',
-      () => {
-        return sources.disk().reserveBytes
-      },
-    )
   }
 }

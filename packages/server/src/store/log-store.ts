@@ -34,7 +34,7 @@ interface StoreTrouble {
   cause?: string
 }
 
-/** Provides a server's log: from its own store, or from a cluster. */
+/** Provides a server's log: from a directory, a cluster or a database. */
 export interface LogStore {
   /** The current log. */
   readonly log: ServedLog
@@ -42,8 +42,6 @@ export interface LogStore {
    * The same log, but it forwards to the leader what this member cannot write, if forwarding is on.
    */
   readonly forwardingLog?: ServedLog | undefined
-  /** Number of forwarded requests, by their error code, or 'OK'. */
-  readonly forwarded?: ReadonlyMap<string, number> | undefined
   readonly state: StoreState
   /**
    * Why the log takes no writes at the moment. On a member that does not lead, it names the leader.
@@ -55,10 +53,10 @@ export interface LogStore {
   readonly isReadable: boolean
   /** For a log with a bucket: true while requests to it fail. */
   readonly isBucketFailing?: boolean
+  /** The harmful settings that the bucket had when the server started. */
+  readonly bucketWarnings?: readonly string[] | undefined
   /** Resolves if another writer takes the bucket, so that this server will never write again. */
   readonly fenced?: Promise<GoetheError> | undefined
-  /** Tries to recover from a problem. Call it periodically. */
-  recover(): Promise<void>
   /** Hands leadership over to another member, if this one leads, while it still answers clients. */
   handOver?(deadlineMs: number): Promise<void>
   /** Finishes the accepted work within this time, and closes the log. Idempotent. */

@@ -8,13 +8,13 @@ import { hasSuccessor } from './configured-bucket.js'
 import type { DiskGuard } from './disk-guard.js'
 import { warnOfHeldRetention } from './held-retention.js'
 import type { Logger } from '../observe/log-writer.js'
-import { logConsumers } from './log-consumers.js'
-import type { LogStore, StoreState } from './log-store.js'
+import { logConsumers } from '../store/log-consumers.js'
+import type { LogStore, StoreState } from '../store/log-store.js'
 import { isDamage } from '@goethe/store'
-import { ReopenableLog } from './reopenable-log.js'
-import type { ServedLog } from './served-log.js'
+import { ReopenableLog } from '../store/reopenable-log.js'
+import type { ServedLog } from '../store/served-log.js'
 
-interface ServedStoreOptions {
+interface DirectoryStoreOptions {
   /** Opens the log: at the start, and again after a failure. */
   open(): Promise<EventLog>
   /** Rejects while the bucket does not answer. Until it does, the failed log stays open for its readers. */
@@ -25,17 +25,18 @@ interface ServedStoreOptions {
   logger: Logger
   /** The retry delay in refusals while the log is not available. */
   retryDelayMs: number
+  readonly bucketWarnings?: readonly string[] | undefined
   onCommit?(commit: Commit): void
 }
 
 const successorRetryMs = 200
 const replicaReason = 'This server is a replica of a bucket, so it takes no writes; ask the writer'
 
-export class ServedStore implements LogStore {
+export class DirectoryStore implements LogStore {
   /** Always passes calls to the current log. */
   readonly log: ServedLog
   readonly fenced: Promise<GoetheError>
-  readonly #options: ServedStoreOptions
+  readonly #options: DirectoryStoreOptions
   readonly #isReplica: boolean
   readonly #ending = new AbortController()
   #onFenced!: (reason: GoetheError) => void
@@ -48,7 +49,7 @@ export class ServedStore implements LogStore {
   #reopening: Promise<void> | undefined
   #closing: Promise<void> | undefined
 
-  private constructor(options: ServedStoreOptions, opened: EventLog) {
+  private constructor(options: DirectoryStoreOptions, opened: EventLog) {
     this.#options = options
     this.fenced = new Promise((resolve) => (this.#onFenced = resolve))
     this.#isReplica = opened.bucket?.status().role === 'replica'
@@ -63,8 +64,8 @@ export class ServedStore implements LogStore {
   }
 
   /** Rejects as `options.open` does, because there is nothing to serve without a log. */
-  static async open(options: ServedStoreOptions): Promise<ServedStore> {
-    return new ServedStore(options, await options.open())
+  static async open(options: DirectoryStoreOptions): Promise<DirectoryStore> {
+    return new DirectoryStore(options, await options.open())
   }
 
   /** False while the log is being reopened, and once it is replaced or closed. */
@@ -75,6 +76,10 @@ export class ServedStore implements LogStore {
   /** Without a log, the last opening with the bucket has not succeeded. */
   get isBucketFailing(): boolean {
     return this.#current === undefined || this.#current.bucket?.status().error !== undefined
+  }
+
+  get bucketWarnings(): readonly string[] | undefined {
+    return this.#options.bucketWarnings
   }
 
   get refusal(): GoetheError | undefined {

@@ -1,0 +1,12 @@
+/** Chooses the store by the settings. A server loads only the code of the store that it uses. */
+import type { DirectoryParts } from './directory/open-directory-store.js'
+import type { LogStore } from './store/log-store.js'
+
+export async function openConfiguredStore(parts: DirectoryParts): Promise<LogStore> {
+  if (parts.config.cluster.mode !== 'none') {
+    const { openClusteredStore } = await import('./cluster/open-clustered-store.js')
+    return openClusteredStore(parts)
+  }
+  const { openDirectoryStore } = await import('./directory/open-directory-store.js')
+  return openDirectoryStore(parts)
+}
