@@ -32,6 +32,7 @@ const fields: readonly TaggedField[] = [
     write: (writer, { inherited }) => writeInheritedWork(writer, inherited!),
     read: (reader) => ({ inherited: readInheritedWork(reader) }),
   },
+  { tag: 3, name: 'paused', write: () => undefined, read: () => ({ paused: true }) },
 ]
 
 /** Stands where other records have the id of their position, which never gets so high. */

@@ -46,6 +46,8 @@ export interface CursorRecord {
   workers?: number | undefined
   /** What the consumer has taken over from cursors with its name and other topics; undefined for nothing. */
   inherited?: InheritedWork | undefined
+  /** True while the consumer gets no events; see `pauseConsumer`. */
+  paused?: true | undefined
   /** Only in a record over all topics that stands for a projection, and for no cursor. */
   report?: StoredReport | undefined
   /** Only in a head, whose lists are empty: `store/cursor-entries.ts` reads them from the deltas. */

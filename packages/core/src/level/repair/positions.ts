@@ -103,8 +103,8 @@ async function fitCursor(
   const { id, sequence } = await lastEventAt(rebuild, topic, record, fitted.id)
   const message = `The cursor of '${name}' goes back to sequence ${sequence}`
   rebuild.report.changes.push({ topic, message })
-  const { session, hold, updatedAt, replays } = cursor
-  return { ...newCursorRecord, id, sequence, session, hold, updatedAt, replays }
+  const { session, hold, updatedAt, replays, paused } = cursor
+  return { ...newCursorRecord, id, sequence, session, hold, updatedAt, replays, paused }
 }
 
 const idMax = 2n ** 64n - 1n
