@@ -62,15 +62,20 @@ export type {
   UnscheduleEntry,
 } from './contract/api/append-api.js'
 export type {
+  CloseConsumerOptions,
   ConsumerApi,
   ConsumerDescription,
+  ConsumerLimit,
   ConsumerOptions,
   DelayedEvent,
   Delivery,
   DescribeConsumerOptions,
   EventHandler,
   IdleOptions,
+  LimitDescription,
   NackOptions,
+  PostponeOptions,
+  RunningEvent,
   RunOptions,
 } from './contract/api/consumer-api.js'
 export type {

@@ -34,11 +34,10 @@ export { type ExportOrigin, originOfExport } from './contract/transfer/export-po
 export { busyKeysMax, labelBytesMax, runAckTimeoutMsMin } from './contract/limits.js'
 export { checkSettle } from './contract/arguments/dead-letter-options.js'
 export { checkInstance } from './contract/arguments/projection-report.js'
-export {
-  DeliveryShell,
-  type SettlingAction,
-  deliveryEndedError,
-} from './contract/consumer/delivery-shell.js'
+export { DeliveryShell, deliveryEndedError } from './contract/consumer/delivery-shell.js'
+export type { SettlingAction } from './contract/consumer/base-delivery.js'
+export { reportedError } from './contract/consumer/dead-letter.js'
+export { checkPauseConsumer } from './contract/consumer/pause.js'
 export { isPermanent } from './contract/consumer/permanent-error.js'
 export { type EpochName, EpochNames, epochNamesKey } from './level/store/epoch-names.js'
 export { epochNamesMax } from './contract/limits.js'

@@ -91,6 +91,16 @@ export const handlerTimeoutMsDefault = 30 * 60_000
 /** Characters of an error that a dead letter keeps. */
 export const errorTextMax = 1000
 
+/** Characters of a stack that a dead letter keeps: such a text, and the ten frames that runtimes record by default. */
+export const errorStackMax = 4000
+
+/** The longest window of a limit's rate: enough for a monthly quota. */
+export const limitWindowMsMax = 31 * 24 * 60 * 60_000
+
+/** The highest `count` of a limit, and the highest priority. Both fit into 32 bits on the wire and in SQL. */
+export const limitCountMax = 1_000_000_000
+export const priorityMax = 1_000_000
+
 /** Errors of delayed events that a log keeps in memory: about 20 MB at most. */
 export const attemptErrorsMax = 10_000
 

@@ -8,6 +8,13 @@ export interface AbortSignalLike {
   removeEventListener(type: 'abort', listener: () => void): void
 }
 
+/** The runtime's own `AbortSignal`, if the program has the types of Node.js or the DOM. So `fetch` accepts it. */
+export type RuntimeAbortSignal = typeof globalThis extends {
+  AbortSignal: { prototype: infer Signal }
+}
+  ? Signal
+  : AbortSignalLike
+
 interface Listened {
   readonly callbacks: Set<() => void>
   readonly onAbort: () => void

@@ -145,12 +145,19 @@ export interface EventLogApi {
    * with GOETHE_CONFLICT if no worker could take a retry, and as `replayDeadLetters` does.
    */
   settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean>
-  /** Counts the instances of a consumer, and lists its events that wait for a retry. In a cluster, the leader answers. */
+  /** Counts the workers of a consumer, and lists its running and retrying events. In a cluster, the leader answers. */
   describeConsumer(
     topics: ReadTopics,
     consumer: string,
     options?: DescribeConsumerOptions,
   ): Promise<ConsumerDescription>
+  /**
+   * Stops the deliveries to all workers of a consumer until `resumeConsumer`. Running handlers finish. The pause is
+   * stored, so it survives restarts. Idempotent. Rejects with GOETHE_INVALID_ARGUMENT if there is no such consumer.
+   */
+  pauseConsumer(topics: ReadTopics, consumer: string): Promise<void>
+  /** Ends the pause of a consumer. Idempotent. Rejects as `pauseConsumer` does. */
+  resumeConsumer(topics: ReadTopics, consumer: string): Promise<void>
   /** Lists topic names in byte order, one page at a time. */
   topics(options?: TopicsOptions): Promise<string[]>
   /** Describes a topic. Rejects with GOETHE_TOPIC_NOT_FOUND if nothing was ever appended to it. */

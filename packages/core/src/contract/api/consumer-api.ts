@@ -1,4 +1,4 @@
-import type { AbortSignalLike } from './abort-signal.js'
+import type { AbortSignalLike, RuntimeAbortSignal } from './abort-signal.js'
 import type { LogEvent } from './log-event.js'
 import type { EventQuery, Position } from './read-api.js'
 
@@ -44,6 +44,18 @@ export interface ConsumerOptions {
   retryDelayMs?: number | undefined
   /** Upper limit of the retry delay, in milliseconds. Default: 60,000. */
   retryDelayMsMax?: number | undefined
+  /** Makes the first retry wait for up to `retryDelayMs`, the second twice as long, and so on. Default: false. */
+  delayFirstRetry?: boolean | undefined
+  /**
+   * Limits how many events run at once, or how many start in a time. All workers and consumers that name the limit
+   * share it, in all processes. A worker with a limit does not prefetch events. Default: none.
+   */
+  limit?: ConsumerLimit | undefined
+  /**
+   * A free place of the limit goes to the consumer with the highest priority that has work. Equal priorities take
+   * turns. A whole number from -1,000,000 to 1,000,000. Requires `limit`. Default: 0.
+   */
+  priority?: number | undefined
   /**
    * Maximum number of deliveries of an event before it goes to `deadLetter`. A crash of the program counts as an
    * attempt for each event that it had received. If a server restarts during the last attempt, that attempt is
@@ -59,6 +71,21 @@ export interface ConsumerOptions {
   deadLetter?: string | undefined
   /** Ends the consumer with GOETHE_ABORTED; other instances get its unacknowledged events. */
   signal?: AbortSignalLike | undefined
+}
+
+/**
+ * A limit has `concurrency`, a rate (`count` and `perMs`), or both. If running workers define it differently, the
+ * strictest definition holds, and they get a warning.
+ */
+export interface ConsumerLimit {
+  /** Follows the rules of topic names. On a server, it needs the right `consume`, as a topic with this name would. */
+  name: string
+  /** Maximum number of events that run at the same time, 1 to 10,000. */
+  concurrency?: number | undefined
+  /** Maximum number of deliveries that start in any window of `perMs`. Retries count too. */
+  count?: number | undefined
+  /** The window of `count` in milliseconds, up to 31 days. */
+  perMs?: number | undefined
 }
 
 /**
@@ -92,20 +119,29 @@ export interface ConsumerApi extends AsyncIterable<Delivery> {
   idle(options?: IdleOptions): Promise<void>
   /**
    * Gives its unacknowledged events to other instances and ends the loop over it. `run` first
-   * finishes the events that it is handling; wait for its promise if the program ends. Idempotent.
+   * finishes the events that it is handling; wait for its promise if the program ends. With `timeoutMs`, this
+   * call itself waits for them, so do not await it in a handler. Idempotent.
    */
-  close(): Promise<void>
+  close(options?: CloseConsumerOptions): Promise<void>
   /** Calls `close()`. */
   [Symbol.asyncDispose](): Promise<void>
 }
 
 /**
- * Handles one event. `delivery` is for functions that need the number of the attempt, or more time
- * (`extend`). If the function calls `ack` or `nack` itself, `run` does not. It may say which events it
+ * Handles one event. `delivery` is for functions that need the number of the attempt, its `signal`, or more time
+ * (`extend`). If the function calls `ack`, `nack` or `postpone` itself, `run` does not. It may say which events it
  * expects: `(event: EventOf<OrderPaid>) => …`. Nothing checks that at run time.
  */
 // Parameters of methods may be narrower than declared, those of function types may not.
 export type EventHandler = { handle(event: LogEvent, delivery: Delivery): unknown }['handle']
+
+export interface CloseConsumerOptions {
+  /**
+   * Milliseconds to wait for the events that the program is handling. After that, the worker aborts their signals and
+   * gives them back without counting an attempt. Default: `run` waits until its handlers end, and a loop does not wait.
+   */
+  timeoutMs?: number | undefined
+}
 
 export interface IdleOptions {
   /** Also waits for the retries that are not due yet. Default: false. */
@@ -119,7 +155,7 @@ export interface RunOptions {
   concurrency?: number | undefined
   /**
    * Milliseconds after which a handler counts as hung, from its start or its last `extend()`. The
-   * attempt then fails with GOETHE_DELIVERY_EXPIRED, and `run` no longer waits for the handler.
+   * attempt then fails with GOETHE_DELIVERY_EXPIRED, its signal aborts, and `run` no longer waits for the handler.
    * Default: 30 minutes, or `ackTimeoutMs` if that is longer.
    */
   handlerTimeoutMs?: number | undefined
@@ -133,8 +169,15 @@ export interface RunOptions {
 /** An event that a consumer received and must acknowledge. */
 export interface Delivery {
   readonly event: LogEvent
-  /** 1 for the first delivery, one more for each redelivery. */
+  /** 1 for the first delivery, one more for each retry. A postponed event comes again with the same number. */
   readonly attempt: number
+  /**
+   * Aborts as soon as the worker knows that this attempt is over, and an ack can no longer succeed. Its reason is a
+   * GoetheError: GOETHE_DELIVERY_EXPIRED after a timeout or a lost delivery, GOETHE_CLOSED when the log closes or
+   * `close({ timeoutMs })` stops waiting, or the error that has ended the consumer. The program's own `ack`, `nack` and
+   * `postpone` do not abort it.
+   */
+  readonly signal: RuntimeAbortSignal
   /**
    * Marks the event as handled; resolves when that is stored. The log stores many acknowledgements
    * together, so there is no need to wait for one before the next. Rejects with
@@ -147,10 +190,20 @@ export interface Delivery {
    */
   nack(options?: NackOptions): Promise<void>
   /**
+   * Gives the event back without using an attempt. It is delivered again after the delay, which survives a restart.
+   * With `orderBy`, the events behind it wait. Resolves and rejects as `ack` does.
+   */
+  postpone(options: PostponeOptions): Promise<void>
+  /**
    * Restarts the acknowledgement timeout. Throws GOETHE_DELIVERY_EXPIRED if the delivery has
    * already ended.
    */
   extend(): void
+}
+
+export interface PostponeOptions {
+  /** Milliseconds until the event may be delivered again. */
+  delayMs: number
 }
 
 export interface NackOptions {
@@ -166,7 +219,7 @@ export interface NackOptions {
 }
 
 export interface DescribeConsumerOptions {
-  /** Maximum number of delayed events, 0 to 1,000. Default: 100. */
+  /** Maximum number of running events, and of delayed ones, 0 to 1,000. Default: 100. */
   limit?: number | undefined
 }
 
@@ -176,6 +229,12 @@ export interface ConsumerDescription {
    * out.
    */
   instances: number
+  /** The events that workers are handling, up to `limit`, the oldest start first. Prefetched events are not listed. */
+  running: RunningEvent[]
+  /** Missing unless the consumer is paused. */
+  paused?: true
+  /** Missing unless a worker of the consumer has a limit. */
+  limit?: LimitDescription
   /**
    * The events that wait for a retry, up to `limit`. Replayed dead letters come last. One call reads at most 400
    * MB. An event that a redaction took out of the consumer's query may stay here until it is due.
@@ -186,6 +245,27 @@ export interface ConsumerDescription {
    * the consumer 'dead-letter-replay', these are the dead letters that were retried or discarded.
    */
   handled?: { from: number; to: number }[]
+}
+
+export interface RunningEvent {
+  topic: string
+  id: bigint
+  sequence: number
+  attempt: number
+  /** When the worker began this attempt. */
+  startedAt: Date
+}
+
+/** The definition of a limit that holds now, and its use. */
+export interface LimitDescription {
+  name: string
+  concurrency?: number
+  count?: number
+  perMs?: number
+  /** The priority of this consumer. */
+  priority: number
+  /** Number of places that all consumers of the limit use. */
+  running: number
 }
 
 export interface DelayedEvent {

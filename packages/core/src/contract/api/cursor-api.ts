@@ -1,4 +1,5 @@
 import type { AbortSignalLike } from './abort-signal.js'
+import type { LimitDescription } from './consumer-api.js'
 import type { ConsistencyOptions, EventQuery, EventReader, Position } from './read-api.js'
 
 /** Identifies an event of a topic. Every LogEvent is one. */
@@ -115,6 +116,12 @@ export interface CursorDescription extends CursorPosition {
    * reads about 10,000 events to leave out those that were removed.
    */
   retrying?: number
+  /** Number of events that workers are handling; missing if none. */
+  running?: number
+  /** Missing unless the consumer is paused. */
+  paused?: true
+  /** Missing unless a worker of the consumer has a limit. */
+  limit?: LimitDescription
   /**
    * Number of the consumer's dead letters that were not replayed or discarded. They do not count as lag. The
    * count may cover only the newest 100,000 events of the dead-letter topic. One call reads at most 400 MB of

@@ -11,6 +11,8 @@ export interface DeadLetterOrigin {
   readonly consumerTopics?: string | undefined
   /** Why the last attempt failed. Missing if the program gave no reason. */
   readonly error?: string | undefined
+  /** The stack of that error, up to 4,000 characters. Missing if it had none. */
+  readonly stack?: string | undefined
   /** The previous value of `metadata.deadLetter`, if the event had one. */
   readonly before?: unknown
 }

@@ -1,4 +1,9 @@
-import type { ConsumerOptions, DescribeConsumerOptions, NackOptions } from '../api/consumer-api.js'
+import type {
+  ConsumerOptions,
+  DescribeConsumerOptions,
+  NackOptions,
+  PostponeOptions,
+} from '../api/consumer-api.js'
 import { checkBoolean, checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { type CursorTopics, checkCursorTopics } from '../arguments/cursor-topics.js'
 import { checkLabel } from '../arguments/event-label.js'
@@ -9,6 +14,7 @@ import { describeValue, nameBytes } from '../arguments/names.js'
 import { type CheckedPosition, checkPosition } from '../arguments/position.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import { warnOnce } from './consumer-warnings.js'
+import { type CheckedLimit, checkConsumerLimit } from './limit-options.js'
 import type { RetryDelays } from './retry-delay.js'
 
 export const ackTimeoutMsDefault = 30_000
@@ -23,6 +29,7 @@ export interface InstanceOptions extends RetryDelays {
   match: CheckedQuery | undefined
   /** See `ConsumerOptions`. */
   orderBy: string | undefined
+  limit?: CheckedLimit | undefined
   inheritProgress?: boolean
   onWarning?(message: string): void
 }
@@ -56,6 +63,9 @@ export function checkConsumerOptions(
     'ackTimeoutMs',
     'retryDelayMs',
     'retryDelayMsMax',
+    'delayFirstRetry',
+    'limit',
+    'priority',
     'maxAttempts',
     'deadLetter',
     'signal',
@@ -102,6 +112,8 @@ export function checkConsumerOptions(
       default: 60_000,
       min: 0,
     }),
+    delayFirstRetry: checkBoolean('delayFirstRetry', options.delayFirstRetry),
+    limit: checkConsumerLimit(options),
     maxAttempts: checkNumber('maxAttempts', maxAttempts, { default: Infinity, min: 1 }),
     deadLetter,
     signal: options.signal,
@@ -122,6 +134,15 @@ export function checkNack(options: NackOptions): void {
   checkOptions(options, ['delayMs', 'error', 'permanent'])
   checkBoolean('permanent', options.permanent)
   checkNumber('delayMs', options.delayMs, { default: 0, min: 0 })
+}
+
+/** Returns the delay. Throws ArgumentError for invalid options of `postpone`. */
+export function checkPostpone(options: PostponeOptions | undefined): number {
+  checkOptions(options, ['delayMs'])
+  if (options?.delayMs === undefined) {
+    throw new ArgumentError('postpone() needs a delay, such as { delayMs: 30_000 }')
+  }
+  return checkNumber('delayMs', options.delayMs, { default: 0, min: 0 })
 }
 
 /** Throws ArgumentError for invalid arguments of `describeConsumer`. */

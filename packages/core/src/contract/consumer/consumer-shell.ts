@@ -7,6 +7,7 @@ import type {
   RunOptions,
 } from '../api/consumer-api.js'
 import type { Clock } from '../clock.js'
+import type { ConsumerSettings } from './consumer-options.js'
 import { HandlerLoop } from './handler-loop.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { RunningHandlers } from './running-handlers.js'
@@ -37,6 +38,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     clock: Clock,
     ackTimeoutMs: number,
     order?: HandlerOrder,
+    _settings?: Pick<ConsumerSettings, 'deadLetter' | 'onWarning'>,
   ) {
     this.#order = order
     this.topic = topic

@@ -1,4 +1,4 @@
-/** What a consumer tells its program about a change of its topics. Every kind of log gives the same warnings. */
+/** What a consumer tells its program about its options or a change of its topics. Every kind of log gives the same warnings. */
 import { describeTopics } from '../arguments/cursor-topics.js'
 
 declare const console: Record<'warn' | 'error', (...values: unknown[]) => void>
@@ -32,6 +32,20 @@ export function narrowerHeirWarning(consumer: string, topics: string): string {
     `Consumer '${consumer}' of ${describeTopics(topics)} inherits from other topics, and its 'match' may leave out ` +
     'events that this name has wanted there. It passes over those events, even unfinished retries, and makes no ' +
     'dead letters of them. To get them, move the cursor back and start a worker with the earlier query'
+  )
+}
+
+export function permanentErrorWarning(consumer: string, topics: string): string {
+  return (
+    `Consumer '${consumer}' of ${describeTopics(topics)} got a PermanentError, but has no dead-letter topic, so the ` +
+    "event will be retried. To set such events aside, set 'maxAttempts' and 'deadLetter'"
+  )
+}
+
+export function limitDiffersWarning(name: string): string {
+  return (
+    `Running workers define the limit '${name}' differently, so the strictest definition holds. ` +
+    "Give all of them the same 'concurrency', 'count' and 'perMs'"
   )
 }
 

@@ -5,7 +5,7 @@ import type { LogEvent } from '../api/log-event.js'
 import { isOverSeveral } from '../arguments/cursor-topics.js'
 import type { AppendPart } from '../append/append-part.js'
 import { originsOf } from '../format/dead-letter-origin.js'
-import { errorCausesMax, errorTextMax, letterOriginsMax } from '../limits.js'
+import { errorCausesMax, errorStackMax, errorTextMax, letterOriginsMax } from '../limits.js'
 
 /** What a consumer knows about an event that it gives up. */
 interface GivenUp {
@@ -14,6 +14,8 @@ interface GivenUp {
   topics: string
   attempts: number
   error: string | undefined
+  /** The letter keeps it only together with `error`. */
+  stack?: string | undefined
 }
 
 /** The errors of dead letters whose last attempt had no nack. */
@@ -25,7 +27,7 @@ export function noAckText(timeoutMs: number): string {
 
 /** The append that sets an event aside, with its type, its tags and its metadata. */
 export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): AppendPart {
-  const { consumer, topics, attempts, error } = given
+  const { consumer, topics, attempts, error, stack } = given
   const { deadLetter: before, ...metadata } = event.metadata ?? {}
   const origin: DeadLetterOrigin = {
     topic: event.topic,
@@ -34,7 +36,7 @@ export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): 
     consumer,
     attempts,
     ...(isOverSeveral(topics) && { consumerTopics: topics }),
-    ...(error !== undefined && { error }),
+    ...(error !== undefined && { error, stack }),
     ...(before !== undefined && { before: keptOrigins(event) ?? before }),
   }
   const json = JSON.stringify({ ...metadata, deadLetter: origin })
@@ -61,8 +63,29 @@ function keptOrigins(event: LogEvent): DeadLetterOrigin | undefined {
 /** The text of an error, as far as a dead letter keeps it. */
 export function textOfError(error: unknown): string | undefined {
   if (error === undefined || error === null) return undefined
-  const text = textOf(error, new Set())
-  return text.length <= errorTextMax ? text : `${text.slice(0, errorTextMax)}…`
+  return shorten(textOf(error, new Set()), errorTextMax)
+}
+
+/** The stack of an error, as far as a dead letter keeps it. A long message does not push the frames out. */
+export function stackOfError(error: unknown): string | undefined {
+  try {
+    const { stack } = Object(error) as { stack?: unknown }
+    if (typeof stack !== 'string' || stack === '') return undefined
+    const frames = Math.max(stack.indexOf('\n    at '), 0)
+    const message = shorten(stack.slice(0, frames), errorTextMax)
+    return shorten(message + stack.slice(frames), errorStackMax - 1)
+  } catch {
+    return undefined
+  }
+}
+
+/** The `error` for a nack whose text and stack come from another process. */
+export function reportedError(text: string | undefined, stack: string | undefined): unknown {
+  return text === undefined || stack === undefined ? text : { stack, toString: () => text }
+}
+
+function shorten(text: string, lengthMax: number): string {
+  return text.length <= lengthMax ? text : `${text.slice(0, lengthMax)}…`
 }
 
 /** Libraries often say the reason only in a cause, or in the errors of an AggregateError. */

@@ -1,9 +1,5 @@
-import type { Delivery, NackOptions } from '../api/consumer-api.js'
-import type { LogEvent } from '../api/log-event.js'
 import { GoetheError } from '../errors.js'
-import { checkNack } from './consumer-options.js'
-import { textOfError } from './dead-letter.js'
-import { isPermanent } from './permanent-error.js'
+import { BaseDelivery, type SettlingAction } from './base-delivery.js'
 
 /** The deliveries on which the program of an ordered consumer still works. */
 interface BusyDeliveries {
@@ -11,42 +7,16 @@ interface BusyDeliveries {
   delete(delivery: DeliveryShell): void
 }
 
-/** An ack or a nack. */
-export type SettlingAction =
-  | { readonly action: 'ack' }
-  | {
-      readonly action: 'nack'
-      readonly delayMs: number | undefined
-      readonly error: string | undefined
-      readonly permanent: true | undefined
-    }
-
 /** The state of a delivery whose log is in another process. A subclass sends its actions. */
-export abstract class DeliveryShell implements Delivery {
-  readonly event: LogEvent
-  readonly attempt: number
+export abstract class DeliveryShell extends BaseDelivery {
   #busy: BusyDeliveries | undefined
   #outcome: Promise<void> | undefined
   #failure: GoetheError | undefined
-  // Properties instead of methods, so that `const { event, ack } = delivery` works as with the
-  // embedded log.
-  readonly ack = (): Promise<void> => this.#settle({ action: 'ack' })
-  readonly nack = async (options: NackOptions = {}): Promise<void> => {
-    checkNack(options)
-    const { delayMs } = options
-    const permanent = isPermanent(options) || undefined
-    await this.#settle({ action: 'nack', delayMs, error: textOfError(options.error), permanent })
-  }
   readonly extend = (): void => {
     this.#busy?.renew(this)
     if (this.#failure !== undefined) throw this.#failure
     if (this.#outcome !== undefined) throw deliveryEndedError()
     this.sendExtension()
-  }
-
-  constructor(event: LogEvent, attempt: number) {
-    this.event = event
-    this.attempt = attempt
   }
 
   /** True until the program or the log has ended it. */
@@ -60,9 +30,10 @@ export abstract class DeliveryShell implements Delivery {
     busy?.renew(this)
   }
 
-  /** Ends the delivery without the program, whose later calls get this error. Returns the error. */
+  /** Ends the delivery without the program, whose signal and later calls get this error. Returns the error. */
   fail(error: GoetheError): GoetheError {
     this.#failure ??= error
+    this.abort(error)
     return error
   }
 
@@ -71,7 +42,7 @@ export abstract class DeliveryShell implements Delivery {
 
   protected abstract sendExtension(): void
 
-  #settle(action: SettlingAction): Promise<void> {
+  protected settle(action: SettlingAction): Promise<void> {
     this.#busy?.delete(this)
     this.#busy = undefined
     this.#outcome ??=

@@ -9,6 +9,8 @@ export interface RetryDelays {
   retryDelayMs: number
   /** Longest delay before any retry. */
   retryDelayMsMax: number
+  /** Starts the delays with the first retry instead of the second. */
+  delayFirstRetry?: boolean
 }
 
 /**
@@ -19,11 +21,12 @@ export interface RetryDelays {
 export function retryDelayMs(
   sequence: number,
   attempt: number,
-  { retryDelayMs: firstMs, retryDelayMsMax: maxMs }: RetryDelays,
+  { retryDelayMs: firstMs, retryDelayMsMax: maxMs, delayFirstRetry }: RetryDelays,
 ): number {
-  if (attempt <= 1 || firstMs === 0) return 0
+  const doublings = attempt - (delayFirstRetry ? 1 : 2)
+  if (doublings < 0 || firstMs === 0) return 0
   const jitter = (((sequence + attempt) % 2 ** 20) * goldenRatio) % 1
-  return backoffMs(attempt - 2, () => jitter, maxMs, firstMs)
+  return backoffMs(doublings, () => jitter, maxMs, firstMs)
 }
 
 /**

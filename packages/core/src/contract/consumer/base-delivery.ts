@@ -1,0 +1,84 @@
+import type { Delivery, NackOptions, PostponeOptions } from '../api/consumer-api.js'
+import type { LogEvent } from '../api/log-event.js'
+import { checkNack, checkPostpone } from './consumer-options.js'
+import { stackOfError, textOfError } from './dead-letter.js'
+import { LazySignal } from './lazy-signal.js'
+import { isPermanent } from './permanent-error.js'
+
+/** How a program ends a delivery, with checked arguments. */
+export type SettlingAction =
+  | { readonly action: 'ack' }
+  | { readonly action: 'postpone'; readonly delayMs: number }
+  | {
+      readonly action: 'nack'
+      readonly delayMs: number | undefined
+      readonly error: string | undefined
+      readonly stack?: string | undefined
+      readonly permanent: true | undefined
+    }
+
+/** Hears once that a delivery has ended. There is no action if it was lost. */
+export interface DeliveryHolder {
+  ended(place: number, action?: SettlingAction): void
+}
+
+const ack: SettlingAction = { action: 'ack' }
+
+/** What the deliveries of all logs share. A subclass stores the actions, and calls `abort` if the delivery is lost. */
+export abstract class BaseDelivery extends LazySignal implements Delivery {
+  readonly event: LogEvent
+  readonly attempt: number
+  #hasEnded = false
+  #holder: DeliveryHolder | undefined
+  #place = 0
+  // Properties instead of methods, so that `const { event, ack } = delivery` works.
+  readonly ack = (): Promise<void> => this.#settle(ack)
+  readonly nack = async (options: NackOptions = {}): Promise<void> => {
+    checkNack(options)
+    await this.#settle({
+      action: 'nack',
+      delayMs: options.delayMs,
+      error: textOfError(options.error),
+      stack: stackOfError(options.error),
+      permanent: isPermanent(options) || undefined,
+    })
+  }
+  readonly postpone = async (options: PostponeOptions): Promise<void> => {
+    await this.#settle({ action: 'postpone', delayMs: checkPostpone(options) })
+  }
+  abstract readonly extend: () => void
+
+  constructor(event: LogEvent, attempt: number) {
+    super()
+    this.event = event
+    this.attempt = attempt
+  }
+
+  /** Tells the program that the delivery is lost. Does nothing if the program has settled it. */
+  override abort(reason: unknown): void {
+    if (this.#end()) super.abort(reason)
+  }
+
+  /** Tells the holder when the delivery ends, or at once if it has ended. */
+  holdIn(holder: DeliveryHolder, place: number): void {
+    this.#holder = holder
+    this.#place = place
+    if (this.#hasEnded) holder.ended(place)
+  }
+
+  /** Gets each action of the program, also a repeated or late one. Resolves when the log has stored it. */
+  protected abstract settle(action: SettlingAction): Promise<void>
+
+  #settle(action: SettlingAction): Promise<void> {
+    this.#end(action)
+    return this.settle(action)
+  }
+
+  /** Returns false if the delivery had ended before. */
+  #end(action?: SettlingAction): boolean {
+    if (this.#hasEnded) return false
+    this.#hasEnded = true
+    this.#holder?.ended(this.#place, action)
+    return true
+  }
+}
