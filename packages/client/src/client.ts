@@ -305,6 +305,18 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     )
   }
 
+  pauseConsumer(topics: ReadTopics, consumer: string): Promise<void> {
+    return this.#operate('pauseConsumer', [topics, consumer]).catch((error: unknown) => {
+      throw isUnknownMethod(error) ? unknownToServer("'pauseConsumer'") : error
+    })
+  }
+
+  resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
+    return this.#operate('resumeConsumer', [topics, consumer]).catch((error: unknown) => {
+      throw isUnknownMethod(error) ? unknownToServer("'resumeConsumer'") : error
+    })
+  }
+
   redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     const call = this.#operate('redact', [topics, options])
     return options?.dryRun ? call : erasing(this, topics, call)

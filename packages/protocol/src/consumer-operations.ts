@@ -1,9 +1,11 @@
-/** The operations that describe a consumer and settle a dead letter, for the table in `operations.ts`. */
+/** The operations on a consumer and on one dead letter, for the table in `operations.ts`. */
 import { create } from '@bufbuild/protobuf'
+import type { ConsumerDescription } from '@goethe/core'
 import { withJson } from '@goethe/core/contract'
-import { checkDescribeConsumer, checkSettle } from '@goethe/core/internal'
+import { checkDescribeConsumer, checkPauseConsumer, checkSettle } from '@goethe/core/internal'
 import { selectorFromMessage, selectorToMessage } from './convert.js'
-import * as messages from './gen/goethe/v1/consume_pb.js'
+import { limitDescriptionFromMessage, limitDescriptionToMessage } from './limit-description.js'
+import * as messages from './messages.js'
 import { operation } from './operation.js'
 import { eventLogMethods as methods } from './service.js'
 
@@ -15,37 +17,35 @@ export const consumerOperations = {
       return create(messages.DescribeConsumerRequestSchema, { topic: topics.name, consumer, limit })
     },
     async serve(log, { topic, consumer, limit }) {
-      const {
-        instances,
-        delayed,
-        handled = [],
-      } = await log.describeConsumer(topic, consumer, { limit })
-      return create(messages.DescribeConsumerResponseSchema, {
-        instances,
-        handled: handled.map(({ from, to }) => ({ from: BigInt(from), to: BigInt(to) })),
-        delayed: delayed.map(({ sequence, attempts, nextAttemptAt, ...others }) => ({
-          sequence: BigInt(sequence),
-          attempts: BigInt(attempts),
-          nextAttemptAtMs: BigInt(nextAttemptAt.getTime()),
-          ...others,
-        })),
-      })
+      return consumerToMessage(await log.describeConsumer(topic, consumer, { limit }))
     },
-    result: ({ instances, delayed, handled }) =>
-      withJson({
-        instances,
-        ...(handled.length > 0 && {
-          handled: handled.map(({ from, to }) => ({ from: Number(from), to: Number(to) })),
-        }),
-        delayed: delayed.map(({ topic, id, sequence, attempts, nextAttemptAtMs, error }) => ({
-          topic,
-          id,
-          sequence: Number(sequence),
-          attempts: Number(attempts),
-          nextAttemptAt: new Date(Number(nextAttemptAtMs)),
-          ...(error !== undefined && { error }),
-        })),
-      }),
+    result: (response) => withJson(consumerFromMessage(response)),
+  }),
+
+  pauseConsumer: operation('pauseConsumer', methods.pauseConsumer, {
+    kind: 'write',
+    request(selector, consumer) {
+      const topic = checkPauseConsumer(selector, consumer).name
+      return create(messages.PauseConsumerRequestSchema, { topic, consumer })
+    },
+    async serve(log, { topic, consumer }) {
+      await log.pauseConsumer(topic, consumer)
+      return create(messages.PauseConsumerResponseSchema)
+    },
+    result: () => undefined,
+  }),
+
+  resumeConsumer: operation('resumeConsumer', methods.resumeConsumer, {
+    kind: 'write',
+    request(selector, consumer) {
+      const topic = checkPauseConsumer(selector, consumer).name
+      return create(messages.ResumeConsumerRequestSchema, { topic, consumer })
+    },
+    async serve(log, { topic, consumer }) {
+      await log.resumeConsumer(topic, consumer)
+      return create(messages.ResumeConsumerResponseSchema)
+    },
+    result: () => undefined,
   }),
 
   settleDeadLetter: operation('settleDeadLetter', methods.settleDeadLetter, {
@@ -66,4 +66,54 @@ export const consumerOperations = {
     },
     result: ({ settled }) => settled,
   }),
+}
+
+function consumerToMessage(consumer: ConsumerDescription): messages.DescribeConsumerResponse {
+  const { instances, running = [], delayed, handled = [], paused = false, limit } = consumer
+  return create(messages.DescribeConsumerResponseSchema, {
+    instances,
+    paused,
+    handled: handled.map(({ from, to }) => ({ from: BigInt(from), to: BigInt(to) })),
+    running: running.map(({ topic, id, sequence, attempt, startedAt }) => ({
+      topic,
+      id,
+      sequence: BigInt(sequence),
+      attempt: BigInt(attempt),
+      startedAtMs: BigInt(startedAt.getTime()),
+    })),
+    delayed: delayed.map(({ sequence, attempts, nextAttemptAt, ...others }) => ({
+      sequence: BigInt(sequence),
+      attempts: BigInt(attempts),
+      nextAttemptAtMs: BigInt(nextAttemptAt.getTime()),
+      ...others,
+    })),
+    ...(limit && { limit: limitDescriptionToMessage(limit) }),
+  })
+}
+
+function consumerFromMessage(message: messages.DescribeConsumerResponse): ConsumerDescription {
+  const { instances, running, delayed, handled, paused, limit } = message
+  return {
+    instances,
+    ...(paused && { paused }),
+    ...(limit && { limit: limitDescriptionFromMessage(limit) }),
+    ...(handled.length > 0 && {
+      handled: handled.map(({ from, to }) => ({ from: Number(from), to: Number(to) })),
+    }),
+    running: running.map(({ topic, id, sequence, attempt, startedAtMs }) => ({
+      topic,
+      id,
+      sequence: Number(sequence),
+      attempt: Number(attempt),
+      startedAt: new Date(Number(startedAtMs)),
+    })),
+    delayed: delayed.map(({ topic, id, sequence, attempts, nextAttemptAtMs, error }) => ({
+      topic,
+      id,
+      sequence: Number(sequence),
+      attempts: Number(attempts),
+      nextAttemptAt: new Date(Number(nextAttemptAtMs)),
+      ...(error !== undefined && { error }),
+    })),
+  }
 }

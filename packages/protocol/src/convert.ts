@@ -24,6 +24,7 @@ import {
 import { GoetheError, LogEvent } from '@goethe/core'
 import { dateOf, isTopicList, nanoseconds } from '@goethe/core/contract'
 import { attributesOf } from './attribute-fields.js'
+import { limitDescriptionFromMessage, limitDescriptionToMessage } from './limit-description.js'
 import {
   type DescribeTopicResponse,
   DescribeTopicResponseSchema,
@@ -299,12 +300,15 @@ export function cursorToMessage(cursor: CursorDescription): CursorDescriptionMes
     failed: BigInt(cursor.failed ?? 0),
     lastDeadLetterTopic: cursor.lastDeadLetter?.topic ?? '',
     lastDeadLetterSequence: BigInt(cursor.lastDeadLetter?.sequence ?? 0),
+    paused: cursor.paused ?? false,
+    running: BigInt(cursor.running ?? 0),
+    ...(cursor.limit && { limit: limitDescriptionToMessage(cursor.limit) }),
   })
 }
 
 export function cursorFromMessage(message: CursorDescriptionMessage): CursorDescription {
   const { topic, consumer, position, lag, hold, acknowledgedAhead, inFlight, retrying } = message
-  const { failed, lastDeadLetterTopic, lastDeadLetterSequence } = message
+  const { failed, lastDeadLetterTopic, lastDeadLetterSequence, paused, running, limit } = message
   return {
     ...cursorPositionFromMessage(position ?? create(CursorPositionSchema)),
     topic,
@@ -314,6 +318,9 @@ export function cursorFromMessage(message: CursorDescriptionMessage): CursorDesc
     acknowledgedAhead: Number(acknowledgedAhead),
     ...(inFlight > 0n && { inFlight: Number(inFlight) }),
     ...(retrying > 0n && { retrying: Number(retrying) }),
+    ...(paused && { paused }),
+    ...(running > 0n && { running: Number(running) }),
+    ...(limit && { limit: limitDescriptionFromMessage(limit) }),
     ...(failed > 0n && { failed: Number(failed) }),
     ...(lastDeadLetterTopic !== '' && {
       lastDeadLetter: { topic: lastDeadLetterTopic, sequence: Number(lastDeadLetterSequence) },

@@ -7,6 +7,7 @@ import type {
   HistogramBucket,
   ProjectionDescription,
   ProjectionError,
+  RunningEvent,
   TopicDescription,
 } from '@goethe/core'
 import { withJson } from '@goethe/core/contract'
@@ -36,13 +37,20 @@ export function cursorOfJson(json: CursorJson): CursorDescription {
   return withJson({ ...json, id: BigInt(json.id), updatedAt: new Date(json.updatedAt) })
 }
 
-export interface ConsumerJson extends Omit<ConsumerDescription, 'delayed'> {
+export interface ConsumerJson extends Omit<ConsumerDescription, 'delayed' | 'running'> {
+  /** An earlier server does not send it. */
+  running?: InJson<RunningEvent>[]
   delayed: InJson<DelayedEvent>[]
 }
 
 export function consumerOfJson(json: ConsumerJson): ConsumerDescription {
   return withJson({
     ...json,
+    running: (json.running ?? []).map((one) => ({
+      ...one,
+      id: BigInt(one.id),
+      startedAt: new Date(one.startedAt),
+    })),
     delayed: json.delayed.map((one) => ({
       ...one,
       id: BigInt(one.id),

@@ -73,6 +73,7 @@ import {
 } from '@goethe/core/contract'
 import {
   checkDescribeConsumer,
+  checkPauseConsumer,
   checkHistory,
   checkSettle,
   erasing,
@@ -326,8 +327,21 @@ export class WebClient implements WebLogApi {
   ): Promise<ConsumerDescription> {
     this.#assertOpen()
     const { topics: checked, limit } = checkDescribeConsumer(topics, consumer, options)
-    const path = `/topics/${pathPart(checked.name)}/cursors/${pathPart(consumer)}/work`
+    const path = `${cursorPath(checked.name, consumer)}/work`
     return consumerOfJson(await this.#call<ConsumerJson>({ path, query: { limit } }))
+  }
+
+  async pauseConsumer(topics: ReadTopics, consumer: string): Promise<void> {
+    this.#assertOpen()
+    await this.#post(`${cursorPath(checkPauseConsumer(topics, consumer).name, consumer)}/pause`, {})
+  }
+
+  async resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
+    this.#assertOpen()
+    await this.#post(
+      `${cursorPath(checkPauseConsumer(topics, consumer).name, consumer)}/resume`,
+      {},
+    )
   }
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
@@ -415,4 +429,8 @@ export class WebClient implements WebLogApi {
 function pathOf(topic: string): string {
   nameBytes('topic', topic)
   return `/topics/${pathPart(topic)}`
+}
+
+function cursorPath(topics: string, consumer: string): string {
+  return `/topics/${pathPart(topics)}/cursors/${pathPart(consumer)}`
 }

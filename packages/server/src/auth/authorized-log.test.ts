@@ -171,6 +171,14 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
       ],
     },
   ],
+  pauseConsumer: (a) => [
+    { call: (log) => log.pauseConsumer(a, 'me'), needs: [['consume', a]] },
+    { call: (log) => log.pauseConsumer('*', 'me'), needs: [['consume', '**']] },
+  ],
+  resumeConsumer: (a) => [
+    { call: (log) => log.resumeConsumer(a, 'me'), needs: [['consume', a]] },
+    { call: (log) => log.resumeConsumer('*', 'me'), needs: [['consume', '**']] },
+  ],
   settleDeadLetter: (a) => [
     { call: (log) => log.settleDeadLetter(a, 1n, 'retry'), needs: [['admin', a]] },
   ],

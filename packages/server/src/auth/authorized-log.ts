@@ -277,6 +277,16 @@ class AuthorizedLog implements ServedLog {
     )
   }
 
+  async pauseConsumer(topics: ReadTopics, consumer: string): Promise<void> {
+    this.#checkSelector('consume', checkCursorTopics(topics).selector)
+    return this.#log.pauseConsumer(topics, consumer)
+  }
+
+  async resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
+    this.#checkSelector('consume', checkCursorTopics(topics).selector)
+    return this.#log.resumeConsumer(topics, consumer)
+  }
+
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     this.#checkSelector('admin', checkSelector(topics))
     return this.#log.redact(topics, options)

@@ -102,6 +102,12 @@ const questions: Record<string, ReturnType<typeof needs>> = {
   reportProjection: needs('consume', (topic) => [
     create(m.ReportProjectionRequestSchema, { topics: selectorToMessage(topic), name: 'list' }),
   ]),
+  pauseConsumer: needs('consume', (topic) => [
+    create(m.PauseConsumerRequestSchema, { topic, consumer: 'reader' }),
+  ]),
+  resumeConsumer: needs('consume', (topic) => [
+    create(m.ResumeConsumerRequestSchema, { topic, consumer: 'reader' }),
+  ]),
   describeConsumer: needs('consume', (topic) => [
     create(m.DescribeConsumerRequestSchema, { topic, consumer: 'reader' }),
   ]),

@@ -128,6 +128,12 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'POST /v1/projections/report': needs('consume', (topic) => [
     ['POST', '/v1/projections/report', { topics: topic, name: 'list' }],
   ]),
+  'POST /v1/topics/{topic}/cursors/{consumer}/pause': needs('consume', (topic) => [
+    ['POST', `/v1/topics/${topic}/cursors/reader/pause`],
+  ]),
+  'POST /v1/topics/{topic}/cursors/{consumer}/resume': needs('consume', (topic) => [
+    ['POST', `/v1/topics/${topic}/cursors/reader/resume`],
+  ]),
   'GET /v1/topics/{topic}/cursors/{consumer}/work': needs('consume', (topic) => [
     ['GET', `/v1/topics/${topic}/cursors/reader/work`],
   ]),

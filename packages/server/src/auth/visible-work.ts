@@ -18,7 +18,18 @@ export function visibleCursor(
 ): CursorDescription {
   const { lastDeadLetter, ...others } = cursor
   const isHidden = lastDeadLetter !== undefined && !allows(grants, 'read', lastDeadLetter.topic)
-  return isHidden ? others : cursor
+  return withVisibleLimit(grants, isHidden ? others : cursor)
+}
+
+/** A limit tells of other consumers, so it is only for those with a right for its name. */
+function withVisibleLimit<Work extends CursorDescription | ConsumerDescription>(
+  grants: readonly Grant[],
+  work: Work,
+): Work {
+  if (!work.limit || seesWork(grants, { type: 'topic', topic: work.limit.name })) return work
+  const visible = { ...work }
+  delete visible.limit
+  return visible
 }
 
 /** An error message may quote events, so it is only for those who may read them. */
@@ -42,10 +53,11 @@ export function visibleConsumer(
   topics: CheckedTopics,
   consumer: ConsumerDescription,
 ): ConsumerDescription {
-  if (allowsSelector(grants, 'read', topics)) return consumer
+  const visible = withVisibleLimit(grants, consumer)
+  if (allowsSelector(grants, 'read', topics)) return visible
   const delayed = consumer.delayed.map((event) => ({ ...event }))
   for (const event of delayed) delete event.error
-  return { ...consumer, delayed }
+  return { ...visible, delayed }
 }
 
 /** A condition names topics, types and tags, so it is only for those who may read its topics. */

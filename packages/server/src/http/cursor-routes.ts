@@ -53,6 +53,7 @@ const path = '/topics/:topic/cursors/:consumer'
 export function cursorRoutes(app: FastifyInstance, context: ServerContext): void {
   lookRoutes(app)
   moveRoutes(app, context)
+  pauseRoutes(app)
   failedWorkRoutes(app)
 }
 
@@ -138,12 +139,29 @@ async function lookedAt(
   return cursor
 }
 
+function pauseRoutes(app: FastifyInstance): void {
+  const response = answers(object({ paused: { type: 'boolean' } }))
+  for (const [action, summary] of [
+    ['pause', 'Pause a consumer: running jobs finish, and no others start'],
+    ['resume', 'Resume a paused consumer'],
+  ] as const) {
+    app.post<{ Params: ConsumerParams }>(
+      `${path}/${action}`,
+      { schema: { summary, tags, params: consumerParams, response } },
+      async (request, reply) => {
+        await logOf(request)[`${action}Consumer`](request.params.topic, request.params.consumer)
+        return sendJson(reply, toJson({ paused: action === 'pause' }))
+      },
+    )
+  }
+}
+
 function failedWorkRoutes(app: FastifyInstance): void {
   app.get<{ Params: ConsumerParams; Querystring: { limit?: number } }>(
     `${path}/work`,
     {
       schema: {
-        summary: 'Count the instances of a consumer, and list its delayed events',
+        summary: 'Count the workers of a consumer, and list its running and retrying events',
         tags,
         params: consumerParams,
         querystring: workQuery,

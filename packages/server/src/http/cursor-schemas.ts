@@ -55,6 +55,20 @@ export const replayBody = object({
   limit: { type: 'integer', minimum: 0, description: 'Maximum number of dead letters' },
 })
 
+const paused = { type: 'boolean', description: 'Missing unless the consumer is paused' }
+
+const limit = {
+  ...object({
+    name: { type: 'string' },
+    concurrency: count,
+    count,
+    perMs: count,
+    priority: { type: 'integer' },
+    running: { ...count, description: 'The running handlers of all consumers with this limit' },
+  }),
+  description: 'Missing if the consumer has no limit, or if the caller has no right for its name',
+}
+
 export const cursorSchema = object({
   topic: { type: 'string' },
   consumer: { type: 'string' },
@@ -65,6 +79,9 @@ export const cursorSchema = object({
   hold: { type: 'boolean' },
   acknowledgedAhead: count,
   inFlight: count,
+  running: count,
+  paused,
+  limit,
   retrying: count,
   failed: count,
   lastDeadLetter: object({ topic: { type: 'string' }, sequence: count }),
@@ -88,7 +105,20 @@ export const replaySchema = object({
 })
 
 export const workSchema = object({
-  instances: count,
+  instances: { ...count, description: 'The number of workers' },
+  paused,
+  limit,
+  running: {
+    type: 'array',
+    items: object({
+      topic: { type: 'string' },
+      id: idSchema,
+      sequence: count,
+      attempt: count,
+      startedAt: { type: 'string', format: 'date-time' },
+    }),
+    description: 'The events whose handlers run',
+  },
   handled: {
     type: 'array',
     items: object({ from: count, to: count }),

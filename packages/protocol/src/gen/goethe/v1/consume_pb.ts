@@ -4,6 +4,8 @@
 
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
+import type { LimitDescription } from "./cursors_pb.js";
+import { file_goethe_v1_cursors } from "./cursors_pb.js";
 import type { Error } from "./error_pb.js";
 import { file_goethe_v1_error } from "./error_pb.js";
 import type { Position, QueryItem, Selector } from "./read_pb.js";
@@ -14,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/consume.proto.
  */
 export const file_goethe_v1_consume: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxItoBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEEiEKBGJ1c3kYCSABKAsyEy5nb2V0aGUudjEuQnVzeUtleXMiGAoIQnVzeUtleXMSDAoEa2V5cxgBIAMoCSLHAwoLQ29uc3VtZU9wZW4SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSIQoEZnJvbRgDIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIVCg1tYXhfaW5fZmxpZ2h0GAQgASgNEhYKDmFja190aW1lb3V0X21zGAUgASgEEhQKDG1heF9hdHRlbXB0cxgGIAEoBBITCgtkZWFkX2xldHRlchgHIAEoCRIQCghpbnN0YW5jZRgIIAEoCRIQCghyZWNlaXZlZBgJIAEoBBITCgt0ZWxsc19iZWd1bhgKIAEoCBIbCg5yZXRyeV9kZWxheV9tcxgLIAEoBEgAiAEBEh8KEnJldHJ5X2RlbGF5X21zX21heBgMIAEoBEgBiAEBEiMKBW1hdGNoGA0gAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIQCghvcmRlcl9ieRgOIAEoCRIVCg1lbmRzX3dpdGhfbG9nGA8gASgIEhEKCXRlbGxzX2VuZBgQIAEoCBIYChBpbmhlcml0X3Byb2dyZXNzGBEgASgIQhEKD19yZXRyeV9kZWxheV9tc0IVChNfcmV0cnlfZGVsYXlfbXNfbWF4IlwKBE5hY2sSDgoGbnVtYmVyGAEgASgEEhUKCGRlbGF5X21zGAIgASgESACIAQESDQoFZXJyb3IYAyABKAkSEQoJcGVybWFuZW50GAQgASgIQgsKCV9kZWxheV9tcyKNAgoPQ29uc3VtZVJlc3BvbnNlEhAKCGluc3RhbmNlGAEgASgJEicKCmRlbGl2ZXJpZXMYAiADKAsyEy5nb2V0aGUudjEuRGVsaXZlcnkSKgoLc2V0dGxlbWVudHMYAyADKAsyFS5nb2V0aGUudjEuU2V0dGxlbWVudBIUCgxjb3VudHNfYmVndW4YBCABKAgSDwoHc2VsZWN0cxgFIAEoCBIXCg9rbm93c19wZXJtYW5lbnQYBiABKAgSFwoKbmV4dF9ieXRlcxgHIAEoBEgAiAEBEhkKEWtub3dzX2luaGVyaXRhbmNlGAggASgIEhAKCHdhcm5pbmdzGAkgAygJQg0KC19uZXh0X2J5dGVzIpcBCghEZWxpdmVyeRIOCgZudW1iZXIYASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoDRIPCgdwYXlsb2FkGAUgASgMEgwKBHR5cGUYBiABKAkSDAoEdGFncxgHIAMoCRIQCghtZXRhZGF0YRgIIAEoCRINCgV0b3BpYxgJIAEoCSI+CgpTZXR0bGVtZW50Eg8KB251bWJlcnMYASADKAQSHwoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3IiowEKGFJlcGxheURlYWRMZXR0ZXJzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEAoIY29uc3VtZXIYAyABKAkSEgoFbGltaXQYBCABKARIAIgBARIjCgZ3aXRoaW4YBSADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCCAoGX2xpbWl0ImQKGVJlcGxheURlYWRMZXR0ZXJzUmVzcG9uc2USDQoFY291bnQYASABKAQSDwoHdW5rbm93bhgCIAEoBBIPCgdyZWZ1c2VkGAMgASgEEhYKDnJlZnVzYWxfcmVhc29uGAQgASgJIlgKEldhaXRGb3JJZGxlUmVxdWVzdBIoCghjb25zdW1lchgBIAEoCzIWLmdvZXRoZS52MS5Db25zdW1lT3BlbhIYChB3YWl0X2Zvcl9yZXRyaWVzGAIgASgIIjUKE1dhaXRGb3JJZGxlUmVzcG9uc2USDAoEaWRsZRgBIAEoCBIQCgh3YXJuaW5ncxgCIAMoCSJqChdTZXR0bGVEZWFkTGV0dGVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIKCgJpZBgCIAEoBhIPCgdkaXNjYXJkGAMgASgIEiMKBndpdGhpbhgEIAMoCzITLmdvZXRoZS52MS5TZWxlY3RvciIrChhTZXR0bGVEZWFkTGV0dGVyUmVzcG9uc2USDwoHc2V0dGxlZBgBIAEoCCJYChdEZXNjcmliZUNvbnN1bWVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRISCgVsaW1pdBgDIAEoDUgAiAEBQggKBl9saW1pdCKBAQoYRGVzY3JpYmVDb25zdW1lclJlc3BvbnNlEhEKCWluc3RhbmNlcxgBIAEoDRIoCgdkZWxheWVkGAIgAygLMhcuZ29ldGhlLnYxLkRlbGF5ZWRFdmVudBIoCgdoYW5kbGVkGAMgAygLMhcuZ29ldGhlLnYxLkhhbmRsZWRSYW5nZSIoCgxIYW5kbGVkUmFuZ2USDAoEZnJvbRgBIAEoBBIKCgJ0bxgCIAEoBCKHAQoMRGVsYXllZEV2ZW50Eg0KBXRvcGljGAEgASgJEgoKAmlkGAIgASgGEhAKCHNlcXVlbmNlGAMgASgEEhAKCGF0dGVtcHRzGAQgASgEEhoKEm5leHRfYXR0ZW1wdF9hdF9tcxgFIAEoBBISCgVlcnJvchgGIAEoCUgAiAEBQggKBl9lcnJvcmIGcHJvdG8z", [file_goethe_v1_error, file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxItoBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEEiEKBGJ1c3kYCSABKAsyEy5nb2V0aGUudjEuQnVzeUtleXMiGAoIQnVzeUtleXMSDAoEa2V5cxgBIAMoCSLHAwoLQ29uc3VtZU9wZW4SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSIQoEZnJvbRgDIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIVCg1tYXhfaW5fZmxpZ2h0GAQgASgNEhYKDmFja190aW1lb3V0X21zGAUgASgEEhQKDG1heF9hdHRlbXB0cxgGIAEoBBITCgtkZWFkX2xldHRlchgHIAEoCRIQCghpbnN0YW5jZRgIIAEoCRIQCghyZWNlaXZlZBgJIAEoBBITCgt0ZWxsc19iZWd1bhgKIAEoCBIbCg5yZXRyeV9kZWxheV9tcxgLIAEoBEgAiAEBEh8KEnJldHJ5X2RlbGF5X21zX21heBgMIAEoBEgBiAEBEiMKBW1hdGNoGA0gAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIQCghvcmRlcl9ieRgOIAEoCRIVCg1lbmRzX3dpdGhfbG9nGA8gASgIEhEKCXRlbGxzX2VuZBgQIAEoCBIYChBpbmhlcml0X3Byb2dyZXNzGBEgASgIQhEKD19yZXRyeV9kZWxheV9tc0IVChNfcmV0cnlfZGVsYXlfbXNfbWF4IlwKBE5hY2sSDgoGbnVtYmVyGAEgASgEEhUKCGRlbGF5X21zGAIgASgESACIAQESDQoFZXJyb3IYAyABKAkSEQoJcGVybWFuZW50GAQgASgIQgsKCV9kZWxheV9tcyKNAgoPQ29uc3VtZVJlc3BvbnNlEhAKCGluc3RhbmNlGAEgASgJEicKCmRlbGl2ZXJpZXMYAiADKAsyEy5nb2V0aGUudjEuRGVsaXZlcnkSKgoLc2V0dGxlbWVudHMYAyADKAsyFS5nb2V0aGUudjEuU2V0dGxlbWVudBIUCgxjb3VudHNfYmVndW4YBCABKAgSDwoHc2VsZWN0cxgFIAEoCBIXCg9rbm93c19wZXJtYW5lbnQYBiABKAgSFwoKbmV4dF9ieXRlcxgHIAEoBEgAiAEBEhkKEWtub3dzX2luaGVyaXRhbmNlGAggASgIEhAKCHdhcm5pbmdzGAkgAygJQg0KC19uZXh0X2J5dGVzIpcBCghEZWxpdmVyeRIOCgZudW1iZXIYASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoDRIPCgdwYXlsb2FkGAUgASgMEgwKBHR5cGUYBiABKAkSDAoEdGFncxgHIAMoCRIQCghtZXRhZGF0YRgIIAEoCRINCgV0b3BpYxgJIAEoCSI+CgpTZXR0bGVtZW50Eg8KB251bWJlcnMYASADKAQSHwoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3IiowEKGFJlcGxheURlYWRMZXR0ZXJzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEAoIY29uc3VtZXIYAyABKAkSEgoFbGltaXQYBCABKARIAIgBARIjCgZ3aXRoaW4YBSADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCCAoGX2xpbWl0ImQKGVJlcGxheURlYWRMZXR0ZXJzUmVzcG9uc2USDQoFY291bnQYASABKAQSDwoHdW5rbm93bhgCIAEoBBIPCgdyZWZ1c2VkGAMgASgEEhYKDnJlZnVzYWxfcmVhc29uGAQgASgJIlgKEldhaXRGb3JJZGxlUmVxdWVzdBIoCghjb25zdW1lchgBIAEoCzIWLmdvZXRoZS52MS5Db25zdW1lT3BlbhIYChB3YWl0X2Zvcl9yZXRyaWVzGAIgASgIIjUKE1dhaXRGb3JJZGxlUmVzcG9uc2USDAoEaWRsZRgBIAEoCBIQCgh3YXJuaW5ncxgCIAMoCSJqChdTZXR0bGVEZWFkTGV0dGVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIKCgJpZBgCIAEoBhIPCgdkaXNjYXJkGAMgASgIEiMKBndpdGhpbhgEIAMoCzITLmdvZXRoZS52MS5TZWxlY3RvciIrChhTZXR0bGVEZWFkTGV0dGVyUmVzcG9uc2USDwoHc2V0dGxlZBgBIAEoCCJYChdEZXNjcmliZUNvbnN1bWVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRISCgVsaW1pdBgDIAEoDUgAiAEBQggKBl9saW1pdCLnAQoYRGVzY3JpYmVDb25zdW1lclJlc3BvbnNlEhEKCWluc3RhbmNlcxgBIAEoDRIoCgdkZWxheWVkGAIgAygLMhcuZ29ldGhlLnYxLkRlbGF5ZWRFdmVudBIoCgdoYW5kbGVkGAMgAygLMhcuZ29ldGhlLnYxLkhhbmRsZWRSYW5nZRIoCgdydW5uaW5nGAQgAygLMhcuZ29ldGhlLnYxLlJ1bm5pbmdFdmVudBIOCgZwYXVzZWQYBSABKAgSKgoFbGltaXQYBiABKAsyGy5nb2V0aGUudjEuTGltaXREZXNjcmlwdGlvbiJjCgxSdW5uaW5nRXZlbnQSDQoFdG9waWMYASABKAkSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoBBIVCg1zdGFydGVkX2F0X21zGAUgASgEIigKDEhhbmRsZWRSYW5nZRIMCgRmcm9tGAEgASgEEgoKAnRvGAIgASgEIocBCgxEZWxheWVkRXZlbnQSDQoFdG9waWMYASABKAkSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSEAoIYXR0ZW1wdHMYBCABKAQSGgoSbmV4dF9hdHRlbXB0X2F0X21zGAUgASgEEhIKBWVycm9yGAYgASgJSACIAQFCCAoGX2Vycm9yYgZwcm90bzM", [file_goethe_v1_cursors, file_goethe_v1_error, file_goethe_v1_read]);
 
 /**
  * The first message has `open`; every message may grant credit and settle deliveries. The last
@@ -673,7 +675,7 @@ export type DescribeConsumerRequest = Message<"goethe.v1.DescribeConsumerRequest
   consumer: string;
 
   /**
-   * Maximum number of delayed events, 0 to 1,000. Default: 100.
+   * Maximum length of each list, 0 to 1,000. Default: 100.
    *
    * @generated from field: optional uint32 limit = 3;
    */
@@ -692,7 +694,7 @@ export const DescribeConsumerRequestSchema: GenMessage<DescribeConsumerRequest> 
  */
 export type DescribeConsumerResponse = Message<"goethe.v1.DescribeConsumerResponse"> & {
   /**
-   * Instances that take events now.
+   * Workers that take events now.
    *
    * @generated from field: uint32 instances = 1;
    */
@@ -709,6 +711,21 @@ export type DescribeConsumerResponse = Message<"goethe.v1.DescribeConsumerRespon
    * @generated from field: repeated goethe.v1.HandledRange handled = 3;
    */
   handled: HandledRange[];
+
+  /**
+   * @generated from field: repeated goethe.v1.RunningEvent running = 4;
+   */
+  running: RunningEvent[];
+
+  /**
+   * @generated from field: bool paused = 5;
+   */
+  paused: boolean;
+
+  /**
+   * @generated from field: goethe.v1.LimitDescription limit = 6;
+   */
+  limit?: LimitDescription | undefined;
 };
 
 /**
@@ -717,6 +734,47 @@ export type DescribeConsumerResponse = Message<"goethe.v1.DescribeConsumerRespon
  */
 export const DescribeConsumerResponseSchema: GenMessage<DescribeConsumerResponse> = /*@__PURE__*/
   messageDesc(file_goethe_v1_consume, 14);
+
+/**
+ * An event whose handler runs.
+ *
+ * @generated from message goethe.v1.RunningEvent
+ */
+export type RunningEvent = Message<"goethe.v1.RunningEvent"> & {
+  /**
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * @generated from field: fixed64 id = 2;
+   */
+  id: bigint;
+
+  /**
+   * @generated from field: uint64 sequence = 3;
+   */
+  sequence: bigint;
+
+  /**
+   * @generated from field: uint64 attempt = 4;
+   */
+  attempt: bigint;
+
+  /**
+   * UNIX milliseconds.
+   *
+   * @generated from field: uint64 started_at_ms = 5;
+   */
+  startedAtMs: bigint;
+};
+
+/**
+ * Describes the message goethe.v1.RunningEvent.
+ * Use `create(RunningEventSchema)` to create a new message.
+ */
+export const RunningEventSchema: GenMessage<RunningEvent> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_consume, 15);
 
 /**
  * Both ends are inclusive.
@@ -740,7 +798,7 @@ export type HandledRange = Message<"goethe.v1.HandledRange"> & {
  * Use `create(HandledRangeSchema)` to create a new message.
  */
 export const HandledRangeSchema: GenMessage<HandledRange> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 15);
+  messageDesc(file_goethe_v1_consume, 16);
 
 /**
  * An event that waits for a retry.
@@ -790,5 +848,5 @@ export type DelayedEvent = Message<"goethe.v1.DelayedEvent"> & {
  * Use `create(DelayedEventSchema)` to create a new message.
  */
 export const DelayedEventSchema: GenMessage<DelayedEvent> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 16);
+  messageDesc(file_goethe_v1_consume, 17);
 

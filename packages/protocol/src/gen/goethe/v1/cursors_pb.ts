@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/cursors.proto.
  */
 export const file_goethe_v1_cursors: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvY3Vyc29ycy5wcm90bxIJZ29ldGhlLnYxIpgBChFPcGVuQ3Vyc29yUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIhCgRmcm9tGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhEKBGhvbGQYBCABKAhIAIgBARIjCgVtYXRjaBgFIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW1CBwoFX2hvbGQiQwoST3BlbkN1cnNvclJlc3BvbnNlEg8KB3Nlc3Npb24YASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQihQEKEEdldEN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSKwoLY29uc2lzdGVuY3kYAyABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kSIwoFbWF0Y2gYBCADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtInkKEUdldEN1cnNvclJlc3BvbnNlEisKCHBvc2l0aW9uGAEgASgLMhkuZ29ldGhlLnYxLkN1cnNvclBvc2l0aW9uEgsKA2xhZxgCIAEoBBIZCgxtYXRjaGluZ19sYWcYAyABKARIAIgBAUIPCg1fbWF0Y2hpbmdfbGFnIkUKDkN1cnNvclBvc2l0aW9uEgoKAmlkGAEgASgGEhAKCHNlcXVlbmNlGAIgASgEEhUKDXVwZGF0ZWRfYXRfbXMYAyABKAQisAEKE0NvbW1pdEN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSCgoCaWQYAyABKAYSEAoIc2VxdWVuY2UYBCABKAQSFAoHc2Vzc2lvbhgFIAEoBEgAiAEBEhEKBGhvbGQYBiABKAhIAYgBARISCgVwb2ludBgHIAEoCUgCiAEBQgoKCF9zZXNzaW9uQgcKBV9ob2xkQggKBl9wb2ludCInChRDb21taXRDdXJzb3JSZXNwb25zZRIPCgdzZXNzaW9uGAEgASgEIncKEVNlZWtDdXJzb3JSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJEiUKCHBvc2l0aW9uGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhEKBGhvbGQYBCABKAhIAIgBAUIHCgVfaG9sZCIlChJTZWVrQ3Vyc29yUmVzcG9uc2USDwoHc2Vzc2lvbhgBIAEoBCI2ChNEZWxldGVDdXJzb3JSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJIhYKFERlbGV0ZUN1cnNvclJlc3BvbnNlIlgKEkxpc3RDdXJzb3JzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRINCgVsaW1pdBgCIAEoDRIkCgVhZnRlchgDIAEoCzIVLmdvZXRoZS52MS5DdXJzb3JOYW1lIi0KCkN1cnNvck5hbWUSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiRAoTTGlzdEN1cnNvcnNSZXNwb25zZRItCgdjdXJzb3JzGAEgAygLMhwuZ29ldGhlLnYxLkN1cnNvckRlc2NyaXB0aW9uIpACChFDdXJzb3JEZXNjcmlwdGlvbhINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIrCghwb3NpdGlvbhgDIAEoCzIZLmdvZXRoZS52MS5DdXJzb3JQb3NpdGlvbhILCgNsYWcYBCABKAQSDAoEaG9sZBgFIAEoCBIaChJhY2tub3dsZWRnZWRfYWhlYWQYBiABKAQSEQoJaW5fZmxpZ2h0GAcgASgEEhAKCHJldHJ5aW5nGAggASgEEg4KBmZhaWxlZBgJIAEoBBIeChZsYXN0X2RlYWRfbGV0dGVyX3RvcGljGAogASgJEiEKGWxhc3RfZGVhZF9sZXR0ZXJfc2VxdWVuY2UYCyABKARiBnByb3RvMw", [file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvY3Vyc29ycy5wcm90bxIJZ29ldGhlLnYxIpgBChFPcGVuQ3Vyc29yUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIhCgRmcm9tGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhEKBGhvbGQYBCABKAhIAIgBARIjCgVtYXRjaBgFIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW1CBwoFX2hvbGQiQwoST3BlbkN1cnNvclJlc3BvbnNlEg8KB3Nlc3Npb24YASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQihQEKEEdldEN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSKwoLY29uc2lzdGVuY3kYAyABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kSIwoFbWF0Y2gYBCADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtInkKEUdldEN1cnNvclJlc3BvbnNlEisKCHBvc2l0aW9uGAEgASgLMhkuZ29ldGhlLnYxLkN1cnNvclBvc2l0aW9uEgsKA2xhZxgCIAEoBBIZCgxtYXRjaGluZ19sYWcYAyABKARIAIgBAUIPCg1fbWF0Y2hpbmdfbGFnIkUKDkN1cnNvclBvc2l0aW9uEgoKAmlkGAEgASgGEhAKCHNlcXVlbmNlGAIgASgEEhUKDXVwZGF0ZWRfYXRfbXMYAyABKAQisAEKE0NvbW1pdEN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSCgoCaWQYAyABKAYSEAoIc2VxdWVuY2UYBCABKAQSFAoHc2Vzc2lvbhgFIAEoBEgAiAEBEhEKBGhvbGQYBiABKAhIAYgBARISCgVwb2ludBgHIAEoCUgCiAEBQgoKCF9zZXNzaW9uQgcKBV9ob2xkQggKBl9wb2ludCInChRDb21taXRDdXJzb3JSZXNwb25zZRIPCgdzZXNzaW9uGAEgASgEIncKEVNlZWtDdXJzb3JSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJEiUKCHBvc2l0aW9uGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhEKBGhvbGQYBCABKAhIAIgBAUIHCgVfaG9sZCIlChJTZWVrQ3Vyc29yUmVzcG9uc2USDwoHc2Vzc2lvbhgBIAEoBCI2ChNEZWxldGVDdXJzb3JSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJIhYKFERlbGV0ZUN1cnNvclJlc3BvbnNlIjcKFFBhdXNlQ29uc3VtZXJSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJIhcKFVBhdXNlQ29uc3VtZXJSZXNwb25zZSI4ChVSZXN1bWVDb25zdW1lclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiGAoWUmVzdW1lQ29uc3VtZXJSZXNwb25zZSJYChJMaXN0Q3Vyc29yc1JlcXVlc3QSDQoFdG9waWMYASABKAkSDQoFbGltaXQYAiABKA0SJAoFYWZ0ZXIYAyABKAsyFS5nb2V0aGUudjEuQ3Vyc29yTmFtZSItCgpDdXJzb3JOYW1lEg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJIkQKE0xpc3RDdXJzb3JzUmVzcG9uc2USLQoHY3Vyc29ycxgBIAMoCzIcLmdvZXRoZS52MS5DdXJzb3JEZXNjcmlwdGlvbiLdAgoRQ3Vyc29yRGVzY3JpcHRpb24SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSKwoIcG9zaXRpb24YAyABKAsyGS5nb2V0aGUudjEuQ3Vyc29yUG9zaXRpb24SCwoDbGFnGAQgASgEEgwKBGhvbGQYBSABKAgSGgoSYWNrbm93bGVkZ2VkX2FoZWFkGAYgASgEEhEKCWluX2ZsaWdodBgHIAEoBBIQCghyZXRyeWluZxgIIAEoBBIOCgZmYWlsZWQYCSABKAQSHgoWbGFzdF9kZWFkX2xldHRlcl90b3BpYxgKIAEoCRIhChlsYXN0X2RlYWRfbGV0dGVyX3NlcXVlbmNlGAsgASgEEg4KBnBhdXNlZBgMIAEoCBIPCgdydW5uaW5nGA0gASgEEioKBWxpbWl0GA4gASgLMhsuZ29ldGhlLnYxLkxpbWl0RGVzY3JpcHRpb24iqwEKEExpbWl0RGVzY3JpcHRpb24SDAoEbmFtZRgBIAEoCRIYCgtjb25jdXJyZW5jeRgCIAEoBEgAiAEBEhIKBWNvdW50GAMgASgESAGIAQESEwoGcGVyX21zGAQgASgESAKIAQESEAoIcHJpb3JpdHkYBSABKBISDwoHcnVubmluZxgGIAEoBEIOCgxfY29uY3VycmVuY3lCCAoGX2NvdW50QgkKB19wZXJfbXNiBnByb3RvMw", [file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.OpenCursorRequest
@@ -348,6 +348,80 @@ export const DeleteCursorResponseSchema: GenMessage<DeleteCursorResponse> = /*@_
   messageDesc(file_goethe_v1_cursors, 10);
 
 /**
+ * @generated from message goethe.v1.PauseConsumerRequest
+ */
+export type PauseConsumerRequest = Message<"goethe.v1.PauseConsumerRequest"> & {
+  /**
+   * See CursorName.
+   *
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * @generated from field: string consumer = 2;
+   */
+  consumer: string;
+};
+
+/**
+ * Describes the message goethe.v1.PauseConsumerRequest.
+ * Use `create(PauseConsumerRequestSchema)` to create a new message.
+ */
+export const PauseConsumerRequestSchema: GenMessage<PauseConsumerRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_cursors, 11);
+
+/**
+ * @generated from message goethe.v1.PauseConsumerResponse
+ */
+export type PauseConsumerResponse = Message<"goethe.v1.PauseConsumerResponse"> & {
+};
+
+/**
+ * Describes the message goethe.v1.PauseConsumerResponse.
+ * Use `create(PauseConsumerResponseSchema)` to create a new message.
+ */
+export const PauseConsumerResponseSchema: GenMessage<PauseConsumerResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_cursors, 12);
+
+/**
+ * @generated from message goethe.v1.ResumeConsumerRequest
+ */
+export type ResumeConsumerRequest = Message<"goethe.v1.ResumeConsumerRequest"> & {
+  /**
+   * See CursorName.
+   *
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * @generated from field: string consumer = 2;
+   */
+  consumer: string;
+};
+
+/**
+ * Describes the message goethe.v1.ResumeConsumerRequest.
+ * Use `create(ResumeConsumerRequestSchema)` to create a new message.
+ */
+export const ResumeConsumerRequestSchema: GenMessage<ResumeConsumerRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_cursors, 13);
+
+/**
+ * @generated from message goethe.v1.ResumeConsumerResponse
+ */
+export type ResumeConsumerResponse = Message<"goethe.v1.ResumeConsumerResponse"> & {
+};
+
+/**
+ * Describes the message goethe.v1.ResumeConsumerResponse.
+ * Use `create(ResumeConsumerResponseSchema)` to create a new message.
+ */
+export const ResumeConsumerResponseSchema: GenMessage<ResumeConsumerResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_cursors, 14);
+
+/**
  * @generated from message goethe.v1.ListCursorsRequest
  */
 export type ListCursorsRequest = Message<"goethe.v1.ListCursorsRequest"> & {
@@ -378,7 +452,7 @@ export type ListCursorsRequest = Message<"goethe.v1.ListCursorsRequest"> & {
  * Use `create(ListCursorsRequestSchema)` to create a new message.
  */
 export const ListCursorsRequestSchema: GenMessage<ListCursorsRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 11);
+  messageDesc(file_goethe_v1_cursors, 15);
 
 /**
  * Identifies a cursor, as all messages about cursors do.
@@ -405,7 +479,7 @@ export type CursorName = Message<"goethe.v1.CursorName"> & {
  * Use `create(CursorNameSchema)` to create a new message.
  */
 export const CursorNameSchema: GenMessage<CursorName> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 12);
+  messageDesc(file_goethe_v1_cursors, 16);
 
 /**
  * @generated from message goethe.v1.ListCursorsResponse
@@ -422,7 +496,7 @@ export type ListCursorsResponse = Message<"goethe.v1.ListCursorsResponse"> & {
  * Use `create(ListCursorsResponseSchema)` to create a new message.
  */
 export const ListCursorsResponseSchema: GenMessage<ListCursorsResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 13);
+  messageDesc(file_goethe_v1_cursors, 17);
 
 /**
  * @generated from message goethe.v1.CursorDescription
@@ -494,6 +568,23 @@ export type CursorDescription = Message<"goethe.v1.CursorDescription"> & {
    * @generated from field: uint64 last_dead_letter_sequence = 11;
    */
   lastDeadLetterSequence: bigint;
+
+  /**
+   * @generated from field: bool paused = 12;
+   */
+  paused: boolean;
+
+  /**
+   * The number of events whose handlers run.
+   *
+   * @generated from field: uint64 running = 13;
+   */
+  running: bigint;
+
+  /**
+   * @generated from field: goethe.v1.LimitDescription limit = 14;
+   */
+  limit?: LimitDescription | undefined;
 };
 
 /**
@@ -501,5 +592,58 @@ export type CursorDescription = Message<"goethe.v1.CursorDescription"> & {
  * Use `create(CursorDescriptionSchema)` to create a new message.
  */
 export const CursorDescriptionSchema: GenMessage<CursorDescription> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 14);
+  messageDesc(file_goethe_v1_cursors, 18);
+
+/**
+ * The limit that a consumer shares with others. Absent if the consumer has none, or if the caller
+ * has neither the right `consume` nor `admin` for its name.
+ *
+ * @generated from message goethe.v1.LimitDescription
+ */
+export type LimitDescription = Message<"goethe.v1.LimitDescription"> & {
+  /**
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * At most so many handlers run at once.
+   *
+   * @generated from field: optional uint64 concurrency = 2;
+   */
+  concurrency?: bigint | undefined;
+
+  /**
+   * At most `count` handlers start within `per_ms`.
+   *
+   * @generated from field: optional uint64 count = 3;
+   */
+  count?: bigint | undefined;
+
+  /**
+   * @generated from field: optional uint64 per_ms = 4;
+   */
+  perMs?: bigint | undefined;
+
+  /**
+   * The priority of this consumer.
+   *
+   * @generated from field: sint64 priority = 5;
+   */
+  priority: bigint;
+
+  /**
+   * The running handlers of all consumers with this limit.
+   *
+   * @generated from field: uint64 running = 6;
+   */
+  running: bigint;
+};
+
+/**
+ * Describes the message goethe.v1.LimitDescription.
+ * Use `create(LimitDescriptionSchema)` to create a new message.
+ */
+export const LimitDescriptionSchema: GenMessage<LimitDescription> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_cursors, 19);
 
