@@ -482,6 +482,9 @@ importers:
       '@goethe/directory-lock':
         specifier: workspace:^
         version: link:../directory-lock
+      '@goethe/protocol':
+        specifier: workspace:^
+        version: link:../protocol
       '@goethe/store':
         specifier: workspace:^
         version: link:../store
@@ -491,6 +494,9 @@ importers:
       abstract-level:
         specifier: ^3.1.1
         version: 3.1.1
+      prom-client:
+        specifier: ^15.1.3
+        version: 15.1.3
       undici:
         specifier: ^7.30.2
         version: 7.30.2

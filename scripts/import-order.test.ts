@@ -27,6 +27,31 @@ test('the engine in PostgreSQL imports no other package or entry point than core
   expect(outside.filter(([, to]) => to !== 'core/engine')).toEqual([])
 })
 
+test("outside their folders, the server's stores are known only where it is put together", () => {
+  const store = /^(server\/src\/(directory|cluster|postgres)\/|(store|cluster|postgres)(\/|$))/
+  const entries = ['server/src/index', 'server/src/store', 'server/src/configured-store']
+  const others = importsOf(/^server\/src\//).filter(
+    ([from]) => !store.test(from) && !entries.includes(from),
+  )
+  expect(others.filter(([, to]) => store.test(to))).toEqual([
+    // `ServerDependencies` names this type.
+    ['server/src/goethe', 'server/src/directory/disk-space'],
+  ])
+})
+
+test.each([
+  ['directory', /^(server\/src\/)?(cluster|postgres)(\/|$)/],
+  ['cluster', /^(server\/src\/)?postgres(\/|$)/],
+])("the server's store in %s/ imports no store that it does not need", (folder, others) => {
+  const ofStore = importsOf(new RegExp(`^server/src/${folder}/`))
+  expect(ofStore.filter(([, to]) => others.test(to))).toEqual([])
+})
+
+test('no source is a simulator or a suite of tests, or imports one', () => {
+  const ofTests = /\b(simulation|conformance|tests-support)\b/
+  expect(imports.filter((paths) => paths.some((path) => ofTests.test(path)))).toEqual([])
+})
+
 test("the root of core's sources has only the contract, the engine and the entry points", () => {
   const names = readdirSync(new URL('../packages/core/src', import.meta.url))
   const core = JSON.parse(

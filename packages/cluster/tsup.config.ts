@@ -1,3 +1,7 @@
 import { packageConfig } from '../../scripts/package-config.mjs'
 
-export default packageConfig({ index: 'src/index.ts', repair: 'src/repair.ts' })
+export default packageConfig({
+  index: 'src/index.ts',
+  repair: 'src/repair.ts',
+  serving: 'src/serving.ts',
+})

@@ -1,7 +1,7 @@
 /**
  * A fault that the nemesis can inject. It lasts until the function that `inject` returns has run.
  */
-import type { Random } from '../../packages/cluster/src/simulation/random.js'
+import type { Random } from '../../packages/cluster/simulation/random.js'
 import { etcd, type Member, type NemesisCluster } from './cluster.js'
 import { type Cut, clients } from './network.js'
 

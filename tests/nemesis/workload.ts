@@ -2,7 +2,7 @@
 import { type Client, connect } from '@goethe/client'
 import { GoetheError, isGoetheError } from '@goethe/core'
 import { setTimeout as pause } from 'node:timers/promises'
-import { Random } from '../../packages/cluster/src/simulation/random.js'
+import { Random } from '../../packages/cluster/simulation/random.js'
 import { Tally } from '../server/tally.js'
 
 /** The topics of the appends. Only the first one is consumed. */

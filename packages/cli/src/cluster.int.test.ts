@@ -25,8 +25,6 @@ const member = (name: string, more: Partial<ClusterMember> = {}): ClusterMember 
 
 /** A cluster for tests that carries out every command at once. */
 class StandIn implements ServedCluster {
-  readonly state = undefined
-  readonly counters = undefined
   readonly asked: string[] = []
   leader: string | undefined = 'goethe-0'
   namedLeader: string | undefined

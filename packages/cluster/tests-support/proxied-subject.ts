@@ -1,7 +1,7 @@
 /** A coordinator behind a proxy that simulates network faults. */
 import type { Clock } from '@goethe/core'
 import { TcpProxy } from '../../client/tests-support/tcp-proxy.js'
-import type { CoordinatorSubject } from '../src/coordinator/coordinator-conformance.js'
+import type { CoordinatorSubject } from './coordinator-conformance.js'
 import type { Coordinator } from '../src/coordinator/coordinator.js'
 
 interface ProxiedOptions {

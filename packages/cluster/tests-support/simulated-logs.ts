@@ -5,10 +5,10 @@ import { MemoryLevel } from 'memory-level'
 import type { RacedLog } from '../../core/tests-support/upkeep-race.js'
 import { AppliedStore } from '../src/applied-store.js'
 import { ReplicatedLevel, type Replication } from '../src/replicated-level.js'
-import { Nemesis } from '../src/simulation/nemesis.js'
-import type { Payload } from '../src/simulation/payload.js'
-import type { SimulatedMember } from '../src/simulation/simulated-member.js'
-import { World } from '../src/simulation/world.js'
+import { Nemesis } from '../simulation/nemesis.js'
+import type { Payload } from '../simulation/payload.js'
+import type { SimulatedMember } from '../simulation/simulated-member.js'
+import { World } from '../simulation/world.js'
 
 /** Faults after which everything acknowledged is still there. */
 const faults = [

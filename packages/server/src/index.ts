@@ -1,5 +1,5 @@
 export { hashToken, newToken } from './auth/tokens.js'
-export { describeClusterMetrics } from './cluster/cluster-metrics.js'
+export { describeClusterMetrics } from './cluster/described-metrics.js'
 export { defaultConfig, readConfig } from './config/read-config.js'
 export { ConfigError } from './config/config-error.js'
 export { loadConfig } from './config/config-file.js'

@@ -1,4 +1,3 @@
-import type { ClusterCounters, ClusterMemberStatus } from '@goethe/cluster'
 import { GoetheError } from '@goethe/core'
 import { type ClusterStatus, withoutPaths } from '@goethe/protocol'
 import { allowsAll } from './grants.js'
@@ -8,9 +7,6 @@ import type { Identity } from './identity.js'
 export interface ServedCluster {
   /** Throws GOETHE_UNAVAILABLE while the member is being reopened. */
   status(): ClusterStatus
-  /** The member's own knowledge, for metrics. Undefined while the member is being reopened. */
-  readonly state: ClusterMemberStatus | undefined
-  readonly counters: ClusterCounters | undefined
   /**
    * Hands over the leadership of this epoch to the member `to`. Default: the in-sync member with
    * the most entries. Rejects with:

@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { Clock } from '@goethe/core'
 import { MemoryDisk } from '../../tests-support/memory-disk.js'
 import type { Disk } from '../disk/disk.js'
-import { type CoordinatorSubject, coordinatorConformance } from './coordinator-conformance.js'
+import {
+  type CoordinatorSubject,
+  coordinatorConformance,
+} from '../../tests-support/coordinator-conformance.js'
 import { FileCoordinator } from './file-coordinator.js'
 import { RecordFile } from './record-file.js'
 import { sample } from './record-samples.js'

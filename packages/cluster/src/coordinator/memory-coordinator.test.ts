@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { type CoordinatorSubject, coordinatorConformance } from './coordinator-conformance.js'
+import {
+  type CoordinatorSubject,
+  coordinatorConformance,
+} from '../../tests-support/coordinator-conformance.js'
 import { CoordinatorMemory } from './memory-coordinator.js'
 import { sample } from './record-samples.js'
 

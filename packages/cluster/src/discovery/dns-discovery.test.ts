@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { manualClock } from '@goethe/core/testing'
 import type { Peer } from './discovery.js'
-import { discoveryConformance } from './discovery-conformance.js'
+import { discoveryConformance } from '../../tests-support/discovery-conformance.js'
 import { DnsDiscovery, type DnsDiscoveryOptions } from './dns-discovery.js'
 import { type DnsResolver, type ServiceRecord, systemResolver } from './dns-resolver.js'
 

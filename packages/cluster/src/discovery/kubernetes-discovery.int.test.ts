@@ -6,7 +6,7 @@ import { realCluster, removeObject, throughProxy } from '../../tests-support/rea
 import { KubernetesClient } from '../kubernetes/kubernetes-client.js'
 import { endpointSlices } from '../kubernetes/resource.js'
 import type { Peer } from './discovery.js'
-import { discoveryConformance } from './discovery-conformance.js'
+import { discoveryConformance } from '../../tests-support/discovery-conformance.js'
 import { type EndpointSlice, KubernetesDiscovery } from './kubernetes-discovery.js'
 
 const namespace = 'poets'

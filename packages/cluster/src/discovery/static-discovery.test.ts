@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { discoveryConformance } from './discovery-conformance.js'
+import { discoveryConformance } from '../../tests-support/discovery-conformance.js'
 import { StaticDiscovery } from './static-discovery.js'
 
 discoveryConformance({

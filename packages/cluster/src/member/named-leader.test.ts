@@ -4,7 +4,7 @@ import { DrivenReplica, settledFacts, storeOf } from '../../tests-support/driven
 import { MemoryDisk } from '../../tests-support/memory-disk.js'
 import { sample } from '../coordinator/record-samples.js'
 import type { DurableFacts } from '../replica/durable-facts.js'
-import { Random } from '../simulation/random.js'
+import { Random } from '../../simulation/random.js'
 import { NamedAgreement } from './named-leader.js'
 import { type GrantAnswer, decodeRecordRequest } from './record-exchange.js'
 

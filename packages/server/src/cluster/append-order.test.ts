@@ -3,7 +3,7 @@ import { GoetheError } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { expect, test } from 'vitest'
 import type { ReopenableLogOptions } from '../store/reopenable-log.js'
-import { Forwarder } from './forwarder.js'
+import { Forwarder } from '../../../cluster/src/serving/forwarder.js'
 import { ForwardingLog } from './forwarding-log.js'
 
 /** A member whose log refuses appends until `leads` is set. */

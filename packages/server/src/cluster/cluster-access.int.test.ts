@@ -52,8 +52,6 @@ const described: ClusterStatus = {
 const asked: string[] = []
 
 const cluster: ServedCluster = {
-  state: undefined,
-  counters: undefined,
   status: () => described,
   handOver: async (epoch, { to = 'anybody' } = {}) =>
     void asked.push(`hand over ${epoch} to ${to}`),

@@ -2,6 +2,15 @@
  * The store of a server that is a member of a cluster. It serves the member's current log, reports
  * its state, and forwards writes to the leader or names it in a refusal.
  */
+import {
+  ClusterErasure,
+  ClusterOperations,
+  type ForwardTarget,
+  Forwarder,
+  MemberRefusals,
+  isRoomElsewhere,
+  whyNotWritable,
+} from '@goethe/cluster/serving'
 import { type ClusterMember, MemberLog, type ReplicaListener, handOverMsMax } from '@goethe/cluster'
 import {
   type Clock,
@@ -16,20 +25,16 @@ import type { Admission } from '../limits/admission.js'
 import type { DiskGuard } from '../directory/disk-guard.js'
 import { warnOfHeldRetention } from '../directory/held-retention.js'
 import type { Logger } from '../observe/log-writer.js'
+import { endsSoon } from '../store/erasure-poll.js'
 import { logConsumers } from '../store/log-consumers.js'
 import type { LogStore, StoreState } from '../store/log-store.js'
 import { ReopenableLog, type ReopenableLogOptions } from '../store/reopenable-log.js'
 import type { ServedLog } from '../store/served-log.js'
-import { Tracing } from '../observe/tracing.js'
-import { ClusterErasure } from './cluster-erasure.js'
-import { ClusterOperations } from './cluster-operations.js'
+import { Tracing, activeSpanHeaders } from '../observe/tracing.js'
 import { followerState } from './follower-state.js'
 import { ForwardedRequests } from './forwarded-requests.js'
-import { type ForwardTarget, Forwarder } from './forwarder.js'
 import { ForwardingLog } from './forwarding-log.js'
-import { MemberRefusals } from './member-refusals.js'
 import { withTrouble } from './member-trouble.js'
-import { isRoomElsewhere, whyNotWritable } from './why-not-writable.js'
 
 export interface ClusteredStoreOptions {
   /** Opens the member: at the start, and again after a failure of its disk. */
@@ -81,6 +86,7 @@ export class ClusteredStore implements LogStore {
       onOpen: (log) => this.#observe(log),
     })
     const erasure = new ClusterErasure({
+      endsSoon,
       member: () => this.#member,
       log: () => this.#open(),
       isClosed: () => this.#memberLog.isClosed,
@@ -95,6 +101,7 @@ export class ClusteredStore implements LogStore {
     }
     this.log = new ReopenableLog(logOptions)
     const forwarder = new Forwarder({
+      spanHeaders: activeSpanHeaders,
       target: () => this.#forwardTarget(),
       isClosed: () => this.#memberLog.isClosed,
       clock,

@@ -1,7 +1,7 @@
 /** The state of a member that does not lead, as its readers see it. */
+import { formatCount } from '@goethe/cluster/serving'
 import type { ClusterMemberStatus } from '@goethe/cluster'
 import type { StoreState } from '../store/log-store.js'
-import { formatCount } from './format-count.js'
 
 type Replica = Pick<
   ClusterMemberStatus['replica'],

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { createLogger } from '../observe/log-writer.js'
 import { Tracing } from '../observe/tracing.js'
 import type { ServedLog } from '../store/served-log.js'
-import { decodeAnswer, encodeRequest } from './forward-codec.js'
+import { decodeAnswer, encodeRequest } from '../../../cluster/src/serving/forward-codec.js'
 import { ForwardedRequests } from './forwarded-requests.js'
 
 test('a forwarded request with too many events does not reach the log', async () => {

@@ -2,6 +2,13 @@
  * Executes requests that other members forward. Those members have checked the rights of their
  * callers.
  */
+import {
+  type ForwardedRequest,
+  decodeRequest,
+  encodeAnswer,
+  type ClusterErasure,
+  memberErasureMethod,
+} from '@goethe/cluster/serving'
 import { GoetheError } from '@goethe/core'
 import {
   type Method,
@@ -17,8 +24,6 @@ import { ReceivedMessage } from '../grpc/received-message.js'
 import type { Logger } from '../observe/log-writer.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { Tracing } from '../observe/tracing.js'
-import { type ForwardedRequest, decodeRequest, encodeAnswer } from './forward-codec.js'
-import { type ClusterErasure, memberErasureMethod } from './cluster-erasure.js'
 
 interface ForwardedRequestsOptions {
   /**

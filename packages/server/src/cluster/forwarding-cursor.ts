@@ -1,3 +1,4 @@
+import type { Forwarder } from '@goethe/cluster/serving'
 import type { ReadOptions, ReadTopics } from '@goethe/core'
 import {
   type CheckedCursor,
@@ -9,7 +10,6 @@ import {
 } from '@goethe/core/contract'
 import { cursorWrites } from '@goethe/protocol'
 import type { BlockReader, ServedCursor } from '../store/served-log.js'
-import type { Forwarder } from './forwarder.js'
 
 interface ForwardingCursorContext {
   readonly forwarder: Forwarder

@@ -1,3 +1,4 @@
+import type { ForwardTarget, Forwarder } from '@goethe/cluster/serving'
 import {
   type AbortSignalLike,
   type AppendAllOptions,
@@ -34,7 +35,6 @@ import {
 } from '@goethe/protocol'
 import { ReopenableLog, type ReopenableLogOptions } from '../store/reopenable-log.js'
 import type { ServedCursor, ServedCursorOptions } from '../store/served-log.js'
-import type { ForwardTarget, Forwarder } from './forwarder.js'
 import { forwardingCursor } from './forwarding-cursor.js'
 
 /**

@@ -4,7 +4,7 @@ import { create, eventLogMethods, messages } from '@goethe/protocol'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ClusteredStores } from '../../tests-support/clustered-stores.js'
 import type { ServedLog } from '../store/served-log.js'
-import { Forwarder } from './forwarder.js'
+import { Forwarder } from '../../../cluster/src/serving/forwarder.js'
 
 const text = (value: string): Uint8Array => Buffer.from(value)
 const textsOf = (events: readonly LogEvent[]): string[] => events.map((event) => event.text())

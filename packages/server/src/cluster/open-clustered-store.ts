@@ -1,10 +1,10 @@
 /** Opens the store of a member of a cluster as the configuration says. */
+import { observeCluster } from '@goethe/cluster/serving'
 import { checkMemberDirectory } from '@goethe/store'
 import { bucketOptionsOf } from '../config/bucket-options.js'
 import { fewestInSync } from '../config/cluster-check.js'
 import { type DiskParts, openOnDisk } from '../directory/on-disk.js'
 import type { LogStore } from '../store/log-store.js'
-import { observeCluster } from './cluster-metrics.js'
 import { ClusteredStore } from './clustered-store.js'
 import { openMember } from './open-member.js'
 
