@@ -196,15 +196,11 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
-    return this.#operate('scheduled', [topics, options]).catch((error: unknown) => {
-      throw isUnknownMethod(error) ? unknownToServer('scheduled events') : error
-    })
+    return this.#operate('scheduled', [topics, options])
   }
 
   runScheduled(topic: string, position: string): Promise<RunOutcome> {
-    return this.#operate('runScheduled', [topic, position]).catch((error: unknown) => {
-      throw isUnknownMethod(error) ? unknownToServer("'runScheduled'") : error
-    })
+    return this.#operate('runScheduled', [topic, position])
   }
 
   read<Shape extends EventShape = never>(
@@ -265,7 +261,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   projections(): Promise<ProjectionDescription[]> {
-    return this.#operate('projections', []).catch(throwProjectionsError)
+    return this.#operate('projections', [])
   }
 
   reportProjection(
@@ -275,9 +271,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     options?: ReportOptions,
   ): Promise<void> {
     const send: Send = (method, request) => this.#call(method, request, options?.signal)
-    return this.#operate('reportProjection', [topics, name, report, options], send).catch(
-      throwProjectionsError,
-    )
+    return this.#operate('reportProjection', [topics, name, report, options], send)
   }
 
   replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult> {
@@ -288,9 +282,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean> {
-    return this.#operate('settleDeadLetter', [topic, id, action]).catch((error: unknown) => {
-      throw isUnknownMethod(error) ? unknownToServer("'settleDeadLetter'") : error
-    })
+    return this.#operate('settleDeadLetter', [topic, id, action])
   }
 
   describeConsumer(
@@ -298,23 +290,15 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     consumer: string,
     options?: DescribeConsumerOptions,
   ): Promise<ConsumerDescription> {
-    return this.#operate('describeConsumer', [topics, consumer, options]).catch(
-      (error: unknown) => {
-        throw isUnknownMethod(error) ? unknownToServer("'describeConsumer'") : error
-      },
-    )
+    return this.#operate('describeConsumer', [topics, consumer, options])
   }
 
   pauseConsumer(topics: ReadTopics, consumer: string): Promise<void> {
-    return this.#operate('pauseConsumer', [topics, consumer]).catch((error: unknown) => {
-      throw isUnknownMethod(error) ? unknownToServer("'pauseConsumer'") : error
-    })
+    return this.#operate('pauseConsumer', [topics, consumer])
   }
 
   resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
-    return this.#operate('resumeConsumer', [topics, consumer]).catch((error: unknown) => {
-      throw isUnknownMethod(error) ? unknownToServer("'resumeConsumer'") : error
-    })
+    return this.#operate('resumeConsumer', [topics, consumer])
   }
 
   redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
@@ -349,9 +333,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   history(options?: HistoryOptions): Promise<HistoryResult> {
-    return this.#operate('history', [options]).catch((error: unknown) => {
-      throw isUnknownMethod(error) ? unknownToServer('the history of a log') : error
-    })
+    return this.#operate('history', [options])
   }
 
   verify(options: VerifyOptions = {}): AsyncIterableIterator<VerifyStep> {
@@ -440,7 +422,11 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   ): Promise<ResultOf<Name>> {
     this.#assertOpen()
     const operation = operations[name]
-    return sendOperation(operation, operation.request(...args), send)
+    try {
+      return await sendOperation(operation, operation.request(...args), send)
+    } catch (error) {
+      throw isUnknownMethod(error) ? unknownToServer(operation.subject ?? `'${name}'`) : error
+    }
   }
 
   /** Makes a call that `close` waits for. */
@@ -455,8 +441,4 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   #assertOpen(): void {
     if (this.#closing !== undefined) throw closedError()
   }
-}
-
-function throwProjectionsError(error: unknown): never {
-  throw isUnknownMethod(error) ? unknownToServer('the list of projections') : error
 }

@@ -51,4 +51,5 @@ export {
 } from './contract/consumer/running-handlers.js'
 export { itemsOf } from './contract/arguments/event-query.js'
 export { setSilenceTimer } from './contract/consumer/silence-timer.js'
+export { EventIterator } from './contract/read/event-iterator.js'
 export { BackgroundJob } from './level/upkeep/background-job.js'

@@ -50,6 +50,8 @@ export interface Operation<Name extends OperationName, Request = unknown, Respon
    * - `append`: a write that adds data, so a server refuses it while its disk is almost full.
    */
   readonly kind: 'read' | 'leader-read' | 'write' | 'append'
+  /** Names the operation in the error for a server that lacks its method. Default: its name. */
+  readonly subject?: string
   /** At the caller: checks the arguments, and converts them. */
   request(...args: ArgumentsOf<Name>): Request
   /** At the server: calls the log. */

@@ -174,6 +174,7 @@ const table = {
 
   history: operation('history', methods.history, {
     kind: 'read',
+    subject: 'the history of a log',
     request(options) {
       const { at } = checkHistory(options)
       const includes = options?.includes ?? ''

@@ -19,6 +19,7 @@ import { eventLogMethods as methods } from './service.js'
 export const projectionOperations = {
   projections: operation('projections', methods.listProjections, {
     kind: 'read',
+    subject: 'the list of projections',
     request: () => create(messages.ListProjectionsRequestSchema),
     async serve(log) {
       const projections = (await log.projections()).map(descriptionToMessage)
@@ -29,6 +30,7 @@ export const projectionOperations = {
 
   reportProjection: operation('reportProjection', methods.reportProjection, {
     kind: 'write',
+    subject: 'the list of projections',
     request(topics, name, report, options) {
       const { selector, checked } = checkReport(topics, name, report, options)
       return create(messages.ReportProjectionRequestSchema, {

@@ -1,5 +1,6 @@
 /** Iterates over events that come from a server in batches. */
 import type { EventReader, LogEvent } from '@goethe/core'
+import { EventIterator } from '@goethe/core/internal'
 
 /** The events of one iteration. */
 export interface EventSource {
@@ -11,15 +12,16 @@ export interface EventSource {
 
 export class WebReader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
   readonly #open: () => EventSource | Promise<EventSource>
-  readonly #running = new Set<Batches | Events>()
+  readonly #running = new Set<Batches | EventIterator>()
 
   constructor(open: () => EventSource | Promise<EventSource>) {
     this.#open = open
   }
 
   [Symbol.asyncIterator](): AsyncIterableIterator<Event> {
-    const batches = new Batches(this.#open, () => this.#running.delete(events))
-    const events: Events = new Events(batches)
+    const events: EventIterator = new EventIterator(new Batches(this.#open), () =>
+      this.#running.delete(events),
+    )
     this.#running.add(events)
     return events as AsyncIterableIterator<Event>
   }
@@ -43,7 +45,7 @@ export class WebReader<Event extends LogEvent = LogEvent> implements EventReader
 
 class Batches implements AsyncIterableIterator<LogEvent[]> {
   readonly #open: () => EventSource | Promise<EventSource>
-  readonly #onEnd: () => void
+  readonly #onEnd: (() => void) | undefined
   #source: EventSource | undefined
   #isOver = false
   /** Ends the wait for the source. */
@@ -51,7 +53,7 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
   /** Overlapping calls of `next` are answered one after the other. */
   #turn: Promise<unknown> | undefined
 
-  constructor(open: () => EventSource | Promise<EventSource>, onEnd: () => void) {
+  constructor(open: () => EventSource | Promise<EventSource>, onEnd?: () => void) {
     this.#open = open
     this.#onEnd = onEnd
   }
@@ -75,7 +77,7 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
     this.#isOver = true
     this.#source?.close()
     this.#leave?.(undefined)
-    this.#onEnd()
+    this.#onEnd?.()
     return Promise.resolve({ done: true, value: undefined })
   }
 
@@ -94,47 +96,5 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
       await this.return()
       throw error
     }
-  }
-}
-
-class Events implements AsyncIterableIterator<LogEvent> {
-  readonly #batches: Batches
-  #events: LogEvent[] = []
-  #at = 0
-  #turn: Promise<unknown> | undefined
-
-  constructor(batches: Batches) {
-    this.#batches = batches
-  }
-
-  [Symbol.asyncIterator](): this {
-    return this
-  }
-
-  next(): Promise<IteratorResult<LogEvent, undefined>> {
-    if (this.#turn !== undefined) return this.#turn.then(() => this.next())
-    if (this.#at < this.#events.length) {
-      return Promise.resolve({ done: false, value: this.#events[this.#at++]! })
-    }
-    const taken = this.#take()
-    this.#turn = taken
-      .catch(() => undefined)
-      .then(() => {
-        this.#turn = undefined
-      })
-    return taken
-  }
-
-  return(): Promise<IteratorReturnResult<undefined>> {
-    this.#events = []
-    return this.#batches.return()
-  }
-
-  async #take(): Promise<IteratorResult<LogEvent, undefined>> {
-    const batch = await this.#batches.next()
-    if (batch.done) return batch
-    this.#events = batch.value
-    this.#at = 1
-    return { done: false, value: batch.value[0]! }
   }
 }

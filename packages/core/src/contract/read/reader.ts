@@ -6,6 +6,7 @@ import type { BlockRange } from '../format/block-range.js'
 import type { LogEvent } from '../api/log-event.js'
 import { damagedRangeOf } from '../errors.js'
 import { foldBufferBytesMax, foldBufferEventsMax } from '../tuning.js'
+import { EventIterator } from './event-iterator.js'
 
 /** The limits of one iteration, except its start. */
 export interface ReaderBounds {
@@ -157,7 +158,7 @@ export class Reader<
         ranges.rewind(all[count]!.id, all.length - count)
         all.length = count
       }
-      // No moment had the events on both sides of a gap.
+      // If a trim has overtaken this read, it may have a gap, so it begins again.
       return ranges.wasTorn && !isDrained ? await this.toArray(drain) : (all as Event[])
     } finally {
       this.#running.delete(running)
@@ -369,61 +370,5 @@ class BatchIterator implements AsyncIterableIterator<LogEvent[]> {
     // All readers of a block share the array of its decoded events, so it must not change.
     if (this.#reverse) return events.slice().reverse()
     return this.#handedOut ? events.slice() : events
-  }
-}
-
-/** Returns single events. Only the first event of each array waits for a read. */
-class EventIterator implements AsyncIterableIterator<LogEvent> {
-  readonly #batches: BatchIterator
-  readonly #onEnd: () => void
-  #events: LogEvent[] = []
-  #at = 0
-  #refill: Promise<unknown> | undefined
-
-  constructor(batches: BatchIterator, onEnd: () => void) {
-    this.#batches = batches
-    this.#onEnd = onEnd
-  }
-
-  [Symbol.asyncIterator](): this {
-    return this
-  }
-
-  next(): Promise<IteratorResult<LogEvent, undefined>> {
-    if (this.#refill === undefined && this.#at < this.#events.length) {
-      if (!this.#batches.isStale) {
-        return Promise.resolve({ done: false, value: this.#events[this.#at++]! })
-      }
-      this.#batches.rewind(this.#events.slice(this.#at))
-      this.#events = []
-    }
-    const turn = this.#refill === undefined ? this.#take() : this.#refill.then(() => this.next())
-    return turn
-  }
-
-  async return(): Promise<IteratorResult<LogEvent, undefined>> {
-    this.#events = []
-    this.#at = 0
-    this.#onEnd()
-    await this.#batches.return()
-    return { done: true, value: undefined }
-  }
-
-  #take(): Promise<IteratorResult<LogEvent, undefined>> {
-    const taken = this.#batches.next().then((batch): IteratorResult<LogEvent, undefined> => {
-      this.#refill = undefined
-      if (batch.done) {
-        this.#onEnd()
-        return { done: true, value: undefined }
-      }
-      this.#events = batch.value
-      this.#at = 1
-      return { done: false, value: batch.value[0]! }
-    })
-    this.#refill = taken.catch(() => {
-      this.#refill = undefined
-      this.#onEnd()
-    })
-    return taken
   }
 }

@@ -1,0 +1,67 @@
+import type { LogEvent } from '../api/log-event.js'
+
+/** Arrays of at least one event each. */
+export interface EventBatches {
+  next(): Promise<IteratorResult<LogEvent[], undefined>>
+  return(): Promise<unknown>
+  /** True if the last array may have events that were erased since. */
+  readonly isStale?: boolean
+  /** Reads the rest of the last array again. Needed with `isStale`. */
+  rewind?(unread: readonly LogEvent[]): void
+}
+
+/** Returns single events. Only the first event of each array waits for a read. */
+export class EventIterator implements AsyncIterableIterator<LogEvent> {
+  readonly #batches: EventBatches
+  readonly #onEnd: () => void
+  #events: LogEvent[] = []
+  #at = 0
+  #refill: Promise<unknown> | undefined
+
+  constructor(batches: EventBatches, onEnd: () => void) {
+    this.#batches = batches
+    this.#onEnd = onEnd
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this
+  }
+
+  next(): Promise<IteratorResult<LogEvent, undefined>> {
+    if (this.#refill === undefined && this.#at < this.#events.length) {
+      if (!this.#batches.isStale) {
+        return Promise.resolve({ done: false, value: this.#events[this.#at++]! })
+      }
+      this.#batches.rewind?.(this.#events.slice(this.#at))
+      this.#events = []
+    }
+    const turn = this.#refill === undefined ? this.#take() : this.#refill.then(() => this.next())
+    return turn
+  }
+
+  async return(): Promise<IteratorResult<LogEvent, undefined>> {
+    this.#events = []
+    this.#at = 0
+    this.#onEnd()
+    await this.#batches.return()
+    return { done: true, value: undefined }
+  }
+
+  #take(): Promise<IteratorResult<LogEvent, undefined>> {
+    const taken = this.#batches.next().then((batch): IteratorResult<LogEvent, undefined> => {
+      this.#refill = undefined
+      if (batch.done) {
+        this.#onEnd()
+        return { done: true, value: undefined }
+      }
+      this.#events = batch.value
+      this.#at = 1
+      return { done: false, value: batch.value[0]! }
+    })
+    this.#refill = taken.catch(() => {
+      this.#refill = undefined
+      this.#onEnd()
+    })
+    return taken
+  }
+}
