@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { type CryptoKey, SignJWT, exportJWK, generateKeyPair } from 'jose'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { type AuthConfig, jwtSchema } from '../config/config-auth.js'
+import { type AuthConfig, authSchemas } from '../config/config-auth.js'
 import { type ClientCertificate, everybody } from '../identity.js'
 import { type Authenticate, authenticator } from './authenticator.js'
 import { hashToken, newToken } from './tokens.js'
@@ -147,7 +147,7 @@ describe('JSON Web Tokens', () => {
   function settings(changes: object = {}) {
     const { port } = keySets.address() as AddressInfo
     const jwksUrl = `http://127.0.0.1:${port}/`
-    return jwtSchema.parse({ issuer, audience, jwksUrl, ...changes })
+    return authSchemas().jwt.parse({ issuer, audience, jwksUrl, ...changes })
   }
 
   function token(

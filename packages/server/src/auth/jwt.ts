@@ -2,7 +2,7 @@
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
 import { BoundedCache } from '@goethe/core/contract'
 import { type JWTPayload, errors, jwtVerify } from 'jose'
-import { type JwtConfig, jwtSchema } from '../config/config-auth.js'
+import { type JwtConfig, authSchemas } from '../config/config-auth.js'
 import { type Identity, callerName } from '../identity.js'
 import { IssuerKeys, keysMsMax } from './issuer-keys.js'
 import { hashToken } from './tokens.js'
@@ -15,6 +15,7 @@ const tokenLengthMax = 16 * 1024
 
 /** Identifies callers by JSON Web Token. */
 export class JwtVerifier {
+  readonly #grantsSchema = authSchemas().claimedGrants
   readonly #config: JwtConfig
   readonly #clock: Clock
   readonly #keys: IssuerKeys
@@ -70,7 +71,7 @@ export class JwtVerifier {
     }
     const name = callerName('jwt', claimedName)
     if (!Object.hasOwn(payload, grantsClaim)) return { name, grants }
-    const claimed = jwtSchema.shape.grants.safeParse(payload[grantsClaim])
+    const claimed = this.#grantsSchema.safeParse(payload[grantsClaim])
     if (!claimed.success) {
       throw refused(`The token's claim '${grantsClaim}' is not an array of { topics, rights }`)
     }

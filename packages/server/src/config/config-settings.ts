@@ -4,7 +4,7 @@
  */
 import { intervalOfText, logFeatures } from '@goethe/core/contract'
 import { z } from 'zod'
-import { certificatesSchema, jwtSchema, tokensSchema } from './config-auth.js'
+import { authSchemas } from './config-auth.js'
 import { type Kind, pathSchema } from './config-value.js'
 
 /** One setting with its names in the file, as a flag and as a variable. */
@@ -45,7 +45,7 @@ const file = (what: string, example = '/etc/goethe/tls.pem'): Kind => ({
   type: 'text',
   expected: `the path of ${what}, such as ${example}`,
   placeholder: 'path',
-  schema: pathSchema,
+  schema: pathSchema(),
 })
 const text = (expected: string): Kind => ({ type: 'text', expected })
 /** It has no schema, because a refusal by one repeats the value, which may have a password. */
@@ -60,7 +60,7 @@ const bytes = (min: number, max: number): Kind => ({ type: 'bytes', min, max })
 const duration = (min: number, max: number): Kind => ({ type: 'duration', min, max })
 const count = (min: number, max: number): Kind => ({ type: 'count', min, max })
 
-const interval: Kind = {
+const interval = (): Kind => ({
   type: 'text',
   expected: "whole minutes, hours, days or weeks up to a year, such as '15min', '1h' or '1d'",
   placeholder: 'width',
@@ -70,17 +70,22 @@ const interval: Kind = {
     context.addIssue(parsed.expected)
     return z.NEVER
   }),
-}
+})
 
-const origins: Kind = {
+const origins = (): Kind => ({
   type: 'list',
   item: z.string().refine((text) => text === '*' || isOrigin(text)),
   expected:
     "a list of origins, each a scheme and a host without a path, such as 'https://app.example.com', " +
     "or '*' for all",
-}
+})
 
-const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[])?])[] = [
+type Row = readonly [string, Kind, unknown, string, (readonly string[])?]
+
+let rows: readonly Row[] | undefined
+
+/** The table is created on first use, so that a program that reads no configuration does not load zod. */
+const createRows = (): readonly Row[] => [
   [
     'data',
     file('a directory', '/var/lib/goethe or ~/goethe-data'),
@@ -95,7 +100,7 @@ const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[
   ],
   [
     'index.interval',
-    interval,
+    interval(),
     undefined,
     'Bucket width of the time index. The server rebuilds the index at startup if the log has another width. Default: the width of the log, 1h for a new log.',
   ],
@@ -225,7 +230,7 @@ const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[
   ['http.port', port, 1338, 'Port of the HTTP server: JSON API, metrics and health checks.'],
   [
     'http.allowedOrigins',
-    origins,
+    origins(),
     [],
     'Origins whose web pages may use the HTTP API (CORS). Default: none.',
   ],
@@ -260,7 +265,7 @@ const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[
     'auth.tokens',
     {
       type: 'structure',
-      schema: tokensSchema,
+      schema: authSchemas().tokens,
       expected: 'a list of { name, sha256, grants: [{ topics, rights }] }',
     },
     [],
@@ -271,7 +276,7 @@ const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[
     'auth.jwt',
     {
       type: 'structure',
-      schema: jwtSchema,
+      schema: authSchemas().jwt,
       expected:
         '{ issuer, audience, jwksUrl, nameClaim, grantsClaim, grants, algorithms, clockToleranceMs }',
     },
@@ -282,7 +287,7 @@ const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[
     'auth.certificates',
     {
       type: 'structure',
-      schema: certificatesSchema,
+      schema: authSchemas().certificates,
       expected: 'a list of { subject, name, grants: [{ topics, rights }] }',
     },
     [],
@@ -564,6 +569,7 @@ function isOrigin(text: string): boolean {
 
 /** Returns all settings, in their order in a configuration file. */
 export function settings(): Setting[] {
+  rows ??= createRows()
   return rows.map(([key, kind, fallback, description, secret]) => ({
     key,
     kind,

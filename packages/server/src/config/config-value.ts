@@ -24,15 +24,17 @@ export type Kind =
 type Parsed = { value: unknown } | { problems: string[] }
 
 /** The path of a file or a directory; `~` is the home directory. */
-export const pathSchema: z.ZodType<string> = z
-  .string()
-  .min(1)
-  .transform((text, context) => {
-    const path = pathOfText(text, homedir())
-    if ('value' in path) return path.value
-    context.addIssue(path.expected)
-    return z.NEVER
-  })
+export function pathSchema(): z.ZodType<string> {
+  return z
+    .string()
+    .min(1)
+    .transform((text, context) => {
+      const path = pathOfText(text, homedir())
+      if ('value' in path) return path.value
+      context.addIssue(path.expected)
+      return z.NEVER
+    })
+}
 
 /**
  * Parses a value from a flag or a variable (text) or from a file (any type). A problem completes a
