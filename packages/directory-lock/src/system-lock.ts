@@ -56,6 +56,9 @@ const noLock: SystemLock = { take: () => true, release: () => undefined }
 let hasWarned = false
 
 export function systemLock(): SystemLock {
+  // Bun and Deno can load the addon, but crash when it calls functions of libuv that they lack. They get no
+  // warning, because no installation would help.
+  if ('bun' in process.versions || 'deno' in process.versions) return noLock
   try {
     return new NativeLock(loadAddon())
   } catch (error) {
@@ -66,9 +69,6 @@ export function systemLock(): SystemLock {
 }
 
 function loadAddon(): Addon {
-  // Bun and Deno can load the addon, but crash when it calls functions of libuv that they lack.
-  const other = ['bun', 'deno'].find((name) => name in process.versions)
-  if (other !== undefined) throw new Error(`it does not run on ${other}`)
   // In a CommonJS bundle, only `__filename` tells where the code is. With `node -e`, it is no path.
   const here =
     typeof __filename === 'string' && isAbsolute(__filename) ? __filename : import.meta.url
