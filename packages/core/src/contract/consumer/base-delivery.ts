@@ -1,5 +1,6 @@
 import type { Delivery, NackOptions, PostponeOptions } from '../api/consumer-api.js'
 import type { LogEvent } from '../api/log-event.js'
+import type { GoetheError } from '../errors.js'
 import { checkNack, checkPostpone } from './consumer-options.js'
 import { stackOfError, textOfError } from './dead-letter.js'
 import { LazySignal } from './lazy-signal.js'
@@ -29,6 +30,7 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
   readonly event: LogEvent
   readonly attempt: number
   #hasEnded = false
+  #givenUp: GoetheError | undefined
   #holder: DeliveryHolder | undefined
   #place = 0
   // Properties instead of methods, so that `const { event, ack } = delivery` works.
@@ -59,6 +61,15 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
     if (this.#end()) super.abort(reason)
   }
 
+  /** Takes the delivery from the program, and gives its event back without an attempt. */
+  giveUp(reason: GoetheError): void {
+    if (this.#hasEnded) return
+    this.#givenUp = reason
+    this.abort(reason)
+    // If the log cannot store this, the event comes again all the same.
+    this.settle({ action: 'postpone', delayMs: 0 }).catch(() => undefined)
+  }
+
   /** Tells the holder when the delivery ends, or at once if it has ended. */
   holdIn(holder: DeliveryHolder, place: number): void {
     this.#holder = holder
@@ -70,6 +81,7 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
   protected abstract settle(action: SettlingAction): Promise<void>
 
   #settle(action: SettlingAction): Promise<void> {
+    if (this.#givenUp !== undefined) return Promise.reject(this.#givenUp)
     this.#end(action)
     return this.settle(action)
   }

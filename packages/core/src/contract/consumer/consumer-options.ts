@@ -1,4 +1,5 @@
 import type {
+  CloseConsumerOptions,
   ConsumerOptions,
   DescribeConsumerOptions,
   NackOptions,
@@ -134,6 +135,15 @@ export function checkNack(options: NackOptions): void {
   checkOptions(options, ['delayMs', 'error', 'permanent'])
   checkBoolean('permanent', options.permanent)
   checkNumber('delayMs', options.delayMs, { default: 0, min: 0 })
+}
+
+/** Returns the timeout, if there is one. Throws ArgumentError for invalid options of `close`. */
+export function checkClose(options: CloseConsumerOptions | undefined): number | undefined {
+  // As a listener, `close` gets the name of a signal such as 'SIGTERM'.
+  if (typeof options === 'string') return undefined
+  checkOptions(options, ['timeoutMs'])
+  checkNumber('timeoutMs', options?.timeoutMs, { default: 0, min: 0 })
+  return options?.timeoutMs
 }
 
 /** Returns the delay. Throws ArgumentError for invalid options of `postpone`. */

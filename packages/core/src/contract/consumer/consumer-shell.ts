@@ -1,4 +1,5 @@
 import type {
+  CloseConsumerOptions,
   ConsumerApi,
   ConsumerOptions,
   Delivery,
@@ -7,7 +8,10 @@ import type {
   RunOptions,
 } from '../api/consumer-api.js'
 import type { Clock } from '../clock.js'
-import type { ConsumerSettings } from './consumer-options.js'
+import { type ConsumerSettings, checkClose } from './consumer-options.js'
+import { BaseDelivery } from './base-delivery.js'
+import { permanentErrorWarning } from './consumer-warnings.js'
+import { HeldDeliveries } from './held-deliveries.js'
 import { HandlerLoop } from './handler-loop.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { RunningHandlers } from './running-handlers.js'
@@ -30,7 +34,12 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   readonly #clock: Clock
   readonly #ackTimeoutMs: number
   readonly #order: HandlerOrder | undefined
+  readonly #placesMax: number | undefined
+  readonly #onPermanent: () => void
+  readonly #held: HeldDeliveries
   #loop: HandlerLoop | undefined
+  /** Set once the consumer closes with a timeout. */
+  #closing: Promise<void> | undefined
 
   constructor(
     topic: string,
@@ -38,21 +47,27 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     clock: Clock,
     ackTimeoutMs: number,
     order?: HandlerOrder,
-    _settings?: Pick<ConsumerSettings, 'deadLetter' | 'onWarning'>,
+    settings?: Pick<ConsumerSettings, 'deadLetter' | 'onWarning' | 'limit' | 'maxInFlight'>,
   ) {
     this.#order = order
     this.topic = topic
     this.consumer = consumer
     this.#clock = clock
     this.#ackTimeoutMs = ackTimeoutMs
+    this.#placesMax = settings?.limit && settings.maxInFlight
+    this.#onPermanent = () => {
+      if (settings?.deadLetter === undefined)
+        settings?.onWarning(permanentErrorWarning(consumer, topic))
+    }
+    this.#held = new HeldDeliveries(this.#onPermanent)
   }
 
   [Symbol.asyncIterator](): AsyncIterableIterator<Delivered> {
     const iterator: AsyncIterableIterator<Delivered> = {
-      next: () => this.nextDelivery(),
+      next: () => this.#closing?.then(done) ?? this.nextDelivery().then(this.#hold),
       return: async () => {
         await this.close()
-        return { done: true, value: undefined }
+        return done()
       },
       [Symbol.asyncIterator]: () => iterator,
     }
@@ -67,6 +82,8 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
       ackTimeoutMs: this.#ackTimeoutMs,
       next: () => this.nextDelivery(),
       end: () => this.closeNow(),
+      placesMax: this.#placesMax,
+      onPermanent: this.#onPermanent,
       turnOf: (event: LogEvent) => order?.handlers.enter(name, event, order.orderBy),
     }
     this.#loop = new HandlerLoop(source, handler, options)
@@ -96,8 +113,10 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
    * Gives its unacknowledged events to other instances and ends the loop over it. `run` first
    * finishes the events that it is handling.
    */
-  async close(): Promise<void> {
-    if (this.#loop?.stop() !== true) await this.closeNow()
+  async close(options?: CloseConsumerOptions): Promise<void> {
+    const timeoutMs = checkClose(options)
+    if (timeoutMs !== undefined) await (this.#closing = this.#closeWithin(timeoutMs))
+    else if (this.#loop?.stop() !== true) await this.closeNow()
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -107,6 +126,18 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   /** False if the program has its own loop. */
   protected get usesRun(): boolean {
     return this.#loop !== undefined
+  }
+
+  /** How many handlers `run` has at most; undefined if the program has its own loop. */
+  protected get concurrency(): number | undefined {
+    return this.#loop?.concurrency
+  }
+
+  /** The `maxInFlight` to tell a server. With a limit, the log keeps no place for a worker without a free handler. */
+  protected inFlightMax(maxInFlight: number): number {
+    return this.#placesMax === undefined
+      ? maxInFlight
+      : Math.min(maxInFlight, this.concurrency ?? Infinity)
   }
 
   /**
@@ -139,6 +170,30 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
 
   /** Ends the instance without waiting for handlers. It may be called again. */
   protected abstract closeNow(): Promise<void>
+
+  /** Passes a delivery to the program's own loop, unless the consumer has begun to close meanwhile. */
+  readonly #hold = (next: Next<Delivered>): Next<Delivered> | Promise<Next<Delivered>> => {
+    if (!(next.value instanceof BaseDelivery)) return next
+    if (this.#closing === undefined) this.#held.add(next.value)
+    else next.value.giveUp(consumerClosedError())
+    return this.#closing?.then(done) ?? next
+  }
+
+  async #closeWithin(timeoutMs: number): Promise<void> {
+    const work = this.#loop ?? this.#held
+    const message = `The consumer was closed, and the event was not handled within ${timeoutMs} ms`
+    const giveUp = (): void => work.giveUp(new GoetheError('GOETHE_CLOSED', message))
+    const stopTimer = this.#clock.setTimer(giveUp, timeoutMs)
+    await work.drained()
+    stopTimer()
+    await this.closeNow()
+  }
+}
+
+type Next<Delivered> = IteratorResult<Delivered, undefined>
+
+function done(): Next<never> {
+  return { done: true, value: undefined }
 }
 
 export function consumerClosedError(): GoetheError {

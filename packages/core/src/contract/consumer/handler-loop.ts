@@ -7,11 +7,13 @@ import type { Delivery, EventHandler, RunOptions } from '../api/consumer-api.js'
 import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { describeValue } from '../arguments/names.js'
 import { type Clock, systemClock } from '../clock.js'
-import { ArgumentError, abortedError } from '../errors.js'
+import { ArgumentError, type GoetheError, abortedError } from '../errors.js'
 import { handlerTimeoutMsDefault } from '../limits.js'
 import { ackTimeoutMsDefault } from './consumer-options.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { HandlerTurn } from './running-handlers.js'
+import { HandledDelivery, type HandlerOwner } from './handled-delivery.js'
+import { isPermanent } from './permanent-error.js'
 import { HandlerWatch } from './handler-watch.js'
 import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
 
@@ -21,26 +23,48 @@ interface HandledConsumer {
   readonly clock?: Clock
   /** Default: that of `ConsumerOptions`. */
   readonly ackTimeoutMs?: number
+  /**
+   * Only with a limit: the most events that the worker may hold. The loop then asks for one event for each free
+   * handler, so that the log knows how many places this worker could use.
+   */
+  readonly placesMax?: number | undefined
   next(): Promise<IteratorResult<Delivery, undefined>>
   /** Ends the consumer and gives its events to others. */
   end(): Promise<void>
   /** Default: no handler waits for another. */
   turnOf?(event: LogEvent): HandlerTurn | undefined
+  /** Called for each failure that no retry can help. */
+  onPermanent?(): void
 }
 
 declare const console: { error(...values: unknown[]): void }
 
 export class HandlerLoop {
+  readonly concurrency: number
   readonly #consumer: HandledConsumer
   readonly #handler: EventHandler
-  readonly #concurrency: number
   readonly #onError: NonNullable<RunOptions['onError']>
   readonly #watch: HandlerWatch
   readonly #running = new Set<Promise<void>>()
   readonly #storing = new Set<Promise<void>>()
+  readonly #owner: HandlerOwner = {
+    extend: (delivery) => {
+      delivery.extend()
+      this.#watch.renew(delivery)
+    },
+    nack: (delivery, options) => {
+      if (isPermanent(options)) this.#consumer.onPermanent?.()
+      return delivery.nack(options)
+    },
+  }
   #isStopped = false
+  /** True if late events go back: a timeout leaves them too little time, and with a limit there may be many. */
+  #isDraining = false
+  /** The reason with which `giveUp` has aborted the handlers. */
+  #givenUp: GoetheError | undefined
   #hasEnded = false
-  #wake: () => void = () => undefined
+  /** Each ends a wait for an event. */
+  readonly #wakes: (() => void)[] = []
   #lateEnds = 0
   #failure: { readonly error: unknown } | undefined
 
@@ -56,7 +80,7 @@ export class HandlerLoop {
     }
     this.#consumer = consumer
     this.#handler = handler
-    this.#concurrency = checkNumber('concurrency', concurrency, { default: 1, min: 1 })
+    this.concurrency = checkNumber('concurrency', concurrency, { default: 1, min: 1 })
     this.#onError = onError
     const { clock = systemClock(), ackTimeoutMs = ackTimeoutMsDefault } = consumer
     const timeoutMs = checkNumber('handlerTimeoutMs', options.handlerTimeoutMs, {
@@ -71,12 +95,12 @@ export class HandlerLoop {
    * the errors of the consumer, and with those that `onError` throws.
    */
   async run(): Promise<void> {
+    const { placesMax } = this.#consumer
     try {
-      while (!this.#isStopped) {
-        const next = await this.#unlessStopped(this.#consumer.next())
-        if (next === undefined || next.done === true) break
-        this.#start(next.value)
-        if (this.#running.size >= this.#concurrency) await Promise.race(this.#running)
+      if (placesMax === undefined) await this.#askInTurn()
+      else {
+        const length = Math.min(placesMax, this.concurrency)
+        await Promise.all(Array.from({ length }, (_, place) => this.#askFor(place)))
       }
     } finally {
       await this.#finish()
@@ -111,13 +135,45 @@ export class HandlerLoop {
   /** Takes no more events. Returns false if the loop has already ended. */
   stop(): boolean {
     this.#isStopped = true
-    this.#wake()
+    this.#isDraining ||= this.#consumer.placesMax !== undefined
+    for (const wake of this.#wakes) wake()
     return !this.#hasEnded
+  }
+
+  /** Starts no more handlers. Resolves when the running ones have ended, and their acks are stored. */
+  drained(): Promise<void> {
+    this.#isDraining = true
+    this.stop()
+    return this.#drain()
+  }
+
+  /** Aborts the running handlers, and gives their events back without an attempt. It does not wait for them. */
+  giveUp(reason: GoetheError): void {
+    this.#watch.giveUp((this.#givenUp ??= reason))
+  }
+
+  /** Asks for one event at a time, while a handler is free. */
+  async #askInTurn(): Promise<void> {
+    while (!this.#isStopped) {
+      const delivery = await this.#nextUnlessStopped(0)
+      if (delivery === undefined) break
+      void this.#start(delivery)
+      if (this.#running.size >= this.concurrency) await Promise.race(this.#running)
+    }
+  }
+
+  /** Keeps one handler busy. */
+  async #askFor(place: number): Promise<void> {
+    while (!this.#isStopped) {
+      const delivery = await this.#nextUnlessStopped(place)
+      if (delivery === undefined) break
+      await this.#start(delivery)
+    }
   }
 
   /** Waits for the handlers that are running, and for their acks. Then ends the consumer. */
   async #finish(): Promise<void> {
-    this.#isStopped = true
+    this.stop()
     await this.#drain()
     await this.#consumer.end()
     // An event may have come right before the end.
@@ -130,66 +186,58 @@ export class HandlerLoop {
     }
   }
 
-  /** An event that arrives after `stop` is handled like the others. */
-  #unlessStopped(
-    next: Promise<IteratorResult<Delivery, undefined>>,
-  ): Promise<IteratorResult<Delivery, undefined> | undefined> {
+  /** Resolves with undefined at the end. An event that arrives after `stop` goes to `start` all the same. */
+  #nextUnlessStopped(place: number): Promise<Delivery | undefined> {
     return new Promise((resolve, reject) => {
-      this.#wake = () => {
-        resolve(undefined)
-      }
-      next.then((result) => {
-        if (this.#isStopped && result.done !== true) this.#start(result.value)
-        resolve(result)
+      this.#wakes[place] = () => resolve(undefined)
+      this.#consumer.next().then(({ value }) => {
+        if (this.#isStopped && value !== undefined) void this.#start(value)
+        resolve(value)
       }, reject)
     })
   }
 
-  #start(delivery: Delivery): void {
+  #start(delivery: Delivery): Promise<void> {
     const handled = this.#handle(delivery).finally(() => this.#running.delete(handled))
     this.#running.add(handled)
+    return handled
   }
 
   async #handle(delivery: Delivery): Promise<void> {
     const turn = this.#consumer.turnOf?.(delivery.event)
-    let isSettled = false
-    const own: Delivery = {
-      event: delivery.event,
-      attempt: delivery.attempt,
-      extend: () => {
-        delivery.extend()
-        this.#watch.renew(delivery)
-      },
-      ack: () => {
-        isSettled = true
-        turn?.end()
-        return delivery.ack()
-      },
-      nack: (options) => {
-        isSettled = true
-        turn?.end()
-        return delivery.nack(options)
-      },
-    }
+    const own = new HandledDelivery(delivery, this.#owner, turn)
     try {
       if (turn?.ready !== undefined && !(await this.#staysUntil(turn.ready, delivery))) return
+      if (this.#isDraining) return this.#giveBack(delivery)
       const work = this.#handler(delivery.event, own)
-      await (work === undefined ? work : this.#watch.watch(delivery, work))
-      if (!isSettled) this.#store(delivery, delivery.ack())
+      await (work === undefined ? work : this.#watch.watch(delivery, work, own))
+      if (!own.isSettled) this.#store(delivery, delivery.ack())
     } catch (error) {
-      this.#report(error, delivery)
-      if (!isSettled) this.#store(delivery, delivery.nack({ error }))
+      if (this.#givenUp === undefined || error !== this.#givenUp) this.#fail(delivery, own, error)
+      else if (!own.isSettled) this.#giveBack(delivery)
     } finally {
       turn?.end()
       this.#watch.forget(delivery)
-      if (isSettled) this.#lateEnds++
+      if (own.isSettled) this.#lateEnds++
     }
+  }
+
+  #fail(delivery: Delivery, own: HandledDelivery, error: unknown): void {
+    this.#report(error, delivery)
+    if (own.isSettled) return
+    const storing = this.#owner.nack(delivery, { error })
+    // A handler that stops at its signal has reported the loss already.
+    this.#store(delivery, own.isLost ? storing.catch(() => undefined) : storing)
+  }
+
+  #giveBack(delivery: Delivery): void {
+    this.#store(delivery, delivery.postpone({ delayMs: 0 }))
   }
 
   /** Keeps a delivery while other handlers end. Resolves to false if the log has taken it back meanwhile. */
   async #staysUntil(ready: Promise<unknown>, delivery: Delivery): Promise<boolean> {
     // This wait needs no limit, because each handler before it has one.
-    await this.#watch.watch(delivery, ready, Infinity)
+    await this.#watch.watch(delivery, ready, undefined, Infinity)
     try {
       delivery.extend()
       return true

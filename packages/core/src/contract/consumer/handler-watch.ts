@@ -2,10 +2,12 @@
 import type { Delivery } from '../api/consumer-api.js'
 import { type Clock, elapsedMsOf } from '../clock.js'
 import { GoetheError } from '../errors.js'
+import type { LazySignal } from './lazy-signal.js'
 
 interface Watched {
   sinceMs: number
   reject(error: unknown): void
+  readonly handler: LazySignal | undefined
 }
 
 export class HandlerWatch {
@@ -25,12 +27,17 @@ export class HandlerWatch {
   }
 
   /**
-   * Settles as the work does, or rejects with GOETHE_DELIVERY_EXPIRED if that takes too long. The time counts from
-   * `sinceMs`, so Infinity sets no limit.
+   * Settles as the work does, or rejects with GOETHE_DELIVERY_EXPIRED if that takes too long, and then aborts the
+   * handler's signal. The time counts from `sinceMs`, so Infinity sets no limit.
    */
-  watch(delivery: Delivery, work: unknown, sinceMs = this.#elapsedMs()): Promise<unknown> {
+  watch(
+    delivery: Delivery,
+    work: unknown,
+    handler?: LazySignal,
+    sinceMs = this.#elapsedMs(),
+  ): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      this.#watched.set(delivery, { sinceMs, reject })
+      this.#watched.set(delivery, { sinceMs, reject, handler })
       this.#schedule()
       Promise.resolve(work).then(resolve, reject)
     })
@@ -46,6 +53,11 @@ export class HandlerWatch {
     this.#watched.delete(delivery)
   }
 
+  /** Stops waiting for all work, as a timeout does. */
+  giveUp(reason: GoetheError): void {
+    for (const watched of this.#watched.values()) abandon(watched, reason)
+  }
+
   stop(): void {
     this.#stopTimer?.()
   }
@@ -56,16 +68,22 @@ export class HandlerWatch {
 
   #look(): void {
     this.#stopTimer = undefined
-    for (const [delivery, { sinceMs, reject }] of this.#watched) {
+    for (const [delivery, watched] of this.#watched) {
       try {
         delivery.extend()
       } catch {
         // The handler has settled the delivery, or its ack will report that it has ended.
       }
-      if (this.#elapsedMs() - sinceMs < this.#timeoutMs) continue
+      if (this.#elapsedMs() - watched.sinceMs < this.#timeoutMs) continue
       const message = `The handler did not end within ${this.#timeoutMs} ms; if it needs longer, raise 'handlerTimeoutMs'`
-      reject(new GoetheError('GOETHE_DELIVERY_EXPIRED', message))
+      abandon(watched, new GoetheError('GOETHE_DELIVERY_EXPIRED', message))
     }
     if (this.#watched.size > 0) this.#schedule()
   }
+}
+
+/** Rejects first, so that a handler that returns at its signal does not count as a success. */
+function abandon({ reject, handler }: Watched, reason: GoetheError): void {
+  reject(reason)
+  handler?.abort(reason)
 }

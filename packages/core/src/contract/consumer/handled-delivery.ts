@@ -1,0 +1,64 @@
+import type { Delivery, NackOptions, PostponeOptions } from '../api/consumer-api.js'
+import type { LogEvent } from '../api/log-event.js'
+import { checkNack, checkPostpone } from './consumer-options.js'
+import { LazySignal } from './lazy-signal.js'
+import type { HandlerTurn } from './running-handlers.js'
+
+/** The loop of `run`, as its deliveries see it. */
+export interface HandlerOwner {
+  extend(delivery: Delivery): void
+  nack(delivery: Delivery, options: NackOptions): Promise<void>
+}
+
+/** The delivery that a handler of `run` gets. Its signal follows that of the log, and `run` may abort it too. */
+export class HandledDelivery extends LazySignal implements Delivery {
+  readonly event: LogEvent
+  readonly attempt: number
+  /** True once the handler has settled the delivery itself. A call with invalid options does not count. */
+  isSettled = false
+  /** True once the signal has told the handler that the log has ended the delivery. */
+  isLost = false
+  readonly #delivery: Delivery
+  readonly #owner: HandlerOwner
+  readonly #turn: HandlerTurn | undefined
+  // Properties instead of methods, so that `(event, { ack }) => …` works.
+  readonly extend = (): void => this.#owner.extend(this.#delivery)
+  readonly ack = (): Promise<void> => {
+    this.#settle()
+    return this.#delivery.ack()
+  }
+  readonly nack = async (options: NackOptions = {}): Promise<void> => {
+    checkNack(options)
+    this.#settle()
+    await this.#owner.nack(this.#delivery, options)
+  }
+  readonly postpone = async (options: PostponeOptions): Promise<void> => {
+    checkPostpone(options)
+    this.#settle()
+    await this.#delivery.postpone(options)
+  }
+
+  constructor(delivery: Delivery, owner: HandlerOwner, turn: HandlerTurn | undefined) {
+    super()
+    this.event = delivery.event
+    this.attempt = delivery.attempt
+    this.#delivery = delivery
+    this.#owner = owner
+    this.#turn = turn
+  }
+
+  protected override onSignalRead(): void {
+    const { signal } = this.#delivery
+    const follow = (): void => {
+      this.isLost = true
+      this.abort(signal.reason)
+    }
+    if (signal.aborted) follow()
+    else signal.addEventListener('abort', follow)
+  }
+
+  #settle(): void {
+    this.isSettled = true
+    this.#turn?.end()
+  }
+}
