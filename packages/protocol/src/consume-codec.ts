@@ -30,8 +30,10 @@ const fields = {
     begun: 0x38,
     awaited: 0x40,
     busy: 0x4a,
+    busyCount: 0x50,
+    ping: 0x58,
   },
-  nack: { number: 0x08, delayMs: 0x10, error: 0x1a, permanent: 0x20 },
+  nack: { number: 0x08, delayMs: 0x10, error: 0x1a, permanent: 0x20, postpone: 0x28, stack: 0x32 },
   response: {
     instance: 0x0a,
     deliveries: 0x12,
@@ -42,6 +44,9 @@ const fields = {
     nextBytes: 0x38,
     knowsInheritance: 0x40,
     warnings: 0x4a,
+    knowsLimits: 0x50,
+    pong: 0x58,
+    recall: 0x60,
   },
   delivery: {
     number: 0x08,
@@ -72,6 +77,9 @@ export interface ConsumeCommand {
   awaited?: number | undefined
   /** The keys for which the program still runs handlers. */
   busy?: readonly string[] | undefined
+  /** How many handlers the program still runs for earlier instances. */
+  busyCount?: number | undefined
+  ping?: number | undefined
 }
 
 interface SentNack {
@@ -80,6 +88,9 @@ interface SentNack {
   /** Why the attempt failed. */
   error?: string | undefined
   permanent?: boolean | undefined
+  /** True if the attempt does not count. */
+  postpone?: boolean | undefined
+  stack?: string | undefined
 }
 
 /** A Delivery. */
@@ -112,6 +123,10 @@ export interface ConsumeReport {
   selects?: boolean | undefined
   knowsPermanent?: boolean | undefined
   knowsInheritance?: boolean | undefined
+  knowsLimits?: boolean | undefined
+  pong?: number | undefined
+  /** True if the program should release what it has not begun. */
+  recall?: boolean | undefined
   warnings?: string[] | undefined
   /** In a heartbeat: the approximate size of the next message, if that is large. */
   nextBytes?: number | undefined
@@ -126,12 +141,14 @@ export function encodeConsumeCommand(command: ConsumeCommand): Uint8Array {
   }
   if (command.credit > 0) writer.tag(2, WireType.Varint).uint32(command.credit)
   packed(writer, 3, command.acks)
-  for (const { number, delayMs, error, permanent } of command.nacks) {
+  for (const { number, delayMs, error, permanent, postpone, stack } of command.nacks) {
     writer.tag(4, WireType.LengthDelimited).fork()
     writer.tag(1, WireType.Varint).uint64(number)
     if (delayMs !== undefined) writer.tag(2, WireType.Varint).uint64(delayMs)
     if (error !== undefined) writer.tag(3, WireType.LengthDelimited).string(error)
     if (permanent === true) writer.tag(4, WireType.Varint).bool(true)
+    if (postpone === true) writer.tag(5, WireType.Varint).bool(true)
+    if (stack !== undefined) writer.tag(6, WireType.LengthDelimited).string(stack)
     writer.join()
   }
   packed(writer, 5, command.extends)
@@ -143,6 +160,8 @@ export function encodeConsumeCommand(command: ConsumeCommand): Uint8Array {
     for (const key of command.busy) writer.tag(1, WireType.LengthDelimited).string(key)
     writer.join()
   }
+  if (command.busyCount !== undefined) writer.tag(10, WireType.Varint).uint32(command.busyCount)
+  if (command.ping) writer.tag(11, WireType.Varint).uint64(command.ping)
   return writer.finish()
 }
 
@@ -166,6 +185,8 @@ export function decodeConsumeCommand(bytes: Uint8Array): ConsumeCommand {
     begun: undefined,
     awaited: undefined,
     busy: undefined,
+    busyCount: undefined,
+    ping: undefined,
   }
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     const unpacked = tag & ~7
@@ -175,6 +196,8 @@ export function decodeConsumeCommand(bytes: Uint8Array): ConsumeCommand {
     else if (tag === fields.request.begun) command.begun = reader.varint()
     else if (tag === fields.request.awaited) command.awaited = reader.varint()
     else if (tag === fields.request.busy) command.busy = readBusyKeys(reader)
+    else if (tag === fields.request.busyCount) command.busyCount = reader.varint()
+    else if (tag === fields.request.ping) command.ping = reader.varint()
     else if (unpacked === (fields.request.acks & ~7)) reader.varints(tag, command.acks)
     else if (unpacked === (fields.request.extends & ~7)) reader.varints(tag, command.extends)
     else if (unpacked === (fields.request.releases & ~7)) reader.varints(tag, command.releases)
@@ -195,6 +218,8 @@ function readNack(reader: MessageReader): SentNack {
     else if (tag === fields.nack.delayMs) nack.delayMs = reader.varint()
     else if (tag === fields.nack.error) nack.error = reader.string()
     else if (tag === fields.nack.permanent) nack.permanent = reader.varint() !== 0
+    else if (tag === fields.nack.postpone) nack.postpone = reader.varint() !== 0
+    else if (tag === fields.nack.stack) nack.stack = reader.string()
     else reader.skip(tag)
   }
   reader.leave(outer)
@@ -215,6 +240,9 @@ export function encodeConsumeReport(report: ConsumeReport): Uint8Array {
   if (report.knowsInheritance === true) size += varintFieldSize(1)
   const warnings = (report.warnings ?? []).map((text) => new TextEncoder().encode(text))
   for (const { length } of warnings) size += bytesFieldSize(length)
+  if (report.knowsLimits === true) size += varintFieldSize(1)
+  size += varintFieldSize(report.pong ?? 0)
+  if (report.recall === true) size += varintFieldSize(1)
   const writer = new MessageWriter(size)
   if (instance.length > 0) writer.bytesField(fields.response.instance, instance)
   for (const [index, delivery] of report.deliveries.entries()) {
@@ -228,6 +256,9 @@ export function encodeConsumeReport(report: ConsumeReport): Uint8Array {
   writer.varintField(fields.response.nextBytes, report.nextBytes ?? 0)
   if (report.knowsInheritance === true) writer.varintField(fields.response.knowsInheritance, 1)
   for (const bytes of warnings) writer.bytesField(fields.response.warnings, bytes)
+  if (report.knowsLimits === true) writer.varintField(fields.response.knowsLimits, 1)
+  writer.varintField(fields.response.pong, report.pong ?? 0)
+  if (report.recall === true) writer.varintField(fields.response.recall, 1)
   return writer.bytes
 }
 
@@ -287,6 +318,9 @@ export function decodeConsumeReport(bytes: Uint8Array): ConsumeReport {
     else if (tag === fields.response.knowsInheritance)
       report.knowsInheritance = reader.varint() !== 0
     else if (tag === fields.response.warnings) (report.warnings ??= []).push(reader.string())
+    else if (tag === fields.response.knowsLimits) report.knowsLimits = reader.varint() !== 0
+    else if (tag === fields.response.pong) report.pong = reader.varint()
+    else if (tag === fields.response.recall) report.recall = reader.varint() !== 0
     else reader.skip(tag)
   }
   return report

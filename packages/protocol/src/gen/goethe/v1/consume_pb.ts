@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/consume.proto.
  */
 export const file_goethe_v1_consume: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxItoBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEEiEKBGJ1c3kYCSABKAsyEy5nb2V0aGUudjEuQnVzeUtleXMiGAoIQnVzeUtleXMSDAoEa2V5cxgBIAMoCSLHAwoLQ29uc3VtZU9wZW4SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSIQoEZnJvbRgDIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIVCg1tYXhfaW5fZmxpZ2h0GAQgASgNEhYKDmFja190aW1lb3V0X21zGAUgASgEEhQKDG1heF9hdHRlbXB0cxgGIAEoBBITCgtkZWFkX2xldHRlchgHIAEoCRIQCghpbnN0YW5jZRgIIAEoCRIQCghyZWNlaXZlZBgJIAEoBBITCgt0ZWxsc19iZWd1bhgKIAEoCBIbCg5yZXRyeV9kZWxheV9tcxgLIAEoBEgAiAEBEh8KEnJldHJ5X2RlbGF5X21zX21heBgMIAEoBEgBiAEBEiMKBW1hdGNoGA0gAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIQCghvcmRlcl9ieRgOIAEoCRIVCg1lbmRzX3dpdGhfbG9nGA8gASgIEhEKCXRlbGxzX2VuZBgQIAEoCBIYChBpbmhlcml0X3Byb2dyZXNzGBEgASgIQhEKD19yZXRyeV9kZWxheV9tc0IVChNfcmV0cnlfZGVsYXlfbXNfbWF4IlwKBE5hY2sSDgoGbnVtYmVyGAEgASgEEhUKCGRlbGF5X21zGAIgASgESACIAQESDQoFZXJyb3IYAyABKAkSEQoJcGVybWFuZW50GAQgASgIQgsKCV9kZWxheV9tcyKNAgoPQ29uc3VtZVJlc3BvbnNlEhAKCGluc3RhbmNlGAEgASgJEicKCmRlbGl2ZXJpZXMYAiADKAsyEy5nb2V0aGUudjEuRGVsaXZlcnkSKgoLc2V0dGxlbWVudHMYAyADKAsyFS5nb2V0aGUudjEuU2V0dGxlbWVudBIUCgxjb3VudHNfYmVndW4YBCABKAgSDwoHc2VsZWN0cxgFIAEoCBIXCg9rbm93c19wZXJtYW5lbnQYBiABKAgSFwoKbmV4dF9ieXRlcxgHIAEoBEgAiAEBEhkKEWtub3dzX2luaGVyaXRhbmNlGAggASgIEhAKCHdhcm5pbmdzGAkgAygJQg0KC19uZXh0X2J5dGVzIpcBCghEZWxpdmVyeRIOCgZudW1iZXIYASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoDRIPCgdwYXlsb2FkGAUgASgMEgwKBHR5cGUYBiABKAkSDAoEdGFncxgHIAMoCRIQCghtZXRhZGF0YRgIIAEoCRINCgV0b3BpYxgJIAEoCSI+CgpTZXR0bGVtZW50Eg8KB251bWJlcnMYASADKAQSHwoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3IiowEKGFJlcGxheURlYWRMZXR0ZXJzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEAoIY29uc3VtZXIYAyABKAkSEgoFbGltaXQYBCABKARIAIgBARIjCgZ3aXRoaW4YBSADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCCAoGX2xpbWl0ImQKGVJlcGxheURlYWRMZXR0ZXJzUmVzcG9uc2USDQoFY291bnQYASABKAQSDwoHdW5rbm93bhgCIAEoBBIPCgdyZWZ1c2VkGAMgASgEEhYKDnJlZnVzYWxfcmVhc29uGAQgASgJIlgKEldhaXRGb3JJZGxlUmVxdWVzdBIoCghjb25zdW1lchgBIAEoCzIWLmdvZXRoZS52MS5Db25zdW1lT3BlbhIYChB3YWl0X2Zvcl9yZXRyaWVzGAIgASgIIjUKE1dhaXRGb3JJZGxlUmVzcG9uc2USDAoEaWRsZRgBIAEoCBIQCgh3YXJuaW5ncxgCIAMoCSJqChdTZXR0bGVEZWFkTGV0dGVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIKCgJpZBgCIAEoBhIPCgdkaXNjYXJkGAMgASgIEiMKBndpdGhpbhgEIAMoCzITLmdvZXRoZS52MS5TZWxlY3RvciIrChhTZXR0bGVEZWFkTGV0dGVyUmVzcG9uc2USDwoHc2V0dGxlZBgBIAEoCCJYChdEZXNjcmliZUNvbnN1bWVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRISCgVsaW1pdBgDIAEoDUgAiAEBQggKBl9saW1pdCLnAQoYRGVzY3JpYmVDb25zdW1lclJlc3BvbnNlEhEKCWluc3RhbmNlcxgBIAEoDRIoCgdkZWxheWVkGAIgAygLMhcuZ29ldGhlLnYxLkRlbGF5ZWRFdmVudBIoCgdoYW5kbGVkGAMgAygLMhcuZ29ldGhlLnYxLkhhbmRsZWRSYW5nZRIoCgdydW5uaW5nGAQgAygLMhcuZ29ldGhlLnYxLlJ1bm5pbmdFdmVudBIOCgZwYXVzZWQYBSABKAgSKgoFbGltaXQYBiABKAsyGy5nb2V0aGUudjEuTGltaXREZXNjcmlwdGlvbiJjCgxSdW5uaW5nRXZlbnQSDQoFdG9waWMYASABKAkSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoBBIVCg1zdGFydGVkX2F0X21zGAUgASgEIigKDEhhbmRsZWRSYW5nZRIMCgRmcm9tGAEgASgEEgoKAnRvGAIgASgEIocBCgxEZWxheWVkRXZlbnQSDQoFdG9waWMYASABKAkSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSEAoIYXR0ZW1wdHMYBCABKAQSGgoSbmV4dF9hdHRlbXB0X2F0X21zGAUgASgEEhIKBWVycm9yGAYgASgJSACIAQFCCAoGX2Vycm9yYgZwcm90bzM", [file_goethe_v1_cursors, file_goethe_v1_error, file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxIpACCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEEiEKBGJ1c3kYCSABKAsyEy5nb2V0aGUudjEuQnVzeUtleXMSFwoKYnVzeV9jb3VudBgKIAEoDUgAiAEBEgwKBHBpbmcYCyABKARCDQoLX2J1c3lfY291bnQiGAoIQnVzeUtleXMSDAoEa2V5cxgBIAMoCSKcBAoLQ29uc3VtZU9wZW4SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSIQoEZnJvbRgDIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIVCg1tYXhfaW5fZmxpZ2h0GAQgASgNEhYKDmFja190aW1lb3V0X21zGAUgASgEEhQKDG1heF9hdHRlbXB0cxgGIAEoBBITCgtkZWFkX2xldHRlchgHIAEoCRIQCghpbnN0YW5jZRgIIAEoCRIQCghyZWNlaXZlZBgJIAEoBBITCgt0ZWxsc19iZWd1bhgKIAEoCBIbCg5yZXRyeV9kZWxheV9tcxgLIAEoBEgAiAEBEh8KEnJldHJ5X2RlbGF5X21zX21heBgMIAEoBEgBiAEBEiMKBW1hdGNoGA0gAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIQCghvcmRlcl9ieRgOIAEoCRIVCg1lbmRzX3dpdGhfbG9nGA8gASgIEhEKCXRlbGxzX2VuZBgQIAEoCBIYChBpbmhlcml0X3Byb2dyZXNzGBEgASgIEiUKBWxpbWl0GBIgASgLMhYuZ29ldGhlLnYxLldvcmtlckxpbWl0EhkKEWRlbGF5X2ZpcnN0X3JldHJ5GBMgASgIEhEKCXdvcmtlcl9pZBgUIAEoCUIRCg9fcmV0cnlfZGVsYXlfbXNCFQoTX3JldHJ5X2RlbGF5X21zX21heCJhCgtXb3JrZXJMaW1pdBIMCgRuYW1lGAEgASgJEhMKC2NvbmN1cnJlbmN5GAIgASgNEg0KBWNvdW50GAMgASgNEg4KBnBlcl9tcxgEIAEoBBIQCghwcmlvcml0eRgFIAEoESJ9CgROYWNrEg4KBm51bWJlchgBIAEoBBIVCghkZWxheV9tcxgCIAEoBEgAiAEBEg0KBWVycm9yGAMgASgJEhEKCXBlcm1hbmVudBgEIAEoCBIQCghwb3N0cG9uZRgFIAEoCBINCgVzdGFjaxgGIAEoCUILCglfZGVsYXlfbXMiwQIKD0NvbnN1bWVSZXNwb25zZRIQCghpbnN0YW5jZRgBIAEoCRInCgpkZWxpdmVyaWVzGAIgAygLMhMuZ29ldGhlLnYxLkRlbGl2ZXJ5EioKC3NldHRsZW1lbnRzGAMgAygLMhUuZ29ldGhlLnYxLlNldHRsZW1lbnQSFAoMY291bnRzX2JlZ3VuGAQgASgIEg8KB3NlbGVjdHMYBSABKAgSFwoPa25vd3NfcGVybWFuZW50GAYgASgIEhcKCm5leHRfYnl0ZXMYByABKARIAIgBARIZChFrbm93c19pbmhlcml0YW5jZRgIIAEoCBIQCgh3YXJuaW5ncxgJIAMoCRIUCgxrbm93c19saW1pdHMYCiABKAgSDAoEcG9uZxgLIAEoBBIOCgZyZWNhbGwYDCABKAhCDQoLX25leHRfYnl0ZXMilwEKCERlbGl2ZXJ5Eg4KBm51bWJlchgBIAEoBBIKCgJpZBgCIAEoBhIQCghzZXF1ZW5jZRgDIAEoBBIPCgdhdHRlbXB0GAQgASgNEg8KB3BheWxvYWQYBSABKAwSDAoEdHlwZRgGIAEoCRIMCgR0YWdzGAcgAygJEhAKCG1ldGFkYXRhGAggASgJEg0KBXRvcGljGAkgASgJIj4KClNldHRsZW1lbnQSDwoHbnVtYmVycxgBIAMoBBIfCgVlcnJvchgCIAEoCzIQLmdvZXRoZS52MS5FcnJvciKjAQoYUmVwbGF5RGVhZExldHRlcnNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEiMKBW1hdGNoGAIgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIQCghjb25zdW1lchgDIAEoCRISCgVsaW1pdBgEIAEoBEgAiAEBEiMKBndpdGhpbhgFIAMoCzITLmdvZXRoZS52MS5TZWxlY3RvckIICgZfbGltaXQiZAoZUmVwbGF5RGVhZExldHRlcnNSZXNwb25zZRINCgVjb3VudBgBIAEoBBIPCgd1bmtub3duGAIgASgEEg8KB3JlZnVzZWQYAyABKAQSFgoOcmVmdXNhbF9yZWFzb24YBCABKAkiWAoSV2FpdEZvcklkbGVSZXF1ZXN0EigKCGNvbnN1bWVyGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEhgKEHdhaXRfZm9yX3JldHJpZXMYAiABKAgiNQoTV2FpdEZvcklkbGVSZXNwb25zZRIMCgRpZGxlGAEgASgIEhAKCHdhcm5pbmdzGAIgAygJImoKF1NldHRsZURlYWRMZXR0ZXJSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEgoKAmlkGAIgASgGEg8KB2Rpc2NhcmQYAyABKAgSIwoGd2l0aGluGAQgAygLMhMuZ29ldGhlLnYxLlNlbGVjdG9yIisKGFNldHRsZURlYWRMZXR0ZXJSZXNwb25zZRIPCgdzZXR0bGVkGAEgASgIIlgKF0Rlc2NyaWJlQ29uc3VtZXJSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJEhIKBWxpbWl0GAMgASgNSACIAQFCCAoGX2xpbWl0IucBChhEZXNjcmliZUNvbnN1bWVyUmVzcG9uc2USEQoJaW5zdGFuY2VzGAEgASgNEigKB2RlbGF5ZWQYAiADKAsyFy5nb2V0aGUudjEuRGVsYXllZEV2ZW50EigKB2hhbmRsZWQYAyADKAsyFy5nb2V0aGUudjEuSGFuZGxlZFJhbmdlEigKB3J1bm5pbmcYBCADKAsyFy5nb2V0aGUudjEuUnVubmluZ0V2ZW50Eg4KBnBhdXNlZBgFIAEoCBIqCgVsaW1pdBgGIAEoCzIbLmdvZXRoZS52MS5MaW1pdERlc2NyaXB0aW9uImMKDFJ1bm5pbmdFdmVudBINCgV0b3BpYxgBIAEoCRIKCgJpZBgCIAEoBhIQCghzZXF1ZW5jZRgDIAEoBBIPCgdhdHRlbXB0GAQgASgEEhUKDXN0YXJ0ZWRfYXRfbXMYBSABKAQiKAoMSGFuZGxlZFJhbmdlEgwKBGZyb20YASABKAQSCgoCdG8YAiABKAQihwEKDERlbGF5ZWRFdmVudBINCgV0b3BpYxgBIAEoCRIKCgJpZBgCIAEoBhIQCghzZXF1ZW5jZRgDIAEoBBIQCghhdHRlbXB0cxgEIAEoBBIaChJuZXh0X2F0dGVtcHRfYXRfbXMYBSABKAQSEgoFZXJyb3IYBiABKAlIAIgBAUIICgZfZXJyb3JiBnByb3RvMw", [file_goethe_v1_cursors, file_goethe_v1_error, file_goethe_v1_read]);
 
 /**
  * The first message has `open`; every message may grant credit and settle deliveries. The last
@@ -87,6 +87,22 @@ export type ConsumeRequest = Message<"goethe.v1.ConsumeRequest"> & {
    * @generated from field: goethe.v1.BusyKeys busy = 9;
    */
   busy?: BusyKeys | undefined;
+
+  /**
+   * With `limit`: how many handlers still run for deliveries of earlier instances. They keep their places. With
+   * `open`, count all handlers. Send it as often as `busy`. A later message can only lower it.
+   *
+   * @generated from field: optional uint32 busy_count = 10;
+   */
+  busyCount?: number | undefined;
+
+  /**
+   * Any number above 0. The server returns it as `pong`, unless it may have a successor. A worker that has had no
+   * answer to the pings of nine seconds should stop its handlers, because others soon get its events.
+   *
+   * @generated from field: uint64 ping = 11;
+   */
+  ping: bigint;
 };
 
 /**
@@ -246,6 +262,28 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
    * @generated from field: bool inherit_progress = 17;
    */
   inheritProgress: boolean;
+
+  /**
+   * With a limit, grant credit only for events that the program can start at once.
+   *
+   * @generated from field: goethe.v1.WorkerLimit limit = 18;
+   */
+  limit?: WorkerLimit | undefined;
+
+  /**
+   * Makes the first retry wait for up to `retry_delay_ms` too.
+   *
+   * @generated from field: bool delay_first_retry = 19;
+   */
+  delayFirstRetry: boolean;
+
+  /**
+   * With `limit`: a random name of up to 100 characters that the worker keeps across its instances. A restarted
+   * server finds the worker's places by it.
+   *
+   * @generated from field: string worker_id = 20;
+   */
+  workerId: string;
 };
 
 /**
@@ -254,6 +292,53 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
  */
 export const ConsumeOpenSchema: GenMessage<ConsumeOpen> = /*@__PURE__*/
   messageDesc(file_goethe_v1_consume, 2);
+
+/**
+ * All workers that name a limit share it. It has `concurrency`, or `count` and `per_ms`, or all three.
+ *
+ * @generated from message goethe.v1.WorkerLimit
+ */
+export type WorkerLimit = Message<"goethe.v1.WorkerLimit"> & {
+  /**
+   * Needs the right `consume`, as a topic with this name would.
+   *
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * Events that may run at the same time. 0: any number.
+   *
+   * @generated from field: uint32 concurrency = 2;
+   */
+  concurrency: number;
+
+  /**
+   * Deliveries that may start in any window of `per_ms` milliseconds. 0: any number.
+   *
+   * @generated from field: uint32 count = 3;
+   */
+  count: number;
+
+  /**
+   * @generated from field: uint64 per_ms = 4;
+   */
+  perMs: bigint;
+
+  /**
+   * A free place goes to the highest priority that has work.
+   *
+   * @generated from field: sint32 priority = 5;
+   */
+  priority: number;
+};
+
+/**
+ * Describes the message goethe.v1.WorkerLimit.
+ * Use `create(WorkerLimitSchema)` to create a new message.
+ */
+export const WorkerLimitSchema: GenMessage<WorkerLimit> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_consume, 3);
 
 /**
  * @generated from message goethe.v1.Nack
@@ -287,6 +372,20 @@ export type Nack = Message<"goethe.v1.Nack"> & {
    * @generated from field: bool permanent = 4;
    */
   permanent: boolean;
+
+  /**
+   * The attempt does not count, and the event comes again after `delay_ms`, or at once. The other fields are ignored.
+   *
+   * @generated from field: bool postpone = 5;
+   */
+  postpone: boolean;
+
+  /**
+   * The stack of `error`, for the dead letter.
+   *
+   * @generated from field: string stack = 6;
+   */
+  stack: string;
 };
 
 /**
@@ -294,7 +393,7 @@ export type Nack = Message<"goethe.v1.Nack"> & {
  * Use `create(NackSchema)` to create a new message.
  */
 export const NackSchema: GenMessage<Nack> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 3);
+  messageDesc(file_goethe_v1_consume, 4);
 
 /**
  * @generated from message goethe.v1.ConsumeResponse
@@ -360,6 +459,27 @@ export type ConsumeResponse = Message<"goethe.v1.ConsumeResponse"> & {
    * @generated from field: repeated string warnings = 9;
    */
   warnings: string[];
+
+  /**
+   * In the first message: true if the server knows `limit`, `delay_first_retry`, `postpone` and `ping`.
+   *
+   * @generated from field: bool knows_limits = 10;
+   */
+  knowsLimits: boolean;
+
+  /**
+   * The answer to `ping`.
+   *
+   * @generated from field: uint64 pong = 11;
+   */
+  pong: bigint;
+
+  /**
+   * The consumer was paused. Release the deliveries that the program has not begun, also those of this message.
+   *
+   * @generated from field: bool recall = 12;
+   */
+  recall: boolean;
 };
 
 /**
@@ -367,7 +487,7 @@ export type ConsumeResponse = Message<"goethe.v1.ConsumeResponse"> & {
  * Use `create(ConsumeResponseSchema)` to create a new message.
  */
 export const ConsumeResponseSchema: GenMessage<ConsumeResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 4);
+  messageDesc(file_goethe_v1_consume, 5);
 
 /**
  * @generated from message goethe.v1.Delivery
@@ -436,7 +556,7 @@ export type Delivery = Message<"goethe.v1.Delivery"> & {
  * Use `create(DeliverySchema)` to create a new message.
  */
 export const DeliverySchema: GenMessage<Delivery> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 5);
+  messageDesc(file_goethe_v1_consume, 6);
 
 /**
  * The result of acks, nacks and extensions: stored, or refused with an error.
@@ -460,7 +580,7 @@ export type Settlement = Message<"goethe.v1.Settlement"> & {
  * Use `create(SettlementSchema)` to create a new message.
  */
 export const SettlementSchema: GenMessage<Settlement> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 6);
+  messageDesc(file_goethe_v1_consume, 7);
 
 /**
  * @generated from message goethe.v1.ReplayDeadLettersRequest
@@ -508,7 +628,7 @@ export type ReplayDeadLettersRequest = Message<"goethe.v1.ReplayDeadLettersReque
  * Use `create(ReplayDeadLettersRequestSchema)` to create a new message.
  */
 export const ReplayDeadLettersRequestSchema: GenMessage<ReplayDeadLettersRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 7);
+  messageDesc(file_goethe_v1_consume, 8);
 
 /**
  * @generated from message goethe.v1.ReplayDeadLettersResponse
@@ -546,7 +666,7 @@ export type ReplayDeadLettersResponse = Message<"goethe.v1.ReplayDeadLettersResp
  * Use `create(ReplayDeadLettersResponseSchema)` to create a new message.
  */
 export const ReplayDeadLettersResponseSchema: GenMessage<ReplayDeadLettersResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 8);
+  messageDesc(file_goethe_v1_consume, 9);
 
 /**
  * @generated from message goethe.v1.WaitForIdleRequest
@@ -573,7 +693,7 @@ export type WaitForIdleRequest = Message<"goethe.v1.WaitForIdleRequest"> & {
  * Use `create(WaitForIdleRequestSchema)` to create a new message.
  */
 export const WaitForIdleRequestSchema: GenMessage<WaitForIdleRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 9);
+  messageDesc(file_goethe_v1_consume, 10);
 
 /**
  * @generated from message goethe.v1.WaitForIdleResponse
@@ -599,7 +719,7 @@ export type WaitForIdleResponse = Message<"goethe.v1.WaitForIdleResponse"> & {
  * Use `create(WaitForIdleResponseSchema)` to create a new message.
  */
 export const WaitForIdleResponseSchema: GenMessage<WaitForIdleResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 10);
+  messageDesc(file_goethe_v1_consume, 11);
 
 /**
  * @generated from message goethe.v1.SettleDeadLetterRequest
@@ -637,7 +757,7 @@ export type SettleDeadLetterRequest = Message<"goethe.v1.SettleDeadLetterRequest
  * Use `create(SettleDeadLetterRequestSchema)` to create a new message.
  */
 export const SettleDeadLetterRequestSchema: GenMessage<SettleDeadLetterRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 11);
+  messageDesc(file_goethe_v1_consume, 12);
 
 /**
  * @generated from message goethe.v1.SettleDeadLetterResponse
@@ -656,7 +776,7 @@ export type SettleDeadLetterResponse = Message<"goethe.v1.SettleDeadLetterRespon
  * Use `create(SettleDeadLetterResponseSchema)` to create a new message.
  */
 export const SettleDeadLetterResponseSchema: GenMessage<SettleDeadLetterResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 12);
+  messageDesc(file_goethe_v1_consume, 13);
 
 /**
  * @generated from message goethe.v1.DescribeConsumerRequest
@@ -687,7 +807,7 @@ export type DescribeConsumerRequest = Message<"goethe.v1.DescribeConsumerRequest
  * Use `create(DescribeConsumerRequestSchema)` to create a new message.
  */
 export const DescribeConsumerRequestSchema: GenMessage<DescribeConsumerRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 13);
+  messageDesc(file_goethe_v1_consume, 14);
 
 /**
  * @generated from message goethe.v1.DescribeConsumerResponse
@@ -733,7 +853,7 @@ export type DescribeConsumerResponse = Message<"goethe.v1.DescribeConsumerRespon
  * Use `create(DescribeConsumerResponseSchema)` to create a new message.
  */
 export const DescribeConsumerResponseSchema: GenMessage<DescribeConsumerResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 14);
+  messageDesc(file_goethe_v1_consume, 15);
 
 /**
  * An event whose handler runs.
@@ -774,7 +894,7 @@ export type RunningEvent = Message<"goethe.v1.RunningEvent"> & {
  * Use `create(RunningEventSchema)` to create a new message.
  */
 export const RunningEventSchema: GenMessage<RunningEvent> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 15);
+  messageDesc(file_goethe_v1_consume, 16);
 
 /**
  * Both ends are inclusive.
@@ -798,7 +918,7 @@ export type HandledRange = Message<"goethe.v1.HandledRange"> & {
  * Use `create(HandledRangeSchema)` to create a new message.
  */
 export const HandledRangeSchema: GenMessage<HandledRange> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 16);
+  messageDesc(file_goethe_v1_consume, 17);
 
 /**
  * An event that waits for a retry.
@@ -848,5 +968,5 @@ export type DelayedEvent = Message<"goethe.v1.DelayedEvent"> & {
  * Use `create(DelayedEventSchema)` to create a new message.
  */
 export const DelayedEventSchema: GenMessage<DelayedEvent> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 17);
+  messageDesc(file_goethe_v1_consume, 18);
 
