@@ -1,17 +1,13 @@
 /** The package `goethe`: the embedded log, the client and the server. */
 export * from '@goethe/core'
 export * from '@goethe/client'
-export {
-  type Config,
-  ConfigError,
-  type Server,
-  type ServerDependencies,
-  type StoreOptions,
-  loadConfig,
-  readConfig,
-  runUntilSignal,
-  startServer,
-} from '@goethe/server'
+export type { Config, Server, ServerDependencies, StoreOptions } from '@goethe/server'
+// The index of the server would load all of it.
+export { ConfigError } from '../packages/server/src/config/config-error.js'
+export { loadConfig } from '../packages/server/src/config/config-file.js'
+export { readConfig } from '../packages/server/src/config/read-config.js'
+export { runUntilSignal } from '../packages/server/src/run-until-signal.js'
+export { startServer } from './start-server.js'
 export {
   type LostEvents,
   type RepairNote,

@@ -3,6 +3,7 @@ import { type Options, defineConfig } from 'tsup'
 import manifest from '../package.json' with { type: 'json' }
 import { classNames } from '../scripts/class-names.mjs'
 import { consolePage } from '../scripts/console-page.mjs'
+import { deferredPackages } from './deferred-packages.js'
 import { additions, forNode, postgres, web } from './entries.mjs'
 
 const shared: Options = {
@@ -37,7 +38,11 @@ const portable: Options = {
 }
 
 export default defineConfig([
-  { ...node, entry: { ...forNode, main: '../packages/cli/src/main.ts' } },
+  {
+    ...node,
+    entry: { ...forNode, main: '../packages/cli/src/main.ts' },
+    esbuildPlugins: [consolePage, deferredPackages],
+  },
   // By itself it loads only what it needs, as it runs every few seconds.
   { ...node, entry: { 'health-check': 'health-check.ts' }, splitting: false },
   { ...portable, entry: { ...additions, ...postgres } },

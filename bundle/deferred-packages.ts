@@ -1,0 +1,77 @@
+/**
+ * Lets the bundle load a large package when a program first uses one of its exports.
+ *
+ * `connect` and `readConfig` are synchronous, so they cannot wait for `import()`. Only `require` loads a file
+ * synchronously, and bundlers follow it only in a CommonJS file. So each such package becomes two files:
+ *
+ * - `NAME.cjs` has the package with its dependencies.
+ * - `load-NAME.cjs` exports a function that requires it. The bundle imports only this file.
+ *
+ * The sources import the package as usual, and get an object with a getter for each export. A use at the top
+ * level of a module therefore loads the package at once; tests/smoke/loaded-code.e2e.test.ts notices that.
+ */
+import { writeFile } from 'node:fs/promises'
+import { createRequire, isBuiltin } from 'node:module'
+import { join } from 'node:path'
+import { type Plugin, build } from 'esbuild'
+
+/** The names of their files, by package. */
+const fileNames: Record<string, string> = { '@grpc/grpc-js': 'grpc', yaml: 'yaml', zod: 'zod' }
+
+const requireAsServer = createRequire(new URL('../packages/server/package.json', import.meta.url))
+
+export const deferredPackages: Plugin = {
+  name: 'deferred-packages',
+  setup({ initialOptions, onStart, onResolve, onLoad }) {
+    const names = Object.keys(fileNames)
+    onStart(async () => {
+      await Promise.all(names.map((name) => writePackage(name, initialOptions.outdir!)))
+    })
+    // The getters are CommonJS, so an ES module between them and the file makes that an `import`.
+    onResolve({ filter: /./, namespace: 'deferred' }, ({ path }) => ({ path, namespace: 'loader' }))
+    onResolve({ filter: /./, namespace: 'loader' }, ({ path }) => ({ path, external: true }))
+    onResolve({ filter: new RegExp(`^(${names.join('|')})$`) }, ({ path }) => ({
+      path,
+      namespace: 'deferred',
+    }))
+    onLoad({ filter: /./, namespace: 'deferred' }, ({ path }) => ({ contents: gettersOf(path) }))
+    onLoad({ filter: /./, namespace: 'loader' }, ({ path }) => ({
+      contents: `export { default as load } from './load-${fileNames[path]}.cjs'`,
+    }))
+  },
+}
+
+function gettersOf(name: string): string {
+  return `
+    const { load } = require('${name}')
+    let loaded
+    for (const key of ${JSON.stringify(Object.keys(requireAsServer(name)))})
+      Object.defineProperty(exports, key, { enumerable: true, get: () => (loaded ??= load())[key] })`
+}
+
+async function writePackage(name: string, folder: string): Promise<void> {
+  const file = `${fileNames[name]}.cjs`
+  await build({
+    entryPoints: [requireAsServer.resolve(name)],
+    outfile: join(folder, file),
+    bundle: true,
+    format: 'cjs',
+    platform: 'node',
+    target: 'node20.19',
+    plugins: [builtinsWithoutRequire],
+  })
+  await writeFile(join(folder, `load-${file}`), `module.exports = () => require('./${file}')\n`)
+}
+
+/** If a program bundles this code again as an ES module, it has no `require` for the modules of Node.js. */
+const builtinsWithoutRequire: Plugin = {
+  name: 'builtins-without-require',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^[^.]/ }, ({ path }) =>
+      isBuiltin(path) ? { path, namespace: 'builtin' } : undefined,
+    )
+    onLoad({ filter: /./, namespace: 'builtin' }, ({ path }) => ({
+      contents: `module.exports = process.getBuiltinModule('${path}')`,
+    }))
+  },
+}
