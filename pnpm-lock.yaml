@@ -313,9 +313,15 @@ importers:
       classic-level:
         specifier: 3.0.0
         version: 3.0.0
+      drizzle-orm:
+        specifier: 0.45.4
+        version: 0.45.4(@electric-sql/pglite@0.6.4)(@opentelemetry/api@1.10.0)(@types/better-sqlite3@9.6.0)(@types/pg@8.23.1)(knex@3.3.0(pg@8.23.1))(kysely@0.28.21)(pg@8.23.1)
       goethe:
         specifier: workspace:*
         version: link:../..
+      kysely:
+        specifier: 0.28.21
+        version: 0.28.21
       libsql:
         specifier: 0.5.29
         version: 0.5.29

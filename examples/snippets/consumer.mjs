@@ -11,10 +11,10 @@ const send = async (name) => {
 }
 
 //#region
-// Consumers with the same name share the work. Each event goes to one of them, at least once.
+// Workers with the same name share the work. Each event goes to one of them, at least once.
 const mailer = log.consumer('mails', 'mailer', { maxAttempts: 2, deadLetter: 'mails-failed' })
 await mailer.run(
-  // If this throws, the event comes again, here or elsewhere. It is set aside after two attempts.
+  // If this throws, the event comes again. After two attempts, it becomes a dead letter.
   async (event) => send(event.json()),
   { onError: (error, { attempt }) => console.log(attempt, String(error)) },
 )

@@ -12,8 +12,8 @@ for await (const delivery of mailer) {
 //#region
 for await (const event of log.read('mails-failed')) {
   const { topic, consumer, error } = event.metadata?.deadLetter ?? {}
-  console.log(`${consumer} gave up an event of ${topic}: ${error}`)
-  //=> mailer gave up an event of mails: no such address
+  console.log(`${consumer} failed on an event of ${topic}: ${error}`)
+  //=> mailer failed on an event of mails: no such address
 }
 
 // When the cause is gone, the same consumer handles them again, and nobody else.

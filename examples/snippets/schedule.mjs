@@ -15,8 +15,8 @@ await log.schedule(
   },
 )
 
-const waiting = await log.scheduled('orders')
-console.log(waiting.map(({ key }) => key)) //=> [ 'expire-17' ]
+const scheduled = await log.scheduled('orders')
+console.log(scheduled.map(({ key }) => key)) //=> [ 'expire-17' ]
 
 await log.unschedule('orders', 'expire-17')
 //#endregion
