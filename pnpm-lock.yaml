@@ -430,6 +430,9 @@ importers:
         specifier: ^1.1.1
         version: 1.1.1
     devDependencies:
+      '@goethe/projections':
+        specifier: workspace:^
+        version: link:../projections
       '@goethe/store':
         specifier: workspace:^
         version: link:../store

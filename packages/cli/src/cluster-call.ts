@@ -2,7 +2,7 @@ import type { Client } from '@goethe/client'
 import { exitCode } from './output/exit-code.js'
 import { Failure } from './output/failure.js'
 import type { LogCommandOptions } from './log-command.js'
-import { placeOf } from './log-place.js'
+import { notForPostgres, placeOf } from './log-place.js'
 import { openServer } from './open-log.js'
 import type { Shell } from './shell.js'
 
@@ -13,6 +13,12 @@ export async function withCluster(
   work: (client: Client) => Promise<void>,
 ): Promise<void> {
   const place = placeOf(options, shell.environment)
+  if (place.type === 'postgres') {
+    throw notForPostgres(
+      'cluster',
+      'That log has no leader and no members. `goethe postgres status` shows its state',
+    )
+  }
   if (place.type === 'directory') {
     throw new Failure('--data works on a single directory, not on a cluster', {
       advice: 'Pass the address of a member: --server goethe://HOST:PORT',

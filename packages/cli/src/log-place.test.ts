@@ -30,6 +30,29 @@ describe('the choice of the log', () => {
     expect(() => placeOf({}, { GOETHE_DATA: 'a', GOETHE_SERVER: 'b' })).toThrow('GOETHE_DATA and')
   })
 
+  test('an option or a variable names a database and its schema', () => {
+    const url = 'postgres://db/shop'
+    const environment = { GOETHE_POSTGRES: url, GOETHE_POSTGRES_SCHEMA: 'a' }
+    expect(placeOf({ postgres: url }, { GOETHE_DATA: 'x' })).toEqual({
+      type: 'postgres',
+      url,
+      schema: 'goethe',
+    })
+    expect(placeOf({}, environment)).toEqual({ type: 'postgres', url, schema: 'a' })
+    expect(placeOf({ postgresSchema: 'b' }, environment)).toMatchObject({ url, schema: 'b' })
+    expect(placeOf({ data: 'here' }, environment)).toMatchObject({ directory: 'here' })
+  })
+
+  test.each([
+    [{ postgres: 'postgres://db', data: 'a' }, '--data and --postgres are both set'],
+    [{ postgres: '' }, '--postgres is empty'],
+    [{ postgresSchema: 'a' }, '--postgres-schema needs a database'],
+    [{ data: 'postgres://db' }, '--data cannot be the address of a database'],
+    [{ server: 'postgresql://db' }, '--server cannot be the address of a database'],
+  ])('%j is refused', (options, message) => {
+    expect(() => placeOf(options, {})).toThrow(message)
+  })
+
   test('a CA certificate or --tls turns on encryption', () => {
     expect(placeOf({ tlsCa: 'ca.pem' }, {})).toMatchObject({ tls: { ca: 'ca.pem' } })
     expect(placeOf({ tls: true }, {})).toMatchObject({ tls: {} })

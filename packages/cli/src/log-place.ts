@@ -8,12 +8,19 @@ import type { Environment } from './shell.js'
 /** The default address of a server. */
 export const defaultServer = 'goethe://127.0.0.1:1337'
 
-/** Where a log is: in a directory on this machine, or on a server. */
-export type LogPlace = DirectoryPlace | ServerPlace
+/** Where a log is: in a directory on this machine, in PostgreSQL, or on a server. */
+export type LogPlace = DirectoryPlace | PostgresPlace | ServerPlace
 
 interface DirectoryPlace {
   type: 'directory'
   directory: string
+}
+
+export interface PostgresPlace {
+  type: 'postgres'
+  /** It may contain a password, so no message may repeat it. */
+  url: string
+  schema: string
 }
 
 export interface ServerPlace {
@@ -46,6 +53,8 @@ export const clientVariables = [
 /** The options that choose the log for a command. */
 export interface PlaceOptions {
   data?: string
+  postgres?: string
+  postgresSchema?: string
   server?: string
   token?: string
   tls?: true
@@ -54,15 +63,18 @@ export interface PlaceOptions {
   tlsKey?: string
 }
 
+const postgresAdvice = 'Pass --postgres postgres://USER@HOST/DATABASE, or set GOETHE_POSTGRES'
+
 const heading = 'Which log:'
 
 /** Returns the options that every command on a log has. */
 export function placeOptions(): Option[] {
   return [
     new Option('-d, --data <directory>', 'log directory (GOETHE_DATA)'),
+    ...postgresOptions(),
     new Option(
       '-s, --server <address>',
-      `server address (GOETHE_SERVER); default without --data: ${defaultServer}`,
+      `server address (GOETHE_SERVER); default: ${defaultServer}`,
     ),
     new Option('--token <token>', 'access token; prefer GOETHE_TOKEN, which ps does not show'),
     new Option('--tls', 'use TLS with the CA certificates of Node.js (GOETHE_TLS=1)'),
@@ -78,23 +90,73 @@ export function placeOptions(): Option[] {
   ].map((option) => option.helpGroup(heading))
 }
 
+/** Returns the options that name a log in PostgreSQL. */
+export function postgresOptions(): Option[] {
+  return [
+    new Option(
+      '--postgres <url>',
+      'address of a PostgreSQL database; prefer GOETHE_POSTGRES, which ps does not show',
+    ),
+    new Option(
+      '--postgres-schema <name>',
+      'schema of the log in that database (GOETHE_POSTGRES_SCHEMA); default: goethe',
+    ),
+  ]
+}
+
 /** Returns the log that a command should use. Options override the environment. */
 export function placeOf(options: PlaceOptions, environment: Environment): LogPlace {
-  const typed = choose(options.data, options.server, '--data and --server')
-  const place =
-    typed ??
-    choose(
-      pathOf('GOETHE_DATA', environment),
-      environment['GOETHE_SERVER'],
-      'GOETHE_DATA and GOETHE_SERVER in the environment',
-    )
-  if (place !== undefined && 'directory' in place) return { type: 'directory', ...place }
+  // With an unset variable in `--postgres "$URL"`, the command would otherwise change another log.
+  if (options.postgres === '') throw wrongUsage('--postgres is empty', postgresAdvice)
+  const chosen =
+    onlyOne([
+      { type: 'directory', name: '--data', value: options.data },
+      { type: 'postgres', name: '--postgres', value: options.postgres },
+      { type: 'server', name: '--server', value: options.server },
+    ]) ??
+    onlyOne([
+      { type: 'directory', name: 'GOETHE_DATA', value: pathOf('GOETHE_DATA', environment) },
+      { type: 'postgres', name: 'GOETHE_POSTGRES', value: environment['GOETHE_POSTGRES'] },
+      { type: 'server', name: 'GOETHE_SERVER', value: environment['GOETHE_SERVER'] },
+    ])
+  if (chosen?.type === 'postgres') {
+    return { type: 'postgres', url: chosen.value, schema: schemaOf(options, environment) }
+  }
+  if (options.postgresSchema !== undefined) {
+    throw wrongUsage('--postgres-schema needs a database', postgresAdvice)
+  }
+  if (chosen !== undefined) refuseDatabaseAddress(chosen.name, chosen.value)
+  if (chosen?.type === 'directory') return { type: 'directory', directory: chosen.value }
   return {
     type: 'server',
-    address: place?.address ?? defaultServer,
-    isDefault: place === undefined,
+    address: chosen?.value ?? defaultServer,
+    isDefault: chosen === undefined,
     token: options.token ?? (environment['GOETHE_TOKEN'] || undefined),
     tls: tlsOf(options, environment),
+  }
+}
+
+/** As `placeOf`, for a command that works only on a database. */
+export function postgresPlaceOf(options: PlaceOptions, environment: Environment): PostgresPlace {
+  const postgres = options.postgres ?? (environment['GOETHE_POSTGRES'] || undefined)
+  const place = postgres === undefined ? undefined : placeOf({ ...options, postgres }, environment)
+  if (place?.type === 'postgres') return place
+  throw wrongUsage('The command needs a database', postgresAdvice)
+}
+
+export function schemaOf(options: PlaceOptions, environment: Environment): string {
+  return options.postgresSchema ?? (environment['GOETHE_POSTGRES_SCHEMA'] || 'goethe')
+}
+
+/** The error of a command that has no meaning for a log in PostgreSQL. */
+export function notForPostgres(command: string, advice: string): Failure {
+  return wrongUsage(`goethe ${command} does not apply to a log in PostgreSQL`, advice)
+}
+
+/** In the wrong place, the address would put its password into a message, or into the name of a directory. */
+export function refuseDatabaseAddress(name: string, value: string): void {
+  if (/^postgres(ql)?:\/\//.test(value)) {
+    throw wrongUsage(`${name} cannot be the address of a database`, postgresAdvice)
   }
 }
 
@@ -118,17 +180,25 @@ function tlsOf(options: PlaceOptions, environment: Environment): TlsFiles | unde
   return isOn || Object.keys(files).length > 0 ? files : undefined
 }
 
-function choose(
-  directory: string | undefined,
-  address: string | undefined,
-  names: string,
-): { directory: string } | { address: string } | undefined {
-  if (directory && address) {
-    throw new Failure(`Use either a directory or a server: ${names} are both set`, {
-      advice: 'Remove one of them',
-      exitCode: exitCode.wrongUsage,
-    })
-  }
-  if (directory) return { directory }
-  return address ? { address } : undefined
+/** An option or a variable that can name the log. */
+interface Choice<Value = string> {
+  type: LogPlace['type']
+  name: string
+  value: Value
+}
+
+const nouns = { directory: 'a directory', postgres: 'a database', server: 'a server' } as const
+
+function onlyOne(choices: Choice<string | undefined>[]): Choice | undefined {
+  const [first, second] = choices.filter((choice): choice is Choice => Boolean(choice.value))
+  if (first === undefined || second === undefined) return first
+  const where = first.name.startsWith('--') ? '' : ' in the environment'
+  throw wrongUsage(
+    `Use either ${nouns[first.type]} or ${nouns[second.type]}: ${first.name} and ${second.name}${where} are both set`,
+    'Remove one of them',
+  )
+}
+
+function wrongUsage(message: string, advice: string): Failure {
+  return new Failure(message, { advice, exitCode: exitCode.wrongUsage })
 }

@@ -14,12 +14,14 @@ import { featureFacts } from '@goethe/core/contract'
 import { unreadable } from '@goethe/input'
 import type { SharedLogOptions } from '@goethe/shared'
 import { openStore } from './directory-openers.js'
+import { withPostgresLog } from './open-postgres.js'
 import { otherUserFailure } from './other-user.js'
 import { exitCode } from './output/exit-code.js'
 import { Failure, messageOf } from './output/failure.js'
 import {
   type LogPlace,
   type PlaceOptions,
+  type PostgresPlace,
   type ServerPlace,
   type TlsFiles,
   placeOf,
@@ -28,7 +30,7 @@ import type { Shell } from './shell.js'
 
 /** How a log is opened. */
 export interface OpenOptions {
-  /** Creates the directory and a new log if there is none. */
+  /** Creates a new log, with its directory or its schema, if there is none. */
   create: boolean
 }
 
@@ -39,7 +41,9 @@ export async function withLog(
   { create }: OpenOptions,
   work: (log: EventLogApi) => Promise<void>,
 ): Promise<void> {
-  const log = await openLog(placeOf(options, shell.environment), { create })
+  const place = placeOf(options, shell.environment)
+  if (place.type === 'postgres') return withPostgresLog(shell, place, { create }, work)
+  const log = await openLog(place, { create })
   try {
     await work(log)
   } finally {
@@ -48,7 +52,10 @@ export async function withLog(
 }
 
 /** Opens the log at a place. Loads the necessary packages only now, because that takes time. */
-export async function openLog(place: LogPlace, options: OpenOptions): Promise<EventLogApi> {
+export async function openLog(
+  place: Exclude<LogPlace, PostgresPlace>,
+  options: OpenOptions,
+): Promise<EventLogApi> {
   if (place.type === 'server') return openServer(place)
   const { directory } = place
   const { isShared, isUnwritable } = await import('@goethe/server/store')

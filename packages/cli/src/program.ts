@@ -15,6 +15,7 @@ import { exportCommand } from './commands/export.js'
 import { histogramCommand } from './commands/histogram.js'
 import { importCommand } from './commands/import.js'
 import { openCommand } from './commands/open.js'
+import { postgresCommand } from './commands/postgres.js'
 import { projectionsCommand } from './commands/projections.js'
 import { readCommand } from './commands/read.js'
 import { repairCommand } from './commands/repair.js'
@@ -45,14 +46,19 @@ const helpWidthMax = 100
  */
 export async function program(shell: Shell, args: readonly string[]): Promise<Command> {
   const goethe = new Command('goethe')
-    .description('Work with an event log in a directory or on a server.')
+    .description('Work with an event log in a directory, in PostgreSQL or on a server.')
     .version(version)
   withManual(goethe, {
     details: [
-      `Choose the log with --data DIRECTORY (or GOETHE_DATA), or with --server goethe://HOST:PORT (or
-GOETHE_SERVER, with GOETHE_TOKEN). The default is ${defaultServer}.
-A command can work beside a running program if that opened the directory with { shared: true }.
-Otherwise, one process at a time can open a directory. For other machines, run goethe serve.
+      `Choose the log with one of these options, or with its variable:
+  --data DIRECTORY                            GOETHE_DATA
+  --postgres postgres://USER@HOST/DATABASE    GOETHE_POSTGRES
+  --server goethe://HOST:PORT                 GOETHE_SERVER, with GOETHE_TOKEN
+The default is the server at ${defaultServer}.
+
+Commands and programs on one machine can use a directory together if each program opens it with
+{ shared: true }. A program without that option locks the directory. To use one log from several
+machines, keep it in PostgreSQL, or run goethe serve.
 
 On a terminal, commands print tables and text; otherwise, they print one JSON object per line. --text
 and --json override this. NO_COLOR turns colours off.`,
@@ -102,6 +108,7 @@ and --json override this. NO_COLOR turns colours off.`,
       await serveCommand(shell, needsServer(args)),
       openCommand(shell),
       clusterCommand(shell),
+      postgresCommand(shell),
       tokenCommand(shell),
       verifyCommand(shell),
       repairCommand(shell),

@@ -18,6 +18,7 @@ export function commandLineOf(
     if (value === true) return [option.long!]
     // A secret must not appear on a terminal, nor in the log of a job.
     if (name === 'token') return [option.long!, '"$GOETHE_TOKEN"']
+    if (name === 'postgres') return [option.long!, '"$GOETHE_POSTGRES"']
     return [value].flat().flatMap((one) => [option.long!, shellWord(String(one))])
   })
   return ['goethe', command.name(), ...command.args.map(shellWord), ...options].join(' ')

@@ -18,7 +18,7 @@ import {
   isJson,
   logCommand,
 } from '../log-command.js'
-import { type ServerPlace, placeOf } from '../log-place.js'
+import { type ServerPlace, notForPostgres, placeOf } from '../log-place.js'
 import { isVacant, openServer } from '../open-log.js'
 import { withDownload } from '../output/bucket-progress.js'
 import { formatDuration } from '../output/duration-text.js'
@@ -37,6 +37,9 @@ interface Options extends LogCommandOptions, BucketPlaceOptions {
 
 /** A purge uploads the whole log. */
 const purgeMsMax = 24 * 3_600_000
+
+const postgresAdvice =
+  'Only a directory has a copy in a bucket. Use the backups of the database, or `goethe backup`'
 
 export function bucketCommand(shell: Shell): Command {
   const command = new Command('bucket').description('Show, check or purge the bucket of a log.')
@@ -60,6 +63,9 @@ function statusCommand(shell: Shell): Command {
     .action((url: string | undefined, options: Options) => {
       if (url !== undefined) return describe(shell, url, options)
       const place = placeOf(options, shell.environment)
+      if (place.type === 'postgres') {
+        throw notForPostgres('bucket status', postgresAdvice)
+      }
       return place.type === 'server'
         ? askServer(shell, place, options)
         : describe(shell, url, options)
@@ -185,6 +191,9 @@ function purgeCommand(shell: Shell): Command {
     .action(async (url: string | undefined, options: Options) => {
       const { environment, output, notes, signal } = shell
       const place = placeOf(options, environment)
+      if (place.type === 'postgres') {
+        throw notForPostgres('bucket purge', postgresAdvice)
+      }
       if (place.type === 'server' && url !== undefined) {
         throw new Failure('Only the writer of a bucket can purge it', {
           advice: 'Leave out the address to ask its server, or pass its directory with --data',

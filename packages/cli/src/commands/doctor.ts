@@ -2,6 +2,7 @@ import type { Command } from 'commander'
 import { type BucketPlaceOptions, bucketOf, withBucketOptions } from '../bucket-place.js'
 import { examineBucket } from '../doctor/doctor-bucket.js'
 import { examineDirectory } from '../doctor/doctor-directory.js'
+import { examinePostgres } from '../doctor/doctor-postgres.js'
 import { examineServer } from '../doctor/doctor-server.js'
 import { Failure } from '../output/failure.js'
 import { type Finding, bad, good } from '../doctor/finding.js'
@@ -23,7 +24,7 @@ export function doctorCommand(shell: Shell): Command {
   const command = logCommand('doctor', 'Diagnose problems and suggest fixes.')
     .option(
       '--bucket <url>',
-      'check this bucket; a log is then checked only with --data or --server',
+      'check this bucket; a log is then checked only with --data, --postgres or --server',
     )
     .action(async (options: Options) => {
       const { output } = shell
@@ -41,11 +42,14 @@ export function doctorCommand(shell: Shell): Command {
 has it open, the storage format, and the first and last events. For a server, it checks the
 connection, encryption, the token, the clock and the version. It changes nothing. If it finds a
 problem, the exit code is 1; warnings (!) do not count.`,
+      `For PostgreSQL, it checks the connection, the version of the schema, whether commits reach the disk,
+and whether appends are waiting for the lock of the log.`,
       `For a bucket, and for a server with one, it also warns of versioning, object locks, expiry rules and
 archive rules.`,
     ],
     examples: [
       ['goethe doctor --data my-log', 'check a directory'],
+      ['goethe doctor --postgres postgres://app@db/shop', 'check a database'],
       ['goethe doctor', 'check the server on this machine'],
       ['goethe doctor --server goethe://log:1337 --tls', 'check another server'],
     ],
@@ -56,10 +60,11 @@ async function* findings(shell: Shell, options: Options): AsyncGenerator<Finding
   yield node(process.versions.node)
   if (options.bucket !== undefined) {
     yield* examineBucket(bucketOf(options.bucket, options, shell.environment), shell.signal)
-    if (options.data === undefined && options.server === undefined) return
+    if ((options.data ?? options.postgres ?? options.server) === undefined) return
   }
   const place = placeOf(options, shell.environment)
   if (place.type === 'directory') yield* examineDirectory(place.directory, shell.signal)
+  else if (place.type === 'postgres') yield* examinePostgres(place)
   else yield* examineServer(place, version)
 }
 

@@ -75,6 +75,7 @@ export function redactCommand(shell: Shell): Command {
 says when and why it was redacted. It loses all tags that --keep-tag does not name, so conditions on
 these tags no longer find it. Its dead letters are redacted too. The command ends when the old bytes
 have left the files of all members. Backups from before still have the old content.
+PostgreSQL keeps the old bytes in its files, but no query finds them.
 
 The command first prints how many events it will redact. Then it asks for confirmation, unless you
 pass --yes. Without a terminal, --yes is required (otherwise, the exit code is ${exitCode.wrongUsage}).`,

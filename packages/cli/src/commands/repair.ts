@@ -4,7 +4,7 @@ import { Command } from 'commander'
 import { repairLog } from '../directory-openers.js'
 import { formatCount, plural } from '../output/quantity-text.js'
 import { type FormatOptions, formatOptions, isJson } from '../log-command.js'
-import { placeOf } from '../log-place.js'
+import { type PlaceOptions, notForPostgres, placeOf, postgresOptions } from '../log-place.js'
 import { isVacant, explainLock } from '../open-log.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, messageOf } from '../output/failure.js'
@@ -13,8 +13,7 @@ import { escapeControls } from '../output/payload.js'
 import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
 
-interface RepairCommandOptions extends FormatOptions {
-  data?: string
+interface RepairCommandOptions extends FormatOptions, PlaceOptions {
   to: string
 }
 
@@ -30,6 +29,8 @@ export function repairCommand(shell: Shell): Command {
       for (const line of linesOf(report, options.to)) await output.line(escapeControls(line))
     })
   for (const option of formatOptions()) command.addOption(option)
+  // The command takes these only to say that it does not apply.
+  for (const option of postgresOptions()) command.addOption(option.hideHelp())
   return withManual(command, {
     details: [
       `Stop the program that uses the log first. The command only reads the damaged directory. Events keep
@@ -44,6 +45,12 @@ The exit code is 0 if the new log is sound, even if events are lost: read the re
 
 async function repair(shell: Shell, options: RepairCommandOptions): Promise<RepairReport> {
   const place = placeOf(options, shell.environment)
+  if (place.type === 'postgres') {
+    throw notForPostgres(
+      'repair',
+      'Restore a backup of the database, or restore a backup of the log into a new schema',
+    )
+  }
   if (place.type !== 'directory') {
     throw new Failure('A repair needs the directory of the log', {
       advice: 'Stop the server, and name its directory with --data',

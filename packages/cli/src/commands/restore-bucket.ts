@@ -1,7 +1,7 @@
 import { type BucketPlaceOptions, bucketOf, explainBucket } from '../bucket-place.js'
 import { formatTime } from '../arguments/time.js'
 import { type LogCommandOptions, isJson } from '../log-command.js'
-import { placeOf } from '../log-place.js'
+import { notForPostgres, placeOf } from '../log-place.js'
 import { restoreLog } from '../directory-openers.js'
 import { withDownload } from '../output/bucket-progress.js'
 import { exitCode } from '../output/exit-code.js'
@@ -25,6 +25,12 @@ export async function restoreBucket(
 ): Promise<void> {
   const { environment, output, notes, signal } = shell
   const place = placeOf(options, environment)
+  if (place.type === 'postgres') {
+    throw notForPostgres(
+      'restore BUCKET',
+      'Restore the bucket into a directory, and move that log with `goethe backup` and `goethe restore`',
+    )
+  }
   if (sources.length > 1 || place.type !== 'directory') {
     throw new Failure('A restore from a bucket needs --data, and cannot have other sources', {
       advice: 'Run goethe restore BUCKET --data NEW-DIRECTORY',

@@ -71,6 +71,10 @@ writer may be running.`,
         'restore a full backup and the incremental ones after it',
       ],
       [
+        'goethe restore /backups/orders --postgres postgres://app@db/shop',
+        'move a log into PostgreSQL',
+      ],
+      [
         'goethe restore s3://company/orders --at -2h --data new-log',
         'restore the state of two hours ago',
       ],
@@ -135,7 +139,7 @@ async function checkComplete(log: EventLogApi, { lastId }: TransferResult): Prom
   if (!isGoetheError(await exportRefusal(log, { after: lastId }), 'GOETHE_IMPORT_INCOMPLETE'))
     return
   throw new Failure('The log has a part of a later backup, so these backups cannot complete it', {
-    advice: 'Restore a whole copy of that backup, or restore these backups into a new directory',
+    advice: 'Restore a whole copy of that backup, or restore these backups into a new log',
   })
 }
 

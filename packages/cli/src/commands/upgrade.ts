@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { placeOf } from '../log-place.js'
+import { type PlaceOptions, notForPostgres, placeOf, postgresOptions } from '../log-place.js'
 import { openDirectory, explainLock } from '../open-log.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
@@ -10,8 +10,14 @@ export function upgradeCommand(shell: Shell): Command {
   const command = new Command('upgrade')
     .description('Convert the directory of a ClassicLevel log to the faster store with segments.')
     .option('-d, --data <directory>', 'log directory (GOETHE_DATA)')
-    .action(async (options: { data?: string }) => {
+    .action(async (options: PlaceOptions) => {
       const place = placeOf(options, shell.environment)
+      if (place.type === 'postgres') {
+        throw notForPostgres(
+          'upgrade',
+          'It converts directories. `goethe postgres status` shows the version of the schema',
+        )
+      }
       if (place.type !== 'directory') {
         throw new Failure('The command needs the directory of a log', {
           advice: 'Stop the program that uses the log, and pass --data DIRECTORY',
@@ -24,6 +30,8 @@ export function upgradeCommand(shell: Shell): Command {
       await log.close()
       await shell.output.line(`The log in ${place.directory} has segments`)
     })
+  // The command takes these only to say that it does not apply.
+  for (const option of postgresOptions()) command.addOption(option.hideHelp())
   return withManual(command, {
     details: [
       `The command copies no events, and does nothing if the log already has segments. Afterwards, programs

@@ -2,6 +2,7 @@ import type { VerifyStep } from '@goethe/core'
 import type { Command } from 'commander'
 import { Failure } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
+import { placeOf } from '../log-place.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { escapeControls } from '../output/payload.js'
@@ -34,7 +35,10 @@ export function verifyCommand(shell: Shell): Command {
         if (json) await output.json({ type: 'result', checked, problems })
         if (problems > 0) {
           throw new Failure(`${plural(problems, 'problem')} in ${formatCount(checked)} entries`, {
-            advice: '`goethe repair` saves all that is intact; `goethe restore` restores a backup',
+            advice:
+              placeOf(options, shell.environment).type === 'postgres'
+                ? '`goethe restore` restores a backup into a new schema'
+                : '`goethe repair` saves all that is intact; `goethe restore` restores a backup',
           })
         }
         if (!json) await output.line(`${formatCount(checked)} entries checked, no problem found`)

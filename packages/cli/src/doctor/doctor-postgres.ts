@@ -1,0 +1,98 @@
+import { isGoetheError } from '@goethe/core'
+import type { DatabaseState, LogState } from '@goethe/postgres'
+import type { PostgresPlace } from '../log-place.js'
+import { databaseState, existingLog } from '../open-postgres.js'
+import { formatDuration } from '../output/duration-text.js'
+import { Failure, messageOf } from '../output/failure.js'
+import { plural } from '../output/quantity-text.js'
+import { type Finding, bad, good, warning } from './finding.js'
+
+/** An append holds the lock for milliseconds. */
+const lockWaitMsMax = 1000
+
+/** Checks a database, from the connection to the lock of its log. */
+export async function* examinePostgres(place: PostgresPlace): AsyncGenerator<Finding> {
+  const { shownAddress } = await import('@goethe/postgres')
+  const address = shownAddress(place.url)
+  try {
+    const state = await databaseState(place)
+    const { serverVersion, roundTripMs } = state
+    yield good(
+      'database',
+      `PostgreSQL ${serverVersion} at ${address} answers in ${formatDuration(roundTripMs)}.`,
+    )
+    const log = existingLog(place, state)
+    yield good('schema', `The schema '${place.schema}' has version ${log.schemaVersion}.`)
+    yield appendsFinding(state, log)
+    yield durabilityFinding(state)
+    yield lockFinding(log)
+  } catch (error) {
+    if (error instanceof Failure) yield bad('database', `${error.message}.`, `${error.advice}.`)
+    else if (isGoetheError(error, 'GOETHE_FORMAT'))
+      yield bad('schema', `${messageOf(error)}.`, 'Use the release that your application uses.')
+    else throw error
+  }
+}
+
+function appendsFinding({ isReadOnly }: DatabaseState, { id, isImporting }: LogState): Finding {
+  if (isImporting) {
+    return bad(
+      'log',
+      `The log ${id} rejects appends, because a restore is incomplete.`,
+      'Wait for the restore. If it was interrupted, run `goethe restore` with the same backup again.',
+    )
+  }
+  if (!isReadOnly) return good('log', `The log ${id} accepts appends.`)
+  return warning(
+    'log',
+    `The log ${id} rejects appends, because the database is a standby or read-only.`,
+    'To append, connect to the primary.',
+  )
+}
+
+export function durabilityFinding({
+  fsync,
+  synchronousCommit,
+  hasSynchronousStandbys,
+}: Pick<DatabaseState, 'fsync' | 'synchronousCommit' | 'hasSynchronousStandbys'>): Finding {
+  if (!fsync) {
+    return warning(
+      'durability',
+      'The database runs with fsync = off, so a power cut can lose events and damage it.',
+      'Turn fsync on, unless the database is for tests.',
+    )
+  }
+  if (hasSynchronousStandbys && synchronousCommit === 'local') {
+    return warning(
+      'durability',
+      'With synchronous_commit = local, appends do not wait for the synchronous standby, so a failover can lose them.',
+      'Set synchronous_commit = on for the user of the log.',
+    )
+  }
+  const setting =
+    synchronousCommit === 'off'
+      ? 'off, but the log turns it on for its own commits'
+      : synchronousCommit
+  const standby = hasSynchronousStandbys ? ' and on a synchronous standby' : ''
+  return good(
+    'durability',
+    `An append is complete once it is on disk${standby} (synchronous_commit is ${setting}).`,
+  )
+}
+
+export function lockFinding({
+  lockWaiters,
+  lockWaitMs,
+  lockHolder,
+}: Pick<LogState, 'lockWaiters' | 'lockWaitMs' | 'lockHolder'>): Finding {
+  if (lockWaiters === 0) return good('lock', 'No append is waiting for the lock of the log.')
+  const message = `The lock of the log has kept ${plural(lockWaiters, 'connection')} waiting for up to ${formatDuration(lockWaitMs)}.`
+  if (lockWaitMs <= lockWaitMsMax) return good('lock', message)
+  return warning(
+    'lock',
+    message,
+    lockHolder === undefined
+      ? 'Find its holder in pg_locks. It may be a prepared transaction.'
+      : `See what its holder is doing: select * from pg_stat_activity where pid = ${lockHolder}`,
+  )
+}

@@ -1,0 +1,81 @@
+/** Opens a log in PostgreSQL for a command. The engine and its driver load only when a command needs them. */
+import { type GoetheErrorCode, isGoetheError } from '@goethe/core'
+import type { DatabaseState, LogState, PostgresLog, PostgresPool } from '@goethe/postgres'
+import type { PostgresPlace } from './log-place.js'
+import { exitCode } from './output/exit-code.js'
+import { Failure, exitCodeOf, messageOf } from './output/failure.js'
+import type { Shell } from './shell.js'
+
+/** A database that sleeps while it is idle needs several seconds to wake up. */
+const answerMs = 10_000
+
+/** The usual advice for these errors speaks of tokens, servers and directories. */
+const advices: Partial<Record<GoetheErrorCode, string>> = {
+  GOETHE_UNAVAILABLE:
+    'Check that the database is running, and the host and the port in its address',
+  GOETHE_UNAUTHENTICATED: 'Put the password into the address, into PGPASSWORD or into ~/.pgpass',
+  GOETHE_FORBIDDEN: 'The user in the address needs those rights on the schema of the log',
+  GOETHE_INVALID_STORE:
+    'The option --postgres names the database, and --postgres-schema the schema',
+  GOETHE_CORRUPT: '`goethe restore` restores a backup into a new schema',
+  GOETHE_NOT_EMPTY: 'Restore into a new schema: --postgres-schema NEW-NAME',
+}
+
+/** Opens the log, runs `work`, and always closes the log afterwards. */
+export async function withPostgresLog(
+  { notes }: Shell,
+  place: PostgresPlace,
+  { create }: { create: boolean },
+  work: (log: PostgresLog) => Promise<void>,
+): Promise<void> {
+  const { createPool, openPostgresLog } = await import('@goethe/postgres')
+  const pool = await createPool(place.url)
+  let log: PostgresLog | undefined
+  try {
+    // The log itself would try a wrong address again and again, for half a minute.
+    const state = await databaseState(place, pool)
+    if (!create) existingLog(place, state)
+    // A command must not append due events to a copy that further backups will follow.
+    log = await openPostgresLog(pool, {
+      schema: place.schema,
+      createSchema: create,
+      holdScheduled: true,
+    })
+    log.on('error', (error) => void notes.line(messageOf(error)).catch(() => undefined))
+    await work(log)
+  } catch (error) {
+    throw withAdvice(error)
+  } finally {
+    await log?.close()
+    await pool.end()
+  }
+}
+
+/** Asks the database once, and changes nothing. */
+export async function databaseState(
+  { url, schema }: PostgresPlace,
+  pool?: PostgresPool,
+): Promise<DatabaseState> {
+  const { inspectDatabase } = await import('@goethe/postgres')
+  return await inspectDatabase(pool ?? url, { schema, timeoutMs: answerMs }).catch(
+    (error: unknown) => {
+      throw withAdvice(error)
+    },
+  )
+}
+
+/** Throws if the schema has no log. */
+export function existingLog({ schema }: PostgresPlace, { log }: DatabaseState): LogState {
+  if (log !== undefined) return log
+  throw new Failure(`The database has no log in the schema '${schema}'`, {
+    advice:
+      'Name another schema with --postgres-schema, or create the log with `goethe postgres schema --apply`',
+    exitCode: exitCode.notFound,
+  })
+}
+
+function withAdvice(error: unknown): unknown {
+  const advice = isGoetheError(error) ? advices[error.code] : undefined
+  if (advice === undefined) return error
+  return new Failure(messageOf(error), { advice, exitCode: exitCodeOf(error), cause: error })
+}
