@@ -1,13 +1,14 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { ClusterPage } from './cluster/cluster-page.js'
+import { Attention } from './consumers/attention.js'
 import { ConsumerList } from './consumers/consumer-list.js'
 import { ProjectionList } from './consumers/projection-list.js'
 import { BucketNotice } from './parts/bucket-notice.js'
 import { Empty, Problem } from './parts/notice.js'
 import { linkTo, route } from './parts/route.js'
 import { chooseZone, zone, zones } from './parts/time.js'
-import { WaitingList } from './scheduled/waiting-list.js'
+import { ScheduledList } from './scheduled/scheduled-list.js'
 import { type Caller, caller } from './server/rights.js'
 import { call } from './server/request.js'
 import { token } from './server/token.js'
@@ -73,7 +74,11 @@ function Place(): JSX.Element {
   const [place = 'topics', name] = parts
   switch (place) {
     case 'topics':
-      return name === undefined ? <TopicList /> : <TopicPage key={name} topic={name} />
+      return name === undefined ? (
+        <TopicList notice={<Attention />} />
+      ) : (
+        <TopicPage key={name} topic={name} />
+      )
     case 'events':
       return (
         <main>
@@ -84,7 +89,7 @@ function Place(): JSX.Element {
     case 'consumers':
       return <ConsumerList />
     case 'scheduled':
-      return <WaitingList />
+      return <ScheduledList />
     case 'projections':
       return <ProjectionList />
     case 'cluster':

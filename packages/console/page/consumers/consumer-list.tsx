@@ -1,34 +1,27 @@
-import type { JSX } from 'preact'
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { Fragment, type JSX } from 'preact'
 import { Empty, Problem } from '../parts/notice.js'
-import { countText, plural } from '../parts/quantity.js'
+import { countText } from '../parts/quantity.js'
 import { linkTo, route } from '../parts/route.js'
-import { TimeChart } from '../parts/time-chart.js'
-import { agoText, timeText, zone } from '../parts/time.js'
+import { agoText, zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Cursor } from '../server/answers.js'
-import { pathOf } from '../server/path.js'
-import { may } from '../server/rights.js'
-import { Delayed } from './delayed.js'
-import { GivenUp } from './given-up.js'
-import { Instances } from './instances.js'
-import { MoveDialog } from './move-dialog.js'
+import { type CursorList, cursorsPath, hasMoved, keyOf } from '../server/cursors.js'
+import { ConsumerActions } from './consumer-actions.js'
+import { ConsumerDetails } from './consumer-details.js'
+import { topicsText } from './consumer-link.js'
+import { LimitTable } from './limit-table.js'
+import { useLags } from './use-lags.js'
+import { Workers } from './workers.js'
 
-const listedMax = 1000
 const refreshMs = 2000
 
-/** Where each consumer stands, and how far it is behind. */
+/** The consumers with their lag and their jobs, and the limits that they share. */
 export function ConsumerList(): JSX.Element {
   zone.use()
-  const { query } = route.use()
-  const { result, problem, reload } = useAnswer<{ cursors: Cursor[] }>(
-    pathOf(['v1', 'cursors'], { limit: listedMax }),
-    { everyMs: refreshMs },
-  )
+  const open = route.use().query['consumer']
+  const { result, problem, reload } = useAnswer<CursorList>(cursorsPath, { everyMs: refreshMs })
   const cursors = result?.cursors ?? []
   const lags = useLags(result?.cursors)
-  const [moving, setMoving] = useState<Cursor>()
-  const open = query['consumer']
   return (
     <main>
       <header class="title">
@@ -38,179 +31,106 @@ export function ConsumerList(): JSX.Element {
       {result !== undefined && cursors.length === 0 && (
         <Empty>No consumer has a position yet.</Empty>
       )}
+      <LimitTable cursors={cursors} />
       {cursors.length > 0 && (
-        <table class="consumers">
-          <caption class="hidden">Consumers</caption>
-          <thead>
-            <tr>
-              <th scope="col">Consumer</th>
-              <th scope="col">Topics</th>
-              <th scope="col">Running</th>
-              <th scope="col">Behind</th>
-              <th scope="col">In flight</th>
-              <th scope="col">Delayed</th>
-              <th scope="col">Failed</th>
-              <th scope="col">Last progress</th>
-              <th scope="col">
-                <span class="hidden">Actions</span>
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {cursors.map((cursor) => {
-              const key = keyOf(cursor)
-              const isOpen = open === key
-              const { inFlight = 0, retrying = 0, failed = 0 } = cursor
-              return [
-                <tr key={key}>
-                  <th scope="row">
-                    <a
-                      href={linkTo(['consumers'], { consumer: isOpen ? undefined : key })}
-                      aria-expanded={isOpen}
-                    >
-                      {cursor.consumer}
-                    </a>
-                  </th>
-                  <td class="name">{topicsLink(cursor.topic)}</td>
-                  <Instances cursor={cursor} />
-                  <td class="number">{countText(cursor.lag)}</td>
-                  <td class="number">{countText(inFlight - retrying)}</td>
-                  <td class="number">
-                    <Count count={retrying} look="delayed" of={key} />
-                  </td>
-                  <td class="number">
-                    <Count count={failed} look="failed" of={key} />
-                  </td>
-                  <td>{hasMoved(cursor) && agoText(cursor.updatedAt)}</td>
-                  <td class="buttons">
-                    {may('consume', cursor.topic) && (
-                      <button
-                        type="button"
-                        onClick={() => {
-                          setMoving(cursor)
-                        }}
-                      >
-                        Move
-                      </button>
-                    )}
-                  </td>
-                </tr>,
-                isOpen && (
-                  <tr key={`${key} details`}>
-                    <td colSpan={9}>
-                      <ConsumerDetails cursor={cursor} lags={lags.get(key) ?? []} />
-                    </td>
-                  </tr>
-                ),
-              ]
-            })}
-          </tbody>
-        </table>
-      )}
-      {cursors.length > 0 && (
-        <p class="quiet">
-          Delayed events wait for a retry. Failed events were given up: they wait in a dead-letter
-          topic until you retry or discard them. Programs that read through a plain cursor do not
-          count as running.
-        </p>
-      )}
-      {moving && (
-        <MoveDialog
-          cursor={moving}
-          onMoved={reload}
-          onClose={() => {
-            setMoving(undefined)
-          }}
-        />
+        <>
+          <table class="consumers">
+            <caption class="hidden">Consumers</caption>
+            <thead>
+              <tr>
+                <th scope="col">Consumer</th>
+                <th scope="col">Topics</th>
+                <th scope="col">Workers</th>
+                <th scope="col">Lag</th>
+                <th scope="col">Running</th>
+                <th scope="col">Retrying</th>
+                <th scope="col">Dead letters</th>
+                <th scope="col">Last progress</th>
+                <th scope="col">
+                  <span class="hidden">Actions</span>
+                </th>
+              </tr>
+            </thead>
+            <tbody>
+              {cursors.map((cursor) => (
+                <Fragment key={keyOf(cursor)}>
+                  <ConsumerRow cursor={cursor} isOpen={open === keyOf(cursor)} onChange={reload} />
+                  {open === keyOf(cursor) && (
+                    <tr>
+                      <td colSpan={9}>
+                        <ConsumerDetails cursor={cursor} lags={lags.get(open) ?? []} />
+                      </td>
+                    </tr>
+                  )}
+                </Fragment>
+              ))}
+            </tbody>
+          </table>
+          <p class="quiet">
+            The lag counts all unfinished events, including running and retrying ones. Dead letters
+            wait until you retry or discard them. A program that reads through a plain cursor is not
+            a worker.
+          </p>
+        </>
       )}
     </main>
   )
 }
 
+interface ConsumerRowProps {
+  readonly cursor: Cursor
+  readonly isOpen: boolean
+  readonly onChange: () => void
+}
+
+function ConsumerRow({ cursor, isOpen, onChange }: ConsumerRowProps): JSX.Element {
+  const { topic, consumer, paused, lag, running, retrying, failed } = cursor
+  const details = linkTo(['consumers'], { consumer: keyOf(cursor) })
+  return (
+    <tr>
+      <th scope="row">
+        <a href={isOpen ? linkTo(['consumers']) : details} aria-expanded={isOpen}>
+          {consumer}
+        </a>{' '}
+        {paused && <span class="badge caution paused">Paused</span>}
+      </th>
+      <td class="name">
+        {topic.startsWith('*') ? (
+          topicsText(cursor)
+        ) : (
+          <a href={linkTo(['topics', topic])}>{topic}</a>
+        )}
+      </td>
+      <Workers cursor={cursor} />
+      <td class="number">{countText(lag)}</td>
+      <Count count={running} name="running" look="active" href={details} />
+      <Count count={retrying} name="retrying" look="caution" href={details} />
+      <Count
+        count={failed}
+        name={failed === 1 ? 'dead letter' : 'dead letters'}
+        look="failed"
+        href={details}
+      />
+      <td>{hasMoved(cursor) && agoText(cursor.updatedAt)}</td>
+      <ConsumerActions cursor={cursor} onChange={onChange} />
+    </tr>
+  )
+}
+
 interface CountProps {
-  readonly count: number
-  readonly look: 'delayed' | 'failed'
-  /** The key of the consumer. */
-  readonly of: string
+  readonly count: number | undefined
+  readonly name: string
+  readonly look: 'active' | 'caution' | 'failed'
+  readonly href: string
 }
 
-function Count({ count, look, of }: CountProps): JSX.Element {
-  if (count === 0) return <span>0</span>
+function Count({ count = 0, name, look, href }: CountProps): JSX.Element {
+  if (count === 0) return <td class="number">0</td>
   return (
-    <a
-      class={`badge ${look}`}
-      href={linkTo(['consumers'], { consumer: of })}
-      aria-label={`${count} ${look}`}
-    >
-      {countText(count)}
-    </a>
+    <td class="number">
+      <a class={`badge ${look}`} href={href} aria-label={`${count} ${name}`}>
+        {countText(count)}
+      </a>
+    </td>
   )
-}
-
-interface Lag {
-  readonly time: number
-  readonly value: number
-}
-
-function ConsumerDetails({ cursor, lags }: { cursor: Cursor; lags: readonly Lag[] }): JSX.Element {
-  const { id, sequence, updatedAt, hold, acknowledgedAhead, lag } = cursor
-  const points = useMemo(() => [...lags], [lags.length])
-  return (
-    <div class="details">
-      {Boolean(cursor.retrying) && <Delayed cursor={cursor} />}
-      <GivenUp cursor={cursor} />
-      <dl>
-        <dt>Position</dt>
-        <dd>
-          {id === '0' ? 'before the first event' : `event ${id}`}
-          {sequence > 0 && `, sequence ${countText(sequence)}`}
-        </dd>
-        <dt>Last progress</dt>
-        <dd>{hasMoved(cursor) ? timeText(updatedAt) : 'none'}</dd>
-        <dt>Handled ahead</dt>
-        <dd>{plural(acknowledgedAhead, 'event')} after the position</dd>
-        <dt>Holds events</dt>
-        <dd>{hold ? 'yes: trims and retention wait for it' : 'no'}</dd>
-      </dl>
-      {points.length > 1 && (
-        <figure>
-          <TimeChart kind="line" points={points} label={`${plural(lag, 'event')} behind`} />
-          <figcaption>Events behind, since this page is open</figcaption>
-        </figure>
-      )}
-    </div>
-  )
-}
-
-/** Samples of each chart; older ones go. */
-const samplesMax = 900
-
-/** Remembers how far each consumer was behind while the page is open. */
-function useLags(cursors: readonly Cursor[] | undefined): ReadonlyMap<string, readonly Lag[]> {
-  const lags = useRef(new Map<string, Lag[]>())
-  useEffect(() => {
-    const time = Date.now() / 1000
-    for (const cursor of cursors ?? []) {
-      const samples = lags.current.get(keyOf(cursor)) ?? []
-      lags.current.set(keyOf(cursor), [...samples, { time, value: cursor.lag }].slice(-samplesMax))
-    }
-  }, [cursors])
-  return lags.current
-}
-
-function keyOf({ topic, consumer }: Cursor): string {
-  return `${topic}:${consumer}`
-}
-
-/** Before its first progress, a cursor has the time 0. */
-function hasMoved({ updatedAt }: Cursor): boolean {
-  return Date.parse(updatedAt) > 0
-}
-
-/** `*` and `*:order-` are the names of several topics. */
-function topicsLink(topics: string): JSX.Element | string {
-  if (topics === '*') return 'all topics'
-  if (topics.startsWith('*::')) return topics.slice(3).replaceAll(':', ', ')
-  if (topics.startsWith('*:')) return `${topics.slice(2)}*`
-  return <a href={linkTo(['topics', topics])}>{topics}</a>
 }

@@ -12,8 +12,8 @@ const refreshMs = 2000
 const states = {
   ok: { text: 'OK', look: '' },
   running: { text: 'Running', look: '' },
-  stopped: { text: 'Not running', look: 'badge delayed' },
-  retrying: { text: 'Retrying', look: 'badge delayed' },
+  stopped: { text: 'Not running', look: 'badge caution' },
+  retrying: { text: 'Retrying', look: 'badge caution' },
   stalled: { text: 'Stalled', look: 'badge failed' },
   failed: { text: 'Failed', look: 'badge failed' },
 }
@@ -43,7 +43,7 @@ export function ProjectionList(): JSX.Element {
               <th scope="col">Topics</th>
               <th scope="col">Version</th>
               <th scope="col">State</th>
-              <th scope="col">Behind</th>
+              <th scope="col">Lag</th>
               <th scope="col">Last report</th>
             </tr>
           </thead>
@@ -54,7 +54,7 @@ export function ProjectionList(): JSX.Element {
       )}
       {projections.some((one) => stateOf(one) === 'stalled') && (
         <p class="quiet">
-          Stalled: events have waited for over a minute without a report. No instance runs, or it
+          Stalled: events have waited for over a minute without a report. No worker runs, or it
           hangs.
         </p>
       )}

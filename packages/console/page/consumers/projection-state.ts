@@ -3,7 +3,7 @@ import type { Projection } from '../server/answers.js'
 /** A running projection reports its progress each second. Heartbeats do not count: one that hangs sends them too. */
 const silenceMsMax = 60_000
 
-/** 'stalled' if events wait, and no instance has reported for as long. */
+/** 'stalled' if events wait, and no worker has reported for as long. */
 export function stateOf(
   {
     state,

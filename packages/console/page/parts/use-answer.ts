@@ -1,24 +1,28 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
-import { type RequestOptions, call } from '../server/request.js'
+import { type RequestOptions, type ServerError, call } from '../server/request.js'
 
 /** What is known of an answer. The old one stays while the next one is on its way. */
 export interface Answer<Result> {
   readonly result: Result | undefined
   readonly problem: string | undefined
+  /** The error code of the problem. */
+  readonly code?: string
   readonly isLoading: boolean
   /** Asks again. */
   readonly reload: () => void
 }
 
-interface AnswerOptions extends RequestOptions {
+interface AnswerOptions<Result> {
+  /** Gets an answer that needs several requests. The path must change whenever these do. */
+  readonly load?: (path: string, options: RequestOptions) => Promise<Result>
   /** Asks again this often. */
-  readonly everyMs?: number
+  readonly everyMs?: number | undefined
 }
 
 /** Gets an answer of the server, and the next one when the path changes. Without a path, there is none. */
 export function useAnswer<Result>(
   path: string | undefined,
-  { everyMs }: AnswerOptions = {},
+  { everyMs, load = call }: AnswerOptions<Result> = {},
 ): Answer<Result> {
   const [state, setState] = useState<Omit<Answer<Result>, 'reload'>>(nothing)
   const [asked, setAsked] = useState(0)
@@ -36,15 +40,15 @@ export function useAnswer<Result>(
       problem: undefined,
       isLoading: true,
     }))
-    call<Result>(path, { signal }).then(
+    load(path, { signal }).then(
       (result) => {
         if (signal.aborted) return
         shown.current = path
         setState({ result, problem: undefined, isLoading: false })
       },
-      (error: Error) => {
+      ({ message, code }: ServerError) => {
         if (!signal.aborted) {
-          setState((before) => ({ ...before, problem: error.message, isLoading: false }))
+          setState((before) => ({ ...before, problem: message, code, isLoading: false }))
         }
       },
     )

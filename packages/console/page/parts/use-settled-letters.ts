@@ -1,9 +1,8 @@
 import { useAnswer } from './use-answer.js'
 import { type ConsumerWork, workPath } from '../server/consumer-work.js'
+import { replayConsumer } from '../server/cursors.js'
 import { may } from '../server/rights.js'
 
-/** The cursor that notes which dead letters were retried or discarded. */
-const consumer = 'dead-letter-replay'
 const rangesMax = 1000
 const refreshMs = 5000
 
@@ -17,7 +16,7 @@ interface SettledLetters {
 
 export function useSettledLetters(topic: string | undefined): SettledLetters {
   const mayAsk = topic !== undefined && (may('consume', topic) || may('admin', topic))
-  const path = mayAsk ? workPath({ topic, consumer }, rangesMax) : undefined
+  const path = mayAsk ? workPath({ topic, consumer: replayConsumer }, rangesMax) : undefined
   const { result, problem, reload } = useAnswer<ConsumerWork>(path, { everyMs: refreshMs })
   return {
     isKnown: !mayAsk || (result ?? problem) !== undefined,

@@ -3,10 +3,10 @@ import { Dialog } from '../parts/dialog.js'
 import { timeText } from '../parts/time.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
-import { type Waiting, conditionText } from './waiting.js'
+import { type ScheduledEvent, conditionText } from './scheduled-event.js'
 
 interface RunDialogProps {
-  readonly event: Waiting
+  readonly event: ScheduledEvent
   /** Gets a sentence about what happened. */
   readonly onRun: (outcome: string) => void
   readonly onClose: () => void
@@ -29,7 +29,7 @@ export function RunDialog({ event, onRun, onClose }: RunDialogProps): JSX.Elemen
     onRun(`${key} ${outcomes[outcome]}`)
   }
   return (
-    <Dialog title="Run the waiting event now?" action="Run" onAction={run} onClose={onClose}>
+    <Dialog title="Run the scheduled event now?" action="Run" onAction={run} onClose={onClose}>
       <p>
         The log appends <b>{key}</b> to <b>{topic}</b> now instead of at {timeText(at)}
         {unless && `, unless it has ${conditionText(event)}`}.

@@ -6,6 +6,12 @@ export interface EventPlace {
   readonly time: string
 }
 
+export interface EventReference {
+  readonly topic: string
+  readonly id: string
+  readonly sequence: number
+}
+
 export interface Retention {
   readonly ageMs?: number
   readonly bytes?: number
@@ -53,10 +59,22 @@ export interface Cursor {
   readonly lag: number
   readonly hold: boolean
   readonly acknowledgedAhead: number
-  readonly inFlight?: number
+  readonly paused?: true
+  readonly limit?: Limit
+  readonly running?: number
   readonly retrying?: number
   readonly failed?: number
   readonly lastDeadLetter?: { readonly topic: string; readonly sequence: number }
+}
+
+export interface Limit {
+  readonly name: string
+  readonly concurrency?: number
+  readonly count?: number
+  readonly perMs?: number
+  readonly priority: number
+  /** The running events of all its consumers. */
+  readonly running: number
 }
 
 export interface Projection {
@@ -73,19 +91,17 @@ export interface Projection {
     readonly at: string
     readonly attempts: number
     readonly message?: string
-    readonly event?: { readonly topic: string; readonly id: string; readonly sequence: number }
+    readonly event?: EventReference
   }
 }
 
 /** What the metadata of a dead letter says about its event. */
-export interface DeadLetterOrigin {
-  readonly topic: string
-  readonly id: string
-  readonly sequence: number
+export interface DeadLetterOrigin extends EventReference {
   readonly consumer: string
   readonly consumerTopics?: string
   readonly attempts: number
   readonly error?: string
+  readonly stack?: string
 }
 
 export interface ClusterMember {

@@ -1,17 +1,23 @@
 /** What the leader knows of a consumer. */
-import type { Cursor } from './answers.js'
+import type { Cursor, EventReference } from './answers.js'
 import { pathOf } from './path.js'
 
+export interface RunningEvent extends EventReference {
+  readonly attempt: number
+  readonly startedAt: string
+}
+
+export interface RetryingEvent extends EventReference {
+  readonly attempts: number
+  readonly nextAttemptAt: string
+  readonly error?: string
+}
+
 export interface ConsumerWork {
+  /** The number of workers. */
   readonly instances: number
-  readonly delayed: readonly {
-    readonly topic: string
-    readonly id: string
-    readonly sequence: number
-    readonly attempts: number
-    readonly nextAttemptAt: string
-    readonly error?: string
-  }[]
+  readonly running: readonly RunningEvent[]
+  readonly delayed: readonly RetryingEvent[]
   readonly handled?: readonly { readonly from: number; readonly to: number }[]
 }
 

@@ -1,6 +1,6 @@
 import type { DeadLetterOrigin, StoredEvent } from './answers.js'
 
-/** Where a dead letter comes from, and why a consumer has given it up; undefined for other events. */
+/** Where a dead letter comes from, and why it has failed; undefined for other events. */
 export function originOf({ metadata }: StoredEvent): DeadLetterOrigin | undefined {
   const origin = metadata?.['deadLetter'] as Partial<DeadLetterOrigin> | null | undefined
   return typeof origin?.consumer === 'string' ? (origin as DeadLetterOrigin) : undefined

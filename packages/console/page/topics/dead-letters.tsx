@@ -2,23 +2,21 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
 import { plural } from '../parts/quantity.js'
-import { linkTo } from '../parts/route.js'
-import { timeText } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
-import type { Cursor, EventPage } from '../server/answers.js'
+import type { EventPage } from '../server/answers.js'
+import { type CursorList, cursorsPath } from '../server/cursors.js'
 import { originOf } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
 import { useSettledLetters } from '../parts/use-settled-letters.js'
-import { LetterActions } from './letter-actions.js'
+import { LetterTable } from './letter-table.js'
 
 const readMax = 100
-const cursorsMax = 1000
 const pageSize = 10
 const refreshMs = 5000
 
-/** What consumers have given up, if this topic has such events: why, and how they go back. */
+/** The dead letters in a topic that are neither retried nor discarded. */
 export function DeadLetters({
   topic,
   firstSequence,
@@ -62,7 +60,7 @@ export function DeadLetters({
   return (
     <section aria-labelledby="dead-letters">
       <header class="title">
-        <h2 id="dead-letters">Given up by consumers</h2>
+        <h2 id="dead-letters">Dead letters</h2>
         {may('admin', topic) && (
           <div class="actions">
             <button
@@ -76,39 +74,9 @@ export function DeadLetters({
           </div>
         )}
       </header>
-      <table class="letters">
-        <caption class="hidden">Events that consumers have given up</caption>
-        <thead>
-          <tr>
-            <th scope="col">Time</th>
-            <th scope="col">From</th>
-            <th scope="col">Consumer</th>
-            <th scope="col" class="number">
-              Attempts
-            </th>
-            <th scope="col">Reason</th>
-            <th scope="col">
-              <span class="hidden">Actions</span>
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {waiting.slice(0, pageSize).map(({ event, origin }) => (
-            <tr key={event.id}>
-              <td class="time">{timeText(event.time)}</td>
-              <td class="name">
-                <a href={linkTo(['topics', origin.topic], { from: origin.id, order: 'oldest' })}>
-                  {origin.topic} #{origin.sequence}
-                </a>
-              </td>
-              <td class="name">{origin.consumer}</td>
-              <td class="number">{origin.attempts}</td>
-              <td class="name">{origin.error}</td>
-              <LetterActions event={event} origin={origin} onSettled={settled.reload} />
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <LetterTable letters={waiting.slice(0, pageSize)} hasConsumers onSettled={settled.reload}>
+        <caption class="hidden">Dead letters</caption>
+      </LetterTable>
       {(begin > 1 || later !== undefined) && (
         <nav class="pager" aria-label="Pages of dead letters">
           <button
@@ -141,8 +109,9 @@ export function DeadLetters({
           }}
         >
           <p>
-            The consumers that have given up {plural(waiting.length, 'event')}
-            {(begin > 1 || unread) && ' or more'} handle them again, with all their attempts.
+            {plural(waiting.length, 'dead letter')}
+            {(begin > 1 || unread) && ' or more'} will go back. Their consumers handle them again,
+            with all their attempts.
           </p>
         </Dialog>
       )}
@@ -155,9 +124,7 @@ function useHasLetters(topic: string): boolean {
   const path = pathOf(['v1', 'topics', topic, 'events'], { reverse: true, limit: 1 })
   const newest = useAnswer<EventPage>(path).result?.events[0]
   const endsWithLetter = newest !== undefined && originOf(newest) !== undefined
-  const { result } = useAnswer<{ cursors: Cursor[] }>(
-    newest && !endsWithLetter ? pathOf(['v1', 'cursors'], { limit: cursorsMax }) : undefined,
-  )
+  const { result } = useAnswer<CursorList>(newest && !endsWithLetter ? cursorsPath : undefined)
   return (
     endsWithLetter || (result?.cursors ?? []).some((one) => one.lastDeadLetter?.topic === topic)
   )

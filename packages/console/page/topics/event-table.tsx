@@ -1,22 +1,25 @@
 import { Fragment, type JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
+import { OpeningRow } from '../parts/opening-row.js'
 import { linkTo } from '../parts/route.js'
 import { timeText, zone } from '../parts/time.js'
 import type { StoredEvent } from '../server/answers.js'
 import { Labels } from './labels.js'
 import { EventDetails, Preview } from './payload.js'
+import { previewsOf } from './previews.js'
 
 interface EventTableProps {
   readonly events: readonly StoredEvent[]
   readonly caption: string
-  /** Shows the topic of each event. */
-  readonly hasTopics?: boolean
+  /** The topic of the page. Events of other topics show their topic instead of their sequence. */
+  readonly topic: string | undefined
 }
 
 /** Events in rows; each opens to show all of it. */
-export function EventTable({ events, caption, hasTopics = false }: EventTableProps): JSX.Element {
+export function EventTable({ events, caption, topic }: EventTableProps): JSX.Element {
   zone.use()
   const [open, setOpen] = useState<string>()
+  const previews = useMemo(() => previewsOf(events), [events])
   const hasTags = events.some(({ tags }) => tags !== undefined)
   const hasLabels = hasTags || events.some(({ type }) => type !== undefined)
   return (
@@ -25,7 +28,7 @@ export function EventTable({ events, caption, hasTopics = false }: EventTablePro
       <thead>
         <tr>
           <th scope="col">Time</th>
-          {hasTopics ? <th scope="col">Topic</th> : <th scope="col">Sequence</th>}
+          <th scope="col">{topic === undefined ? 'Topic' : 'Sequence'}</th>
           {hasLabels && (
             <th scope="col" class={hasTags ? 'labels' : 'types'}>
               {hasTags ? 'Type and tags' : 'Type'}
@@ -35,12 +38,11 @@ export function EventTable({ events, caption, hasTopics = false }: EventTablePro
         </tr>
       </thead>
       <tbody>
-        {events.map((event) => (
+        {events.map((event, at) => (
           <Fragment key={event.id}>
-            <tr
-              class="opens"
-              onClick={(click) => {
-                if (isForRow(click)) setOpen(open === event.id ? undefined : event.id)
+            <OpeningRow
+              onToggle={() => {
+                setOpen(open === event.id ? undefined : event.id)
               }}
             >
               <td class="time">
@@ -48,8 +50,8 @@ export function EventTable({ events, caption, hasTopics = false }: EventTablePro
                   {timeText(event.time)}
                 </button>
               </td>
-              <td class={hasTopics ? 'name' : 'number'}>
-                {hasTopics ? (
+              <td class={event.topic !== topic ? 'name' : 'number'}>
+                {event.topic !== topic ? (
                   <a href={linkTo(['topics', event.topic])}>{event.topic}</a>
                 ) : (
                   event.sequence
@@ -57,13 +59,13 @@ export function EventTable({ events, caption, hasTopics = false }: EventTablePro
               </td>
               {hasLabels && (
                 <td class="labels">
-                  <Labels event={event} topic={hasTopics ? undefined : event.topic} tagsMax={6} />
+                  <Labels event={event} topic={topic} tagsMax={6} />
                 </td>
               )}
               <td class="preview">
-                <Preview event={event} />
+                <Preview event={event} text={previews[at]} />
               </td>
-            </tr>
+            </OpeningRow>
             {open === event.id && (
               <tr>
                 <td colSpan={hasLabels ? 4 : 3}>
@@ -76,10 +78,4 @@ export function EventTable({ events, caption, hasTopics = false }: EventTablePro
       </tbody>
     </table>
   )
-}
-
-/** A click may also follow a link, or end the selection of a text. The row's button serves the keyboard. */
-function isForRow({ target }: MouseEvent): boolean {
-  const control = (target as Element).closest('a, button')
-  return control === null ? getSelection()?.type !== 'Range' : control.tagName === 'BUTTON'
 }

@@ -13,6 +13,7 @@ import { type EventFilter, eventsPath } from './event-filter.js'
 import { EventTable } from './event-table.js'
 import { LiveEvents } from './live-events.js'
 import { textOfTags } from './tag-list.js'
+import { readTimeline } from './timeline.js'
 
 const pageSize = 100
 
@@ -101,6 +102,7 @@ function EventPages({ filter }: { filter: EventFilter }): JSX.Element {
   }, [key])
   const { result, problem, isLoading } = useAnswer<EventPage>(
     eventsPath(filter, pageSize, begins.at(-1)),
+    { load: (_, options) => readTimeline(filter, pageSize, begins.at(-1), options) },
   )
   const [before, after] = filter.order === 'newest' ? ['Newer', 'Older'] : ['Earlier', 'Later']
   const next = result?.next
@@ -109,11 +111,7 @@ function EventPages({ filter }: { filter: EventFilter }): JSX.Element {
       <Problem text={problem} />
       {result?.events.length === 0 && <Empty>There are no such events.</Empty>}
       {result !== undefined && result.events.length > 0 && (
-        <EventTable
-          events={result.events}
-          caption="Events"
-          hasTopics={filter.topic === undefined}
-        />
+        <EventTable events={result.events} caption="Events" topic={filter.topic} />
       )}
       <nav class="pager" aria-label="Pages of events">
         <button

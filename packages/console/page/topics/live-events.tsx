@@ -65,7 +65,7 @@ export function LiveEvents({ filter }: { filter: EventFilter }): JSX.Element {
       <Problem text={problem} />
       {events.length === 0 && <Empty>Waiting for the next event …</Empty>}
       {events.length > 0 && (
-        <EventTable events={events} caption="New events" hasTopics={filter.topic === undefined} />
+        <EventTable events={events} caption="New events" topic={filter.topic} />
       )}
     </>
   )

@@ -1,25 +1,37 @@
 import type { JSX } from 'preact'
 import type { StoredEvent } from '../server/answers.js'
+import { originOf } from '../server/dead-letter.js'
 import { CopyButton } from '../parts/copy-button.js'
+import { linkTo } from '../parts/route.js'
 import { indented } from './json-text.js'
 import { Labels } from './labels.js'
+import { hexOf, previewOf } from './previews.js'
 
-const previewLength = 300
-
-/** The beginning of a payload, on one line. */
-export function previewOf({
-  payload,
-  payloadBase64 = '',
-}: Pick<StoredEvent, 'payload' | 'payloadBase64'>): string {
-  if (payload === undefined) return hexOf(bytesOf(payloadBase64).subarray(0, 32))
-  return payload.slice(0, previewLength)
+interface PreviewProps {
+  readonly event: StoredEvent
+  /** The short form of the payload. Default: its beginning. */
+  readonly text?: string | undefined
 }
 
-/** The beginning of the payload, or why it is gone. */
-export function Preview({ event }: { event: StoredEvent }): JSX.Element {
+/** An event among others. A dead letter has the payload of its original, so it shows its error first. */
+export function Preview({ event, text }: PreviewProps): JSX.Element {
+  const origin = originOf(event)
+  return (
+    <div>
+      {origin && (
+        <>
+          <span class="badge failed">Dead letter</span> {origin.consumer}: {origin.error}{' '}
+        </>
+      )}
+      <ShortPayload event={event} text={text} />
+    </div>
+  )
+}
+
+/** The short form of the payload, or why it is gone. */
+export function ShortPayload({ event, text = previewOf(event) }: PreviewProps): JSX.Element {
   const mark = event.metadata?.['redacted'] as Record<string, unknown> | null | undefined
   const { at, reason, lost } = mark ?? {}
-  const text = previewOf(event)
   if (text !== '' || typeof at !== 'string' || typeof reason !== 'string') return <>{text}</>
   return (
     <>
@@ -31,17 +43,34 @@ export function Preview({ event }: { event: StoredEvent }): JSX.Element {
 
 /** The whole event, with its payload as JSON, text or bytes. */
 export function EventDetails({ event }: { event: StoredEvent }): JSX.Element {
-  const { topic, id, metadata, payload, payloadBase64 = '' } = event
+  const { topic, id, payload, payloadBase64 = '' } = event
+  const { stack, ...deadLetter } = originOf(event) ?? {}
+  const hasStack = typeof stack === 'string'
+  const metadata = hasStack ? { ...event.metadata, deadLetter } : event.metadata
   const json = payload === undefined ? undefined : indented(payload)
-  const text = json ?? payload ?? hexOf(bytesOf(payloadBase64))
+  const text = json ?? payload ?? hexOf(payloadBase64)
   const kind = json !== undefined ? 'JSON' : payload !== undefined ? 'Text' : 'Bytes'
   return (
     <div class="details">
       <dl>
+        {hasStack && (
+          <>
+            <dt>Stack</dt>
+            <dd>
+              <pre class="stack" tabIndex={0}>
+                {stack}
+              </pre>
+            </dd>
+          </>
+        )}
         <dt>Id</dt>
         <dd>{id}</dd>
-        <dt>Topic</dt>
-        <dd>{topic}</dd>
+        <dt>Stored as</dt>
+        <dd>
+          <a href={linkTo(['topics', topic], { from: id, order: 'oldest' })}>
+            {topic} #{event.sequence}
+          </a>
+        </dd>
         {(event.type ?? event.tags) !== undefined && (
           <>
             <dt>Type and tags</dt>
@@ -50,6 +79,10 @@ export function EventDetails({ event }: { event: StoredEvent }): JSX.Element {
             </dd>
           </>
         )}
+        <dt>{kind}</dt>
+        <dd>
+          <pre tabIndex={0}>{text}</pre>
+        </dd>
         {metadata !== undefined && (
           <>
             <dt>Metadata</dt>
@@ -58,20 +91,8 @@ export function EventDetails({ event }: { event: StoredEvent }): JSX.Element {
             </dd>
           </>
         )}
-        <dt>{kind}</dt>
-        <dd>
-          <pre tabIndex={0}>{text}</pre>
-        </dd>
       </dl>
       <CopyButton text={payload ?? payloadBase64} label="Copy payload" />
     </div>
   )
-}
-
-function bytesOf(base64: string): Uint8Array {
-  return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))
-}
-
-function hexOf(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ')
 }

@@ -25,7 +25,7 @@ interface Names {
 }
 
 /** All topics. Only those on the page are described, so that ten thousand are as quick as ten. */
-export function TopicList(): JSX.Element {
+export function TopicList({ notice }: { notice: JSX.Element }): JSX.Element {
   const { query } = route.use()
   const search = query['search'] ?? ''
   const page = Number(query['page'] ?? 1)
@@ -45,6 +45,7 @@ export function TopicList(): JSX.Element {
   const shown = matching.slice((page - 1) * pageSize, page * pageSize)
   return (
     <main>
+      {notice}
       <header class="title">
         <h1>Topics</h1>
         <SearchField value={search} hint={hasMore ? 'Beginning of a name' : 'Part of a name'} />

@@ -21,7 +21,7 @@ export function TopicPage({ topic }: { topic: string }): JSX.Element {
   const { query } = route.use()
   zone.use()
   const isReadable = may('read', topic)
-  const { result, problem, reload } = useAnswer<TopicDescription>(
+  const { result, problem, code, reload } = useAnswer<TopicDescription>(
     isReadable ? pathOf(['v1', 'topics', topic]) : undefined,
     { everyMs: refreshMs },
   )
@@ -36,7 +36,14 @@ export function TopicPage({ topic }: { topic: string }): JSX.Element {
         <h1>{topic}</h1>
         <TopicActions topic={topic} description={result} onChange={reload} />
       </header>
-      <Problem text={problem} />
+      {code === 'GOETHE_TOPIC_NOT_FOUND' ? (
+        <Empty>
+          No event is stored under this name. The first one creates the topic.{' '}
+          <a href={linkTo(['scheduled'], { topic })}>Show its scheduled events</a>
+        </Empty>
+      ) : (
+        <Problem text={problem} />
+      )}
       {!isReadable && <Empty>You may not read the events of this topic.</Empty>}
       {result !== undefined && (
         <dl class="facts">

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { type Waiting, conditionText } from './waiting.js'
+import { type ScheduledEvent, conditionText } from './scheduled-event.js'
 
-test.for<[Waiting['unless'], string]>([
+test.for<[ScheduledEvent['unless'], string]>([
   [undefined, ''],
   [{ in: 'a', after: '7' }, 'any event after 7'],
   [

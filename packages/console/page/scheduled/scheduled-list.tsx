@@ -9,55 +9,57 @@ import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
 import { Labels } from '../topics/labels.js'
-import { previewOf } from '../topics/payload.js'
+import { previewsOf } from '../topics/previews.js'
 import { RunDialog } from './run-dialog.js'
-import { type Waiting, conditionText, recurrenceText } from './waiting.js'
+import { type ScheduledEvent, conditionText, recurrenceText } from './scheduled-event.js'
+import { readScheduled } from './scheduled-page.js'
 
-const pageSize = 50
 const refreshMs = 2000
 
-/** The events that wait for their time, the next one first. */
-export function WaitingList(): JSX.Element {
+/** The scheduled events, the next one first. */
+export function ScheduledList(): JSX.Element {
   zone.use()
-  const { topic, after } = route.use().query
+  const { topic, key, after } = route.use().query
   const isAllowed = topic !== undefined || may('read', '*')
-  const { result, problem, reload } = useAnswer<{ events: Waiting[] }>(
-    isAllowed ? pathOf(['v1', 'scheduled'], { topic, after, limit: pageSize }) : undefined,
-    { everyMs: refreshMs },
+  const { result, problem, reload } = useAnswer(
+    isAllowed ? pathOf(['v1', 'scheduled'], { topic, key, after }) : undefined,
+    {
+      load: (_, options) => readScheduled({ topic, key, after }, options),
+      // A search may read much of the schedule, so it does not repeat itself.
+      everyMs: key === undefined ? refreshMs : undefined,
+    },
   )
   const events = result?.events ?? []
-  const [running, setRunning] = useState<Waiting>()
+  const [running, setRunning] = useState<ScheduledEvent>()
   const [outcome, setOutcome] = useState<string>()
-  const [removing, setRemoving] = useState<Waiting>()
+  const [removing, setRemoving] = useState<ScheduledEvent>()
   return (
     <main>
       <header class="title">
         <h1>Scheduled</h1>
-        <input
-          type="search"
-          aria-label="Topic"
-          placeholder="Name of a topic"
-          key={topic}
-          defaultValue={topic ?? ''}
-          onChange={(event) => {
-            changeQuery({ topic: event.currentTarget.value, after: undefined })
-          }}
-        />
+        <div class="actions">
+          <Search name="key" label="Key" hint="Part of a key" />
+          <Search name="topic" label="Topic" hint="Name of a topic" />
+        </div>
       </header>
       <Problem text={problem} />
       <p role="status">{outcome}</p>
       {!isAllowed && <Empty>Enter the name of a topic that you may read.</Empty>}
       {result !== undefined && events.length === 0 && (
-        <Empty>{after === undefined ? 'No event waits.' : 'No later event waits.'}</Empty>
+        <Empty>
+          {key === undefined
+            ? `There are no ${after === undefined ? '' : 'later '}scheduled events.`
+            : `The search has found no such key${result.next === undefined ? '' : ' so far'}.`}
+        </Empty>
       )}
       {events.length > 0 && (
-        <WaitingTable events={events} onRun={setRunning} onRemove={setRemoving} />
+        <ScheduledTable events={events} onRun={setRunning} onRemove={setRemoving} />
       )}
       <p class="actions">
-        {after !== undefined && <a href={linkTo(['scheduled'], { topic })}>Next events</a>}
-        {events.length > 0 && (events.length === pageSize || isLarge(events)) && (
-          <a href={linkTo(['scheduled'], { topic, after: events.at(-1)!.position })}>
-            Later events
+        {after !== undefined && <a href={linkTo(['scheduled'], { topic, key })}>First events</a>}
+        {result?.next !== undefined && (
+          <a href={linkTo(['scheduled'], { topic, key, after: result.next })}>
+            {key === undefined ? 'Later events' : 'Search later events'}
           </a>
         )}
       </p>
@@ -75,7 +77,7 @@ export function WaitingList(): JSX.Element {
       )}
       {removing && (
         <Dialog
-          title="Remove the waiting event?"
+          title="Remove the scheduled event?"
           action="Remove"
           onAction={async () => {
             const parts = ['v1', 'topics', removing.topic, 'scheduled', removing.key]
@@ -96,21 +98,33 @@ export function WaitingList(): JSX.Element {
   )
 }
 
-/** The server ends a page of large events early. */
-function isLarge(events: readonly Waiting[]): boolean {
-  return JSON.stringify(events).length > 500_000
+function Search({ name, label, hint }: { name: string; label: string; hint: string }): JSX.Element {
+  const value = route.use().query[name]
+  return (
+    <input
+      type="search"
+      aria-label={label}
+      placeholder={hint}
+      key={value}
+      defaultValue={value ?? ''}
+      onChange={(event) => {
+        changeQuery({ [name]: event.currentTarget.value, after: undefined })
+      }}
+    />
+  )
 }
 
 interface TableProps {
-  readonly events: readonly Waiting[]
-  readonly onRun: (event: Waiting) => void
-  readonly onRemove: (event: Waiting) => void
+  readonly events: readonly ScheduledEvent[]
+  readonly onRun: (event: ScheduledEvent) => void
+  readonly onRemove: (event: ScheduledEvent) => void
 }
 
-function WaitingTable({ events, onRun, onRemove }: TableProps): JSX.Element {
+function ScheduledTable({ events, onRun, onRemove }: TableProps): JSX.Element {
+  const previews = previewsOf(events)
   return (
-    <table class="waiting">
-      <caption class="hidden">Waiting events</caption>
+    <table class="scheduled">
+      <caption class="hidden">Scheduled events</caption>
       <thead>
         <tr>
           <th scope="col">Due</th>
@@ -125,7 +139,7 @@ function WaitingTable({ events, onRun, onRemove }: TableProps): JSX.Element {
         </tr>
       </thead>
       <tbody>
-        {events.map((event) => (
+        {events.map((event, at) => (
           <tr key={event.position}>
             <td class="time">
               {timeText(event.at)}
@@ -140,10 +154,12 @@ function WaitingTable({ events, onRun, onRemove }: TableProps): JSX.Element {
               <div class="quiet">{recurrenceText(event)}</div>
             </td>
             <td class="labels">
-              <Labels event={event} topic={event.topic} />
+              <Labels event={event} topic={may('read', '*') ? undefined : event.topic} />
             </td>
             <td class="name">{conditionText(event)}</td>
-            <td class="preview">{previewOf(event)}</td>
+            <td class="preview">
+              <div>{previews[at]}</div>
+            </td>
             <td class="buttons">
               {may('append', event.topic) && (
                 <>

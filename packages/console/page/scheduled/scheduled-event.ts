@@ -1,4 +1,4 @@
-/** A waiting event as the server lists it. */
+/** A scheduled event as the server lists it. */
 import { durationText } from '../parts/quantity.js'
 import type { StoredEvent } from '../server/answers.js'
 
@@ -8,7 +8,7 @@ interface Condition {
   readonly after: string
 }
 
-export interface Waiting extends Pick<
+export interface ScheduledEvent extends Pick<
   StoredEvent,
   'topic' | 'type' | 'tags' | 'payload' | 'payloadBase64'
 > {
@@ -21,7 +21,7 @@ export interface Waiting extends Pick<
     | { readonly everyMs: number }
 }
 
-export function recurrenceText({ recurrence }: Waiting): string {
+export function recurrenceText({ recurrence }: ScheduledEvent): string {
   if (recurrence === undefined) return ''
   return 'cron' in recurrence
     ? `${recurrence.cron} in ${recurrence.timeZone}`
@@ -29,7 +29,7 @@ export function recurrenceText({ recurrence }: Waiting): string {
 }
 
 /** Describes the events that prevent this one, such as 'OrderPaid with order:17 in payments'. */
-export function conditionText({ topic, unless }: Pick<Waiting, 'topic' | 'unless'>): string {
+export function conditionText({ topic, unless }: Pick<ScheduledEvent, 'topic' | 'unless'>): string {
   if (unless === undefined) return ''
   const { match = [{}], in: topics, after } = unless
   const items = match.map(({ types = ['any event'], tags }) => {

@@ -1,0 +1,92 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { OpeningRow } from '../parts/opening-row.js'
+import { linkTo } from '../parts/route.js'
+import { useAnswer } from '../parts/use-answer.js'
+import { useVisibility } from '../parts/use-visibility.js'
+import type { EventReference, StoredEvent } from '../server/answers.js'
+import { pathOf } from '../server/path.js'
+import { may } from '../server/rights.js'
+import { Labels } from './labels.js'
+import { EventDetails, ShortPayload } from './payload.js'
+
+interface JobRowProps {
+  readonly job: EventReference
+  /** The dead letter of the job. Without it, the row reads the job's event. */
+  readonly letter?: StoredEvent
+  readonly preview?: string | undefined
+  /** The number of columns of the table. */
+  readonly columns: number
+  /** The cells after the name and the content. */
+  readonly children: ComponentChildren
+}
+
+/** A running or retrying event, or a dead letter. The row opens to show all of it. */
+export function JobRow({ job, letter, preview, columns, children }: JobRowProps): JSX.Element {
+  const { topic, id, sequence } = job
+  const [isOpen, setIsOpen] = useState(false)
+  const { ref, wasVisible } = useVisibility()
+  const { result, problem } = useAnswer<{ event: StoredEvent | null }>(
+    !letter && wasVisible && may('read', topic)
+      ? pathOf(['v1', 'topics', topic, 'seek'], { at: `seq:${sequence}` })
+      : undefined,
+  )
+  // After a trim, the seek finds a later event.
+  const event = letter ?? (result?.event?.id === id ? result.event : undefined)
+  return (
+    <>
+      <OpeningRow
+        onToggle={() => {
+          setIsOpen(!isOpen)
+        }}
+      >
+        <td ref={ref} class="name">
+          <button
+            type="button"
+            class="plain arrow"
+            aria-label="Details"
+            aria-expanded={isOpen}
+            disabled={!event}
+          />
+          <a href={linkTo(['topics', topic], { from: id, order: 'oldest' })}>
+            {topic} #{sequence}
+          </a>
+        </td>
+        <td class="content" title={problem}>
+          {event && (
+            <>
+              <Labels
+                event={event}
+                topic={may('read', '*') ? undefined : event.topic}
+                tagsMax={3}
+              />
+              <div class="payload">
+                <ShortPayload event={event} text={preview} />
+              </div>
+            </>
+          )}
+        </td>
+        {children}
+      </OpeningRow>
+      {isOpen && event && (
+        <tr>
+          <td colSpan={columns}>
+            <EventDetails event={event} />
+          </td>
+        </tr>
+      )}
+    </>
+  )
+}
+
+/** The headers of the columns that `JobRow` fills. */
+export function JobHeaders(): JSX.Element {
+  return (
+    <>
+      <th scope="col">Event</th>
+      <th scope="col" class="content">
+        Content
+      </th>
+    </>
+  )
+}

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import type { EventPage } from '../server/answers.js'
+import { mergePages } from './merge-pages.js'
+
+function page(ids: number[], next?: string): EventPage {
+  const events = ids.map((id) => ({ id: String(id), topic: 'a', sequence: id, time: '' }))
+  return { events, ...(next && { next }) }
+}
+
+test('complete pages merge in the order of their ids, with each event once', () => {
+  expect(mergePages([page([2, 10]), page([3, 10])], 'oldest')).toEqual(page([2, 3, 10]))
+})
+
+test('the merged page ends where the first incomplete page ends', () => {
+  const pages = [page([9, 2], 'before:2'), page([8, 5], 'before:5'), page([7, 4])]
+  expect(mergePages(pages, 'newest')).toEqual(page([9, 8, 7, 5], 'before:5'))
+})
