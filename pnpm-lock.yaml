@@ -789,6 +789,9 @@ importers:
       '@goethe/extensions':
         specifier: workspace:^
         version: link:../extensions
+      '@goethe/postgres':
+        specifier: workspace:^
+        version: link:../postgres
       '@goethe/protocol':
         specifier: workspace:^
         version: link:../protocol
@@ -810,6 +813,9 @@ importers:
       light-my-request:
         specifier: 6.6.0
         version: 6.6.0
+      pg:
+        specifier: ^8.23.1
+        version: 8.23.1
       pino:
         specifier: ^10.4.0
         version: 10.4.0

@@ -21,9 +21,11 @@ export function serveBanner(
     isEncrypted ? ' --tls-ca CA.pem' : '',
     isOpen ? '' : ' --token TOKEN',
   ].join('')
+  const { postgres, data } = config
+  const place = postgres?.url === undefined ? data : `schema '${postgres.schema}' of PostgreSQL`
   return [
     '',
-    `Goethe serves the log in ${escapeControls(config.data)}`,
+    `Goethe serves the log in ${escapeControls(place)}`,
     `  gRPC  ${address}`,
     `  HTTP  ${url}`,
     ...(config.http.console ? ['', `To look into the log, open ${url}/ in a browser.`] : []),

@@ -27,6 +27,27 @@ export interface ServerStatus {
    * with `admin` on `*` get `warnings`, `url` and the details of `error`.
    */
   bucket?: BucketStatus & { warnings: string[] }
+  /** Only a log in PostgreSQL has this: what the server has found at the last check of its database. */
+  postgres?: {
+    /** If false, the other fields have the last known values. */
+    isReachable: boolean
+    /** Has no password. Empty without the right `admin` on `*`, like the next two. */
+    address: string
+    schema: string
+    /** The version of PostgreSQL. */
+    serverVersion: string
+    schemaVersion: number
+    /** How long one statement took. */
+    roundTripMs: number
+    /** The setting of PostgreSQL. For its own commits, the log raises 'off' to 'on'. */
+    synchronousCommit: string
+    /** True if `synchronous_standby_names` is set. */
+    hasSynchronousStandbys: boolean
+    /** How many connections wait for the lock that each append takes. */
+    lockWaiters: number
+    /** How long the first of them has been waiting. */
+    lockWaitMs: number
+  }
 }
 
 export function statusFromMessage(message: messages.StatusResponse): ServerStatus {
@@ -44,7 +65,15 @@ export function statusFromMessage(message: messages.StatusResponse): ServerStatu
     messageBytesMax: Number(message.messageBytesMax),
     pendingErasures: Number(message.pendingErasures),
     ...(message.bucket && { bucket: bucketFromMessage(message.bucket) }),
+    ...(message.postgres && { postgres: postgresFromMessage(message.postgres) }),
   }
+}
+
+function postgresFromMessage(
+  message: messages.PostgresStatus,
+): NonNullable<ServerStatus['postgres']> {
+  const { $typeName: _name, $unknown: _unknown, ...fields } = message
+  return fields
 }
 
 function bucketFromMessage(message: messages.BucketStatus): NonNullable<ServerStatus['bucket']> {

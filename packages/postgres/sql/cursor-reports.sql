@@ -105,11 +105,14 @@ begin
 end $$;
 
 -- Up to { limit } cursors whose names come { after } a name: all, or those that read the { topic }. A name for several
--- topics selects the cursors with exactly that name.
+-- topics selects the cursors with exactly that name. A server adds what its caller may see: { prefix } keeps the
+-- cursors of single topics that begin with it, and { among } those over several topics; see `are_among`.
 create function goethe.list_cursors(request jsonb) returns jsonb language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
   topic text := request->>'topic';
+  among jsonb := request->'among';
+  prefix text := case when among is null then coalesce(request->>'prefix', '') else '*:' end;
   after text := coalesce(request->>'after', '');
   count_max int := request->>'limit';
   mark bigint := goethe.last_mark();
@@ -118,14 +121,17 @@ declare
   described jsonb[] := '{}';
 begin
   for c in
-    (select * from goethe.cursors where topic is null and name > after and not goethe.waits_to_inherit(cursors)
+    (select * from goethe.cursors where topic is null and name > after and name >= prefix and starts_with(name, prefix)
+      and (prefix = '' or goethe.is_several(topics) = (among is not null)) and goethe.are_among(topics, among)
+      and not goethe.waits_to_inherit(cursors)
       order by name limit count_max)
     union all
     (select * from goethe.cursors where name > after and name > topic || ':' and name < topic || ';' and topics = topic
       and not goethe.waits_to_inherit(cursors) order by name limit count_max)
     union all
     (select * from goethe.cursors where not goethe.is_several(topic) and name > after and name > '*:' and name < '*;'
-      and goethe.reads(topics, topic) and not goethe.waits_to_inherit(cursors) order by name limit count_max)
+      and goethe.reads(topics, topic) and goethe.are_among(topics, among) and not goethe.waits_to_inherit(cursors)
+      order by name limit count_max)
     order by name limit count_max
   loop
     if not jsonb_exists(failed, c.consumer) then

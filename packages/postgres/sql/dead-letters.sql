@@ -103,6 +103,7 @@ declare
   refusal text;
   owners bigint[] := '{}';
   count int := 0;
+  outside int := 0;
   refused jsonb[] := '{}';
 begin
   perform goethe.lock_cursors();
@@ -113,10 +114,15 @@ begin
   loop
     exit when count >= count_max;
     select * into e from goethe.stored_events where id = letter.id;
-    continue when not found or e.id <= notes.read_id
+    continue when not found;
+    owner := goethe.owner_of(letter.consumer, letter.topics, e.origin_topics[1]);
+    if not goethe.are_among(coalesce(owner.topics, letter.topics), request->'within') then
+      outside := outside + 1;
+      continue;
+    end if;
+    continue when e.id <= notes.read_id
       or exists (select from goethe.letters l where l.topic = e.topic and l.id = e.id and l.is_settled);
     if not jsonb_exists(request, 'discards') then
-      owner := goethe.owner_of(letter.consumer, letter.topics, e.origin_topics[1]);
       refusal := goethe.refusal_of_letter(owner, e);
       if refusal is not null then
         refused := refused || jsonb_build_array(letter.ordinality - 1, refusal, owner.topics);
@@ -135,7 +141,7 @@ begin
     notes.updated_at := goethe.now(request);
     perform goethe.save_cursor(notes), goethe.note_change();
   end if;
-  return jsonb_build_object('count', count, 'refused', refused);
+  return jsonb_build_object('count', count, 'outside', outside, 'refused', refused);
 end $$;
 
 -- The replayed letters that a cursor has not handled count as failed again. The caller has the lock of all cursors.

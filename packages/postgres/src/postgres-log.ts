@@ -111,6 +111,11 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
     this.#parts = new LogParts(database, facts, options, emit)
   }
 
+  /** @internal */
+  static partsOf(log: PostgresLog): LogParts {
+    return log.#parts
+  }
+
   async append(
     topic: string,
     payloads: Payload | NewEvent | readonly (Payload | NewEvent)[],
@@ -209,9 +214,14 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
     return await replayDeadLetters(context, readers, topic, options)
   }
 
-  async settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean> {
+  async settleDeadLetter(
+    topic: string,
+    id: bigint,
+    action: DeadLetterAction,
+    within?: readonly TopicSelector[],
+  ): Promise<boolean> {
     const { context, readers } = this.#open
-    return await settleDeadLetter(context, readers, topic, id, action)
+    return await settleDeadLetter(context, readers, topic, id, action, within)
   }
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {

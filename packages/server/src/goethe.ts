@@ -40,6 +40,10 @@ export interface ServerDependencies {
    * `config.data`.
    */
   openLog?: (() => Promise<EventLog>) | undefined
+  /** Options of a log in PostgreSQL that no setting has. `clock` replaces the clock of the database. */
+  postgresOptions?:
+    | { clock?: Clock | undefined; retentionIntervalMs?: number | undefined }
+    | undefined
   /** Identifies the caller of a request. Default: by `config.auth`. */
   identify?: Identify | undefined
   /**
@@ -144,7 +148,10 @@ export async function startParts(
     admission,
     connections,
     identify,
-    tickets: new Tickets(clock, await sharedSecrets(config)),
+    tickets: new Tickets(
+      clock,
+      store.database ? [store.database.secret] : await sharedSecrets(config),
+    ),
     runningCalls,
     logFor: (identity, { forward } = { forward: true }) => {
       const logs = identity === serverItself ? whole : guarded
@@ -153,6 +160,7 @@ export async function startParts(
     storeState: () => store.state,
     refusal: () => store.refusal,
     cluster: store.cluster,
+    database: store.database,
     bucket: () => store.log.bucket,
     bucketWarnings: store.bucketWarnings,
     stopping: stopping.signal,
@@ -190,7 +198,8 @@ async function start(
     steps.done('lead', async (deadlineMs) => store.handOver?.(deadlineMs))
   }
   const addresses = { grpc: grpc.address, http: http.address }
-  logger.info({ grpc: grpc.address, http: http.address, data: config.data }, 'Goethe is ready')
+  const data = store.database === undefined ? config.data : undefined
+  logger.info({ ...addresses, data }, 'Goethe is ready')
   let stopping: Promise<void> | undefined
   let onStopped: (failure: Error | undefined) => void
   const stopped = new Promise<Error | undefined>((resolve) => (onStopped = resolve))

@@ -8,6 +8,7 @@ import type { Identify, Identity } from './identity.js'
 import type { Logger } from './observe/log-writer.js'
 import type { Metrics } from './observe/metrics.js'
 import type { ServedCluster } from './served-cluster.js'
+import type { ServedDatabase } from './served-database.js'
 import type { ServedLog } from './store/served-log.js'
 import type { StoreState } from './store/log-store.js'
 import type { Tracing } from './observe/tracing.js'
@@ -36,6 +37,8 @@ export interface ServerContext {
   refusal(): GoetheError | undefined
   /** The cluster that this server is a member of, if any. */
   readonly cluster?: ServedCluster | undefined
+  /** The database that this server shares with equal ones, if any. */
+  readonly database?: ServedDatabase | undefined
   /** The bucket of the current log, if it has one. */
   bucket?(): LogBucket | undefined
   /** The harmful settings that the bucket had when the server started. */

@@ -54,10 +54,14 @@ On SIGHUP, the server reads its configuration again and applies the settings und
 On Ctrl-C or SIGTERM, the server accepts no new requests, finishes the current ones, and exits with
 code 0. It logs to standard output, one JSON object per line.
 
+With --postgres, any number of equal servers serve one log, and none needs a disk. Put an address
+with a password into GOETHE_POSTGRES, because other users of the machine can see flags.
+
 With --bucket, it exits with code 1 if the bucket lacks its last writes, or another writer takes it.`,
     ],
     examples: [
       ['goethe serve --data my-log', 'start a server for programs on this machine'],
+      ['goethe serve --postgres postgres://localhost/shop', 'serve a log in PostgreSQL'],
       ['goethe serve --print-config > goethe.yaml', 'write a configuration file with all settings'],
       ['goethe serve --config goethe.yaml', 'start a server with a configuration file'],
     ],
@@ -156,8 +160,9 @@ function explained({ ConfigError }: ServerPackage, error: unknown): unknown {
   }
   if (isGoetheError(error, 'GOETHE_UNAVAILABLE')) {
     return new Failure(messageOf(error), {
-      advice:
-        'If another process uses this port, stop it, or choose other ports with --grpc-port and --http-port',
+      advice: error.message.startsWith('PostgreSQL')
+        ? 'Check that the database runs, and that --postgres or GOETHE_POSTGRES has its address'
+        : 'If another process uses this port, stop it, or choose other ports with --grpc-port and --http-port',
       cause: error,
     })
   }

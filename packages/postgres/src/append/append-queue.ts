@@ -41,7 +41,17 @@ interface Listeners {
   onDue(dueInMs: number): void
 }
 
+/** What one call has appended. */
+export interface StoredCall {
+  lastId: bigint
+  events: number
+  /** Payload bytes. */
+  bytes: number
+  durationMs: number
+}
+
 export class AppendQueue {
+  onStored: ((call: StoredCall) => void) | undefined
   readonly #context: LogContext
   readonly #notifier: Notifier | undefined
   readonly #listeners: Listeners
@@ -75,6 +85,11 @@ export class AppendQueue {
       this.#sending ??= this.#sendAll()
     })
     return (this.#last = receipts)
+  }
+
+  /** The bytes of the appends that wait for the next call. */
+  get queuedBytes(): number {
+    return [...this.#waiting].reduce((sum, { bytes }) => sum + bytes, 0)
   }
 
   /** Resolves when the appends so far have ended. */
@@ -118,12 +133,16 @@ export class AppendQueue {
     const { request, payloads } = writeRequestOf(appends, nowMs)
     const schedules = appends.some(({ parts }) => parts.some(({ changes }) => changes)) || undefined
     const values = [database.newCall(), database.textOf({ schedules, ...request }), payloads]
+    const startMs = performance.now()
     const [row] = await database.write('call goethe.append($1, $2, $3)', values)
     const { outcomes, isUntidy, dueInMs } = JSON.parse(row!['answer']!) as Answer
+    const stored = { lastId: 0n, events: 0, bytes: 0, durationMs: performance.now() - startMs }
     for (const [index, { parts, resolve }] of appends.entries()) {
       const result = resultOf(parts, outcomes[index]!, facts.durability)
       resolve(Array.isArray(result) ? result : rejectionAtCaller(result))
+      if (this.onStored !== undefined && Array.isArray(result)) count(stored, parts, result)
     }
+    if (stored.events > 0) this.onStored?.(stored)
     watcher.poke()
     this.#notifier?.notify()
     if (dueInMs !== null) this.#listeners.onDue(dueInMs)
@@ -150,5 +169,14 @@ export class AppendQueue {
     this.#waiting.delete(waiting)
     waiting.stopListening?.()
     waiting.resolve(rejectionAtCaller(error))
+  }
+}
+
+function count(stored: StoredCall, parts: Waiting['parts'], receipts: readonly Receipt[]): void {
+  for (const [index, receipt] of receipts.entries()) {
+    if (receipt.duplicate || receipt.count === 0) continue
+    stored.lastId = receipt.lastId
+    stored.events += receipt.count
+    for (const payload of parts[index]!.payloads) stored.bytes += payload.length
   }
 }

@@ -35,7 +35,8 @@ export class Consumers implements LocalWorkers {
   }
 
   cursor(topics: ReadTopics, consumer: string, options: CursorOptions | undefined): CursorApi {
-    checkOptions(options, ['match', 'hold'])
+    // A server passes the session of its client. Only a log with a bucket needs the point.
+    checkOptions(options, ['match', 'hold', 'session', 'point'])
     return new CursorShell(
       topics,
       consumer,

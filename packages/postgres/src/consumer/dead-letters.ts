@@ -3,11 +3,11 @@ import {
   type DeadLetterAction,
   type DeadLetterOrigin,
   type LogEvent,
-  type ReplayOptions,
+  type OwnReplayOptions,
   type ReplayResult,
-  checkOptions,
   checkReplay,
   checkSettle,
+  forbiddenLetterError,
   noConsumerReason,
   noWorkerReason,
   originOf,
@@ -26,6 +26,8 @@ interface Letter {
 
 interface Answer {
   readonly count: number
+  /** How many letters belong to consumers outside `within`. */
+  readonly outside: number
   readonly refused: readonly [index: number, refusal: keyof typeof refusals, owner: string | null][]
 }
 
@@ -39,11 +41,10 @@ export async function replayDeadLetters(
   context: LogContext,
   readers: Readers,
   topic: string,
-  options: ReplayOptions = {},
+  options: OwnReplayOptions = {},
 ): Promise<ReplayResult> {
-  checkOptions(options, ['match', 'consumer', 'limit', 'signal'])
   const { match, limit } = checkReplay(topic, options)
-  const { consumer, signal } = options
+  const { consumer, signal, within } = options
   const from = { type: 'cursor', consumer: replayConsumer } as const
   const bounds = { match, signal, limit: Infinity }
   const result: ReplayResult = { count: 0, unknown: 0 }
@@ -54,7 +55,8 @@ export async function replayDeadLetters(
     result.unknown += events.length - letters.length
     const wanted = letters.filter(({ origin }) => (consumer ?? origin.consumer) === origin.consumer)
     const left = Math.min(limit - result.count, wanted.length)
-    const { count, reasons } = await settle(context, topic, wanted, left, 'retry')
+    const { count, outside, reasons } = await settle(context, topic, wanted, left, 'retry', within)
+    result.unknown += outside
     result.count += count
     for (const reason of reasons) (result.refused ??= { count: 0, reason }).count++
     if (result.count === limit) break
@@ -68,16 +70,19 @@ export async function settleDeadLetter(
   topic: string,
   id: bigint,
   action: DeadLetterAction,
+  within: OwnReplayOptions['within'],
 ): Promise<boolean> {
   checkSettle(topic, id, action)
   const event = await readers.find(topic, id)
-  const { count, reasons } = await settle(
+  const { count, outside, reasons } = await settle(
     context,
     topic,
     lettersOf(event ? [event] : []),
     1,
     action,
+    within,
   )
+  if (outside > 0) throw forbiddenLetterError()
   if (reasons[0] !== undefined) throw refusedRetryError(topic, reasons[0])
   return count === 1
 }
@@ -96,11 +101,13 @@ async function settle(
   letters: readonly Letter[],
   limit: number,
   action: DeadLetterAction,
-): Promise<{ count: number; reasons: string[] }> {
-  if (letters.length === 0) return { count: 0, reasons: [] }
+  within: OwnReplayOptions['within'],
+): Promise<{ count: number; outside: number; reasons: string[] }> {
+  if (letters.length === 0) return { count: 0, outside: 0, reasons: [] }
   const request = {
     topic,
     limit,
+    within,
     discards: action === 'discard' || undefined,
     letters: letters.map(({ id, origin }) => ({
       id: String(id),
@@ -108,7 +115,7 @@ async function settle(
       topics: topicsOf(origin),
     })),
   }
-  const { count, refused } = await lifecycle.finish(() =>
+  const { count, outside, refused } = await lifecycle.finish(() =>
     database.changeOnce<Answer>('settle_letters', request),
   )
   watcher.poke()
@@ -116,5 +123,5 @@ async function settle(
     const { consumer, topic: originTopic } = letters[index]!.origin
     return refusals[refusal](consumer, owner ?? originTopic)
   })
-  return { count, reasons }
+  return { count, outside, reasons }
 }

@@ -2,6 +2,7 @@
 import {
   type CursorDescription,
   type CursorsOptions,
+  type TopicSelector,
   checkCursors,
   dateOf,
   withJson,
@@ -10,12 +11,24 @@ import type { Database } from '../database/database.js'
 
 type Listed = Omit<CursorDescription, 'id' | 'updatedAt'> & { id: string; updatedAt: string }
 
+/** What the caller of a server may see; see `list_cursors` in cursor-reports.sql. */
+interface Visible {
+  readonly prefix?: string | undefined
+  readonly among?: readonly TopicSelector[] | undefined
+}
+
 export async function listCursors(
   database: Database,
-  options: CursorsOptions = {},
+  { prefix, among, ...options }: CursorsOptions & Visible = {},
 ): Promise<CursorDescription[]> {
   const { topic, after, limit } = checkCursors(options)
-  const request = { topic, after: after && `${after.topic}:${after.consumer}`, limit }
+  const request = {
+    topic,
+    after: after && `${after.topic}:${after.consumer}`,
+    limit,
+    prefix,
+    among,
+  }
   const listed = await database.ask<Listed[]>('list_cursors', request)
   return listed.map(({ topic: topics, consumer, id, sequence, updatedAt, ...counts }) =>
     withJson({

@@ -24,11 +24,12 @@ const pageTopicsMax = 1000
 const dayNs = 24n * 3600n * 1_000_000_000n
 
 export class Retentions {
+  /** The jump of the clock because of which the last run of this process has kept events; otherwise 0. */
+  heldMs = 0
   readonly #context: LogContext
   readonly #clock: RetentionClock
   #cancelTimer: (() => void) | undefined
   #running: Promise<void> | undefined
-  #isHeld = false
 
   constructor(context: LogContext) {
     this.#context = context
@@ -82,8 +83,8 @@ export class Retentions {
           retention,
         })
     }
-    if (isHeld && !this.#isHeld) emit('retentionHeld', { clockAheadMs: time.aheadMs })
-    this.#isHeld = isHeld
+    if (isHeld && this.heldMs === 0) emit('retentionHeld', { clockAheadMs: time.aheadMs })
+    this.heldMs = isHeld ? time.aheadMs : 0
   }
 
   async *#topics(): AsyncGenerator<RetainedTopic> {

@@ -22,6 +22,7 @@ import read from '../../sql/read.sql'
 import removals from '../../sql/removals.sql'
 import retention from '../../sql/retention.sql'
 import search from '../../sql/search.sql'
+import servers from '../../sql/servers.sql'
 import tidy from '../../sql/tidy.sql'
 import topics from '../../sql/topics.sql'
 import transactions from '../../sql/transactions.sql'
@@ -63,6 +64,7 @@ const files = [
   exporting,
   importing,
   verify,
+  servers,
   // Upkeep and the views come last.
   tidy,
   views,

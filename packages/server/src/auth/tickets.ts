@@ -3,7 +3,7 @@
  * ends up in logs, so a ticket may only read, only in some topics, and only for a short time.
  *
  * A ticket is signed and not stored. The members of a cluster derive the key from their shared secret, so
- * that each accepts the tickets of the others.
+ * that each accepts the tickets of the others. Servers on PostgreSQL find such a secret in the database.
  */
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
 import { type Clock, GoetheError } from '@goethe/core'

@@ -76,6 +76,8 @@ async function answerRead(
   let reader = log.read(topics, options)
   // Only the start of a read needs this. Later, a read that follows does not fail for lack of it.
   if (consistencyFromMessage(request.consistency) === 'linearizable') await log.confirm()
+  // Other servers on a database move the end without this one's knowledge.
+  else if (context.database !== undefined && from === 'end') await log.confirm()
   const continuity = continuityOf(log, context, { topics, options, point })
   if (continuity !== undefined) await continuity.check()
   // Resolves 'end' to an id, so that the client can continue from there if it has to ask again.

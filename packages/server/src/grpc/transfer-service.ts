@@ -89,6 +89,7 @@ export async function importLog(
 }
 
 export async function status({ log, context, identity }: Call): Promise<messages.StatusResponse> {
+  await context.database?.refresh()
   const ofLog = log.status()
   const { id, lastId, durability, indexIntervalMs, writable, pendingErasures } = ofLog
   const bucket = visibleBucket(ofLog, context, identity)
@@ -106,6 +107,7 @@ export async function status({ log, context, identity }: Call): Promise<messages
     messageBytesMax: BigInt(context.config.limits.messageBytesMax),
     pendingErasures: BigInt(pendingErasures),
     ...(bucket && { bucket: bucketToMessage(bucket) }),
+    ...(context.database && { postgres: context.database.statusFor(identity) }),
   })
 }
 

@@ -36,6 +36,7 @@ import { statusRoutes } from './status-routes.js'
 import { ticketRoute } from './ticket-route.js'
 import { topicRoutes } from './topic-routes.js'
 import { discardUnreadBodies } from './unread-bodies.js'
+import { refuseStreams } from './streams/refused-streams.js'
 import { streamRoutes } from './streams/stream-routes.js'
 import { hintShortKeepAlive } from './keep-alive-hint.js'
 import swagger from '@fastify/swagger'
@@ -140,7 +141,9 @@ export async function createApp(
       await api.register(async (scheduled) => {
         scheduleRoutes(scheduled, context)
       })
-      await api.register((streams) => streamRoutes(streams, context))
+      await api.register((streams) =>
+        context.database ? refuseStreams(streams) : streamRoutes(streams, context),
+      )
     },
     { prefix: '/v1' },
   )

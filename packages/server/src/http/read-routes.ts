@@ -191,6 +191,8 @@ async function read(
   let reader = log.read(topics, { ...rest, signal })
   // Must come before the first bytes, because the status of the response is sent with them.
   if (consistency === 'linearizable') await log.confirm()
+  // Other servers on a database move the end without this one's knowledge.
+  else if (context.database !== undefined && options.from === 'end') await log.confirm()
   // The framework would read the whole feed, only to discard it.
   if (request.method === 'HEAD') return sendFeed(reply, format, Readable.from([]))
   const beginsAfter = options.follow === true ? idBefore(options.from, log) : undefined

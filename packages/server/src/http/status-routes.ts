@@ -25,6 +25,11 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
               description: 'How the log and its bucket differ, if it has one',
               additionalProperties: true,
             },
+            postgres: {
+              type: 'object',
+              description: 'The state of the database, if the log is in PostgreSQL',
+              additionalProperties: true,
+            },
             store: {
               type: 'object',
               properties: { type: { type: 'string' }, reason: { type: 'string' } },
@@ -34,13 +39,15 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
         }),
       },
     },
-    (request, reply) => {
+    async (request, reply) => {
+      await context.database?.refresh()
       const status = logOf(request).status()
       const state = context.storeState()
       const reason = storeReason(state, request.call.identity)
       const store = { type: state.type, ...(reason !== undefined && { reason }) }
       const bucket = visibleBucket(status, context, request.call.identity)
-      return sendJson(reply, toJson({ ...status, store, bucket }))
+      const postgres = context.database?.statusFor(request.call.identity)
+      return sendJson(reply, toJson({ ...status, store, bucket, postgres }))
     },
   )
 }

@@ -1,5 +1,6 @@
 import type { GoetheError } from '@goethe/core'
 import type { ServedCluster } from '../served-cluster.js'
+import type { ServedDatabase } from '../served-database.js'
 import type { ServedLog } from './served-log.js'
 
 /** The state of the log: what it can do at the moment, and the reason if something is wrong. */
@@ -49,6 +50,8 @@ export interface LogStore {
   readonly refusal: GoetheError | undefined
   /** The cluster, if the log belongs to one. */
   readonly cluster?: ServedCluster | undefined
+  /** The database, if the log is in one. */
+  readonly database?: ServedDatabase | undefined
   /** False while the log is being opened again, and once it is closed. */
   readonly isReadable: boolean
   /** For a log with a bucket: true while requests to it fail. */

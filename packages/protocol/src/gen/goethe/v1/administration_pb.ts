@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/administration.proto.
  */
 export const file_goethe_v1_administration: GenFile = /*@__PURE__*/
-  fileDesc("Ch5nb2V0aGUvdjEvYWRtaW5pc3RyYXRpb24ucHJvdG8SCWdvZXRoZS52MSKdAQoRTGlzdFRvcGljc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBWFmdGVyGAIgASgJEg0KBWxpbWl0GAMgASgNEhoKDXRyaW1tZWRfYWZ0ZXIYBCABKAZIAIgBARIaCg1kZWxldGVkX2FmdGVyGAUgASgGSAGIAQFCEAoOX3RyaW1tZWRfYWZ0ZXJCEAoOX2RlbGV0ZWRfYWZ0ZXIiOgoSTGlzdFRvcGljc1Jlc3BvbnNlEg4KBnRvcGljcxgBIAMoCRIUCgxvbmx5X3RyaW1tZWQYAiABKAgiUgoURGVzY3JpYmVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkSKwoLY29uc2lzdGVuY3kYAiABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kizwEKFURlc2NyaWJlVG9waWNSZXNwb25zZRINCgV0b3BpYxgBIAEoCRIVCg1jcmVhdGVkX2F0X21zGAIgASgEEiQKBWZpcnN0GAMgASgLMhUuZ29ldGhlLnYxLkV2ZW50UGxhY2USIwoEbGFzdBgEIAEoCzIVLmdvZXRoZS52MS5FdmVudFBsYWNlEg0KBWNvdW50GAUgASgEEg0KBWJ5dGVzGAYgASgEEicKCXJldGVudGlvbhgHIAEoCzIULmdvZXRoZS52MS5SZXRlbnRpb24iKgoKRXZlbnRQbGFjZRIKCgJpZBgBIAEoBhIQCghzZXF1ZW5jZRgCIAEoBCJnCglSZXRlbnRpb24SEwoGYWdlX21zGAEgASgESACIAQESEgoFYnl0ZXMYAiABKARIAYgBARISCgVjb3VudBgDIAEoBEgCiAEBQgkKB19hZ2VfbXNCCAoGX2J5dGVzQggKBl9jb3VudCJ9ChBIaXN0b2dyYW1SZXF1ZXN0EiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIRCgRmcm9tGAIgASgGSACIAQESDwoCdG8YAyABKAZIAYgBARIQCghpbnRlcnZhbBgEIAEoCUIHCgVfZnJvbUIFCgNfdG8iQAoRSGlzdG9ncmFtUmVzcG9uc2USKwoHYnVja2V0cxgBIAMoCzIaLmdvZXRoZS52MS5IaXN0b2dyYW1CdWNrZXQiQQoPSGlzdG9ncmFtQnVja2V0EhAKCHN0YXJ0X21zGAEgASgDEg0KBWNvdW50GAIgASgEEg0KBWJ5dGVzGAMgASgEIk0KE1NldFJldGVudGlvblJlcXVlc3QSDQoFdG9waWMYASABKAkSJwoJcmV0ZW50aW9uGAIgASgLMhQuZ29ldGhlLnYxLlJldGVudGlvbiIWChRTZXRSZXRlbnRpb25SZXNwb25zZSJGChBUcmltVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEiMKBmJlZm9yZRgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbiJNChFUcmltVG9waWNSZXNwb25zZRINCgVjb3VudBgBIAEoBBIYChB0aHJvdWdoX3NlcXVlbmNlGAIgASgEEg8KB2hlbGRfYnkYAyABKAkinAEKE1JlZGFjdEV2ZW50c1JlcXVlc3QSIwoGdG9waWNzGAEgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEiMKBW1hdGNoGAIgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIOCgZyZWFzb24YAyABKAkSKwoIc2V0dGluZ3MYBCABKAsyGS5nb2V0aGUudjEuUmVkYWN0U2V0dGluZ3MiRAoOUmVkYWN0U2V0dGluZ3MSDgoGcmVhc29uGAEgASgJEhEKCWtlZXBfdGFncxgCIAMoCRIPCgdkcnlfcnVuGAMgASgIIiUKFFJlZGFjdEV2ZW50c1Jlc3BvbnNlEg0KBWNvdW50GAEgASgEIiYKFVdhaXRGb3JFcmFzdXJlUmVxdWVzdBINCgV1cF90bxgBIAEoBiI3ChZXYWl0Rm9yRXJhc3VyZVJlc3BvbnNlEg4KBmVyYXNlZBgBIAEoCBINCgV1cF90bxgCIAEoBiIjChJEZWxldGVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkiFQoTRGVsZXRlVG9waWNSZXNwb25zZSIPCg1WZXJpZnlSZXF1ZXN0InQKDlZlcmlmeVJlc3BvbnNlEi0KCHByb2dyZXNzGAEgASgLMhkuZ29ldGhlLnYxLlZlcmlmeVByb2dyZXNzSAASKwoHcHJvYmxlbRgCIAEoCzIYLmdvZXRoZS52MS5WZXJpZnlQcm9ibGVtSABCBgoEc3RlcCIwCg5WZXJpZnlQcm9ncmVzcxINCgVwaGFzZRgBIAEoCRIPCgdjaGVja2VkGAIgASgEInkKDVZlcmlmeVByb2JsZW0SEAoIa2V5c3BhY2UYASABKAkSEgoFdG9waWMYAiABKAlIAIgBARILCgNrZXkYAyABKAkSDwoHbWVzc2FnZRgEIAEoCRIRCgRmaWxlGAUgASgJSAGIAQFCCAoGX3RvcGljQgcKBV9maWxlIg8KDVN0YXR1c1JlcXVlc3QirgIKDlN0YXR1c1Jlc3BvbnNlEg4KBmxvZ19pZBgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEg8KB2xhc3RfaWQYAyABKAYSKQoKZHVyYWJpbGl0eRgEIAEoDjIVLmdvZXRoZS52MS5EdXJhYmlsaXR5EhkKEWluZGV4X2ludGVydmFsX21zGAUgASgEEhAKCHdyaXRhYmxlGAYgASgIEg4KBnJlYXNvbhgHIAEoCRILCgNub3cYCCABKAYSFwoPZXZlbnRfYnl0ZXNfbWF4GAkgASgEEhkKEW1lc3NhZ2VfYnl0ZXNfbWF4GAogASgEEhgKEHBlbmRpbmdfZXJhc3VyZXMYCyABKAQSJwoGYnVja2V0GAwgASgLMhcuZ29ldGhlLnYxLkJ1Y2tldFN0YXR1cyLXAQoMQnVja2V0U3RhdHVzEgsKA3VybBgBIAEoCRIMCgRyb2xlGAIgASgJEhQKDGFja25vd2xlZGdlcxgDIAEoCBIRCgliZWhpbmRfbXMYBCABKAQSFAoMYmVoaW5kX2J5dGVzGAUgASgEEhwKD3Jlc3RvcmFibGVfZnJvbRgGIAEoBkgAiAEBEhIKCmVycm9yX2NvZGUYByABKAkSFQoNZXJyb3JfbWVzc2FnZRgIIAEoCRIQCgh3YXJuaW5ncxgJIAMoCUISChBfcmVzdG9yYWJsZV9mcm9tIhQKElB1cmdlQnVja2V0UmVxdWVzdCIVChNQdXJnZUJ1Y2tldFJlc3BvbnNlYgZwcm90bzM", [file_goethe_v1_append, file_goethe_v1_read]);
+  fileDesc("Ch5nb2V0aGUvdjEvYWRtaW5pc3RyYXRpb24ucHJvdG8SCWdvZXRoZS52MSKdAQoRTGlzdFRvcGljc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBWFmdGVyGAIgASgJEg0KBWxpbWl0GAMgASgNEhoKDXRyaW1tZWRfYWZ0ZXIYBCABKAZIAIgBARIaCg1kZWxldGVkX2FmdGVyGAUgASgGSAGIAQFCEAoOX3RyaW1tZWRfYWZ0ZXJCEAoOX2RlbGV0ZWRfYWZ0ZXIiOgoSTGlzdFRvcGljc1Jlc3BvbnNlEg4KBnRvcGljcxgBIAMoCRIUCgxvbmx5X3RyaW1tZWQYAiABKAgiUgoURGVzY3JpYmVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkSKwoLY29uc2lzdGVuY3kYAiABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kizwEKFURlc2NyaWJlVG9waWNSZXNwb25zZRINCgV0b3BpYxgBIAEoCRIVCg1jcmVhdGVkX2F0X21zGAIgASgEEiQKBWZpcnN0GAMgASgLMhUuZ29ldGhlLnYxLkV2ZW50UGxhY2USIwoEbGFzdBgEIAEoCzIVLmdvZXRoZS52MS5FdmVudFBsYWNlEg0KBWNvdW50GAUgASgEEg0KBWJ5dGVzGAYgASgEEicKCXJldGVudGlvbhgHIAEoCzIULmdvZXRoZS52MS5SZXRlbnRpb24iKgoKRXZlbnRQbGFjZRIKCgJpZBgBIAEoBhIQCghzZXF1ZW5jZRgCIAEoBCJnCglSZXRlbnRpb24SEwoGYWdlX21zGAEgASgESACIAQESEgoFYnl0ZXMYAiABKARIAYgBARISCgVjb3VudBgDIAEoBEgCiAEBQgkKB19hZ2VfbXNCCAoGX2J5dGVzQggKBl9jb3VudCJ9ChBIaXN0b2dyYW1SZXF1ZXN0EiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIRCgRmcm9tGAIgASgGSACIAQESDwoCdG8YAyABKAZIAYgBARIQCghpbnRlcnZhbBgEIAEoCUIHCgVfZnJvbUIFCgNfdG8iQAoRSGlzdG9ncmFtUmVzcG9uc2USKwoHYnVja2V0cxgBIAMoCzIaLmdvZXRoZS52MS5IaXN0b2dyYW1CdWNrZXQiQQoPSGlzdG9ncmFtQnVja2V0EhAKCHN0YXJ0X21zGAEgASgDEg0KBWNvdW50GAIgASgEEg0KBWJ5dGVzGAMgASgEIk0KE1NldFJldGVudGlvblJlcXVlc3QSDQoFdG9waWMYASABKAkSJwoJcmV0ZW50aW9uGAIgASgLMhQuZ29ldGhlLnYxLlJldGVudGlvbiIWChRTZXRSZXRlbnRpb25SZXNwb25zZSJGChBUcmltVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEiMKBmJlZm9yZRgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbiJNChFUcmltVG9waWNSZXNwb25zZRINCgVjb3VudBgBIAEoBBIYChB0aHJvdWdoX3NlcXVlbmNlGAIgASgEEg8KB2hlbGRfYnkYAyABKAkinAEKE1JlZGFjdEV2ZW50c1JlcXVlc3QSIwoGdG9waWNzGAEgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEiMKBW1hdGNoGAIgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIOCgZyZWFzb24YAyABKAkSKwoIc2V0dGluZ3MYBCABKAsyGS5nb2V0aGUudjEuUmVkYWN0U2V0dGluZ3MiRAoOUmVkYWN0U2V0dGluZ3MSDgoGcmVhc29uGAEgASgJEhEKCWtlZXBfdGFncxgCIAMoCRIPCgdkcnlfcnVuGAMgASgIIiUKFFJlZGFjdEV2ZW50c1Jlc3BvbnNlEg0KBWNvdW50GAEgASgEIiYKFVdhaXRGb3JFcmFzdXJlUmVxdWVzdBINCgV1cF90bxgBIAEoBiI3ChZXYWl0Rm9yRXJhc3VyZVJlc3BvbnNlEg4KBmVyYXNlZBgBIAEoCBINCgV1cF90bxgCIAEoBiIjChJEZWxldGVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkiFQoTRGVsZXRlVG9waWNSZXNwb25zZSIPCg1WZXJpZnlSZXF1ZXN0InQKDlZlcmlmeVJlc3BvbnNlEi0KCHByb2dyZXNzGAEgASgLMhkuZ29ldGhlLnYxLlZlcmlmeVByb2dyZXNzSAASKwoHcHJvYmxlbRgCIAEoCzIYLmdvZXRoZS52MS5WZXJpZnlQcm9ibGVtSABCBgoEc3RlcCIwCg5WZXJpZnlQcm9ncmVzcxINCgVwaGFzZRgBIAEoCRIPCgdjaGVja2VkGAIgASgEInkKDVZlcmlmeVByb2JsZW0SEAoIa2V5c3BhY2UYASABKAkSEgoFdG9waWMYAiABKAlIAIgBARILCgNrZXkYAyABKAkSDwoHbWVzc2FnZRgEIAEoCRIRCgRmaWxlGAUgASgJSAGIAQFCCAoGX3RvcGljQgcKBV9maWxlIg8KDVN0YXR1c1JlcXVlc3Qi2wIKDlN0YXR1c1Jlc3BvbnNlEg4KBmxvZ19pZBgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEg8KB2xhc3RfaWQYAyABKAYSKQoKZHVyYWJpbGl0eRgEIAEoDjIVLmdvZXRoZS52MS5EdXJhYmlsaXR5EhkKEWluZGV4X2ludGVydmFsX21zGAUgASgEEhAKCHdyaXRhYmxlGAYgASgIEg4KBnJlYXNvbhgHIAEoCRILCgNub3cYCCABKAYSFwoPZXZlbnRfYnl0ZXNfbWF4GAkgASgEEhkKEW1lc3NhZ2VfYnl0ZXNfbWF4GAogASgEEhgKEHBlbmRpbmdfZXJhc3VyZXMYCyABKAQSJwoGYnVja2V0GAwgASgLMhcuZ29ldGhlLnYxLkJ1Y2tldFN0YXR1cxIrCghwb3N0Z3JlcxgNIAEoCzIZLmdvZXRoZS52MS5Qb3N0Z3Jlc1N0YXR1cyL4AQoOUG9zdGdyZXNTdGF0dXMSFAoMaXNfcmVhY2hhYmxlGAEgASgIEg8KB2FkZHJlc3MYAiABKAkSDgoGc2NoZW1hGAMgASgJEhYKDnNlcnZlcl92ZXJzaW9uGAQgASgJEhYKDnNjaGVtYV92ZXJzaW9uGAUgASgNEhUKDXJvdW5kX3RyaXBfbXMYBiABKAESGgoSc3luY2hyb25vdXNfY29tbWl0GAcgASgJEiAKGGhhc19zeW5jaHJvbm91c19zdGFuZGJ5cxgIIAEoCBIUCgxsb2NrX3dhaXRlcnMYCSABKA0SFAoMbG9ja193YWl0X21zGAogASgBItcBCgxCdWNrZXRTdGF0dXMSCwoDdXJsGAEgASgJEgwKBHJvbGUYAiABKAkSFAoMYWNrbm93bGVkZ2VzGAMgASgIEhEKCWJlaGluZF9tcxgEIAEoBBIUCgxiZWhpbmRfYnl0ZXMYBSABKAQSHAoPcmVzdG9yYWJsZV9mcm9tGAYgASgGSACIAQESEgoKZXJyb3JfY29kZRgHIAEoCRIVCg1lcnJvcl9tZXNzYWdlGAggASgJEhAKCHdhcm5pbmdzGAkgAygJQhIKEF9yZXN0b3JhYmxlX2Zyb20iFAoSUHVyZ2VCdWNrZXRSZXF1ZXN0IhUKE1B1cmdlQnVja2V0UmVzcG9uc2ViBnByb3RvMw", [file_goethe_v1_append, file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.ListTopicsRequest
@@ -786,6 +786,13 @@ export type StatusResponse = Message<"goethe.v1.StatusResponse"> & {
    * @generated from field: goethe.v1.BucketStatus bucket = 12;
    */
   bucket?: BucketStatus | undefined;
+
+  /**
+   * Only a log in PostgreSQL has this.
+   *
+   * @generated from field: goethe.v1.PostgresStatus postgres = 13;
+   */
+  postgres?: PostgresStatus | undefined;
 };
 
 /**
@@ -794,6 +801,86 @@ export type StatusResponse = Message<"goethe.v1.StatusResponse"> & {
  */
 export const StatusResponseSchema: GenMessage<StatusResponse> = /*@__PURE__*/
   messageDesc(file_goethe_v1_administration, 25);
+
+/**
+ * What the server has found at the last check of its database.
+ *
+ * @generated from message goethe.v1.PostgresStatus
+ */
+export type PostgresStatus = Message<"goethe.v1.PostgresStatus"> & {
+  /**
+   * If false, the other fields have the last known values.
+   *
+   * @generated from field: bool is_reachable = 1;
+   */
+  isReachable: boolean;
+
+  /**
+   * Has no password. Empty without the right `admin` on `*`, like the next two.
+   *
+   * @generated from field: string address = 2;
+   */
+  address: string;
+
+  /**
+   * @generated from field: string schema = 3;
+   */
+  schema: string;
+
+  /**
+   * The version of PostgreSQL.
+   *
+   * @generated from field: string server_version = 4;
+   */
+  serverVersion: string;
+
+  /**
+   * @generated from field: uint32 schema_version = 5;
+   */
+  schemaVersion: number;
+
+  /**
+   * How long one statement took.
+   *
+   * @generated from field: double round_trip_ms = 6;
+   */
+  roundTripMs: number;
+
+  /**
+   * The setting of PostgreSQL. For its own commits, the log raises 'off' to 'on'.
+   *
+   * @generated from field: string synchronous_commit = 7;
+   */
+  synchronousCommit: string;
+
+  /**
+   * True if `synchronous_standby_names` is set.
+   *
+   * @generated from field: bool has_synchronous_standbys = 8;
+   */
+  hasSynchronousStandbys: boolean;
+
+  /**
+   * How many connections wait for the lock that each append takes.
+   *
+   * @generated from field: uint32 lock_waiters = 9;
+   */
+  lockWaiters: number;
+
+  /**
+   * How long the first of them has been waiting.
+   *
+   * @generated from field: double lock_wait_ms = 10;
+   */
+  lockWaitMs: number;
+};
+
+/**
+ * Describes the message goethe.v1.PostgresStatus.
+ * Use `create(PostgresStatusSchema)` to create a new message.
+ */
+export const PostgresStatusSchema: GenMessage<PostgresStatus> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 26);
 
 /**
  * How a log and its bucket differ.
@@ -870,7 +957,7 @@ export type BucketStatus = Message<"goethe.v1.BucketStatus"> & {
  * Use `create(BucketStatusSchema)` to create a new message.
  */
 export const BucketStatusSchema: GenMessage<BucketStatus> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 26);
+  messageDesc(file_goethe_v1_administration, 27);
 
 /**
  * @generated from message goethe.v1.PurgeBucketRequest
@@ -883,7 +970,7 @@ export type PurgeBucketRequest = Message<"goethe.v1.PurgeBucketRequest"> & {
  * Use `create(PurgeBucketRequestSchema)` to create a new message.
  */
 export const PurgeBucketRequestSchema: GenMessage<PurgeBucketRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 27);
+  messageDesc(file_goethe_v1_administration, 28);
 
 /**
  * @generated from message goethe.v1.PurgeBucketResponse
@@ -896,5 +983,5 @@ export type PurgeBucketResponse = Message<"goethe.v1.PurgeBucketResponse"> & {
  * Use `create(PurgeBucketResponseSchema)` to create a new message.
  */
 export const PurgeBucketResponseSchema: GenMessage<PurgeBucketResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 28);
+  messageDesc(file_goethe_v1_administration, 29);
 

@@ -1,0 +1,79 @@
+/** Two servers on one database must look like one log, although each request reaches the other server. */
+import { type EventLogApi, systemClock } from '@goethe/core'
+import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
+import { describe, it } from 'vitest'
+import { steadyClock } from '../../core/tests-support/steady-clock.js'
+import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
+import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
+import { useDatabase } from '../../postgres/tests-support/test-database.js'
+import { defaultConfig } from '../../server/src/config/read-config.js'
+import { startParts } from '../../server/src/goethe.js'
+import { startGrpc } from '../../server/src/grpc/grpc-server.js'
+import { startHttp } from '../../server/src/http/http-server.js'
+import { createLogger } from '../../server/src/observe/log-writer.js'
+import { StepStack } from '../../server/src/step-stack.js'
+import { grpcProxy, httpProxy } from '../../server/tests-support/alternating-proxy.js'
+import { connect } from './index.js'
+import { connect as connectWeb } from './web/index.js'
+
+const transports = {
+  gRPC: { listen: startGrpc, proxy: grpcProxy, connect, lacks: [] },
+  HTTP: { listen: startHttp, proxy: httpProxy, connect: connectWeb, lacks: ['verify', 'transfer'] },
+} as const
+
+type Transport = (typeof transports)[keyof typeof transports]
+
+describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
+  const database = useDatabase()
+  const schemas = new ReusedSchemas()
+  const logger = createLogger({ level: 'silent', format: 'json' })
+
+  async function open(
+    transport: Transport,
+    schema: string,
+    options: OpenOptions,
+  ): Promise<OpenedLog> {
+    const { clock, retentionIntervalMs, eventBytesMax, index } = options
+    const config = defaultConfig({
+      postgres: database.server.address,
+      postgresSchema: schema,
+      postgresPollIntervalMs: 10,
+      indexInterval: index?.interval,
+      eventBytesMax,
+      grpcPort: 0,
+      httpPort: 0,
+    })
+    const dependencies = {
+      clock: clock ?? systemClock(),
+      logger,
+      // A new connection would compile the functions of the schema again.
+      postgresPool: database.pool,
+      postgresOptions: { clock, retentionIntervalMs },
+    }
+    const steps = new StepStack(logger)
+    const serve = async (): Promise<number> => {
+      const { context, listeners } = await startParts(config, dependencies, steps)
+      const listener = await transport.listen(context)
+      listeners.push(listener)
+      return listener.address.port
+    }
+    const proxy = await transport.proxy([await serve(), await serve()])
+    steps.done('proxy', () => proxy.close())
+    return {
+      log: transport.connect(proxy.address, { clock: steadyClock() }) as EventLogApi,
+      reopen: (next) => steps.undo(1000).then(() => open(transport, schema, next)),
+      remove: () => steps.undo(1000).then(() => schemas.giveBack(database.pool, schema)),
+    }
+  }
+
+  for (const [name, transport] of Object.entries(transports)) {
+    eventLogConformance({
+      name: `over ${name}`,
+      describe,
+      it,
+      traits: ['clock', 'reopen'],
+      lacks: transport.lacks,
+      open: (options) => open(transport, schemas.take(), options),
+    })
+  }
+})

@@ -1,0 +1,47 @@
+import type { StoredCall } from './append/append-queue.js'
+import type { LogParts } from './log-parts.js'
+import { PostgresLog } from './postgres-log.js'
+
+/** The numbers in a server's status that change. */
+export interface LogProgress {
+  readonly lastId: bigint
+  readonly clockBehindMs: number
+  readonly pendingErasures: number
+  readonly scheduledOverdueMs: number
+  readonly retentionHeldMs: number
+  readonly queuedBytes: number
+}
+
+/** Gives a server the parts of a log that programs do not see. */
+export class ServerAccess {
+  readonly #parts: LogParts
+
+  constructor(log: PostgresLog) {
+    this.#parts = PostgresLog.partsOf(log)
+  }
+
+  /** A random text that all servers of the log get. */
+  secret(): Promise<string> {
+    return this.#parts.context.database.ask('secret_of_servers')
+  }
+
+  async progress(): Promise<LogProgress> {
+    const { context, appends, retentions } = this.#parts
+    context.lifecycle.assertOpen()
+    type Answer = Omit<LogProgress, 'lastId' | 'retentionHeldMs' | 'queuedBytes'> & {
+      lastId: string
+    }
+    const stored = await context.database.ask<Answer>('describe_progress')
+    return {
+      ...stored,
+      lastId: BigInt(stored.lastId),
+      retentionHeldMs: retentions.heldMs,
+      queuedBytes: appends.queuedBytes,
+    }
+  }
+
+  /** Tells one listener of each call in which this process has appended events. */
+  onStored(listener: (call: StoredCall) => void): void {
+    this.#parts.appends.onStored = listener
+  }
+}

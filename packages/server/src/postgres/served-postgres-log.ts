@@ -1,0 +1,85 @@
+import {
+  ArgumentError,
+  type Commit,
+  type GoetheError,
+  type LogStatus,
+  type EventOf,
+  type EventShape,
+  type ReadOptions,
+  type ReadTopics,
+} from '@goethe/core'
+import type { PostgresLog, PostgresLogStatus } from '@goethe/postgres'
+import type { LogProgress, ServerAccess } from '@goethe/postgres/served'
+import { ReopenableLog } from '../store/reopenable-log.js'
+import type { BlockReader, ServedLog } from '../store/served-log.js'
+import { withBlocks } from './block-reader.js'
+
+interface ServedPostgresLogOptions {
+  readonly log: PostgresLog
+  readonly access: ServerAccess
+  /** The status at the opening. */
+  readonly first: PostgresLogStatus & LogProgress
+  refusal(): GoetheError | undefined
+  isWritable(): boolean
+  onCommit(commit: Commit): void
+}
+
+/** A log in PostgreSQL as the services use it. Its `status` tells what the last `confirm` has found. */
+export class ServedPostgresLog extends ReopenableLog {
+  readonly #options: ServedPostgresLogOptions
+  readonly #totals = { commits: 0, appendedEvents: 0, appendedBytes: 0 }
+  #progress: LogProgress
+  /** The calls of `confirm` have numbers, because an earlier one may get its answer later. */
+  #asked = 0
+  #answered = 0
+
+  constructor(options: ServedPostgresLogOptions) {
+    const { log, access, first, refusal, onCommit } = options
+    super({
+      id: () => log.id,
+      // Its readers and cursors have what a server needs, although their public types hide it.
+      current: () => log as unknown as ServedLog,
+      refusal,
+      appendRefusal: refusal,
+      // The log waits only for the erasures that are pending at the call, so it needs no `upTo`.
+      waitForErasure: (given) => log.waitForErasure({ signal: given?.signal }),
+      close: () => log.close(),
+    })
+    this.#options = options
+    this.#progress = first
+    access.onStored((commit) => {
+      this.#totals.commits++
+      this.#totals.appendedEvents += commit.events
+      this.#totals.appendedBytes += commit.bytes
+      onCommit(commit)
+    })
+  }
+
+  override deleteTopic: ServedLog['deleteTopic'] = async (topic, options) => {
+    if (options?.lastId !== undefined)
+      throw new ArgumentError("A log in PostgreSQL does not have the option 'lastId'")
+    await this.operate('deleteTopic', [topic])
+  }
+
+  override read<Shape extends EventShape = never>(
+    topics: ReadTopics,
+    options?: ReadOptions,
+  ): BlockReader<EventOf<Shape>> {
+    return withBlocks(super.read<Shape>(topics, options), options?.reverse === true)
+  }
+
+  override async confirm(): Promise<void> {
+    const number = ++this.#asked
+    const progress = await this.#options.access.progress()
+    if (number < this.#answered) return
+    this.#answered = number
+    this.#progress = progress
+  }
+
+  override status(): LogStatus {
+    const { first, isWritable } = this.#options
+    // Only a log in a directory has these.
+    const unused = { waitingAppends: 0, recentBytes: 0, storeReads: 0 }
+    return { ...first, ...this.#progress, ...this.#totals, ...unused, writable: isWritable() }
+  }
+}

@@ -1,0 +1,25 @@
+import type { Identity } from './identity.js'
+
+/** The database of a server, as its services see it. Other servers change the log at any time. */
+export interface ServedDatabase {
+  /** All servers of the log have the same one. */
+  readonly secret: string
+  /** Brings the log's `status()` up to date, unless the database is unreachable. It never rejects. */
+  refresh(): Promise<void>
+  /** The result of the last check, as far as the caller may see it. */
+  statusFor(caller: Identity | undefined): DatabaseStatus
+}
+
+/** See `PostgresStatus` in the proto files. While the database is unreachable, the values are the last known ones. */
+export interface DatabaseStatus {
+  readonly isReachable: boolean
+  readonly address: string
+  readonly schema: string
+  readonly schemaVersion: number
+  readonly serverVersion: string
+  readonly roundTripMs: number
+  readonly synchronousCommit: string
+  readonly hasSynchronousStandbys: boolean
+  readonly lockWaiters: number
+  readonly lockWaitMs: number
+}
