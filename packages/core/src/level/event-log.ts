@@ -78,6 +78,7 @@ import { type OpenedLog, openLog } from './open-log.js'
 import { type CheckedOptions, type EventLogOptions, checkLogOptions } from './options.js'
 import { replayDeadLetters, settleDeadLetter } from './consumer/replay-dead-letters.js'
 import type { OwnReplayOptions } from '../contract/arguments/dead-letter-options.js'
+import { storePause } from './consumer/consumer-pause.js'
 import { describeConsumer } from './consumer/consumer-description.js'
 import { checkRetention, checkTrim } from '../contract/arguments/trim-options.js'
 import type { OwnErasureOptions } from './upkeep/space/erasures.js'
@@ -283,8 +284,11 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async cursors(options: OwnCursorsOptions = {}): Promise<CursorDescription[]> {
     this.#assertOpen()
-    const { forCursors, letters } = this.#parts
-    return (await listCursors(forCursors, () => letters.count(), options)).map(withJson)
+    const { forCursors, letters, groups } = this.#parts
+    const listed = await listCursors(forCursors, () => letters.count(), options)
+    return listed.map((one) =>
+      withJson({ ...one, ...groups.activityOf(`${one.topic}:${one.consumer}`) }),
+    )
   }
 
   async projections(): Promise<ProjectionDescription[]> {
@@ -356,6 +360,16 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   ): Promise<ConsumerDescription> {
     this.#assertOpen()
     return describeConsumer(this.#parts.forCursors, this.#parts.groups, topics, consumer, options)
+  }
+
+  async pauseConsumer(topics: ReadTopics, consumer: string): Promise<void> {
+    this.#assertWritable()
+    await storePause(this.#parts, topics, consumer, 'paused')
+  }
+
+  async resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
+    this.#assertWritable()
+    await storePause(this.#parts, topics, consumer, 'resumed')
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {

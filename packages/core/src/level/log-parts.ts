@@ -1,7 +1,7 @@
 /** Creates the parts of an open log and connects them. */
 import type TypedEmitter from 'typed-emitter'
 import { AppendValidator } from './append/append-validator.js'
-import type { Clock } from '../contract/clock.js'
+import { type Clock, elapsedMsOf } from '../contract/clock.js'
 import { BlockMerges } from './upkeep/merges/block-merges.js'
 import { ByteCache } from './byte-cache.js'
 import { Committer } from './append/committer.js'
@@ -17,6 +17,7 @@ import type { ImportContext } from './upkeep/transfer/import-log.js'
 import { LabelAges } from './state/label-ages.js'
 import { LabelIndex } from './labels/label-index.js'
 import { LabelMerges } from './upkeep/merges/label-merges.js'
+import { SharedLimits } from './limit/shared-limits.js'
 import { LogAccess } from './log-access.js'
 import type { LogEventMap } from './log-events.js'
 import type { CheckedPosition } from '../contract/arguments/position.js'
@@ -319,9 +320,12 @@ export class LogParts {
   }
 
   #newGroups(): ConsumerGroups {
-    const { forCursors, readers } = this
+    const { forCursors, readers, store, committer } = this
+    const time = { clock: this.#clock, elapsedMs: elapsedMsOf(this.#clock) }
+    const onlyReads = (): boolean => this.access.onlyReads
     return new ConsumerGroups({
-      clock: this.#clock,
+      ...time,
+      limits: new SharedLimits({ ...time, store, committer, onlyReads }),
       cursors: this.cursors,
       follow: (topics, from, match, onCaughtUp) => {
         const begin = (): Promise<CheckedPosition> => Promise.resolve(from)

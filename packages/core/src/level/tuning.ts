@@ -276,3 +276,24 @@ export const lateTimerMs = 10
 
 /** How long a worker gets after a stall in the last step. One that has lost its connection returns within three seconds. */
 export const stallGraceMs = 5000
+
+/**
+ * How long a limit keeps a place from lower priorities, for a worker that is about to ask or whose next event is being
+ * read. It covers a round trip, and is what a worker costs the others if it does not ask again.
+ */
+export const placeClaimMs = 500
+
+/** A rate remembers its starts in so many batches. A start may count for one batch too long, which costs under 2 %. */
+export const startBatchesPerWindow = 64
+
+/** Windows that a limit keeps although no present worker has their `perMs`, because such a worker may return. */
+export const unusedWindowsMax = 4
+
+/** The share of a rate's `count` that one write books in advance. A crash wastes at most that much of one window. */
+export const bookedStartsShare = 1 / 16
+
+/** How long booked starts are valid, and how long the record of a limit may say more than is used. */
+export const limitCorrectionMs = 1000
+
+/** Characters of a worker's id that the record of a limit keeps: more than a UUID has. */
+export const workerIdMax = 64

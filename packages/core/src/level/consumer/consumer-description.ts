@@ -26,9 +26,9 @@ export async function describeConsumer(
 ): Promise<ConsumerDescription> {
   const { topics, limit } = checkDescribeConsumer(selector, consumer, options)
   const name = `${topics.name}:${consumer}`
-  const record = limit === 0 ? undefined : await context.cursors.read(topics.name, consumer)
+  const record = await context.cursors.read(topics.name, consumer)
   const budget = new ReadBudget(context, listedLagStepsMax)
-  const found = record ? delayedEvents(budget.context, topics, consumer, record) : []
+  const found = record && limit > 0 ? delayedEvents(budget.context, topics, consumer, record) : []
   const delayed: DelayedEvent[] = []
   const now = context.clock.now()
   try {
@@ -51,6 +51,9 @@ export async function describeConsumer(
     record && topics.selector.type === 'topic' ? handledOf(record).slice(0, limit) : []
   return withJson({
     instances: groups.instancesOf(name),
+    ...groups.activityOf(name),
+    running: groups.runningOf(name, limit),
+    ...(record?.paused && { paused: record.paused }),
     delayed,
     ...(handled.length > 0 && { handled }),
   })

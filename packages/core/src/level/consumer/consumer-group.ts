@@ -12,14 +12,14 @@
  *                       +-- retry <----------+---(attempts used up)---> dead letter, settled
  *
  * An attempt counts, and its timeout starts, only when the program has received the event: an
- * instance may reserve events ahead of time.
+ * instance may reserve events ahead of time. A postponed event goes back to `retry` without using its attempt.
  */
-import type { NackOptions } from '../../contract/api/consumer-api.js'
+import type { SettlingAction } from '../../contract/consumer/base-delivery.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { endedByOthersError } from '../../contract/cursor/cursor-errors.js'
 import type { GivenBack } from '../cursor/cursor-store.js'
-import { deadLetterPart, noAckText, textOfError } from '../../contract/consumer/dead-letter.js'
+import { deadLetterPart, noAckText } from '../../contract/consumer/dead-letter.js'
 import { Dispatcher } from './dispatcher.js'
 import { DeliverySource } from './delivery-source.js'
 import { type GoetheError, isGoetheError } from '../../contract/errors.js'
@@ -28,6 +28,7 @@ import {
   type GroupInstance,
   type Lease,
   type InstanceProgram,
+  abortSignalOf,
   expiredError,
   failsAtEnd,
   isCounted,
@@ -35,9 +36,11 @@ import {
   isTakenBackAtEnd,
   lose,
   newInstance,
+  reportLoss,
   retryDelayOf,
 } from './group-instance.js'
 import type { InstanceOptions } from '../../contract/consumer/consumer-options.js'
+import { GroupLimits } from './group-limits.js'
 import { Handover } from './handover.js'
 import { deliveriesPerTurn } from '../tuning.js'
 import type { GroupContext } from './group-context.js'
@@ -48,8 +51,14 @@ import type { Redactor } from '../../contract/format/redaction-mark.js'
 import { IdleWaits } from './idle-waits.js'
 import type { AbortSignalLike } from '../../contract/api/abort-signal.js'
 
+type Nack = Extract<SettlingAction, { action: 'nack' }>
+
+/** Why an attempt has failed. */
+type Failure = Partial<Pick<Nack, 'error' | 'stack' | 'permanent'>>
+
 export class ConsumerGroup {
   readonly handover: Handover
+  readonly limits: GroupLimits
   readonly #context: GroupContext
   readonly #topics: CursorTopics
   readonly #consumer: string
@@ -96,7 +105,7 @@ export class ConsumerGroup {
     })
     this.#source = new DeliverySource(context, topics, consumer, from, this.#unsettled, {
       ready: () => this.#dispatcher.serve(),
-      caughtUp: () => this.#idleWaits.changed(),
+      caughtUp: () => this.#changed(),
       full: context.onFull,
       failure: (error) => this.fail(error),
     })
@@ -108,14 +117,14 @@ export class ConsumerGroup {
       elapsedMs: context.elapsedMs,
       cursor: () => this.#cursor,
       hasEnded: () => this.#failure !== undefined,
-      changed: () => {
-        this.#idleWaits.changed()
-      },
+      changed: () => this.#changed(),
       bury: (...given) => this.#bury(...given),
     })
+    this.limits = new GroupLimits(context, this.#dispatcher, (error) => this.fail(error))
     this.#stopListening = context.cursors.listen(topics.name, consumer, (news) => {
       if (typeof news === 'object') this.#replay(news)
       else if (news === 'moved') this.#restart()
+      else if (news === 'paused' || news === 'resumed') this.#setPaused(news === 'paused')
       // An heir may delete the cursor before this group has claimed it. The group then waits for the heir's workers.
       else if (this.#cursor.isClaimed || !context.isInheriting())
         this.fail(endedByOthersError(topics.name, consumer, news))
@@ -150,6 +159,15 @@ export class ConsumerGroup {
     return this.#instances.size
   }
 
+  get isPaused(): boolean {
+    return this.#cursor.isPaused === true
+  }
+
+  /** The deliveries that programs have received and not settled. */
+  get running(): Lease[] {
+    return this.#unsettled.leases.filter(({ stage }) => stage === 'begun')
+  }
+
   join(options: InstanceOptions, program: InstanceProgram = {}): GroupInstance {
     const instance = newInstance(options, program)
     this.handover.join(instance, program)
@@ -157,6 +175,7 @@ export class ConsumerGroup {
     this.#wanted.update(this.#instances, this.#cursor.progress.aheadId)
     const { orderBy } = options
     if (orderBy !== undefined && !this.#source.orderBy(orderBy)) void this.#reorder()
+    this.limits.join(instance)
     return instance
   }
 
@@ -168,11 +187,13 @@ export class ConsumerGroup {
     this.handover.leave(instance)
     this.#idleWaits.fail(reason, instance)
     const all = this.#unsettled.leases.filter((lease) => lease.instance === instance)
+    for (const lease of all) abortSignalOf(lease, reason)
+    this.limits.leave(instance, reason)
     for (const lease of all) this.#wanted.interrupted.note(lease)
     for (const lease of all) if (!failsAtEnd(lease)) this.release(lease)
     // If storing fails, the group has failed and its instances hold nothing any more.
     const failed = all.filter(failsAtEnd)
-    const why = 'The consumer was closed before an ack'
+    const why = { error: 'The consumer was closed before an ack' }
     await Promise.allSettled(failed.map((lease) => this.#giveBack(lease, 0, why)))
     if (this.#instances.size === 0) await this.makeWay(reason)
     else {
@@ -199,6 +220,14 @@ export class ConsumerGroup {
     return this.#failure === undefined ? this.#dispatcher.takeReady(instance, share) : []
   }
 
+  /** Like `take`, for an instance with a limit. Some of the deliveries may have ended already. */
+  takePlaces(instance: GroupInstance, countMax: number): Promise<Lease[]> {
+    if (this.#failure !== undefined) return Promise.reject(this.#failure as Error)
+    // `from: 'end'` must not wait for a free place.
+    this.#source.start(this.#cursor)
+    return this.limits.ask(instance, countMax)
+  }
+
   /** See `ConsumerApi.idle`. */
   idle(owner: object, waitForRetries: boolean, signal: AbortSignalLike | undefined): Promise<void> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure as Error)
@@ -213,20 +242,24 @@ export class ConsumerGroup {
   /**
    * Records that the event is on its way to a program that waits for it; its timeout starts now.
    */
-  send(lease: Lease): void {
+  send(lease: Lease, nowMs?: number): void {
     if (lease.stage !== 'reserved' || lease.outcome !== undefined) return
     lease.stage = 'sent'
     const counted = isCounted(lease) ? lease.attempt : lease.attempt - 1
-    if (counted > 0) this.#cursor.progressOf(lease.task).delivered(lease.task, counted)
+    if (counted > 0 || lease.isRepeated)
+      this.#cursor.progressOf(lease.task).delivered(lease.task, counted)
     // The stored cursor may still call the event delayed.
-    if (lease.attempt > 1) this.#cursor.storeLater()
-    this.#unsettled.setDeadline(lease, this.#deadlineMs(lease))
+    if (lease.isRepeated) this.#cursor.storeLater()
+    this.#unsettled.setDeadline(lease, this.#deadlineMs(lease, nowMs))
   }
 
   /** Records that the program has received the event. */
   begin(lease: Lease): void {
-    this.send(lease)
+    if (lease.stage === 'begun') return
+    lease.begunMs = this.#context.elapsedMs()
+    this.send(lease, lease.begunMs)
     lease.stage = 'begun'
+    this.limits.changed()
   }
 
   /**
@@ -252,23 +285,34 @@ export class ConsumerGroup {
   }
 
   /** The default delay depends on the number of attempts. */
-  async nack(lease: Lease, { delayMs, error, permanent }: NackOptions): Promise<void> {
+  async nack(lease: Lease, { delayMs, ...failure }: Nack): Promise<void> {
     if (lease.outcome === 'lost') throw this.#lost(lease)
     if (lease.outcome !== undefined) return lease.outcome
     this.begin(lease)
-    await this.#giveBack(lease, delayMs ?? retryDelayOf(lease), textOfError(error), permanent)
+    await this.#giveBack(lease, delayMs ?? retryDelayOf(lease), failure)
     this.#dispatcher.serve()
   }
 
-  /** The program did not receive the event: delivers it again without counting this attempt. */
-  release(lease: Lease): void {
+  /** Delivers the event again after the delay, as the same attempt. Resolves when that is stored. */
+  async postpone(lease: Lease, delayMs: number): Promise<void> {
+    if (lease.outcome === 'lost') throw this.#lost(lease)
+    if (lease.outcome !== undefined) return lease.outcome
+    this.begin(lease)
+    const dueMs = this.#context.elapsedMs() + delayMs
+    this.release(lease, dueMs)
+    if (delayMs > 0) this.#cursor.progressOf(lease.task).postpone(lease.task, dueMs)
+    await this.#cursor.store()
+  }
+
+  /** Delivers the event again without counting this attempt, by default at once. */
+  release(lease: Lease, dueMs = 0): void {
     if (lease.outcome !== undefined) throw this.#lost(lease)
     lease.outcome = 'lost'
     this.#unsettled.release(lease)
     const { task, attempt, stage } = lease
     if (stage !== 'reserved' && isCounted(lease))
       this.#cursor.progressOf(task).takeBack(task, attempt)
-    this.#unsettled.retry(task, attempt, 0)
+    this.#unsettled.retry(task, attempt, dueMs)
     // Instances release many events in one turn. Waits until all are released, so that the first
     // one is delivered first.
     void Promise.resolve().then(() => {
@@ -297,7 +341,7 @@ export class ConsumerGroup {
       if (lease.stage !== 'reserved') continue
       // A client drops the event if it has fetched it ahead.
       this.release(lease)
-      lease.onLost?.(this.#lost(lease))
+      reportLoss(lease, this.#lost(lease))
     }
     this.#source.forget(this.#cursor, (event) => redact(event) !== undefined)
     this.#dispatcher.serve()
@@ -339,6 +383,7 @@ export class ConsumerGroup {
     const stored = hasMore ? this.#cursor.store() : this.#cursor.storing
     for (const one of leases) lose(one, reason)
     this.#dispatcher.stop(reason)
+    this.limits.stop(reason)
     this.#idleWaits.fail(reason)
     this.#unsettled.stop()
     this.#wanted.stop()
@@ -366,6 +411,19 @@ export class ConsumerGroup {
     // A failure ends the group, unless the cursor was moved.
     await stored?.catch(() => undefined)
     return !cursor.isOver
+  }
+
+  #changed(): void {
+    this.#idleWaits.changed()
+    this.limits.changed()
+  }
+
+  /** Only a program knows which of its prefetched events it has begun, so the group asks for them and takes none. */
+  #setPaused(isPaused: boolean): void {
+    this.#cursor.isPaused = isPaused
+    for (const lease of isPaused ? this.#unsettled.leases : [])
+      if (lease.stage !== 'begun') lease.onRecall?.()
+    this.#dispatcher.serve()
   }
 
   /** Delivers dead letters that went back to the consumer, once that is stored. */
@@ -416,7 +474,8 @@ export class ConsumerGroup {
    * Schedules a retry after a delay, or moves the event to the dead-letter topic if its attempts
    * are used up.
    */
-  async #giveBack(lease: Lease, delayMs: number, error?: string, isLast = false): Promise<void> {
+  async #giveBack(lease: Lease, delayMs: number, failure: Failure): Promise<void> {
+    const { error, stack, permanent: isLast } = failure
     const { task, attempt, instance } = lease
     lease.outcome = 'lost'
     this.#unsettled.release(lease)
@@ -424,7 +483,7 @@ export class ConsumerGroup {
     // The error may quote what the program has received.
     const why = lease.isRedacted ? undefined : error
     if (deadLetter !== undefined && (isLast || attempt >= maxAttempts)) {
-      await this.#bury(lease, deadLetter, attempt, why)
+      await this.#bury(lease, deadLetter, attempt, why, stack)
       return
     }
     if (delayMs > 0) this.#context.onDelayed(lease.event.id, attempt, why)
@@ -440,9 +499,10 @@ export class ConsumerGroup {
     deadLetter: string,
     attempts: number,
     error: string | undefined,
+    stack?: string,
   ): Promise<void> {
     const cursor = this.#cursor
-    const given = { consumer: this.#consumer, topics: this.#topics.name, attempts, error }
+    const given = { consumer: this.#consumer, topics: this.#topics.name, attempts, error, stack }
     const buried = cursor.write({ task, letter: deadLetterPart(event, deadLetter, given) })
     this.#burials.add(buried)
     try {
@@ -496,16 +556,16 @@ export class ConsumerGroup {
       if (lease.stage === 'reserved') this.release(lease)
       // An error while storing has already ended the group.
       else {
-        const why = noAckText(lease.instance.options.ackTimeoutMs)
+        const why = { error: noAckText(lease.instance.options.ackTimeoutMs) }
         this.#giveBack(lease, retryDelayOf(lease), why).catch(() => undefined)
       }
-      lease.onLost?.(this.#lost(lease))
+      reportLoss(lease, this.#lost(lease))
     }
     this.#dispatcher.serve()
   }
 
-  #deadlineMs({ instance }: Lease): number {
-    return this.#context.elapsedMs() + instance.options.ackTimeoutMs
+  #deadlineMs({ instance }: Lease, nowMs = this.#context.elapsedMs()): number {
+    return nowMs + instance.options.ackTimeoutMs
   }
 
   /** The reason why a delivery can no longer be acknowledged. */

@@ -1,6 +1,7 @@
+import type { LimitDescription, RunningEvent } from '../../contract/api/consumer-api.js'
 import { matchesEvent } from '../../contract/arguments/event-match.js'
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
-import { elapsedMsOf } from '../../contract/clock.js'
+import { dateOf } from '../../contract/clock.js'
 import { AttemptErrors } from './attempt-errors.js'
 import type { GroupContext } from './group-context.js'
 import { ConsumerGroup } from './consumer-group.js'
@@ -18,14 +19,7 @@ import type { Redactor } from '../../contract/format/redaction-mark.js'
 
 interface GroupsContext extends Omit<
   GroupContext,
-  | 'elapsedMs'
-  | 'onFull'
-  | 'onNarrowed'
-  | 'onDelayed'
-  | 'onDeadLetter'
-  | 'onEnd'
-  | 'inherit'
-  | 'isInheriting'
+  'onFull' | 'onNarrowed' | 'onDelayed' | 'onDeadLetter' | 'onEnd' | 'inherit' | 'isInheriting'
 > {
   inherit(workers: RunningWorkers, heir: Heir): Promise<void>
   onFull(full: { topic: string; consumer: string; held: number; retries: number }): void
@@ -45,7 +39,6 @@ export class ConsumerGroups implements RunningWorkers {
   readonly errors = new AttemptErrors()
   readonly turns = new InheritanceTurns()
   readonly #context: GroupsContext
-  readonly #elapsedMs: () => number
   readonly #groups = new Map<string, ConsumerGroup>()
   /** The last writes of groups that have ended. */
   readonly #endings = new Map<string, Promise<unknown>>()
@@ -59,7 +52,6 @@ export class ConsumerGroups implements RunningWorkers {
 
   constructor(context: GroupsContext) {
     this.#context = context
-    this.#elapsedMs = elapsedMsOf(context.clock)
   }
 
   /** Returns the group of a consumer; creates one if there is none or the last one has ended. */
@@ -71,7 +63,6 @@ export class ConsumerGroups implements RunningWorkers {
     if (known !== undefined && known.failure === undefined) return known
     const context: GroupContext = {
       ...this.#context,
-      elapsedMs: this.#elapsedMs,
       inherit: (heir) => this.#inherit(group, heir),
       isInheriting: () => this.turns.isRunning(consumer),
       onFull: (inFlight, retries) => {
@@ -115,7 +106,6 @@ export class ConsumerGroups implements RunningWorkers {
     if (known !== undefined) return { group: known, release: async () => undefined }
     const context: GroupContext = {
       ...this.#context,
-      elapsedMs: this.#elapsedMs,
       // The group also reads for the queries in the stored cursor.
       ignores: (event) => !matchesEvent(options.match, event),
       onFull: () => undefined,
@@ -136,13 +126,33 @@ export class ConsumerGroups implements RunningWorkers {
     const previewing = { ...context, ...cursorPreview(context, options.match === undefined) }
     const group = new ConsumerGroup(previewing, topics, consumer, from)
     this.#previews.set(group, name)
-    group.join(options)
+    group.join({ ...options, limit: undefined })
     return { group, release: () => group.makeWay(consumerClosedError()) }
   }
 
   /** `name` is that of the consumer with its topics. */
   instancesOf(name: string): number {
     return this.#groups.get(name)?.instanceCount ?? 0
+  }
+
+  /** The events that its workers are handling, the oldest start first. */
+  runningOf(name: string, countMax: number): RunningEvent[] {
+    const { clock, elapsedMs } = this.#context
+    const zeroMs = dateOf(clock.now()).getTime() - elapsedMs()
+    return (this.#groups.get(name)?.running ?? [])
+      .sort((one, other) => one.begunMs - other.begunMs || Number(one.event.id - other.event.id))
+      .slice(0, countMax)
+      .map(({ event: { topic, id, sequence }, attempt, begunMs }) => {
+        const startedAt = new Date(Math.ceil(zeroMs + begunMs))
+        return { topic, id, sequence, attempt, startedAt }
+      })
+  }
+
+  /** What a list of cursors shows of its workers. */
+  activityOf(name: string): { running?: number; limit?: LimitDescription } {
+    const group = this.#groups.get(name)
+    const [running, limit] = [group?.running.length ?? 0, group?.limits.describe()]
+    return { ...(running > 0 && { running }), ...(limit && { limit }) }
   }
 
   areAt(topics: string, consumer: string): boolean {
@@ -185,7 +195,8 @@ export class ConsumerGroups implements RunningWorkers {
   async close(reason: GoetheError): Promise<void> {
     this.#closed = reason
     const groups = [...this.#groups.values(), ...this.#previews.keys()]
-    await Promise.all(groups.map((group) => group.end(reason)))
+    // The limits go first, because they store the places that the groups are about to free.
+    await Promise.all([this.#context.limits.close(), ...groups.map((group) => group.end(reason))])
   }
 
   /** Rejects if the group has ended meanwhile, because it must not store a position then. */

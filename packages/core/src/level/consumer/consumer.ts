@@ -1,7 +1,7 @@
 import { type AbortSignalLike, onAbort } from '../../contract/api/abort-signal.js'
-import type { Delivery, NackOptions } from '../../contract/api/consumer-api.js'
+import type { Delivery } from '../../contract/api/consumer-api.js'
 import type { Clock } from '../../contract/clock.js'
-import { type ConsumerSettings, checkNack } from '../../contract/consumer/consumer-options.js'
+import type { ConsumerSettings } from '../../contract/consumer/consumer-options.js'
 import type { ConsumerGroup } from './consumer-group.js'
 import { type GoetheError, abortedError } from '../../contract/errors.js'
 import { ConsumerShell, consumerClosedError } from '../../contract/consumer/consumer-shell.js'
@@ -9,11 +9,12 @@ import {
   type GroupInstance,
   type Lease,
   type InstanceProgram,
+  expiredError,
   isLastAttempt,
 } from './group-instance.js'
 import type { Attendance } from './handover.js'
 import { IdleWatcher, type WatchedConsumer } from './idle-watcher.js'
-import { isPermanent } from '../../contract/consumer/permanent-error.js'
+import { BaseDelivery, type SettlingAction } from '../../contract/consumer/base-delivery.js'
 import type { RunningHandlers } from '../../contract/consumer/running-handlers.js'
 import { ownEvents } from '../../contract/format/own-events.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
@@ -44,10 +45,8 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     clock: Clock,
     access: GroupAccess,
   ) {
-    super(topic, consumer, clock, settings.ackTimeoutMs, {
-      handlers: access.handlers,
-      orderBy: settings.orderBy,
-    })
+    const order = { handlers: access.handlers, orderBy: settings.orderBy }
+    super(topic, consumer, clock, settings.ackTimeoutMs, order, settings)
     this.#settings = settings
     this.#access = access
     const { signal } = settings
@@ -81,8 +80,10 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     if (joined === undefined) return []
     const { group, instance } = joined
     instance.isRemote = true
-    let leases = group.takeReady(instance, countMax)
+    const hasLimit = this.#settings.limit !== undefined
+    let leases = hasLimit ? await this.#takePlaces(countMax) : group.takeReady(instance, countMax)
     if (leases.length === 0) {
+      if (hasLimit) return []
       const lease = await this.#unlessClosed(group.take(instance))
       if (lease === undefined) return []
       // Events often arrive together.
@@ -91,7 +92,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     // An event that crashes this program takes the log with it, so its attempt is stored first.
     if (instance.endsWithLog && this.#settings.deadLetter !== undefined) {
       await this.#unlessClosed(Promise.all(leases.map((lease) => group.storeAttempt(lease))))
-      leases = leases.filter(({ outcome }) => outcome === undefined)
+      leases = leases.filter((lease) => keepUnlessPaused(group, lease))
       if (leases.length === 0) return this.reserve(countMax)
     }
     return leases.map((lease) => new GroupDelivery(group, lease))
@@ -100,22 +101,25 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
   /**
    * For a remote worker with `orderBy`: reports that it is alive, and the keys whose handlers still run from
    * before a restart. Events with these keys wait until a later call leaves the keys out, or until
-   * `ackTimeoutMs` passes without a call. Throws the error that has ended the consumer.
+   * `ackTimeoutMs` passes without a call. A worker with a limit reports its busy places in the same way.
+   * Throws the error that has ended the consumer.
    */
   attend(attendance: Attendance): void {
     const { busyKeys, formerName, endsWithLog = false } = attendance
     this.#endsWithLog ||= endsWithLog
-    if (this.#settings.orderBy === undefined) return
+    if ((this.#settings.orderBy ?? this.#settings.limit) === undefined) return
     const joined = this.#join({ isRemote: true, endsWithLog, busyKeys, formerName })
     if (joined === undefined) return
     const { group, instance } = joined
     if (group.failure !== undefined) throw group.failure as Error
     group.handover.attend(instance, attendance)
+    group.limits.attend(instance, attendance)
   }
 
   /** Marks the instance as closing because its server stops. The log then expects its program to reconnect. */
   interrupt(): void {
     this.#joined?.group.handover.workers.interrupt(this.#joined.instance)
+    this.#joined?.group.limits.interrupt(this.#joined.instance)
   }
 
   protected async nextDelivery(): Promise<IteratorResult<OwnDelivery, undefined>> {
@@ -125,14 +129,15 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
       const { group, instance } = joined
       instance.usesRun = this.usesRun
       const lease =
-        group.takeReady(instance, 1)[0] ?? (await this.#unlessClosed(group.take(instance)))
+        this.#settings.limit === undefined
+          ? (group.takeReady(instance, 1)[0] ?? (await this.#unlessClosed(group.take(instance))))
+          : (await this.#takePlaces(1))[0]
       if (lease === undefined) return { done: true, value: undefined }
       // Stores the attempt first, so that it counts even if the event crashes this process each
       // time.
       if (this.#settings.deadLetter !== undefined) {
         await this.#unlessClosed(group.storeAttempt(lease))
-        // The cursor was moved meanwhile, or the consumer closed.
-        if (lease.outcome !== undefined) continue
+        if (!keepUnlessPaused(group, lease)) continue
       }
       group.begin(lease)
       // A dead letter must not have what the program changes in its event.
@@ -152,6 +157,17 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     if (joined !== undefined) return joined.group.idle(joined.instance, waitForRetries, signal)
     this.#watcher ??= new IdleWatcher(this.#access.watch)
     await this.#watcher.idle(waitForRetries, signal)
+  }
+
+  /** Waits for places of the limit. Resolves with none if the consumer is closed. */
+  async #takePlaces(countMax: number): Promise<Lease[]> {
+    for (let joined = this.#join(); joined !== undefined; joined = this.#join()) {
+      const { group, instance } = joined
+      const taken = (await this.#unlessClosed(group.takePlaces(instance, countMax))) ?? []
+      const leases = taken.filter((lease) => keepUnlessPaused(group, lease))
+      if (leases.length > 0) return leases
+    }
+    return []
   }
 
   /** Joins the group with this instance; undefined if the consumer is closed. */
@@ -185,6 +201,15 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
   }
 }
 
+/** Whether a delivery that has waited for a write may go to its program. Gives it back if a pause came meanwhile. */
+function keepUnlessPaused(group: ConsumerGroup, lease: Lease): boolean {
+  if (lease.outcome === undefined && group.isPaused) {
+    lease.isUnused = true
+    group.release(lease)
+  }
+  return lease.outcome === undefined
+}
+
 /** A delivery of an embedded log. */
 export interface OwnDelivery extends Delivery {
   /** True if the program has received the event, and a failure would make it a dead letter. */
@@ -203,28 +228,24 @@ export interface OwnDelivery extends Delivery {
    * taken over.
    */
   onLost(callback: (why: unknown) => void): void
+  /** Calls back if the consumer is paused before `begin`. The program should then release the event. */
+  onRecall?(callback: () => void): void
 }
 
-class GroupDelivery implements OwnDelivery {
-  readonly event: LogEvent
-  readonly attempt: number
+class GroupDelivery extends BaseDelivery implements OwnDelivery {
   readonly #group: ConsumerGroup
   readonly #lease: Lease
-  // Properties instead of methods, so that `const { event, ack } = delivery` works.
-  readonly ack = (): Promise<void> => this.#group.ack(this.#lease)
-  readonly nack = async (options: NackOptions = {}): Promise<void> => {
-    checkNack(options)
-    await this.#group.nack(this.#lease, { ...options, permanent: isPermanent(options) })
-  }
   readonly extend = (): void => {
     this.#group.extend(this.#lease)
   }
 
   constructor(group: ConsumerGroup, lease: Lease, event = lease.event) {
-    this.event = event
-    this.attempt = lease.attempt
+    super(event, lease.attempt)
     this.#group = group
     this.#lease = lease
+    lease.delivery = this
+    // It may have ended between its reservation and this turn.
+    if (lease.outcome === 'lost') this.abort(group.failure ?? expiredError(lease, group.consumer))
   }
 
   get isLastAttempt(): boolean {
@@ -241,9 +262,20 @@ class GroupDelivery implements OwnDelivery {
 
   release(): void {
     this.#group.release(this.#lease)
+    if (this.#lease.stage === 'reserved') this.#lease.isUnused = true
   }
 
   onLost(callback: (why: unknown) => void): void {
     this.#lease.onLost = callback
+  }
+
+  onRecall(callback: () => void): void {
+    this.#lease.onRecall = callback
+  }
+
+  protected settle(action: SettlingAction): Promise<void> {
+    if (action.action === 'ack') return this.#group.ack(this.#lease)
+    if (action.action === 'nack') return this.#group.nack(this.#lease, action)
+    return this.#group.postpone(this.#lease, action.delayMs)
   }
 }

@@ -92,6 +92,11 @@ export class DeliverySource {
     this.#on = on
   }
 
+  /** True if `next` may have an event soon, although none is appended or settled. */
+  get isReading(): boolean {
+    return this.#preparing || this.#upcoming?.isReading === true
+  }
+
   /** Returns the next event to deliver, if it is available. */
   next(cursor: GroupCursor): NextDelivery | undefined {
     if (this.#preparing) return undefined
@@ -257,6 +262,7 @@ export class DeliverySource {
     const getsAll = selector.type === 'topic' && this.#match === undefined
     const onCaughtUp = (last: EventReference): void => {
       if (!getsAll && this.#upcoming === upcoming) cursor.pass(last)
+      upcoming.noteCaughtUp()
       this.#on.caughtUp()
     }
     const reader = this.#context.follow(selector, position, this.#match, onCaughtUp)
@@ -313,7 +319,7 @@ export class DeliverySource {
     if (event !== undefined) {
       // Other events may have come before a dead letter since it was given up.
       if (isReplay && this.#lanes?.has(task) === false && !this.#lanes.enter(task, event)) return
-      this.#ready.push({ event, task, attempt })
+      this.#ready.push({ event, task, attempt, isRepeated: true })
       return
     }
     // The event was trimmed meanwhile, so there is nothing left to handle.

@@ -56,6 +56,21 @@ export class Dispatcher {
     return taken
   }
 
+  /** Tells a limit whether there is an event for the instance. */
+  peek(instance: GroupInstance): 'ready' | 'reading' | 'none' {
+    if (this.#isStopped) return 'none'
+    const { source } = this.#group
+    const next = this.#findFor(instance)
+    if (next === undefined) return source.isReading ? 'reading' : 'none'
+    source.putBack(next)
+    return 'ready'
+  }
+
+  /** Reserves the next event for the instance, if there is one. */
+  takeNext(instance: GroupInstance): Lease | undefined {
+    return this.#nextFor(instance, this.#group.elapsedMs() + reservedMsMax)
+  }
+
   drop(instance: GroupInstance, reason: GoetheError): void {
     this.#requests.drop(instance, reason)
   }
@@ -70,7 +85,7 @@ export class Dispatcher {
     for (;;) {
       const request = this.#group.hasEnded() ? undefined : this.#requests.next()
       if (request === undefined) return
-      const lease = this.#nextFor(request.instance, this.#group.elapsedMs() + reservedMsMax)
+      const lease = this.takeNext(request.instance)
       if (lease !== undefined) this.#requests.fulfill(request, lease)
       else if (!this.#group.wanted.differ || !this.#serveAnother(request.instance)) return
     }
@@ -79,7 +94,7 @@ export class Dispatcher {
   /** Delivers the next event to another instance, because this one does not want it. */
   #serveAnother(refusing: GroupInstance): boolean {
     for (const request of this.#requests.others(refusing)) {
-      const lease = this.#nextFor(request.instance, this.#group.elapsedMs() + reservedMsMax)
+      const lease = this.takeNext(request.instance)
       if (lease === undefined) continue
       this.#requests.fulfill(request, lease)
       return true
@@ -87,10 +102,20 @@ export class Dispatcher {
     return false
   }
 
+  /** True while nobody may get an event. The takeover of the cursor must go on, because it tells that. */
+  get #isStopped(): boolean {
+    const cursor = this.#group.cursor()
+    return (this.#group.handover.workers.mustWait || cursor.isPaused === true) && cursor.isOwned
+  }
+
   #nextFor(instance: GroupInstance, deadlineMs: number): Lease | undefined {
+    const next = this.#isStopped ? undefined : this.#findFor(instance)
+    return next && this.#group.unsettled.lease(instance, next, deadlineMs)
+  }
+
+  #findFor(instance: GroupInstance): NextDelivery | undefined {
     const { match, maxAttempts, deadLetter } = instance.options
-    const { workers, keys } = this.#group.handover
-    if (workers.mustWait && this.#group.cursor().isOwned) return undefined
+    const { keys } = this.#group.handover
     for (;;) {
       const next = this.#group.source.next(this.#group.cursor())
       if (next === undefined) return undefined
@@ -100,9 +125,7 @@ export class Dispatcher {
         this.#group.source.putBack(next)
         return undefined
       }
-      if (deadLetter === undefined || next.attempt <= maxAttempts) {
-        return this.#group.unsettled.lease(instance, next, deadlineMs)
-      }
+      if (deadLetter === undefined || next.attempt <= maxAttempts) return next
       // The process ended during the last attempt. An error here ends the group.
       this.#group
         .bury(next, deadLetter, next.attempt - 1, interruptedAttemptText)

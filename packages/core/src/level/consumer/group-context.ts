@@ -1,9 +1,11 @@
 import type { LogEvent } from '../../contract/api/log-event.js'
+import type { SharedLimits } from '../limit/shared-limits.js'
 import type { DeliverySourceContext } from './delivery-source.js'
 import type { GroupCursorContext } from './group-cursor.js'
 
 /** What a consumer group needs from its log, and what it reports there. */
 export interface GroupContext extends GroupCursorContext, DeliverySourceContext {
+  readonly limits: SharedLimits
   /** Like `EventLog.confirm`, and also waits for the scheduled events that are due. */
   confirm(): Promise<void>
   /** The group delivers no new events, because it holds too many or too many wait for a retry. */

@@ -45,6 +45,8 @@ export interface GroupCursorContext {
 }
 
 export class GroupCursor {
+  /** Undefined until the takeover or a later change has told. */
+  isPaused: boolean | undefined
   readonly #context: GroupCursorContext
   readonly #topics: CursorTopics
   readonly #consumer: string
@@ -188,6 +190,7 @@ export class GroupCursor {
           queries: this.#wanted.atTakeover(before),
         }))
     this.#session = record.session
+    this.isPaused ??= record.paused === true
     this.#progress = this.#newProgress(record)
     this.#isInherited = finishedTest(record.inherited)
     this.#replays = new ReplayProgress(record.replays, clock.now(), this.#context.elapsedMs())

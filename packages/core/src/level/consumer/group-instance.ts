@@ -64,18 +64,28 @@ export interface Lease {
   isRedacted?: true
   readonly task: Task
   readonly attempt: number
+  /** True for a retry, and for an event that was postponed. */
+  readonly isRepeated: boolean
   readonly instance: GroupInstance
   stage: DeliveryStage
   /**
    * Time at which another instance gets the event unless the delivery has ended, in monotonic time.
    */
   deadlineMs: number
+  /** When the program has received the event, in monotonic time. */
+  begunMs: number
+  /** True if it was given back before it was on its way to a program. */
+  isUnused?: true
   /** True once it has got `stallGraceMs`. */
   hadGrace?: true
   /** How the delivery ended, if it has ended. */
   outcome: Promise<void> | 'lost' | undefined
   /** Called if the delivery ends without an action of its instance. */
   onLost: ((why: unknown) => void) | undefined
+  /** Called if the consumer is paused before the program has received the event. */
+  onRecall: (() => void) | undefined
+  /** What the program holds, with the signal that tells it of a loss. */
+  delivery: { abort(reason: unknown): void } | undefined
 }
 
 /** True if the event becomes a dead letter when this attempt fails. */
@@ -128,5 +138,16 @@ export function expiredError({ event }: Lease, consumer: string): GoetheError {
 export function lose(lease: Lease, why: unknown): void {
   if (lease.outcome !== undefined) return
   lease.outcome = 'lost'
+  reportLoss(lease, why)
+}
+
+/** Tells the server or the program that a delivery has ended without it. */
+export function reportLoss(lease: Lease, why: unknown): void {
   lease.onLost?.(why)
+  abortSignalOf(lease, why)
+}
+
+/** The program's listeners may call the group, so they run after the group has finished its change. */
+export function abortSignalOf({ delivery }: Lease, why: unknown): void {
+  if (delivery !== undefined) void Promise.resolve().then(() => delivery.abort(why))
 }

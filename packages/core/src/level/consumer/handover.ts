@@ -5,12 +5,16 @@ import type { GroupInstance, InstanceProgram } from './group-instance.js'
 import { ReturningWorkers } from './returning-workers.js'
 import type { NextDelivery } from './unsettled-events.js'
 
-/** What a server says of the program of an instance. Without `orderBy`, only `endsWithLog` counts. */
+/** What a server says of the program of an instance. Without `orderBy` and `limit`, only `endsWithLog` counts. */
 export interface Attendance {
   /** The values of `orderBy` for which it still runs handlers: topics or tags. */
   readonly busyKeys: readonly string[]
   /** The name of the instance that it had before, if it had one. */
   readonly formerName?: string | undefined
+  /** For a worker with a limit: a random id that it keeps across restarts of the log. */
+  readonly workerId?: string | undefined
+  /** With `workerId`: the number of handlers that it still runs for its earlier instances. Default: 0. */
+  readonly busyCount?: number | undefined
   /** True if it runs in the process of the log. */
   readonly endsWithLog?: boolean
   /** Called when the consumer ends. A busy program asks for no event, and would not hear of that. */
@@ -42,7 +46,7 @@ export class Handover {
   }
 
   join(instance: GroupInstance, { busyKeys = [], formerName }: InstanceProgram): void {
-    this.keys.claim(instance, busyKeys)
+    if (instance.options.orderBy !== undefined) this.keys.claim(instance, busyKeys)
     this.workers.join(instance, formerName)
   }
 

@@ -240,6 +240,7 @@ async function storeInheritance(
       ...placed,
       updatedAt: context.clock.now(),
       hold: before.hold || sources.some(({ record }) => record.hold),
+      paused: before.paused ?? sources.find(({ record }) => record.paused)?.record.paused,
       inherited: inheritedAfter(inherited, placed.id),
     }
   })

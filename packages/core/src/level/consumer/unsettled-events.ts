@@ -11,13 +11,15 @@ import type { Task } from './progress.js'
 import { type Retry, RetryQueue } from './retry-queue.js'
 import { silenceStepMs } from '../../contract/consumer/silence-timer.js'
 import { lateTimerMs, stallGraceMs } from '../tuning.js'
-import { WakeTimer } from './wake-timer.js'
+import { WakeTimer } from '../wake-timer.js'
 
 /** The next event to deliver, with its attempt number. */
 export interface NextDelivery {
   readonly event: LogEvent
   readonly task: Task
   readonly attempt: number
+  /** True if it has waited for a retry. */
+  readonly isRepeated?: true
 }
 
 export class UnsettledEvents {
@@ -63,11 +65,15 @@ export class UnsettledEvents {
       event,
       task,
       attempt,
+      isRepeated: attempt > 1 || next.isRepeated === true,
       instance,
       stage: 'reserved',
       deadlineMs,
       outcome: undefined,
+      begunMs: 0,
       onLost: undefined,
+      onRecall: undefined,
+      delivery: undefined,
     }
     instance.inFlight++
     this.#leases.set(task.sequence, lease)

@@ -12,6 +12,7 @@ export class UpcomingEvents {
   #events: readonly LogEvent[] = []
   #at = 0
   #reading = false
+  #isCaughtUp = false
   #closed = false
 
   /** `onArrival` is called when new events arrive after there were none. */
@@ -19,6 +20,16 @@ export class UpcomingEvents {
     this.#batches = reader.batches()
     this.#onArrival = onArrival
     this.#onFailure = onFailure
+  }
+
+  /** True while it reads events that exist, as opposed to waiting for new ones. */
+  get isReading(): boolean {
+    return this.#reading && !this.#isCaughtUp
+  }
+
+  /** Records that the reader waits for new events. */
+  noteCaughtUp(): void {
+    this.#isCaughtUp = true
   }
 
   /** Returns the next event if it was already read; otherwise starts to read it. */
@@ -38,6 +49,7 @@ export class UpcomingEvents {
 
   async #read(): Promise<void> {
     this.#reading = true
+    this.#isCaughtUp = false
     this.#events = []
     try {
       const { value, done } = await this.#batches.next()

@@ -19,7 +19,7 @@ import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { absentQueriesMax, absentQueryMs } from '../../contract/limits.js'
 import type { GroupInstance } from './group-instance.js'
 import { InterruptedEvents } from './interrupted-events.js'
-import { WakeTimer } from './wake-timer.js'
+import { WakeTimer } from '../wake-timer.js'
 
 /** No text of a query starts with this. */
 const restoredPrefix = '\u0000'

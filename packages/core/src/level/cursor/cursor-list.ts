@@ -96,6 +96,7 @@ export async function listCursors(
       acknowledgedAhead: track.acknowledgedAhead(record),
       ...(inFlight > 0 && { inFlight }),
       ...(retrying > 0 && { retrying }),
+      ...(record.paused && { paused: true }),
       lag: await lagOf(track, counted),
     })
     if (found.length === limit) break

@@ -58,7 +58,7 @@ export interface GivenLetter extends EventReference {
 }
 
 /** What others do to a cursor: `seek` moves it, for example. */
-type CursorNews = 'moved' | 'taken' | 'deleted' | GivenBack
+type CursorNews = 'moved' | 'taken' | 'deleted' | 'paused' | 'resumed' | GivenBack
 type CursorListener = (news: CursorNews) => void
 
 /** Changes a cursor: gets the record and returns the next one, or throws. */
@@ -213,7 +213,10 @@ export class CursorStore {
       ],
       // A consumer that waits at an empty log must not keep a backup out of it.
       effect: (lastId) => {
-        const isSame = lastId === 0n ? before.hold === changed.hold : hasSameWork(before, changed)
+        const isSame =
+          lastId === 0n
+            ? before.hold === changed.hold && before.paused === changed.paused
+            : hasSameWork(before, changed)
         return isSame ? undefined : 'change'
       },
       ...(isLazy && { isLazy }),
@@ -447,9 +450,17 @@ function payloadBytes(payloads: readonly Uint8Array[]): number {
   return payloads.reduce((sum, payload) => sum + payload.length, 0)
 }
 
-/** True if a change leaves all that says what the cursor has handled and holds. */
+/** True if a change leaves all that says what the cursor has handled and holds, and whether it is paused. */
 function hasSameWork(before: CursorRecord, after: CursorRecord): boolean {
   return workFields.every((field) => before[field] === after[field])
 }
 
-const workFields = ['id', 'updatedAt', 'hold', 'acknowledged', 'ahead', 'replays'] as const
+const workFields = [
+  'id',
+  'updatedAt',
+  'hold',
+  'acknowledged',
+  'ahead',
+  'replays',
+  'paused',
+] as const

@@ -70,7 +70,8 @@ export async function* delayedEvents(
     const begin = () => Promise.resolve({ type: 'sequence', sequence: from } as const)
     for await (const event of context.readFrom(topics.selector, begin, { limit: to - from + 1 })) {
       if (event.sequence > to) break
-      const attempts = record.attempts.get(event.sequence) ?? 1
+      const attempts =
+        record.attempts.get(event.sequence) ?? (event.sequence <= record.deliveredTo ? 1 : 0)
       yield { event, attempts, dueAt: dueAtOf(storedAt, delayMs) }
     }
   }

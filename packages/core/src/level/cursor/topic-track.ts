@@ -1,6 +1,7 @@
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import { LogEvent } from '../../contract/api/log-event.js'
 import type { GoetheError } from '../../contract/errors.js'
+import { SequenceRanges } from '../../contract/format/sequence-ranges.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { TopicState } from '../state/topic-state.js'
 import { eventNotFoundError } from '../../contract/cursor/cursor-errors.js'
@@ -56,7 +57,12 @@ export class TopicTrack implements Track {
     // Events up to `deliveredTo` were delivered, except for those with 0 attempts.
     const waiting = [...attempts].filter(([sequence, count]) => sequence > passed && count === 0)
     const inFlight = Math.max(deliveredTo - passed - settled - waiting.length, 0)
-    return { inFlight, retrying: countBetween(postponed?.ranges ?? [], passed) }
+    const delayed = postponed?.ranges ?? []
+    // An event that was postponed in its first attempt has 0 attempts too.
+    const ranges = new SequenceRanges(delayed.map(({ from, to }) => ({ from, to, toId: 0n })))
+    const early = waiting.filter(([sequence]) => ranges.has(sequence)).length
+    const late = countBetween(delayed, Math.max(passed, deliveredTo))
+    return { inFlight: inFlight + early + late, retrying: countBetween(delayed, passed) }
   }
 
   async lag(record: CursorRecord | undefined): Promise<number> {

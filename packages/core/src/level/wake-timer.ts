@@ -1,15 +1,22 @@
-import type { Clock } from '../../contract/clock.js'
+import type { Clock } from '../contract/clock.js'
 
 /** One timer for many points in time: it fires at the earliest and is then set to the next. */
 export class WakeTimer {
   readonly #clock: Clock
   readonly #elapsedMs: () => number
   readonly #onWake: (dueMs: number) => void
+  readonly #kind: 'background' | undefined
   #atMs: number | undefined
   #cancel: (() => void) | undefined
 
   /** `elapsedMs` is the monotonic time in which the points in time are given. */
-  constructor(clock: Clock, elapsedMs: () => number, onWake: (dueMs: number) => void) {
+  constructor(
+    clock: Clock,
+    elapsedMs: () => number,
+    onWake: (dueMs: number) => void,
+    kind?: 'background',
+  ) {
+    this.#kind = kind
     this.#clock = clock
     this.#elapsedMs = elapsedMs
     this.#onWake = onWake
@@ -21,10 +28,11 @@ export class WakeTimer {
     this.stop()
     this.#atMs = timeMs
     const delayMs = Math.max(Math.ceil(timeMs - this.#elapsedMs()), 0)
-    this.#cancel = this.#clock.setTimer(() => {
+    const wake = (): void => {
       this.stop()
       this.#onWake(timeMs)
-    }, delayMs)
+    }
+    this.#cancel = this.#clock.setTimer(wake, delayMs, this.#kind)
   }
 
   stop(): void {

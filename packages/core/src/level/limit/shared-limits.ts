@@ -1,0 +1,27 @@
+import type { LimitContext } from './limit-store.js'
+import { SharedLimit } from './shared-limit.js'
+
+/** The limits of a log that have workers, or that still remember their use. */
+export class SharedLimits {
+  readonly #context: LimitContext
+  readonly #limits = new Map<string, SharedLimit>()
+
+  constructor(context: LimitContext) {
+    this.#context = context
+  }
+
+  /** The caller must join the limit at once, because one without workers expires. */
+  named(name: string): SharedLimit {
+    let limit = this.#limits.get(name)
+    if (limit === undefined) {
+      limit = new SharedLimit(this.#context, name, () => this.#limits.delete(name))
+      this.#limits.set(name, limit)
+    }
+    return limit
+  }
+
+  /** See `SharedLimit.close`. */
+  async close(): Promise<void> {
+    await Promise.all([...this.#limits.values()].map((limit) => limit.close()))
+  }
+}
