@@ -9,6 +9,9 @@ import { chaosTests } from './chaos.js'
 import { conditionTests } from './conditions.js'
 import { consumerIdleTests } from './consumer-idle.js'
 import { consumerOrderTests } from './consumer-order.js'
+import { consumerLimitTests } from './consumer-limits.js'
+import { consumerPauseTests } from './consumer-pauses.js'
+import { runningEventTests } from './running-events.js'
 import { consumerRunTests } from './consumer-run.js'
 import { consumerTests } from './consumers.js'
 import { consumerOfSeveralTests } from './consumers-of-several.js'
@@ -68,6 +71,9 @@ const parts = [
   deadLetterTests,
   failedWorkTests,
   changedConsumerTests,
+  consumerLimitTests,
+  consumerPauseTests,
+  runningEventTests,
   projectionReportTests,
   catalogTests,
   trimTests,

@@ -116,7 +116,11 @@ export function failedWorkTests({ group, test }: Suite): void {
       test(`a consumer of '${topics}' lists its delayed events, with errors until a redaction`, async ({
         log,
       }) => {
-        assertEqual(await log.describeConsumer(topics, 'mailer'), { instances: 0, delayed: [] })
+        assertEqual(await log.describeConsumer(topics, 'mailer'), {
+          instances: 0,
+          running: [],
+          delayed: [],
+        })
         await log.append(
           'mails',
           [1, 2, 3].map((data) => ({ data, tags: [`to:${data}`] })),

@@ -49,8 +49,6 @@ export class LimitedWorker<Taken extends Place = Place> {
   #answering = 0
   /** The most events that it has wanted to hold at the same time. */
   #capacity = 0
-  /** True since its capacity has last grown, until it frees a place. A program may ask for one event at a time. */
-  #mayGrow = false
   #notedPlaces = 0
   /** It has got or freed a place, so it is expected to ask again before this time. */
   #expectedUntilMs = -Infinity
@@ -68,7 +66,7 @@ export class LimitedWorker<Taken extends Place = Place> {
   }
 
   get asks(): boolean {
-    return this.#requests.length > 0
+    return this.#requests.some(isOpen)
   }
 
   /** Resolves with at least one delivery. It may have ended while the limit was stored. */
@@ -76,8 +74,7 @@ export class LimitedWorker<Taken extends Place = Place> {
     return new Promise((resolve, reject) => {
       this.noteFreedPlaces(this.#elapsedMs())
       this.#requests.push({ countMax, taken: [], resolve, reject })
-      const wanted = this.places + this.#askedCount
-      this.#mayGrow ||= wanted > this.#capacity
+      const wanted = Math.min(this.places + this.#askedCount, this.source.maxInFlight)
       this.#capacity = Math.max(this.#capacity, wanted)
     })
   }
@@ -90,18 +87,15 @@ export class LimitedWorker<Taken extends Place = Place> {
   noteFreedPlaces(nowMs: number): boolean {
     const hasFreed = this.places < this.#notedPlaces
     this.#notedPlaces = this.places
-    if (hasFreed) this.#mayGrow = false
+    if (hasFreed) this.#readingUntilMs = undefined
     if (hasFreed || this.#answering > 0 || this.source.awaitsAck()) this.#expect(nowMs)
     return hasFreed
   }
 
-  /** Returns 'now' if it can use a place at once, and otherwise how many it claims against lower priorities. */
+  /** Returns 'now' if it can use a place at once, and otherwise how many it claims. */
   need(nowMs: number): 'now' | number {
-    const asked = this.#askedCount
-    const unasked = this.#mayGrow ? Infinity : this.#capacity - this.places
-    const isExpected = asked > 0 || nowMs < this.#expectedUntilMs
-    const wanted = Math.min(isExpected ? unasked : 0, this.source.maxInFlight - this.places)
-    if (wanted <= 0) return 0
+    const wanted = this.#capacity - this.places
+    if (wanted === 0 || (!this.asks && nowMs >= this.#expectedUntilMs)) return 0
     const work = this.source.peek()
     if (work === 'reading') {
       this.#readingUntilMs ??= nowMs + placeClaimMs
@@ -109,7 +103,7 @@ export class LimitedWorker<Taken extends Place = Place> {
     }
     this.#readingUntilMs = undefined
     if (work === 'none') return 0
-    return asked > 0 ? 'now' : wanted
+    return this.asks ? 'now' : wanted
   }
 
   /** The next time at which its claim may end. */
@@ -121,7 +115,7 @@ export class LimitedWorker<Taken extends Place = Place> {
   /** Call it only after `need` has returned 'now'. */
   takePlace(): Taken {
     const place = this.source.take()
-    this.#requests.find(({ taken, countMax }) => taken.length < countMax)!.taken.push(place)
+    this.#requests.find(isOpen)!.taken.push(place)
     this.#notedPlaces = this.places
     this.#expect(this.#elapsedMs())
     return place
@@ -146,4 +140,8 @@ export class LimitedWorker<Taken extends Place = Place> {
   #expect(nowMs: number): void {
     this.#expectedUntilMs = nowMs + placeClaimMs
   }
+}
+
+function isOpen({ taken, countMax }: PlaceRequest<Place>): boolean {
+  return taken.length < countMax
 }

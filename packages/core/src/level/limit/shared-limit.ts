@@ -190,9 +190,12 @@ export class SharedLimit {
   /** The worker that gets the next of the free places, if any does. */
   #nextWorker(free: number, nowMs: number): LimitedWorker | undefined {
     let claimed = 0
+    // The claims that bind the present priority: those of higher ones, and of equals that already ask.
+    let binding = 0
     let priority = Infinity
     for (const worker of this.#inOrder()) {
-      if (worker.definition.priority < priority && claimed >= free) {
+      if (worker.definition.priority < priority) binding = claimed
+      if (binding >= free) {
         for (const one of this.#workers) this.#timer.wakeAt(one.claimEndMs(nowMs))
         return undefined
       }
@@ -200,6 +203,7 @@ export class SharedLimit {
       const need = worker.need(nowMs)
       if (need === 'now') return worker
       claimed += need
+      if (worker.asks) binding += need
     }
     return undefined
   }
