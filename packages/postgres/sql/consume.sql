@@ -7,6 +7,7 @@
 -- A lease that the program waits for begins an attempt, so an event that crashes its program uses up its attempts.
 -- A fast program also gets leases ahead. They begin no attempt until a later call says so, and therefore a crash
 -- costs them none. A last attempt is never leased ahead, and neither is an event that a crash has interrupted.
+-- A worker with a limit leases nothing ahead; see job-limits.sql.
 
 -- The end or the extension of a lease.
 create type goethe.settlement as (
@@ -41,6 +42,7 @@ begin
   else
     update goethe.deliveries set attempts = s.attempts,
       lease = case when s.action = 'extend' then lease end,
+      started_at = coalesce(started_at, c.clock_at - c.clock_offset),
       due_at = goethe.later(c.clock_at, nullif(s.delay_ms, 0)),
       error = case when is_whole then s.error end
     where cursor = c.number and id = s.id and lease || '' = s.lease;
@@ -172,7 +174,8 @@ begin
   if leased = '{}' then return; end if;
   places := goethe.rows_of(c.number, leased);
   update goethe.deliveries
-    set lease = token, due_at = until, attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun)
+    set lease = token, due_at = until, attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun),
+      started_at = case when id = any (begun) then c.clock_at - c.clock_offset end, limit_name = request->'limit'->>'name'
     where ctid = any (places);
 end $$;
 
@@ -210,8 +213,10 @@ create function goethe.consume(request jsonb) returns jsonb language plpgsql
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
   c goethe.cursors := goethe.lock_cursor(request, false);
+  l goethe.limits := case when jsonb_exists(request, 'limit') then goethe.lock_limit(request) end;
   this_call bigint := request->>'call';
-  count_max int := (request->>'wanted')::int + (request->>'ahead')::int;
+  wanted int := request->>'wanted';
+  count_max int := case when c.is_paused then 0 else wanted + (request->>'ahead')::int end;
   steps_max int := request->>'stepsMax';
   mark bigint := goethe.last_mark();
   now bigint := goethe.now(request);
@@ -224,6 +229,8 @@ declare
   letters goethe.settlement[] := '{}';
   -- The reasons for refused settlements, by their index.
   refused jsonb := '{}';
+  -- The answer of `use_places`.
+  limited jsonb := '{}';
   index int := -1;
   read_max int;
   narrowed_after text;
@@ -244,7 +251,10 @@ begin
   if this_call = own.last_call then
     with renewed as (
       update goethe.deliveries set due_at = goethe.later(c.clock_at, (request->>'timeoutMs')::numeric)
-      where cursor = c.number and lease = request->>'lease' returning id, rank)
+      where cursor = c.number and lease = request->>'lease'
+        -- Another consumer may have the place of a lease that has run out.
+        and (limit_name is null or due_at > c.clock_at)
+      returning id, rank)
     select coalesce(array_agg(id order by rank), '{}') into take.ids from renewed;
     refused := own.outcome;
     has_more := true;
@@ -272,6 +282,11 @@ begin
     c := step.c;
     narrowed_after := step.narrowed_after;
 
+    if l.name is not null then
+      count_max := goethe.grant_places(l, c, request, now);
+      take.is_full := count_max = 0;
+      request := request || jsonb_build_object('wanted', count_max, 'ahead', 0);
+    end if;
     if count_max > 0 then
       has_changed := goethe.release_due(c, steps_max) or has_changed;
       take := goethe.lease_ready(c, request, take);
@@ -286,6 +301,12 @@ begin
       has_more := step.count = read_max;
     end if;
     has_more := has_more or take.is_full or take.cleared > 0;
+    if l.name is not null then
+      if take.ids <> '{}' then c.turn := nextval('goethe.numbers'); end if;
+      limited := goethe.use_places(l, request, cardinality(take.ids),
+        cardinality(take.ids) = count_max and count_max < wanted and not c.is_paused, now);
+    end if;
+    if c.is_paused or jsonb_exists(limited, 'isHeldBack') then has_more := false; end if;
     has_changed := has_changed or take.ids <> '{}' or take.cleared > 0 or jsonb_exists(request, 'leaves');
 
     -- This comes last, because it locks the log.
@@ -307,5 +328,6 @@ begin
   perform goethe.save_cursor(c);
   return goethe.describe_leases(c, take.ids) || jsonb_build_object(
     'refused', refused, 'hasMore', has_more, 'hasChanged', has_changed, 'mark', mark::text, 'wakes', c.wakes,
-    'change', goethe.last_change(), 'dueMs', goethe.next_due_ms(c), 'moves', c.moves, 'narrowedAfter', narrowed_after);
+    'change', goethe.last_change(), 'dueMs', case when not c.is_paused then goethe.next_due_ms(c) end,
+    'moves', c.moves, 'narrowedAfter', narrowed_after, 'isPaused', c.is_paused) || limited;
 end $$;

@@ -87,7 +87,14 @@ begin
     where owner is not null);
 end $$;
 
-create function goethe.describe_cursor(c goethe.cursors, mark bigint) returns jsonb language plpgsql stable as $$
+-- The deliveries that a program has got and not ended. A job goes on if its event is trimmed.
+create function goethe.running_deliveries(c goethe.cursors, now bigint) returns setof goethe.deliveries
+language sql stable as $$
+  select * from goethe.deliveries
+  where cursor = c.number and lease is not null and due_at > goethe.time_at(c, now) and started_at is not null
+$$;
+
+create function goethe.describe_cursor(c goethe.cursors, mark bigint, now bigint) returns jsonb language plpgsql stable as $$
 declare
   place record := goethe.position_of(c);
   settled bigint := (select count(*) from goethe.settled_ahead(c));
@@ -101,7 +108,9 @@ begin
     'updatedAt', c.updated_at::text, 'hold', c.hold,
     'lag', open.total + goethe.count_between(c.topics, c.read_id, mark) - settled,
     'acknowledgedAhead', goethe.count_between(c.topics, place.id, c.read_id) - open.own + settled,
-    'inFlight', nullif(open.begun, 0), 'retrying', nullif(open.delayed, 0)));
+    'inFlight', nullif(open.begun, 0), 'retrying', nullif(open.delayed, 0),
+    'running', (select nullif(count(*), 0) from goethe.running_deliveries(c, now)),
+    'paused', nullif(c.is_paused, false), 'limit', goethe.describe_limit(c, now)));
 end $$;
 
 -- Up to { limit } cursors whose names come { after } a name: all, or those that read the { topic }. A name for several
@@ -116,6 +125,7 @@ declare
   after text := coalesce(request->>'after', '');
   count_max int := request->>'limit';
   mark bigint := goethe.last_mark();
+  now bigint := goethe.now(request);
   c goethe.cursors;
   failed jsonb := '{}';
   described jsonb[] := '{}';
@@ -137,7 +147,7 @@ begin
     if not jsonb_exists(failed, c.consumer) then
       failed := failed || jsonb_build_object(c.consumer, goethe.failed_work(c.consumer));
     end if;
-    described := described || (goethe.describe_cursor(c, mark) || coalesce(failed->c.consumer->c.topics, '{}'));
+    described := described || (goethe.describe_cursor(c, mark, now) || coalesce(failed->c.consumer->c.topics, '{}'));
   end loop;
   return to_jsonb(described);
 end $$;
@@ -157,17 +167,24 @@ begin
     where first <= last order by first limit count_max) page);
 end $$;
 
--- Answers { instances, delayed, handled }, with up to { limit } entries in each list.
+-- Answers { instances, isPaused, limit, running, delayed, handled }, with up to { limit } entries in each list.
 create function goethe.describe_consumer(request jsonb) returns jsonb language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
   c goethe.cursors := goethe.cursor_of(request);
   count_max int := request->>'limit';
   now bigint := goethe.now(request);
-  cursor_now bigint := goethe.time_of(c, jsonb_build_object('now', now));
+  cursor_now bigint := goethe.time_at(c, now);
 begin
   return jsonb_build_object(
     'instances', goethe.count_workers(c.number),
+    'isPaused', c.is_paused,
+    'limit', goethe.describe_limit(c, now),
+    'running', array(select jsonb_build_object(
+        'letter', (select e.metadata from goethe.stored_events e where e.id = d.id and d.is_replay),
+        'topic', d.topic, 'id', d.id::text, 'sequence', d.sequence, 'attempts', d.attempts,
+        'startedAt', d.started_at::text)
+      from goethe.running_deliveries(c, now) d order by d.started_at, d.rank limit count_max),
     'delayed', array(select jsonb_build_object(
         'letter', (select e.metadata from goethe.stored_events e where e.id = d.id and d.is_replay),
         'topic', d.topic, 'id', d.id::text, 'sequence', d.sequence, 'attempts', d.attempts, 'error', d.error,

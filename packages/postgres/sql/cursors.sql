@@ -3,8 +3,9 @@
 -- An event is handled if its id is at most the cursor's `read_id` and it has no row in `deliveries`. A reader moves
 -- `read_id` with each commit. A consumer moves it when it adds deliveries, so its position is before the first of them.
 --
--- Locks come in this order: the lock of all cursors, the row of one cursor, the log. Work on one cursor shares the
--- first lock. The rare work on several cursors, such as a replay or a redaction, takes it alone and needs no row.
+-- Locks come in this order: the lock of all cursors, the row of one cursor, the row of one limit, the log. Work on one
+-- cursor shares the first lock. The rare work on several cursors, such as a replay or a redaction, takes it alone and
+-- needs no row.
 
 -- Numbers that never come again: for cursors, sessions and places in lanes.
 create sequence goethe.numbers;
@@ -21,6 +22,8 @@ create table goethe.cursors (
   -- UNIX nanoseconds; 0 until the cursor has a position.
   updated_at bigint not null default 0,
   hold boolean not null default false,
+  -- The workers of a paused consumer get no events.
+  is_paused boolean not null default false,
   -- The items of the queries with which it is read; null for all events.
   query jsonb,
   -- Only the owner of the session may commit.
@@ -33,6 +36,8 @@ create table goethe.cursors (
   moves bigint not null default 0,
   -- Grows when workers that wait have a reason to call again.
   wakes bigint not null default 0,
+  -- Grows when the consumer gets places of a limit; see `rivals_of`.
+  turn bigint not null default 0,
   -- See `time_of`.
   clock_at bigint not null default 0,
   clock_offset bigint not null default 0,
@@ -118,7 +123,7 @@ begin
   update goethe.cursors set read_id = c.read_id, read_sequence = c.read_sequence, updated_at = c.updated_at,
     hold = c.hold, query = c.query, session = c.session, team = c.team, orders = c.orders, moves = c.moves,
     wakes = c.wakes, clock_at = c.clock_at, clock_offset = c.clock_offset, server_start = c.server_start,
-    start_id = c.start_id, last_use = c.last_use, sources = c.sources
+    start_id = c.start_id, last_use = c.last_use, sources = c.sources, is_paused = c.is_paused, turn = c.turn
   where number = c.number;
 end $$;
 
@@ -259,6 +264,19 @@ begin
   end if;
   perform goethe.save_cursor(c), goethe.note_change();
   return jsonb_build_object('session', c.session);
+end $$;
+
+-- Pauses or resumes a consumer, by { isPaused }. Answers whether it exists.
+create function goethe.pause_consumer(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  c goethe.cursors := goethe.lock_cursor(request, false);
+begin
+  if c.number is null then return 'false'; end if;
+  c.is_paused := request->>'isPaused';
+  c.wakes := c.wakes + 1;
+  perform goethe.save_cursor(c), goethe.note_change();
+  return 'true';
 end $$;
 
 -- The caller has the lock of all cursors.

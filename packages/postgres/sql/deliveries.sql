@@ -26,6 +26,9 @@ create table goethe.deliveries (
   lease text collate "C",
   -- True if the lease began an attempt. One that was leased ahead does so only when its instance reports that.
   is_begun boolean not null default false,
+  -- These two count only during a lease: when the program got the event, and the limit of which it uses a place.
+  started_at bigint,
+  limit_name text collate "C",
   -- True once a lease has run out, so that the event may have crashed its program. It is never leased ahead again.
   is_suspect boolean not null default false,
   is_parked boolean not null default false,
@@ -41,6 +44,7 @@ create index ready_deliveries on goethe.deliveries (cursor, rank)
   where due_at is null and blockers = 0 and not is_parked;
 create index leased_deliveries on goethe.deliveries (cursor, due_at) where lease is not null;
 create index delayed_deliveries on goethe.deliveries (cursor, due_at, id) where lease is null and due_at is not null;
+create index limited_deliveries on goethe.deliveries (limit_name) where lease is not null and limit_name is not null;
 create index parked_deliveries on goethe.deliveries (cursor) where is_parked;
 create index replayed_deliveries on goethe.deliveries (topic, id) where is_replay;
 create index failed_deliveries on goethe.deliveries (topic) where error is not null;
@@ -57,6 +61,10 @@ create table goethe.lanes (
 -- The time of a cursor never goes back, so a correction of the server's clock delays no retry and no lease.
 create function goethe.time_of(c goethe.cursors, request jsonb) returns bigint language sql as $$
   select greatest(goethe.now(request) + c.clock_offset, c.clock_at)
+$$;
+
+create function goethe.time_at(c goethe.cursors, now bigint) returns bigint language sql immutable as $$
+  select greatest(now + c.clock_offset, c.clock_at)
 $$;
 
 -- A delay counts as a century at most, so that the sum fits.

@@ -82,7 +82,8 @@ create function goethe.export_cursor(c goethe.cursors) returns json language plp
 begin
   return json_build_object('topics', c.topics, 'consumer', c.consumer, 'readId', c.read_id::text,
     'readSequence', c.read_sequence, 'updatedAt', c.updated_at::text, 'session', abs(c.last_use), 'hold', c.hold,
-    'query', c.query, 'deliveries', goethe.export_deliveries(c, false), 'replays', goethe.export_deliveries(c, true),
+    'isPaused', c.is_paused, 'query', c.query,
+    'deliveries', goethe.export_deliveries(c, false), 'replays', goethe.export_deliveries(c, true),
     'lastFinished', goethe.count_between(c.topics,
       (select coalesce(max(id), c.read_id) from goethe.open_deliveries(c.number, null) where not is_replay), c.read_id),
     'settled', case when goethe.is_notes(c) then goethe.export_settled(c.topics, c.read_id) end,

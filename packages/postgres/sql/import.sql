@@ -50,7 +50,7 @@ end $$;
 -- Changes when a cursor moves or a waiting event changes, but not when a reader only takes its cursor over.
 create function goethe.records_hash() returns numeric language sql stable as $$
   select coalesce(sum(hashtextextended(record, 0)), 0) from (
-    select concat_ws(' ', name, read_id, updated_at, hold) from goethe.cursors where updated_at > 0 or hold
+    select concat_ws(' ', name, read_id, updated_at, hold, is_paused) from goethe.cursors where updated_at > 0 or hold
     union all
     select concat_ws(' ', topic, key, at_ms, number, md5(payload), metadata) from goethe.waiting) records (record)
 $$;
@@ -343,9 +343,9 @@ begin
       c.read_sequence := place.sequence;
     end if;
     insert into goethe.cursors
-      (topics, consumer, read_id, read_sequence, updated_at, hold, start_id, last_use, sources, kept_end)
+      (topics, consumer, read_id, read_sequence, updated_at, hold, start_id, last_use, sources, kept_end, is_paused)
       values (c.topics, c.consumer, c.read_id, c.read_sequence, c.updated_at, c.hold, c.start_id, c.last_use, c.sources,
-        c.kept_end)
+        c.kept_end, c.is_paused)
       returning number into c.number;
     insert into goethe.inherited (cursor, within, outside, after_id, through_id)
       select c.number, array[f.topics], f.outside, (goethe.place_before(f.topics, f.first)).id, f.through_id

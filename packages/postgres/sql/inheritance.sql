@@ -141,6 +141,7 @@ begin
       perform goethe.add_delivery(c, e, true);
     end loop;
     c.hold := c.hold or source.hold;
+    c.is_paused := c.is_paused or source.is_paused;
     c.sources := c.sources || jsonb_build_object(source.topics, source.last_use);
     if goethe.covers(c.topics, source.topics) then perform goethe.drop_cursor(source);
     else

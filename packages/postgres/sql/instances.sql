@@ -3,7 +3,7 @@
 -- Each call of an instance shows that it lives. One that is silent for too long counts as gone, and is back with its
 -- next call. The row of an instance outlasts it for a while, so that its query and its order wait for its return.
 --
--- The requests here have { topics, consumer, instance, query, orderBy, silenceMs, absenceMs }.
+-- The requests here have { topics, consumer, instance, query, orderBy, limit, silenceMs, absenceMs }.
 
 create table goethe.instances (
   cursor bigint,
@@ -11,6 +11,7 @@ create table goethe.instances (
   -- Null for all events.
   query jsonb,
   order_by text collate "C",
+  limit_name text collate "C",
   -- In real time, whichever clock the log has.
   lives_until timestamptz not null,
   -- In the time of the cursor. Null until the instance has left, or another one has noticed its silence.
@@ -72,8 +73,8 @@ begin
   delete from goethe.instances i where i.cursor = c.number and i.instance <> request->>'instance'
     and (is_first or (not goethe.is_running(i)
       and (i.query, i.order_by) is not distinct from (request->'query', request->>'orderBy')));
-  insert into goethe.instances (cursor, instance, query, order_by, lives_until)
-    values (c.number, request->>'instance', request->'query', request->>'orderBy',
+  insert into goethe.instances (cursor, instance, query, order_by, limit_name, lives_until)
+    values (c.number, request->>'instance', request->'query', request->>'orderBy', request->'limit'->>'name',
       now() + (request->>'silenceMs')::int * interval '1 ms')
     on conflict (cursor, instance) do update set lives_until = excluded.lives_until, left_at = null;
   if not c.orders @> own_order or (is_first and c.orders <> own_order) then
@@ -178,11 +179,17 @@ begin
   return jsonb_build_object('team', c.team, 'moves', c.moves, 'warning', warning, 'narrowedAfter', narrowed_after);
 end $$;
 
--- Answers the last { change }, and as { wakes } the [team, wakes] of each cursor in { names }, or null if it is gone.
+-- Answers the last { change }, and as { wakes } whether each of the { waiters } has a reason to call. A waiter has the
+-- { name } of its cursor, and the { team, moves, wakes } that it knows. One with a { limit } is that of `limit_wakes`.
 create function goethe.wakes_of(request jsonb) returns jsonb language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 begin
   return jsonb_build_object('change', goethe.last_change(), 'wakes', array(
-    select (select jsonb_build_array(c.team, c.wakes) from goethe.cursors c where c.name = wanted)
-    from jsonb_array_elements_text(request->'names') wanted));
+    select coalesce((select case
+        when c.team is distinct from (waiter->>'team')::bigint
+          or c.moves <> (waiter->>'moves')::bigint or c.wakes <> (waiter->>'wakes')::bigint then true
+        when jsonb_exists(waiter, 'limit') then goethe.limit_wakes(waiter, c, goethe.now(request))
+        else false end
+      from goethe.cursors c where c.name = waiter->>'name'), true)
+    from jsonb_array_elements(request->'waiters') waiter));
 end $$;

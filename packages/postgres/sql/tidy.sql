@@ -19,5 +19,6 @@ begin
   delete from goethe.marks where id < mark;
   delete from goethe.marks where id = mark and number < (select max(number) from goethe.marks where id = mark);
   delete from goethe.changes where number < change;
+  perform goethe.tidy_limits(goethe.now(request));
   return null;
 end $$;

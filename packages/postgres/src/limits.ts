@@ -55,6 +55,19 @@ export const instanceSilenceMs: number = 3 * instanceCallMs
 export const cursorCheckMs = 1000
 
 /**
+ * A worker that waits for a place of a limit looks for one after this share of the time that it has waited, but not more
+ * often than every `placeCheckMsMin`. So short jobs change hands quickly, and long ones cost few statements.
+ */
+export const placeCheckShare = 0.05
+export const placeCheckMsMin = 8
+
+/** A free place waits this long for the worker whose turn it is. A live one notices within `cursorCheckMs`. */
+export const placeOfferMs: number = 3 * cursorCheckMs
+
+/** A program that has ended a job has this long to ask again, before a lower priority gets its place. */
+export const askAgainMs = 500
+
+/**
  * Once a program has asked for a few events in a row, its instance leases ahead what the program will take within
  * `aheadMs`. It gives them back to the other instances if the program has not taken them within `aheadKeptMs`.
  */

@@ -209,6 +209,14 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
     return await describeConsumer(this.#context.database, topics, consumer, options)
   }
 
+  async pauseConsumer(topics: ReadTopics, consumer: string): Promise<void> {
+    await this.#open.consumers.setPaused(topics, consumer, true)
+  }
+
+  async resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
+    await this.#open.consumers.setPaused(topics, consumer, false)
+  }
+
   async replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult> {
     const { context, readers } = this.#open
     return await replayDeadLetters(context, readers, topic, options)

@@ -9,7 +9,9 @@ import {
   RunningHandlers,
   checkConsumerOptions,
   checkOptions,
+  checkPauseConsumer,
   nameBytes,
+  unknownConsumerError,
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import { CursorCalls, type LocalWorkers } from '../cursor/cursor-calls.js'
@@ -66,10 +68,22 @@ export class Consumers implements LocalWorkers {
     })
   }
 
+  async setPaused(topics: ReadTopics, consumer: string, isPaused: boolean): Promise<void> {
+    const name = { topics: checkPauseConsumer(topics, consumer).name, consumer }
+    const { database, lifecycle, watcher } = this.#context
+    // A repeated pause would undo a resumption that has come since.
+    const change = (): Promise<boolean> =>
+      database.changeOnce('pause_consumer', { ...name, isPaused })
+    const exists = await lifecycle.finish(() => this.around(name, change, isPaused))
+    if (!exists) throw unknownConsumerError(name.topics, consumer)
+    watcher.poke()
+  }
+
   /** A change comes after the start of the workers that the program has started, and before their next events. */
   async around<Result>(
     { topics, consumer }: CursorName,
     change: () => Promise<Result>,
+    returnsAhead = true,
   ): Promise<Result> {
     const own = [...this.#workers].filter(
       ({ name }) => name.topics === topics && name.consumer === consumer,
@@ -78,7 +92,7 @@ export class Consumers implements LocalWorkers {
     try {
       return await change()
     } finally {
-      for (const worker of own) worker.returnAhead()
+      if (returnsAhead) for (const worker of own) worker.returnAhead()
     }
   }
 }

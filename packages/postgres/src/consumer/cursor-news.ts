@@ -5,7 +5,7 @@
 import { nextTurn } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import type { CursorName } from '../cursor/requests.js'
-import { cursorCheckMs } from '../limits.js'
+import { cursorCheckMs, placeCheckMsMin, placeCheckShare } from '../limits.js'
 import type { Interest, News } from '../live/watcher.js'
 import { isOutage } from './outage.js'
 
@@ -13,16 +13,32 @@ import { isOutage } from './outage.js'
 export interface Known {
   readonly name: CursorName
   readonly team: number
-  readonly wakes: number
+  readonly moves?: number | undefined
+  /** Undefined if ready deliveries do not concern the worker. */
+  readonly wakes?: number | undefined
   readonly change: number
   /** Undefined if the worker has no room for events. */
-  readonly events: Interest['events']
+  readonly events?: Interest['events']
+  /** For a worker with a limit that has asked for events. */
+  readonly claim?: Claim | undefined
+}
+
+export interface Claim {
+  readonly limit: string
+  readonly instance: string
+  /** If the limit holds the worker back: since when, by `performance.now()`. */
+  readonly heldSinceMs: number | undefined
 }
 
 /** The answer of `wakes_of`. */
 interface Answer {
   readonly change: number
-  readonly wakes: readonly ([team: number | null, wakes: number] | null)[]
+  readonly wakes: readonly boolean[]
+}
+
+interface Batch {
+  readonly waiters: object[]
+  readonly answer: Promise<Answer>
 }
 
 /** Ends a wait. */
@@ -39,7 +55,7 @@ export class Stop {
 
 export class CursorNews {
   readonly #context: LogContext
-  #next: { names: string[]; answer: Promise<Answer> } | undefined
+  #next: Batch | undefined
 
   constructor(context: LogContext) {
     this.#context = context
@@ -47,17 +63,20 @@ export class CursorNews {
 
   /** Resolves when the worker has a reason to call, or after `stop`. It waits through an outage. */
   async untilWoken(known: Known, stop: Stop): Promise<void> {
-    let { change, events } = known
+    const heldSinceMs = known.claim?.heldSinceMs
+    const waiter = waiterOf(known)
+    let { change } = known
+    // More work is no news for a worker that lacks a place.
+    let events = heldSinceMs === undefined ? known.events : undefined
     for (;;) {
-      const news = await this.untilChange({ events, change }, stop)
+      const news = await this.untilChange({ events, change }, stop, checkMsOf(heldSinceMs))
       if (stop.isStopped || (news !== undefined && news.after < news.mark)) return
       if (events !== undefined && news !== undefined) events = { ...events, after: news.after }
       const batch = (this.#next ??= this.#plan())
-      const index = batch.names.push(`${known.name.topics}:${known.name.consumer}`) - 1
+      const index = batch.waiters.push(waiter) - 1
       try {
         const answer = await batch.answer
-        const [team, wakes] = answer.wakes[index] ?? []
-        if (team !== known.team || wakes !== known.wakes) return
+        if (answer.wakes[index]) return
         change = answer.change
       } catch (error) {
         if (!isOutage(error)) throw error
@@ -69,24 +88,47 @@ export class CursorNews {
    * Resolves with the watcher's news, or without any after a short time. The numbers of changes do not always commit
    * in their order, so the watcher can miss one.
    */
-  async untilChange(interest: Interest, stop: Stop): Promise<News | undefined> {
+  async untilChange(
+    interest: Interest,
+    stop: Stop,
+    checkMs: number = cursorCheckMs,
+  ): Promise<News | undefined> {
     if (stop.isStopped) return undefined
     const { watcher, database } = this.#context
     const wait = watcher.wait(interest)
     // All waits end at the same time, so that they share their statement.
-    const delayMs = cursorCheckMs - (performance.now() % cursorCheckMs)
+    const delayMs = checkMs - (performance.now() % checkMs)
     const cancelTimer = database.realClock.setTimer(wait.cancel, delayMs)
     stop.onStop = wait.cancel
     return wait.news.finally(cancelTimer)
   }
 
-  #plan(): { names: string[]; answer: Promise<Answer> } {
-    const names: string[] = []
+  #plan(): Batch {
+    const waiters: object[] = []
     const answer = nextTurn().then(() => {
       this.#next = undefined
       this.#context.lifecycle.assertOpen()
-      return this.#context.database.ask<Answer>('wakes_of', { names })
+      return this.#context.database.ask<Answer>('wakes_of', { waiters })
     })
-    return { names, answer }
+    return { waiters, answer }
   }
+}
+
+function waiterOf({ name, team, moves, wakes, claim }: Known): object {
+  return {
+    name: `${name.topics}:${name.consumer}`,
+    team,
+    moves,
+    limit: claim?.limit,
+    instance: claim?.instance,
+    ...(claim?.heldSinceMs === undefined ? { wakes } : { isHeldBack: true }),
+  }
+}
+
+/** The intervals double, so that the checks of several workers still fall together. */
+function checkMsOf(heldSinceMs: number | undefined): number {
+  if (heldSinceMs === undefined) return cursorCheckMs
+  const shareMs = (performance.now() - heldSinceMs) * placeCheckShare
+  const doublings = Math.floor(Math.log2(Math.max(shareMs / placeCheckMsMin, 1)))
+  return Math.min(placeCheckMsMin * 2 ** doublings, cursorCheckMs)
 }

@@ -13,19 +13,29 @@ import {
 import type { Database } from '../database/database.js'
 import { errorOf } from './leases.js'
 
-interface Delayed {
+interface Listed {
   readonly topic: string
   readonly id: string
   readonly sequence: number
   /** The metadata of a replayed dead letter, which names its event. */
   readonly letter: string | null
   readonly attempts: number
+}
+
+interface Running extends Listed {
+  readonly startedAt: string
+}
+
+interface Delayed extends Listed {
   readonly dueAt: string
   readonly error: string | null
 }
 
 interface Answer {
   readonly instances: number
+  readonly isPaused: boolean | null
+  readonly limit: ConsumerDescription['limit'] | null
+  readonly running: readonly Running[]
   readonly delayed: readonly Delayed[]
   readonly handled: ConsumerDescription['handled'] | null
 }
@@ -38,22 +48,35 @@ export async function describeConsumer(
 ): Promise<ConsumerDescription> {
   const { topics, limit } = checkDescribeConsumer(selector, consumer, options)
   const request = { topics: topics.name, consumer, limit }
-  const { instances, delayed, handled } = await database.ask<Answer>('describe_consumer', request)
-  return withJson({ instances, delayed: delayed.map(delayedOf), ...(handled && { handled }) })
+  const answer = await database.ask<Answer>('describe_consumer', request)
+  return withJson({
+    instances: answer.instances,
+    running: answer.running.map(runningOf),
+    delayed: answer.delayed.map(delayedOf),
+    ...(answer.handled && { handled: answer.handled }),
+    ...(answer.isPaused && { paused: true as const }),
+    ...(answer.limit && { limit: answer.limit }),
+  })
+}
+
+function runningOf(running: Running): ConsumerDescription['running'][number] {
+  const startedAt = dateOf(BigInt(running.startedAt))
+  return { ...eventOf(running), attempt: running.attempts, startedAt }
 }
 
 function delayedOf(delayed: Delayed): DelayedEvent {
-  const { letter, attempts, dueAt } = delayed
-  const { topic, id, sequence } =
-    letter === null ? delayed : originOf({ attributes: storedAttributes(undefined, [], letter) })!
   const error = errorOf(delayed.error)
-  const nextAttemptAt = dateOf(BigInt(dueAt))
   return {
-    topic,
-    id: BigInt(id),
-    sequence,
-    attempts,
-    nextAttemptAt,
+    ...eventOf(delayed),
+    attempts: delayed.attempts,
+    nextAttemptAt: dateOf(BigInt(delayed.dueAt)),
     ...(error !== undefined && { error }),
   }
+}
+
+function eventOf(listed: Listed): Pick<DelayedEvent, 'topic' | 'id' | 'sequence'> {
+  const { letter } = listed
+  const { topic, id, sequence } =
+    letter === null ? listed : originOf({ attributes: storedAttributes(undefined, [], letter) })!
+  return { topic, id: BigInt(id), sequence }
 }

@@ -8,7 +8,7 @@ import {
   workerReturnMs,
 } from '@goethe/core/engine'
 import { placeOf, queryOf } from '../cursor/requests.js'
-import { instanceSilenceMs } from '../limits.js'
+import { askAgainMs, instanceSilenceMs, placeOfferMs } from '../limits.js'
 import type { ConsumerContext } from './consumer-context.js'
 import type { Stop } from './cursor-news.js'
 import { isOutage } from './outage.js'
@@ -36,6 +36,7 @@ export function instanceOf({ name, settings }: ConsumerContext, instance: string
     instance,
     query: queryOf(settings.match),
     orderBy: settings.orderBy,
+    limit: settings.limit && { offerMs: placeOfferMs, askAgainMs, ...settings.limit },
     silenceMs: instanceSilenceMs,
     absenceMs: absentQueryMs,
     returnMs: workerReturnMs,

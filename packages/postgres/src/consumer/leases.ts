@@ -36,6 +36,8 @@ export interface Settlement {
   readonly attempts: number
   readonly delayMs?: number | undefined
   readonly error?: string | undefined
+  /** Only a dead letter keeps this, and only together with `error`. */
+  readonly stack?: string | undefined
   /** The topic of a burial. */
   readonly deadLetter?: string | undefined
   /** Gets the error if the log has not stored it. */
@@ -81,7 +83,7 @@ export function release(lease: Lease): Settlement {
   return { lease, action: 'return', attempts: lease.attempt - 1 }
 }
 
-/** An ack, a retry, or a dead letter. */
+/** An ack, a postponement, a retry, or a dead letter. */
 export function settlementOf(
   { settings }: ConsumerContext,
   lease: Lease,
@@ -89,10 +91,11 @@ export function settlementOf(
 ): Settlement {
   const { attempt: attempts, stored } = lease
   if (action.action === 'ack') return { lease, action: 'ack', attempts }
+  if (action.action === 'postpone') return { delayMs: action.delayMs, ...release(lease) }
   const { deadLetter, maxAttempts } = settings
   const { error, permanent, delayMs = retryDelayMs(stored.sequence, attempts, settings) } = action
   if (deadLetter !== undefined && (permanent === true || attempts >= maxAttempts))
-    return { lease, action: 'bury', attempts, error, deadLetter }
+    return { lease, action: 'bury', attempts, error, stack: action.stack, deadLetter }
   return { lease, action: 'return', attempts, error, delayMs }
 }
 
@@ -116,10 +119,11 @@ export function withRedacted(burial: Settlement, stored: LogEvent): Settlement {
 }
 
 export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlement): object {
-  const { lease, action, attempts, delayMs, error, deadLetter } = settlement
+  const { lease, action, attempts, delayMs, error, stack, deadLetter } = settlement
   const row = { id: String(lease.stored.id), lease: lease.token, action, attempts }
   if (deadLetter === undefined) return { ...row, delay_ms: delayMs, error: JSON.stringify(error) }
-  const { attributes } = deadLetterPart(eventOf(lease), deadLetter, { ...name, attempts, error })
+  const givenUp = { ...name, attempts, error, stack }
+  const { attributes } = deadLetterPart(eventOf(lease), deadLetter, givenUp)
   const [, , metadata, , , originTopics, originIds] = rowOf(attributes![0], 0, 0)
   const isWhole = !isRedacted(lease.stored.attributes)
   return { ...row, letter: { topic: deadLetter, metadata, originTopics, originIds, isWhole } }

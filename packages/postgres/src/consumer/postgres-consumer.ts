@@ -30,7 +30,7 @@ export class PostgresConsumer extends ConsumerShell {
   ) {
     const { name, clock, settings } = context
     const { ackTimeoutMs, orderBy } = settings
-    super(name.topics, name.consumer, clock, ackTimeoutMs, { handlers, orderBy })
+    super(name.topics, name.consumer, clock, ackTimeoutMs, { handlers, orderBy }, settings)
     this.#context = context
     this.#onStart = onStart
   }

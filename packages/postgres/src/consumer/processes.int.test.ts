@@ -1,32 +1,14 @@
-import type { ConsumerApi, Delivery } from '@goethe/core/engine'
+import { once } from 'node:events'
+import type { Delivery } from '@goethe/core/engine'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test, vi } from 'vitest'
 import { faultyPool, lostConnection } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
+import { nextOf, numbers, patiently, refusal, untilIdle } from '../../tests-support/workers.js'
 import { openPostgresLog } from '../index.js'
 
 const dead = { maxAttempts: 2, deadLetter: 'dead' }
-const patiently = { timeout: 20_000 }
-
-function numbers(count: number): string[] {
-  return Array.from({ length: count }, (_, index) => String(index))
-}
-
-async function nextOf(consumer: ConsumerApi): Promise<Delivery> {
-  return (await consumer[Symbol.asyncIterator]().next()).value as Delivery
-}
-
-async function untilIdle(consumer: ConsumerApi, running: Promise<void>): Promise<void> {
-  await Promise.race([running, consumer.idle({ waitForRetries: true })])
-  await consumer.close()
-  await running
-}
-
-/** The log does not try again after this, so its instance ends without another word, as in a crash. */
-function refusal(): Promise<never> {
-  return Promise.reject(Object.assign(new Error('cut off'), { code: '28000', severity: 'FATAL' }))
-}
 
 describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
   const database = useDatabase()
@@ -237,7 +219,7 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     const [buried, delayed] = [await nextOf(consumer), await nextOf(consumer)]
     const other = await database.open({ schema: log.schema })
     await other.redact('jobs', { match: { tags: ['person:ada'] }, reason: 'asked' })
-    await buried.nack({ permanent: true, error: 'secret' })
+    await buried.nack({ permanent: true, error: new Error('secret') })
     await delayed.nack({ delayMs: 60_000, error: 'secret' })
     const letters = await log.read('dead').toArray()
     const description = await log.describeConsumer('jobs', 'worker')
@@ -246,6 +228,58 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     ])
     expect(description.delayed).toHaveLength(1)
     expect(JSON.stringify([letters, description])).not.toMatch(/secret|ada"/)
+  })
+
+  test.each(['seek', 'delete'] as const)(
+    'aborts a signal after a %s in another process',
+    async (change) => {
+      const log = await database.open({ clock: manualClock() })
+      await log.append('jobs', 'job')
+      const { signal } = await nextOf(log.consumer('jobs', 'worker'))
+      const aborted = once(signal, 'abort')
+      await (await database.open({ schema: log.schema })).cursor('jobs', 'worker')[change]('end')
+      await aborted
+      expect(signal.reason.code).toBe(
+        change === 'seek' ? 'GOETHE_DELIVERY_EXPIRED' : 'GOETHE_FENCED',
+      )
+    },
+  )
+
+  test('aborts a signal if no extension reaches the database in time, and still takes a late ack', async () => {
+    const clock = manualClock()
+    const pool = faultyPool(database.pool)
+    const log = await database.open({ clock }, pool)
+    await log.append('jobs', 'job')
+    const { signal, extend, ack } = await nextOf(
+      log.consumer('jobs', 'worker', { ackTimeoutMs: 90 }),
+    )
+    const aborted = once(signal, 'abort')
+    pool.intercept = (_text, run) => aborted.then(run)
+    clock.advance(60)
+    extend()
+    clock.advance(30)
+    await aborted
+    expect(signal.reason.message).toMatch(/no ack or extension .* within 90 ms/)
+    await ack()
+  })
+
+  test('gives back the events that it has leased ahead when another process pauses it', async () => {
+    const log = await database.open({ clock: manualClock() })
+    const other = await database.open({ schema: log.schema })
+    await log.append('jobs', numbers(200))
+    const consumer = log.consumer('jobs', 'worker')
+    // The program seems to take no time, however slow the machine is.
+    const now = vi.spyOn(performance, 'now').mockReturnValue(0)
+    for (let taken = 0; taken < 8; taken++) await (await nextOf(consumer)).ack()
+    const running = await nextOf(consumer)
+    now.mockRestore()
+    expect((await log.describeConsumer('jobs', 'worker')).running).toMatchObject([{ sequence: 9 }])
+    await other.pauseConsumer('jobs', 'worker')
+    await running.ack()
+    const next = nextOf(consumer)
+    await expect.poll(() => count(log.schema, 'lease is not null'), patiently).toBe(0)
+    await other.resumeConsumer('jobs', 'worker')
+    expect(await next).toMatchObject({ event: { sequence: 10 }, attempt: 1 })
   })
 
   test('goes on after an outage, and keeps the leases that it could not extend', async () => {

@@ -5,6 +5,7 @@ import {
   elapsedMsOf,
   endedByOthersError,
   isGoetheError,
+  limitDiffersWarning,
 } from '@goethe/core/engine'
 import { consumerStepsMax, cursorCheckMs, pageBytesMax } from '../limits.js'
 import type { ConsumerContext } from './consumer-context.js'
@@ -39,6 +40,9 @@ interface Standing {
   readonly change: number
   readonly wakes: number
   readonly moves: number
+  readonly isPaused: boolean
+  /** True if the limit has allowed fewer events than the call wanted. `dueMs` is then the time until its rate allows more. */
+  readonly isHeldBack?: true
 }
 
 export interface Reply extends Standing {
@@ -50,6 +54,7 @@ interface Answer extends Standing, LeasedEvents {
   readonly fenced?: 'taken' | 'deleted'
   readonly refused: Readonly<Record<number, 'ended' | 'redacted'>>
   readonly hasChanged: boolean
+  readonly limitDiffers?: boolean
   readonly narrowedAfter: string | null
 }
 
@@ -57,6 +62,8 @@ export class WorkerCalls {
   readonly instance: string = crypto.randomUUID()
   /** By the log's clock. */
   readonly elapsedMs: () => number
+  /** By the last answer. It changes before the program hears of its acks. */
+  isPaused = false
   readonly #context: ConsumerContext
   readonly #request: object
   readonly #stop: Stop
@@ -105,8 +112,11 @@ export class WorkerCalls {
     const { answer, askedAtMs } = await this.#untilAnswered(request)
     const { topics, consumer } = context.name
     if (answer.fenced !== undefined) throw endedByOthersError(topics, consumer, answer.fenced)
+    this.isPaused = answer.isPaused
     if (answer.hasChanged) context.watcher.poke()
     reportNarrowing(context, answer.narrowedAfter)
+    const { limit, onWarning } = context.settings
+    if (answer.limitDiffers) onWarning(limitDiffersWarning(limit!.name))
     for (const [index, settlement] of sent.entries()) {
       const refusal = answer.refused[index]
       if (refusal === 'redacted') await this.#buryAgain(settlement)

@@ -17,6 +17,7 @@ import type { ConsumerContext } from './consumer-context.js'
 import { Stop } from './cursor-news.js'
 import { type DeliveryOwner, LeasedDelivery } from './delivery.js'
 import { type Joined, join } from './join.js'
+import type { Moment } from './lease-term.js'
 import { type Lease, type Settlement, burialOf, release } from './leases.js'
 import { Pace } from './pace.js'
 import { type Demand, type Reply, WorkerCalls } from './worker-calls.js'
@@ -60,6 +61,10 @@ export class Worker implements DeliveryOwner {
   #isDue = true
   #isPlanned = false
   #searches = false
+  /** True once the program has read the signal of a delivery. */
+  #watchesForLosses = false
+  /** Since when its limit has given it no place. */
+  #heldSinceMs: number | undefined
   /** Ends the timers and the wait between two calls. */
   #endRest: (() => void) | undefined
   #onLeft!: () => void
@@ -91,7 +96,8 @@ export class Worker implements DeliveryOwner {
     return new Promise((resolve, reject) => {
       this.#takers.push({ resolve, reject })
       // The handlers of a fast program end within this turn, so their acks can go with the call.
-      if (this.#pace.ahead > 0) return this.#callSoon()
+      // A limit must hear of all requests at once, or it gives the other places to a lower priority.
+      if (this.#pace.ahead > 0 || this.context.settings.limit) return this.#callSoon()
       this.#isDue = true
       this.#callIfDue()
     })
@@ -99,6 +105,20 @@ export class Worker implements DeliveryOwner {
 
   send(settlement: Settlement): void {
     this.#calls.add(settlement)
+    this.#callSoon()
+  }
+
+  now(): Moment {
+    return { logMs: this.#calls.elapsedMs(), realMs: performance.now() }
+  }
+
+  comesAgain(delivery: Delivery): boolean {
+    return this.#program.comesAgain(delivery)
+  }
+
+  watchForLosses(): void {
+    if (this.#watchesForLosses) return
+    this.#watchesForLosses = true
     this.#callSoon()
   }
 
@@ -116,7 +136,7 @@ export class Worker implements DeliveryOwner {
     this.#cancelAheadTimer?.()
     this.returnAhead()
     const why = error ?? deliveryEndedError()
-    for (const delivery of this.held) delivery.giveBack(why, this.#program.comesAgain(delivery))
+    for (const delivery of this.held) delivery.giveBack(why)
     for (const { resolve, reject } of this.#takers.splice(0)) {
       if (error === undefined) resolve({ done: true, value: undefined })
       else reject(error)
@@ -172,7 +192,9 @@ export class Worker implements DeliveryOwner {
     this.#returnStale()
     this.#receive(reply, returns === this.#returns)
     this.#isCalling = false
-    const wantsMore = demand.wanted > 0 && this.#takers.length > 0
+    if (!reply.isHeldBack || reply.leased.length > 0) this.#heldSinceMs = undefined
+    if (reply.isHeldBack) this.#heldSinceMs ??= performance.now()
+    const wantsMore = demand.wanted > 0 && this.#takers.length > 0 && !reply.isPaused
     this.#searches = wantsMore && reply.hasMore
     if (this.#isDue || this.#searches || this.#calls.hasSettlements) this.#callSoon()
     else this.#rest(reply, wantsMore)
@@ -180,10 +202,11 @@ export class Worker implements DeliveryOwner {
 
   #demand(): Demand {
     if (this.#ending.isStopped) return { wanted: 0, ahead: 0, leaves: true }
-    const { maxInFlight, maxAttempts } = this.context.settings
+    const { maxInFlight, maxAttempts, limit } = this.context.settings
     const room = maxInFlight - this.held.size - this.#ahead.length
     const wanted = Math.min(this.#takers.length, room, consumerStepsMax)
-    const lacking = maxAttempts > 1 ? this.#pace.ahead - this.#ahead.length : 0
+    const lacking =
+      maxAttempts > 1 && limit === undefined ? this.#pace.ahead - this.#ahead.length : 0
     const ahead = Math.max(Math.min(lacking, room - wanted, consumerStepsMax - wanted), 0)
     return { wanted, ahead, searches: this.#searches || undefined }
   }
@@ -229,8 +252,12 @@ export class Worker implements DeliveryOwner {
     )
   }
 
-  /** The program must not get what this process has erased, or a lease that may run out before its extension arrives. */
+  /**
+   * The program must not get an event during a pause, what this process has erased, or a lease that may run out before
+   * its extension arrives.
+   */
   #returnStale(): void {
+    if (this.#calls.isPaused && this.#ahead.length > 0) this.returnAhead()
     const { erasures } = this.context.readers
     const ageMs = this.#calls.elapsedMs() - (this.#ahead[0]?.askedAtMs ?? Infinity)
     if (erasures !== this.#erasures || ageMs >= this.timeoutMs / 2) this.returnAhead()
@@ -238,7 +265,7 @@ export class Worker implements DeliveryOwner {
   }
 
   /** Waits for a reason to call again. */
-  #rest({ dueMs, askedAtMs, mark, change, wakes }: Reply, hasRoom: boolean): void {
+  #rest({ dueMs, askedAtMs, mark, change, wakes, moves }: Reply, hasRoom: boolean): void {
     const { clock, database, news, name, settings } = this.context
     const stop = new Stop()
     const wake = (): void => void (stop.isStopped || this.#callSoon())
@@ -247,15 +274,26 @@ export class Worker implements DeliveryOwner {
       stop.stop()
       for (const cancel of timers) cancel()
     }
-    if (this.#takers.length === 0) return
+    const waits = this.#takers.length > 0
+    if (!waits && !(this.#watchesForLosses && this.held.size > 0)) return
     if (hasRoom && dueMs !== null) {
       const leftMs = askedAtMs + dueMs - this.#calls.elapsedMs()
       if (leftMs <= 0) return wake()
       timers.push(clock.setTimer(wake, leftMs, 'background'))
     }
     const events = hasRoom ? { topics: settings.topics.selector, after: BigInt(mark) } : undefined
+    const limit = hasRoom ? settings.limit : undefined
+    const claim = limit && {
+      limit: limit.name,
+      instance: this.#calls.instance,
+      heldSinceMs: this.#heldSinceMs,
+    }
+    const { team } = this.#membership!
     news
-      .untilWoken({ name, team: this.#membership!.team, wakes, change, events }, stop)
+      .untilWoken(
+        { name, team, moves, wakes: waits ? wakes : undefined, change, events, claim },
+        stop,
+      )
       .then(wake, (error: unknown) => this.end(error as GoetheError))
   }
 }

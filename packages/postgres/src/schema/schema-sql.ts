@@ -16,6 +16,7 @@ import idle from '../../sql/idle.sql'
 import importing from '../../sql/import.sql'
 import inheritance from '../../sql/inheritance.sql'
 import instances from '../../sql/instances.sql'
+import jobLimits from '../../sql/job-limits.sql'
 import log from '../../sql/log.sql'
 import projections from '../../sql/projections.sql'
 import read from '../../sql/read.sql'
@@ -49,6 +50,7 @@ const files = [
   instances,
   inheritance,
   deadLetters,
+  jobLimits,
   consume,
   idle,
   holds,

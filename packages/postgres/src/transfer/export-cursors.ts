@@ -35,6 +35,7 @@ interface ExportedCursor extends ExportedNotes {
   readonly updatedAt: string
   readonly session: number
   readonly hold: boolean
+  readonly isPaused: boolean
   readonly query: readonly ItemRow[] | null
   readonly deliveries: readonly Delivery[]
   readonly replays: readonly Delivery[]
@@ -69,6 +70,7 @@ function recordOf(row: ExportedCursor): CursorRecord {
     queries: text === null ? undefined : [{ text, waitMs: 0 }],
     replays: replaysOf(row),
     inherited: inheritedOf(row),
+    ...(row.isPaused && { paused: true }),
   }
   return isOverSeveral(topics) ? withSpans(record, row) : withSequences(record, row)
 }

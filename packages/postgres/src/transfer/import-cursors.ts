@@ -49,6 +49,7 @@ export function rowOfCursor(name: CursorName, record: CursorRecord): object {
   return {
     ...name,
     hold,
+    is_paused: record.paused === true,
     read_id: textOfId(ahead?.spans.at(-1)?.to ?? id),
     read_sequence: sequence,
     unread: lastRead > sequence ? afterSequence(lastRead) : undefined,

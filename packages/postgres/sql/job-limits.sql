@@ -1,0 +1,272 @@
+-- Limits that several consumers share: on the jobs that run at once, on the rate of their starts, or on both.
+--
+-- A place in use is a lease that names the limit and has not run out. Nothing counts places beside the leases, so
+-- whatever ends a lease frees its place. Only a call of `consume` takes places. It locks the row of the limit, after
+-- the row of its own cursor and before the log. It reads the rows of other cursors, but never locks them.
+--
+-- A call leaves free places to its rivals: the workers of other consumers that come first, ask for events, and have
+-- work. The place is then on offer. A rival that does not call in time may be dead, and is passed over until it does.
+--
+-- The requests here have { limit: { name, concurrency, count, perMs, priority, offerMs, askAgainMs } }.
+
+create table goethe.limits (
+  name text collate "C" primary key,
+  -- The jobs that have started under a rate.
+  starts bigint not null default 0,
+  -- As for a cursor; see `time_of`.
+  clock_at bigint not null default 0,
+  clock_offset bigint not null default 0,
+  -- When the last start leaves its window, in the time of the limit.
+  kept_until bigint not null default 0
+) with (fillfactor = 50);
+
+-- One row for each call that has started jobs within the window of a rate, so there are at most `count` rows.
+create table goethe.limit_starts (
+  name text collate "C",
+  at bigint,
+  -- The `starts` of the limit before this call.
+  earlier bigint,
+  primary key (name, at, earlier)
+) with (autovacuum_vacuum_scale_factor = 0.02);
+
+-- How each worker defines the limit, and what it asks for. Every change has the lock of the limit.
+create table goethe.limit_workers (
+  name text collate "C",
+  instance text collate "C",
+  cursor bigint not null,
+  concurrency bigint,
+  count bigint,
+  per_ms bigint,
+  priority bigint not null,
+  -- The events that its program waits for.
+  wanted int not null,
+  -- A program may wait for its ack before it asks again. For a moment, no lower priority gets the places it has freed.
+  freed int not null,
+  -- These two are in real time, whichever clock the log has.
+  freed_until timestamptz,
+  offer_until timestamptz,
+  primary key (name, instance)
+) with (fillfactor = 50);
+
+create function goethe.limit_time(l goethe.limits, now bigint) returns bigint language sql immutable as $$
+  select greatest(now + l.clock_offset, l.clock_at)
+$$;
+
+create function goethe.lock_limit(request jsonb) returns goethe.limits language plpgsql as $$
+declare
+  l goethe.limits;
+  now bigint;
+begin
+  loop
+    select * into l from goethe.limits where name = request->'limit'->>'name' for no key update;
+    exit when found;
+    insert into goethe.limits (name) values (request->'limit'->>'name') on conflict do nothing;
+  end loop;
+  now := goethe.now(request);
+  l.clock_at := goethe.limit_time(l, now);
+  l.clock_offset := l.clock_at - now;
+  return l;
+end $$;
+
+create function goethe.live_workers(of_limit text) returns setof goethe.limit_workers language sql stable as $$
+  select w.* from goethe.limit_workers w, lateral (select from goethe.instances i
+    where i.cursor = w.cursor and i.instance = w.instance and goethe.is_running(i) offset 0) live
+  where w.name = of_limit
+$$;
+
+create function goethe.places_in_use(of_limit text, now bigint) returns bigint language plpgsql stable as $$
+begin
+  return (select count(*) from goethe.deliveries d where d.limit_name = of_limit and d.lease is not null
+    and d.due_at > (select goethe.time_at(c, now) from goethe.cursors c where c.number = d.cursor));
+end $$;
+
+-- How many jobs may start by the definitions of all live workers. If a rate allows none, `due_ms` is the time until a
+-- start leaves its window.
+create function goethe.free_places(l goethe.limits, now bigint, out places bigint, out due_ms bigint)
+language plpgsql stable as $$
+declare
+  limit_now bigint := goethe.limit_time(l, now);
+  concurrency bigint;
+begin
+  select min(w.concurrency), min(w.count - coalesce(l.starts - first.earlier, 0)),
+    max(ceil((goethe.later(first.at, w.per_ms) - limit_now) / 1e6)) filter (where l.starts - first.earlier >= w.count)
+  into concurrency, places, due_ms
+  from goethe.live_workers(l.name) w left join lateral (
+    select s.at, s.earlier from goethe.limit_starts s
+    where s.name = l.name and s.at > limit_now - goethe.later(0, w.per_ms) order by s.at, s.earlier limit 1) first on true;
+  if concurrency is not null then places := least(places, concurrency - goethe.places_in_use(l.name, now)); end if;
+  places := greatest(places, 0);
+end $$;
+
+-- How many events a worker could get now, up to `count_max`. It counts too many while the consumer has not read events
+-- that must wait in a lane. The worker reads them when it answers its offer.
+create function goethe.count_work(c goethe.cursors, of_instance text, count_max int, now bigint) returns int
+language plpgsql stable as $$
+declare
+  own_query jsonb := (select query from goethe.instances where cursor = c.number and instance = of_instance);
+  cursor_now bigint := goethe.time_at(c, now);
+begin
+  return (select count(*) from (
+    (select id from goethe.open_deliveries(c.number, own_query)
+      where due_at is null and blockers = 0 and not is_parked order by rank)
+    union all
+    (select id from goethe.open_deliveries(c.number, own_query)
+      where lease is null and due_at <= cursor_now order by due_at)
+    union all
+    (select id from goethe.open_deliveries(c.number, own_query)
+      where lease is not null and due_at <= cursor_now order by due_at)
+    union all
+    select id from goethe.find(goethe.search_in(c.topics, own_query), c.read_id, goethe.last_mark(), count_max)
+    limit count_max) work);
+end $$;
+
+-- How many places the rivals of a worker can use, and which of them have no offer yet. Among equal priorities, the
+-- consumer comes first whose last turn is the oldest.
+create function goethe.rivals_of(own goethe.limit_workers, own_turn bigint, now bigint, out places int, out unaware text[])
+language plpgsql stable as $$
+declare
+  rival record;
+  -- The workers of one consumer share its work. This has their places so far, by the number of the cursor.
+  by_cursor jsonb := '{}';
+  before int;
+  after int;
+begin
+  places := 0;
+  for rival in
+    select c, w.cursor, w.instance, w.wanted > 0 and w.offer_until is null as is_unaware,
+      w.wanted + case when w.priority > own.priority and w.freed_until > clock_timestamp() then w.freed else 0 end as claim
+    from goethe.live_workers(own.name) w,
+      lateral (select c from goethe.cursors c where c.number = w.cursor offset 0) consumer
+    where w.cursor <> own.cursor and not (c).is_paused and coalesce(w.offer_until > clock_timestamp(), true)
+      and (-w.priority, (c).turn, w.cursor) < (-own.priority, own_turn, own.cursor)
+  loop
+    continue when rival.claim = 0;
+    before := coalesce((by_cursor->>rival.cursor::text)::int, 0);
+    after := goethe.count_work(rival.c, rival.instance, before + rival.claim, now);
+    if after > 0 and rival.is_unaware then unaware := unaware || rival.instance; end if;
+    continue when after <= before;
+    places := places + after - before;
+    by_cursor := by_cursor || jsonb_build_object(rival.cursor, after);
+  end loop;
+end $$;
+
+-- Notes how a worker defines the limit, how many events it wants, and how many places it has just freed.
+create function goethe.claim_places(c goethe.cursors, request jsonb) returns goethe.limit_workers language plpgsql as $$
+declare
+  given jsonb := request->'limit';
+  ended int := (select count(*) from jsonb_array_elements(request->'settlements') s where s->>'action' <> 'extend');
+  asked int := request->>'wanted';
+  own goethe.limit_workers;
+begin
+  if request->>'call' = '1' then perform goethe.forget_workers(given->>'name'); end if;
+  insert into goethe.limit_workers as w (name, instance, cursor, concurrency, count, per_ms, priority, wanted, freed)
+    values (given->>'name', request->>'instance', c.number, (given->>'concurrency')::bigint, (given->>'count')::bigint,
+      (given->>'perMs')::bigint, (given->>'priority')::bigint, asked, 0)
+  on conflict (name, instance) do update set cursor = c.number, wanted = asked, offer_until = null,
+    freed = greatest(
+      case when w.freed_until > clock_timestamp() then w.freed else 0 end + ended - greatest(asked - w.wanted, 0), 0),
+    freed_until = case when ended = 0 then w.freed_until
+      else clock_timestamp() + (given->>'askAgainMs')::int * interval '1 ms' end
+  returning * into own;
+  return own;
+end $$;
+
+-- How many of the { wanted } events the caller may lease.
+create function goethe.grant_places(l goethe.limits, c goethe.cursors, request jsonb, now bigint) returns int
+language plpgsql as $$
+declare
+  own goethe.limit_workers := goethe.claim_places(c, request);
+  free bigint;
+  rivals record;
+begin
+  if own.wanted = 0 or c.is_paused then return 0; end if;
+  free := (goethe.free_places(l, now)).places;
+  if free = 0 then return 0; end if;
+  rivals := goethe.rivals_of(own, c.turn, now);
+  if free - rivals.places >= own.wanted then return own.wanted; end if;
+  update goethe.limit_workers set offer_until = clock_timestamp() + (request->'limit'->>'offerMs')::int * interval '1 ms'
+    where name = l.name and instance = any (rivals.unaware);
+  if found then perform goethe.note_change(); end if;
+  return greatest(free - rivals.places, 0);
+end $$;
+
+-- Notes that the caller has started so many jobs. Answers { limitDiffers } if a live worker has another definition. If the
+-- limit has held the caller back, it also answers { isHeldBack, dueMs }.
+create function goethe.use_places(l goethe.limits, request jsonb, started int, is_held_back boolean, now bigint)
+returns jsonb language plpgsql as $$
+declare
+  window_ms bigint := (select max(per_ms) from goethe.live_workers(l.name));
+  own goethe.limit_workers;
+begin
+  update goethe.limit_workers set wanted = wanted - started
+    where name = l.name and instance = request->>'instance' returning * into own;
+  if started > 0 and window_ms is not null then
+    delete from goethe.limit_starts where name = l.name and at <= l.clock_at - goethe.later(0, window_ms);
+    insert into goethe.limit_starts values (l.name, l.clock_at, l.starts);
+    l.starts := l.starts + started;
+    l.kept_until := goethe.later(l.clock_at, window_ms);
+  end if;
+  update goethe.limits set starts = l.starts, kept_until = l.kept_until, clock_at = l.clock_at, clock_offset = l.clock_offset
+    where name = l.name;
+  return jsonb_build_object('limitDiffers', exists (select from goethe.live_workers(l.name) w
+      where (w.concurrency, w.count, w.per_ms) is distinct from (own.concurrency, own.count, own.per_ms)))
+    || case when is_held_back
+      then jsonb_build_object('isHeldBack', true, 'dueMs', (goethe.free_places(l, now)).due_ms) else '{}' end;
+end $$;
+
+-- Whether the limit gives the waiting worker { limit, instance, isHeldBack } a reason to call: it must answer an offer,
+-- can get a place, or must make an offer.
+create function goethe.limit_wakes(waiter jsonb, c goethe.cursors, now bigint) returns boolean
+language plpgsql stable as $$
+declare
+  own goethe.limit_workers;
+  free bigint;
+  rivals record;
+begin
+  select * into own from goethe.limit_workers where name = waiter->>'limit' and instance = waiter->>'instance';
+  if not found or own.offer_until is not null then return true; end if;
+  if not jsonb_exists(waiter, 'isHeldBack') then return false; end if;
+  free := (goethe.free_places((select l from goethe.limits l where l.name = own.name), now)).places;
+  if free = 0 then return false; end if;
+  rivals := goethe.rivals_of(own, c.turn, now);
+  return free > rivals.places or rivals.unaware is not null;
+end $$;
+
+-- The limit of a consumer's live workers, with the strictest of all its definitions. Null if they have none.
+create function goethe.describe_limit(c goethe.cursors, now bigint) returns jsonb language plpgsql stable as $$
+declare
+  own goethe.limit_workers;
+begin
+  select w.* into own from goethe.instances i,
+    lateral (select * from goethe.limit_workers where name = i.limit_name and instance = i.instance offset 0) w
+  where i.cursor = c.number and goethe.is_running(i) order by w.priority desc, w.name limit 1;
+  if not found then return null; end if;
+  select min(concurrency) over (), count, per_ms into own.concurrency, own.count, own.per_ms
+    from goethe.live_workers(own.name) order by count::numeric / per_ms, count limit 1;
+  return jsonb_strip_nulls(jsonb_build_object('name', own.name, 'concurrency', own.concurrency, 'count', own.count,
+    'perMs', own.per_ms, 'priority', own.priority, 'running', goethe.places_in_use(own.name, now)));
+end $$;
+
+-- Forgets the workers that have gone. The caller has the lock of the limit.
+create function goethe.forget_workers(of_limit text) returns void language plpgsql as $$
+begin
+  delete from goethe.limit_workers
+    where name = of_limit and instance <> all (array(select instance from goethe.live_workers(of_limit)));
+end $$;
+
+-- Deletes the limits that have no worker, and no start within their window. It waits for no lock.
+create function goethe.tidy_limits(now bigint) returns void language plpgsql as $$
+declare
+  unused text;
+begin
+  for unused in select name from goethe.limits l
+    where l.kept_until <= goethe.limit_time(l, now) and not exists (select from goethe.live_workers(l.name))
+    for update skip locked
+  loop
+    -- A worker may have come before the lock.
+    continue when exists (select from goethe.live_workers(unused));
+    delete from goethe.limit_workers where name = unused;
+    delete from goethe.limit_starts where name = unused;
+    delete from goethe.limits where name = unused;
+  end loop;
+end $$;

@@ -1,0 +1,175 @@
+import type { ConsumerApi, Delivery } from '@goethe/core/engine'
+import { manualClock } from '@goethe/core/testing'
+import { describe, expect, test } from 'vitest'
+import { faultyPool, lostConnection } from '../../tests-support/faulty-pool.js'
+import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { useDatabase } from '../../tests-support/test-database.js'
+import { nextOf, numbers, patiently, refusal, untilIdle } from '../../tests-support/workers.js'
+
+const one = { name: 'api', concurrency: 1 }
+
+describe.skipIf(!hasPostgres)('a limit that processes share', () => {
+  const database = useDatabase()
+  const valueOf = async (query: string): Promise<number> =>
+    (await database.pool.query(`select (${query})::int as value`)).rows[0].value
+
+  /** Waits until the log knows of so many requests for which it has no place or no event. */
+  const untilWanted = (schema: string, count: number): Promise<void> =>
+    expect
+      .poll(() => valueOf(`select sum(wanted) from ${schema}.limit_workers`), patiently)
+      .toBe(count)
+
+  /** Two logs with their own clocks. The statements of the second one can fail. */
+  async function twoProcesses() {
+    const clock = manualClock()
+    const log = await database.open({ clock })
+    const { schema } = log
+    const pool = faultyPool(database.pool)
+    const otherClock = manualClock()
+    const other = await database.open({ schema, clock: otherClock }, pool)
+    await log.append('paid', numbers(5))
+    await log.append('free', numbers(5))
+    return { log, clock, schema, other, otherClock, pool }
+  }
+
+  /** A request that may stay open until the log closes. */
+  function ask(consumer: ConsumerApi): Promise<Delivery> {
+    const next = nextOf(consumer)
+    next.catch(() => undefined)
+    return next
+  }
+
+  test('holds while three consumers race, make dead letters and meet a redaction, without a deadlock', async () => {
+    const log = await database.open()
+    const limit = { name: 'api', concurrency: 2 }
+    const failures: unknown[] = []
+    let [running, most] = [0, 0]
+    const work = async (topic: string): Promise<void> => {
+      const pool = faultyPool(database.pool)
+      const own = await database.open({ schema: log.schema }, pool)
+      // The log would repeat the victim of a deadlock without a word.
+      pool.intercept = (_text, run) =>
+        run().catch((error: unknown) => {
+          failures.push(error)
+          throw error
+        })
+      await own.append(topic, numbers(30))
+      const consumer = own.consumer(topic, 'worker', { limit, maxAttempts: 1, deadLetter: 'dead' })
+      const handle = async ({ sequence }: { sequence: number }): Promise<void> => {
+        most = Math.max(most, ++running)
+        await own.append('people', { tags: ['ada'] })
+        if (sequence === 9)
+          await own.redact('people', { match: { tags: ['ada'] }, reason: 'asked' })
+        running--
+        if (sequence % 3 === 0) throw new Error('failed')
+      }
+      await untilIdle(consumer, consumer.run(handle, { concurrency: 3, onError: () => undefined }))
+    }
+    await Promise.all(['a', 'b', 'c'].map(work))
+    expect(most).toBeLessThanOrEqual(2)
+    expect(failures).toEqual([])
+    expect(await log.read('dead').toArray()).toHaveLength(30)
+  })
+
+  test('makes a call wait for the call of another consumer', async () => {
+    const { log, schema } = await twoProcesses()
+    await (await nextOf(log.consumer('paid', 'worker', { limit: one }))).ack()
+    const client = await database.newPool().connect()
+    await client.query(`begin; select ${schema}.lock_limit('{"limit": {"name": "api"}}')`)
+    const next = nextOf(log.consumer('free', 'worker', { limit: one }))
+    const waiters = () => valueOf('select count(*) from pg_locks where not granted')
+    await expect
+      .poll(waiters, patiently)
+      .toBe(1)
+      .finally(() => client.release(true))
+    await next
+  })
+
+  test('gets the place of a dead process back when its lease runs out', async () => {
+    const { log, clock, schema, other, pool } = await twoProcesses()
+    await nextOf(other.consumer('paid', 'worker', { limit: one }))
+    pool.intercept = refusal
+    await other.close()
+    clock.advance(29_999)
+    const next = nextOf(log.consumer('free', 'worker', { limit: one }))
+    await untilWanted(schema, 1)
+    clock.advance(1)
+    expect((await next).event.topic).toBe('free')
+  })
+
+  test('keeps a place for a dead process with a higher priority only for a short time', async () => {
+    const { log, schema, other, pool } = await twoProcesses()
+    const free = log.consumer('free', 'worker', { limit: one })
+    const held = await nextOf(free)
+    void ask(other.consumer('paid', 'worker', { limit: one, priority: 1 }))
+    await untilWanted(schema, 1)
+    pool.intercept = refusal
+    await other.close()
+    await database.pool.query(`update ${schema}.instances set lives_until = 'infinity'`)
+    await held.ack()
+    expect((await nextOf(free)).event.sequence).toBe(2)
+    const missed = `select count(*) from ${schema}.limit_workers where offer_until <= now()`
+    expect(await valueOf(missed)).toBe(1)
+  })
+
+  test('counts a start once if its answer is lost, and remembers it after a crash of the database', async () => {
+    const { log, clock, schema, other, pool } = await twoProcesses()
+    const limit = { name: 'api', count: 3, perMs: 60_000 }
+    let calls = 0
+    pool.intercept = async (text, run) => {
+      const result = await run()
+      if (text.startsWith('call') && calls++ % 2 === 0) throw lostConnection()
+      return result
+    }
+    const paid = other.consumer('paid', 'worker', { limit })
+    for (let jobs = 0; jobs < 3; jobs++) await (await nextOf(paid)).ack()
+    await other.close()
+    await database.server.stop('crash')
+    await database.server.resume()
+    clock.advance(59_999)
+    const next = nextOf(log.consumer('free', 'worker', { limit }))
+    await untilWanted(schema, 1)
+    clock.advance(1)
+    await next
+    expect(await valueOf(`select count(*) from ${schema}.limit_starts`)).toBe(1)
+  })
+
+  test('does not give a repeated call the place that another consumer has got since', async () => {
+    const { log, clock, schema, other, otherClock, pool } = await twoProcesses()
+    const paid = other.consumer('paid', 'worker', { limit: one })
+    await (await nextOf(paid)).ack()
+    const taken = new Promise<Delivery>((resolve) => {
+      pool.intercept = async (text, run) => {
+        if (!text.startsWith('call')) return run()
+        pool.intercept = (_text, again) => again()
+        await run()
+        for (const each of [clock, otherClock]) each.advance(30_000)
+        resolve(await nextOf(log.consumer('free', 'worker', { limit: one })))
+        // After this error, the worker repeats its call with the new time.
+        throw Object.assign(new Error('read-only'), { code: '25006', severity: 'ERROR' })
+      }
+    })
+    const next = ask(paid)
+    const held = await taken
+    await untilWanted(schema, 1)
+    await held.ack()
+    expect((await next).event.sequence).toBe(2)
+  })
+
+  test('leaves no rows once its workers have gone and its window has passed', async () => {
+    const { log, clock, schema } = await twoProcesses()
+    const worker = log.consumer('paid', 'worker', { limit: { name: 'api', count: 3, perMs: 1000 } })
+    await (await nextOf(worker)).ack()
+    await worker.close()
+    const rowsAfterTidying = async (): Promise<number[]> => {
+      await database.pool.query(`update ${schema}.log set tidied_at = '-infinity'`)
+      await log.appendDue()
+      const tables = ['limits', 'limit_starts', 'limit_workers']
+      return Promise.all(tables.map((table) => valueOf(`select count(*) from ${schema}.${table}`)))
+    }
+    clock.advance(999)
+    expect(await rowsAfterTidying()).toEqual([1, 1, 1])
+    clock.advance(1)
+    expect(await rowsAfterTidying()).toEqual([0, 0, 0])
+  })
+})
