@@ -26,7 +26,7 @@ begin
       (select 'schedules' from goethe.waiting limit 1),
       (select 'recurrences' from goethe.waiting where recurrence is not null limit 1),
       (select 'lists' from goethe.cursors where starts_with(topics, '*::') limit 1),
-      (select 'fields' from goethe.cursors where sources <> '{}' or kept_end is not null limit 1)], null));
+      (select 'fields' from goethe.cursors where sources <> '{}' or kept_end is not null or is_paused limit 1)], null));
 end $$;
 
 -- The name for the topics that all these names have; null if they have none in common.

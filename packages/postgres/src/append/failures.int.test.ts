@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { faultyPool, lostConnection } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
@@ -7,6 +7,7 @@ import type { PostgresLog } from '../index.js'
 const textsOf = async (log: PostgresLog) =>
   (await log.read('a').toArray()).map((event) => event.text())
 const isAppend = (text: string) => /^call .*\.append\(/.test(text)
+const never = () => new Promise<never>(() => undefined)
 
 describe.skipIf(!hasPostgres)('appends and failures', () => {
   const database = useDatabase()
@@ -27,6 +28,27 @@ describe.skipIf(!hasPostgres)('appends and failures', () => {
       counts: [1],
     }
     await database.pool.query(`select ${schema}.write('dead', $1, 'x')`, [request])
+  }
+
+  /**
+   * Returns the error of an append whose attempts all fail, or get no connection. The test's own time passes meanwhile,
+   * so the deadline can be long enough for any machine to open the log.
+   */
+  async function errorAtDeadline(fail: (() => Promise<never>) | undefined): Promise<unknown> {
+    const deadlineMs = 150_000
+    const pool = faultyPool(database.pool)
+    // With `holdScheduled`, the log sends no statement in the background.
+    const log = await database.open({ deadlineMs, holdScheduled: true }, pool)
+    pool.connect = fail ? async () => ({ query: fail, release: () => undefined }) : never
+    vi.useFakeTimers()
+    try {
+      const ended = log.append('a', '1').catch((error: unknown) => error)
+      await vi.waitUntil(() => vi.getTimerCount() > 0, { timeout: deadlineMs })
+      await vi.runAllTimersAsync()
+      return await ended
+    } finally {
+      vi.useRealTimers()
+    }
   }
 
   test('a load and an append take one round trip each', async () => {
@@ -67,13 +89,10 @@ describe.skipIf(!hasPostgres)('appends and failures', () => {
   })
 
   test('without any answer the outcome is unknown, and without a connection nothing has happened', async () => {
-    const { schema } = await database.open()
-    const pool = faultyPool(database.pool)
-    const log = await database.open({ schema, deadlineMs: 3000 }, pool)
-    pool.intercept = () => Promise.reject(lostConnection())
-    await expect(log.append('a', '1')).rejects.toMatchObject({ code: 'GOETHE_OUTCOME_UNKNOWN' })
-    pool.connect = () => new Promise(() => undefined)
-    await expect(log.append('a', '1')).rejects.toMatchObject({
+    expect(await errorAtDeadline(() => Promise.reject(lostConnection()))).toMatchObject({
+      code: 'GOETHE_OUTCOME_UNKNOWN',
+    })
+    expect(await errorAtDeadline(undefined)).toMatchObject({
       code: 'GOETHE_UNAVAILABLE',
       message: expect.stringMatching(/all connections are in use/),
     })
@@ -110,15 +129,13 @@ describe.skipIf(!hasPostgres)('appends and failures', () => {
   test.each([{ severity: 'PANIC' }, { severity: 'PANIK', file: 'xlog.c' }])(
     'a full disk that stops the server is no refusal, and the error names it: $severity',
     async (fields) => {
-      const { schema } = await database.open()
-      const pool = faultyPool(database.pool)
-      const log = await database.open({ schema, deadlineMs: 3000 }, pool)
-      pool.intercept = async (text, run) => {
-        if (!isAppend(text)) return run()
-        pool.intercept = () => Promise.reject(lostConnection())
-        throw Object.assign(new Error('No space left on device'), { code: '53100', ...fields })
-      }
-      await expect(log.append('a', '1')).rejects.toMatchObject({
+      const failures = [
+        Object.assign(new Error('No space left on device'), { code: '53100', ...fields }),
+      ]
+      const error = await errorAtDeadline(() =>
+        Promise.reject(failures.shift() ?? lostConnection()),
+      )
+      expect(error).toMatchObject({
         code: 'GOETHE_OUTCOME_UNKNOWN',
         message: expect.stringMatching(/No space left on device/),
       })
@@ -177,17 +194,12 @@ describe.skipIf(!hasPostgres)('appends and failures', () => {
   })
 
   test('the error names a statement timeout, also if the deadline cuts off the last attempt', async () => {
-    const { schema } = await database.open()
-    const pool = faultyPool(database.pool)
-    const log = await database.open({ schema, deadlineMs: 3000 }, pool)
     const timeout = new Error('canceling statement due to statement timeout')
     const failures = [Object.assign(timeout, { code: '57014', severity: 'ERROR' })]
-    pool.intercept = async (text, run) => {
-      if (!isAppend(text)) return run()
-      if (failures.length > 0) throw failures.shift()
-      return new Promise(() => undefined)
-    }
-    await expect(log.append('a', '1')).rejects.toMatchObject({
+    const error = await errorAtDeadline(() =>
+      failures.length > 0 ? Promise.reject(failures.shift()) : never(),
+    )
+    expect(error).toMatchObject({
       code: 'GOETHE_OUTCOME_UNKNOWN',
       message: expect.stringMatching(/statement timeout/),
     })

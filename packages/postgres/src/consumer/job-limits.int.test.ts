@@ -156,6 +156,22 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
     expect((await next).event.sequence).toBe(2)
   })
 
+  test('gives no start to a worker that finishes its jobs before it closes', async () => {
+    const { log, clock, schema } = await twoProcesses()
+    const limit = { name: 'api', count: 1, perMs: 1000 }
+    const closing = log.consumer('paid', 'worker', { limit, priority: 1 })
+    let finish!: () => void
+    const job = new Promise<void>((resolve) => (finish = resolve))
+    const running = closing.run(() => job, { concurrency: 3 })
+    await untilWanted(schema, 2)
+    await closing.close()
+    await untilWanted(schema, 0)
+    clock.advance(1000)
+    expect((await nextOf(log.consumer('free', 'worker', { limit }))).event.sequence).toBe(1)
+    finish()
+    await running
+  })
+
   test('leaves no rows once its workers have gone and its window has passed', async () => {
     const { log, clock, schema } = await twoProcesses()
     const worker = log.consumer('paid', 'worker', { limit: { name: 'api', count: 3, perMs: 1000 } })

@@ -1,10 +1,12 @@
 import {
   type AbortSignalLike,
+  type CloseConsumerOptions,
   ConsumerShell,
   type Delivery,
   type GoetheError,
   type RunningHandlers,
   abortedError,
+  checkClose,
   consumerClosedError,
   onAbort,
 } from '@goethe/core/engine'
@@ -33,6 +35,13 @@ export class PostgresConsumer extends ConsumerShell {
     super(name.topics, name.consumer, clock, ackTimeoutMs, { handlers, orderBy }, settings)
     this.#context = context
     this.#onStart = onStart
+  }
+
+  override async close(options?: CloseConsumerOptions): Promise<void> {
+    checkClose(options)
+    // An event that comes while the handlers finish would go back, but use up a start of the rate.
+    if (this.#context.settings.limit !== undefined) this.#worker?.stopAsking()
+    await super.close(options)
   }
 
   protected async nextDelivery(): Promise<IteratorResult<Delivery, undefined>> {

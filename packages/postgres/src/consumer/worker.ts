@@ -61,6 +61,7 @@ export class Worker implements DeliveryOwner {
   #isDue = true
   #isPlanned = false
   #searches = false
+  #asks = true
   /** True once the program has read the signal of a delivery. */
   #watchesForLosses = false
   /** Since when its limit has given it no place. */
@@ -119,6 +120,12 @@ export class Worker implements DeliveryOwner {
   watchForLosses(): void {
     if (this.#watchesForLosses) return
     this.#watchesForLosses = true
+    this.#callSoon()
+  }
+
+  /** Leases no more events, although the program's requests stay open until the end. */
+  stopAsking(): void {
+    this.#asks = false
     this.#callSoon()
   }
 
@@ -202,6 +209,7 @@ export class Worker implements DeliveryOwner {
 
   #demand(): Demand {
     if (this.#ending.isStopped) return { wanted: 0, ahead: 0, leaves: true }
+    if (!this.#asks) return { wanted: 0, ahead: 0 }
     const { maxInFlight, maxAttempts, limit } = this.context.settings
     const room = maxInFlight - this.held.size - this.#ahead.length
     const wanted = Math.min(this.#takers.length, room, consumerStepsMax)

@@ -139,6 +139,28 @@ describe.skipIf(!hasPostgres)('a move', () => {
   test.each([
     ['directory', 'postgres'],
     ['postgres', 'directory'],
+  ])('from %s to %s keeps a pause and a postponement', async (home, away) => {
+    const [{ log }, { log: copy, clock }] = [await open(home), await open(away)]
+    await log.append('jobs', { data: { n: 1 } })
+    for (const topics of ['jobs', '*']) {
+      for await (const { postpone } of log.consumer(topics, `of ${topics}`)) {
+        await postpone({ delayMs: hourMs })
+        break
+      }
+      await log.pauseConsumer(topics, `of ${topics}`)
+    }
+    await move(log, copy)
+    expect(await copy.cursors()).toMatchObject(Array(2).fill({ paused: true, retrying: 1 }))
+    clock.advance(hourMs)
+    for (const topics of ['jobs', '*']) {
+      await copy.resumeConsumer(topics, `of ${topics}`)
+      expect(await work(copy, [topics, `of ${topics}`], 1)).toEqual(['1/1'])
+    }
+  })
+
+  test.each([
+    ['directory', 'postgres'],
+    ['postgres', 'directory'],
     ['postgres', 'postgres'],
   ])('from %s to %s takes all later changes with an increment', async (home, away) => {
     const [{ log }, { log: copy }] = [await open(home), await open(away)]
