@@ -24,23 +24,29 @@ function compared(
   measure: (scheduler: Scheduler, run: Run) => Promise<Sample>,
 ): Pick<Scenario, 'contestants' | 'goals'> {
   return {
-    contestants: [goetheServer, ...bullMqKinds].map(({ name, start }) => ({
-      name,
-      async run(run) {
-        const scheduler = await start(run.directory)
-        try {
-          return await measure(scheduler, run)
-        } finally {
-          await scheduler.close()
-        }
-      },
-    })),
+    contestants: contestantsOf(measure),
     goals: [{ ours: goetheServer.name, theirs: bullMqKinds.map(({ name }) => name), atLeast: 2 }],
   }
 }
 
+export function contestantsOf(
+  measure: (scheduler: Scheduler, run: Run) => Promise<Sample>,
+): Scenario['contestants'] {
+  return [goetheServer, ...bullMqKinds].map(({ name, start }) => ({
+    name,
+    async run(run) {
+      const scheduler = await start(run.directory)
+      try {
+        return await measure(scheduler, run)
+      } finally {
+        await scheduler.close()
+      }
+    },
+  }))
+}
+
 /** About 100 bytes of JSON. */
-function reminder(number: number, delayMs: number): Reminder {
+export function reminder(number: number, delayMs: number): Reminder {
   return {
     number,
     notBeforeMs: Date.now() + delayMs,

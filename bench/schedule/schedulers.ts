@@ -11,10 +11,14 @@ export interface Reminder {
   text: string
 }
 
+export type Limit = { concurrency: number } | { count: number; perMs: number }
+
 export interface Scheduler {
   schedule(reminder: Reminder, delayMs: number): Promise<unknown>
   /** Handles due reminders until the scheduler is closed, and acknowledges each. */
   work(handle: (reminder: Reminder) => void): void
+  /** Starts a worker with a connection of its own. All such workers share the limit. */
+  addLimitedWorker(limit: Limit, handle: (reminder: Reminder) => Promise<void>): Promise<void>
   countWaiting(): Promise<number>
   close(): Promise<void>
 }
@@ -27,6 +31,9 @@ export interface SchedulerKind {
 /** Calls in flight, and reminders that a worker handles at a time. */
 export const inFlight = 1000
 
+/** The jobs that each worker with a limit could run at once. */
+const limitedConcurrency = 16
+
 const topic = 'reminders'
 const keyOf = ({ number }: Reminder): string => `remind-${number}`
 
@@ -38,11 +45,23 @@ export const goetheServer: SchedulerKind = {
     const log = connect(`goethe://127.0.0.1:${server.port}`)
     const consumer = log.consumer(topic, 'worker', { maxInFlight: inFlight })
     let working: Promise<void> | undefined
+    const stops: (() => Promise<void>)[] = []
     return {
       schedule: (data, delayMs) =>
         log.schedule(topic, { type: 'Remind', data }, { key: keyOf(data), delayMs }),
       work(handle) {
         working = consumer.run((event) => handle(event.data as Reminder), { concurrency: inFlight })
+      },
+      async addLimitedWorker(limit, handle) {
+        const own = connect(`goethe://127.0.0.1:${server.port}`)
+        const worker = own.consumer(topic, 'worker', { limit: { name: topic, ...limit } })
+        const running = worker.run((event) => handle(event.data as Reminder), {
+          concurrency: limitedConcurrency,
+        })
+        stops.push(async () => {
+          await Promise.all([worker.close(), running])
+          await own.close()
+        })
       },
       async countWaiting() {
         let count = 0
@@ -54,6 +73,7 @@ export const goetheServer: SchedulerKind = {
         }
       },
       async close() {
+        for (const stop of stops) await stop()
         await consumer.close()
         await working
         await log.close()
@@ -70,6 +90,7 @@ interface BullMq {
     options: object,
   ) => {
     add(name: string, data: Reminder, options: object): Promise<unknown>
+    setGlobalConcurrency(concurrency: number): Promise<unknown>
     getDelayedCount(): Promise<number>
     close(): Promise<void>
   }
@@ -89,19 +110,23 @@ export const bullMqKinds: SchedulerKind[] = [false, true].map((enableAutoPipelin
     const server = await startRedisServer(directory, port, 'fsync')
     const connection = { host: '127.0.0.1', port, enableAutoPipelining }
     const queue = new Queue(topic, { connection })
-    let worker: InstanceType<BullMq['Worker']> | undefined
+    const workers: InstanceType<BullMq['Worker']>[] = []
     return {
       schedule: (data, delay) =>
         queue.add('Remind', data, { jobId: keyOf(data), delay, removeOnComplete: true }),
       work(handle) {
-        worker = new Worker(topic, async ({ data }) => handle(data), {
-          connection,
-          concurrency: inFlight,
-        })
+        const options = { connection, concurrency: inFlight }
+        workers.push(new Worker(topic, async ({ data }) => handle(data), options))
+      },
+      async addLimitedWorker(limit, handle) {
+        if ('concurrency' in limit) await queue.setGlobalConcurrency(limit.concurrency)
+        const limiter = 'count' in limit ? { max: limit.count, duration: limit.perMs } : undefined
+        const options = { connection, limiter, concurrency: limitedConcurrency }
+        workers.push(new Worker(topic, ({ data }) => handle(data), options))
       },
       countWaiting: () => queue.getDelayedCount(),
       async close() {
-        await worker?.close()
+        for (const worker of workers) await worker.close()
         await queue.close()
         await server.stop()
       },

@@ -2,14 +2,21 @@ import { installDebian } from '../src/install-debian'
 import { installPeers } from '../src/install-peers'
 import type { Suite } from '../src/suite'
 import { redisVersion } from '../server/suite'
+import { limitedScenario, rateLimitedScenario } from './limited'
 import { millionScenario } from './million'
 import { deliverScenario, scheduleScenario } from './rates'
 
-/** Compares scheduled events with the delayed jobs of a queue. */
+/** Compares scheduled events and limits with those of a job queue. */
 export const scheduleSuite: Suite = {
   name: 'schedule',
-  description: "Measures scheduled events against BullMQ's delayed jobs on Redis.",
-  scenarios: [scheduleScenario, deliverScenario, millionScenario],
+  description: 'Measures scheduled events and limited queues against BullMQ on Redis.',
+  scenarios: [
+    scheduleScenario,
+    deliverScenario,
+    limitedScenario,
+    rateLimitedScenario,
+    millionScenario,
+  ],
   async prepare(report) {
     const versions = await installPeers(report)
     await installDebian(['redis-server']).catch((error: Error) => {
