@@ -4,7 +4,7 @@
 -- whatever ends a lease frees its place. Only a call of `consume` takes places. It locks the row of the limit, after
 -- the row of its own cursor and before the log. It reads the rows of other cursors, but never locks them.
 --
--- A call leaves free places to its rivals: the workers of other consumers that come first, ask for events, and have
+-- A call leaves free places to its rivals: the other workers that come first, ask for events, and have
 -- work. The place is then on offer. A rival that does not call in time may be dead, and is passed over until it does.
 --
 -- The requests here have { limit: { name, concurrency, count, perMs, priority, offerMs, askAgainMs } }.
@@ -137,7 +137,7 @@ begin
       w.wanted + case when w.priority > own.priority and w.freed_until > clock_timestamp() then w.freed else 0 end as claim
     from goethe.live_workers(own.name) w,
       lateral (select c from goethe.cursors c where c.number = w.cursor offset 0) consumer
-    where w.cursor <> own.cursor and not (c).is_paused and coalesce(w.offer_until > clock_timestamp(), true)
+    where not (c).is_paused and coalesce(w.offer_until > clock_timestamp(), true)
       and (-w.priority, (c).turn, w.cursor) < (-own.priority, own_turn, own.cursor)
   loop
     continue when rival.claim = 0;
