@@ -6,6 +6,7 @@ import { mustEqual } from '../src/measure'
 import type { Run, Sample, Scenario } from '../src/scenario'
 import { long, longOrders, usual, usualOrders } from './data-sets'
 import { mustBeOrder } from './order-events'
+import { popularCommands } from './popular-orders'
 import { type Measure, type Stocked, againstTable, contestants, orderAt } from './stocked-shops'
 
 type Call = (stocked: Stocked, index: number) => Promise<unknown>
@@ -22,6 +23,14 @@ export const orderScenarios: readonly Scenario[] = [
     data: usualOrders,
     contestants: contestants(usual, firstAppends, { writes: true }),
     goals: againstTable(0.8),
+  },
+  {
+    name: 'popular-commands',
+    title: 'commands, most of them on a tenth of the orders',
+    unit: 'commands/s',
+    data: usualOrders,
+    contestants: contestants(usual, popularCommands, { writes: true }),
+    goals: againstTable(1.8),
   },
   {
     name: 'replay',

@@ -7,7 +7,7 @@ import { servedAppendScenario } from './served-append'
 import { serviceScenarios } from './service-scenarios'
 import { taggedAppendScenario } from './tagged-append'
 
-/** Measures what an application does with entities that are not in memory. */
+/** Measures what an application does with entities, most of which are not in memory. */
 export const everydaySuite: Suite = {
   name: 'everyday',
   description: 'Measures loads and commands against an events table in SQLite.',

@@ -28,6 +28,11 @@ export async function load(world: World): Promise<void> {
   do {
     const match = choose.maybe(0.8, () => choose.query())
     await loadAll(world, topics, match)
+    // The second load fills the cache of results. Other callers append and remove events between the later ones.
+    for (let left = random.chance(0.2) ? random.int(2, 6) : 0; left > 0; left--) {
+      await world.pause(0.7)
+      await loadAll(world, topics, match)
+    }
   } while (random.chance(0.7))
 }
 

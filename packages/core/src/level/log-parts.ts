@@ -26,6 +26,7 @@ import type { CheckedOptions } from './options.js'
 import { Packs } from './upkeep/merges/packs.js'
 import { ProducerStates } from './state/producer-states.js'
 import { Readers } from './read/readers.js'
+import { ResultCache } from './read/result-cache.js'
 import { Removals } from './read/removals.js'
 import { Recent } from './state/recent.js'
 import type { RedactContext } from './upkeep/erasure/redact.js'
@@ -85,6 +86,7 @@ export class LogParts {
   readonly counts = { commits: 0, events: 0, bytes: 0, clockBehindMs: 0 }
   readonly #erased = new ErasedTopics()
   readonly #rewrites = new Rewrites()
+  readonly #results: ResultCache
   readonly #spans: SpanWriter
   readonly #guard = this.#newGuard()
   readonly #clock: Clock
@@ -106,7 +108,10 @@ export class LogParts {
       this.history,
       () => this.access.imported?.complete === false,
     )
-    this.labels = new LabelIndex(store, new ByteCache(options.cacheBytesMax))
+    const resultBytes = store.eventIndex === undefined ? 0 : Math.floor(options.cacheBytesMax / 2)
+    this.#results = new ResultCache(this.removals, resultBytes)
+    this.removals.onErasure = () => this.#results.clear()
+    this.labels = new LabelIndex(store, new ByteCache(options.cacheBytesMax - resultBytes))
     this.#clock = options.clock
     this.#intervalNs = BigInt(meta.index.intervalMs) * 1_000_000n
     this.#emitter = emitter
@@ -308,6 +313,7 @@ export class LogParts {
       states: this.states,
       recent: this.recent,
       removals: this.removals,
+      results: this.#results,
       erased: this.#erased,
       cursors: this.cursors,
       labels: this.labels,

@@ -37,8 +37,8 @@ export interface EventLogOptions {
   /** Bytes of recent commits kept for live readers. Default: 16 MiB. */
   recentBytesMax?: number | undefined
   /**
-   * Bytes of the label index that queries keep in memory. The directory store needs it only for queries by
-   * type. Default: 128 MiB.
+   * Bytes that reads keep in memory. The directory store uses half for the results of repeated loads. The rest is
+   * for the label index. 0 keeps nothing. Default: 128 MiB.
    */
   cacheBytesMax?: number | undefined
   /**

@@ -67,6 +67,12 @@ export const topicStatesMax = 65_536
 export const shortTopicEventsMax = 1000
 export const shortTopicBytesMax = 64 * 1024
 
+/** Bytes of one cached result, which each use copies. A longer history needs the `cache` of `decide`. */
+export const cachedResultBytesMax = 128 * 1024
+
+/** Loads that the cache of results remembers, to notice a repeated one. It has room for about as many results. */
+export const notedLoadsMax = 32_768
+
 /**
  * Producers of a topic whose results stay in memory between commits: 100 bytes to 1 KiB each. A client is
  * a producer of each topic that it appends to.

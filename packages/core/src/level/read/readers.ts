@@ -17,6 +17,7 @@ import type { Recent } from '../state/recent.js'
 import type { Store } from '../store/store.js'
 import { topicRecords } from './topic-catalog.js'
 import type { LabelIndex } from '../labels/label-index.js'
+import type { ResultCache } from './result-cache.js'
 import { type ScanNeeds, Scans } from './scans.js'
 import { firstKeptId } from './topic-scan.js'
 import { isShort } from '../state/topic-state.js'
@@ -30,6 +31,7 @@ interface ReadersContext extends PositionsContext {
   erased: ErasedTopics
   removals: RemovalFeed
   labels: LabelIndex
+  results: ResultCache
   assertOpen(): void
 }
 
@@ -52,6 +54,8 @@ interface SourceOptions extends Pick<ForwardOptions, 'match' | 'signal' | 'onCau
   limit?: number
   /** The reader needs the blocks as they are stored, not copies of the events that match. */
   asStored?: boolean
+  /** See `ScanNeeds`. Conditions, consumers and upkeep always read the store. */
+  usesCache?: boolean
 }
 
 /** Creates readers, and opens their sources of blocks. */
@@ -73,7 +77,7 @@ export class Readers {
     const { store, assertOpen } = this.#context
     const { match, limit, to } = bounds
     const openLocal = (): Promise<BlockSource> => {
-      const source = { reverse, follow, signal, match, limit }
+      const source = { reverse, follow, signal, match, limit, usesCache: !reverse && !follow }
       // A read from the end must find that end without waiting.
       const doubt = this.positions.checkUnit(from) ?? checkIdUnit(store, to)
       return (
@@ -268,6 +272,6 @@ export class Readers {
 }
 
 function needsOf(options: SourceOptions, store: Store): ScanNeeds {
-  const { match, reverse, limit, asStored = false } = options
-  return { store: options.store ?? store, match, reverse, limit, asStored }
+  const { match, reverse, limit, asStored = false, usesCache = false } = options
+  return { store: options.store ?? store, match, reverse, limit, asStored, usesCache }
 }

@@ -1,5 +1,5 @@
 /**
- * Tells whether topics have lost events, so that a state which was folded from them can be used again. It stores
+ * Tells whether topics have lost events, so that a kept state or a cached result can be used again. It stores
  * nothing, and listens to the store only after the first question.
  */
 import { type CheckedTopics, readsTopic } from '../../contract/arguments/position.js'
@@ -25,6 +25,8 @@ interface Version {
 
 export class Removals implements RemovalFeed {
   listener: RemovalFeed['listener']
+  /** Called when copies of events must leave the memory: after an erasure, and when the log closes. */
+  onErasure: () => void = () => undefined
   readonly #store: Store
   readonly #logId: string
   readonly #recent = new ErasedTopics()
@@ -72,7 +74,13 @@ export class Removals implements RemovalFeed {
     }
   }
 
-  noteErasure({ spans = [] }: PendingErasure): void {
+  noteErasure({ spans }: PendingErasure): void {
+    if (spans === undefined) {
+      // A replica that jumps to a checkpoint does not learn which events were erased.
+      this.#recent.noteAll()
+      this.onErasure()
+      return
+    }
     for (const span of spans) if (nameStartOfSpan(span) === undefined) this.#note(span.topic, true)
   }
 
@@ -80,6 +88,7 @@ export class Removals implements RemovalFeed {
     this.#isClosed = true
     this.#store.root.off('write', this.#onWrite)
     this.listener?.clear()
+    this.onErasure()
   }
 
   readonly #onWrite = (operations: WrittenOperation[]): void => {
@@ -101,6 +110,7 @@ export class Removals implements RemovalFeed {
       if (isErasure) version.redactions = undefined
     }
     this.listener?.noteRemoval(topic, isErasure)
+    if (isErasure) this.onErasure()
   }
 
   #version(topics: CheckedTopics): Version {

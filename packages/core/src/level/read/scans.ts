@@ -2,16 +2,18 @@
 import type { CheckedTopics } from '../../contract/arguments/position.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import { LabelSearch } from '../labels/label-search.js'
-import { scannedEventsMax } from '../tuning.js'
+import { scannedEventsMax, shortTopicEventsMax } from '../tuning.js'
 import type { TopicFilter } from '../state/recent.js'
 import { type TopicState, type TopicStates, isShort } from '../state/topic-state.js'
 import { isDirect } from '../store/event-index.js'
+import { CachedScan } from './cached-scan.js'
 import { withDetour } from './damage-detours.js'
 import { type DirectContext, type DirectRead, DirectScan } from './direct-scan.js'
 import { HitBlocks } from './hit-blocks.js'
 import { LogScan } from './log-scan.js'
 import { MatchScan } from './match-scan.js'
 import { PrefixScan } from './prefix-scan.js'
+import type { ResultCache } from './result-cache.js'
 import { SearchCost, type WantedTopics, labelSearchBytes } from './search-cost.js'
 import { type BlockScan, ReverseTopicScan, type TopicPlace, TopicScan } from './topic-scan.js'
 import { TopicsScan, selectedStates } from './topics-scan.js'
@@ -21,6 +23,7 @@ type SeveralTopics = Exclude<CheckedTopics, { type: 'topic' }>
 interface ScansContext {
   states: TopicStates
   labels: LabelIndex
+  results: ResultCache
   lastId(): bigint
 }
 
@@ -28,6 +31,8 @@ interface ScansContext {
 export interface ScanNeeds extends DirectRead {
   /** The most events that the reader needs. Without a query, a scan then reads fewer blocks. */
   readonly limit: number | undefined
+  /** True if the read may use the cache of results. It must go forward. */
+  readonly usesCache: boolean
 }
 
 export class Scans {
@@ -46,11 +51,38 @@ export class Scans {
     last: TopicPlace | undefined,
     needs: ScanNeeds,
   ): BlockScan {
-    const { store, match, reverse } = needs
+    const { states, results, lastId } = this.#context
+    const { topic } = state
+    const { match, limit = Infinity } = needs
+    // A state that has left the memory hears of no trim.
+    const usesCache =
+      needs.usesCache &&
+      last === undefined &&
+      goesDirect(state, needs) &&
+      states.peek(topic) === state
+    const isLoad = id === 0n && limit > shortTopicEventsMax
+    const result = usesCache ? results.find(topic, match, isLoad) : undefined
+    if (result === undefined || id > result.throughId + 1n)
+      return this.#storedOfTopic(state, id, last, needs)
+    return new CachedScan(results, result, {
+      match,
+      id,
+      endId: lastId(),
+      scan: (from, before) => this.#storedOfTopic(state, from, before, needs),
+      restart: async () => this.#storedOfTopic(await states.load(topic), id, last, needs),
+    })
+  }
+
+  #storedOfTopic(
+    state: TopicState,
+    id: bigint,
+    last: TopicPlace | undefined,
+    needs: ScanNeeds,
+  ): BlockScan {
+    const { match } = needs
     const otherwise = (from: bigint, before: TopicPlace | undefined): BlockScan =>
       this.#portableOfTopic(state, from, before, needs)
-    const goesDirect = match === undefined ? !reverse && isShort(state) : isDirect(match)
-    if (store.eventIndex === undefined || !goesDirect) return otherwise(id, last)
+    if (!goesDirect(state, needs)) return otherwise(id, last)
     // Other topics may have the same tag very often.
     const searchesOnce = match !== undefined && isSmall(state)
     const cost = match === undefined || searchesOnce ? undefined : this.#costInTopic(state, needs)
@@ -58,7 +90,7 @@ export class Scans {
     return new DirectScan(this.#direct, needs, start)
   }
 
-  /** The same for several topics. */
+  /** Like `ofTopic`, for several topics. */
   ofLog(selector: SeveralTopics, id: bigint, needs: ScanNeeds): BlockScan {
     const { store, match } = needs
     if (match === undefined) return this.#plainOfLog(selector, id, needs)
@@ -181,6 +213,12 @@ function plainOfTopic(
   return needs.reverse
     ? new ReverseTopicScan(needs.store, state, id, { needed })
     : new TopicScan(needs.store, state, id, { before, needed })
+}
+
+/** True if the event index serves a read of the topic. */
+function goesDirect(state: TopicState, { store, match, reverse }: ScanNeeds): boolean {
+  if (store.eventIndex === undefined) return false
+  return match === undefined ? !reverse && isShort(state) : isDirect(match)
 }
 
 function isWholeLog(selector: SeveralTopics): boolean {

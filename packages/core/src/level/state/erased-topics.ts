@@ -13,6 +13,11 @@ export class ErasedTopics {
     this.#topics[this.count++ % rememberedMax] = topic
   }
 
+  /** Any topic may have changed. */
+  noteAll(): void {
+    this.count += rememberedMax + 1
+  }
+
   /** Whether one of these topics may have changed since `count` had this value. */
   hasSince(count: number, filter: TopicFilter): boolean {
     if (this.count - count > rememberedMax) return true
