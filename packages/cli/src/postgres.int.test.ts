@@ -1,8 +1,10 @@
+import { defaultConfig, startServer } from '@goethe/server'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { freePort, hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
 import { type RunOptions, jsonLines, runGoethe } from '../tests-support/run-goethe.js'
 import { durabilityFinding, lockFinding } from './doctor/doctor-postgres.js'
+import { openLocalConsole } from './local-console.js'
 
 const nowhere = `postgres://ada:hush@127.0.0.1:${await freePort()}/shop`
 
@@ -75,7 +77,15 @@ describe.skipIf(!hasPostgres)('with a log in PostgreSQL', () => {
   }
 
   test('commands that only look create no schema', async () => {
-    for (const line of ['topics', 'read a', 'cursors', 'verify', 'backup -', 'postgres status']) {
+    for (const line of [
+      'topics',
+      'read a',
+      'cursors',
+      'verify',
+      'backup -',
+      'open',
+      'postgres status',
+    ]) {
       expect(await goethe(line)).toMatchObject({
         code: 3,
         stderr: expect.stringContaining(`no log in the schema '${schema}'`),
@@ -130,6 +140,44 @@ describe.skipIf(!hasPostgres)('with a log in PostgreSQL', () => {
       code: 1,
       stdout: expect.stringContaining('needs version 99'),
     })
+  })
+
+  test('open shows the console only to a browser with the link, and changes nothing', async () => {
+    const log = await database.open({ schema, holdScheduled: true, index: { interval: '1m' } })
+    await log.append('orders', 'Faust')
+    await log.schedule('mails', 'due', { key: 'a', delayMs: 0 })
+    const printed = await goethe('open', { environment: { BROWSER: 'true' }, interruptAt: 'key=' })
+    expect(printed).toMatchObject({ code: 0, stdout: expect.stringContaining('http://127.0.0.1:') })
+
+    await using port = await openLocalConsole(
+      { type: 'postgres', url: database.server.address, schema },
+      0,
+    )
+    const events = new URL('/v1/topics/orders/events', port.link)
+    expect((await fetch(events)).status).toBe(403)
+    const entered = await fetch(port.link, { redirect: 'manual' })
+    const headers = { cookie: entered.headers.get('set-cookie')!.split(';')[0]! }
+    expect(await (await fetch(events, { headers })).text()).toContain('Faust')
+    expect((await fetch(port.link.origin, { headers })).headers.get('content-type')).toContain(
+      'text/html',
+    )
+    expect(await log.scheduled('mails')).toHaveLength(1)
+    expect(await (await database.open({ schema })).status()).toMatchObject({
+      indexIntervalMs: 60_000,
+    })
+  })
+
+  test('the doctor checks the database behind a server', async () => {
+    const postgres = { 'postgres.url': database.server.address, 'postgres.schema': schema }
+    await using server = await startServer(
+      defaultConfig({ ...postgres, 'grpc.port': 0, 'http.port': 0, 'log.level': 'silent' }),
+    )
+    const findings = await results(
+      `doctor --server goethe://127.0.0.1:${server.addresses.grpc.port}`,
+    )
+    expect(findings.map(({ what }) => what)).toEqual(
+      expect.arrayContaining(['database', 'schema', 'durability', 'lock']),
+    )
   })
 
   test('a refused login gets advice about the password, not about tokens', async () => {

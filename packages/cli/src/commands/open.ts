@@ -1,11 +1,16 @@
 import { spawn } from 'node:child_process'
 import { Command, InvalidArgumentError } from 'commander'
 import { fired } from '../fired.js'
-import { explainOpening, sharedOptions } from '../open-log.js'
+import { openLocalConsole } from '../local-console.js'
+import { type PlaceOptions, placeOf, postgresOptions, refuseDatabaseAddress } from '../log-place.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'
+
+interface Options extends PlaceOptions {
+  port?: number
+}
 
 const defaultAddress = 'http://127.0.0.1:1338'
 
@@ -14,66 +19,64 @@ const answerMs = 10_000
 
 export function openCommand(shell: Shell): Command {
   const command: Command = new Command('open')
-    .description('Show the log of a server or a directory in the browser.')
+    .description('Show the log of a server, a directory or a database in the browser.')
     .argument('[address]', 'HTTP address of the server', parseAddress, new URL(defaultAddress))
     .option('-d, --data <directory>', 'log directory, in place of a server')
-    .option('--port <number>', 'with --data: port on 127.0.0.1; default: a free one', parsePort)
-    .action(async (address: URL, { data, port }: { data?: string; port?: number }) => {
-      if (data === undefined && port !== undefined) {
-        throw new Failure('--port needs --data', {
-          advice: `Name the port of a server in its address, such as ${defaultAddress}`,
-          exitCode: exitCode.wrongUsage,
-        })
-      } else if (data === undefined) {
-        await checkConsole(address)
-        await show(shell, address)
-      } else if (command.args.length === 0) await showDirectory(shell, data, port)
-      else {
-        throw new Failure(
-          'Use either a directory or a server: --data and an address are both set',
-          {
-            advice: 'Remove one of them',
-            exitCode: exitCode.wrongUsage,
-          },
-        )
-      }
-    })
+  for (const option of postgresOptions()) command.addOption(option)
+  command
+    .option(
+      '--port <number>',
+      'with --data or --postgres: port on 127.0.0.1; default: a free one',
+      parsePort,
+    )
+    .action((address: URL, options: Options) =>
+      open(shell, address, command.args.length > 0, options),
+    )
   return withManual(command, {
     details: [
       `The page shows topics, events, consumers and the cluster. It asks for an access token if the server
 needs one. The variable BROWSER chooses another program than the usual browser.`,
-      `With --data, the command serves the page on a port of 127.0.0.1 until you press Ctrl-C. It works
-beside programs that have opened the directory with { shared: true }. Keep the printed link secret: it
-allows everything.`,
+      `With --data, --postgres or GOETHE_POSTGRES, the command serves the page on a port of 127.0.0.1 until
+you press Ctrl-C. Keep the printed link secret: it allows everything. With a directory, the command
+works beside programs that have opened it with { shared: true }.`,
     ],
     examples: [
       ['goethe open', 'show the log of the server on this machine'],
       ['goethe open https://log.example.com:1338', 'show that of another server'],
       ['goethe open --data my-log', 'show the log in a directory'],
+      ['goethe open --postgres postgres://app@db/shop', 'show the log in a database'],
       ['goethe open --data my-log --port 8080', 'on a port that you forward with ssh'],
     ],
   })
 }
 
-async function showDirectory(
+async function open(
   shell: Shell,
-  directory: string,
-  number: number | undefined,
+  address: URL,
+  isAddressTyped: boolean,
+  options: Options,
 ): Promise<void> {
-  const { openConsolePort } = await import('@goethe/shared')
-  const options = { create: false }
-  const shared = await sharedOptions(directory, options)
-  const port = await openConsolePort(directory, { ...shared, port: number }).catch(
-    (cause: unknown) => {
-      const { syscall, code } = cause as NodeJS.ErrnoException
-      if (syscall !== 'listen') return explainOpening(directory, options, cause)
-      const reason = code === 'EADDRINUSE' ? 'another program uses it' : `the system says ${code}`
-      throw new Failure(`The page cannot use port ${number ?? 0}: ${reason}`, {
-        advice: 'Name another port, or leave out --port to get a free one',
-        cause,
+  // GOETHE_DATA does not count here, because it usually names the directory of the running server.
+  const { GOETHE_POSTGRES, GOETHE_POSTGRES_SCHEMA } = shell.environment
+  const place = placeOf(options, isAddressTyped ? {} : { GOETHE_POSTGRES, GOETHE_POSTGRES_SCHEMA })
+  if (place.type === 'server') {
+    if (options.port !== undefined) {
+      throw new Failure('--port needs --data or --postgres', {
+        advice: `Name the port of a server in its address, such as ${defaultAddress}`,
+        exitCode: exitCode.wrongUsage,
       })
-    },
-  )
+    }
+    await checkConsole(address)
+    return await show(shell, address)
+  }
+  if (isAddressTyped) {
+    const option = place.type === 'directory' ? '--data' : '--postgres'
+    throw new Failure(`${option} and the address of a server are both set`, {
+      advice: 'Remove one of them',
+      exitCode: exitCode.wrongUsage,
+    })
+  }
+  const port = await openLocalConsole(place, options.port ?? 0)
   try {
     await show(shell, port.link, port.singleUseLink)
     await shell.notes.line('The page works until you press Ctrl-C')
@@ -95,6 +98,7 @@ function parsePort(text: string): number {
 }
 
 function parseAddress(text: string): URL {
+  refuseDatabaseAddress('The argument', text)
   const address = URL.canParse(text) ? new URL(text) : undefined
   if (address === undefined || !['http:', 'https:'].includes(address.protocol)) {
     throw new InvalidArgumentError(`It must be an address such as ${defaultAddress}.`)

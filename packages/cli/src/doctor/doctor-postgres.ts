@@ -1,3 +1,4 @@
+import type { ServerStatus } from '@goethe/client'
 import { isGoetheError } from '@goethe/core'
 import type { DatabaseState, LogState } from '@goethe/postgres'
 import type { PostgresPlace } from '../log-place.js'
@@ -32,6 +33,26 @@ export async function* examinePostgres(place: PostgresPlace): AsyncGenerator<Fin
       yield bad('schema', `${messageOf(error)}.`, 'Use the release that your application uses.')
     else throw error
   }
+}
+
+/** Checks what a server reports about its database, if it has one. */
+export function databaseFindings({ postgres, durability }: ServerStatus): Finding[] {
+  if (postgres === undefined) return []
+  if (!postgres.isReachable) {
+    return [
+      bad(
+        'database',
+        'The server cannot reach its database.',
+        'The log messages of the server name the cause.',
+      ),
+    ]
+  }
+  return [
+    good('database', `PostgreSQL answers the server in ${formatDuration(postgres.roundTripMs)}.`),
+    good('schema', `The schema has version ${postgres.schemaVersion}.`),
+    durabilityFinding({ ...postgres, fsync: durability !== 'os' }),
+    lockFinding({ ...postgres, lockHolder: undefined }),
+  ]
 }
 
 function appendsFinding({ isReadOnly }: DatabaseState, { id, isImporting }: LogState): Finding {
@@ -92,7 +113,7 @@ export function lockFinding({
     'lock',
     message,
     lockHolder === undefined
-      ? 'Find its holder in pg_locks. It may be a prepared transaction.'
+      ? 'Find the holder of this advisory lock in pg_locks.'
       : `See what its holder is doing: select * from pg_stat_activity where pid = ${lockHolder}`,
   )
 }

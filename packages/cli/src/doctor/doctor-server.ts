@@ -3,6 +3,7 @@ import type { Client, ServerStatus } from '@goethe/client'
 import { isGoetheError } from '@goethe/core'
 import { bucketFindings } from './doctor-bucket.js'
 import { clusterFindings, clusterOf, followerFinding } from './doctor-cluster.js'
+import { databaseFindings } from './doctor-postgres.js'
 import { durabilityText } from '../output/durability-text.js'
 import { formatDuration } from '../output/duration-text.js'
 import { messageOf } from '../output/failure.js'
@@ -30,7 +31,7 @@ export async function* examineServer(
         'network',
         `No server answers at ${host}:${port} (${refusal}).`,
         place.isDefault
-          ? 'Start a server with goethe serve --data DIRECTORY, or choose a log with --server or --data.'
+          ? 'Start a server with goethe serve --data DIRECTORY, or choose a log with --server, --data or --postgres.'
           : 'Check that the server is running, that it listens on this address (not only on ' +
               '127.0.0.1), and that no firewall blocks the connection.',
       )
@@ -51,6 +52,7 @@ export async function* examineServer(
         ? undefined
         : await leaderBucket(cluster, place).catch(() => undefined)
     yield* bucketFindings(status.status.bucket ?? shipped)
+    yield* databaseFindings(status.status)
     yield clocks(status.clockDifferenceMs)
     yield* clusterFindings(cluster)
     yield encryption(place, host)
