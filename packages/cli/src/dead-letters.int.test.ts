@@ -39,7 +39,7 @@ test('cursors lists the delayed events of one consumer', async () => {
   await (await log.consumer('mails', 'slow').take(1))[0]!.nack({ delayMs: 3_600_000 })
   await log.close()
   const { stdout } = await goethe('cursors', 'mails', 'slow', '--text')
-  expect(stdout).toMatch(/^0 instances running\n.*\nmails #1 +1 /)
+  expect(stdout).toMatch(/^0 workers\n.*\nmails #1 +1 /)
 })
 
 test.each(['*::mails:news', '*:mail', '*'])('commands take a consumer of %s', async (topics) => {

@@ -18,6 +18,8 @@ interface DeliveryLoopOptions {
   parallel: number
   /** How many deliveries to handle. Undefined means no limit. */
   limit: number | undefined
+  /** How long the handlers may go on after `signal` has fired. Default: until they end. */
+  stopTimeoutMs?: number | undefined
   /** Whether no work is left. Called only while no delivery is being handled. */
   isDrained?: (() => Promise<boolean>) | undefined
   /** Gets the error of an ack or nack that may be lost. The loop continues. */
@@ -62,7 +64,7 @@ class DeliveryLoop {
       handlerTimeoutMs: Number.MAX_SAFE_INTEGER,
       onError: this.#fail,
     })
-    const stopListening = onAbort(signal, () => this.#stop())
+    const stopListening = onAbort(signal, () => this.#stopInTime())
     const timer = isDrained && setInterval(() => this.#stopIfDrained(), drainCheckMs)
     this.#stopIfDrained()
     await ended.catch(this.#fail)
@@ -119,6 +121,13 @@ class DeliveryLoop {
   #stopIfDrained(): void {
     if (this.#isStopped || this.#running.size > 0) return
     this.#options.isDrained?.().then((isDrained) => isDrained && this.#stop(), this.#fail)
+  }
+
+  /** The loop may have stopped before, and still wait for its last handlers. */
+  #stopInTime(): void {
+    const { stopTimeoutMs: timeoutMs } = this.#options
+    this.#stop()
+    if (timeoutMs !== undefined) this.#consumer.close({ timeoutMs }).catch(this.#fail)
   }
 
   #stop(): void {

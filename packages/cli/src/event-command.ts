@@ -2,12 +2,23 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Delivery } from '@goethe/core'
+import { onAbort } from '@goethe/core/contract'
 import { onOneLine } from './output/json-line.js'
 import type { ProcessGroups } from './process-groups.js'
 import type { Environment, Shell } from './shell.js'
+import { stopChild } from './stop-child.js'
+
+interface CommandContext {
+  readonly environment: Environment
+  readonly groups: ProcessGroups | undefined
+  /** Stops the command with SIGTERM, and after `killAfterMs` with SIGKILL. */
+  readonly signal: AbortSignal
+  readonly killAfterMs: number
+}
 
 interface CommandFailure {
   readonly message: string
+  readonly code?: number
   readonly signal: string | null | undefined
 }
 
@@ -31,9 +42,9 @@ const signalDelayMs = 1000
 export async function runForEvent(
   command: string,
   { event, attempt }: Delivery,
-  environment: Environment,
-  groups: ProcessGroups | undefined,
+  { environment, groups, signal: stop, killAfterMs }: CommandContext,
 ): Promise<CommandFailure | undefined> {
+  if (stop.aborted) return { message: 'the command was not started', signal: undefined }
   const child = spawn(command, {
     shell: true,
     detached: groups !== undefined,
@@ -55,10 +66,16 @@ export async function runForEvent(
   // A command may exit without reading all of its input.
   child.stdin?.on('error', () => undefined)
   child.stdin?.end(event.payload)
-  const [code, signal] = (await once(child, 'close')) as [number | null, string | null]
+  let stopped: Promise<void> | undefined
+  const stopListening = onAbort(stop, () => {
+    stopped = stopChild(child, groups !== undefined, killAfterMs)
+  })
+  const closed = once(child, 'close').finally(stopListening)
+  const [code, signal] = (await closed) as [number | null, string | null]
+  await stopped
   if (code === 0) return undefined
   if (code === null) return { message: `the command was ended by ${signal}`, signal }
-  return { message: `the command ended with exit code ${code}`, signal: signalOfCode[code] }
+  return { message: `the command ended with exit code ${code}`, code, signal: signalOfCode[code] }
 }
 
 /** Whether a command has failed for a reason that ends this process too. */

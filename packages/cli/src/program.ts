@@ -16,6 +16,7 @@ import { histogramCommand } from './commands/histogram.js'
 import { importCommand } from './commands/import.js'
 import { openCommand } from './commands/open.js'
 import { postgresCommand } from './commands/postgres.js'
+import { pauseCommand, resumeCommand } from './commands/pause.js'
 import { projectionsCommand } from './commands/projections.js'
 import { readCommand } from './commands/read.js'
 import { repairCommand } from './commands/repair.js'
@@ -80,6 +81,8 @@ and --json override this. NO_COLOR turns colours off.`,
       appendCommand(shell),
       readCommand(shell),
       consumeCommand(shell),
+      pauseCommand(shell),
+      resumeCommand(shell),
       deadLettersCommand(shell),
       scheduledCommand(shell),
     ],

@@ -25,7 +25,7 @@ test('lists the waiting events, and leaves an overdue one in its directory', asy
   expect(stdout).toMatch(
     /^DUE +TOPIC +KEY +TYPE +UNLESS +REPEATS +PAYLOAD\n.* mails +overdue +no +no +late\n$/,
   )
-  expect(stderr).toContain('More events wait')
+  expect(stderr).toContain('More events are scheduled')
   expect([await keys(), await keys('orders')]).toEqual([['overdue', 'expire'], ['expire']])
 })
 
@@ -44,7 +44,7 @@ test('runs one event now, and no other', async () => {
     goethe('scheduled', 'orders', '--key', 'expire', '--run', ...more)
   expect(await run('--remove')).toMatchObject({ code: 2 })
   expect(jsonLines((await run('--json')).stdout)).toMatchObject([{ outcome: 'appended' }])
-  expect((await run()).stderr).toContain('No waiting event has the key expire')
+  expect((await run()).stderr).toContain('No scheduled event has the key expire')
   expect(await keys()).toEqual(['overdue'])
 })
 

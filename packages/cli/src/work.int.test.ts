@@ -22,10 +22,10 @@ beforeAll(async () => {
   return remove
 })
 
-test('cursors tells delayed events from failed ones, and says why the last one failed', async () => {
+test('cursors tells retrying events from dead letters, and says why the last one failed', async () => {
   const { stdout, stderr } = await goethe('cursors', '--text')
-  expect(stdout).toMatch(/LAG +DELAYED +FAILED .*\nmails +mailer +#2 +1 +1 +2 /)
-  expect(stderr).toBe('mailer gave up 2 events, now in mails-failed. Last error: no address\n')
+  expect(stdout).toMatch(/LAG +RUNNING +RETRYING +DEAD LETTERS .*\nmails +mailer +#2 +1 +0 +1 +2 /)
+  expect(stderr).toBe('mailer has 2 dead letters in mails-failed. Last error: no address\n')
 })
 
 test('projections lists the lag and the last error, and forgets a projection', async () => {

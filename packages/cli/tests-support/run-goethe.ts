@@ -12,6 +12,8 @@ export interface RunOptions {
   terminal?: boolean
   /** Interrupts the command, as Ctrl-C does, once standard output contains this text. */
   interruptAt?: string
+  /** Lets the test interrupt the command itself. */
+  stop?: AbortController
 }
 
 export interface RunResult {
@@ -23,9 +25,14 @@ export interface RunResult {
 /** Runs `goethe` in this process, which is a hundred times faster than starting another one. */
 export async function runGoethe(
   args: readonly string[],
-  { input = '', environment = {}, terminal = false, interruptAt }: RunOptions = {},
+  {
+    input = '',
+    environment = {},
+    terminal = false,
+    interruptAt,
+    stop = new AbortController(),
+  }: RunOptions = {},
 ): Promise<RunResult> {
-  const stop = new AbortController()
   const capture = (onText: (all: string) => void = () => undefined) => {
     const chunks: Buffer[] = []
     const stream: OutputStream = new PassThrough()

@@ -4,10 +4,11 @@ import { runAckTimeoutMsMin } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { type DeliveryHandler, runDeliveries } from '../delivery-loop.js'
 import { parseDuration, parsePositiveDuration } from '../arguments/duration.js'
-import { formatDuration } from '../output/duration-text.js'
-import { isByEnding, runForEvent } from '../event-command.js'
+import { type LimitOptions, limitOf, withLimitOptions } from '../arguments/limit-options.js'
+import { type CommandOptions, commandHandler, postponeExitCode } from '../command-handler.js'
 import { eventFields, eventLine } from '../output/event-view.js'
-import { messageOf } from '../output/failure.js'
+import { exitCode } from '../output/exit-code.js'
+import { Failure, messageOf } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
@@ -19,7 +20,7 @@ import { parseCount } from '../arguments/quantity.js'
 import { ProcessGroups } from '../process-groups.js'
 import type { Shell } from '../shell.js'
 
-interface Options extends LogCommandOptions, MatchOptions {
+interface Options extends LogCommandOptions, MatchOptions, LimitOptions, CommandOptions {
   consumer: string
   orderBy?: string
   exec?: string
@@ -27,11 +28,9 @@ interface Options extends LogCommandOptions, MatchOptions {
   from?: Exclude<ConsumerOptions['from'], undefined>
   inheritProgress?: true
   parallel: number
-  retryDelay?: number
+  stopTimeout?: number
   ackTimeout: number
   maxInFlight?: number
-  maxAttempts?: number
-  deadLetter?: string
   limit?: number
   drain?: true
   payload: PayloadForm
@@ -49,7 +48,7 @@ export function consumeCommand(shell: Shell): Command {
   )
     .requiredOption(
       '-c, --consumer <name>',
-      'consumer name; processes with the same name share the events',
+      'consumer name; workers with the same name share the events',
     )
     .option('-x, --exec <command>', 'run this command for each event instead of printing it')
     .option('--tty', 'let commands prompt on the terminal, for example for a password')
@@ -68,6 +67,30 @@ export function consumeCommand(shell: Shell): Command {
         '--retry-delay <duration>',
         'wait before each retry (default: none before the first, then from 1s up to 1m)',
       ).argParser(parseDuration),
+    )
+    .option('--delay-first-retry', 'wait before the first retry too')
+    .option(
+      '--postpone <duration>',
+      `after exit code ${postponeExitCode}, wait so long and count no attempt`,
+      parseDuration,
+    )
+    .option(
+      '--timeout <duration>',
+      'stop a command after so long, and fail its attempt (default: never)',
+      parsePositiveDuration,
+    )
+    .option(
+      '--stop-timeout <duration>',
+      'after Ctrl-C or SIGTERM, wait only so long for running commands',
+      parseDuration,
+    )
+    .addOption(
+      new Option(
+        '--kill-after <duration>',
+        'time between SIGTERM and SIGKILL for a stopped command',
+      )
+        .argParser(parseDuration)
+        .default(5000, '5s'),
     )
     .addOption(
       new Option(
@@ -104,14 +127,19 @@ export function consumeCommand(shell: Shell): Command {
       'auto',
     )
     .action(async (topics: TopicSelector, options: Options) => {
+      const { exec, timeout, stopTimeout, postpone } = options
+      if (exec === undefined && (timeout ?? stopTimeout ?? postpone) !== undefined)
+        throw new Failure('--timeout, --stop-timeout and --postpone need --exec', {
+          exitCode: exitCode.wrongUsage,
+        })
       await withLog(shell, options, { create: false }, (log) =>
         consume(shell, log, topics, options),
       )
       shell.signal.throwIfAborted()
     })
-  return withManual(command, {
+  return withManual(withLimitOptions(command), {
     details: [
-      `Processes with the same consumer name share the events: each event goes to one of them, at least
+      `Workers with the same consumer name share the events: each event goes to one of them, at least
 once. Without --exec, the command prints an event and acknowledges it after the operating system has
 accepted the line. With --exec, the command that you name gets the payload on standard input, and
 these environment variables:
@@ -124,8 +152,13 @@ A server waits at least 15s, whatever --ack-timeout says.`,
       `With other topics than before, a consumer starts anew at --from and prints a warning. With
 --inherit-progress, it waits until the workers with the earlier topics have stopped. It then skips the
 events that they have finished and handles their backlog. Only added topics start at --from.`,
-      `Ctrl-C and SIGTERM wait for running commands. If a second signal or a crash ends goethe, they get
-SIGTERM. With --tty and on Windows, Ctrl-C reaches the commands too, and goethe sends them no signal.`,
+      `Ctrl-C and SIGTERM wait for running commands. After --stop-timeout, goethe stops the commands and
+gives their events back without counting an attempt. If a second signal or a crash ends goethe, the
+commands get SIGTERM.`,
+      `goethe also stops a command after --timeout, and when the worker has lost the event, for example
+because somebody has moved the consumer. The command and its children get SIGTERM, and SIGKILL after
+--kill-after. With --tty and on Windows, goethe stops only the command's shell, and sends no signal
+after a crash; Ctrl-C reaches the commands directly.`,
       `Once connected, goethe waits through an outage of the server. With --drain, and while it stops, it
 gives up with an error.`,
       'Durations: 500ms, 30s, 5m, 1h30m, 7d.',
@@ -143,6 +176,10 @@ gives up with an error.`,
         'handle the orders of one customer one after the other, and those of eight at a time',
       ],
       [
+        'goethe consume jobs -c captioner -x ./caption --limit-name captions --limit-rate 100/1m',
+        'start at most 100 commands per minute, in all workers together',
+      ],
+      [
         'goethe consume orders -c nightly --drain --json > orders.ndjson',
         'export the events since the last run',
       ],
@@ -157,6 +194,7 @@ async function consume(
   options: Options,
 ): Promise<void> {
   const { consumer: name, exec, drain, limit, orderBy } = options
+  const sharedLimit = limitOf(options)
   const match = matchOf(options)
   // Only the line that is being printed counts as an attempt if the reader exits.
   const parallel = exec === undefined ? 1 : options.parallel
@@ -172,15 +210,21 @@ async function consume(
       ackTimeoutMs: Math.max(options.ackTimeout, exec === undefined ? 0 : runAckTimeoutMsMin),
       maxAttempts: options.maxAttempts,
       deadLetter: options.deadLetter,
+      delayFirstRetry: options.delayFirstRetry,
+      limit: sharedLimit,
+      priority: options.priority,
       signal,
     })
   const isDetached = exec !== undefined && !options.tty && process.platform !== 'win32'
   const groups = isDetached ? new ProcessGroups() : undefined
   await runDeliveries(open, {
     handle:
-      exec === undefined ? printer(shell, topics, options) : runner(shell, exec, groups, options),
+      exec === undefined
+        ? printer(shell, topics, options)
+        : commandHandler(shell, exec, groups, options),
     parallel,
     limit,
+    stopTimeoutMs: options.stopTimeout,
     isDrained: drain
       ? async () => (await log.cursor(topics, name, { match }).lag()) === 0
       : undefined,
@@ -203,36 +247,4 @@ function printer({ output }: Shell, topics: TopicSelector, options: Options): De
     onHandled()
     return delivery.ack()
   }
-}
-
-function runner(
-  shell: Shell,
-  command: string,
-  groups: ProcessGroups | undefined,
-  { retryDelay, maxAttempts, deadLetter }: Options,
-): DeliveryHandler {
-  return async (delivery) => {
-    const failure = await runForEvent(command, delivery, shell.environment, groups)
-    if (failure === undefined) return delivery.ack()
-    if (await isByEnding(failure, shell)) return 'interrupted'
-    const { event, attempt } = delivery
-    const isLast = maxAttempts !== undefined && attempt >= maxAttempts
-    const next = isLast
-      ? `no attempts are left, so it moves to ${escapeControls(deadLetter!)}`
-      : `it is redelivered ${whenAgain(attempt, retryDelay)}`
-    const error = failure.message
-    await shell.notes.line(
-      `goethe: Event #${event.sequence}, attempt ${attempt}: ${error}; ${next}`,
-    )
-    return delivery.nack({ delayMs: retryDelay, error })
-  }
-}
-
-/**
- * Describes when the event is delivered again. Without --retry-delay, the first retry comes at
- * once, and each later one waits longer.
- */
-function whenAgain(attempt: number, retryDelay: number | undefined): string {
-  if (retryDelay !== undefined) return `after ${formatDuration(retryDelay)}`
-  return attempt === 1 ? 'at once' : 'after a delay'
 }

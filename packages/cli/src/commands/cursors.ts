@@ -3,10 +3,14 @@ import type {
   CursorDescription,
   DelayedEvent,
   EventLogApi,
+  LimitDescription,
+  RunningEvent,
 } from '@goethe/core'
 import type { Command } from 'commander'
 import { cursorPages } from '../cursor-pages.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
+import { parseSelector } from '../arguments/position.js'
+import { formatDuration } from '../output/duration-text.js'
 import { withManual } from '../output/manual.js'
 import { checkListedTopic } from '../arguments/named-topic.js'
 import { withLog } from '../open-log.js'
@@ -20,7 +24,10 @@ import { isOverSeveral, originOf } from '@goethe/core/contract'
 export function cursorsCommand(shell: Shell): Command {
   const command = logCommand('cursors', 'List the consumers with their positions and lag.')
     .argument('[topic]', 'list only the consumers that read this topic, alone or with others')
-    .argument('[consumer]', 'show the instances and the delayed events of this consumer')
+    .argument(
+      '[consumer]',
+      'show the workers, and the running and retrying events of this consumer',
+    )
     .action(
       async (
         topic: string | undefined,
@@ -32,7 +39,7 @@ export function cursorsCommand(shell: Shell): Command {
           if (consumer !== undefined)
             return describe(
               shell,
-              await log.describeConsumer(topic!, consumer, { limit: 1000 }),
+              await log.describeConsumer(parseSelector(topic!), consumer, { limit: 1000 }),
               options,
             )
           const cursors: CursorDescription[] = []
@@ -42,7 +49,10 @@ export function cursorsCommand(shell: Shell): Command {
           if (isJson(options, output)) {
             for (const cursor of cursors) await output.json(cursor)
           } else if (cursors.length > 0) {
-            await output.lines(tableLines(cursors, columns, output.colors))
+            const used = optionalColumns.filter(({ cell }) =>
+              cursors.some((one) => cell(one) !== ''),
+            )
+            await output.lines(tableLines(cursors, [...columns, ...used], output.colors))
             for (const cursor of cursors) {
               if (cursor.lastDeadLetter) await notes.line(await failureText(log, cursor))
             }
@@ -60,12 +70,13 @@ and AHEAD the number of acknowledged events after it. HOLDS says whether trim an
 events that the consumer has not processed. goethe seek moves a consumer; goethe delete TOPIC
 --consumer NAME deletes it.
 
-DELAYED events wait for a retry, and count as lag. FAILED events were given up: they are dead letters,
-and come again only after goethe dead-letters --replay. goethe projections lists the projections.`,
+A handler works on each RUNNING event. RETRYING events wait for their next attempt. Both count as
+lag. DEAD LETTERS come again only after goethe dead-letters --replay. The columns PAUSED and LIMIT
+appear if a consumer is paused or has a limit. goethe projections lists the projections.`,
     ],
     examples: [
       ['goethe cursors', 'list all consumers'],
-      ['goethe cursors mails mailer', 'list the first 1,000 delayed events'],
+      ['goethe cursors mails mailer', 'list up to 1,000 running and 1,000 retrying events'],
       ['goethe cursors orders --json | jq .lag', 'print the lag for monitoring'],
     ],
   })
@@ -77,19 +88,35 @@ async function describe(
   options: LogCommandOptions,
 ): Promise<void> {
   if (isJson(options, output)) return output.json(consumer)
-  const { instances, delayed } = consumer
-  await output.line(`${plural(instances, 'instance')} running`)
-  if (delayed.length > 0) await output.lines(tableLines(delayed, delayedColumns, output.colors))
+  const { instances, paused, limit, running, delayed } = consumer
+  await output.line(`${plural(instances, 'worker')}${paused ? ', paused' : ''}`)
+  if (limit) await output.line(`limit ${limitText(limit)}`)
+  if (running.length > 0) await output.lines(tableLines(running, runningColumns, output.colors))
+  if (delayed.length > 0) await output.lines(tableLines(delayed, retryingColumns, output.colors))
 }
 
-/** Says why a consumer gave up its last event, and where the others are. */
+/** Such as 'captions: 3 of 4 running, 100 per 1m, priority 1'. */
+function limitText({
+  name,
+  running,
+  concurrency,
+  count,
+  perMs,
+  priority,
+}: LimitDescription): string {
+  const places = concurrency === undefined ? '' : ` of ${formatCount(concurrency)}`
+  const rate = count && perMs ? `, ${formatCount(count)} per ${formatDuration(perMs)}` : ''
+  return `${escapeControls(name)}: ${formatCount(running)}${places} running${rate}, priority ${priority}`
+}
+
+/** Says where the dead letters of a consumer are, and why the last one failed. */
 async function failureText(log: EventLogApi, cursor: CursorDescription): Promise<string> {
   const { consumer, failed = 0 } = cursor
   const { topic, sequence } = cursor.lastDeadLetter!
   const letter = await log.seek(topic, sequence)
   const error = letter && originOf(letter)?.error
   const reason = typeof error === 'string' ? ` Last error: ${error}` : ''
-  return escapeControls(`${consumer} gave up ${plural(failed, 'event')}, now in ${topic}.${reason}`)
+  return escapeControls(`${consumer} has ${plural(failed, 'dead letter')} in ${topic}.${reason}`)
 }
 
 /** A consumer of several topics has no sequence. */
@@ -103,12 +130,17 @@ const columns = [
   { title: 'POSITION', cell: positionOf, right: true },
   { title: 'LAG', cell: ({ lag }: CursorDescription) => formatCount(lag), right: true },
   {
-    title: 'DELAYED',
+    title: 'RUNNING',
+    cell: ({ running = 0 }: CursorDescription) => formatCount(running),
+    right: true,
+  },
+  {
+    title: 'RETRYING',
     cell: ({ retrying = 0 }: CursorDescription) => formatCount(retrying),
     right: true,
   },
   {
-    title: 'FAILED',
+    title: 'DEAD LETTERS',
     cell: ({ failed = 0 }: CursorDescription) => formatCount(failed),
     right: true,
   },
@@ -121,11 +153,23 @@ const columns = [
   { title: 'COMMITTED', cell: ({ updatedAt }: CursorDescription) => formatTime(updatedAt) },
 ]
 
-const delayedColumns = [
-  {
-    title: 'DELAYED',
-    cell: ({ topic, sequence }: DelayedEvent) => `${escapeControls(topic)} #${sequence}`,
-  },
+const optionalColumns = [
+  { title: 'PAUSED', cell: ({ paused }: CursorDescription) => (paused ? 'yes' : '') },
+  { title: 'LIMIT', cell: ({ limit }: CursorDescription) => (limit ? limitText(limit) : '') },
+]
+
+function eventName({ topic, sequence }: RunningEvent | DelayedEvent): string {
+  return `${escapeControls(topic)} #${sequence}`
+}
+
+const runningColumns = [
+  { title: 'RUNNING', cell: eventName },
+  { title: 'ATTEMPT', cell: ({ attempt }: RunningEvent) => formatCount(attempt), right: true },
+  { title: 'STARTED', cell: ({ startedAt }: RunningEvent) => formatTime(startedAt) },
+]
+
+const retryingColumns = [
+  { title: 'RETRYING', cell: eventName },
   { title: 'ATTEMPTS', cell: ({ attempts }: DelayedEvent) => formatCount(attempts), right: true },
   { title: 'NEXT', cell: ({ nextAttemptAt }: DelayedEvent) => formatTime(nextAttemptAt) },
   { title: 'ERROR', cell: ({ error = '' }: DelayedEvent) => escapeControls(error) },

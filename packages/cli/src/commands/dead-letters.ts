@@ -21,6 +21,7 @@ import type { Shell } from '../shell.js'
 interface Options extends LogCommandOptions, MatchOptions {
   consumer?: string
   limit?: number
+  stacks?: true
   replay?: true
   retry?: number
   discard?: number
@@ -29,13 +30,20 @@ interface Options extends LogCommandOptions, MatchOptions {
 
 export function deadLettersCommand(shell: Shell): Command {
   const command = withMatchOptions(
-    logCommand(
-      'dead-letters',
-      'List the events that consumers gave up, or give them back.',
-    ).argument('<topic>', 'the dead-letter topic'),
+    logCommand('dead-letters', 'List dead letters, or retry or discard them.').argument(
+      '<topic>',
+      'the dead-letter topic',
+    ),
   )
-    .option('-c, --consumer <name>', 'only events that this consumer gave up')
+    .option('-c, --consumer <name>', 'only the dead letters of this consumer')
     .option('-n, --limit <number>', 'at most this many, the oldest first', parseCount)
+    .addOption(
+      new Option('--stacks', 'print the stack of each error below its line').conflicts([
+        'replay',
+        'retry',
+        'discard',
+      ]),
+    )
     .option('--replay', 'give the events back to their consumers, which handle them again')
     .addOption(single('--retry <sequence>', 'give this one dead letter back').conflicts('discard'))
     .addOption(
@@ -51,10 +59,10 @@ export function deadLettersCommand(shell: Shell): Command {
     })
   return withManual(command, {
     details: [
-      `A consumer with --max-attempts and --dead-letter moves the events that it gives up to another topic.
-The list has those not yet retried or discarded: where each comes from, which consumer gave it up, after
-how many attempts, and why the last one failed. --json prints whole events, as goethe read does;
-their origin is in metadata.deadLetter.
+      `A consumer with --max-attempts and --dead-letter turns an event into a dead letter when its last
+attempt fails. The list has those not yet retried or discarded, each with its original event, its
+consumer, its attempts and its last error. --json prints whole events, as goethe read does; these
+facts and the stack are in metadata.deadLetter.
 
 With --replay, the consumers get the events again, with all their attempts. Other consumers do not
 get them, and each event goes back once. The command first prints how many events go back to which
@@ -87,13 +95,22 @@ async function list(
   if (isJson(options, output)) {
     for (const { event } of letters) await output.json(eventFields(event, 'auto'))
   } else if (letters.length > 0) {
-    await output.lines(tableLines(letters, columns, output.colors))
+    const [header, ...rows] = tableLines(letters, columns, output.colors)
+    const lines = options.stacks
+      ? rows.flatMap((row, at) => [row, ...stackLines(letters[at]!)])
+      : rows
+    await output.lines([header!, ...lines])
   } else {
     await notes.line(`no dead letters in ${escapeControls(topic)}`)
   }
   if (letters.length > 0 && returned > 0) {
     await notes.line(`The list may include ${plural(returned, 'retried or discarded event')}`)
   }
+}
+
+function stackLines({ origin: { stack } }: DeadLetter): string[] {
+  if (typeof stack !== 'string') return []
+  return stack.split('\n').map((line) => `    ${escapeControls(line)}`)
 }
 
 async function replay(
@@ -182,7 +199,7 @@ const columns = [
   },
   { title: 'CONSUMER', cell: ({ origin }: DeadLetter) => escapeControls(origin.consumer) },
   { title: 'ATTEMPTS', cell: ({ origin }: DeadLetter) => cellOf(origin.attempts), right: true },
-  { title: 'GIVEN UP', cell: ({ event }: DeadLetter) => formatTime(event.time) },
+  { title: 'TIME', cell: ({ event }: DeadLetter) => formatTime(event.time) },
   { title: 'ERROR', cell: ({ origin }: DeadLetter) => cellOf(origin.error) },
 ]
 

@@ -79,7 +79,7 @@ async function deleteTopic(
           `${formatTime(description.last.time)}, its consumers and settings.`,
   )
   if (await hasWaitingEvents(log, topic))
-    await shell.notes.line('It also removes the waiting events of the topic.')
+    await shell.notes.line('It also removes the scheduled events of the topic.')
   await confirm(shell, `Remove ${name} with ${events} for good?`, options)
   await log.deleteTopic(topic)
   await awaitErasure(shell, log, options)

@@ -32,7 +32,7 @@ export function projectionsCommand(shell: Shell): Command {
       `Each projection reports to the log while it runs. LAG is the number of events that it has not applied;
 a + says that there may be more. STATE is ok, retrying (it waits for its next attempt after an error) or
 failed (it has stopped after an error). The last error stays after the projection has recovered.
-RUNS says whether any instance runs. A killed one counts for up to 35 seconds.
+RUNS says whether any worker runs. A killed one counts for up to 35 seconds.
 
 --forget changes no read model, and a projection that still runs comes back with its next report.`,
     ],

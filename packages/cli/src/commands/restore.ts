@@ -114,7 +114,7 @@ async function restore(
   }
   if (hasLoss(result.point ?? ''))
     await notes.line(
-      `${input.name} has marks in place of damaged events, or lacks damaged consumers, producers or waiting events. ` +
+      `${input.name} has marks in place of damaged events, or lacks damaged consumers, producers or scheduled events. ` +
         'The log keeps its own copies, which may be older or lack a redaction. Another backup may have what is missing',
     )
   if (isJson(options, output)) await output.json({ ...result, file })

@@ -24,10 +24,7 @@ const pageMax = 1000
 const previewLength = 60
 
 export function scheduledCommand(shell: Shell): Command {
-  const command = logCommand(
-    'scheduled',
-    'List the events that wait for their time, or run or remove one.',
-  )
+  const command = logCommand('scheduled', 'List the scheduled events, or run or remove one.')
     .argument('[topic]', 'list only the events of this topic')
     .option('-k, --key <key>', 'only the event with this key; needs a topic')
     .option(
@@ -53,7 +50,7 @@ export function scheduledCommand(shell: Shell): Command {
         if (!remove) return list(shell, log, topic ?? '*', options)
         await log.unschedule(topic!, key!)
         if (isJson(options, shell.output)) return shell.output.json({ topic, key, waiting: false })
-        await shell.output.line(`no event waits as ${escapeControls(key!)} now`)
+        await shell.output.line(`no event is scheduled as ${escapeControls(key!)} now`)
       })
     })
   return withManual(command, {
@@ -82,7 +79,7 @@ async function runNow(
   const name = escapeControls(key!)
   const [event] = await log.scheduled(topic, { key, consistency: 'linearizable' })
   if (event === undefined)
-    throw new Failure(`No waiting event has the key ${name}; 'goethe scheduled' lists the keys`)
+    throw new Failure(`No scheduled event has the key ${name}; 'goethe scheduled' lists the keys`)
   const outcome = await log.runScheduled(topic, event.position)
   if (isJson(options, output)) return output.json({ topic, key, outcome })
   const lines = {
@@ -107,9 +104,10 @@ async function list(
   const { key, limit = rowsDefault } = options
   const events: WaitingEvent[] = []
   for await (const event of waiting(log, topics, { key, limit: limit + 1 })) events.push(event)
-  if (events.length === 0) return notes.line('no waiting events')
+  if (events.length === 0) return notes.line('no scheduled events')
   await output.lines(tableLines(events.slice(0, limit), columns, output.colors))
-  if (events.length > limit) await notes.line('More events wait; --limit or --json lists them')
+  if (events.length > limit)
+    await notes.line('More events are scheduled; --limit or --json lists them')
 }
 
 async function* waiting(
