@@ -108,3 +108,18 @@ test('a caller sees the condition of a waiting event if it may read all its topi
     ['all', false],
   ])
 })
+
+test('a caller sees a limit only with a right for its name', async () => {
+  const limit = { name: 'secret-api', concurrency: 2 }
+  for await (const { ack } of limited.server.server.log.consumer('orders-1', 'limited', {
+    limit,
+  })) {
+    await ack()
+    for (const path of ['/v1/cursors', '/v1/topics/orders-1/cursors/limited/work', '/metrics']) {
+      expect((await get(path, limited.rootToken)).text).toContain(limit.name)
+      const { status, text } = await get(path, limited.token)
+      expect([path, status, text.includes(limit.name)]).toEqual([path, 200, false])
+    }
+    break
+  }
+})

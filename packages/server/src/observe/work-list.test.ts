@@ -33,6 +33,23 @@ test('the cursors of one caller do not hide the failures of another', async () =
   expect(text.match(/^goethe_consumer_failed_events/gm)).toHaveLength(namedCursorsMax + 1)
 })
 
+test('a shared limit counts once, and each consumer has its own running events and pause', async () => {
+  const limit = { name: 'api', count: 9, perMs: 1500, priority: 0, running: 3 }
+  const { list } = setUp([
+    { topic: 'paid', consumer: 'a', lag: 0, running: 2, limit },
+    { topic: 'free', consumer: 'b', lag: 0, running: 1, limit, paused: true },
+  ])
+  const text = await workMetrics(await list.get(), () => true)
+  expect(text.match(/^goethe_.* [^0].*$/gm)).toEqual([
+    'goethe_consumer_running_events{topics="paid",consumer="a"} 2',
+    'goethe_consumer_running_events{topics="free",consumer="b"} 1',
+    'goethe_consumer_paused{topics="free",consumer="b"} 1',
+    'goethe_limit_running_events{limit="api"} 3',
+    'goethe_limit_rate_events{limit="api"} 9',
+    'goethe_limit_rate_window_seconds{limit="api"} 1.5',
+  ])
+})
+
 test('each scrape gets a new list, until one is slow', async () => {
   const { clock, log, list } = setUp()
   await list.get()

@@ -11,7 +11,13 @@ import {
 } from '@goethe/core'
 import { elapsedMsOf, replayConsumer } from '@goethe/core/contract'
 
-export type CursorCounts = Pick<CursorDescription, 'lag' | 'retrying' | 'failed'>
+export interface CursorCounts extends Pick<
+  CursorDescription,
+  'lag' | 'running' | 'retrying' | 'failed'
+> {
+  /** A sum has the number of paused consumers. */
+  paused?: true | number
+}
 
 export interface Work {
   readonly cursors: readonly CursorDescription[]
@@ -87,8 +93,10 @@ async function allCursors(log: ListingLog): Promise<Omit<Work, 'projections'>> {
       if (cursor.consumer === replayConsumer) continue
       if (cursors.length < namedCursorsMax) cursors.push(cursor)
       else {
-        further ??= { lag: 0, retrying: 0, failed: 0 }
+        further ??= { lag: 0, running: 0, retrying: 0, failed: 0, paused: 0 }
         further.lag += cursor.lag
+        further.running += cursor.running ?? 0
+        further.paused += Number(cursor.paused ?? 0)
         further.retrying += cursor.retrying ?? 0
         further.failed += cursor.failed ?? 0
       }

@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto'
 import type { ProjectionDescription } from '@goethe/core'
 import { type CheckedTopics, checkCursorTopics, checkReadTopics } from '@goethe/core/contract'
 import { Gauge, Registry } from 'prom-client'
+import { addLimitMetrics } from './limit-metrics.js'
 import type { CursorCounts, Work } from './work-list.js'
 
 interface Measure<Item> {
@@ -25,9 +26,15 @@ const ofConsumers: Measure<CursorCounts>[] = [
   },
   {
     name: 'failed_events',
-    help: 'Events that a consumer gave up: its dead letters that did not go back.',
+    help: 'Dead letters of a consumer that are neither retried nor discarded.',
     of: ({ failed = 0 }) => failed,
   },
+  {
+    name: 'running_events',
+    help: 'Events of a consumer whose handlers run.',
+    of: ({ running = 0 }) => running,
+  },
+  { name: 'paused', help: '1 for a paused consumer.', of: ({ paused = 0 }) => Number(paused) },
 ]
 
 const ofProjections: Measure<ProjectionDescription>[] = [
@@ -101,6 +108,11 @@ export function workMetrics(
       ),
       ...further.map(() => unnamed),
     ],
+  )
+  const limits = cursors.flatMap(({ limit }) => limit ?? [])
+  addLimitMetrics(
+    registry,
+    limits.filter(({ name }) => sees({ type: 'topic', topic: name })),
   )
   const labels = bounded(projections.map(({ topics }) => labelOf(checkReadTopics(topics))))
   add(
