@@ -6,6 +6,10 @@ import type { Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { freePort } from '../../packages/cluster/tests-support/free-ports.js'
+import {
+  PostgresServer,
+  hasPostgres,
+} from '../../packages/postgres/tests-support/postgres-server.js'
 import { type RunningServer, runServer } from './running-server.js'
 
 const root = new URL('../../', import.meta.url)
@@ -29,9 +33,13 @@ const operatorPages = [
   'upgrading',
 ].map((name) => `docs/${name}.md`)
 
-describe.each([...pages, ...operatorPages])('the commands in %s', (page) => {
+/** The reader of these has a database, and a log in the directory `my-log`. */
+const postgresPages = hasPostgres ? ['docs/moving.md'] : []
+
+describe.each([...pages, ...operatorPages, ...postgresPages])('the commands in %s', (page) => {
   let server: RunningServer
   let addresses: Pick<RunningServer, 'address' | 'http'>
+  let database: PostgresServer | undefined
   let stopServing: (() => Promise<unknown>) | undefined
 
   beforeAll(async () => {
@@ -40,6 +48,10 @@ describe.each([...pages, ...operatorPages])('the commands in %s', (page) => {
     const scripts = { npx: '"$@"', goethe: `'${process.execPath}' '${goethe}' "$@"` }
     for (const [name, text] of Object.entries(scripts))
       writeFileSync(join(server.directory, name), `#!/bin/sh\nexec ${text}\n`, { mode: 0o755 })
+    if (postgresPages.includes(page)) {
+      database = await PostgresServer.start()
+      await run('goethe append orders Faust --data my-log', false)
+    }
     if (operatorPages.includes(page))
       await fetch(`http://${server.http}/v1/topics/orders/events`, {
         method: 'POST',
@@ -49,6 +61,7 @@ describe.each([...pages, ...operatorPages])('the commands in %s', (page) => {
 
   afterAll(async () => {
     await stopServing?.()
+    await database?.[Symbol.asyncDispose]()
     await server[Symbol.asyncDispose]()
   })
 
@@ -97,6 +110,7 @@ describe.each([...pages, ...operatorPages])('the commands in %s', (page) => {
       env: {
         ...process.env,
         BROWSER: 'true',
+        DATABASE_URL: database?.address,
         GOETHE_SERVER: addresses.address,
         PATH: `${server.directory}${delimiter}${process.env['PATH'] ?? ''}`,
       },

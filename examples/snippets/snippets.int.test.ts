@@ -41,6 +41,7 @@ const pages = [
   'docs/schedule.md',
   'docs/sharing.md',
   'docs/postgres.md',
+  'docs/moving.md',
   'docs/bucket.md',
   'docs/history.md',
   'docs/performance.md',

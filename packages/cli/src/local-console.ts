@@ -4,7 +4,7 @@ import { type Socket, connect } from 'node:net'
 import type { ConsolePort } from '@goethe/shared'
 import type { LogPlace, PostgresPlace, ServerPlace } from './log-place.js'
 import { explainOpening, sharedOptions } from './open-log.js'
-import { databaseState, existingLog } from './open-postgres.js'
+import { databaseState, existingLog, toolOptions } from './open-postgres.js'
 import { Failure } from './output/failure.js'
 
 /** Port 0 stands for a free one. */
@@ -45,17 +45,19 @@ async function forDatabase(place: PostgresPlace, port: number): Promise<ConsoleP
     await import('@goethe/server')
   const { openGuardedPort } = await import('@goethe/shared')
   const token = newToken()
+  const { holdScheduled, retentionIntervalMs } = toolOptions
   const server = await startServer(
     defaultConfig({
       'postgres.url': place.url,
       'postgres.schema': place.schema,
       'postgres.createSchema': false,
-      holdScheduled: true,
+      holdScheduled,
       'grpc.port': 0,
       'http.port': 0,
       'auth.tokens': [{ name: 'console', sha256: hashToken(token), grants: everybody.grants }],
       'log.level': 'silent',
     }),
+    { postgresOptions: { retentionIntervalMs } },
   )
   const connectToServer = async (): Promise<Socket> => {
     const socket = connect(server.addresses.http)

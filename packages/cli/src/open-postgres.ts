@@ -9,6 +9,9 @@ import type { Shell } from './shell.js'
 /** A database that sleeps while it is idle needs several seconds to wake up. */
 const answerMs = 10_000
 
+/** A command neither appends due events nor runs retention, because the log may be a copy that further backups will follow. */
+export const toolOptions = { holdScheduled: true, retentionIntervalMs: 2 ** 31 - 1 } as const
+
 /** The usual advice for these errors speaks of tokens, servers and directories. */
 const advices: Partial<Record<GoetheErrorCode, string>> = {
   GOETHE_UNAVAILABLE:
@@ -35,11 +38,10 @@ export async function withPostgresLog(
     // The log itself would try a wrong address again and again, for half a minute.
     const state = await databaseState(place, pool)
     if (!create) existingLog(place, state)
-    // A command must not append due events to a copy that further backups will follow.
     log = await openPostgresLog(pool, {
       schema: place.schema,
       createSchema: create,
-      holdScheduled: true,
+      ...toolOptions,
     })
     log.on('error', (error) => void notes.line(messageOf(error)).catch(() => undefined))
     await work(log)
