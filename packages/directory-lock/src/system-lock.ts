@@ -2,7 +2,6 @@
  * The lock of the operating system on an open file: F_OFD_SETLK on Linux, flock on macOS,
  * LockFileEx on Windows. Node.js offers none of them, so a native addon takes the lock.
  */
-import { createRequire } from 'node:module'
 import { isAbsolute } from 'node:path'
 
 export interface SystemLock {
@@ -75,7 +74,8 @@ function loadAddon(): Addon {
   // The addon's own loader finds nothing on Alpine, although the addon for Linux runs there too.
   const target = `${process.platform}-${process.arch}`
   const path = `fs-native-extensions/prebuilds/${target}/fs-native-extensions.node`
-  return createRequire(here)(path) as Addon
+  // webpack would rewrite an imported `createRequire`.
+  return process.getBuiltinModule('node:module').createRequire(here)(path) as Addon
 }
 
 function warn({ message }: Error): void {
