@@ -41,6 +41,7 @@ test("outside their folders, the server's stores are known only where it is put 
 
 test.each([
   ['directory', /^(server\/src\/)?(cluster|postgres)(\/|$)/],
+  ['postgres', /^(server\/src\/(directory|cluster)\/|(store|cluster|bucket)(\/|$))/],
   ['cluster', /^(server\/src\/)?postgres(\/|$)/],
 ])("the server's store in %s/ imports no store that it does not need", (folder, others) => {
   const ofStore = importsOf(new RegExp(`^server/src/${folder}/`))

@@ -25,6 +25,7 @@ const member = (name: string, more: Partial<ClusterMember> = {}): ClusterMember 
 
 /** A cluster for tests that carries out every command at once. */
 class StandIn implements ServedCluster {
+  readonly majorityClock: ServedCluster['majorityClock'] = (own) => own
   readonly asked: string[] = []
   leader: string | undefined = 'goethe-0'
   namedLeader: string | undefined

@@ -1,4 +1,4 @@
-import { GoetheError } from '@goethe/core'
+import { type Clock, GoetheError } from '@goethe/core'
 import { type ClusterStatus, withoutPaths } from '@goethe/protocol'
 import { allowsAll } from './grants.js'
 import type { Identity } from './identity.js'
@@ -7,6 +7,8 @@ import type { Identity } from './identity.js'
 export interface ServedCluster {
   /** Throws GOETHE_UNAVAILABLE while the member is being reopened. */
   status(): ClusterStatus
+  /** Corrects this member's clock by the time of most members. */
+  majorityClock(own: Clock): Pick<Clock, 'now'>
   /**
    * Hands over the leadership of this epoch to the member `to`. Default: the in-sync member with
    * the most entries. Rejects with:

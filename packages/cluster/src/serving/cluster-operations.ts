@@ -1,6 +1,7 @@
 /** Executes operators' commands to a cluster through one of its members. */
 import { type Clock, GoetheError } from '@goethe/core'
 import type { ClusterMember as Member } from '../cluster-member.js'
+import { MajorityClock } from '../log/majority-clock.js'
 import { type ClusterStatus, clusterStatus } from './cluster-report.js'
 
 export interface ClusterOperationsOptions {
@@ -40,6 +41,15 @@ export class ClusterOperations {
 
   status(): ClusterStatus {
     return clusterStatus(this.#member().status)
+  }
+
+  majorityClock(own: Clock): Pick<Clock, 'now'> {
+    // The member's log already warns of a wrong clock.
+    return new MajorityClock(
+      own,
+      () => this.state?.members.members ?? [],
+      () => undefined,
+    )
   }
 
   async handOver(epoch: number, { to, waitMs = patienceMs }: HandOverOptions = {}): Promise<void> {

@@ -53,6 +53,7 @@ const asked: string[] = []
 
 const cluster: ServedCluster = {
   status: () => described,
+  majorityClock: (own) => own,
   handOver: async (epoch, { to = 'anybody' } = {}) =>
     void asked.push(`hand over ${epoch} to ${to}`),
   removeMember: async (member) => void asked.push(`remove ${member}`),

@@ -28,7 +28,6 @@ import { type Right, serverItself } from '../../identity.js'
 import type { ServerContext } from '../../server-context.js'
 import { sendPolled, sendSse, sendStored } from './read-stream.js'
 import { answerRefusals, placeHeaders, protectAnswers } from './stream-answers.js'
-import { trustedTime } from './trusted-time.js'
 
 interface StreamRoute {
   Params: { '*': string }
@@ -92,8 +91,10 @@ const readQuery = {
 }
 
 export async function streamRoutes(app: FastifyInstance, context: ServerContext): Promise<void> {
+  // In a cluster, a single clock that is ahead must not let streams expire.
+  const trusted = context.cluster?.majorityClock(context.clock) ?? context.clock
   // The hook below checks the rights of callers. The state of a stream is not theirs to read.
-  const streams = new Streams(context.logFor(serverItself), await trustedTime(context))
+  const streams = new Streams(context.logFor(serverItself), () => trusted.now())
   const cleaner = new StreamCleaner({
     streams,
     log: context.logFor(serverItself, { forward: false }),
