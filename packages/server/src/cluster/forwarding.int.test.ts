@@ -187,7 +187,11 @@ describe('a write that reaches a follower', () => {
     expect(await log.replayDeadLetters('mails-failed')).toEqual({ count: 1, unknown: 0 })
     const deliveries = leading.consumer('payments', 'mailer')[Symbol.asyncIterator]()
     expect((await deliveries.next()).value!.event).toMatchObject({ id: 1n, topic: 'payments' })
-    expect(await log.describeConsumer('payments', 'mailer')).toEqual({ instances: 1, delayed: [] })
+    expect(await log.describeConsumer('payments', 'mailer')).toEqual({
+      instances: 1,
+      running: [expect.objectContaining({ id: 1n, topic: 'payments' })],
+      delayed: [],
+    })
     await deliveries.return!()
   })
 

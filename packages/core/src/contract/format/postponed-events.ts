@@ -43,6 +43,11 @@ export class PostponedEvents {
     return range.dueMs === overdueMs ? undefined : range.dueMs
   }
 
+  /** True also after the delay has ended. */
+  has(sequence: number): boolean {
+    return (this.#ranges[this.#search(sequence)]?.from ?? Infinity) <= sequence
+  }
+
   add(sequence: number, time: number): void {
     this.delete(sequence)
     const dueMs = Math.ceil(time)

@@ -246,10 +246,12 @@ export class ConsumerGroup {
     if (lease.stage !== 'reserved' || lease.outcome !== undefined) return
     lease.stage = 'sent'
     const counted = isCounted(lease) ? lease.attempt : lease.attempt - 1
-    if (counted > 0 || lease.isRepeated)
-      this.#cursor.progressOf(lease.task).delivered(lease.task, counted)
+    const progress = this.#cursor.progressOf(lease.task)
+    const wasPostponed = progress.isPostponed(lease.task)
+    if (wasPostponed) this.#wanted.interrupted.notePostponed(lease, false)
+    if (counted > 0 || wasPostponed) progress.delivered(lease.task, counted)
     // The stored cursor may still call the event delayed.
-    if (lease.isRepeated) this.#cursor.storeLater()
+    if (lease.attempt > 1 || wasPostponed) this.#cursor.storeLater()
     this.#unsettled.setDeadline(lease, this.#deadlineMs(lease, nowMs))
   }
 
@@ -300,6 +302,7 @@ export class ConsumerGroup {
     this.begin(lease)
     const dueMs = this.#context.elapsedMs() + delayMs
     this.release(lease, dueMs)
+    this.#wanted.interrupted.notePostponed(lease, delayMs > 0)
     if (delayMs > 0) this.#cursor.progressOf(lease.task).postpone(lease.task, dueMs)
     await this.#cursor.store()
   }

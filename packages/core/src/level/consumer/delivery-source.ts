@@ -319,7 +319,7 @@ export class DeliverySource {
     if (event !== undefined) {
       // Other events may have come before a dead letter since it was given up.
       if (isReplay && this.#lanes?.has(task) === false && !this.#lanes.enter(task, event)) return
-      this.#ready.push({ event, task, attempt, isRepeated: true })
+      this.#ready.push({ event, task, attempt })
       return
     }
     // The event was trimmed meanwhile, so there is nothing left to handle.

@@ -142,7 +142,8 @@ export class Dispatcher {
     const who = this.#group.wanted.whoWants(event)
     if (who === 'present') return false
     const isReplay = ReplayProgress.isReplay(task)
-    const isBegun = attempt > 1 || this.#group.wanted.interrupted.ids.has(event.id)
+    const isPostponed = this.#group.cursor().progressOf(task).isPostponed(task)
+    const isBegun = isPostponed || attempt > 1 || this.#group.wanted.interrupted.ids.has(event.id)
     // A redacted event may have lost the tags by which any instance could want it.
     const isOwed = (isBegun || isReplay) && !isRedacted(event.attributes)
     // A replayed dead letter returns to its topic, also if the consumer has no `deadLetter` any more.

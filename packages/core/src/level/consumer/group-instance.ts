@@ -64,8 +64,6 @@ export interface Lease {
   isRedacted?: true
   readonly task: Task
   readonly attempt: number
-  /** True for a retry, and for an event that was postponed. */
-  readonly isRepeated: boolean
   readonly instance: GroupInstance
   stage: DeliveryStage
   /**

@@ -1,5 +1,5 @@
 /**
- * Events whose only attempt was interrupted, and does not count. Their handlers have begun, so a narrower query must not
+ * Events whose only attempt was interrupted or postponed, and does not count. Their handlers have begun, so a narrower query must not
  * pass over them as it does with new events.
  */
 import { type StoredQuery, interruptedMark } from '../../contract/format/cursor-queries.js'
@@ -16,6 +16,12 @@ export class InterruptedEvents {
   note(lease: Lease): void {
     if (lease.stage === 'begun' && lease.attempt === 1 && isLastAttempt(lease))
       this.ids.add(lease.event.id)
+  }
+
+  /** Takes a postponed event. While the cursor has a delay for it, that tells enough, and thousands may have one. */
+  notePostponed({ event, attempt }: Lease, hasDelay: boolean): void {
+    if (hasDelay) this.settle(event)
+    else if (attempt === 1) this.ids.add(event.id)
   }
 
   settle({ id }: { id: bigint }): void {

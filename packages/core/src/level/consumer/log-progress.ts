@@ -92,6 +92,10 @@ export class LogProgress implements Progress {
     this.#set(task, { attempts, acknowledged: 0, dueMs: Math.ceil(dueMs) })
   }
 
+  isPostponed({ id }: Task): boolean {
+    return (this.#spans.at(id)?.dueMs ?? 0) !== 0
+  }
+
   takeBack(task: Task, attempt: number): void {
     this.#set(task, { attempts: attempt - 1, acknowledged: 0, dueMs: 0 })
     this.#countsTooMany = true

@@ -16,6 +16,8 @@ export interface TaskProgress {
   attempts(task: Task): number
   /** The time from which the event may be delivered; undefined if it was not postponed. */
   dueMs(task: Task): number | undefined
+  /** True from `postpone` until the next delivery, also after the delay has ended. */
+  isPostponed(task: Task): boolean
   /**
    * Records that a program received the event, with its attempt number. Earlier events may still
    * wait for their first delivery.

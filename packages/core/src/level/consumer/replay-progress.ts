@@ -121,6 +121,10 @@ export class ReplayProgress implements TaskProgress {
     this.#set(task, { attempts, acknowledged: 0, dueMs: Math.ceil(dueMs) })
   }
 
+  isPostponed(task: Task): boolean {
+    return (this.#stateOf(task)?.dueMs ?? 0) !== 0
+  }
+
   takeBack(task: Task, attempt: number): void {
     this.delivered(task, attempt - 1)
   }

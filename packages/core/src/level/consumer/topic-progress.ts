@@ -76,6 +76,10 @@ export class TopicProgress implements Progress {
     return this.#postponed.dueMs(sequence)
   }
 
+  isPostponed({ sequence }: EventReference): boolean {
+    return this.#postponed.has(sequence)
+  }
+
   takeBack({ sequence }: EventReference, attempt: number): void {
     this.#attempts.takeBack(sequence, attempt)
     this.#countsTooMany = true

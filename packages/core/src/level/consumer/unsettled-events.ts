@@ -18,8 +18,6 @@ export interface NextDelivery {
   readonly event: LogEvent
   readonly task: Task
   readonly attempt: number
-  /** True if it has waited for a retry. */
-  readonly isRepeated?: true
 }
 
 export class UnsettledEvents {
@@ -65,7 +63,6 @@ export class UnsettledEvents {
       event,
       task,
       attempt,
-      isRepeated: attempt > 1 || next.isRepeated === true,
       instance,
       stage: 'reserved',
       deadlineMs,

@@ -188,9 +188,10 @@ export class WantedEvents {
   }
 
   /** Returns true if it has forgotten a query. */
-  #forgetRetired({ sequence, deliveredTo, attempts, ahead }: CursorRecord): boolean {
+  #forgetRetired({ sequence, deliveredTo, attempts, postponed, ahead }: CursorRecord): boolean {
     this.#reportRetired()
     if (deliveredTo > sequence || attempts.size > 0 || this.interrupted.ids.size > 0) return false
+    if (postponed !== undefined) return false
     // Only the queries tell the events of a span from those that were passed over.
     if (ahead !== undefined && ahead.spans.length > 0) return false
     const { size } = this.#queries
