@@ -25,6 +25,8 @@ export interface DeliveryOwner extends LeaseClocks {
 export class LeasedDelivery extends DeliveryShell {
   readonly #owner: DeliveryOwner
   readonly #lease: Lease
+  /** When the worker last asked for the lease, and the last of those requests that the log has confirmed. */
+  #askedAt: Moment
   #renewedAt: Moment
   #cancelTimer: (() => void) | undefined
   #endWatch: (() => void) | undefined
@@ -34,7 +36,8 @@ export class LeasedDelivery extends DeliveryShell {
     this.#owner = owner
     this.#lease = lease
     const { logMs, realMs } = owner.now()
-    this.#renewedAt = { logMs: lease.askedAtMs, realMs: realMs - (logMs - lease.askedAtMs) }
+    this.#askedAt = { logMs: lease.askedAtMs, realMs: realMs - (logMs - lease.askedAtMs) }
+    this.#renewedAt = this.#askedAt
     owner.held.add(this)
     if (lease.isBegun) this.#startTimer()
     else this.sendExtension()
@@ -53,24 +56,20 @@ export class LeasedDelivery extends DeliveryShell {
     this.#forget()
   }
 
-  /** A lapse only aborts the signal. The log still takes a late ack, unless another worker has got the event. */
+  /** A program that ignores the signal cannot be stopped. It keeps a lapsed lease, because its ack may still succeed. */
   protected override onSignalRead(): void {
     if (!this.isOpen) return
     this.#owner.watchForLosses()
     this.#endWatch = watchLease(
       this.#owner,
       () => this.#renewedAt,
-      (error) => this.abort(error),
+      (error) => (this.#askedAt === this.#renewedAt ? this.#expire() : this.giveBack(error)),
     )
   }
 
   protected sendSettlement(action: SettlingAction): Promise<void> {
     this.#forget()
-    // A handler that an outage has stopped must not make a dead letter.
-    const isExcused = this.isAborted && action.action === 'nack' && this.#owner.comesAgain(this)
-    const settlement = isExcused
-      ? release(this.#lease)
-      : settlementOf(this.#owner.context, this.#lease, action)
+    const settlement = settlementOf(this.#owner.context, this.#lease, action)
     return new Promise((resolve, reject) => {
       const onEnd = (error: GoetheError | undefined): void => (error ? reject(error) : resolve())
       this.#owner.send({ onEnd, ...settlement })
@@ -79,14 +78,14 @@ export class LeasedDelivery extends DeliveryShell {
 
   protected sendExtension(): void {
     this.#startTimer()
-    const sentAt = this.#owner.now()
+    const askedAt = (this.#askedAt = this.#owner.now())
     this.#owner.send({
       lease: this.#lease,
       action: 'extend',
       attempts: this.attempt,
       delayMs: this.#owner.timeoutMs,
       onEnd: (error) => {
-        if (error === undefined) this.#renewedAt = sentAt
+        if (error === undefined) this.#renewedAt = askedAt
         // After an outage, the instance sends the extension again.
         if (error?.code === 'GOETHE_DELIVERY_EXPIRED') this.lose(error)
       },
@@ -95,10 +94,12 @@ export class LeasedDelivery extends DeliveryShell {
 
   #startTimer(): void {
     const { context, timeoutMs } = this.#owner
-    const expire = (): void =>
-      this.#endAttempt(deliveryEndedError(), undefined, noAckText(timeoutMs))
     this.#cancelTimer?.()
-    this.#cancelTimer = context.clock.setTimer(expire, timeoutMs, 'background')
+    this.#cancelTimer = context.clock.setTimer(() => this.#expire(), timeoutMs, 'background')
+  }
+
+  #expire(): void {
+    this.#endAttempt(deliveryEndedError(), undefined, noAckText(this.#owner.timeoutMs))
   }
 
   #endAttempt(why: GoetheError, delayMs: number | undefined, error: string): void {

@@ -1,6 +1,6 @@
 import type { ConsumerApi, Delivery } from '@goethe/core/engine'
 import { manualClock } from '@goethe/core/testing'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { faultyPool, lostConnection } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
@@ -9,7 +9,7 @@ import { nextOf, numbers, patiently, refusal, untilIdle } from '../../tests-supp
 const one = { name: 'api', concurrency: 1 }
 
 describe.skipIf(!hasPostgres)('a limit that processes share', () => {
-  const database = useDatabase()
+  const database = useDatabase(['autovacuum=off'])
   const valueOf = async (query: string): Promise<number> =>
     (await database.pool.query(`select (${query})::int as value`)).rows[0].value
 
@@ -170,6 +170,54 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
     expect((await nextOf(log.consumer('free', 'worker', { limit }))).event.sequence).toBe(1)
     finish()
     await running
+  })
+
+  test("reads few rows for a call, however long a rival's backlog and the window of starts are", async () => {
+    const { log, schema } = await twoProcesses()
+    await log.append('paid', numbers(3000))
+    const client = await database.pool.connect()
+    onTestFinished(() => client.release(true))
+    const call = async (operation: string, topics: string, more: object): Promise<any> => {
+      const priority = Number(topics === 'paid')
+      const limit = { ...one, count: 1e5, perMs: 1e6, priority, offerMs: 1e6, askAgainMs: 0 }
+      const bounds = { silenceMs: 1e6, timeoutMs: 1e6, bytesMax: 1e6, stepsMax: 1000 }
+      const request = {
+        topics,
+        consumer: 'worker',
+        instance: topics,
+        limit,
+        now: 1e6,
+        ...bounds,
+        ...more,
+      }
+      return (await client.query(`select ${schema}.${operation}($1) as answer`, [request])).rows[0]
+        .answer
+    }
+    const consume = async (topics: string, wanted: number): Promise<object> => {
+      const { team } = await call('join_consumer', topics, { from: { id: 0 } })
+      return call('consume', topics, {
+        team,
+        call: 1,
+        lease: topics,
+        wanted,
+        ahead: 0,
+        settlements: [],
+      })
+    }
+    await consume('paid', 0)
+    // The rival has 1,000 ready events, 1,000 delayed ones, and as many that it has not read.
+    await call('catch_up', 'paid', { stepsMax: 2000 })
+    await client.query(`
+      update ${schema}.deliveries set due_at = 1e18 where sequence <= 1000;
+      update ${schema}.limit_workers set wanted = 1;
+      update ${schema}.limits set starts = 1000;
+      insert into ${schema}.limit_starts select 'api', n, n from generate_series(0, 999) n`)
+    await client.query(`vacuum (index_cleanup on) ${schema}.deliveries`)
+    const sum = `select sum(pg_stat_get_xact_tuples_returned(oid))::int from pg_class where relnamespace = $1::regnamespace`
+    await client.query('begin')
+    const before = (await client.query(sum, [schema])).rows[0].sum
+    expect(await consume('free', 1)).toMatchObject({ isHeldBack: true, leases: [] })
+    expect((await client.query(sum, [schema])).rows[0].sum - before).toBeLessThan(200)
   })
 
   test('leaves no rows once its workers have gone and its window has passed', async () => {

@@ -43,6 +43,6 @@ export function watchLease(
 function lapsedError(timeoutMs: number): GoetheError {
   return new GoetheError(
     'GOETHE_DELIVERY_EXPIRED',
-    `PostgreSQL has confirmed no ack or extension of the delivery within ${timeoutMs} ms, so another worker may get its event`,
+    `PostgreSQL has confirmed no extension of the delivery within ${timeoutMs} ms, so another worker may get its event`,
   )
 }

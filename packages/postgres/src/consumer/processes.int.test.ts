@@ -245,7 +245,7 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     },
   )
 
-  test('aborts a signal if no extension reaches the database in time, and still takes a late ack', async () => {
+  test('aborts a signal if no extension reaches the database in time, and refuses the ack of the stopped job', async () => {
     const clock = manualClock()
     const pool = faultyPool(database.pool)
     const log = await database.open({ clock }, pool)
@@ -259,8 +259,9 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     extend()
     clock.advance(30)
     await aborted
-    expect(signal.reason.message).toMatch(/no ack or extension .* within 90 ms/)
-    await ack()
+    expect(signal.reason.message).toMatch(/no extension .* within 90 ms/)
+    await expect(ack()).rejects.toBe(signal.reason)
+    expect((await nextOf(log.consumer('jobs', 'worker'))).attempt).toBe(2)
   })
 
   test('gives back the events that it has leased ahead when another process pauses it', async () => {

@@ -117,10 +117,12 @@ function isNotes({ topics, consumer }: CursorName): boolean {
 }
 
 /** The last sequence of which the record of one topic says anything. */
-function lastReadOf({ sequence, acknowledged, deliveredTo, attempts }: CursorRecord): number {
+function lastReadOf(record: CursorRecord): number {
+  const { sequence, acknowledged, deliveredTo, attempts, postponed } = record
   let last = Math.max(sequence, deliveredTo, acknowledged.at(-1)?.to ?? 0)
   for (const counted of attempts.keys()) last = Math.max(last, counted)
-  return last
+  // A postponed event may have had no attempt.
+  return Math.max(last, postponed?.ranges.at(-1)?.to ?? 0)
 }
 
 /** The events of one topic between its acknowledged ranges. */
