@@ -1,6 +1,7 @@
 /**
- * The deliveries of an ordered consumer that the program still handles. A restarted server does not know of them, so
- * the instance names their keys. The server then gives no event with such a key to anybody.
+ * The deliveries that a worker with an order or a limit still handles. A restarted server does not know of them, so the
+ * worker names them. The server then keeps their places, and gives no event with one of their keys to anybody. Core's
+ * `level/consumer/handover.ts` describes a whole failover.
  */
 import type { Clock, Delivery } from '@goethe/core'
 import { orderKeysOf } from '@goethe/core/internal'
@@ -13,39 +14,48 @@ interface Timing {
   nowMs(): number
 }
 
-export class BusyDeliveries {
+export class BusyDeliveries<Busy extends Delivery = Delivery> {
   /** Sends the keys to the server. */
   readonly tell: () => void
-  readonly #orderBy: string
+  readonly #orderBy: string | undefined
   readonly #timeoutMs: () => number
   readonly #timing: Timing
   /** With the time at which the program has last shown that it works on each. */
-  readonly #sinceMs = new Map<Delivery, number>()
+  readonly #sinceMs = new Map<Busy, number>()
   #stopTimer: (() => void) | undefined
 
   /** `timeoutMs` returns the timeout of a delivery on the server. */
-  constructor(orderBy: string, timeoutMs: () => number, timing: Timing, tell: () => void) {
+  constructor(
+    orderBy: string | undefined,
+    timeoutMs: () => number,
+    timing: Timing,
+    tell: () => void,
+  ) {
     this.#orderBy = orderBy
     this.#timeoutMs = timeoutMs
     this.#timing = timing
     this.tell = tell
   }
 
+  get all(): Busy[] {
+    return [...this.#sinceMs.keys()]
+  }
+
   /** `ahead` are the prefetched deliveries, which the program may begin at any time. */
   keys(ahead: readonly Delivery[]): string[] {
-    return [...this.#sinceMs.keys(), ...ahead].flatMap(({ event }) =>
-      orderKeysOf(event, this.#orderBy),
-    )
+    const orderBy = this.#orderBy
+    if (orderBy === undefined) return []
+    return [...this.#sinceMs.keys(), ...ahead].flatMap(({ event }) => orderKeysOf(event, orderBy))
   }
 
   /** The program gets the delivery, or extends it. */
-  renew(delivery: Delivery): void {
+  renew(delivery: Busy): void {
     this.#sinceMs.set(delivery, this.#timing.nowMs())
     this.#watch()
   }
 
   /** The program settles the delivery. */
-  delete(delivery: Delivery & { readonly isOpen: boolean }): void {
+  delete(delivery: Busy & { readonly isOpen: boolean }): void {
     this.#sinceMs.delete(delivery)
     if (!delivery.isOpen) this.tell()
   }

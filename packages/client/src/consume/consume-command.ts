@@ -3,6 +3,7 @@ import type { ConsumerOptions } from '@goethe/core'
 import { checkQuery } from '@goethe/core/contract'
 import {
   type ConsumeCommand,
+  type ConsumeReport,
   create,
   messages,
   positionToMessage,
@@ -23,16 +24,20 @@ export function isEmpty({
   begun,
   awaited,
   busy,
+  busyCount,
+  ping,
 }: ConsumeCommand): boolean {
   const count = acks.length + nacks.length + extensions.length + releases.length
-  return credit === 0 && count === 0 && (begun ?? awaited ?? busy) === undefined
+  return (
+    credit === 0 && count === 0 && (begun ?? awaited ?? busy ?? busyCount ?? ping) === undefined
+  )
 }
 
 /** Creates the part of a message that opens or resumes an instance. */
 export function consumeOpen(
   instance: Pick<
     messages.ConsumeOpen,
-    'topic' | 'consumer' | 'maxInFlight' | 'instance' | 'received' | 'endsWithLog'
+    'topic' | 'consumer' | 'maxInFlight' | 'instance' | 'received' | 'endsWithLog' | 'workerId'
   >,
   options: ConsumerOptions,
   ackTimeoutMs: number,
@@ -45,6 +50,8 @@ export function consumeOpen(
     retryDelayMsMax,
     maxAttempts,
     deadLetter,
+    limit,
+    priority = 0,
   } = options
   return create(messages.ConsumeOpenSchema, {
     ...instance,
@@ -53,6 +60,16 @@ export function consumeOpen(
     match: queryToMessage(checkQuery(match)),
     orderBy,
     inheritProgress: options.inheritProgress === true,
+    delayFirstRetry: options.delayFirstRetry === true,
+    ...(limit !== undefined && {
+      limit: {
+        name: limit.name,
+        concurrency: limit.concurrency ?? 0,
+        count: limit.count ?? 0,
+        perMs: BigInt(limit.perMs ?? 0),
+        priority,
+      },
+    }),
     ...(from !== undefined && { from: positionToMessage(from) }),
     ackTimeoutMs: BigInt(ackTimeoutMs),
     ...(retryDelayMs !== undefined && { retryDelayMs: BigInt(retryDelayMs) }),
@@ -60,4 +77,18 @@ export function consumeOpen(
     ...(maxAttempts !== undefined && { maxAttempts: BigInt(maxAttempts) }),
     ...(deadLetter !== undefined && { deadLetter }),
   })
+}
+
+/** Names an option that the server would ignore, judging by its first report. */
+export function unknownOption(
+  options: ConsumerOptions,
+  selects: boolean,
+  report: ConsumeReport,
+): string | undefined {
+  if (selects && report.selects !== true) return "the options 'match' and 'orderBy'"
+  if (options.inheritProgress === true && report.knowsInheritance !== true)
+    return "the option 'inheritProgress'"
+  if (report.knowsLimits === true) return undefined
+  if (options.limit !== undefined) return "the option 'limit'"
+  return options.delayFirstRetry === true ? "the option 'delayFirstRetry'" : undefined
 }

@@ -60,6 +60,11 @@ export class ConsumeStream {
     this.#heartbeats = new HeartbeatWatch(connection)
   }
 
+  /** True while a stream is open, and the server has named the instance on it. */
+  get isAttached(): boolean {
+    return this.#stream !== undefined && this.#attached
+  }
+
   /** Opens a stream, and a new one whenever it breaks. */
   start(): void {
     this.#running ??= this.#run()

@@ -4,6 +4,7 @@
  * a slow instance does not withhold events from others. After a broken connection, the instance
  * keeps its events if it returns in time; a restarted server delivers them again.
  */
+import { randomUUID } from 'node:crypto'
 import {
   type AbortSignalLike,
   type ConsumerOptions,
@@ -31,8 +32,9 @@ import {
 import type { Connection } from '../connection/connection.js'
 import { BusyDeliveries } from './busy-deliveries.js'
 import { handlersOf } from './client-handlers.js'
-import { consumeOpen, emptyCommand } from './consume-command.js'
+import { consumeOpen, emptyCommand, unknownOption } from './consume-command.js'
 import { ConsumeStream } from './consume-stream.js'
+import { ContactWatch, contactMs } from './contact-watch.js'
 import { settlementError } from './settlement-error.js'
 import { DeliveryWindow } from './delivery-window.js'
 import { asThrown, closedError, isUnknownMethod } from '../connection/failures.js'
@@ -70,8 +72,11 @@ export class RemoteConsumer extends ConsumerShell {
   readonly #waiters = new Fifo<Waiter>()
   readonly #idlePolls = new IdlePolls()
   readonly #deliveries: OpenDeliveries
-  /** Undefined without an order. */
-  readonly #busy: BusyDeliveries | undefined
+  /** Undefined without an order or a limit. */
+  readonly #busy: BusyDeliveries<RemoteDelivery> | undefined
+  readonly #contact: ContactWatch<RemoteDelivery>
+  /** A restarted server finds the places of a worker by this name. Undefined without a limit. */
+  readonly #workerId: string | undefined
   readonly #window: DeliveryWindow
   readonly #stream: ConsumeStream
   readonly #deliveryContext: DeliveryContext
@@ -84,6 +89,9 @@ export class RemoteConsumer extends ConsumerShell {
   /** False for an old server, whose timeouts start when it sends a delivery. */
   #countsBegun = true
   #knowsPermanent = false
+  #knowsLimits = false
+  /** True while a large message that the server has announced is on its way. */
+  #awaitsLarge = false
   /** Deliveries that the program gets once the server was told. */
   readonly #arriving = new Set<RemoteDelivery>()
   #failure: Error | undefined
@@ -108,10 +116,17 @@ export class RemoteConsumer extends ConsumerShell {
   ) {
     const checked = checkConsumerOptions(topics, options)
     nameBytes('consumer', consumer)
-    super(checked.topics.name, consumer, connection.options.clock, checked.ackTimeoutMs, {
-      handlers: connection.options.local?.handlers ?? handlersOf(connection),
-      orderBy: checked.orderBy,
-    })
+    super(
+      checked.topics.name,
+      consumer,
+      connection.options.clock,
+      checked.ackTimeoutMs,
+      {
+        handlers: connection.options.local?.handlers ?? handlersOf(connection),
+        orderBy: checked.orderBy,
+      },
+      checked,
+    )
     this.#onEnd = onEnd
     this.#maxInFlight = checked.maxInFlight
     this.#selects = checked.match !== undefined || checked.orderBy !== undefined
@@ -119,15 +134,29 @@ export class RemoteConsumer extends ConsumerShell {
     this.#connection = connection
     this.#options = options
     this.#deliveries = new OpenDeliveries(this.#maxInFlight)
-    const { orderBy } = checked
+    const { orderBy, limit } = checked
+    this.#workerId = limit && randomUUID()
     const timeoutMs = (): number => this.serverTimeoutMs
     this.#busy =
-      orderBy === undefined
+      (orderBy ?? limit) === undefined
         ? undefined
         : new BusyDeliveries(orderBy, timeoutMs, connection.options, () => this.#tellBusy())
     this.#window = new DeliveryWindow(this.#maxInFlight)
     this.#stream = this.#newStream()
+    this.#contact = new ContactWatch(connection.options.clock, {
+      silenceMsMax: () => contactMs,
+      timeoutMs,
+      ask: (step) => this.#ping(step),
+      giveUp: (deliveries, error) => {
+        this.#deliveries.release(this.#stream.message(), deliveries)
+        for (const delivery of deliveries) delivery.fail(error)
+      },
+    })
     this.#deliveryContext = {
+      options,
+      contact: this.#contact,
+      knowsPostpone: () => this.#knowsLimits,
+      release: (delivery) => this.#deliveries.release(this.#stream.message(), [delivery]),
       message: () => this.#stream.message(),
       knowsPermanent: () => this.#knowsPermanent,
       awaitAnswer: () => {
@@ -229,13 +258,28 @@ export class RemoteConsumer extends ConsumerShell {
   #begin(delivery: RemoteDelivery): void {
     const { number } = delivery
     delivery.beginIn(this.#busy)
+    if (this.#hasLimit) this.#contact.add(delivery)
     this.#begun = number
     if (this.#countsBegun) this.#stream.message().begun = number
   }
 
   #tellBusy(): void {
     if (this.#busy === undefined || this.#ended) return
-    this.#stream.message().busy = this.#busy.keys(this.#deliveries.ahead)
+    const command = this.#stream.message()
+    command.busy = this.#busy.keys(this.#deliveries.ahead)
+    if (this.#hasLimit) command.busyCount = this.#busy.all.filter(({ isOpen }) => !isOpen).length
+  }
+
+  #ping(step: number): void {
+    if (!this.#stream.isAttached) return
+    // Nobody succeeds a local server while it lives, and a pong would wait behind a large message.
+    const isLocal = this.#connection.options.local !== undefined
+    if (isLocal || this.#awaitsLarge || !this.#knowsLimits) this.#contact.confirm(step)
+    else this.#stream.message().ping = step
+  }
+
+  get #hasLimit(): boolean {
+    return this.#workerId !== undefined
   }
 
   /** No event is prefetched, so the program gets the next deliveries as they arrive. */
@@ -272,6 +316,10 @@ export class RemoteConsumer extends ConsumerShell {
     command.open = this.#opening()
     // The server then counts each attempt that it sends, and a crash would cost prefetched events one.
     this.#window.prefetches = !command.open.endsWithLog || this.#options.deadLetter === undefined
+    if (this.#hasLimit) {
+      this.#window.prefetches = false
+      command.busyCount = this.#busy?.all.length
+    }
     command.busy = this.#busy?.keys(this.#deliveries.ahead)
     this.#deliveries.repeat(command)
     if (this.#begun > 0) command.begun = this.#begun
@@ -285,23 +333,25 @@ export class RemoteConsumer extends ConsumerShell {
   }
 
   #opening(): messages.ConsumeOpen {
-    const place = { topic: this.topic, consumer: this.consumer, maxInFlight: this.#maxInFlight }
-    const known = { instance: this.#instance, received: BigInt(this.#received) }
+    const maxInFlight = this.inFlightMax(this.#maxInFlight)
+    const place = { topic: this.topic, consumer: this.consumer, maxInFlight }
+    const known = {
+      instance: this.#instance,
+      received: BigInt(this.#received),
+      workerId: this.#workerId ?? '',
+    }
     const endsWithLog = this.#connection.options.local?.isHere?.() === true
     return consumeOpen({ endsWithLog, ...place, ...known }, this.#options, this.serverTimeoutMs)
   }
 
   #onReport(report: ConsumeReport): void {
-    const { instance, deliveries, settlements, countsBegun, selects } = report
+    const { instance, deliveries, settlements, countsBegun, pong } = report
+    this.#awaitsLarge = Boolean(report.nextBytes)
+    if (pong !== undefined) this.#contact.confirm(pong)
     if (instance !== '') {
-      if (this.#selects && selects !== true) {
-        this.#fail(unknownToServer("the options 'match' and 'orderBy' of consumers"))
-        return
-      }
-      if (this.#options.inheritProgress === true && report.knowsInheritance !== true) {
-        this.#fail(unknownToServer("the option 'inheritProgress' of consumers"))
-        return
-      }
+      const unknown = unknownOption(this.#options, this.#selects, report)
+      if (unknown !== undefined) return this.#fail(unknownToServer(`${unknown} of consumers`))
+      this.#knowsLimits = report.knowsLimits === true
       this.#countsBegun = countsBegun === true
       this.#knowsPermanent = report.knowsPermanent === true
       if (instance !== this.#instance) this.#beginInstance(instance)
@@ -329,7 +379,11 @@ export class RemoteConsumer extends ConsumerShell {
         waiter.resolve({ done: false, value: delivery })
       }
     }
-    if (this.#deliveries.aheadCount > 0) this.#watchAhead()
+    if (this.#deliveries.aheadCount > 0) {
+      // After a reconnection, even a worker with a limit may get more than it has asked for.
+      if (report.recall === true || this.#hasLimit) this.#returnAhead()
+      else this.#watchAhead()
+    }
     if (this.#waiters.length > 0) this.#ask()
   }
 
@@ -418,6 +472,7 @@ export class RemoteConsumer extends ConsumerShell {
     this.#idlePolls.end(this.#failure ?? consumerClosedError())
     this.#stopReturn?.()
     this.#busy?.stop()
+    this.#contact.stop()
     this.#stopAbort?.()
     this.#stopListening()
     this.#onEnd()
@@ -425,10 +480,10 @@ export class RemoteConsumer extends ConsumerShell {
 
   async #leave(reason: GoetheError): Promise<void> {
     this.#detach()
-    const interrupted = this.#deliveries.unsettled.filter((one) =>
-      this.comesAgain(one, this.#options),
-    )
-    for (const delivery of interrupted) delivery.fail(reason)
+    const { unsettled } = this.#deliveries
+    const interrupted = unsettled.filter((one) => this.comesAgain(one, this.#options))
+    // Their signals must abort before the server gives the events to others.
+    for (const delivery of unsettled) delivery.fail(reason)
     this.#deliveries.release(this.#stream.message(), [...interrupted, ...this.#arriving])
     await this.#stream.end(this.#opening(), this.#onClose)
     this.#deliveries.end(reason)

@@ -1,14 +1,21 @@
-import { type GoetheError, LogEvent } from '@goethe/core'
+import { type ConsumerOptions, type GoetheError, LogEvent } from '@goethe/core'
 import { DeliveryShell, type SettlingAction } from '@goethe/core/internal'
 import { type ConsumeCommand, type SentDelivery, unknownToServer } from '@goethe/protocol'
+import type { ContactWatch } from './contact-watch.js'
+import { sentAction } from './sent-action.js'
 
 /** How the deliveries of an instance send their commands. */
 export interface DeliveryContext {
+  readonly options: ConsumerOptions
+  readonly contact: ContactWatch<RemoteDelivery>
   /** Returns the message that is sent to the server at the end of this turn. */
   message(): ConsumeCommand
   /** Records that an ack or nack now waits for its answer; returns the time in milliseconds. */
   awaitAnswer(): number
   knowsPermanent(): boolean
+  knowsPostpone(): boolean
+  /** Gives the event back without an attempt. The server does not answer. */
+  release(delivery: RemoteDelivery): void
 }
 
 /** A delivery over gRPC. */
@@ -64,7 +71,12 @@ export class RemoteDelivery extends DeliveryShell {
     if (last === undefined) return
     if (last === 'extend') extensions.push(number)
     else if (last.action === 'ack') acks.push(number)
-    else nacks.push({ number, delayMs: last.delayMs, error: last.error, permanent: last.permanent })
+    else if (last.action === 'postpone')
+      nacks.push({ number, delayMs: last.delayMs, postpone: true })
+    else {
+      const { delayMs, error, stack, permanent } = last
+      nacks.push({ number, delayMs, error, stack, permanent })
+    }
   }
 
   /** Records the server's answer, or that none will arrive. */
@@ -78,21 +90,39 @@ export class RemoteDelivery extends DeliveryShell {
   }
 
   protected sendSettlement(action: SettlingAction): Promise<void> {
-    this.#lastAction = action
+    this.#context.contact.update(this, action.action)
+    const unknown = this.#unknownPartOf(action)
+    if (unknown !== undefined && action.action === 'postpone' && action.delayMs === 0) {
+      this.#context.release(this)
+      return Promise.resolve()
+    }
+    this.#lastAction = sentAction(action, this, this.#context.options)
     const stored = new Promise<void>((resolve, reject) => {
       this.#resolve = resolve
       this.#reject = reject
       this.#askedAt = this.#context.awaitAnswer()
       this.addTo(this.#context.message())
     })
-    if (action.action === 'ack' || !action.permanent || this.#context.knowsPermanent())
-      return stored
+    if (unknown === undefined) return stored
     // The server has stored a usual nack.
-    return stored.then(() => Promise.reject(unknownToServer('PermanentError')))
+    return stored.then(() => Promise.reject(unknownToServer(unknown)))
   }
 
   protected sendExtension(): void {
+    this.#context.contact.update(this, 'extend')
     this.#lastAction = 'extend'
     this.addTo(this.#context.message())
+  }
+
+  protected override onSignalRead(): void {
+    this.#context.contact.add(this)
+  }
+
+  /** Names what an earlier server would ignore. */
+  #unknownPartOf(action: SettlingAction): string | undefined {
+    if (action.action === 'ack') return undefined
+    if (action.action === 'postpone')
+      return this.#context.knowsPostpone() ? undefined : 'postpone()'
+    return action.permanent && !this.#context.knowsPermanent() ? 'PermanentError' : undefined
   }
 }

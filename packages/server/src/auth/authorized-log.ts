@@ -194,6 +194,8 @@ class AuthorizedLog implements ServedLog {
     const deadLetter = options?.deadLetter
     // The server appends events there in the name of the caller.
     if (deadLetter !== undefined) this.#check('append', deadLetter)
+    // Otherwise a caller could use up the places of another team, or tighten its limit.
+    if (options?.limit !== undefined) this.#check('consume', options.limit.name)
     return this.#log.consumer(topics, consumer, options)
   }
 

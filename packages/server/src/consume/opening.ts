@@ -11,10 +11,12 @@ export interface Opening {
   readonly consumer: string
   /** Empty if there is no dead-letter topic. */
   readonly deadLetter: string
+  readonly limit?: { readonly name: string } | undefined
 }
 
 /** Whether the caller still has the rights that the instance needs. */
-export function mayContinue({ topic, deadLetter }: Opening, { grants }: Identity): boolean {
+export function mayContinue({ topic, deadLetter, limit }: Opening, { grants }: Identity): boolean {
+  if (limit !== undefined && !allows(grants, 'consume', limit.name)) return false
   const mayConsume = allowsSelector(grants, 'consume', checkCursorTopics(topic).selector)
   return mayConsume && (deadLetter === '' || allows(grants, 'append', deadLetter))
 }

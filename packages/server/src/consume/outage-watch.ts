@@ -9,18 +9,22 @@ const lookMs = 1000
 export interface Watched {
   /** The oldest ack or nack that the program waits for. */
   readonly awaited?: object | undefined
+  /** True if the program cannot extend its deliveries while the server refuses writes. A stream can. */
+  readonly usesRequests?: boolean
   extendAll(): void
 }
 
 export class OutageWatch {
   readonly #clock: Clock
+  readonly #isCutOff: () => boolean
   readonly #refusesWrites: () => boolean
   /** With what each waited for at the last look. */
   readonly #watched = new Map<Watched, object | undefined>()
   #stopTimer: (() => void) | undefined
 
-  constructor(clock: Clock, refusesWrites: () => boolean) {
+  constructor(clock: Clock, isCutOff: () => boolean, refusesWrites: () => boolean) {
     this.#clock = clock
+    this.#isCutOff = isCutOff
     this.#refusesWrites = refusesWrites
   }
 
@@ -39,10 +43,12 @@ export class OutageWatch {
 
   #look(): void {
     this.#schedule()
-    const refuses = this.#refusesWrites()
+    const isCutOff = this.#isCutOff()
+    const refusesWrites = this.#refusesWrites()
     for (const [instance, before] of this.#watched) {
       const { awaited } = instance
       this.#watched.set(instance, awaited)
+      const refuses = isCutOff || (refusesWrites && instance.usesRequests === true)
       if (refuses || (awaited !== undefined && awaited === before)) instance.extendAll()
     }
   }

@@ -37,6 +37,7 @@ export class PolledConsumer implements Watched {
   /** The warnings of the log that go with the next answer. */
   readonly warnings: string[] = []
   readonly id = randomUUID()
+  readonly usesRequests = true
   readonly #consumer: ServedConsumer
   readonly #clock: Clock
   readonly #expire: () => void
@@ -48,13 +49,17 @@ export class PolledConsumer implements Watched {
   /** The acks and nacks that are being stored, the oldest first. */
   readonly #storing = new Set<object>()
   /**
-   * Only for the ordered instance of one program. That program may have named its keys to a successor while its take
+   * Only for one program with an order or a limit. That program may have named its keys to a successor while its take
    * waits here. So after a stall, it gets events only once the log has confirmed its role.
    */
   readonly #role: RoleWatch | undefined
+  /** The name of a program with a limit, by which a restarted log finds its places. */
+  readonly #workerId: string | undefined
   #fenced: GoetheError | undefined
   #asking = false
   #busyKeys: readonly string[] = []
+  /** The tokens of earlier instances for which the program still runs handlers. */
+  #busyTokens: readonly string[] = []
   /** The highest number that `admit` has got. */
   #admitted = 0
   #stopTimer: (() => void) | undefined
@@ -66,7 +71,9 @@ export class PolledConsumer implements Watched {
     expire: () => void,
     isOwn = false,
     role?: RoleWatch,
+    workerId?: string,
   ) {
+    this.#workerId = workerId
     this.#role = role
     this.#isOwn = isOwn
     this.#consumer = consumer
@@ -82,12 +89,16 @@ export class PolledConsumer implements Watched {
 
   /** True if no program waits for an event or has one, also from before a restart. */
   get isIdle(): boolean {
-    return this.#isEmpty && this.#busyKeys.length === 0
+    return this.#isEmpty && !this.#isBusy
   }
 
   /** Programs that share an instance do not wait for each other. */
   get awaited(): object | undefined {
     return this.#isOwn ? this.#storing.values().next().value : undefined
+  }
+
+  get #isBusy(): boolean {
+    return this.#busyKeys.length + this.#busyTokens.length > 0
   }
 
   get #isEmpty(): boolean {
@@ -150,12 +161,14 @@ export class PolledConsumer implements Watched {
     return expired
   }
 
-  /** Passes on for which keys the program still runs handlers. Throws if the consumer has ended. */
-  attend(busyKeys: readonly string[]): void {
+  /** Passes on for which keys and tokens the program still runs handlers. Throws if the consumer has ended. */
+  attend(busyKeys: readonly string[], running: readonly string[] = []): void {
+    this.#busyTokens = running.filter((token) => !token.startsWith(this.id))
     this.#busyKeys = busyKeys
     this.#rest()
     try {
-      this.#consumer.attend?.({ busyKeys })
+      const busyCount = this.#busyTokens.length
+      this.#consumer.attend?.({ busyKeys, busyCount, workerId: this.#workerId })
     } catch (error) {
       // The program hears of that when it takes an event. A new instance would take the cursor back.
       if (isGoetheError(error, 'GOETHE_FENCED')) return
@@ -169,11 +182,20 @@ export class PolledConsumer implements Watched {
     return numbers.filter((number) => !this.#deliveries.extend(number))
   }
 
+  /** Notes that the program has begun these deliveries, and leaves their timeouts. Returns those that are lost. */
+  check(numbers: readonly number[]): number[] {
+    return numbers.filter((number) => {
+      const delivery = this.#deliveries.get(number)
+      delivery?.begin()
+      return delivery === undefined && !this.#deliveries.wasSettled(number)
+    })
+  }
+
   /** Restarts the timeouts of all deliveries and busy keys. */
   extendAll(): void {
     try {
       this.extend(this.#deliveries.after(0))
-      if (this.#busyKeys.length > 0) this.attend(this.#busyKeys)
+      if (this.#isBusy) this.attend(this.#busyKeys, this.#busyTokens)
     } catch {
       // The consumer has ended, which the next request reports.
     }
@@ -278,8 +300,8 @@ export class PolledConsumer implements Watched {
       this.#deliveries.lose(number)
       this.#rest()
     })
-    // The program of an own instance waits for the first event, and takes the others ahead.
-    if (this.#isOwn && index > 0) delivery.send()
+    // The program of an own instance waits for the first event, and takes the others ahead, unless it has a limit.
+    if (this.#isOwn && index > 0 && this.#workerId === undefined) delivery.send()
     else delivery.begin()
     return { number, delivery }
   }
@@ -288,12 +310,7 @@ export class PolledConsumer implements Watched {
   #rest(): void {
     this.#stopTimer?.()
     this.#stopTimer = this.#isEmpty
-      ? setSilenceTimer(
-          this.#clock,
-          this.#expire,
-          this.#busyKeys.length > 0 ? busyMs : idleMs,
-          'background',
-        )
+      ? setSilenceTimer(this.#clock, this.#expire, this.#isBusy ? busyMs : idleMs, 'background')
       : undefined
   }
 }

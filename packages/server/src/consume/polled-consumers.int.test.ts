@@ -8,6 +8,7 @@ import { everybody } from '../identity.js'
 import type { PolledConsumer, Taken } from './polled-consumer.js'
 import { PolledConsumers } from './polled-consumers.js'
 import { RoleWatch } from './role-watch.js'
+import { WorkerRegistry } from './worker-registry.js'
 
 const { signal } = new AbortController()
 const opening = { topic: 'mails', consumer: 'mailer', deadLetter: '' }
@@ -21,7 +22,7 @@ beforeEach(async () => {
   clock = manualClock()
   folder = await tempFolder()
   log = await openStore(folder.path, { durability: 'os', clock })
-  consumers = new PolledConsumers(clock)
+  consumers = new PolledConsumers(new WorkerRegistry(clock))
 })
 afterEach(async () => {
   await consumers.close()
@@ -148,7 +149,9 @@ test.each(['an ack waits', 'the server refuses writes'])(
   'no delivery times out while %s',
   async (outage) => {
     let isOver = false
-    consumers = new PolledConsumers(clock, () => !isOver && outage !== 'an ack waits')
+    consumers = new PolledConsumers(
+      new WorkerRegistry(clock, undefined, () => !isOver && outage !== 'an ack waits'),
+    )
     const consumer = consumers.open(log.consumer('mails', 'mailer'), '', opening, everybody, 'own')
     await log.append('mails', ['short', 'long'])
     const [short] = await consumer.take(1, 5000, signal)
@@ -165,7 +168,7 @@ test.each(['an ack waits', 'the server refuses writes'])(
 )
 
 test('a key stays busy while the server refuses the notices of its program', async () => {
-  consumers = new PolledConsumers(clock, () => true)
+  consumers = new PolledConsumers(new WorkerRegistry(clock, undefined, () => true))
   const ordered = () => log.consumer('mails', 'mailer', { orderBy: 'to' })
   consumers.open(ordered(), '', opening, everybody, 'own').attend(['to:1'])
   await log.append('mails', [{ tags: ['to:1'] }, { tags: ['to:2'] }])
@@ -184,9 +187,10 @@ test.each(['a take waits', 'no take waits', 'the log confirms'])(
     confirmRole.mockRejectedValueOnce(replaced)
     const stalling = { ...clock, elapsedMs: () => clock.elapsedMs!() + stalledMs }
     consumers = new PolledConsumers(
-      stalling,
-      undefined,
-      new RoleWatch(stalling, { confirm: confirmRole, isCheap: false, isTroubled: () => false }),
+      new WorkerRegistry(
+        stalling,
+        new RoleWatch(stalling, { confirm: confirmRole, isCheap: false, isTroubled: () => false }),
+      ),
     )
     const served = log.consumer('mails', 'mailer', { orderBy: 'to' })
     const worker = consumers.open(served, '', opening, everybody, 'one', true)

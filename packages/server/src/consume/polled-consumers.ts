@@ -1,10 +1,9 @@
-import { type Clock, GoetheError } from '@goethe/core'
+import { GoetheError } from '@goethe/core'
 import type { Identity } from '../identity.js'
 import type { ServedConsumer } from '../store/served-log.js'
-import { type Opening, mayContinue } from './opening.js'
-import { OutageWatch } from './outage-watch.js'
+import type { Opening } from './opening.js'
 import { PolledConsumer } from './polled-consumer.js'
-import { RoleWatch } from './role-watch.js'
+import type { WorkerRegistry } from './worker-registry.js'
 
 /** How many instances the server keeps, for all callers together. */
 const instancesMax = 1000
@@ -12,7 +11,6 @@ const instancesMax = 1000
 interface Known {
   readonly instance: PolledConsumer
   readonly owner: string
-  readonly opening: Opening
   /** The name under which `open` finds it. */
   readonly key: string
   /** The name that its program has given it. */
@@ -21,18 +19,13 @@ interface Known {
 
 /** Keeps the instances of consumers whose programs use single requests. */
 export class PolledConsumers {
-  readonly #clock: Clock
-  readonly #outages: OutageWatch
-  readonly #role: RoleWatch
+  readonly #registry: WorkerRegistry
   readonly #byKey = new Map<string, Known>()
-  readonly #byId = new Map<string, Known>()
   /** The owners and names of the last `instancesMax` programs that have left. */
   readonly #left = new Set<string>()
 
-  constructor(clock: Clock, refusesWrites = (): boolean => false, role = new RoleWatch(clock)) {
-    this.#role = role
-    this.#outages = new OutageWatch(clock, () => role.refusal() !== undefined || refusesWrites())
-    this.#clock = clock
+  constructor(registry: WorkerRegistry) {
+    this.#registry = registry
   }
 
   /**
@@ -56,12 +49,19 @@ export class PolledConsumers {
       void this.#remove(known)
     }
     const isOwn = name !== undefined
-    const role = isOwn && isOrdered ? this.#role : undefined
-    const instance = new PolledConsumer(consumer, this.#clock, expire, isOwn, role)
-    const known: Known = { instance, owner: owner.name, opening, key, name }
+    const role =
+      isOwn && (isOrdered || opening.limit !== undefined) ? this.#registry.role : undefined
+    const instance = new PolledConsumer(
+      consumer,
+      this.#registry.clock,
+      expire,
+      isOwn,
+      role,
+      opening.limit && name,
+    )
+    const known: Known = { instance, owner: owner.name, key, name }
     this.#byKey.set(key, known)
-    this.#byId.set(instance.id, known)
-    this.#outages.add(instance)
+    this.#registry.add(instance.id, instance, opening, owner)
     return instance
   }
 
@@ -70,31 +70,24 @@ export class PolledConsumers {
    * still has the rights for it.
    */
   find(id: string, caller: Identity): PolledConsumer | undefined {
-    const known = this.#byId.get(id)
-    if (known === undefined || known.owner !== caller.name) return undefined
-    return mayContinue(known.opening, caller) ? known.instance : undefined
+    const worker = this.#registry.find(id, caller)?.worker
+    return worker instanceof PolledConsumer ? worker : undefined
   }
 
   /** Call it before a take, so that `assertRole` judges by a recent probe. */
   probeRole(): Promise<void> {
-    return this.#role.tryToConfirm()
+    return this.#registry.role.tryToConfirm()
   }
 
   /** Throws while workers should look for a successor of this server. */
   assertRole(): void {
-    const refusal = this.#role.refusal()
+    const refusal = this.#registry.refusal()
     if (refusal !== undefined) throw refusal
   }
 
   /** Call it before tokens are reported as expired, because they may be those of a successor. */
-  async confirmRole(): Promise<void> {
-    try {
-      await this.#role.tryToConfirm()
-      this.assertRole()
-      if (this.#role.hasStalled()) await this.#role.confirm()
-    } finally {
-      if (this.#byId.size === 0) this.#role.stop()
-    }
+  confirmRole(): Promise<void> {
+    return this.#registry.confirmRole()
   }
 
   /** True if the caller has lately ended the instance with this name. */
@@ -114,7 +107,7 @@ export class PolledConsumers {
   async leave(name: string, caller: Identity, received?: string): Promise<void> {
     this.#left.add(JSON.stringify([caller.name, name]))
     if (this.#left.size > instancesMax) this.#left.delete(this.#left.values().next().value!)
-    const named = [...this.#byId.values()].filter((known) => {
+    const named = [...this.#byKey.values()].filter((known) => {
       return known.name === name && known.owner === caller.name
     })
     if (received !== undefined) for (const { instance } of named) instance.resume(received)
@@ -122,14 +115,14 @@ export class PolledConsumers {
   }
 
   async close(): Promise<void> {
-    for (const { instance } of this.#byId.values()) instance.interrupt()
-    await Promise.all([...this.#byId.values()].map((known) => this.#remove(known)))
-    this.#role.stop()
+    for (const { instance } of this.#byKey.values()) instance.interrupt()
+    await Promise.all([...this.#byKey.values()].map((known) => this.#remove(known)))
+    this.#registry.rest()
   }
 
   #makeRoom(): void {
-    if (this.#byId.size < instancesMax) return
-    for (const known of this.#byId.values()) {
+    if (this.#byKey.size < instancesMax) return
+    for (const known of this.#byKey.values()) {
       if (known.instance.isIdle) {
         void this.#remove(known)
         return
@@ -143,10 +136,8 @@ export class PolledConsumers {
   }
 
   async #remove({ instance, key }: Known): Promise<void> {
-    if (!this.#byId.delete(instance.id)) return
+    if (this.#byKey.get(key)?.instance !== instance) return
     this.#byKey.delete(key)
-    this.#outages.delete(instance)
-    await instance.close()
-    if (this.#byId.size === 0) this.#role.stop()
+    await this.#registry.remove(instance.id, instance)
   }
 }

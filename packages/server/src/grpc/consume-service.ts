@@ -22,6 +22,9 @@ import type { ServedLog } from '../store/served-log.js'
 /** A worker must leave a frozen server within the ten seconds that its successor waits for it. */
 const heartbeat = { intervalMs: 2000, message: { instance: '', deliveries: [], settlements: [] } }
 
+/** Characters of a worker's name that count, because the log stores it. */
+const workerIdMax = 100
+
 export async function consume(
   consumers: StreamedConsumers,
   call: StreamCall,
@@ -65,6 +68,10 @@ export async function consume(
   let ended = false
   const take = async (): Promise<void> => {
     let hasLeft = false
+    if (open.limit !== undefined) {
+      const workerId = open.workerId.slice(0, workerIdMax) || consumer.instance
+      consumer.claimPlaces(workerId, first.value.busyCount ?? 0)
+    }
     consumer.attend(first.value.busy ?? [], open.endsWithLog, open.instance || undefined)
     consumer.command(
       isAbout(first.value, consumer.instance) ? first.value : withoutPositions(first.value),
@@ -134,6 +141,8 @@ function optionsOf(open: messages.ConsumeOpen): ConsumerOptions {
   return {
     match: queryFromMessage(match),
     inheritProgress: open.inheritProgress,
+    delayFirstRetry: open.delayFirstRetry,
+    ...(open.limit !== undefined && limitOf(open.limit)),
     ...(orderBy !== '' && { orderBy }),
     ...(start !== undefined && { from: start }),
     ...(maxInFlight > 0 && { maxInFlight }),
@@ -143,4 +152,15 @@ function optionsOf(open: messages.ConsumeOpen): ConsumerOptions {
     ...(maxAttempts > 0n && { maxAttempts: Number(maxAttempts) }),
     ...(deadLetter !== '' && { deadLetter }),
   }
+}
+
+function limitOf({
+  name,
+  concurrency,
+  count,
+  perMs,
+  priority,
+}: messages.WorkerLimit): ConsumerOptions {
+  const rate = { count: count || undefined, perMs: Number(perMs) || undefined }
+  return { limit: { name, concurrency: concurrency || undefined, ...rate }, priority }
 }

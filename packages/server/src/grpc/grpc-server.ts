@@ -34,7 +34,7 @@ import type { ReceivedMessage } from './received-message.js'
 import { read } from './read-service.js'
 import { readPages } from './page-service.js'
 import { addReflectionService } from './reflection-service.js'
-import { RoleWatch, roleOf } from '../consume/role-watch.js'
+import { workersOf } from '../consume/worker-registry.js'
 import { StreamedConsumers } from './streamed-consumers.js'
 import { exportLog, importLog, purge, status, verify } from './transfer-service.js'
 import { unaryServices } from './unary-services.js'
@@ -72,7 +72,7 @@ export function createGrpc(context: ServerContext): GrpcServices {
     ...serverOptions(config),
     interceptors: [flowControl(windowBytes), messageAdmission(context)],
   })
-  const consumers = new StreamedConsumers(clock, new RoleWatch(clock, roleOf(context)))
+  const consumers = new StreamedConsumers(workersOf(context))
   for (const service of [eventLogService(context, consumers), clusterService(context)]) {
     server.addService(service.definition, service.implementation)
   }

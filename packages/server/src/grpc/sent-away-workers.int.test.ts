@@ -5,6 +5,7 @@ import { openLog } from '@goethe/store'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { tempFolder } from '../../tests-support/temp-folder.js'
 import { RoleWatch } from '../consume/role-watch.js'
+import { WorkerRegistry } from '../consume/worker-registry.js'
 import { everybody } from '../identity.js'
 import { StreamedConsumers } from './streamed-consumers.js'
 
@@ -19,7 +20,7 @@ async function cutOffServer() {
   const log = await openLog(folder.path, { durability: 'os', clock })
   const isTroubled = vi.fn<() => boolean>(() => false)
   const role = { isCheap: true, isTroubled, confirm: () => new Promise<void>(() => undefined) }
-  const consumers = new StreamedConsumers(clock, new RoleWatch(clock, role))
+  const consumers = new StreamedConsumers(new WorkerRegistry(clock, new RoleWatch(clock, role)))
   onTestFinished(() => consumers.close().then(() => log.close()))
   await log.append('mails', 'running')
   const opening = { topic: 'mails', consumer: 'mailer', deadLetter: '' }

@@ -11,7 +11,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Clock, OwnDelivery } from '@goethe/core'
 import { GoetheError } from '@goethe/core'
-import { setSilenceTimer } from '@goethe/core/internal'
+import { reportedError, setSilenceTimer } from '@goethe/core/internal'
 import {
   type ConsumeCommand,
   type ConsumeReport,
@@ -20,6 +20,7 @@ import {
 } from '@goethe/protocol'
 import { NumberedDeliveries, type Round, releaseAll } from '../consume/numbered-deliveries.js'
 import type { Watched } from '../consume/outage-watch.js'
+import type { WorkerRegistry } from '../consume/worker-registry.js'
 import type { ServedConsumer } from '../store/served-log.js'
 
 /** How long an instance waits for its program to come back. */
@@ -46,12 +47,13 @@ const commandNumbersMax = 4 * 10_000
 /** With so many unsent settlements, the server reads no more commands of this program. */
 const settlementsMax = 1000
 
+type ServerRole = Pick<WorkerRegistry, 'refusal' | 'confirmRole'>
+
 export class StreamedConsumer implements Watched {
   readonly instance: string
   readonly #consumer: ServedConsumer
   readonly #clock: Clock
-  /** See `RoleWatch.refusal`. */
-  readonly #refusal: (() => GoetheError | undefined) | undefined
+  readonly #role: ServerRole | undefined
   readonly #deliveries = new NumberedDeliveries()
   /**
    * False for a program that does not report what it has received. All deliveries sent to it count
@@ -63,6 +65,11 @@ export class StreamedConsumer implements Watched {
   /** The program waits for all deliveries up to this number. */
   #awaitedTo = 0
   #busyKeys: readonly string[] = []
+  /** Undefined without a limit. */
+  #workerId: string | undefined
+  /** How many handlers the program still runs for earlier instances; undefined until it has said so. */
+  #busyCount: number | undefined
+  #isConfirming = false
   #credit = 0
   #taking = false
   #closed = false
@@ -81,13 +88,8 @@ export class StreamedConsumer implements Watched {
   /** Ends the instance. It is set while the instance stays only for the last attempts of an absent program. */
   #expire: (() => void) | undefined
 
-  constructor(
-    instance: string,
-    consumer: ServedConsumer,
-    clock: Clock,
-    refusal?: () => GoetheError | undefined,
-  ) {
-    this.#refusal = refusal
+  constructor(instance: string, consumer: ServedConsumer, clock: Clock, role?: ServerRole) {
+    this.#role = role
     this.instance = instance
     this.#consumer = consumer
     this.#clock = clock
@@ -118,6 +120,7 @@ export class StreamedConsumer implements Watched {
     this.#report.selects = selects
     this.#report.knowsPermanent = true
     this.#report.knowsInheritance = true
+    this.#report.knowsLimits = true
     for (const number of this.#deliveries.after(Number(received))) {
       this.#report.deliveries.push(this.#message(number, this.#deliveries.get(number)!))
     }
@@ -171,7 +174,7 @@ export class StreamedConsumer implements Watched {
     for (const number of this.#deliveries.after(0)) {
       if (!this.#tellsBegun || number <= this.#begunTo) this.#extend(number)
     }
-    if (this.#busyKeys.length > 0) this.attend(this.#busyKeys)
+    if (this.#busyKeys.length > 0 || this.#busyCount) this.attend(this.#busyKeys)
     if (this.isDetached) this.detach(this.#onAbsence!)
     else this.#sendsAway()
   }
@@ -182,6 +185,12 @@ export class StreamedConsumer implements Watched {
     this.#deliveries.release(this.#deliveries.lastAttempts)
   }
 
+  /** For a program with a limit, before `attend`. After a reconnection, its count includes deliveries of this instance. */
+  claimPlaces(workerId: string, busyCount: number): void {
+    this.#workerId ??= workerId
+    this.#busyCount = Math.min(busyCount, this.#busyCount ?? commandNumbersMax)
+  }
+
   /** Passes on for which keys the program still runs handlers. */
   attend(busyKeys: readonly string[], endsWithLog = false, formerName?: string): void {
     this.#busyKeys = busyKeys
@@ -190,6 +199,8 @@ export class StreamedConsumer implements Watched {
         busyKeys,
         endsWithLog,
         formerName,
+        workerId: this.#workerId,
+        busyCount: this.#busyCount ?? 0,
         onEnd: (error) => this.#end(error),
       })
     } catch (error) {
@@ -205,15 +216,16 @@ export class StreamedConsumer implements Watched {
     const { credit, acks, nacks, extends: extensions, releases } = command
     const count = acks.length + nacks.length + extensions.length + releases.length
     if (count > commandNumbersMax) throw tooManyNumbers(count)
-    if (command.busy !== undefined) this.attend(command.busy)
+    const { busy, busyCount, ping } = command
+    if (busyCount !== undefined) this.#busyCount &&= Math.min(this.#busyCount, busyCount)
+    if ((busy ?? busyCount) !== undefined) this.attend(busy ?? this.#busyKeys)
+    if (ping !== undefined) void this.#answerPing(ping)
     this.#begin(begun)
     this.#await(awaited)
     // Extensions go first, because a command may extend and settle the same delivery.
     for (const number of extensions) this.#extend(number)
     if (acks.length > 0) this.#settle(acks, (delivery) => delivery.ack())
-    for (const { number, delayMs, error, permanent } of nacks) {
-      this.#settle([number], (delivery) => delivery.nack({ delayMs, error, permanent }))
-    }
+    for (const nack of nacks) this.#settle([nack.number], (delivery) => giveBack(delivery, nack))
     this.#deliveries.release(releases)
     this.#credit += credit
     this.#take()
@@ -261,9 +273,23 @@ export class StreamedConsumer implements Watched {
     this.#stopTimer = setSilenceTimer(this.#clock, expire, lastAttemptsMs, 'background')
   }
 
+  async #answerPing(ping: number): Promise<void> {
+    if (this.#isConfirming) return
+    this.#isConfirming = true
+    try {
+      await this.#role?.confirmRole()
+      this.#report.pong = ping
+      this.#flush()
+    } catch {
+      // Without an answer, the program stops its handlers before a successor gives their events to others.
+    } finally {
+      this.#isConfirming = false
+    }
+  }
+
   /** Ends the stream, but not the instance, if the server may have a successor. */
   #sendsAway(): boolean {
-    const refusal = this.#refusal?.()
+    const refusal = this.#role?.refusal()
     if (refusal === undefined) return false
     this.#credit = 0
     this.#fail?.(refusal)
@@ -297,7 +323,10 @@ export class StreamedConsumer implements Watched {
         else throw new GoetheError('GOETHE_CLOSED', 'The consumer was closed')
         return
       }
-      if (this.#leaving || this.#expire !== undefined || this.#sendsAway()) {
+      // An absent program must not keep further places of a limit.
+      const isAbsent =
+        this.#expire !== undefined || (this.isDetached && this.#workerId !== undefined)
+      if (this.#leaving || isAbsent || this.#sendsAway()) {
         releaseAll(taken)
         return
       }
@@ -320,7 +349,13 @@ export class StreamedConsumer implements Watched {
       if (this.#deliveries.lose(number)) this.#settled([number], goetheError(why))
       if (this.#expire !== undefined && this.#deliveries.lastAttempts.length === 0) this.#expire()
     })
+    delivery.onRecall?.(this.#recall)
     if (this.#send !== undefined) this.#report.deliveries.push(this.#message(number, delivery))
+  }
+
+  readonly #recall = (): void => {
+    this.#report.recall = true
+    this.#flush()
   }
 
   /** Converts a delivery to the message that is sent now. */
@@ -397,7 +432,7 @@ export class StreamedConsumer implements Watched {
       const report = this.#report
       this.#report = emptyReport()
       const rest = report.deliveries.splice(deliveriesMax)
-      if (rest.length > 0) this.#report.deliveries = rest
+      if (rest.length > 0) Object.assign(this.#report, { deliveries: rest, recall: report.recall })
       try {
         await send(report)
       } catch {
@@ -410,11 +445,27 @@ export class StreamedConsumer implements Watched {
   }
 }
 
+function giveBack(
+  delivery: OwnDelivery,
+  { delayMs, error, stack, permanent, postpone }: ConsumeCommand['nacks'][number],
+): Promise<void> {
+  if (postpone === true) return delivery.postpone({ delayMs: delayMs ?? 0 })
+  return delivery.nack({ delayMs, error: reportedError(error, stack), permanent })
+}
+
 function emptyReport(): ConsumeReport {
   return { instance: '', deliveries: [], settlements: [] }
 }
 
-function isEmpty({ instance, deliveries, settlements, warnings }: ConsumeReport): boolean {
+function isEmpty({
+  instance,
+  deliveries,
+  settlements,
+  warnings,
+  pong,
+  recall,
+}: ConsumeReport): boolean {
+  if (pong || recall) return false
   return instance === '' && deliveries.length === 0 && settlements.length === 0 && !warnings
 }
 

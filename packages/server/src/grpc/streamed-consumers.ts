@@ -1,26 +1,16 @@
 /** Keeps the consumer instances whose programs are connected or may still come back. */
 import { randomUUID } from 'node:crypto'
-import type { Clock } from '@goethe/core'
-import { type Opening, mayContinue } from '../consume/opening.js'
-import { OutageWatch } from '../consume/outage-watch.js'
-import type { RoleWatch } from '../consume/role-watch.js'
+import type { Opening } from '../consume/opening.js'
+import type { WorkerRegistry } from '../consume/worker-registry.js'
 import type { Identity } from '../identity.js'
 import type { ServedConsumer } from '../store/served-log.js'
 import { StreamedConsumer } from './streamed-consumer.js'
 
 export class StreamedConsumers {
-  readonly #clock: Clock
-  readonly #role: RoleWatch
-  readonly #outages: OutageWatch
-  readonly #consumers = new Map<
-    string,
-    { consumer: StreamedConsumer; owner: string; opening: Opening }
-  >()
+  readonly #registry: WorkerRegistry
 
-  constructor(clock: Clock, role: RoleWatch) {
-    this.#role = role
-    this.#outages = new OutageWatch(clock, () => role.refusal() !== undefined)
-    this.#clock = clock
+  constructor(registry: WorkerRegistry) {
+    this.#registry = registry
   }
 
   /**
@@ -29,37 +19,31 @@ export class StreamedConsumers {
    * them.
    */
   find(instance: string, opening: Opening, caller: Identity): StreamedConsumer | undefined {
-    const known = this.#consumers.get(instance)
-    if (known?.owner !== caller.name || !isSame(known.opening, opening)) return undefined
-    return mayContinue(opening, caller) ? known.consumer : undefined
+    const known = this.#registry.find(instance, caller)
+    if (known === undefined || !isSame(known.opening, opening)) return undefined
+    return known.worker instanceof StreamedConsumer ? known.worker : undefined
   }
 
   add(
     consumer: ServedConsumer,
-    { topic, consumer: name, deadLetter }: Opening,
+    { topic, consumer: name, deadLetter, limit }: Opening,
     owner: Identity,
   ): StreamedConsumer {
-    const streamed = new StreamedConsumer(randomUUID(), consumer, this.#clock, () =>
-      this.#role.refusal(),
-    )
-    this.#outages.add(streamed)
-    const opening = { topic, consumer: name, deadLetter }
-    this.#consumers.set(streamed.instance, { consumer: streamed, owner: owner.name, opening })
+    const registry = this.#registry
+    const streamed = new StreamedConsumer(randomUUID(), consumer, registry.clock, registry)
+    registry.add(streamed.instance, streamed, { topic, consumer: name, deadLetter, limit }, owner)
     return streamed
   }
 
   /** Ends an instance. Other instances get its deliveries. */
   async remove(consumer: StreamedConsumer): Promise<void> {
-    this.#consumers.delete(consumer.instance)
-    this.#outages.delete(consumer)
-    await consumer.close()
-    if (this.#consumers.size === 0) this.#role.stop()
+    await this.#registry.remove(consumer.instance, consumer)
   }
 
   /** Ends instances, because the server stops. */
   async close(which: 'detached' | 'all' = 'all'): Promise<void> {
-    const ending = [...this.#consumers.values()]
-      .map(({ consumer }) => consumer)
+    const ending = this.#registry.all
+      .filter((worker) => worker instanceof StreamedConsumer)
       .filter(({ isDetached }) => isDetached || which === 'all')
     for (const consumer of ending) consumer.interrupt()
     await Promise.all(ending.map((consumer) => this.remove(consumer)))
@@ -70,6 +54,7 @@ function isSame(one: Opening, other: Opening): boolean {
   return (
     one.topic === other.topic &&
     one.consumer === other.consumer &&
-    one.deadLetter === other.deadLetter
+    one.deadLetter === other.deadLetter &&
+    one.limit?.name === other.limit?.name
   )
 }

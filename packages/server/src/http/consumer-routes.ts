@@ -5,10 +5,11 @@
  */
 import { type ConsumerOptions, GoetheError, type TopicSelector, isGoetheError } from '@goethe/core'
 import { checkCursorTopics } from '@goethe/core/contract'
+import { reportedError } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { PolledConsumer, Taken } from '../consume/polled-consumer.js'
 import { PolledConsumers } from '../consume/polled-consumers.js'
-import { RoleWatch, roleOf } from '../consume/role-watch.js'
+import { workersOf } from '../consume/worker-registry.js'
 import type { Identity } from '../identity.js'
 import type { ServerContext } from '../server-context.js'
 import { endOf } from './call-end.js'
@@ -26,6 +27,7 @@ import {
   idleSchema,
   leaveBody,
   nackBody,
+  postponeBody,
   settledSchema,
   takeProperties,
   tokensBody,
@@ -45,6 +47,12 @@ interface TakeQuery {
   ackTimeoutMs?: number
   retryDelayMs?: number
   retryDelayMsMax?: number
+  delayFirstRetry?: boolean
+  limitName?: string
+  limitConcurrency?: number
+  limitCount?: number
+  limitPerMs?: number
+  priority?: number
   maxAttempts?: number
   deadLetter?: string
   instance?: string
@@ -56,9 +64,10 @@ interface TakeQuery {
 
 interface DeliveriesBody {
   tokens: string[]
-  /** Only for nack, like the fields below. */
+  /** For nack and postpone. The fields below are only for nack. */
   delayMs?: number
   error?: string
+  stack?: string
   permanent?: boolean
 }
 
@@ -70,11 +79,7 @@ type Act = (consumer: PolledConsumer, numbers: readonly number[]) => Promise<num
 const tags = ['consumers']
 
 export function consumerRoutes(app: FastifyInstance, context: ServerContext): void {
-  const consumers = new PolledConsumers(
-    context.clock,
-    () => context.refusal() !== undefined,
-    new RoleWatch(context.clock, roleOf(context)),
-  )
+  const consumers = new PolledConsumers(workersOf(context))
   // A stopping server takes no ack, so no timeout may run while it waits for other requests.
   app.addHook('preClose', async () => void consumers.close())
   app.addHook('onClose', () => consumers.close())
@@ -129,17 +134,16 @@ function busyRoute(app: FastifyInstance, context: ServerContext, consumers: Poll
   app.post<{
     Params: { consumer: string }
     Querystring: TakeQuery & { topic?: string; prefix?: string }
-    Body: { busy: string[] }
+    Body: { busy: string[]; running?: string[] }
   }>(
     '/consumers/:consumer/busy',
     {
       config: { takesKeys: true },
       schema: {
-        summary:
-          'Say which keys an ordered instance still handles, so that a restart keeps the order',
+        summary: 'Say what a worker still handles, so that a restart keeps its order and its limit',
         tags,
         params: consumerParam,
-        querystring: object({ ...selectorProperties, ...takeProperties }, ['instance', 'orderBy']),
+        querystring: object({ ...selectorProperties, ...takeProperties }, ['instance']),
         body: busyBody,
         response: answers(object({})),
       },
@@ -149,8 +153,15 @@ function busyRoute(app: FastifyInstance, context: ServerContext, consumers: Poll
       const refusal = context.refusal()
       if (refusal !== undefined) throw refusal
       const { query, call, body } = request
+      if ((query.orderBy ?? query.limitName) === undefined) {
+        throw new GoetheError(
+          'GOETHE_INVALID_ARGUMENT',
+          "The query must have 'orderBy' or 'limitName'",
+        )
+      }
       const consumer = instanceOf(context, consumers, request, selectorOf(query))
-      if (!consumers.hasLeft(query.instance!, call.identity!)) consumer.attend(body.busy)
+      if (!consumers.hasLeft(query.instance!, call.identity!))
+        consumer.attend(body.busy, body.running)
       consumers.assertRole()
       return sendJson(reply, '{}')
     },
@@ -242,6 +253,7 @@ function deliveryRoutes(
           if (ended.length > 0 && consumer.fenced !== undefined) throw consumer.fenced
           return ended
         })
+        if (action === 'check' && expired.length === 0) await consumers.confirmRole()
         if (expired.length > 0 && context.refusal() === undefined) await consumers.confirmRole()
         const refusal = expired.length > 0 ? context.refusal() : undefined
         // The deliveries may be known to the leader.
@@ -258,9 +270,25 @@ function deliveryRoutes(
     'nack',
     'Reject events: they are delivered again, or become dead letters',
     nackBody,
-    ({ delayMs, error, permanent }) =>
+    ({ delayMs, error, stack, permanent }) =>
       (consumer, numbers) =>
-        consumer.settle(numbers, (delivery) => delivery.nack({ delayMs, error, permanent })),
+        consumer.settle(numbers, (delivery) =>
+          delivery.nack({ delayMs, error: reportedError(error, stack), permanent }),
+        ),
+  )
+  route(
+    'postpone',
+    'Give events back for later: the attempt does not count',
+    postponeBody,
+    ({ delayMs }) =>
+      (consumer, numbers) =>
+        consumer.settle(numbers, (delivery) => delivery.postpone({ delayMs: delayMs! })),
+  )
+  route(
+    'check',
+    'Say that the program handles these events, and learn which deliveries are lost',
+    tokensBody,
+    () => (consumer, numbers) => consumer.check(numbers),
   )
   route('extend', 'Restart the timeout of deliveries', tokensBody, () => (consumer, numbers) => {
     return consumer.extend(numbers)
@@ -310,7 +338,7 @@ async function take(
       (consumers.hasLeft(query.instance, call.identity!) || !consumer.admit(number))
     if (isLate) return sendJson(reply, '{"deliveries":[]}')
     if (number === undefined) consumers.reuse(query.instance, call.identity!)
-    consumer.attend(busyKeysOf(request.body))
+    consumer.attend(textsOf(request.body, 'busy'), textsOf(request.body, 'running'))
     if (query.received !== undefined) consumer.resume(query.received)
   }
   consumers.assertRole()
@@ -341,10 +369,11 @@ async function take(
 }
 
 /** `take` may have the body of `busy`. It has no schema, because released servers ignore any body. */
-function busyKeysOf(body: unknown): string[] {
-  const busy = (body as { busy?: unknown } | null | undefined)?.busy ?? []
-  if (Array.isArray(busy) && busy.every((key) => typeof key === 'string')) return busy
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'busy' must be a list of topics or tags")
+function textsOf(body: unknown, field: 'busy' | 'running'): string[] {
+  const texts = (body as Record<string, unknown> | null | undefined)?.[field] ?? []
+  if (Array.isArray(texts) && texts.every((text) => typeof text === 'string')) return texts
+  const items = field === 'busy' ? 'topics or tags' : 'tokens'
+  throw new GoetheError('GOETHE_INVALID_ARGUMENT', `'${field}' must be a list of ${items}`)
 }
 
 /** Returns the instance for the request. Also checks its options, and the rights of the caller. */
@@ -365,6 +394,9 @@ function instanceOf(
     maxAttempts,
     deadLetter,
     inheritProgress: request.query.inheritProgress,
+    delayFirstRetry: request.query.delayFirstRetry,
+    limit: limitOf(request.query),
+    priority: request.query.priority,
   }
   const options: ConsumerOptions = {
     ...behaviour,
@@ -381,6 +413,7 @@ function instanceOf(
     topic: checkCursorTopics(topics).name,
     consumer: name,
     deadLetter: deadLetter ?? '',
+    limit: behaviour.limit,
   }
   const consumer = logOf(request).consumer(topics, name, options)
   const key = JSON.stringify([types, tag, match, from, behaviour, maxInFlight])
@@ -393,6 +426,18 @@ function instanceOf(
     orderBy !== undefined,
   )
   return polled
+}
+
+function limitOf(query: TakeQuery): ConsumerOptions['limit'] {
+  const {
+    limitName: name,
+    limitConcurrency: concurrency,
+    limitCount: count,
+    limitPerMs: perMs,
+  } = query
+  if (name !== undefined) return { name, concurrency, count, perMs }
+  if ((concurrency ?? count ?? perMs) === undefined) return undefined
+  throw new GoetheError('GOETHE_INVALID_ARGUMENT', "A limit must have a 'limitName'")
 }
 
 function startOf(text: string, now: bigint): ConsumerOptions['from'] {

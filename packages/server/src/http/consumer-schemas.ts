@@ -12,6 +12,8 @@ import {
 
 const milliseconds = { type: 'integer', minimum: 0 }
 
+const positive = { type: 'integer', minimum: 1 }
+
 const warnings = {
   type: 'array',
   items: { type: 'string' },
@@ -60,6 +62,26 @@ export const takeProperties = {
   },
   retryDelayMs: { ...milliseconds, description: 'Base delay of retries. Default: 1000' },
   retryDelayMsMax: { ...milliseconds, description: 'Largest delay of retries. Default: 60000' },
+  delayFirstRetry: { type: 'boolean', description: 'Makes the first retry wait too' },
+  limitName: {
+    type: 'string',
+    description:
+      'Shares a limit with all workers that name it. The name needs the right `consume`, as a topic would. ' +
+      'Take only events that the program can start at once',
+  },
+  limitConcurrency: {
+    ...positive,
+    description: 'Events of the limit that may run at the same time',
+  },
+  limitCount: {
+    ...positive,
+    description: 'Deliveries of the limit that may start within `limitPerMs`',
+  },
+  limitPerMs: { ...positive, description: 'The window of `limitCount`' },
+  priority: {
+    type: 'integer',
+    description: 'A free place of the limit goes to the highest priority that has work. Default: 0',
+  },
   maxAttempts: {
     type: 'integer',
     minimum: 1,
@@ -119,12 +141,21 @@ export const nackBody = object(
       description: 'Time until the events may be delivered again. Default: the delay of retries',
     },
     error: { type: 'string', description: 'Why the attempt failed, for the dead letter' },
+    stack: { type: 'string', description: 'The stack of `error`, for the dead letter' },
     permanent: {
       type: 'boolean',
       description: 'Makes dead letters at once, if the consumer has deadLetter',
     },
   },
   ['tokens'],
+)
+
+export const postponeBody = object(
+  {
+    tokens,
+    delayMs: { ...milliseconds, description: 'Time until the events may be delivered again' },
+  },
+  ['tokens', 'delayMs'],
 )
 
 export const leaveBody = object(
@@ -148,6 +179,12 @@ export const busyBody = object(
       description:
         "The values of `orderBy` for which the program still runs handlers: topics, or tags such as 'customer:4'. " +
         'The first 10000 count',
+    },
+    running: {
+      ...tokens,
+      minItems: 0,
+      description:
+        'With a limit: the tokens for which the program still runs handlers. They keep their places',
     },
   },
   ['busy'],

@@ -3,7 +3,7 @@
  * of one turn, or those that came while a request was in flight. Only the server ends a delivery:
  * after an outage, the last action on each one goes out again.
  */
-import { GoetheError } from '@goethe/core'
+import { GoetheError, isGoetheError } from '@goethe/core'
 import { deliveryEndedError } from '@goethe/core/internal'
 import { isPassing } from '../../connection/error-kinds.js'
 import { settlementError } from '../../consume/settlement-error.js'
@@ -60,8 +60,33 @@ export class ActionSender {
     this.#sending = undefined
   }
 
-  async #send(group: readonly QueuedAction[]): Promise<void> {
-    const { action, ...more } = group[0]!.action
+  /**
+   * Tells the server that the program handles these deliveries, and fails those that are lost. Resolves with false if no
+   * server has answered. It does not wait behind the actions, because an ack may be slow while the deliveries stand.
+   */
+  async check(deliveries: readonly WebDelivery[]): Promise<boolean> {
+    try {
+      for (let at = 0; at < deliveries.length; at += tokensMax) {
+        const some = deliveries.slice(at, at + tokensMax)
+        const body = JSON.stringify({ tokens: some.map(({ token }) => token) })
+        const request = { method: 'POST', path: '/deliveries/check', body } as const
+        const { expired } = await this.#requests.insist<{ expired: string[] }>(
+          request,
+          0,
+          this.#leaving,
+        )
+        for (const one of some) if (expired.includes(one.token)) one.fail(deliveryEndedError())
+      }
+      return true
+    } catch (failure) {
+      if (isGoetheError(failure, 'GOETHE_FENCED')) for (const one of deliveries) one.fail(failure)
+      // An earlier server does not know the route, and reports a loss at the next extension.
+      return isRefused(failure)
+    }
+  }
+
+  async #send(group: readonly QueuedAction[], sent = group[0]!.action): Promise<void> {
+    const { action, ...more } = sent
     const body = JSON.stringify({ tokens: group.map(({ delivery }) => delivery.token), ...more })
     try {
       const request = { method: 'POST', path: `/deliveries/${action}`, body } as const
@@ -74,7 +99,9 @@ export class ActionSender {
         else resolve()
       }
     } catch (failure) {
-      if (failure instanceof GoetheError) await this.#recover(group, failure)
+      const earlier = isRefused(failure) && forEarlierServer(sent)
+      if (earlier) await this.#send(group, earlier)
+      else if (failure instanceof GoetheError) await this.#recover(group, failure)
       else for (const { reject } of group) reject(failure)
     }
   }
@@ -92,6 +119,16 @@ export class ActionSender {
     // Pauses, and turns to another server if this one is silent.
     await this.#requests.mayRepeat(error, 0, { deadline: Infinity, signal }).catch(() => undefined)
   }
+}
+
+function isRefused(failure: unknown): boolean {
+  return (failure as Partial<GoetheError> | undefined)?.code === 'GOETHE_INVALID_ARGUMENT'
+}
+
+/** The same action for a server that knows neither stacks nor postponements, if there is one. */
+function forEarlierServer(sent: DeliveryAction): DeliveryAction | undefined {
+  if (sent.action === 'nack' && sent.stack) return { ...sent, stack: undefined }
+  return sent.action === 'postpone' && sent.delayMs === 0 ? { action: 'release' } : undefined
 }
 
 /** What may go in one request. */

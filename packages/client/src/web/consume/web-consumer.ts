@@ -22,6 +22,7 @@ import {
 import { asThrown } from '../../connection/error-kinds.js'
 import { BusyDeliveries } from '../../consume/busy-deliveries.js'
 import { handlersOf } from '../../consume/client-handlers.js'
+import { ContactWatch, contactMs } from '../../consume/contact-watch.js'
 import { afterSilence } from '../answers.js'
 import { matchText, positionText, topicsQuery } from '../query.js'
 import { type EventJson, eventOfJson } from '../read/event-json.js'
@@ -53,6 +54,9 @@ const aheadMsMax = 2000
 /** The program gets an event of this age with any timeout, because a tiny timeout would let none through. */
 const freshMsMin = 1000
 
+/** The server hears after so long that the program handles an event that was taken ahead. Most are done by then. */
+const announceMs = 250
+
 /** Time for sending the server that the instance ends. Without that, its events time out. */
 const leaveMs = 5000
 
@@ -80,8 +84,10 @@ export class WebConsumer extends ConsumerShell {
   readonly #idlePolls = new IdlePolls()
   readonly #instance = uniqueName()
   readonly #actions: ActionSender
-  /** Undefined without an order. */
-  readonly #busy: BusyDeliveries | undefined
+  /** Undefined without an order or a limit. */
+  readonly #busy: BusyDeliveries<WebDelivery> | undefined
+  readonly #contact: ContactWatch<WebDelivery>
+  readonly #maxInFlight: number
   readonly #onEnd: () => void
   readonly #stopAbort: (() => void) | undefined
   /** Ends the request that waits for events. */
@@ -96,6 +102,10 @@ export class WebConsumer extends ConsumerShell {
   /** Those that the program has. */
   readonly #begun = new Set<WebDelivery>()
   readonly #takes = new Serial()
+  /** How many events the program waits for. */
+  #awaited = 0
+  #isChecking = false
+  #stopAnnouncing: (() => void) | undefined
   #wake: (() => void) | undefined
   /** Resolves when the server knows which events the program has returned. */
   #returning: Promise<unknown> = Promise.resolve()
@@ -122,13 +132,22 @@ export class WebConsumer extends ConsumerShell {
   ) {
     const checked = checkConsumerOptions(topics, options)
     nameBytes('consumer', consumer)
-    super(checked.topics.name, consumer, requests.options.clock, checked.ackTimeoutMs, {
-      handlers: handlersOf(requests),
-      orderBy: checked.orderBy,
-    })
+    super(
+      checked.topics.name,
+      consumer,
+      requests.options.clock,
+      checked.ackTimeoutMs,
+      {
+        handlers: handlersOf(requests),
+        orderBy: checked.orderBy,
+      },
+      checked,
+    )
     this.#requests = requests
     const { signal, orderBy, retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter } = options
-    this.#options = { signal, maxAttempts, deadLetter }
+    const { limit } = checked
+    this.#options = { signal, maxAttempts, deadLetter, limit }
+    this.#maxInFlight = checked.maxInFlight
     this.#ackTimeoutMs = checked.ackTimeoutMs
     this.#warn = checked.onWarning
     this.#onEnd = onEnd
@@ -147,14 +166,32 @@ export class WebConsumer extends ConsumerShell {
     this.#settings = {
       ...this.#wanted,
       instance: this.#instance,
-      maxInFlight: checked.maxInFlight,
       retryDelayMs,
       retryDelayMsMax,
       maxAttempts,
       deadLetter,
+      delayFirstRetry: checked.delayFirstRetry || undefined,
+      limitName: limit?.name,
+      limitConcurrency: limit?.concurrency,
+      limitCount: limit?.count,
+      limitPerMs: limit?.perMs,
+      priority: limit?.priority,
     }
-    if (orderBy !== undefined) {
-      const timeoutMs = (): number => this.serverTimeoutMs
+    const timeoutMs = (): number => this.serverTimeoutMs
+    this.#contact = new ContactWatch(requests.options.clock, {
+      // A successor waits only for workers with an order or a limit. Others have what is left after an extension.
+      silenceMsMax: () => Math.max(contactMs, this.#busy ? 0 : (timeoutMs() * 2) / 3),
+      timeoutMs,
+      ask: (step, deliveries) => void this.#check(step, deliveries),
+      giveUp: (deliveries, error) => {
+        for (const delivery of deliveries) {
+          delivery.fail(error)
+          this.#tell(delivery, 'release')
+        }
+        this.#forgetLost()
+      },
+    })
+    if (orderBy !== undefined || limit !== undefined) {
       this.#busy = new BusyDeliveries(orderBy, timeoutMs, requests.options, () => {
         // The next message repeats it, and an old server does not know it.
         requests.notify(this.#requestTo('busy'), this.#leaving.signal)
@@ -191,6 +228,7 @@ export class WebConsumer extends ConsumerShell {
 
   /** Overlapping calls are answered one after the other. */
   protected nextDelivery(): Promise<IteratorResult<Delivery, undefined>> {
+    this.#awaited++
     return this.#takes.run(() => this.#take())
   }
 
@@ -214,12 +252,47 @@ export class WebConsumer extends ConsumerShell {
 
   /** Records that the program gets the delivery now. */
   #begin(delivery: WebDelivery, waitedMs: number): WebDelivery {
+    this.#awaited--
     this.#begun.add(delivery)
     this.#lastBegun = delivery.token
     delivery.beginIn(this.#busy)
+    if (this.#options.limit) this.#contact.add(delivery)
+    else if (delivery.isAhead) this.#announceSoon()
     // Its timeout runs since the server has sent it.
     if (waitedMs > this.#ackTimeoutMs / 20) delivery.extend()
     return delivery
+  }
+
+  /** Lets the server list the events as running that the program has begun without a request. */
+  #announceSoon(): void {
+    const announce = (): void => {
+      this.#stopAnnouncing = undefined
+      const unknown = [...this.#begun].filter(({ isAhead, isOpen }) => isAhead && isOpen)
+      for (const delivery of unknown) delivery.isAhead = false
+      void this.#actions.check(unknown).then(() => this.#forgetLost())
+    }
+    this.#stopAnnouncing ??= this.#requests.options.clock.setTimer(
+      announce,
+      announceMs,
+      'background',
+    )
+  }
+
+  async #check(step: number, deliveries: readonly WebDelivery[]): Promise<void> {
+    if (this.#isChecking) return
+    this.#isChecking = true
+    if (await this.#actions.check(deliveries)) this.#contact.confirm(step)
+    this.#isChecking = false
+    this.#forgetLost()
+  }
+
+  /** Where one delivery is lost, those that were taken ahead probably are too. */
+  #forgetLost(): void {
+    const lost = [...this.#begun].filter(({ isAborted }) => isAborted)
+    if (lost.length === 0) return
+    for (const delivery of lost) this.#begun.delete(delivery)
+    this.#returnAhead()
+    this.#busy?.tell()
   }
 
   /** Takes the next events from the server. */
@@ -265,7 +338,7 @@ export class WebConsumer extends ConsumerShell {
     try {
       this.#hasAsked = true
       const request = this.#requestTo('take', {
-        max: this.#window,
+        max: this.#options.limit ? Math.min(this.#awaited, aheadMax) : this.#window,
         received: this.#received,
         number: this.#numbersTakes ? ++this.#number : undefined,
         waitMs,
@@ -304,9 +377,15 @@ export class WebConsumer extends ConsumerShell {
 
   /** The body of `take` and `busy` names the keys that the program handles when the request goes out. */
   #requestTo(route: 'take' | 'busy' | 'cancel', more?: Query): WebRequest {
-    const query = { ...this.#settings, ackTimeoutMs: this.serverTimeoutMs, ...more }
+    const maxInFlight = this.inFlightMax(this.#maxInFlight)
+    const query = { ...this.#settings, maxInFlight, ackTimeoutMs: this.serverTimeoutMs, ...more }
     const busy = route === 'cancel' ? undefined : this.#busy
-    const bodyOf = () => busy && JSON.stringify({ busy: busy.keys(this.#ahead) })
+    const bodyOf = () =>
+      busy &&
+      JSON.stringify({
+        busy: busy.keys(this.#ahead),
+        running: this.#options.limit && busy.all.map(({ token }) => token),
+      })
     return {
       method: 'POST',
       path: this.#path + route,
@@ -320,9 +399,11 @@ export class WebConsumer extends ConsumerShell {
   #receive(deliveries: readonly DeliveryJson[]): void {
     const { clock } = this.#requests.options
     this.#received = deliveries.at(-1)!.token
+    const owner = { options: this.#options, contact: this.#contact, send: this.#send }
     this.#ahead = deliveries.map(({ token, attempt, event }) => {
-      return new WebDelivery(token, eventOfJson(event), attempt, this.#send)
+      return new WebDelivery(token, eventOfJson(event), attempt, owner)
     })
+    this.#ahead[0]!.isAhead = false
     // An event that ends the program must not use up the attempts of others.
     if (this.#options.deadLetter !== undefined) return
     this.#window = Math.min(this.#window * 2, aheadMax)
@@ -332,9 +413,10 @@ export class WebConsumer extends ConsumerShell {
   }
 
   readonly #send: SendAction = async (delivery, sent) => {
+    this.#contact.update(delivery, sent.action)
     try {
       const stored = this.#actions.add(delivery, sent)
-      if (sent.action === 'nack') {
+      if (sent.action === 'nack' || sent.action === 'postpone') {
         this.#returning = Promise.allSettled([this.#returning, stored])
       }
       await stored
@@ -366,6 +448,8 @@ export class WebConsumer extends ConsumerShell {
     this.#stopAbort?.()
     this.#stopReturn?.()
     this.#busy?.stop()
+    this.#contact.stop()
+    this.#stopAnnouncing?.()
     this.#leaving.abort()
     this.#wake?.()
     const unsettled = [...this.#begun].filter(({ isOpen }) => isOpen)

@@ -1,0 +1,13 @@
+import type { ConsumerOptions, Delivery } from '@goethe/core'
+import type { SettlingAction } from '@goethe/core/internal'
+
+/** Leaves out the stack of a nack that makes no dead letter, because the log would drop it. */
+export function sentAction(
+  action: SettlingAction,
+  { attempt }: Delivery,
+  { maxAttempts }: ConsumerOptions,
+): SettlingAction {
+  if (action.action !== 'nack') return action
+  const isLast = maxAttempts !== undefined && (action.permanent || attempt >= maxAttempts)
+  return isLast ? action : { ...action, stack: undefined }
+}
