@@ -12,7 +12,9 @@ import { consumerOrderTests } from './consumer-order.js'
 import { consumerLimitTests } from './consumer-limits.js'
 import { consumerPauseTests } from './consumer-pauses.js'
 import { runningEventTests } from './running-events.js'
+import { consumerRetryTests } from './consumer-retries.js'
 import { consumerRunTests } from './consumer-run.js'
+import { consumerStopTests } from './consumer-stop.js'
 import { consumerTests } from './consumers.js'
 import { consumerOfSeveralTests } from './consumers-of-several.js'
 import { cursorTests } from './cursors.js'
@@ -67,6 +69,8 @@ const parts = [
   consumerOfSeveralTests,
   consumerOrderTests,
   consumerRunTests,
+  consumerStopTests,
+  consumerRetryTests,
   consumerIdleTests,
   deadLetterTests,
   failedWorkTests,

@@ -3,7 +3,7 @@
  * of one turn, or those that came while a request was in flight. Only the server ends a delivery:
  * after an outage, the last action on each one goes out again.
  */
-import { GoetheError, isGoetheError } from '@goethe/core'
+import { ArgumentError, GoetheError, isGoetheError } from '@goethe/core'
 import { deliveryEndedError } from '@goethe/core/internal'
 import { isPassing } from '../../connection/error-kinds.js'
 import { settlementError } from '../../consume/settlement-error.js'
@@ -81,7 +81,7 @@ export class ActionSender {
     } catch (failure) {
       if (isGoetheError(failure, 'GOETHE_FENCED')) for (const one of deliveries) one.fail(failure)
       // An earlier server does not know the route, and reports a loss at the next extension.
-      return isRefused(failure)
+      return failure instanceof ArgumentError
     }
   }
 
@@ -99,7 +99,7 @@ export class ActionSender {
         else resolve()
       }
     } catch (failure) {
-      const earlier = isRefused(failure) && forEarlierServer(sent)
+      const earlier = failure instanceof ArgumentError && forEarlierServer(sent)
       if (earlier) await this.#send(group, earlier)
       else if (failure instanceof GoetheError) await this.#recover(group, failure)
       else for (const { reject } of group) reject(failure)
@@ -119,10 +119,6 @@ export class ActionSender {
     // Pauses, and turns to another server if this one is silent.
     await this.#requests.mayRepeat(error, 0, { deadline: Infinity, signal }).catch(() => undefined)
   }
-}
-
-function isRefused(failure: unknown): boolean {
-  return (failure as Partial<GoetheError> | undefined)?.code === 'GOETHE_INVALID_ARGUMENT'
 }
 
 /** The same action for a server that knows neither stacks nor postponements, if there is one. */

@@ -1,6 +1,6 @@
 import type { Delivery, NackOptions, PostponeOptions } from '../api/consumer-api.js'
 import type { LogEvent } from '../api/log-event.js'
-import type { GoetheError } from '../errors.js'
+import { GoetheError } from '../errors.js'
 import { checkNack, checkPostpone } from './consumer-options.js'
 import { stackOfError, textOfError } from './dead-letter.js'
 import { LazySignal } from './lazy-signal.js'
@@ -30,7 +30,7 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
   readonly event: LogEvent
   readonly attempt: number
   #hasEnded = false
-  #givenUp: GoetheError | undefined
+  #isGivenUp = false
   #holder: DeliveryHolder | undefined
   #place = 0
   // Properties instead of methods, so that `const { event, ack } = delivery` works.
@@ -64,7 +64,7 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
   /** Takes the delivery from the program, and gives its event back without an attempt. */
   giveUp(reason: GoetheError): void {
     if (this.#hasEnded) return
-    this.#givenUp = reason
+    this.#isGivenUp = true
     this.abort(reason)
     // If the log cannot store this, the event comes again all the same.
     this.settle({ action: 'postpone', delayMs: 0 }).catch(() => undefined)
@@ -81,7 +81,7 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
   protected abstract settle(action: SettlingAction): Promise<void>
 
   #settle(action: SettlingAction): Promise<void> {
-    if (this.#givenUp !== undefined) return Promise.reject(this.#givenUp)
+    if (this.#isGivenUp) return Promise.reject(deliveryEndedError())
     this.#end(action)
     return this.settle(action)
   }
@@ -93,4 +93,11 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
     this.#holder?.ended(this.#place, action)
     return true
   }
+}
+
+export function deliveryEndedError(): GoetheError {
+  return new GoetheError(
+    'GOETHE_DELIVERY_EXPIRED',
+    'The delivery has ended: it was acknowledged or returned, it timed out, or its consumer was closed',
+  )
 }

@@ -1,5 +1,5 @@
-import { GoetheError } from '../errors.js'
-import { BaseDelivery, type SettlingAction } from './base-delivery.js'
+import type { GoetheError } from '../errors.js'
+import { BaseDelivery, type SettlingAction, deliveryEndedError } from './base-delivery.js'
 
 /** The deliveries on which the program of an ordered consumer still works. */
 interface BusyDeliveries {
@@ -49,11 +49,4 @@ export abstract class DeliveryShell extends BaseDelivery {
       this.#failure === undefined ? this.sendSettlement(action) : Promise.reject(this.#failure)
     return this.#outcome
   }
-}
-
-export function deliveryEndedError(): GoetheError {
-  return new GoetheError(
-    'GOETHE_DELIVERY_EXPIRED',
-    'The delivery has ended: it was acknowledged or returned, it timed out, or its consumer was closed',
-  )
 }
