@@ -1,7 +1,7 @@
 /** Consumers that are paused and resumed. */
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
-import { assert, assertEqual, assertRejects } from './assert.js'
+import { assert, assertEqual, assertRejectsWithArgumentError } from './assert.js'
 import { HeldJobs } from './held-jobs.js'
 import type { Suite } from './suite.js'
 import { assertSound, numbered } from './support.js'
@@ -45,8 +45,8 @@ export function consumerPauseTests({ group, test }: Suite): void {
 
     test('a consumer that does not exist is refused', async ({ log }) => {
       await log.append('a', 'a1')
-      await assertRejects('GOETHE_INVALID_ARGUMENT', log.pauseConsumer('a', 'wroker'))
-      await assertRejects('GOETHE_INVALID_ARGUMENT', log.resumeConsumer('a', 'wroker'))
+      await assertRejectsWithArgumentError(() => log.pauseConsumer('a', 'wroker'))
+      await assertRejectsWithArgumentError(() => log.resumeConsumer('a', 'wroker'))
       assertEqual(await log.cursors(), [])
     })
 

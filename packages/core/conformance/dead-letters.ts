@@ -16,7 +16,9 @@ export function deadLetterTests({ group, test }: Suite): void {
       const deliveries = start(log, 'mails', { ...dead, maxAttempts: 2 })
       const [first, second] = await log.read('mails').toArray()
       await (await nextOf(deliveries)).nack({ error: 'earlier' })
-      await (await nextOf(deliveries)).nack({ error: new TypeError('no such address') })
+      const stack = 'TypeError: no such address\n    at send (mail.js:1:1)'
+      const thrown = Object.assign(new TypeError('no such address'), { stack })
+      await (await nextOf(deliveries)).nack({ error: thrown })
       await (await nextOf(deliveries)).nack()
       await (await nextOf(deliveries)).nack()
       const [plain, sent] = await eventsOf(log, 'mails-failed')
@@ -24,7 +26,7 @@ export function deadLetterTests({ group, test }: Suite): void {
       const error = 'TypeError: no such address'
       assertEqual(plain!.text(), 'plain')
       assertEqual(plain!.metadata, {
-        deadLetter: { ...origin, id: String(first!.id), sequence: 1, error },
+        deadLetter: { ...origin, id: String(first!.id), sequence: 1, error, stack },
       })
       assertEqual([sent!.type, sent!.tags, sent!.data], ['Sent', ['mail:1'], 5])
       assertEqual(sent!.metadata, {

@@ -134,11 +134,11 @@ export function failedWorkTests({ group, test }: Suite): void {
         const { instances, delayed } = await log.describeConsumer(topics, 'mailer', { limit: 1 })
         assertEqual([instances, delayed.length, delayed[0]!.id], [1, 1, first.event.id])
         const waitMs = delayed[0]!.nextAttemptAt.getTime() - first.event.time.getTime()
-          running: [],
         assertEqual(Math.round(waitMs / later.delayMs), 1)
         await consumer.close()
         assertEqual(await log.describeConsumer(topics, 'mailer', { limit: 0 }), {
           instances: 0,
+          running: [],
           delayed: [],
         })
         assertEqual(await delayedOf(log, topics), ['mails 1 1 one', 'mails 3 1 three'])

@@ -1,12 +1,10 @@
 import {
   type AbortSignalLike,
-  type CloseConsumerOptions,
   ConsumerShell,
   type Delivery,
   type GoetheError,
   type RunningHandlers,
   abortedError,
-  checkClose,
   consumerClosedError,
   onAbort,
 } from '@goethe/core/engine'
@@ -37,11 +35,8 @@ export class PostgresConsumer extends ConsumerShell {
     this.#onStart = onStart
   }
 
-  override async close(options?: CloseConsumerOptions): Promise<void> {
-    checkClose(options)
-    // An event that comes while the handlers finish would go back, but use up a start of the rate.
-    if (this.#context.settings.limit !== undefined) this.#worker?.stopAsking()
-    await super.close(options)
+  protected override stopAsking(): void {
+    this.#worker?.stopAsking()
   }
 
   protected async nextDelivery(): Promise<IteratorResult<Delivery, undefined>> {

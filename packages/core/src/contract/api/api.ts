@@ -153,7 +153,7 @@ export interface EventLogApi {
   ): Promise<ConsumerDescription>
   /**
    * Stops the deliveries to all workers of a consumer until `resumeConsumer`. Running handlers finish. The pause is
-   * stored, so it survives restarts. Idempotent. Rejects with GOETHE_INVALID_ARGUMENT if there is no such consumer.
+   * stored, so it survives restarts. Idempotent. Rejects with ArgumentError if there is no such consumer.
    */
   pauseConsumer(topics: ReadTopics, consumer: string): Promise<void>
   /** Ends the pause of a consumer. Idempotent. Rejects as `pauseConsumer` does. */

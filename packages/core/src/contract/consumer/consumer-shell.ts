@@ -115,6 +115,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
    */
   async close(options?: CloseConsumerOptions): Promise<void> {
     const timeoutMs = checkClose(options)
+    if (this.#placesMax !== undefined) this.stopAsking?.()
     if (timeoutMs !== undefined) await (this.#closing = this.#closeWithin(timeoutMs))
     else if (this.#loop?.stop() !== true) await this.closeNow()
   }
@@ -167,6 +168,12 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     waitForRetries: boolean,
     signal: AbortSignalLike | undefined,
   ): Promise<void>
+
+  /**
+   * Called when a worker with a limit begins to close. It withdraws the open calls of `nextDelivery`, because their
+   * events would go back, and each would use up a start of the rate.
+   */
+  protected stopAsking?(): void
 
   /** Ends the instance without waiting for handlers. It may be called again. */
   protected abstract closeNow(): Promise<void>

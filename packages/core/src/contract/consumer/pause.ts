@@ -2,7 +2,7 @@
 import type { ReadTopics } from '../api/read-api.js'
 import { type CursorTopics, checkCursorTopics, describeTopics } from '../arguments/cursor-topics.js'
 import { nameBytes } from '../arguments/names.js'
-import { GoetheError } from '../errors.js'
+import { ArgumentError } from '../errors.js'
 
 /** Throws ArgumentError for invalid arguments. */
 export function checkPauseConsumer(selector: ReadTopics, consumer: string): CursorTopics {
@@ -11,10 +11,8 @@ export function checkPauseConsumer(selector: ReadTopics, consumer: string): Curs
 }
 
 /** A mistyped name must not look like a pause. `topics` is the name of the consumer's topics. */
-export function unknownConsumerError(topics: string, consumer: string): GoetheError {
-  return new GoetheError(
-    'GOETHE_INVALID_ARGUMENT',
+export function unknownConsumerError(topics: string, consumer: string): ArgumentError {
+  return new ArgumentError(
     `There is no consumer '${consumer}' of ${describeTopics(topics)}; check the name and the topics`,
-    { details: { topic: topics, consumer } },
   )
 }
