@@ -92,7 +92,7 @@ begin
       order by due_at, id limit count_max)
   loop
     update goethe.deliveries set is_suspect = is_suspect or lease is not null, lease = null, due_at = null,
-      error = case when lease is null then error end
+      was_delayed = was_delayed or lease is null, error = case when lease is null then error end
     where cursor = c.number and id = due_id;
     has_released := true;
   end loop;
@@ -110,7 +110,7 @@ begin
     when who = 'running' then 'skip'
     when who = 'absent' then 'park'
     -- A redacted event may have lost the tags by which any instance could want it.
-    when goethe.is_redacted(e) or (d.attempts = 0 and not d.is_replay and not d.is_suspect) then 'drop'
+    when goethe.is_redacted(e) or (d.attempts = 0 and not d.is_replay and not d.is_suspect and not d.was_delayed) then 'drop'
     when d.is_replay or has_dead_letters then 'lease'
     else 'park' end;
 end $$;

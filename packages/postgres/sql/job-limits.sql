@@ -121,9 +121,9 @@ begin
 end $$;
 
 -- How many places the rivals of a worker can use, and which of them have no offer yet. Among equal priorities, the
--- consumer comes first whose last turn is the oldest.
-create function goethe.rivals_of(own goethe.limit_workers, own_turn bigint, now bigint, out places int, out unaware text[])
-language plpgsql stable as $$
+-- consumer comes first whose last turn is the oldest. It leaves out the consumers for which no `free` place remains.
+create function goethe.rivals_of(own goethe.limit_workers, own_turn bigint, free bigint, now bigint,
+  out places int, out unaware text[]) language plpgsql stable as $$
 declare
   rival record;
   -- The workers of one consumer share its work. This has their places so far, by the number of the cursor.
@@ -139,9 +139,11 @@ begin
       lateral (select c from goethe.cursors c where c.number = w.cursor offset 0) consumer
     where not (c).is_paused and coalesce(w.offer_until > clock_timestamp(), true)
       and (-w.priority, (c).turn, w.cursor) < (-own.priority, own_turn, own.cursor)
+    order by w.priority desc, (c).turn, w.cursor
   loop
     continue when rival.claim = 0;
     before := coalesce((by_cursor->>rival.cursor::text)::int, 0);
+    exit when places >= free and before = 0;
     after := goethe.count_work(rival.c, rival.instance, before + rival.claim, now);
     if after > 0 and rival.is_unaware then unaware := unaware || rival.instance; end if;
     continue when after <= before;
@@ -182,7 +184,7 @@ begin
   if own.wanted = 0 or c.is_paused then return 0; end if;
   free := (goethe.free_places(l, now)).places;
   if free = 0 then return 0; end if;
-  rivals := goethe.rivals_of(own, c.turn, now);
+  rivals := goethe.rivals_of(own, c.turn, free, now);
   if free - rivals.places >= own.wanted then return own.wanted; end if;
   update goethe.limit_workers set offer_until = clock_timestamp() + (request->'limit'->>'offerMs')::int * interval '1 ms'
     where name = l.name and instance = any (rivals.unaware);
@@ -228,7 +230,7 @@ begin
   if not jsonb_exists(waiter, 'isHeldBack') then return false; end if;
   free := (goethe.free_places((select l from goethe.limits l where l.name = own.name), now)).places;
   if free = 0 then return false; end if;
-  rivals := goethe.rivals_of(own, c.turn, now);
+  rivals := goethe.rivals_of(own, c.turn, free, now);
   return free > rivals.places or rivals.unaware is not null;
 end $$;
 

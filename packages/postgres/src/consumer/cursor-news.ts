@@ -28,6 +28,8 @@ export interface Claim {
   readonly instance: string
   /** If the limit holds the worker back: since when, by `performance.now()`. */
   readonly heldSinceMs: number | undefined
+  /** True if the worker knows when the rate allows the next start, so that it need not look often. */
+  readonly hasTimer?: boolean
 }
 
 /** The answer of `wakes_of`. */
@@ -63,13 +65,12 @@ export class CursorNews {
 
   /** Resolves when the worker has a reason to call, or after `stop`. It waits through an outage. */
   async untilWoken(known: Known, stop: Stop): Promise<void> {
-    const heldSinceMs = known.claim?.heldSinceMs
     const waiter = waiterOf(known)
     let { change } = known
     // More work is no news for a worker that lacks a place.
-    let events = heldSinceMs === undefined ? known.events : undefined
+    let events = known.claim?.heldSinceMs === undefined ? known.events : undefined
     for (;;) {
-      const news = await this.untilChange({ events, change }, stop, checkMsOf(heldSinceMs))
+      const news = await this.untilChange({ events, change }, stop, checkMsOf(known.claim))
       if (stop.isStopped || (news !== undefined && news.after < news.mark)) return
       if (events !== undefined && news !== undefined) events = { ...events, after: news.after }
       const batch = (this.#next ??= this.#plan())
@@ -126,9 +127,9 @@ function waiterOf({ name, team, moves, wakes, claim }: Known): object {
 }
 
 /** The intervals double, so that the checks of several workers still fall together. */
-function checkMsOf(heldSinceMs: number | undefined): number {
-  if (heldSinceMs === undefined) return cursorCheckMs
-  const shareMs = (performance.now() - heldSinceMs) * placeCheckShare
+function checkMsOf(claim: Claim | undefined): number {
+  if (claim?.heldSinceMs === undefined || claim.hasTimer) return cursorCheckMs
+  const shareMs = (performance.now() - claim.heldSinceMs) * placeCheckShare
   const doublings = Math.floor(Math.log2(Math.max(shareMs / placeCheckMsMin, 1)))
   return Math.min(placeCheckMsMin * 2 ** doublings, cursorCheckMs)
 }

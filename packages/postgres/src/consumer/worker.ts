@@ -12,7 +12,7 @@ import {
   nextTurn,
 } from '@goethe/core/engine'
 import type { CursorName } from '../cursor/requests.js'
-import { aheadKeptMs, consumerStepsMax, instanceCallMs } from '../limits.js'
+import { aheadKeptMs, consumerStepsMax } from '../limits.js'
 import type { ConsumerContext } from './consumer-context.js'
 import { Stop } from './cursor-news.js'
 import { type DeliveryOwner, LeasedDelivery } from './delivery.js'
@@ -20,6 +20,7 @@ import { type Joined, join } from './join.js'
 import type { Moment } from './lease-term.js'
 import { type Lease, type Settlement, burialOf, release } from './leases.js'
 import { Pace } from './pace.js'
+import { type Awaited, Rest } from './rest.js'
 import { type Demand, type Reply, WorkerCalls } from './worker-calls.js'
 
 type Next = IteratorResult<Delivery, undefined>
@@ -46,6 +47,7 @@ export class Worker implements DeliveryOwner {
   readonly left: Promise<void>
   readonly #program: Program
   readonly #calls: WorkerCalls
+  readonly #rest: Rest
   readonly #pace = new Pace()
   readonly #ending = new Stop()
   /** The program's requests for events. There are none while events are leased ahead. */
@@ -64,10 +66,6 @@ export class Worker implements DeliveryOwner {
   #asks = true
   /** True once the program has read the signal of a delivery. */
   #watchesForLosses = false
-  /** Since when its limit has given it no place. */
-  #heldSinceMs: number | undefined
-  /** Ends the timers and the wait between two calls. */
-  #endRest: (() => void) | undefined
   #onLeft!: () => void
 
   constructor(context: ConsumerContext, program: Program) {
@@ -76,6 +74,10 @@ export class Worker implements DeliveryOwner {
     this.timeoutMs = program.timeoutMs
     this.#program = program
     this.#calls = new WorkerCalls(context, program.timeoutMs, this.#ending)
+    this.#rest = new Rest(context, this.#calls, {
+      wake: () => this.#callSoon(),
+      fail: (error) => void this.end(error),
+    })
     const { signal } = context.settings
     const stopListening = signal && onAbort(signal, () => void this.end(abortedError(signal)))
     const forget = context.lifecycle.onClose(() => this.end(closedError()))
@@ -166,7 +168,7 @@ export class Worker implements DeliveryOwner {
   /** Ends the instance without another call. The log takes its events back when their leases run out. */
   #fail(error: GoetheError): void {
     this.#isCalling = true
-    this.#endRest?.()
+    this.#rest.end()
     void this.end(error)
     this.#calls.fail(error)
     this.#onLeft()
@@ -189,7 +191,7 @@ export class Worker implements DeliveryOwner {
 
   async #call(): Promise<void> {
     this.#isCalling = true
-    this.#endRest?.()
+    this.#rest.end()
     this.#returnStale()
     this.#isDue = false
     const demand = this.#demand()
@@ -199,12 +201,11 @@ export class Worker implements DeliveryOwner {
     this.#returnStale()
     this.#receive(reply, returns === this.#returns)
     this.#isCalling = false
-    if (!reply.isHeldBack || reply.leased.length > 0) this.#heldSinceMs = undefined
-    if (reply.isHeldBack) this.#heldSinceMs ??= performance.now()
+    this.#rest.note(reply)
     const wantsMore = demand.wanted > 0 && this.#takers.length > 0 && !reply.isPaused
     this.#searches = wantsMore && reply.hasMore
     if (this.#isDue || this.#searches || this.#calls.hasSettlements) this.#callSoon()
-    else this.#rest(reply, wantsMore)
+    else this.#rest.begin(this.#membership!.team, reply, this.#awaited(wantsMore))
   }
 
   #demand(): Demand {
@@ -272,36 +273,9 @@ export class Worker implements DeliveryOwner {
     this.#erasures = erasures
   }
 
-  /** Waits for a reason to call again. */
-  #rest({ dueMs, askedAtMs, mark, change, wakes, moves }: Reply, hasRoom: boolean): void {
-    const { clock, database, news, name, settings } = this.context
-    const stop = new Stop()
-    const wake = (): void => void (stop.isStopped || this.#callSoon())
-    const timers = [database.realClock.setTimer(wake, instanceCallMs, 'background')]
-    this.#endRest = () => {
-      stop.stop()
-      for (const cancel of timers) cancel()
-    }
-    const waits = this.#takers.length > 0
-    if (!waits && !(this.#watchesForLosses && this.held.size > 0)) return
-    if (hasRoom && dueMs !== null) {
-      const leftMs = askedAtMs + dueMs - this.#calls.elapsedMs()
-      if (leftMs <= 0) return wake()
-      timers.push(clock.setTimer(wake, leftMs, 'background'))
-    }
-    const events = hasRoom ? { topics: settings.topics.selector, after: BigInt(mark) } : undefined
-    const limit = hasRoom ? settings.limit : undefined
-    const claim = limit && {
-      limit: limit.name,
-      instance: this.#calls.instance,
-      heldSinceMs: this.#heldSinceMs,
-    }
-    const { team } = this.#membership!
-    news
-      .untilWoken(
-        { name, team, moves, wakes: waits ? wakes : undefined, change, events, claim },
-        stop,
-      )
-      .then(wake, (error: unknown) => this.end(error as GoetheError))
+  #awaited(wantsMore: boolean): Awaited {
+    if (wantsMore) return 'events'
+    if (this.#takers.length > 0) return 'changes'
+    return this.#watchesForLosses && this.held.size > 0 ? 'losses' : 'heartbeat'
   }
 }
