@@ -180,14 +180,16 @@ begin
 end $$;
 
 -- Answers the last { change }, and as { wakes } whether each of the { waiters } has a reason to call. A waiter has the
--- { name } of its cursor, and the { team, moves, wakes } that it knows. One with a { limit } is that of `limit_wakes`.
+-- { name } of its cursor, and the { team, moves, wakes, isPaused } that it knows. One with a { limit } is that of
+-- `limit_wakes`.
 create function goethe.wakes_of(request jsonb) returns jsonb language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 begin
   return jsonb_build_object('change', goethe.last_change(), 'wakes', array(
     select coalesce((select case
         when c.team is distinct from (waiter->>'team')::bigint
-          or c.moves <> (waiter->>'moves')::bigint or c.wakes <> (waiter->>'wakes')::bigint then true
+          or c.moves <> (waiter->>'moves')::bigint or c.wakes <> (waiter->>'wakes')::bigint
+          or c.is_paused <> (waiter->>'isPaused')::boolean then true
         when jsonb_exists(waiter, 'limit') then goethe.limit_wakes(waiter, c, goethe.now(request))
         else false end
       from goethe.cursors c where c.name = waiter->>'name'), true)

@@ -19,6 +19,7 @@ begin
   delete from goethe.marks where id < mark;
   delete from goethe.marks where id = mark and number < (select max(number) from goethe.marks where id = mark);
   delete from goethe.changes where number < change;
+  perform goethe.tidy_remote_workers((request->>'answerMs')::int * interval '1 millisecond');
   perform goethe.tidy_limits(goethe.now(request));
   return null;
 end $$;

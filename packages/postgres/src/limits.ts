@@ -75,6 +75,9 @@ export const aheadStreakMin = 8
 export const aheadMs = 100
 export const aheadKeptMs = 250
 
+/** A gRPC client gives back a prefetched event after five seconds. Its lease outlasts that, whatever the timeout is. */
+export const remoteAheadMs = 10_000
+
 /** Another process continues a redaction or a deletion that has had no step for this long. */
 export const erasureIdleMs = 30_000
 

@@ -1,6 +1,7 @@
 import type { StoredCall } from './append/append-queue.js'
 import type { LogParts } from './log-parts.js'
 import { PostgresLog } from './postgres-log.js'
+import { RemoteWorkers } from './remote/remote-workers.js'
 
 /** The numbers in a server's status that change. */
 export interface LogProgress {
@@ -14,10 +15,12 @@ export interface LogProgress {
 
 /** Gives a server the parts of a log that programs do not see. */
 export class ServerAccess {
+  readonly workers: RemoteWorkers
   readonly #parts: LogParts
 
   constructor(log: PostgresLog) {
     this.#parts = PostgresLog.partsOf(log)
+    this.workers = new RemoteWorkers(this.#parts.context.database, this.#parts.consumers)
   }
 
   /** A random text that all servers of the log get. */

@@ -1,9 +1,14 @@
 import type { Identity } from './identity.js'
+import type { PolledWorkers, WorkerStream } from './served-workers.js'
 
 /** The database of a server, as its services see it. Other servers change the log at any time. */
 export interface ServedDatabase {
   /** All servers of the log have the same one. */
   readonly secret: string
+  /** The database keeps the workers, so that they can change servers. */
+  readonly polledWorkers: PolledWorkers
+  /** Resolves when the program has left, and rejects if the stream has ended in another way. */
+  serveWorker(stream: WorkerStream): Promise<void>
   /** Brings the log's `status()` up to date, unless the database is unreachable. It never rejects. */
   refresh(): Promise<void>
   /** The result of the last check, as far as the caller may see it. */

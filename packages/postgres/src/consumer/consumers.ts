@@ -17,6 +17,7 @@ import type { LogContext } from '../context.js'
 import { CursorCalls, type LocalWorkers } from '../cursor/cursor-calls.js'
 import type { CursorName } from '../cursor/requests.js'
 import type { Readers } from '../read/readers.js'
+import type { ConsumerContext } from './consumer-context.js'
 import { CursorNews } from './cursor-news.js'
 import { PostgresConsumer } from './postgres-consumer.js'
 import type { Worker } from './worker.js'
@@ -52,9 +53,22 @@ export class Consumers implements LocalWorkers {
     consumer: string,
     options: ConsumerOptions | undefined,
   ): ConsumerApi {
+    const context = this.contextOf(topics, consumer, options)
+    return new PostgresConsumer(context, this.#handlers, (worker) => {
+      this.#workers.add(worker)
+      void worker.left.then(() => this.#workers.delete(worker))
+    })
+  }
+
+  /** Throws ArgumentError for invalid arguments. */
+  contextOf(
+    topics: ReadTopics,
+    consumer: string,
+    options: ConsumerOptions | undefined,
+  ): ConsumerContext {
     const settings = checkConsumerOptions(topics, options)
     nameBytes('consumer', consumer)
-    const context = {
+    return {
       ...this.#context,
       name: { topics: settings.topics.name, consumer },
       settings,
@@ -62,10 +76,6 @@ export class Consumers implements LocalWorkers {
       news: this.#news,
       appendDue: this.#appendDue,
     }
-    return new PostgresConsumer(context, this.#handlers, (worker) => {
-      this.#workers.add(worker)
-      void worker.left.then(() => this.#workers.delete(worker))
-    })
   }
 
   async setPaused(topics: ReadTopics, consumer: string, isPaused: boolean): Promise<void> {

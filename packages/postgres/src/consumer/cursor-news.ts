@@ -16,6 +16,8 @@ export interface Known {
   readonly moves?: number | undefined
   /** Undefined if ready deliveries do not concern the worker. */
   readonly wakes?: number | undefined
+  /** For a worker that must hear of a pause although it asks for nothing. */
+  readonly isPaused?: boolean | undefined
   readonly change: number
   /** Undefined if the worker has no room for events. */
   readonly events?: Interest['events']
@@ -115,11 +117,12 @@ export class CursorNews {
   }
 }
 
-function waiterOf({ name, team, moves, wakes, claim }: Known): object {
+function waiterOf({ name, team, moves, wakes, isPaused, claim }: Known): object {
   return {
     name: `${name.topics}:${name.consumer}`,
     team,
     moves,
+    isPaused,
     limit: claim?.limit,
     instance: claim?.instance,
     ...(claim?.heldSinceMs === undefined ? { wakes } : { isHeldBack: true }),

@@ -50,7 +50,7 @@ export interface Reply extends Standing {
   readonly askedAtMs: number
 }
 
-interface Answer extends Standing, LeasedEvents {
+export interface ConsumeAnswer extends Standing, LeasedEvents {
   readonly fenced?: 'taken' | 'deleted'
   readonly refused: Readonly<Record<number, 'ended' | 'redacted'>>
   readonly hasChanged: boolean
@@ -77,14 +77,7 @@ export class WorkerCalls {
     this.#context = context
     this.#stop = stop
     this.elapsedMs = elapsedMsOf(context.clock)
-    const { maxAttempts } = context.settings
-    this.#request = {
-      ...instanceOf(context, this.instance),
-      maxAttempts: maxAttempts === Infinity ? undefined : maxAttempts,
-      timeoutMs,
-      bytesMax: pageBytesMax,
-      stepsMax: consumerStepsMax,
-    }
+    this.#request = requestOf(context, this.instance, timeoutMs)
   }
 
   get hasSettlements(): boolean {
@@ -127,12 +120,12 @@ export class WorkerCalls {
     return { ...answer, leased: leasesOf(answer, lease, askedAtMs), askedAtMs }
   }
 
-  async #untilAnswered(request: object): Promise<{ answer: Answer; askedAtMs: number }> {
+  async #untilAnswered(request: object): Promise<{ answer: ConsumeAnswer; askedAtMs: number }> {
     const { database, emit } = this.#context
     for (;;) {
       const askedAtMs = this.elapsedMs()
       try {
-        return { answer: await database.change<Answer>('consume', request), askedAtMs }
+        return { answer: await database.change<ConsumeAnswer>('consume', request), askedAtMs }
       } catch (error) {
         // The instance has joined, so a database that takes no writes is in a failover or needs room.
         const mayPass = isOutage(error) || isGoetheError(error, 'GOETHE_READ_ONLY')
@@ -144,17 +137,9 @@ export class WorkerCalls {
     }
   }
 
-  #confirm({ lease, deadLetter, attempts, error, onEnd }: Settlement): void {
-    const { emit, name } = this.#context
-    if (deadLetter !== undefined)
-      emit('deadLetter', {
-        event: eventOf(lease),
-        consumer: name.consumer,
-        deadLetter,
-        attempts,
-        error,
-      })
-    onEnd?.(undefined)
+  #confirm(settlement: Settlement): void {
+    reportBurial(this.#context, settlement)
+    settlement.onEnd?.(undefined)
   }
 
   /** If the event cannot be read, its lease runs out. */
@@ -164,4 +149,31 @@ export class WorkerCalls {
     if (stored !== undefined) this.add(withRedacted(burial, stored))
     else burial.onEnd?.(deliveryEndedError())
   }
+}
+
+/** What all calls of a worker have in common. */
+export function requestOf(context: ConsumerContext, instance: string, timeoutMs: number): object {
+  const { maxAttempts } = context.settings
+  return {
+    ...instanceOf(context, instance),
+    maxAttempts: maxAttempts === Infinity ? undefined : maxAttempts,
+    timeoutMs,
+    bytesMax: pageBytesMax,
+    stepsMax: consumerStepsMax,
+  }
+}
+
+/** Emits 'deadLetter' if a stored settlement has made one. */
+export function reportBurial(
+  { emit, name }: ConsumerContext,
+  { lease, deadLetter, attempts, error }: Settlement,
+): void {
+  if (deadLetter === undefined) return
+  emit('deadLetter', {
+    event: eventOf(lease),
+    consumer: name.consumer,
+    deadLetter,
+    attempts,
+    error,
+  })
 }

@@ -20,6 +20,8 @@ import jobLimits from '../../sql/job-limits.sql'
 import log from '../../sql/log.sql'
 import projections from '../../sql/projections.sql'
 import read from '../../sql/read.sql'
+import remoteSteps from '../../sql/remote-steps.sql'
+import remoteWorkers from '../../sql/remote-workers.sql'
 import removals from '../../sql/removals.sql'
 import retention from '../../sql/retention.sql'
 import search from '../../sql/search.sql'
@@ -67,6 +69,8 @@ const files = [
   importing,
   verify,
   servers,
+  remoteWorkers,
+  remoteSteps,
   // Upkeep and the views come last.
   tidy,
   views,

@@ -1,3 +1,4 @@
+import type { ConsumerOptions } from '@goethe/core'
 import { checkCursorTopics } from '@goethe/core/contract'
 import { allows, allowsSelector } from '../grants.js'
 import type { Identity } from '../identity.js'
@@ -12,6 +13,15 @@ export interface Opening {
   /** Empty if there is no dead-letter topic. */
   readonly deadLetter: string
   readonly limit?: { readonly name: string } | undefined
+}
+
+export function openingOf(worker: {
+  topic: string
+  consumer: string
+  options: ConsumerOptions
+}): Opening {
+  const { deadLetter = '', limit } = worker.options
+  return { topic: worker.topic, consumer: worker.consumer, deadLetter, limit }
 }
 
 /** Whether the caller still has the rights that the instance needs. */

@@ -17,6 +17,7 @@ import { admitWhileOpen } from './received-message.js'
 import type { StreamedConsumer } from './streamed-consumer.js'
 import type { StreamedConsumers } from './streamed-consumers.js'
 import { pollIdle } from '../consume/idle-poll.js'
+import type { WorkerStream } from '../served-workers.js'
 import type { ServedLog } from '../store/served-log.js'
 
 /** A worker must leave a frozen server within the ten seconds that its successor waits for it. */
@@ -34,6 +35,8 @@ export async function consume(
   const first = await commands.next()
   if (first.done === true) return
   const open = notEmpty(first.value.open, "The field 'open' of the first message")
+  if (call.context.database !== undefined)
+    return consumeFromDatabase(call, stream, { open, first: first.value, commands })
   const known = consumers.find(open.instance, open, call.identity)
   if (known === undefined && open.instance !== '' && call.context.cluster !== undefined) {
     // With a new name, the worker could not return to the instance that its leader may still have.
@@ -51,16 +54,7 @@ export async function consume(
       open,
       call.identity,
     )
-  const headers = streamHeaders(call.context)
-  const heartbeats = startHeartbeats(stream, headers, {
-    ...heartbeat,
-    clock: call.context.clock,
-  })
-  const send = (report: ConsumeReport): Promise<void> => {
-    heartbeats?.announce(bytesIn(report))
-    return write(stream, report, call.signal)
-  }
-  stream.sendMetadata(headers)
+  const { send, heartbeats } = beginAnswer(call, stream)
   const failed = consumer.attach(send, open.received, {
     tellsBegun: open.tellsBegun,
     selects: open.match.length > 0 || open.orderBy !== '',
@@ -98,6 +92,45 @@ export async function consume(
       else consumer.detach(() => void consumers.remove(consumer))
     }
   }
+}
+
+async function consumeFromDatabase(
+  call: StreamCall,
+  stream: ServerDuplexStream<ConsumeCommand, ConsumeReport>,
+  received: Pick<WorkerStream, 'open' | 'first' | 'commands'>,
+): Promise<void> {
+  const { context, identity: caller } = call
+  const { topic, consumer } = received.open
+  const onWarning = (message: string): void => context.logger.warn({ topic, consumer }, message)
+  const options = { onWarning, ...optionsOf(received.open) }
+  // This checks the options and the caller's rights. A consumer does nothing until somebody asks it for events.
+  call.log.consumer(topic, consumer, options)
+  const refusal = context.refusal()
+  if (refusal !== undefined) throw refusal
+  const { send, heartbeats } = beginAnswer(call, stream)
+  const isAvailable = (): boolean => !context.stopping.aborted && context.refusal() === undefined
+  try {
+    await context.database!.serveWorker({ caller, options, send, isAvailable, ...received })
+  } finally {
+    heartbeats?.stop()
+  }
+}
+
+function beginAnswer(
+  call: StreamCall,
+  stream: ServerDuplexStream<ConsumeCommand, ConsumeReport>,
+): { send: WorkerStream['send']; heartbeats: ReturnType<typeof startHeartbeats> } {
+  const headers = streamHeaders(call.context)
+  const heartbeats = startHeartbeats(stream, headers, {
+    ...heartbeat,
+    clock: call.context.clock,
+  })
+  const send = (report: ConsumeReport): Promise<void> => {
+    heartbeats?.announce(bytesIn(report))
+    return write(stream, report, call.signal)
+  }
+  stream.sendMetadata(headers)
+  return { send, heartbeats }
 }
 
 export async function waitForIdle(

@@ -18,6 +18,7 @@ import {
   type SentDelivery,
   goetheError,
 } from '@goethe/protocol'
+import { assertCommandSize, commandNumbersMax } from '../consume/command-size.js'
 import { NumberedDeliveries, type Round, releaseAll } from '../consume/numbered-deliveries.js'
 import type { Watched } from '../consume/outage-watch.js'
 import type { WorkerRegistry } from '../consume/worker-registry.js'
@@ -37,12 +38,6 @@ const lastAttemptsMs = 5 * 60_000
  * way.
  */
 const deliveriesMax = 256
-
-/**
- * The most delivery numbers in one command. An instance holds at most 10,000 deliveries, and a
- * command can name each once in `acks`, `nacks`, `extends` and `releases`.
- */
-const commandNumbersMax = 4 * 10_000
 
 /** With so many unsent settlements, the server reads no more commands of this program. */
 const settlementsMax = 1000
@@ -214,8 +209,7 @@ export class StreamedConsumer implements Watched {
    */
   command({ begun = 0, awaited = 0, ...command }: ConsumeCommand): void {
     const { credit, acks, nacks, extends: extensions, releases } = command
-    const count = acks.length + nacks.length + extensions.length + releases.length
-    if (count > commandNumbersMax) throw tooManyNumbers(count)
+    assertCommandSize(command)
     const { busy, busyCount, ping } = command
     if (busyCount !== undefined) this.#busyCount &&= Math.min(this.#busyCount, busyCount)
     if ((busy ?? busyCount) !== undefined) this.attend(busy ?? this.#busyKeys)
@@ -467,13 +461,6 @@ function isEmpty({
 }: ConsumeReport): boolean {
   if (pong || recall) return false
   return instance === '' && deliveries.length === 0 && settlements.length === 0 && !warnings
-}
-
-function tooManyNumbers(count: number): GoetheError {
-  return new GoetheError(
-    'GOETHE_INVALID_ARGUMENT',
-    `A command refers to ${count} deliveries, but can refer to at most ${commandNumbersMax}`,
-  )
 }
 
 function unknownDelivery(number: number): GoetheError {

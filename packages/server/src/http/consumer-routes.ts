@@ -5,13 +5,11 @@
  */
 import { type ConsumerOptions, GoetheError, type TopicSelector, isGoetheError } from '@goethe/core'
 import { checkCursorTopics } from '@goethe/core/contract'
-import { reportedError } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { PolledConsumer, Taken } from '../consume/polled-consumer.js'
-import { PolledConsumers } from '../consume/polled-consumers.js'
-import { workersOf } from '../consume/worker-registry.js'
-import type { Identity } from '../identity.js'
+import { LocalPolledWorkers } from '../consume/local-polled-workers.js'
+import type { Busy, DeliveryAction, PolledWorker, PolledWorkers } from '../served-workers.js'
 import type { ServerContext } from '../server-context.js'
+import type { ServedConsumer } from '../store/served-log.js'
 import { endOf } from './call-end.js'
 import { becomeStream, logOf, sendJson } from './call.js'
 import { type PayloadFormat, eventJson, toJson } from './event-json.js'
@@ -62,39 +60,32 @@ interface TakeQuery {
   payload: PayloadFormat
 }
 
-interface DeliveriesBody {
-  tokens: string[]
-  /** For nack and postpone. The fields below are only for nack. */
-  delayMs?: number
-  error?: string
-  stack?: string
-  permanent?: boolean
-}
+type DeliveriesBody = Omit<DeliveryAction, 'action'> & { tokens: string[] }
 
 type TakeRequest = FastifyRequest<{ Params: { consumer: string }; Querystring: TakeQuery }>
 
-/** Acts on deliveries of one instance, and returns the numbers of those that had ended. */
-type Act = (consumer: PolledConsumer, numbers: readonly number[]) => Promise<number[]> | number[]
+type Workers = PolledWorkers<ServedConsumer>
 
 const tags = ['consumers']
 
 export function consumerRoutes(app: FastifyInstance, context: ServerContext): void {
-  const consumers = new PolledConsumers(workersOf(context))
-  // A stopping server takes no ack, so no timeout may run while it waits for other requests.
-  app.addHook('preClose', async () => void consumers.close())
-  app.addHook('onClose', () => consumers.close())
-  takeRoutes(app, context, consumers)
-  busyRoute(app, context, consumers)
-  cancelRoute(app, context, consumers)
-  deliveryRoutes(app, context, consumers)
+  const workers = context.database?.polledWorkers ?? localWorkers(app, context)
+  takeRoutes(app, context, workers)
+  busyRoute(app, context, workers)
+  cancelRoute(app, context, workers)
+  deliveryRoutes(app, workers)
   idleRoute(app, context)
 }
 
-function takeRoutes(
-  app: FastifyInstance,
-  context: ServerContext,
-  consumers: PolledConsumers,
-): void {
+function localWorkers(app: FastifyInstance, context: ServerContext): Workers {
+  const workers = new LocalPolledWorkers(context)
+  // A stopping server takes no ack, so no timeout may run while it waits for other requests.
+  app.addHook('preClose', async () => void workers.close())
+  app.addHook('onClose', () => workers.close())
+  return workers
+}
+
+function takeRoutes(app: FastifyInstance, context: ServerContext, workers: Workers): void {
   app.post<{ Params: { topic: string; consumer: string }; Querystring: TakeQuery }>(
     '/topics/:topic/consumers/:consumer/take',
     {
@@ -108,7 +99,7 @@ function takeRoutes(
       },
     },
     (request, reply) => {
-      return take(context, consumers, request, reply, oneTopic(request.params.topic))
+      return take(context, workers, request, reply, oneTopic(request.params.topic))
     },
   )
   app.post<{
@@ -126,11 +117,11 @@ function takeRoutes(
         response: answers(deliveriesSchema),
       },
     },
-    (request, reply) => take(context, consumers, request, reply, selectorOf(request.query)),
+    (request, reply) => take(context, workers, request, reply, selectorOf(request.query)),
   )
 }
 
-function busyRoute(app: FastifyInstance, context: ServerContext, consumers: PolledConsumers): void {
+function busyRoute(app: FastifyInstance, context: ServerContext, workers: Workers): void {
   app.post<{
     Params: { consumer: string }
     Querystring: TakeQuery & { topic?: string; prefix?: string }
@@ -152,27 +143,20 @@ function busyRoute(app: FastifyInstance, context: ServerContext, consumers: Poll
       // Only the leader has the consumers.
       const refusal = context.refusal()
       if (refusal !== undefined) throw refusal
-      const { query, call, body } = request
+      const { query, body } = request
       if ((query.orderBy ?? query.limitName) === undefined) {
         throw new GoetheError(
           'GOETHE_INVALID_ARGUMENT',
           "The query must have 'orderBy' or 'limitName'",
         )
       }
-      const consumer = instanceOf(context, consumers, request, selectorOf(query))
-      if (!consumers.hasLeft(query.instance!, call.identity!))
-        consumer.attend(body.busy, body.running)
-      consumers.assertRole()
+      workers.attend(workerOf(context, request, selectorOf(query)), body)
       return sendJson(reply, '{}')
     },
   )
 }
 
-function cancelRoute(
-  app: FastifyInstance,
-  context: ServerContext,
-  consumers: PolledConsumers,
-): void {
+function cancelRoute(app: FastifyInstance, context: ServerContext, workers: Workers): void {
   app.post<{
     Params: { consumer: string }
     Querystring: TakeQuery & { topic?: string; prefix?: string; received: string; number: number }
@@ -196,8 +180,11 @@ function cancelRoute(
       const refusal = context.refusal()
       if (refusal !== undefined) throw refusal
       const { query } = request
-      const consumer = instanceOf(context, consumers, request, selectorOf(query))
-      if (consumer.admit(query.number)) consumer.resume(query.received)
+      await workers.cancel(
+        workerOf(context, request, selectorOf(query)),
+        query.number,
+        query.received,
+      )
       return sendJson(reply, '{}')
     },
   )
@@ -230,74 +217,32 @@ function idleRoute(app: FastifyInstance, { clock }: ServerContext): void {
   )
 }
 
-function deliveryRoutes(
-  app: FastifyInstance,
-  context: ServerContext,
-  consumers: PolledConsumers,
-): void {
-  const route = (
-    action: string,
-    summary: string,
-    body: object,
-    actOf: (body: DeliveriesBody) => Act,
-  ): void => {
+function deliveryRoutes(app: FastifyInstance, workers: Workers): void {
+  const route = (action: DeliveryAction['action'], summary: string, body: object): void => {
     app.post<{ Body: DeliveriesBody }>(
       `/deliveries/${action}`,
       { schema: { summary, tags, body, response: answers(settledSchema) } },
       async (request, reply) => {
-        const { tokens } = request.body
-        const caller = request.call.identity!
-        const act = actOf(request.body)
-        const expired = await actOn(consumers, tokens, caller, async (consumer, numbers) => {
-          const ended = await act(consumer, numbers)
-          if (ended.length > 0 && consumer.fenced !== undefined) throw consumer.fenced
-          return ended
-        })
-        if (action === 'check' && expired.length === 0) await consumers.confirmRole()
-        if (expired.length > 0 && context.refusal() === undefined) await consumers.confirmRole()
-        const refusal = expired.length > 0 ? context.refusal() : undefined
-        // The deliveries may be known to the leader.
-        if (refusal !== undefined) throw refusal
+        const { tokens, ...details } = request.body
+        const expired = await workers.act(request.call.identity!, tokens, { ...details, action })
         const count = new Set(tokens).size - expired.length
         return sendJson(reply, toJson({ count, expired }))
       },
     )
   }
-  route('ack', 'Acknowledge events', tokensBody, () => (consumer, numbers) => {
-    return consumer.settle(numbers, (delivery) => delivery.ack())
-  })
-  route(
-    'nack',
-    'Reject events: they are delivered again, or become dead letters',
-    nackBody,
-    ({ delayMs, error, stack, permanent }) =>
-      (consumer, numbers) =>
-        consumer.settle(numbers, (delivery) =>
-          delivery.nack({ delayMs, error: reportedError(error, stack), permanent }),
-        ),
-  )
-  route(
-    'postpone',
-    'Give events back for later: the attempt does not count',
-    postponeBody,
-    ({ delayMs }) =>
-      (consumer, numbers) =>
-        consumer.settle(numbers, (delivery) => delivery.postpone({ delayMs: delayMs! })),
-  )
+  route('ack', 'Acknowledge events', tokensBody)
+  route('nack', 'Reject events: they are delivered again, or become dead letters', nackBody)
+  route('postpone', 'Give events back for later: the attempt does not count', postponeBody)
   route(
     'check',
     'Say that the program handles these events, and learn which deliveries are lost',
     tokensBody,
-    () => (consumer, numbers) => consumer.check(numbers),
   )
-  route('extend', 'Restart the timeout of deliveries', tokensBody, () => (consumer, numbers) => {
-    return consumer.extend(numbers)
-  })
+  route('extend', 'Restart the timeout of deliveries', tokensBody)
   route(
     'release',
     'Give back events that the program did not begin: the attempt does not count',
     tokensBody,
-    () => (consumer, numbers) => consumer.giveBack(numbers),
   )
   app.post<{ Body: { instance: string; begun?: string[] }; Querystring: { received?: string } }>(
     '/deliveries/leave',
@@ -312,9 +257,7 @@ function deliveryRoutes(
     },
     async (request, reply) => {
       const { instance, begun = [] } = request.body
-      const caller = request.call.identity!
-      await actOn(consumers, begun, caller, (consumer, numbers) => consumer.extend(numbers))
-      await consumers.leave(instance, caller, request.query.received)
+      await workers.leave(request.call.identity!, instance, begun, request.query.received)
       return sendJson(reply, toJson({ left: instance }))
     },
   )
@@ -322,48 +265,48 @@ function deliveryRoutes(
 
 async function take(
   context: ServerContext,
-  consumers: PolledConsumers,
+  workers: Workers,
   request: TakeRequest,
   reply: FastifyReply,
   topics: TopicSelector,
 ): Promise<FastifyReply> {
   const { call, query } = request
-  await consumers.probeRole()
-  const consumer = instanceOf(context, consumers, request, topics)
-  if (query.instance !== undefined) {
-    const { number } = query
-    // The network may deliver a take long after its program has given it up.
-    const isLate =
-      number !== undefined &&
-      (consumers.hasLeft(query.instance, call.identity!) || !consumer.admit(number))
-    if (isLate) return sendJson(reply, '{"deliveries":[]}')
-    if (number === undefined) consumers.reuse(query.instance, call.identity!)
-    consumer.attend(textsOf(request.body, 'busy'), textsOf(request.body, 'running'))
-    if (query.received !== undefined) consumer.resume(query.received)
-  }
-  consumers.assertRole()
-  // The wait needs no body, and appends need the room.
-  request.body = undefined
-  call.releaseSoFar()
-  becomeStream(request, context)
+  const { max, number, received } = query
+  const readBusy = (): Busy => ({
+    busy: textsOf(request.body, 'busy'),
+    running: textsOf(request.body, 'running'),
+  })
   // A connection without any traffic would be closed after `idleMs`.
   const waitMs = Math.min(query.waitMs, context.config.keepalive.idleMs / 2)
-  const taken = await consumer
-    .take(query.max, waitMs, endOf(request, context))
+  const beginWait = (): AbortSignal => {
+    // The wait needs no body, and appends need the room.
+    request.body = undefined
+    call.releaseSoFar()
+    becomeStream(request, context)
+    return endOf(request, context)
+  }
+  const { warnings, giveBack, ...taken } = await workers
+    .take(workerOf(context, request, topics), {
+      max,
+      waitMs,
+      number,
+      received,
+      readBusy,
+      beginWait,
+    })
     .catch((error: unknown) => {
       throw context.stopping.aborted ? stoppingError() : reasonOf(error)
     })
-  const giveBack = (): void => {
-    consumer.release(taken)
-  }
-  if (call.gone.aborted) giveBack()
-  else call.gone.addEventListener('abort', giveBack, { once: true })
+  if (call.gone.aborted) giveBack?.()
+  else if (giveBack) call.gone.addEventListener('abort', giveBack, { once: true })
   countRead(
     context,
-    taken.map(({ delivery }) => delivery.event),
+    taken.deliveries.map(({ event }) => event),
   )
-  const deliveries = taken.map((one) => deliveryJson(consumer, one, query.payload))
-  const warnings = consumer.warnings.splice(0)
+  const deliveries = taken.deliveries.map(
+    ({ token, attempt, event }) =>
+      `{"token":"${token}","attempt":${attempt},"event":${eventJson(event, query.payload)}}`,
+  )
   const more = warnings.length === 0 ? '' : `,"warnings":${JSON.stringify(warnings)}`
   return sendJson(reply, `{"deliveries":[${deliveries.join(',')}]${more}}`)
 }
@@ -376,13 +319,12 @@ function textsOf(body: unknown, field: 'busy' | 'running'): string[] {
   throw new GoetheError('GOETHE_INVALID_ARGUMENT', `'${field}' must be a list of ${items}`)
 }
 
-/** Returns the instance for the request. Also checks its options, and the rights of the caller. */
-function instanceOf(
+function workerOf(
   { clock, logger }: ServerContext,
-  consumers: PolledConsumers,
   request: TakeRequest,
   topics: TopicSelector,
-): PolledConsumer {
+): PolledWorker<ServedConsumer> {
+  const topic = checkCursorTopics(topics).name
   const { consumer: name } = request.params
   const { type: types, tag, match, from, deadLetter, instance, maxInFlight } = request.query
   const { orderBy, ackTimeoutMs, retryDelayMs, retryDelayMsMax, maxAttempts } = request.query
@@ -404,28 +346,17 @@ function instanceOf(
     from: from === undefined ? undefined : startOf(from, clock.now()),
     // Programs limit what they take, and all with the same options share the instance.
     maxInFlight: maxInFlight ?? 10_000,
-    onWarning: (message) => {
-      logger.warn({ topic: opening.topic, consumer: name }, message)
-      polled.warnings.push(message)
-    },
+    onWarning: (message) => logger.warn({ topic, consumer: name }, message),
   }
-  const opening = {
-    topic: checkCursorTopics(topics).name,
+  return {
+    caller: request.call.identity!,
+    topic,
     consumer: name,
-    deadLetter: deadLetter ?? '',
-    limit: behaviour.limit,
+    options,
+    key: JSON.stringify([types, tag, match, from, behaviour, maxInFlight]),
+    name: instance,
+    open: (onWarning) => logOf(request).consumer(topics, name, { ...options, onWarning }),
   }
-  const consumer = logOf(request).consumer(topics, name, options)
-  const key = JSON.stringify([types, tag, match, from, behaviour, maxInFlight])
-  const polled: PolledConsumer = consumers.open(
-    consumer,
-    key,
-    opening,
-    request.call.identity!,
-    instance,
-    orderBy !== undefined,
-  )
-  return polled
 }
 
 function limitOf(query: TakeQuery): ConsumerOptions['limit'] {
@@ -453,41 +384,4 @@ function startOf(text: string, now: bigint): ConsumerOptions['from'] {
 function reasonOf(error: unknown): unknown {
   const isEnded = isGoetheError(error, 'GOETHE_ABORTED') && isGoetheError(error.cause)
   return isEnded ? error.cause : error
-}
-
-function deliveryJson(
-  { id }: PolledConsumer,
-  { number, delivery }: Taken,
-  payload: PayloadFormat,
-): string {
-  const { event, attempt } = delivery
-  return `{"token":"${id}.${number}","attempt":${attempt},"event":${eventJson(event, payload)}}`
-}
-
-/** Acts on the deliveries of these tokens, and returns the tokens of those that had ended. */
-async function actOn(
-  consumers: PolledConsumers,
-  tokens: readonly string[],
-  caller: Identity,
-  act: Act,
-): Promise<string[]> {
-  const byInstance = new Map<string, number[]>()
-  for (const token of new Set(tokens)) {
-    const [, id, number] = /^([\da-f-]{36})\.(\d{1,15})$/.exec(token) ?? []
-    if (id === undefined) {
-      throw new GoetheError(
-        'GOETHE_INVALID_ARGUMENT',
-        `'${token.slice(0, 60)}' is not the token of a delivery; pass the token that came with the event`,
-      )
-    }
-    const numbers = byInstance.get(id)
-    if (numbers === undefined) byInstance.set(id, [Number(number)])
-    else numbers.push(Number(number))
-  }
-  const expired = [...byInstance].map(async ([id, numbers]) => {
-    const consumer = consumers.find(id, caller)
-    const ended = consumer === undefined ? numbers : await act(consumer, numbers)
-    return ended.map((number) => `${id}.${number}`)
-  })
-  return (await Promise.all(expired)).flat()
 }

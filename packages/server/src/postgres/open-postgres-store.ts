@@ -20,6 +20,8 @@ import type { StoreParts } from '../store/store-parts.js'
 import { observeDatabase } from './database-metrics.js'
 import { DatabaseWatch, type Inspected } from './database-watch.js'
 import { ServedPostgresLog } from './served-postgres-log.js'
+import { StoredPolledWorkers } from './stored-polled-workers.js'
+import { serveStoredStream } from './stored-stream.js'
 
 export interface PostgresParts extends StoreParts {
   readonly postgresOptions?: Pick<PostgresLogOptions, 'clock' | 'retentionIntervalMs'> | undefined
@@ -60,7 +62,13 @@ export async function openPostgresStore(parts: PostgresParts): Promise<LogStore>
   let isClosed = false
   const store: LogStore = {
     log: served,
-    database: { secret, refresh, statusFor },
+    database: {
+      secret,
+      refresh,
+      statusFor,
+      polledWorkers: new StoredPolledWorkers(access.workers, clock),
+      serveWorker: (stream) => serveStoredStream(stream, access.workers, clock),
+    },
     get state() {
       return isClosed ? ({ type: 'closed' } as const) : watch.state
     },

@@ -1,0 +1,261 @@
+-- Every request of a remote worker becomes a step, which translates its numbers and calls `consume`. A step is safe to
+-- repeat: a number whose row is gone was settled, and a step that has leased events gets the same ones again.
+--
+-- A step locks the cursor first, and then the worker.
+
+-- What a server needs to turn a failed delivery into a retry or a dead letter.
+create function goethe.describe_held(r goethe.remote_deliveries, d goethe.deliveries) returns jsonb
+language sql stable as $$
+  select jsonb_build_object('worker', r.worker, 'number', r.number, 'token', r.lease, 'attempt', r.attempt,
+    'isBegun', r.is_begun, 'id', d.id::text, 'topic', d.topic, 'sequence', d.sequence, 'isReplay', d.is_replay)
+$$;
+
+-- The deliveries of the { worker } whose leases last: all, or those with these { numbers }.
+create function goethe.held_deliveries(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  c goethe.cursors := goethe.cursor_of(request);
+begin
+  return to_jsonb(array(
+    select goethe.describe_held(r, d) from goethe.remote_deliveries r, goethe.leased_row(c.number, r) d
+    where r.worker = (request->>'worker')::uuid and r.lost_at is null
+      and coalesce(request->'numbers' @> to_jsonb(r.number), true)
+    order by r.number));
+end $$;
+
+-- The deliveries of all remote workers of a consumer that have timed out, each with { overdueMs }. `consume` would
+-- deliver them again at once, because it knows no retry delays. The token of such a lease is 'worker/step'.
+create function goethe.overdue_deliveries(c goethe.cursors, request jsonb) returns jsonb[] language plpgsql stable as $$
+declare
+  now bigint := goethe.time_of(c, request);
+begin
+  return array(
+    select goethe.describe_held(r, d) || jsonb_build_object('overdueMs', (now - d.due_at) / 1000000)
+    from goethe.deliveries d, lateral (select r from goethe.remote_deliveries r
+      where r.worker = substring(d.lease from '^(.{36})/')::uuid and r.id = d.id and r.lease = d.lease offset 0) own
+    where d.cursor = c.number and d.lease is not null and d.due_at <= now
+    order by d.due_at limit (request->>'stepsMax')::int);
+end $$;
+
+-- Decides what a step does with each open delivery of a worker. Returns the settlements for `consume`, each with its
+-- { number }, and with { isLost } if the program has not asked for it.
+--
+-- { actions } has the program's own by their numbers. The program has begun the deliveries up to { begunTo } and
+-- those of a 'check', and has never got those after `received`.
+create function goethe.remote_settlements(c goethe.cursors, of_worker uuid, request jsonb, received bigint)
+returns jsonb language plpgsql stable as $$
+declare
+  actions jsonb := request->'actions';
+  begun_to bigint := request->>'begunTo';
+  extension jsonb := jsonb_build_object('action', 'extend', 'delay_ms', request->'timeoutMs');
+  now bigint := goethe.time_of(c, request);
+begin
+  return to_jsonb(array(
+    select jsonb_build_object('number', r.number, 'id', r.id::text, 'lease', r.lease,
+      'attempts', r.attempt - (own.action->>'action' = 'return')::int) || own.action
+    from goethe.remote_deliveries r, lateral (select case
+      when actions->(r.number::text)->>'action' <> 'check' then actions->(r.number::text)
+      when r.number > received then '{"action": "return", "isLost": true}'
+      when not r.is_begun and (r.number <= begun_to or jsonb_exists(actions, r.number::text)) then extension end as action) own
+    where r.worker = of_worker and r.lost_at is null and own.action is not null
+      -- A restart of the database may have extended a lease since it was overdue.
+      and (not jsonb_exists(request, 'timesOut') or exists (select from goethe.leased_row(c.number, r) where due_at <= now))
+    order by r.number));
+end $$;
+
+-- Notes the settlements that `consume` has not refused, and returns their numbers. Notes as lost the leases that have
+-- ended in any other way.
+create function goethe.note_remote_ends(c goethe.cursors, of_worker uuid, settlements jsonb, refused jsonb)
+returns bigint[] language plpgsql as $$
+declare
+  s jsonb;
+  index int := -1;
+  applied bigint[] := '{}';
+begin
+  for s in select jsonb_array_elements(settlements) loop
+    index := index + 1;
+    continue when jsonb_exists(refused, index::text) or not jsonb_exists(s, 'number');
+    applied := applied || (s->>'number')::bigint;
+    continue when jsonb_exists(s, 'isLost');
+    if s->>'action' = 'extend' then
+      update goethe.remote_deliveries set is_begun = true
+        where worker = of_worker and number = (s->>'number')::bigint and not is_begun;
+    else
+      delete from goethe.remote_deliveries where worker = of_worker and number = (s->>'number')::bigint;
+    end if;
+  end loop;
+  update goethe.remote_deliveries r set lost_at = now()
+    where r.worker = of_worker and r.lost_at is null and not exists (select from goethe.leased_row(c.number, r));
+  return applied;
+end $$;
+
+-- Numbers the new leases of a step, and returns the worker's last number. An event that was leased only to become a dead
+-- letter gets none, because a program counts on numbers without gaps. A prefetched event may wait for { aheadMs }.
+create function goethe.number_leases(c goethe.cursors, w goethe.remote_workers, request jsonb) returns bigint
+language plpgsql as $$
+declare
+  ahead_until bigint := goethe.later(goethe.time_of(c, request), (request->>'aheadMs')::numeric);
+  d goethe.deliveries;
+begin
+  for d in select * from goethe.deliveries
+    where cursor = c.number and lease is not null and lease || '' = request->>'lease' order by rank, id
+  loop
+    if not d.is_begun then
+      continue when d.attempts >= (request->>'maxAttempts')::numeric;
+      if jsonb_exists(request, 'query') then
+        continue when not goethe.matches(request->'query', (select e from goethe.stored_events e where e.id = d.id));
+      end if;
+      if d.due_at < ahead_until then
+        update goethe.deliveries set due_at = ahead_until where cursor = c.number and id = d.id;
+      end if;
+    end if;
+    w.last_number := w.last_number + 1;
+    insert into goethe.remote_deliveries
+      values (w.id, w.last_number, d.id, d.lease, d.attempts + (not d.is_begun)::int, d.is_begun);
+  end loop;
+  return w.last_number;
+end $$;
+
+-- Calls `consume` for a worker, with as many of the { wanted } and { ahead } events as fit into `room`. Without
+-- { wanted }, another request of the program may be waiting for events, so the worker's claim under a limit stays.
+create function goethe.consume_remotely(c goethe.cursors, w goethe.remote_workers, request jsonb, room int)
+returns jsonb language plpgsql as $$
+declare
+  asked int := least(coalesce((request->>'wanted')::int, 0), room);
+  claim goethe.limit_workers;
+  answer jsonb;
+begin
+  if jsonb_exists(request, 'limit') and not jsonb_exists(request, 'wanted') then
+    select * into claim from goethe.limit_workers where name = request->'limit'->>'name' and instance = w.instance;
+  end if;
+  if w.has_left then request := request || '{"leaves": true}'; end if;
+  answer := goethe.consume(request || jsonb_build_object('team', w.team,
+    'wanted', asked, 'ahead', least(coalesce((request->>'ahead')::int, 0), room - asked),
+    'call', 1 + coalesce((select last_call from goethe.instances where cursor = c.number and instance = w.instance), 0)));
+  if claim.wanted > 0 then
+    update goethe.limit_workers set wanted = claim.wanted, offer_until = claim.offer_until
+      where name = claim.name and instance = claim.instance;
+  end if;
+  return answer;
+end $$;
+
+-- One step of the { worker }. The request has those of the functions above, and { maxInFlight, burials }. A { claim } of
+-- { turn, received, returns } makes the caller the { holder }. An earlier holder can only settle deliveries.
+--
+-- Answers { fenced }, or { overdue } if the caller must end those first. Otherwise it answers as `consume` does, and with
+-- { team, isHolder, lastNumber }, the new { numbers } by their ids, the numbers that are { held }, and those of the actions
+-- that have { expired }. After a claim, these include all lost ones.
+create function goethe.remote_step(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  c goethe.cursors := goethe.lock_cursor(request, false);
+  claim jsonb := request->'claim';
+  w goethe.remote_workers;
+  overdue jsonb[];
+  received bigint;
+  is_holder boolean;
+  settlements jsonb;
+  room int;
+  freed int;
+  repeated bigint[];
+  applied bigint[];
+  answer jsonb := '{}';
+begin
+  select * into w from goethe.remote_workers where id = (request->>'worker')::uuid for no key update;
+  if not found then return '{"fenced": "forgotten"}'; end if;
+  if c.team is distinct from w.team and (c.number is null or not jsonb_exists(request, 'timesOut')) then
+    -- The program hears of this when it asks for events. Its next request then begins a new worker.
+    if jsonb_exists_any(request, '{wanted, leaves}') then
+      update goethe.remote_workers set has_left = true where id = w.id;
+    end if;
+    return jsonb_build_object('fenced', case when c.number is null then 'deleted' else 'taken' end);
+  end if;
+  if c.server_start <> pg_postmaster_start_time() then
+    c := goethe.outlast_restart(c, request);
+    perform goethe.save_cursor(c);
+  end if;
+  if not jsonb_exists(request, 'timesOut') then
+    overdue := goethe.overdue_deliveries(c, request);
+    if overdue <> '{}' then return jsonb_build_object('overdue', overdue); end if;
+  end if;
+
+  if jsonb_exists(claim, 'returns') then w.has_left := false; end if;
+  if claim is not null and w.holder is distinct from request->>'holder'
+    and coalesce((claim->>'turn')::bigint > w.turn, true) then
+    w.holder := request->>'holder';
+    w.turn := coalesce((claim->>'turn')::bigint, w.turn);
+    received := claim->>'received';
+  end if;
+  is_holder := not w.has_left and coalesce(w.holder = request->>'holder', true);
+  if jsonb_exists(request, 'leaves') then
+    if not is_holder then return '{"fenced": "forgotten"}'; end if;
+    w.has_left := true;
+    received := request->>'leaves';
+  end if;
+
+  settlements := goethe.remote_settlements(c, w.id, request, received);
+  freed := (select count(*) from jsonb_array_elements(settlements) s where s->>'action' <> 'extend');
+  select (request->>'maxInFlight')::int - count(*), array_agg(id order by number) filter (where lease = request->>'lease')
+    into room, repeated from goethe.remote_deliveries where worker = w.id and lost_at is null;
+  if room <= 0 and freed > 0 then
+    -- A request may wait for this room on another server.
+    update goethe.cursors set wakes = wakes + 1 where number = c.number;
+  end if;
+  if not is_holder or repeated is not null then request := request - 'wanted' - 'ahead'; end if;
+  settlements := settlements || (request->'burials');
+  if jsonb_exists(request, 'timesOut') then
+    answer := goethe.time_out(c, settlements, request);
+  elsif is_holder or settlements <> '[]' then
+    answer := goethe.consume_remotely(c, w, request || jsonb_build_object('settlements', settlements), room + freed);
+  end if;
+  applied := goethe.note_remote_ends(c, w.id, settlements, answer->'refused');
+  if repeated is not null then answer := answer || goethe.describe_leases(c, repeated) || '{"hasMore": true}';
+  elsif answer->'leases' <> '[]' then w.last_number := goethe.number_leases(c, w, request);
+  end if;
+  update goethe.remote_workers
+    set holder = w.holder, turn = w.turn, has_left = w.has_left, last_number = w.last_number, used_at = now()
+    where id = w.id;
+
+  return answer || (select jsonb_build_object('team', w.team, 'isHolder', is_holder, 'lastNumber', w.last_number,
+      'hadRoom', room + freed > 0, 'applied', applied,
+      'timeoutInMs', ceil((min((select due_at from goethe.leased_row(c.number, r))) filter (where lost_at is null)
+        - goethe.time_of(c, request)) / 1e6),
+      'numbers', coalesce(jsonb_object_agg(id, number) filter (where lease = request->>'lease' and lost_at is null), '{}'),
+      'held', coalesce(array_agg(number) filter (where lost_at is null), '{}'),
+      'expired', array_agg(number) filter (where lost_at is not null
+          and (jsonb_exists(claim, 'returns') or jsonb_exists(request->'actions', number::text)))
+        || goethe.unknown_numbers(w, request->'actions', applied))
+    from goethe.remote_deliveries r where worker = w.id);
+end $$;
+
+-- The numbers of actions that the worker has never had, or of which it no longer knows how they ended.
+create function goethe.unknown_numbers(w goethe.remote_workers, actions jsonb, applied bigint[]) returns bigint[]
+language sql stable as $$
+  select array(select named::bigint from jsonb_object_keys(actions) named
+    where named::bigint not between w.forgotten_to + 1 and w.last_number and named::bigint <> all (applied))
+$$;
+
+-- Stores the timeouts of a worker. It does not call `consume`, which would take them for a sign that the worker lives.
+create function goethe.time_out(c goethe.cursors, settlements jsonb, request jsonb) returns jsonb language plpgsql as $$
+declare
+  now bigint := goethe.now(request);
+  s goethe.settlement;
+  has_letters boolean := false;
+begin
+  c.clock_at := goethe.time_at(c, now);
+  c.clock_offset := c.clock_at - now;
+  for s in select * from jsonb_populate_recordset(null::goethe.settlement, settlements) loop
+    continue when goethe.settle(c, s) is not null or s.action <> 'bury';
+    perform goethe.lock_log();
+    perform goethe.store_letter(c, s.id, s.letter, now);
+    has_letters := true;
+  end loop;
+  if has_letters then
+    perform goethe.mark();
+    c := goethe.pass_over(c, null);
+  end if;
+  c.wakes := c.wakes + 1;
+  c.updated_at := now;
+  perform goethe.save_cursor(c), goethe.note_change();
+  return '{"hasChanged": true}';
+end $$;

@@ -1,0 +1,115 @@
+-- Workers whose programs reach the log through servers. Each of their requests may reach another server, and a server
+-- may die between two of them. So the database has all that a server would otherwise remember: the worker's options,
+-- and the numbers by which its program names its leases.
+
+create table goethe.remote_workers (
+  -- The first part of each token. It never comes again, so an old token names no new delivery.
+  id uuid primary key,
+  -- Its name in `instances`. Over HTTP, it is a hash of the request, by which the next one finds the worker.
+  instance text collate "C" not null,
+  -- A hash of the caller and of the name that its program has chosen, if any.
+  program text collate "C",
+  -- The caller, the consumer and the options, as JSON.
+  definition text not null,
+  team bigint not null,
+  last_number bigint not null default 0,
+  -- Up to this number, a delivery without a row may have been lost.
+  forgotten_to bigint not null default 0,
+  -- Only this stream or request gets events. It has replaced all those with a lower `turn`.
+  holder text,
+  turn bigint not null default 0,
+  has_left boolean not null default false,
+  used_at timestamptz not null default now()
+) with (fillfactor = 50);
+create unique index on goethe.remote_workers (instance) where not has_left;
+create index on goethe.remote_workers (program);
+
+create table goethe.remote_deliveries (
+  worker uuid,
+  number bigint,
+  id bigint not null,
+  lease text collate "C" not null,
+  attempt int not null,
+  -- False while the program has only prefetched the event.
+  is_begun boolean not null,
+  -- Set once the lease has ended without an ack, a nack or a postponement.
+  lost_at timestamptz,
+  primary key (worker, number)
+) with (autovacuum_vacuum_scale_factor = 0.02);
+
+-- The row in `deliveries` while the lease lasts.
+create function goethe.leased_row(of_cursor bigint, r goethe.remote_deliveries) returns setof goethe.deliveries
+language sql stable as $$
+  select * from goethe.deliveries d where d.cursor = of_cursor and d.id = r.id and d.lease || '' = r.lease offset 0
+$$;
+
+-- A request may arrive after its program has left. A row in `calls` tells so, for as long as the log keeps answers.
+create function goethe.has_program_left(program text) returns boolean language sql stable as $$
+  select exists (select from goethe.calls where call = 'left ' || program)
+$$;
+
+-- Finds a worker by its { id }, or by its { instance } and { program }. Answers { id, instance, definition, lastNumber,
+-- hasProgramLeft }.
+create function goethe.find_remote_worker(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  w goethe.remote_workers;
+begin
+  if jsonb_exists(request, 'instance') then
+    select * into w from goethe.remote_workers where instance = request->>'instance' and not has_left;
+  else
+    select * into w from goethe.remote_workers where id = (request->>'id')::uuid;
+  end if;
+  return jsonb_build_object('id', w.id, 'instance', w.instance, 'definition', w.definition,
+    'lastNumber', w.last_number, 'hasProgramLeft', goethe.has_program_left(request->>'program'));
+end $$;
+
+create function goethe.lock_program(program text) returns void language sql as $$
+  select pg_advisory_xact_lock('goethe.remote_workers'::regclass::oid::int, hashtext(program))
+$$;
+
+-- Adds a worker that has joined its consumer, unless another server was faster. With { reusesName }, a program that has
+-- left is back. Answers as `find_remote_worker` does.
+create function goethe.add_remote_worker(request jsonb) returns jsonb language plpgsql as $$
+begin
+  perform goethe.lock_program(request->>'program');
+  if jsonb_exists(request, 'reusesName') then delete from goethe.calls where call = 'left ' || (request->>'program'); end if;
+  insert into goethe.remote_workers (id, instance, program, definition, team)
+    values ((request->>'id')::uuid, request->>'instance', request->>'program', request->>'definition',
+      (request->>'team')::bigint)
+    on conflict do nothing;
+  return goethe.find_remote_worker(request);
+end $$;
+
+-- Notes that the { program } leaves, and answers the ids of its workers.
+create function goethe.dismiss_program(request jsonb) returns jsonb language plpgsql as $$
+begin
+  perform goethe.lock_program(request->>'program');
+  insert into goethe.calls values ('left ' || (request->>'program'), 'true') on conflict do nothing;
+  return to_jsonb(array(select id from goethe.remote_workers where program = request->>'program' and not has_left));
+end $$;
+
+-- Forgets lost deliveries, and workers without a lease, that nobody has asked about for `kept`. It waits for no lock.
+create function goethe.tidy_remote_workers(kept interval) returns void language plpgsql as $$
+declare
+  w goethe.remote_workers;
+begin
+  for w in select * from goethe.remote_workers own
+    where used_at < now() - kept
+      or exists (select from goethe.remote_deliveries where worker = own.id and lost_at < now() - kept)
+    for update skip locked
+  loop
+    if w.used_at < now() - kept and not exists (
+      select from goethe.cursors c, goethe.remote_deliveries r, goethe.leased_row(c.number, r)
+      where c.team = w.team and r.worker = w.id)
+    then
+      delete from goethe.remote_deliveries where worker = w.id;
+      delete from goethe.remote_workers where id = w.id;
+    else
+      with forgotten as (
+        delete from goethe.remote_deliveries where worker = w.id and lost_at < now() - kept returning number)
+      update goethe.remote_workers set forgotten_to = greatest(forgotten_to, (select max(number) from forgotten))
+        where id = w.id;
+    end if;
+  end loop;
+end $$;

@@ -1,0 +1,332 @@
+/** A worker whose state is in the database; see remote-workers.sql. Several servers can have an object for it at once. */
+import {
+  type AbortSignalLike,
+  type ConsumerOptions,
+  GoetheError,
+  type LogEvent,
+  deliveryEndedError,
+  elapsedMsOf,
+  endedByOthersError,
+  isGoetheError,
+  limitDiffersWarning,
+  noAckText,
+  onAbort,
+} from '@goethe/core/engine'
+import type { ConsumerContext } from '../consumer/consumer-context.js'
+import { Stop } from '../consumer/cursor-news.js'
+import { reportNarrowing } from '../consumer/join.js'
+import {
+  type Settlement,
+  burialOf,
+  eventOf,
+  leasesOf,
+  rowOfSettlement,
+} from '../consumer/leases.js'
+import { type ConsumeAnswer, reportBurial, requestOf } from '../consumer/worker-calls.js'
+import { consumerStepsMax, instanceCallMs, remoteAheadMs } from '../limits.js'
+import { type Held, type RemoteAction, RemoteActions } from './remote-actions.js'
+
+export interface WorkerDefinition {
+  /** The name of the caller. */
+  readonly owner: string
+  /** The name of the topics, as a cursor has it. */
+  readonly topic: string
+  readonly consumer: string
+  readonly options: ConsumerOptions
+  /** The name that its program has chosen, over HTTP. */
+  readonly name?: string | undefined
+  /** True if the program reports which events it has begun. A prefetched event that times out then costs no attempt. */
+  readonly tellsBegun?: boolean | undefined
+}
+
+/** One step of a worker. It stores the actions first. */
+export interface Step {
+  readonly actions?: ReadonlyMap<number, RemoteAction> | undefined
+  /** The program has begun the deliveries up to this number. */
+  readonly begunTo?: number | undefined
+  /** How many events the program waits for, and how many more it would prefetch. */
+  readonly demand?: { readonly wanted: number; readonly ahead: number } | undefined
+  /** Makes this object the only one that gets events, unless a later `turn` has come first. */
+  readonly claim?: Claim | undefined
+}
+
+interface Claim {
+  readonly turn?: number | undefined
+  /** The deliveries after this number have not arrived, so they go back. */
+  readonly received?: number | undefined
+  /** Continues a worker that a server has given up. */
+  readonly returns?: true | undefined
+}
+
+export interface RemoteDelivery {
+  readonly number: number
+  readonly event: LogEvent
+  readonly attempt: number
+  /** False if the log counts the attempt only when it hears that the program has begun it. */
+  readonly isBegun: boolean
+}
+
+export interface StepOutcome {
+  readonly deliveries: readonly RemoteDelivery[]
+  /** The numbers of all deliveries that have not ended. */
+  readonly held: readonly number[]
+  /** The numbers of the actions whose deliveries have ended without an ack, a nack or a postponement. */
+  readonly expired: readonly number[]
+  readonly lastNumber: number
+  /** False once the worker has left, or another object has claimed it. */
+  readonly isHolder: boolean
+  readonly isPaused: boolean
+}
+
+/** The answer of `remote_step`. */
+interface Answer extends Omit<ConsumeAnswer, 'fenced'>, Omit<StepOutcome, 'deliveries'> {
+  readonly fenced?: ConsumeAnswer['fenced'] | 'forgotten'
+  readonly overdue?: readonly Held[]
+  readonly team: number
+  readonly hadRoom: boolean
+  /** The time until the first of its own leases runs out. */
+  readonly timeoutInMs: number | null
+  /** The numbers of the settlements that this step has stored. */
+  readonly applied: readonly number[]
+  readonly numbers: Readonly<Record<string, number>>
+}
+
+export interface StoredWorker {
+  readonly id: string
+  readonly instance: string
+  readonly definition: WorkerDefinition
+  /** The number of its last delivery when it was found. */
+  readonly lastNumber: number
+}
+
+export class RemoteWorker {
+  readonly stored: StoredWorker
+  readonly #context: ConsumerContext
+  readonly #find: (id: string) => Promise<RemoteWorker | undefined>
+  readonly #elapsedMs: () => number
+  #holder: string | undefined
+  #last: { answer: Answer; askedAtMs: number } | undefined
+  /** Since when its limit has given it no place. */
+  #heldSinceMs: number | undefined
+  #searches = false
+
+  /** @internal */
+  constructor(
+    context: ConsumerContext,
+    stored: StoredWorker,
+    find: (id: string) => Promise<RemoteWorker | undefined>,
+  ) {
+    this.stored = stored
+    this.#context = context
+    this.#find = find
+    this.#elapsedMs = elapsedMsOf(context.clock)
+  }
+
+  /** One step must end before the next begins. Rejects with GOETHE_FENCED if somebody else has the cursor. */
+  async step({ actions: given = new Map(), begunTo, demand, claim }: Step): Promise<StepOutcome> {
+    if (claim !== undefined) this.#holder ??= crypto.randomUUID()
+    const actions = await this.#actionsOf(given)
+    const lease = `${this.stored.id}/${crypto.randomUUID()}`
+    const askedAtMs = this.#elapsedMs()
+    const answer = await this.#call(actions, {
+      begunTo,
+      claim,
+      lease,
+      ...(demand && this.#bounded(demand)),
+    })
+    if (answer.fenced !== undefined) return forgotten(given.keys())
+    const deliveries = await this.#deliveriesOf(answer, lease)
+    // A redaction has come between the reading of an event and its dead letter.
+    const again = [...actions.burials.keys()].filter((number) => answer.held.includes(number))
+    const second =
+      again.length > 0
+        ? await this.step({ actions: new Map(again.map((one) => [one, given.get(one)!])) })
+        : undefined
+    this.#last = { answer, askedAtMs }
+    this.#searches = answer.hasMore && deliveries.length < (demand?.wanted ?? 0) && answer.hadRoom
+    if (!answer.isHeldBack || deliveries.length > 0) this.#heldSinceMs = undefined
+    if (answer.isHeldBack) this.#heldSinceMs ??= performance.now()
+    // The log notes a released delivery as lost, so that a later ack fails. The release itself has succeeded.
+    const expired = answer.expired.filter(
+      (number) => given.get(number)?.action !== 'release' || !answer.applied.includes(number),
+    )
+    return {
+      ...answer,
+      deliveries,
+      held: (second ?? answer).held,
+      expired: [...expired, ...(second?.expired ?? [])],
+    }
+  }
+
+  /** Resolves when there is a reason for another step, or when the signal fires. It waits through an outage. */
+  async rest(
+    { wanted, ahead }: NonNullable<Step['demand']>,
+    signal: AbortSignalLike,
+  ): Promise<void> {
+    const { clock, database, news, name, settings } = this.#context
+    const { answer, askedAtMs } = this.#last!
+    const { team, moves, wakes, change, dueMs, held } = answer
+    const asks = wanted + ahead > 0 && held.length < settings.maxInFlight && !answer.isPaused
+    // The next event may be one that nobody can prefetch, so only a program that waits asks again at once.
+    if (signal.aborted || (asks && wanted > 0 && (answer.hasMore || !answer.hadRoom))) return
+    const leftMs = dueMs === null ? Infinity : askedAtMs + dueMs - this.#elapsedMs()
+    const stop = new Stop()
+    const end = (): void => stop.stop()
+    const cancels = [
+      onAbort(signal, end),
+      database.realClock.setTimer(end, instanceCallMs, 'background'),
+    ]
+    const timeoutMs =
+      answer.timeoutInMs === null ? Infinity : askedAtMs + answer.timeoutInMs - this.#elapsedMs()
+    const delayMs = Math.min(asks ? leftMs : Infinity, timeoutMs)
+    if (delayMs <= 0) end()
+    else if (delayMs < Infinity) cancels.push(clock.setTimer(end, delayMs, 'background'))
+    const events = asks
+      ? { topics: settings.topics.selector, after: BigInt(answer.mark) }
+      : undefined
+    const limit = asks ? settings.limit : undefined
+    const claim = limit && {
+      limit: limit.name,
+      instance: this.stored.instance,
+      heldSinceMs: this.#heldSinceMs,
+    }
+    // Other workers change `wakes` all the time, and a worker that asks for nothing only needs to hear of a pause.
+    const known = wanted + ahead > 0 ? { wakes } : { isPaused: answer.isPaused }
+    try {
+      await news.untilWoken({ name, team, moves, change, events, claim, ...known }, stop)
+    } finally {
+      for (const cancel of cancels) cancel()
+    }
+  }
+
+  /**
+   * Ends the worker, unless another object has claimed it since this one did. Others get its events, and only those that
+   * the program has begun, up to `received`, cost an attempt. A program that `isAbsent` may still finish its last
+   * attempts, so these stay until they time out.
+   */
+  async leave(received: number, isAbsent = false): Promise<void> {
+    const actions = new RemoteActions(this.#context)
+    const nack = { delayMs: 0, error: deliveryEndedError().message }
+    let last = 0
+    for (const held of await this.#held()) {
+      if (held.number > received) break
+      last = held.number
+      if (!held.isBegun) actions.add(held.number, { action: 'release' })
+      else if (!isAbsent || held.attempt < this.#context.settings.maxAttempts)
+        await actions.fail(held, nack, true)
+    }
+    await this.#call(actions, { leaves: last }).catch((error: unknown) => {
+      if (!isGoetheError(error, 'GOETHE_FENCED')) throw error
+    })
+  }
+
+  #bounded(demand: NonNullable<Step['demand']>): object {
+    const { limit, maxAttempts } = this.#context.settings
+    // A program with a limit asks only for events that it can start.
+    const wanted = Math.min(demand.wanted + (limit ? demand.ahead : 0), consumerStepsMax)
+    const ahead = limit || maxAttempts === 1 ? 0 : Math.min(demand.ahead, consumerStepsMax - wanted)
+    const aheadMs = this.stored.definition.tellsBegun ? remoteAheadMs : undefined
+    return { wanted, ahead, aheadMs, searches: this.#searches || undefined }
+  }
+
+  async #actionsOf(given: ReadonlyMap<number, RemoteAction>): Promise<RemoteActions> {
+    const actions = new RemoteActions(this.#context)
+    for (const [number, action] of given) actions.add(number, action)
+    const failed = [...given.keys()].filter((number) => given.get(number)!.action === 'nack')
+    for (const held of failed.length > 0 ? await this.#held(failed) : []) {
+      const nack = given.get(held.number)!
+      if (nack.action === 'nack') await actions.fail(held, nack)
+    }
+    return actions
+  }
+
+  #held(numbers?: readonly number[]): Promise<Held[]> {
+    const { database, name } = this.#context
+    return database.ask('held_deliveries', { worker: this.stored.id, numbers, ...name })
+  }
+
+  /** Makes dead letters of the leased events that no program must get, and returns the others. */
+  async #deliveriesOf(answer: Answer, token: string): Promise<RemoteDelivery[]> {
+    const context = this.#context
+    const deliveries: RemoteDelivery[] = []
+    const burials: Settlement[] = []
+    for (const lease of answer.lines ? leasesOf(answer, token, 0) : []) {
+      const { attempt, isBegun } = lease
+      const number = answer.numbers[String(lease.stored.id)]
+      const burial = burialOf(context, lease)
+      if (number !== undefined) deliveries.push({ number, event: eventOf(lease), attempt, isBegun })
+      else if (burial !== undefined) burials.push(burial)
+    }
+    if (burials.length > 0) {
+      const rows = burials.map((burial) => rowOfSettlement(context, burial))
+      const { refused } = await this.#call(new RemoteActions(context), { burials: rows })
+      for (const [index, burial] of burials.entries())
+        if (refused && !refused[index]) reportBurial(context, burial)
+    }
+    return deliveries.sort((one, other) => one.number - other.number)
+  }
+
+  async #call(actions: RemoteActions, more: object): Promise<Answer> {
+    const context = this.#context
+    const { database, lifecycle, watcher, name, settings } = context
+    const request = {
+      ...requestOf(context, this.stored.instance, settings.ackTimeoutMs),
+      worker: this.stored.id,
+      holder: this.#holder,
+      maxInFlight: settings.maxInFlight,
+      actions: actions.rows,
+      burials: [],
+      ...more,
+    }
+    const ask = (): Promise<Answer> =>
+      lifecycle.finish(() => database.change<Answer>('remote_step', request)).catch(throwAsOutage)
+    let answer = await ask()
+    for (; answer.overdue !== undefined; answer = await ask())
+      await this.#endOverdue(answer.overdue)
+    if (answer.fenced === 'forgotten') return answer
+    if (answer.fenced !== undefined)
+      throw endedByOthersError(name.topics, name.consumer, answer.fenced)
+    if (answer.hasChanged) watcher.poke()
+    reportNarrowing(context, answer.narrowedAfter ?? null)
+    if (answer.limitDiffers) settings.onWarning(limitDiffersWarning(settings.limit!.name))
+    for (const [number, burial] of actions.burials)
+      if (answer.applied.includes(number)) reportBurial(context, burial)
+    return answer
+  }
+
+  /** Each timeout follows the options of the worker that had the event. */
+  async #endOverdue(overdue: readonly Held[]): Promise<void> {
+    for (const id of new Set(overdue.map(({ worker }) => worker))) {
+      const worker = id === this.stored.id ? this : await this.#find(id)
+      if (worker !== undefined) await worker.#timeOut(overdue.filter((held) => held.worker === id))
+    }
+  }
+
+  async #timeOut(overdue: readonly Held[]): Promise<void> {
+    const actions = new RemoteActions(this.#context)
+    const error = noAckText(this.#context.settings.ackTimeoutMs)
+    for (const held of overdue) {
+      if (held.isBegun || !this.stored.definition.tellsBegun)
+        await actions.fail(held, { error }, true)
+      else actions.add(held.number, { action: 'release' })
+    }
+    await this.#call(actions, { timesOut: true })
+  }
+}
+
+function forgotten(numbers: Iterable<number>): StepOutcome {
+  return {
+    deliveries: [],
+    held: [],
+    expired: [...numbers],
+    lastNumber: 0,
+    isHolder: false,
+    isPaused: false,
+  }
+}
+
+/** The worker has joined, so a database that takes no writes is in a failover or needs room. Its program should wait. */
+function throwAsOutage(cause: unknown): never {
+  if (!isGoetheError(cause, 'GOETHE_READ_ONLY')) throw cause
+  throw new GoetheError('GOETHE_UNAVAILABLE', cause.message, { cause })
+}

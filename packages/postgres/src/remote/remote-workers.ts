@@ -1,0 +1,96 @@
+/** Finds and begins the workers whose programs use servers; see remote-workers.sql. */
+import { type AbortSignalLike, onAbort } from '@goethe/core/engine'
+import type { Consumers } from '../consumer/consumers.js'
+import { Stop } from '../consumer/cursor-news.js'
+import { join } from '../consumer/join.js'
+import type { Database } from '../database/database.js'
+import { RemoteWorker, type WorkerDefinition } from './remote-worker.js'
+
+export interface WorkerNames {
+  /** A new UUID, for the case that the worker begins. */
+  readonly id: string
+  /** All requests with the same one share a worker. */
+  readonly instance: string
+  /** The name by which `dismiss` finds the worker. */
+  readonly program?: string | undefined
+  /** Lets a program that has left come back. */
+  readonly reusesName?: true | undefined
+}
+
+/** The answer of `find_remote_worker`. */
+interface Found {
+  readonly id: string | null
+  readonly instance: string
+  readonly definition: string
+  readonly lastNumber: number
+  readonly hasProgramLeft: boolean
+}
+
+type OnWarning = (message: string) => void
+
+const uuid = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/
+
+export class RemoteWorkers {
+  readonly #database: Database
+  readonly #consumers: Consumers
+
+  /** @internal */
+  constructor(database: Database, consumers: Consumers) {
+    this.#database = database
+    this.#consumers = consumers
+  }
+
+  async find(id: string, onWarning?: OnWarning): Promise<RemoteWorker | undefined> {
+    if (!uuid.test(id)) return undefined
+    return this.#workerOf(await this.#database.ask('find_remote_worker', { id }), onWarning)
+  }
+
+  /**
+   * Finds the worker, or lets a new one join its consumer. Resolves to undefined if its program has left, or if the signal
+   * fires while it waits to join.
+   */
+  async open(
+    names: WorkerNames,
+    definition: WorkerDefinition,
+    signal: AbortSignalLike,
+  ): Promise<RemoteWorker | undefined> {
+    const { topic, consumer, options } = definition
+    const found = await this.#database.ask<Found>('find_remote_worker', names)
+    if (found.hasProgramLeft && !names.reusesName) return undefined
+    if (found.id !== null) return this.#workerOf(found, options.onWarning)
+    const stop = new Stop()
+    // The first attempt to join always runs, so that a request which does not wait can get events.
+    const joining = join(this.#consumers.contextOf(topic, consumer, options), names.instance, stop)
+    if (signal.aborted) stop.stop()
+    const joined = await joining.finally(onAbort(signal, () => stop.stop()))
+    if (joined === undefined) return undefined
+    const added = await this.#database.change<Found>('add_remote_worker', {
+      ...names,
+      team: joined.team,
+      // Only the start needs `from`, and JSON cannot hold an id.
+      definition: JSON.stringify({ ...definition, options: { ...options, from: undefined } }),
+    })
+    const worker = this.#workerOf(added, options.onWarning)
+    if (!added.hasProgramLeft) return worker
+    await worker?.leave(0)
+    return undefined
+  }
+
+  /** Keeps later requests of a program from beginning a worker. Returns its workers, which the caller must end. */
+  async dismiss(program: string): Promise<RemoteWorker[]> {
+    const ids = await this.#database.change<string[]>('dismiss_program', { program })
+    const workers = await Promise.all(ids.map((id) => this.find(id)))
+    return workers.filter((worker) => worker !== undefined)
+  }
+
+  #workerOf(found: Found, onWarning: OnWarning = () => undefined): RemoteWorker | undefined {
+    const { id, instance, lastNumber } = found
+    if (id === null) return undefined
+    const definition = JSON.parse(found.definition) as WorkerDefinition
+    const { topic, consumer, options } = definition
+    const context = this.#consumers.contextOf(topic, consumer, { ...options, onWarning })
+    return new RemoteWorker(context, { id, instance, definition, lastNumber }, (other) =>
+      this.find(other),
+    )
+  }
+}

@@ -1,0 +1,150 @@
+/** Answers the requests of HTTP workers from the memory of the one server that writes the log. */
+import { reportedError } from '@goethe/core/internal'
+import type { Identity } from '../identity.js'
+import type {
+  Busy,
+  DeliveryAction,
+  PolledWorker,
+  PolledWorkers,
+  Take,
+  TakenEvents,
+} from '../served-workers.js'
+import type { ServerContext } from '../server-context.js'
+import type { ServedConsumer } from '../store/served-log.js'
+import { actOnTokens } from './delivery-tokens.js'
+import { openingOf } from './opening.js'
+import type { PolledConsumer } from './polled-consumer.js'
+import { PolledConsumers } from './polled-consumers.js'
+import { workersOf } from './worker-registry.js'
+
+type Worker = PolledWorker<ServedConsumer>
+
+export class LocalPolledWorkers implements PolledWorkers<ServedConsumer> {
+  readonly #context: ServerContext
+  readonly #consumers: PolledConsumers
+
+  constructor(context: ServerContext) {
+    this.#context = context
+    this.#consumers = new PolledConsumers(workersOf(context))
+  }
+
+  async take(worker: Worker, take: Take): Promise<TakenEvents> {
+    const consumers = this.#consumers
+    const { name, caller } = worker
+    const { number, received } = take
+    await consumers.probeRole()
+    const consumer = this.#open(worker)
+    if (name !== undefined) {
+      // The network may deliver a take long after its program has given it up.
+      const isLate =
+        number !== undefined && (consumers.hasLeft(name, caller) || !consumer.admit(number))
+      if (isLate) return { deliveries: [], warnings: [] }
+      if (number === undefined) consumers.reuse(name, caller)
+      const { busy, running } = take.readBusy()
+      consumer.attend(busy, running)
+      if (received !== undefined) consumer.resume(received)
+    }
+    consumers.assertRole()
+    const taken = await consumer.take(take.max, take.waitMs, take.beginWait())
+    return {
+      deliveries: taken.map(({ number: own, delivery: { attempt, event } }) => ({
+        token: `${consumer.id}.${own}`,
+        attempt,
+        event,
+      })),
+      warnings: consumer.warnings.splice(0),
+      giveBack: () => consumer.release(taken),
+    }
+  }
+
+  attend(worker: Worker, { busy, running }: Busy): void {
+    const consumer = this.#open(worker)
+    if (!this.#consumers.hasLeft(worker.name!, worker.caller)) consumer.attend(busy, running)
+    this.#consumers.assertRole()
+  }
+
+  async cancel(worker: Worker, number: number, received: string): Promise<void> {
+    const consumer = this.#open(worker)
+    if (consumer.admit(number)) consumer.resume(received)
+  }
+
+  async act(
+    caller: Identity,
+    tokens: readonly string[],
+    action: DeliveryAction,
+  ): Promise<string[]> {
+    const [consumers, context] = [this.#consumers, this.#context]
+    const expired = await actOnTokens(tokens, async (id, numbers) => {
+      const consumer = consumers.find(id, caller)
+      if (consumer === undefined) return numbers
+      const ended = await apply(consumer, numbers, action)
+      if (ended.length > 0 && consumer.fenced !== undefined) throw consumer.fenced
+      return ended
+    })
+    if (action.action === 'check' && expired.length === 0) await consumers.confirmRole()
+    if (expired.length > 0 && context.refusal() === undefined) await consumers.confirmRole()
+    const refusal = expired.length > 0 ? context.refusal() : undefined
+    // The deliveries may be known to the leader.
+    if (refusal !== undefined) throw refusal
+    return expired
+  }
+
+  async leave(
+    caller: Identity,
+    name: string,
+    begun: readonly string[],
+    received: string | undefined,
+  ): Promise<void> {
+    await actOnTokens(
+      begun,
+      async (id, numbers) => this.#consumers.find(id, caller)?.extend(numbers) ?? numbers,
+    )
+    await this.#consumers.leave(name, caller, received)
+  }
+
+  close(): Promise<void> {
+    return this.#consumers.close()
+  }
+
+  #open(worker: Worker): PolledConsumer {
+    const { key, caller, name, options } = worker
+    const consumer = worker.open((message) => {
+      options.onWarning?.(message)
+      polled.warnings.push(message)
+    })
+    const isOrdered = options.orderBy !== undefined
+    const polled: PolledConsumer = this.#consumers.open(
+      consumer,
+      key,
+      openingOf(worker),
+      caller,
+      name,
+      isOrdered,
+    )
+    return polled
+  }
+}
+
+/** Returns the numbers of the deliveries that had ended. */
+function apply(
+  consumer: PolledConsumer,
+  numbers: readonly number[],
+  { action, delayMs, error, stack, permanent }: DeliveryAction,
+): Promise<number[]> | number[] {
+  switch (action) {
+    case 'ack':
+      return consumer.settle(numbers, (delivery) => delivery.ack())
+    case 'nack':
+      return consumer.settle(numbers, (delivery) =>
+        delivery.nack({ delayMs, error: reportedError(error, stack), permanent }),
+      )
+    case 'postpone':
+      return consumer.settle(numbers, (delivery) => delivery.postpone({ delayMs: delayMs! }))
+    case 'check':
+      return consumer.check(numbers)
+    case 'extend':
+      return consumer.extend(numbers)
+    case 'release':
+      return consumer.giveBack(numbers)
+  }
+}

@@ -1,0 +1,172 @@
+/** Answers the requests of HTTP workers from the database, so that each request may reach another server. */
+import { createHash, randomUUID } from 'node:crypto'
+import { type Clock, isGoetheError } from '@goethe/core'
+import { abortedError, onAbort } from '@goethe/core/contract'
+import type { RemoteDelivery, RemoteWorker, RemoteWorkers, Step } from '@goethe/postgres/served'
+import { actOnTokens } from '../consume/delivery-tokens.js'
+import type { Identity } from '../identity.js'
+import type {
+  DeliveryAction,
+  PolledWorker,
+  PolledWorkers,
+  Take,
+  TakenEvents,
+} from '../served-workers.js'
+import { isOwnedBy, remoteAction } from './stored-workers.js'
+
+export class StoredPolledWorkers implements PolledWorkers {
+  readonly #workers: RemoteWorkers
+  readonly #clock: Clock
+
+  constructor(workers: RemoteWorkers, clock: Clock) {
+    this.#workers = workers
+    this.#clock = clock
+  }
+
+  async take(polled: PolledWorker, take: Take): Promise<TakenEvents> {
+    polled.open()
+    const ended = take.beginWait()
+    if (ended.aborted) throw abortedError(ended)
+    const waiting = new AbortController()
+    const stop = (): void => waiting.abort()
+    const cancels = [this.#clock.setTimer(stop, take.waitMs), onAbort(ended, stop)]
+    try {
+      const taken = await this.#take(polled, take, waiting.signal)
+      if (!ended.aborted) return taken
+      taken.giveBack?.()
+      throw abortedError(ended)
+    } finally {
+      for (const cancel of cancels) cancel()
+    }
+  }
+
+  /** No restart loses a lease, so the leases alone keep an order and a limit. */
+  attend(polled: PolledWorker): void {
+    polled.open()
+  }
+
+  async cancel(polled: PolledWorker, turn: number, received: string): Promise<void> {
+    polled.open()
+    const worker = await this.#open(polled, turn, AbortSignal.abort())
+    await worker?.step({ claim: { turn, received: numberIn(received, worker) } })
+  }
+
+  act(caller: Identity, tokens: readonly string[], action: DeliveryAction): Promise<string[]> {
+    return actOnTokens(tokens, async (id, numbers) => {
+      const worker = await this.#workers.find(id)
+      if (worker === undefined || !isOwnedBy(worker, caller)) return numbers
+      try {
+        return (await worker.step(stepOf(numbers, action))).expired
+      } catch (error) {
+        if (isSharedAndFenced(worker, error)) return numbers
+        throw error
+      }
+    })
+  }
+
+  async leave(
+    caller: Identity,
+    name: string,
+    begun: readonly string[],
+    received: string | undefined,
+  ): Promise<void> {
+    await this.act(caller, begun, { action: 'check' }).catch((error: unknown) => {
+      if (!isGoetheError(error, 'GOETHE_FENCED')) throw error
+    })
+    for (const worker of await this.#workers.dismiss(hashOf(caller.name, name)))
+      await worker.leave(numberIn(received, worker) ?? Infinity)
+  }
+
+  async #take(polled: PolledWorker, take: Take, signal: AbortSignal): Promise<TakenEvents> {
+    const warnings: string[] = []
+    const worker = await this.#open(polled, take.number, signal, warnings)
+    if (worker === undefined) return { deliveries: [], warnings }
+    const { max, number: turn } = take
+    const isShared = polled.name === undefined
+    // The program of a named worker waits for the first event, and takes the others ahead.
+    const demand = isShared ? { wanted: max, ahead: 0 } : { wanted: 1, ahead: max - 1 }
+    const received = numberIn(take.received, worker)
+    const claim = isShared || (turn ?? received) === undefined ? undefined : { turn, received }
+    let outcome = await worker.step({ demand, claim }).catch((error: unknown) => {
+      if (!isSharedAndFenced(worker, error)) throw error
+    })
+    // A reader has had the cursor since the last request, which may be long ago. This one begins a new worker.
+    if (outcome === undefined) return this.#take(polled, take, signal)
+    while (outcome.isHolder && outcome.deliveries.length === 0) {
+      await worker.rest(demand, signal)
+      if (signal.aborted) {
+        // Nobody waits any more, so the limit must keep no place for this worker.
+        if (polled.options.limit) await worker.step({ demand: { wanted: 0, ahead: 0 } })
+        break
+      }
+      outcome = await worker.step({ demand })
+    }
+    return { warnings, ...answerOf(worker, outcome.deliveries) }
+  }
+
+  #open(
+    { caller, topic, consumer, key, name, options }: PolledWorker,
+    turn: number | undefined,
+    signal: AbortSignal,
+    warnings: string[] = [],
+  ): Promise<RemoteWorker | undefined> {
+    const names = {
+      id: randomUUID(),
+      instance: hashOf(caller.name, topic, consumer, key, name),
+      program: name === undefined ? undefined : hashOf(caller.name, name),
+      reusesName: turn === undefined || undefined,
+    }
+    const onWarning = (message: string): void => {
+      options.onWarning?.(message)
+      warnings.push(message)
+    }
+    const definition = {
+      owner: caller.name,
+      topic,
+      consumer,
+      name,
+      options: { ...options, onWarning },
+    }
+    return this.#workers.open(names, definition, signal)
+  }
+}
+
+function answerOf(
+  worker: RemoteWorker,
+  deliveries: readonly RemoteDelivery[],
+): Omit<TakenEvents, 'warnings'> {
+  const numbers = deliveries.map(({ number }) => number)
+  return {
+    deliveries: deliveries.map(({ number, attempt, event }) => ({
+      token: `${worker.stored.id}.${number}`,
+      attempt,
+      event,
+    })),
+    giveBack() {
+      // If this fails, the deliveries time out.
+      if (numbers.length > 0)
+        worker.step(stepOf(numbers, { action: 'release' })).catch(() => undefined)
+    },
+  }
+}
+
+function stepOf(numbers: readonly number[], given: DeliveryAction): Step {
+  const action = remoteAction(given)
+  return { actions: new Map(numbers.map((number) => [number, action])) }
+}
+
+/** The token of an earlier worker says that nothing of this one has arrived. */
+function numberIn(token: string | undefined, { stored }: RemoteWorker): number | undefined {
+  if (token === undefined) return undefined
+  const [, id, number] = /^(.*)\.(\d{1,15})$/.exec(token) ?? []
+  return id === stored.id ? Number(number) : 0
+}
+
+function isSharedAndFenced({ stored }: RemoteWorker, error: unknown): boolean {
+  return stored.definition.name === undefined && isGoetheError(error, 'GOETHE_FENCED')
+}
+
+/** PostgreSQL refuses some characters, and long keys. */
+function hashOf(...texts: (string | undefined)[]): string {
+  return createHash('sha256').update(JSON.stringify(texts)).digest('base64url')
+}

@@ -1,0 +1,167 @@
+/**
+ * Serves a Consume stream whose worker is in the database. If the stream breaks or this server ends, the program continues
+ * at any server, and keeps its deliveries.
+ */
+import { randomUUID } from 'node:crypto'
+import { type Clock, GoetheError } from '@goethe/core'
+import { workerReturnMs } from '@goethe/core/engine'
+import { setSilenceTimer } from '@goethe/core/internal'
+import type { RemoteWorker, RemoteWorkers, Step } from '@goethe/postgres/served'
+import type { ConsumeCommand, ConsumeReport } from '@goethe/protocol'
+import { assertCommandSize, commandNumbersMax } from '../consume/command-size.js'
+import type { WorkerStream } from '../served-workers.js'
+import { isOwnedBy } from './stored-workers.js'
+import { StreamLedger } from './stream-ledger.js'
+
+export async function serveStoredStream(
+  stream: WorkerStream,
+  workers: RemoteWorkers,
+  clock: Clock,
+): Promise<void> {
+  const { caller, open } = stream
+  const onWarning = (message: string): void => {
+    stream.options.onWarning?.(message)
+    void tell(stream, { warnings: [message] })
+  }
+  const found = await workers.find(open.instance, onWarning)
+  const known = found !== undefined && continues(stream, found) ? found : undefined
+  const id = known?.stored.id ?? randomUUID()
+  const { topic, consumer, tellsBegun } = open
+  await tell(stream, {
+    instance: id,
+    countsBegun: tellsBegun,
+    selects: open.match.length > 0 || open.orderBy !== '',
+    knowsPermanent: true,
+    knowsInheritance: true,
+    knowsLimits: true,
+  })
+  const definition = {
+    owner: caller.name,
+    topic,
+    consumer,
+    tellsBegun,
+    options: { ...stream.options, onWarning },
+  }
+  const served = new StoredStream(stream, clock, known !== undefined)
+  await served.run(known ?? (await workers.open({ id, instance: id }, definition, served.ended)))
+}
+
+function continues({ caller, open }: WorkerStream, worker: RemoteWorker): boolean {
+  const { id, instance, definition, lastNumber } = worker.stored
+  const isSame =
+    id === instance && definition.topic === open.topic && definition.consumer === open.consumer
+  // A restored database would give other events the numbers that the program has.
+  return isSame && isOwnedBy(worker, caller) && open.received <= lastNumber
+}
+
+/** The reading of the commands notices a broken stream. */
+function tell({ send }: WorkerStream, report: Partial<ConsumeReport>): Promise<void> {
+  return send({ instance: '', deliveries: [], settlements: [], ...report }).catch(() => undefined)
+}
+
+class StoredStream {
+  readonly #stream: WorkerStream
+  readonly #clock: Clock
+  readonly #ledger: StreamLedger
+  readonly #ending = new AbortController()
+  #claim: Step['claim']
+  #resting: AbortController | undefined
+  /** Lets the reading go on, which pauses while too many actions wait. */
+  #onStep: (() => void) | undefined
+  #ping: number | undefined
+  /** Set once the program has said that it leaves: the last delivery that it has received. */
+  #leavesAt: number | undefined
+  #failure: unknown
+
+  constructor(stream: WorkerStream, clock: Clock, isContinued: boolean) {
+    const { open, first } = stream
+    const received = isContinued ? Number(open.received) : 0
+    this.#stream = stream
+    this.#clock = clock
+    this.#ledger = new StreamLedger(open, received)
+    this.#claim = { received, returns: true }
+    // The numbers of an earlier worker mean nothing to a new one.
+    const { credit, ping } = first
+    this.#add(
+      isContinued || open.instance === ''
+        ? first
+        : { credit, ping, acks: [], nacks: [], extends: [], releases: [] },
+    )
+    void this.#read()
+  }
+
+  /** Fires after the last command. */
+  get ended(): AbortSignal {
+    return this.#ending.signal
+  }
+
+  /** There is no worker if the stream has ended before it could join its consumer. */
+  async run(worker: RemoteWorker | undefined): Promise<void> {
+    if (worker !== undefined) {
+      while (!this.ended.aborted || this.#ledger.isDue) {
+        await this.#step(worker)
+        await this.#rest(worker)
+      }
+      const hasLeft =
+        this.#leavesAt !== undefined || (!this.#stream.open.tellsEnd && this.#failure === undefined)
+      if (hasLeft) await worker.leave(Math.min(this.#leavesAt ?? Infinity, this.#ledger.begunTo))
+      else this.#awaitReturn(worker)
+    }
+    if (this.#failure !== undefined) throw this.#failure
+  }
+
+  async #read(): Promise<void> {
+    const { commands } = this.#stream
+    try {
+      for (let next = await commands.next(); next.done !== true; next = await commands.next()) {
+        if (next.value.open !== undefined) this.#leavesAt = Number(next.value.open.received)
+        this.#add(next.value)
+        if (this.#ledger.waitingActions > commandNumbersMax)
+          await new Promise<void>((resolve) => (this.#onStep = resolve))
+      }
+    } catch (error) {
+      this.#failure = error
+    }
+    this.#ledger.withdrawCredit()
+    this.#ending.abort()
+    this.#resting?.abort()
+  }
+
+  #add(command: ConsumeCommand): void {
+    assertCommandSize(command)
+    this.#ledger.add(command)
+    if (this.#leavesAt !== undefined) this.#ledger.withdrawCredit()
+    this.#ping = command.ping ?? this.#ping
+    // Only the database can tell that the deliveries still stand.
+    this.#ledger.isDue ||= command.ping !== undefined
+    if (this.#ledger.isDue) this.#resting?.abort()
+  }
+
+  async #step(worker: RemoteWorker): Promise<void> {
+    const step = { claim: this.#claim, ...this.#ledger.nextStep() }
+    const pong = this.#ping
+    this.#claim = this.#ping = undefined
+    this.#onStep?.()
+    const outcome = await worker.step(step)
+    if (!outcome.isHolder)
+      throw new GoetheError('GOETHE_CANCELLED', 'The consumer continues on another connection')
+    const report = { pong, ...this.#ledger.reportOf(step, outcome) }
+    if (pong || report.recall || report.deliveries.length + report.settlements.length > 0)
+      await tell(this.#stream, report)
+  }
+
+  async #rest(worker: RemoteWorker): Promise<void> {
+    if (this.#ledger.isDue || this.ended.aborted) return
+    this.#resting = new AbortController()
+    await worker.rest(this.#ledger.demand, this.#resting.signal)
+  }
+
+  /** Gives the events to others unless the program continues at some server. If this fails, they time out. */
+  #awaitReturn(worker: RemoteWorker): void {
+    const { isAvailable } = this.#stream
+    const giveUp = (): void => {
+      if (isAvailable()) worker.leave(this.#ledger.begunTo, true).catch(() => undefined)
+    }
+    if (isAvailable()) setSilenceTimer(this.#clock, giveUp, workerReturnMs, 'background')
+  }
+}

@@ -1,0 +1,124 @@
+/** Keeps count for one Consume stream: it gathers commands into steps, and turns their outcomes into reports. */
+import { deliveryEndedError } from '@goethe/core/internal'
+import type { RemoteAction, Step, StepOutcome } from '@goethe/postgres/served'
+import type { ConsumeCommand, ConsumeReport, messages } from '@goethe/protocol'
+import { remoteAction } from './stored-workers.js'
+
+/** The most deliveries in one message, so that the program handles some while the next are on their way. */
+const deliveriesMax = 256
+
+export class StreamLedger {
+  /** True if a command has given a reason for a step. */
+  isDue = true
+  /** The program has begun all deliveries up to this number. */
+  begunTo = 0
+  readonly #open: messages.ConsumeOpen
+  #actions = new Map<number, RemoteAction>()
+  #credit = 0
+  /** The program waits for all deliveries up to this number. */
+  #awaitedTo = 0
+  #lastSent: number
+  /** The last delivery whose attempt the log counts only when it hears of its begin. */
+  #lastAhead: number
+  /**
+   * The numbers that an earlier stream has used up without reaching the program. The program counts without them until it
+   * has got a later one.
+   */
+  #gap = { size: 0, end: 0 }
+  #held: readonly number[] = []
+
+  /** The program has `received` the deliveries up to this number on earlier streams. */
+  constructor(open: messages.ConsumeOpen, received: number) {
+    this.#open = open
+    this.#lastSent = this.#lastAhead = received
+    if (!open.tellsBegun) this.begunTo = received
+  }
+
+  get waitingActions(): number {
+    return this.#actions.size
+  }
+
+  get demand(): NonNullable<Step['demand']> {
+    const credit = Math.min(this.#credit, deliveriesMax)
+    const awaited = this.#open.tellsBegun
+      ? this.#awaitedTo + this.#gap.size - this.#lastSent
+      : credit
+    const wanted = Math.max(Math.min(awaited, credit), 0)
+    return { wanted, ahead: credit - wanted }
+  }
+
+  add({ begun = 0, awaited = 0, credit, ...command }: ConsumeCommand): void {
+    const { wanted } = this.demand
+    for (const number of command.extends) this.#act(number, { action: 'extend' })
+    for (const number of command.acks) this.#act(number, { action: 'ack' })
+    for (const nack of command.nacks)
+      this.#act(nack.number, remoteAction({ action: nack.postpone ? 'postpone' : 'nack', ...nack }))
+    for (const number of command.releases) this.#act(number, { action: 'release' })
+    this.isDue ||= begun > this.begunTo && this.#lastAhead > this.begunTo
+    this.begunTo = Math.max(this.begunTo, Math.min(begun, this.#lastSent))
+    if (this.begunTo > this.#gap.end) this.#gap.size = 0
+    this.#awaitedTo = Math.max(this.#awaitedTo, awaited)
+    this.#credit += credit
+    this.isDue ||= credit > 0 || this.demand.wanted > wanted
+  }
+
+  /** The program gets no more deliveries. */
+  withdrawCredit(): void {
+    this.isDue ||= this.#credit > 0
+    this.#credit = 0
+  }
+
+  nextStep(): Step {
+    const actions = this.#actions
+    this.#actions = new Map()
+    this.isDue = false
+    return { actions, begunTo: this.begunTo, demand: this.demand }
+  }
+
+  reportOf({ actions = new Map() }: Step, outcome: StepOutcome): ConsumeReport {
+    const { deliveries, lastNumber, isPaused } = outcome
+    const end = lastNumber - deliveries.length
+    if (end > this.#lastSent) this.#gap = { size: end - this.#lastSent, end }
+    this.#lastSent = Math.max(lastNumber, this.#lastSent)
+    this.#lastAhead = deliveries.findLast(({ isBegun }) => !isBegun)?.number ?? this.#lastAhead
+    if (!this.#open.tellsBegun) this.begunTo = this.#lastSent
+    this.#credit = Math.max(this.#credit - deliveries.length, 0)
+    return {
+      instance: '',
+      settlements: this.#settlementsOf(actions, outcome),
+      deliveries: deliveries.map(({ number, attempt, event }) => {
+        const { id, sequence, payload, attributes } = event
+        const topic = event.topic === this.#open.topic ? undefined : event.topic
+        return { number, id, sequence, attempt, payload, attributes, topic }
+      }),
+      recall: isPaused && outcome.held.some((number) => number > this.begunTo),
+    }
+  }
+
+  #settlementsOf(
+    actions: ReadonlyMap<number, RemoteAction>,
+    { held, expired }: StepOutcome,
+  ): ConsumeReport['settlements'] {
+    const remaining = new Set(held)
+    const lost = new Set(expired)
+    for (const number of this.#held)
+      if (!remaining.has(number) && !actions.has(number)) lost.add(number)
+    this.#held = held
+    const stored: number[] = []
+    for (const [number, { action }] of actions) {
+      if (action === 'release') lost.delete(number)
+      else if (action !== 'extend' && !lost.has(number)) stored.push(number)
+    }
+    return [
+      ...(stored.length > 0 ? [{ numbers: stored, error: undefined }] : []),
+      ...(lost.size > 0 ? [{ numbers: [...lost], error: deliveryEndedError() }] : []),
+    ]
+  }
+
+  /** A later action replaces only an extension. */
+  #act(number: number, action: RemoteAction): void {
+    if ((this.#actions.get(number)?.action ?? 'extend') === 'extend')
+      this.#actions.set(number, action)
+    this.isDue = true
+  }
+}

@@ -1,0 +1,83 @@
+/** What the services ask of the place that keeps their workers: the server's memory, or a database. */
+import type { ConsumerOptions, LogEvent } from '@goethe/core'
+import type { ConsumeCommand, ConsumeReport, messages } from '@goethe/protocol'
+import type { Identity } from './identity.js'
+
+/** The worker that an HTTP request names. */
+export interface PolledWorker<Consumer = unknown> {
+  readonly caller: Identity
+  /** The name of the topics, as a cursor has it. */
+  readonly topic: string
+  readonly consumer: string
+  readonly options: ConsumerOptions
+  /** A text that is the same for requests with the same options. */
+  readonly key: string
+  /** Without a name, all programs that ask in the same way share the worker. */
+  readonly name: string | undefined
+  /** Returns a consumer of the caller's log. Throws for wrong options and missing rights. */
+  open(onWarning?: (message: string) => void): Consumer
+}
+
+/** The keys and the tokens for which a program still runs handlers. */
+export interface Busy {
+  readonly busy: readonly string[]
+  readonly running?: readonly string[] | undefined
+}
+
+export interface Take {
+  readonly max: number
+  readonly waitMs: number
+  /** Counts the takes and the cancellations of a named worker. */
+  readonly number: number | undefined
+  /** The last token that has arrived. */
+  readonly received: string | undefined
+  /** Works only before the wait, which frees the body of the request. */
+  readBusy(): Busy
+  /** Call it before the wait. The signal fires when the request must end. */
+  beginWait(): AbortSignal
+}
+
+export interface TakenEvents {
+  readonly deliveries: readonly { token: string; attempt: number; event: LogEvent }[]
+  readonly warnings: readonly string[]
+  /** Gives the events back, because the answer has not reached the program. */
+  giveBack?(): void
+}
+
+/** What a program does with deliveries. */
+export interface DeliveryAction {
+  readonly action: 'ack' | 'nack' | 'postpone' | 'check' | 'extend' | 'release'
+  /** For nack and postpone. The fields below are only for nack. */
+  readonly delayMs?: number | undefined
+  readonly error?: string | undefined
+  readonly stack?: string | undefined
+  readonly permanent?: boolean | undefined
+}
+
+/** The workers of programs that use single requests. */
+export interface PolledWorkers<Consumer = unknown> {
+  take(worker: PolledWorker<Consumer>, take: Take): Promise<TakenEvents>
+  attend(worker: PolledWorker<Consumer>, busy: Busy): void
+  cancel(worker: PolledWorker<Consumer>, number: number, received: string): Promise<void>
+  /** Returns the tokens of the deliveries that had ended otherwise. */
+  act(caller: Identity, tokens: readonly string[], action: DeliveryAction): Promise<string[]>
+  leave(
+    caller: Identity,
+    name: string,
+    begun: readonly string[],
+    received: string | undefined,
+  ): Promise<void>
+}
+
+/** A Consume stream whose options and rights are checked. */
+export interface WorkerStream {
+  readonly caller: Identity
+  readonly open: messages.ConsumeOpen
+  readonly options: ConsumerOptions
+  readonly first: ConsumeCommand
+  /** The later commands. It rejects when the stream breaks. */
+  readonly commands: AsyncIterator<ConsumeCommand>
+  send(report: ConsumeReport): Promise<void>
+  /** False while the server itself may be the reason why a program is away. */
+  isAvailable(): boolean
+}
