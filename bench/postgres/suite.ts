@@ -3,7 +3,7 @@ import { installPeers } from '../src/install-peers'
 import type { Suite } from '../src/suite'
 import { withPool } from './database'
 import { type PostgresScenario, near, slow } from './scenario'
-import { batches, loneAppends, transactions } from './scenarios/appends'
+import { batches, loneAppends, servedAppends, transactions } from './scenarios/appends'
 import { manyClients, manyProcesses, oneClient } from './scenarios/commands'
 import { tenfoldEvents, tenfoldLane, tenfoldRetries, tenfoldTopics } from './scenarios/growth'
 import { imports } from './scenarios/imports'
@@ -24,6 +24,7 @@ const scenarios: readonly PostgresScenario[] = [
     manyProcesses,
     transactions,
     loneAppends,
+    servedAppends,
     singleJobs,
     batchedJobs,
     jobStart,

@@ -8,7 +8,8 @@ import type { Workload } from '../scenario'
 import { allStores, logs } from '../stores/all'
 import { emmett } from '../stores/emmett'
 import { eventsTable } from '../stores/events-table'
-import { byTag } from '../stores/goethe'
+import { byTag, byTopic, servedByTag, servedByTopic } from '../stores/goethe'
+import { throughServer } from '../stores/goethe-server'
 import { type OrderStore, type StockedKind, firstNewOrder } from '../stores/order-store'
 import { appendingLaps } from './appending-laps'
 
@@ -21,16 +22,37 @@ interface Appends {
   check?(pool: Pool, firstOrder: number, orders: number): Promise<void>
 }
 
+const lone: Appends = { clients: 16, ordersOfCall: 1, call: (store, order) => store.place(order) }
+
 export const loneAppends: Workload = {
   name: 'lone-appends',
   title: 'appends of 16 clients that cannot batch',
   unit: 'appends/s',
-  ...compared(allStores, {
-    clients: 16,
-    ordersOfCall: 1,
-    call: (store, order) => store.place(order),
-  }),
+  ...compared(allStores, lone),
   goals: logs.map(({ name }) => ({ ours: name, theirs: emmett.name, atLeast: 0.8 })),
+}
+
+const servedLogs = [servedByTopic, servedByTag]
+
+export const servedAppends: Workload = {
+  name: 'served-appends',
+  title: 'appends of 16 clients that cannot batch, through one server',
+  unit: 'appends/s',
+  stocks: [...servedLogs, ...logs],
+  contestants: [
+    ...servedLogs.map((kind) => ({
+      name: kind.name,
+      run: (run: Run) =>
+        throughServer(kind, (served) =>
+          withPool(kind.database, (pool) => measure(run, pool, served, lone)),
+        ),
+    })),
+    ...compared(logs, lone).contestants,
+  ],
+  goals: [
+    { ours: servedByTopic.name, theirs: byTopic.name, atLeast: 1 },
+    { ours: servedByTag.name, theirs: byTag.name, atLeast: 1 },
+  ],
 }
 
 export const batches: Workload = {

@@ -1,4 +1,4 @@
-import type { LogEvent } from '@goethe/core'
+import type { EventLogApi, LogEvent } from '@goethe/core'
 import type { PostgresLog, PostgresLogOptions } from '@goethe/postgres'
 import { type OrderEvent, orderEvent } from '../../everyday/order-events'
 import type { Pool } from '../database'
@@ -8,6 +8,12 @@ export const eventsView = 'goethe.events'
 
 export const byTopic = stocked(onLog('Goethe, a topic for each', 'by_topic', false))
 export const byTag = stocked(onLog('Goethe, by tag', 'by_tag', true))
+
+/** The same orders in databases of their own, which a server serves. */
+export const servedByTopic = stocked(
+  onLog('Goethe server, a topic for each', 'served_by_topic', false),
+)
+export const servedByTag = stocked(onLog('Goethe server, by tag', 'served_by_tag', true))
 
 /** These have a tenth of the orders. */
 export const smallByTopic = stocked(onLog('Goethe, a tenth', 'small_by_topic', false), 0.1)
@@ -28,13 +34,15 @@ function onLog(name: string, database: string, hasTags: boolean): OrderStoreKind
     database,
     eventsTable: eventsView,
     create: createLog,
-    open: (pool) => openStore(pool, hasTags),
+    open: async (pool) => storeOn(await openLog(pool), hasTags),
   }
 }
 
-async function openStore(pool: Pool, hasTags: boolean): Promise<OrderStore> {
+export async function storeOn(
+  log: EventLogApi & Partial<Pick<PostgresLog, 'within'>>,
+  hasTags: boolean,
+): Promise<OrderStore> {
   const { decide } = await import('@goethe/postgres')
-  const log = await openLog(pool)
   const topicOf = (order: number) => (hasTags ? 'orders' : streamOf(order))
   const matchOf = (order: number) => (hasTags ? { tags: [`order:${order}`] } : undefined)
   const eventOf = (order: number, step: number) => ({
@@ -55,7 +63,7 @@ async function openStore(pool: Pool, hasTags: boolean): Promise<OrderStore> {
     },
     place: (order) => log.append(topicOf(order), eventOf(order, 0), isNew(order)),
     placeWithin: (client, order) =>
-      log.within(client).append(topicOf(order), eventOf(order, 0), isNew(order)),
+      log.within!(client).append(topicOf(order), eventOf(order, 0), isNew(order)),
     appendToEach: (orders, step) =>
       hasTags
         ? log.append(
