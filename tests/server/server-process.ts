@@ -25,6 +25,8 @@ export interface ServerProcessOptions {
   main?: string | undefined
   /** Default: a new folder, which is removed when the server is disposed. */
   data?: string
+  /** The address of a database, which then has the log instead of the folder. */
+  postgres?: string
   /** Default: a free port, which no other test takes after the server has ended. */
   grpcPort?: number
   /** Default: a free port, as for gRPC. */
@@ -67,6 +69,7 @@ export interface ServerProcess extends AsyncDisposable {
 export async function startServerProcess({
   main = process.env['GOETHE_TEST_PRECOMPILED_MAIN'] ?? bundledMain,
   data,
+  postgres,
   grpcPort,
   httpPort,
   args = [],
@@ -77,7 +80,8 @@ export async function startServerProcess({
     ['--grpc-port', String(grpcPort ?? (await freePort()))],
     ['--http-port', String(httpPort ?? (await freePort()))],
   ].flat()
-  const child = spawn(process.execPath, [main, 'serve', '--data', folder, ...ports, ...args], {
+  const place = postgres === undefined ? ['--data', folder] : ['--postgres', postgres]
+  const child = spawn(process.execPath, [main, 'serve', ...place, ...ports, ...args], {
     env: { ...process.env, ...environment },
     stdio: ['ignore', 'pipe', 'pipe'],
   })

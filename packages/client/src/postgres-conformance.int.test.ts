@@ -58,7 +58,7 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
       return listener.address.port
     }
     const proxy = await transport.proxy([await serve(), await serve()])
-    steps.done('proxy', () => proxy.close())
+    steps.done('proxy', async () => proxy[Symbol.asyncDispose]())
     return {
       log: transport.connect(proxy.address, { clock: steadyClock() }) as EventLogApi,
       reopen: (next) => steps.undo(1000).then(() => open(transport, schema, next)),

@@ -5,16 +5,14 @@ import * as http2 from 'node:http2'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import { pipeline } from 'node:stream'
 
-export interface Proxy {
+export interface Proxy extends AsyncDisposable {
   /** What a client connects to. */
   readonly address: string
-  close(): Promise<void>
 }
 
 const host = '127.0.0.1'
 const ignore = (): void => undefined
 
-/** It reads `ports` for each request, so a test can change them. */
 export function httpProxy(ports: readonly number[]): Promise<Proxy> {
   const agent = new http.Agent({ keepAlive: true })
   let count = 0
@@ -77,7 +75,7 @@ async function listen(server: Server, scheme: string, onClose: () => void): Prom
   await once(server.listen(0, host), 'listening')
   return {
     address: `${scheme}://${host}:${(server.address() as AddressInfo).port}`,
-    async close() {
+    async [Symbol.asyncDispose]() {
       onClose()
       for (const socket of sockets) socket.destroy()
       await new Promise((resolve) => server.close(resolve))

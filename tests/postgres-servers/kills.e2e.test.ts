@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { hasPostgres } from '../../packages/postgres/tests-support/postgres-server.js'
+import { run } from '../../scripts/run.mjs'
+import { bundleSources } from '../bundle-sources.mjs'
+
+test.skipIf(!hasPostgres)(
+  'three servers lose and double nothing in a kill, a rolling restart and a crash of the database',
+  async () => {
+    const program = await bundleSources('postgres-servers')
+    expect(await run(process.execPath, [program, '--rounds', '3'])).toMatch(
+      /^3 rounds \(kills: 1, rolling restarts: 1, crashes of the database: 1\): \d+ events were each/,
+    )
+  },
+)
