@@ -147,6 +147,23 @@ function rateTests({ test }: Suite): void {
     await jobs.assertNone()
   })
 
+  test(
+    'a worker that is closing uses no more starts',
+    { needs: ['clock', 'inProcess'] },
+    async ({ log }) => {
+      await log.append('a', 'a1')
+      const jobs = new HeldJobs(log)
+      const closing = jobs.start('a', { limit }, 4)
+      await jobs.next()
+      await closing.close()
+      await jobs.assertNone()
+      await log.append('a', ['a2', 'a3'])
+      await jobs.assertNone()
+      jobs.start('a', { limit })
+      assertEqual((await jobs.finish(2)).sort(), ['a2', 'a3'])
+    },
+  )
+
   for (const restarts of ['worker', 'log']) {
     test(`the starts outlast their ${restarts}`, { needs: ['clock', 'reopen'] }, async (s) => {
       await s.log.append('a', numbered('a', 4))

@@ -4,59 +4,40 @@
  * the instance releases the event. The stored position is the last event before the first one that
  * is not acknowledged; acknowledgements beyond it are stored as ranges. One change of the cursor
  * stores many acknowledgements: those that arrive during a commit go with the next one.
- *
- *     unread --read--> reserved --begin--> begun --ack--> settled --(none before it)--> committed
- *                       ^   |                |
- *    delivered again,   |   |not handed over |nack, timeout, close
- *            when due   |   v                v
- *                       +-- retry <----------+---(attempts used up)---> dead letter, settled
- *
- * An attempt counts, and its timeout starts, only when the program has received the event: an
- * instance may reserve events ahead of time. A postponed event goes back to `retry` without using its attempt.
+ * `group-deliveries.ts` shows the states of an event.
  */
-import type { SettlingAction } from '../../contract/consumer/base-delivery.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { endedByOthersError } from '../../contract/cursor/cursor-errors.js'
 import type { GivenBack } from '../cursor/cursor-store.js'
-import { deadLetterPart, noAckText } from '../../contract/consumer/dead-letter.js'
 import { Dispatcher } from './dispatcher.js'
 import { DeliverySource } from './delivery-source.js'
-import { type GoetheError, isGoetheError } from '../../contract/errors.js'
+import type { GoetheError } from '../../contract/errors.js'
 import { GroupCursor } from './group-cursor.js'
 import {
   type GroupInstance,
   type Lease,
   type InstanceProgram,
-  abortSignalOf,
-  expiredError,
-  failsAtEnd,
-  isCounted,
   isCountedLastAttempt,
   isTakenBackAtEnd,
   lose,
   newInstance,
-  reportLoss,
-  retryDelayOf,
 } from './group-instance.js'
 import type { InstanceOptions } from '../../contract/consumer/consumer-options.js'
+import { GroupDeliveries } from './group-deliveries.js'
 import { GroupLimits } from './group-limits.js'
 import { Handover } from './handover.js'
 import { deliveriesPerTurn } from '../tuning.js'
 import type { GroupContext } from './group-context.js'
 import type { CheckedPosition } from '../../contract/arguments/position.js'
-import { type NextDelivery, UnsettledEvents } from './unsettled-events.js'
+import { UnsettledEvents } from './unsettled-events.js'
 import { WantedEvents } from './wanted-events.js'
 import type { Redactor } from '../../contract/format/redaction-mark.js'
 import { IdleWaits } from './idle-waits.js'
 import type { AbortSignalLike } from '../../contract/api/abort-signal.js'
 
-type Nack = Extract<SettlingAction, { action: 'nack' }>
-
-/** Why an attempt has failed. */
-type Failure = Partial<Pick<Nack, 'error' | 'stack' | 'permanent'>>
-
 export class ConsumerGroup {
+  readonly deliveries: GroupDeliveries
   readonly handover: Handover
   readonly limits: GroupLimits
   readonly #context: GroupContext
@@ -69,8 +50,6 @@ export class ConsumerGroup {
   #cursor: GroupCursor
   readonly #unsettled: UnsettledEvents
   readonly #source: DeliverySource
-  /** Dead letters that are being written. */
-  readonly #burials = new Set<Promise<void>>()
   readonly #idleWaits = new IdleWaits({
     confirm: () => this.#context.confirm(),
     isIdle: (waitForRetries) => this.#isIdle(waitForRetries),
@@ -101,13 +80,23 @@ export class ConsumerGroup {
     })
     this.#cursor = this.#newCursor()
     this.#unsettled = new UnsettledEvents(context.clock, context.elapsedMs, (expired) => {
-      this.#onDue(expired)
+      this.deliveries.expire(expired)
     })
     this.#source = new DeliverySource(context, topics, consumer, from, this.#unsettled, {
       ready: () => this.#dispatcher.serve(),
       caughtUp: () => this.#changed(),
       full: context.onFull,
       failure: (error) => this.fail(error),
+    })
+    this.deliveries = new GroupDeliveries(context, this.#unsettled, {
+      topics: topics.name,
+      consumer,
+      source: this.#source,
+      interrupted: this.#wanted.interrupted,
+      cursor: () => this.#cursor,
+      failure: () => this.#failure,
+      serve: () => this.#dispatcher.serve(),
+      begun: () => this.limits.changed(),
     })
     this.#dispatcher = new Dispatcher({
       source: this.#source,
@@ -118,7 +107,7 @@ export class ConsumerGroup {
       cursor: () => this.#cursor,
       hasEnded: () => this.#failure !== undefined,
       changed: () => this.#changed(),
-      bury: (...given) => this.#bury(...given),
+      bury: (...given) => this.deliveries.bury(...given),
     })
     this.limits = new GroupLimits(context, this.#dispatcher, (error) => this.fail(error))
     this.#stopListening = context.cursors.listen(topics.name, consumer, (news) => {
@@ -186,15 +175,8 @@ export class ConsumerGroup {
     this.#dispatcher.drop(instance, reason)
     this.handover.leave(instance)
     this.#idleWaits.fail(reason, instance)
-    const all = this.#unsettled.leases.filter((lease) => lease.instance === instance)
-    for (const lease of all) abortSignalOf(lease, reason)
     this.limits.leave(instance, reason)
-    for (const lease of all) this.#wanted.interrupted.note(lease)
-    for (const lease of all) if (!failsAtEnd(lease)) this.release(lease)
-    // If storing fails, the group has failed and its instances hold nothing any more.
-    const failed = all.filter(failsAtEnd)
-    const why = { error: 'The consumer was closed before an ack' }
-    await Promise.allSettled(failed.map((lease) => this.#giveBack(lease, 0, why)))
+    await this.deliveries.takeFrom(instance, reason)
     if (this.#instances.size === 0) await this.makeWay(reason)
     else {
       this.#wanted.update(this.#instances, this.#cursor.progress.aheadId)
@@ -239,96 +221,6 @@ export class ConsumerGroup {
     this.#idleWaits.fail(reason, owner)
   }
 
-  /**
-   * Records that the event is on its way to a program that waits for it; its timeout starts now.
-   */
-  send(lease: Lease, nowMs?: number): void {
-    if (lease.stage !== 'reserved' || lease.outcome !== undefined) return
-    lease.stage = 'sent'
-    const counted = isCounted(lease) ? lease.attempt : lease.attempt - 1
-    const progress = this.#cursor.progressOf(lease.task)
-    const wasPostponed = progress.isPostponed(lease.task)
-    if (wasPostponed) this.#wanted.interrupted.notePostponed(lease, false)
-    if (counted > 0 || wasPostponed) progress.delivered(lease.task, counted)
-    // The stored cursor may still call the event delayed.
-    if (lease.attempt > 1 || wasPostponed) this.#cursor.storeLater()
-    this.#unsettled.setDeadline(lease, this.#deadlineMs(lease, nowMs))
-  }
-
-  /** Records that the program has received the event. */
-  begin(lease: Lease): void {
-    if (lease.stage === 'begun') return
-    lease.begunMs = this.#context.elapsedMs()
-    this.send(lease, lease.begunMs)
-    lease.stage = 'begun'
-    this.limits.changed()
-  }
-
-  /**
-   * Stores the attempt before the program receives the event. If the event crashes the process each
-   * time, its attempts still count.
-   */
-  async storeAttempt(lease: Lease): Promise<void> {
-    if (lease.outcome !== undefined) return
-    this.send(lease)
-    lease.deadlineMs = Infinity
-    await this.#cursor.storeAttempts().catch((error: unknown) => {
-      // The cursor was moved meanwhile, and the event is not delivered.
-      if (lease.outcome !== 'lost' || !isGoetheError(error, 'GOETHE_FENCED')) throw error
-    })
-    if (lease.outcome === undefined) this.#unsettled.setDeadline(lease, this.#deadlineMs(lease))
-  }
-
-  /** Resolves when the acknowledgement is stored. */
-  ack(lease: Lease): Promise<void> {
-    if (lease.outcome === 'lost') return Promise.reject(this.#lost(lease))
-    lease.outcome ??= this.#settle(lease)
-    return lease.outcome
-  }
-
-  /** The default delay depends on the number of attempts. */
-  async nack(lease: Lease, { delayMs, ...failure }: Nack): Promise<void> {
-    if (lease.outcome === 'lost') throw this.#lost(lease)
-    if (lease.outcome !== undefined) return lease.outcome
-    this.begin(lease)
-    await this.#giveBack(lease, delayMs ?? retryDelayOf(lease), failure)
-    this.#dispatcher.serve()
-  }
-
-  /** Delivers the event again after the delay, as the same attempt. Resolves when that is stored. */
-  async postpone(lease: Lease, delayMs: number): Promise<void> {
-    if (lease.outcome === 'lost') throw this.#lost(lease)
-    if (lease.outcome !== undefined) return lease.outcome
-    this.begin(lease)
-    const dueMs = this.#context.elapsedMs() + delayMs
-    this.release(lease, dueMs)
-    this.#wanted.interrupted.notePostponed(lease, delayMs > 0)
-    if (delayMs > 0) this.#cursor.progressOf(lease.task).postpone(lease.task, dueMs)
-    await this.#cursor.store()
-  }
-
-  /** Delivers the event again without counting this attempt, by default at once. */
-  release(lease: Lease, dueMs = 0): void {
-    if (lease.outcome !== undefined) throw this.#lost(lease)
-    lease.outcome = 'lost'
-    this.#unsettled.release(lease)
-    const { task, attempt, stage } = lease
-    if (stage !== 'reserved' && isCounted(lease))
-      this.#cursor.progressOf(task).takeBack(task, attempt)
-    this.#unsettled.retry(task, attempt, dueMs)
-    // Instances release many events in one turn. Waits until all are released, so that the first
-    // one is delivered first.
-    void Promise.resolve().then(() => {
-      this.#dispatcher.serve()
-    })
-  }
-
-  extend(lease: Lease): void {
-    if (lease.outcome !== undefined) throw this.#lost(lease)
-    this.begin(lease)
-    lease.deadlineMs = this.#deadlineMs(lease)
-  }
-
   reads(topic: string): boolean {
     const { selector } = this.#topics
     return selector.type === 'topic' ? selector.topic === topic : selector.matches(topic)
@@ -336,16 +228,7 @@ export class ConsumerGroup {
 
   /** Redacts the events in memory, so that no later delivery or dead letter has their content. */
   redact(redact: Redactor): void {
-    for (const lease of this.#unsettled.leases) {
-      const event = redact(lease.event)
-      if (event === undefined) continue
-      lease.event = event
-      lease.isRedacted = true
-      if (lease.stage !== 'reserved') continue
-      // A client drops the event if it has fetched it ahead.
-      this.release(lease)
-      reportLoss(lease, this.#lost(lease))
-    }
+    this.deliveries.redact(redact)
     this.#source.forget(this.#cursor, (event) => redact(event) !== undefined)
     this.#dispatcher.serve()
   }
@@ -390,7 +273,7 @@ export class ConsumerGroup {
     this.#idleWaits.fail(reason)
     this.#unsettled.stop()
     this.#wanted.stop()
-    const stores = Promise.allSettled([stored, ...this.#burials])
+    const stores = Promise.allSettled([stored, ...this.deliveries.burials])
     try {
       await Promise.all([stores, this.#source.close()])
     } finally {
@@ -402,7 +285,7 @@ export class ConsumerGroup {
 
   /** Whether the group has nothing to do at this moment. Says yes only once all that it did is stored. */
   async #isIdle(waitForRetries: boolean): Promise<boolean> {
-    if (this.#unsettled.leaseCount + this.#burials.size > 0) return false
+    if (this.#unsettled.leaseCount + this.deliveries.burials.size > 0) return false
     if (this.handover.keys.keepsEvents) return false
     const cursor = this.#cursor
     const isDrained = this.#source.isDrained(cursor)
@@ -463,61 +346,6 @@ export class ConsumerGroup {
     )
   }
 
-  #settle(lease: Lease): Promise<void> {
-    this.#wanted.interrupted.settle(lease.event)
-    this.#unsettled.release(lease)
-    this.#source.settle(this.#cursor, lease.task)
-    lease.instance.unstoredAcks++
-    lease.instance.nextAcks++
-    this.#dispatcher.serve()
-    return this.#cursor.store()
-  }
-
-  /**
-   * Schedules a retry after a delay, or moves the event to the dead-letter topic if its attempts
-   * are used up.
-   */
-  async #giveBack(lease: Lease, delayMs: number, failure: Failure): Promise<void> {
-    const { error, stack, permanent: isLast } = failure
-    const { task, attempt, instance } = lease
-    lease.outcome = 'lost'
-    this.#unsettled.release(lease)
-    const { maxAttempts, deadLetter } = instance.options
-    // The error may quote what the program has received.
-    const why = lease.isRedacted ? undefined : error
-    if (deadLetter !== undefined && (isLast || attempt >= maxAttempts)) {
-      await this.#bury(lease, deadLetter, attempt, why, stack)
-      return
-    }
-    if (delayMs > 0) this.#context.onDelayed(lease.event.id, attempt, why)
-    const dueMs = this.#context.elapsedMs() + delayMs
-    if (delayMs > 0) this.#cursor.progressOf(task).postpone(task, dueMs)
-    this.#unsettled.retry(task, attempt + 1, dueMs)
-    // Makes the number of attempts and the delay survive a restart.
-    await this.#cursor.store()
-  }
-
-  async #bury(
-    { event, task }: Pick<NextDelivery, 'event' | 'task'>,
-    deadLetter: string,
-    attempts: number,
-    error: string | undefined,
-    stack?: string,
-  ): Promise<void> {
-    const cursor = this.#cursor
-    const given = { consumer: this.#consumer, topics: this.#topics.name, attempts, error, stack }
-    const buried = cursor.write({ task, letter: deadLetterPart(event, deadLetter, given) })
-    this.#burials.add(buried)
-    try {
-      await buried
-    } finally {
-      this.#burials.delete(buried)
-    }
-    if (!cursor.isOver) this.#source.continueAfter(cursor, task)
-    this.#dispatcher.serve()
-    this.#context.onDeadLetter(event, deadLetter, attempts, error)
-  }
-
   /** Delivers all events again that are not settled, because another order applies to them. */
   async #reorder(): Promise<void> {
     const cursor = this.#cursor
@@ -546,33 +374,10 @@ export class ConsumerGroup {
     if (this.#failure !== undefined) return
     this.#cursor.end()
     this.#cursor = this.#newCursor()
-    for (const lease of this.#unsettled.leases) lose(lease, this.#lost(lease))
+    for (const lease of this.#unsettled.leases) lose(lease, this.deliveries.lossOf(lease))
     this.#unsettled.clear()
     this.handover.keys.clear()
     this.#source.restart()
     this.#dispatcher.serve()
-  }
-
-  /** Ends deliveries that timed out, and continues with events whose retry is due. */
-  #onDue(expired: readonly Lease[]): void {
-    for (const lease of expired) {
-      if (lease.stage === 'reserved') this.release(lease)
-      // An error while storing has already ended the group.
-      else {
-        const why = { error: noAckText(lease.instance.options.ackTimeoutMs) }
-        this.#giveBack(lease, retryDelayOf(lease), why).catch(() => undefined)
-      }
-      reportLoss(lease, this.#lost(lease))
-    }
-    this.#dispatcher.serve()
-  }
-
-  #deadlineMs({ instance }: Lease, nowMs = this.#context.elapsedMs()): number {
-    return nowMs + instance.options.ackTimeoutMs
-  }
-
-  /** The reason why a delivery can no longer be acknowledged. */
-  #lost(lease: Lease): unknown {
-    return this.#failure ?? expiredError(lease, this.#consumer)
   }
 }

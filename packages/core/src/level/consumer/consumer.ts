@@ -1,7 +1,7 @@
 import { type AbortSignalLike, onAbort } from '../../contract/api/abort-signal.js'
-import type { Delivery } from '../../contract/api/consumer-api.js'
+import type { CloseConsumerOptions, Delivery } from '../../contract/api/consumer-api.js'
 import type { Clock } from '../../contract/clock.js'
-import type { ConsumerSettings } from '../../contract/consumer/consumer-options.js'
+import { type ConsumerSettings, checkClose } from '../../contract/consumer/consumer-options.js'
 import type { ConsumerGroup } from './consumer-group.js'
 import { type GoetheError, abortedError } from '../../contract/errors.js'
 import { ConsumerShell, consumerClosedError } from '../../contract/consumer/consumer-shell.js'
@@ -9,9 +9,9 @@ import {
   type GroupInstance,
   type Lease,
   type InstanceProgram,
-  expiredError,
   isLastAttempt,
 } from './group-instance.js'
+import type { GroupDeliveries } from './group-deliveries.js'
 import type { Attendance } from './handover.js'
 import { IdleWatcher, type WatchedConsumer } from './idle-watcher.js'
 import { BaseDelivery, type SettlingAction } from '../../contract/consumer/base-delivery.js'
@@ -53,6 +53,17 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     this.#stopListening = signal && onAbort(signal, () => void this.#leave(abortedError(signal)))
   }
 
+  override async close(options?: CloseConsumerOptions): Promise<void> {
+    checkClose(options)
+    this.withdraw()
+    await super.close(options)
+  }
+
+  /** For a worker that only finishes its jobs: its open requests get no more places, and so use none of the rate. */
+  withdraw(): void {
+    this.#joined?.group.limits.withdraw(this.#joined.instance)
+  }
+
   protected async closeNow(): Promise<void> {
     this.#closed = true
     this.#stopListening?.()
@@ -91,7 +102,9 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     }
     // An event that crashes this program takes the log with it, so its attempt is stored first.
     if (instance.endsWithLog && this.#settings.deadLetter !== undefined) {
-      await this.#unlessClosed(Promise.all(leases.map((lease) => group.storeAttempt(lease))))
+      await this.#unlessClosed(
+        Promise.all(leases.map((lease) => group.deliveries.storeAttempt(lease))),
+      )
       leases = leases.filter((lease) => keepUnlessPaused(group, lease))
       if (leases.length === 0) return this.reserve(countMax)
     }
@@ -136,10 +149,10 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
       // Stores the attempt first, so that it counts even if the event crashes this process each
       // time.
       if (this.#settings.deadLetter !== undefined) {
-        await this.#unlessClosed(group.storeAttempt(lease))
+        await this.#unlessClosed(group.deliveries.storeAttempt(lease))
         if (!keepUnlessPaused(group, lease)) continue
       }
-      group.begin(lease)
+      group.deliveries.begin(lease)
       // A dead letter must not have what the program changes in its event.
       const [event] = this.#settings.deadLetter === undefined ? [] : ownEvents([lease.event])
       return { done: false, value: new GroupDelivery(group, lease, event) }
@@ -205,7 +218,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
 function keepUnlessPaused(group: ConsumerGroup, lease: Lease): boolean {
   if (lease.outcome === undefined && group.isPaused) {
     lease.isUnused = true
-    group.release(lease)
+    group.deliveries.release(lease)
   }
   return lease.outcome === undefined
 }
@@ -233,19 +246,19 @@ export interface OwnDelivery extends Delivery {
 }
 
 class GroupDelivery extends BaseDelivery implements OwnDelivery {
-  readonly #group: ConsumerGroup
+  readonly #deliveries: GroupDeliveries
   readonly #lease: Lease
   readonly extend = (): void => {
-    this.#group.extend(this.#lease)
+    this.#deliveries.extend(this.#lease)
   }
 
-  constructor(group: ConsumerGroup, lease: Lease, event = lease.event) {
+  constructor({ deliveries }: ConsumerGroup, lease: Lease, event = lease.event) {
     super(event, lease.attempt)
-    this.#group = group
+    this.#deliveries = deliveries
     this.#lease = lease
     lease.delivery = this
     // It may have ended between its reservation and this turn.
-    if (lease.outcome === 'lost') this.abort(group.failure ?? expiredError(lease, group.consumer))
+    if (lease.outcome === 'lost') this.abort(deliveries.lossOf(lease))
   }
 
   get isLastAttempt(): boolean {
@@ -253,15 +266,15 @@ class GroupDelivery extends BaseDelivery implements OwnDelivery {
   }
 
   send(): void {
-    this.#group.send(this.#lease)
+    this.#deliveries.send(this.#lease)
   }
 
   begin(): void {
-    this.#group.begin(this.#lease)
+    this.#deliveries.begin(this.#lease)
   }
 
   release(): void {
-    this.#group.release(this.#lease)
+    this.#deliveries.release(this.#lease)
     if (this.#lease.stage === 'reserved') this.#lease.isUnused = true
   }
 
@@ -274,8 +287,8 @@ class GroupDelivery extends BaseDelivery implements OwnDelivery {
   }
 
   protected settle(action: SettlingAction): Promise<void> {
-    if (action.action === 'ack') return this.#group.ack(this.#lease)
-    if (action.action === 'nack') return this.#group.nack(this.#lease, action)
-    return this.#group.postpone(this.#lease, action.delayMs)
+    if (action.action === 'ack') return this.#deliveries.ack(this.#lease)
+    if (action.action === 'nack') return this.#deliveries.nack(this.#lease, action)
+    return this.#deliveries.postpone(this.#lease, action.delayMs)
   }
 }

@@ -60,6 +60,11 @@ export class GroupLimits {
     member.limit.attend(member.worker, busyCount, instance.options.ackTimeoutMs)
   }
 
+  withdraw(instance: GroupInstance): void {
+    this.#members.get(instance)?.worker.withdraw()
+    this.changed()
+  }
+
   interrupt(instance: GroupInstance): void {
     const member = this.#members.get(instance)
     member?.limit.interrupt(member.worker)

@@ -50,6 +50,7 @@ export class LimitedWorker<Taken extends Place = Place> {
   /** The most events that it has wanted to hold at the same time. */
   #capacity = 0
   #notedPlaces = 0
+  #hasWithdrawn = false
   /** It has got or freed a place, so it is expected to ask again before this time. */
   #expectedUntilMs = -Infinity
   /** Defined while its group reads. */
@@ -66,7 +67,7 @@ export class LimitedWorker<Taken extends Place = Place> {
   }
 
   get asks(): boolean {
-    return this.#requests.some(isOpen)
+    return !this.#hasWithdrawn && this.#requests.some(isOpen)
   }
 
   /** Resolves with at least one delivery. It may have ended while the limit was stored. */
@@ -77,6 +78,11 @@ export class LimitedWorker<Taken extends Place = Place> {
       const wanted = Math.min(this.places + this.#askedCount, this.source.maxInFlight)
       this.#capacity = Math.max(this.#capacity, wanted)
     })
+  }
+
+  /** It gets and claims no more places. Its requests stay open until it leaves. */
+  withdraw(): void {
+    this.#hasWithdrawn = true
   }
 
   rejectRequests(reason: unknown): void {
@@ -94,7 +100,7 @@ export class LimitedWorker<Taken extends Place = Place> {
 
   /** Returns 'now' if it can use a place at once, and otherwise how many it claims. */
   need(nowMs: number): 'now' | number {
-    const wanted = this.#capacity - this.places
+    const wanted = this.#hasWithdrawn ? 0 : this.#capacity - this.places
     if (wanted === 0 || (!this.asks && nowMs >= this.#expectedUntilMs)) return 0
     const work = this.source.peek()
     if (work === 'reading') {
