@@ -35,8 +35,10 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
   for (let rounds = random.chance(0.05) ? 12 : 4; rounds > 0; rounds--) {
     const work = () => schedules.during(() => callAtRandom(world, mix))
     await inRound(world, random.pick([1, 2, 4, 6]), work)
-    if (random.chance(0.03) && !without.includes('backUp'))
+    if (random.chance(0.03) && !without.includes('backUp')) {
       await inRound(world, 1, () => backups.replaceLog())
+      consumers.jobs?.forgetStarts()
+    }
   }
   await inRound(world, 1, () => schedules.during(() => schedules.finish()))
   await inRound(world, 1, async () => {

@@ -87,6 +87,7 @@ async function runBucketSeed({ seed, trace, without }: SeedOptions): Promise<str
 async function keepTime(world: World, lastTraced: () => unknown[]): Promise<never> {
   for (let turn = 0; turn < turnsMax; turn++) {
     await world.turn()
+    world.lastTurn = world.instant()
     world.clock.advance(1)
   }
   const facts = [...[...world.running].flat(), 'after', ...lastTraced(), world.way.state ?? '']

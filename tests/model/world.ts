@@ -10,6 +10,7 @@ import type { ManualClock } from '@goethe/core/testing'
 import type { Random } from '../../packages/core/tests-support/random.js'
 import { Points } from './branches/points.js'
 import { Choices } from './choices.js'
+import type { Instant } from './history/attempts.js'
 import { History } from './history/history.js'
 import type { Span } from './history/span.js'
 import type { Upkeep, Way } from './ways/way.js'
@@ -66,6 +67,8 @@ export class World {
   holdsScheduled = true
   /** What has not ended yet, for the report of a seed that hangs. */
   readonly running = new Set<unknown[]>()
+  /** An instant in an earlier turn of the event loop. */
+  lastTurn: Instant = { moment: 0, ms: 0 }
   readonly #busy = new Set<unknown>()
   #moment = 0
   #setBack = 0n
@@ -108,6 +111,10 @@ export class World {
   /** A later moment each time. */
   now(): number {
     return ++this.#moment
+  }
+
+  instant(): Instant {
+    return { moment: this.#moment, ms: this.clock.elapsedMs() }
   }
 
   begin(...what: unknown[]): Span {

@@ -10,8 +10,10 @@ import {
 import { isBefore } from '../history/span.js'
 import { check, checkEqual } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
+import type { Attempt } from '../history/attempts.js'
 import { Work } from '../history/work.js'
 import { type World, orCode } from '../world.js'
+import { Jobs } from './jobs.js'
 
 /** The delivery or its instance has ended. */
 const tooLate = ['GOETHE_DELIVERY_EXPIRED', 'GOETHE_FENCED', 'GOETHE_CLOSED'] as const
@@ -19,12 +21,17 @@ const tooLate = ['GOETHE_DELIVERY_EXPIRED', 'GOETHE_FENCED', 'GOETHE_CLOSED'] as
 /** The topics of a consumer, and the options that a change of them needs. */
 type Release = { topics: ReadTopics } & Pick<ConsumerOptions, 'inheritProgress' | 'onWarning'>
 
+type Decision = 'ack' | 'nack' | 'postpone'
+
 export class Consumers {
+  /** Undefined for a release without limits, pauses, postponements and signals. */
+  readonly jobs: Jobs | undefined
   readonly #works: Work[]
   #replayed = 0
 
   constructor(private readonly world: World) {
     const { random, choose, history } = world
+    this.jobs = world.without.includes('jobs') ? undefined : new Jobs(world)
     this.#works = Array.from({ length: random.int(1, 2) }, (_, index) => {
       const query = choose.maybe(0.3, () => choose.query())
       const differ = random.chance(0.25)
@@ -57,24 +64,28 @@ export class Consumers {
       ackTimeoutMs: random.pick([500, 30_000]),
       retryDelayMs: random.pick([0, 5, 1000]),
       ...(random.chance(0.8) && { maxAttempts: random.int(1, 2), deadLetter: deadLetterTopic }),
+      ...this.jobs?.options(),
     }
     const stop = this.#instance(work, options, async (delivery, consumer) => {
       await world.pause(0.3)
       if (--left === 0) return consumer.close().then(() => undefined)
       if (random.chance(0.1)) delivery.extend()
       if (random.chance(0.05)) return undefined
+      if (this.jobs && random.chance(0.15)) return 'postpone'
       return random.chance(failures) ? 'nack' : 'ack'
     })
     world.round.stops.push(stop)
     await world.pause(0.85)
   }
 
-  /** Waits for a consumer as a script does, which knows neither its query nor its order. */
+  /** Waits for a consumer as a script does, which knows neither its query nor its order. It may pause or resume it. */
   async look(): Promise<void> {
     const { world } = this
     if (world.without.includes('idle')) return
     const work = world.random.pick(this.#works)
     const { topics, name } = work.consumer
+    const switches = this.jobs !== undefined && world.random.chance(0.6)
+    if (switches) await this.jobs.switch(this.#log, work, true)
     const span = world.begin('look', name)
     const watcher = this.#log.consumer(topics, name, {
       match: world.choose.maybe(0.5, () => world.choose.query()),
@@ -86,11 +97,11 @@ export class Consumers {
     await watcher.close()
     await looking
     if (world.without.includes('describeConsumer')) return
-    const { delayed } = await world.end(
-      world.begin('describeConsumer', name),
-      this.#log.describeConsumer(topics, name),
-    )
-    for (const { id } of delayed) {
+    const asking = world.begin('describeConsumer', name)
+    const description = await world.end(asking, this.#log.describeConsumer(topics, name))
+    this.jobs?.judgeDescription(work, description, asking)
+    if (this.jobs && world.random.chance(0.8)) await this.jobs.switch(this.#log, work, false)
+    for (const { id } of description.delayed) {
       const done = work.deliveries.find(({ event, ack }) => event.id === id && isBefore(ack, span))
       check('Handled work does not come again', !done, name, 'lists', id, 'as delayed')
     }
@@ -133,6 +144,7 @@ export class Consumers {
     checkEqual('Handled work does not come again', 'a second replay', await this.replay(true), 0)
     for (const work of this.#works.filter(({ deliveries }) => deliveries.length > 0)) {
       const { name, wide: match } = work.consumer
+      await this.jobs?.switch(this.#log, work, false)
       const { topics, ...change } = this.#lastRelease(work)
       const options = { match, ackTimeoutMs: 3_600_000, ...change }
       const stop = this.#instance(work, options, async () => 'ack', topics)
@@ -208,11 +220,29 @@ export class Consumers {
     await world.until(`${name} is idle`, () => isIdle)
   }
 
+  #answer(delivery: Delivery, decision: Decision, attempt: Attempt | undefined): Promise<void> {
+    const { random, clock, without } = this.world
+    if (decision === 'ack') return delivery.ack()
+    if (decision === 'postpone') {
+      const delayMs = random.pick([0, 5, 1000])
+      attempt!.dueMs = clock.elapsedMs() + delayMs
+      return delivery.postpone({ delayMs })
+    }
+    const { event } = delivery
+    const isPermanent = event.sequence % 5 === 0 && !without.includes('permanent')
+    // Errors often quote the data, and so do their stacks.
+    const text = event.text()
+    const error = this.jobs
+      ? Object.assign(new Error(text), { stack: `${text}\n    at job` })
+      : text
+    return delivery.nack({ error, ...(isPermanent && { permanent: true }) })
+  }
+
   /** Runs an instance, by `run` or in a loop. Returns a function that ends it. */
   #instance(
     work: Work,
     options: ConsumerOptions,
-    decide: (delivery: Delivery, consumer: ConsumerApi) => Promise<'ack' | 'nack' | undefined>,
+    decide: (delivery: Delivery, consumer: ConsumerApi) => Promise<Decision | undefined>,
     topics = work.consumer.topics,
   ): () => Promise<void> {
     const { world } = this
@@ -221,6 +251,7 @@ export class Consumers {
     const life = world.begin('consumer', name, { topics, orderBy, runs, ...options })
     const consumer = this.#log.consumer(topics, name, { ...options, orderBy })
     const answers: Promise<void>[] = []
+    const since = world.instant()
     let askedAt = life.begun
 
     const handle = async (delivery: Delivery): Promise<void> => {
@@ -228,21 +259,19 @@ export class Consumers {
       const ended = world.begin('delivery to', life.begun, event.id, delivery.attempt).begun
       const noted = work.note(event, options.match, { begun: askedAt, ended })
       world.round.judges.push(() => work.judge(noted))
+      // An heir does not inherit delays.
+      const attempt = options.inheritProgress
+        ? undefined
+        : this.jobs?.note(work, delivery, options, since, runs)
       const decided = await orCode(decide(delivery, consumer), ...tooLate)
       // `run` acknowledges what its handler leaves open.
-      if (decided !== 'ack' && decided !== 'nack' && !runs) return
-      const span = world.begin(decided === 'ack' ? 'ack' : 'nack', name, event.id)
+      const decision = decided === 'ack' || decided === 'postpone' ? decided : 'nack'
+      if (decision !== decided && !runs) return
+      const span = world.begin(decision, name, event.id)
+      if (attempt !== undefined) attempt.answer = span
       if (decided === 'ack') noted.ack = span
       const answer = async (): Promise<void> => {
-        // Errors often quote the data.
-        const call =
-          decided === 'ack'
-            ? delivery.ack()
-            : delivery.nack({
-                error: event.text(),
-                ...(event.sequence % 5 === 0 &&
-                  !this.world.without.includes('permanent') && { permanent: true }),
-              })
+        const call = this.#answer(delivery, decision, attempt)
         if ((await orCode(call, ...tooLate)) === undefined) span.ended = world.now()
       }
       answers.push(world.attempt('acknowledgement', answer))
@@ -264,7 +293,11 @@ export class Consumers {
       check('A refusal has a reason', world.history.mayBeDeleted(topics, life), name, 'is fenced')
     })
     return async () => {
-      await world.attempt(`closing ${name}`, () => consumer.close())
+      await world.attempt(`closing ${name}`, () =>
+        this.jobs && world.random.chance(0.3)
+          ? consumer.close({ timeoutMs: world.random.pick([0, 3]) })
+          : consumer.close(),
+      )
       await running
       await Promise.all(answers)
     }

@@ -44,6 +44,8 @@ export type Methods = [
       replayDeadLetters: 'replay'
       settleDeadLetter: 'replay'
       describeConsumer: 'look'
+      pauseConsumer: 'look'
+      resumeConsumer: 'look'
       topics: 'topics'
       describe: 'describe'
       histogram: 'histogram'
@@ -66,7 +68,7 @@ export type Methods = [
   Calls<CursorApi, Record<'read' | 'commit' | 'seek' | 'lag' | 'position' | 'delete', 'cursor'>>,
   Calls<
     ConsumerApi & Delivery,
-    Record<'run' | 'idle' | 'close' | 'ack' | 'nack' | 'extend', 'consume'>
+    Record<'run' | 'idle' | 'close' | 'ack' | 'nack' | 'postpone' | 'extend', 'consume'>
   >,
   Calls<
     Projection<unknown>,

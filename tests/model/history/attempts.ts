@@ -1,0 +1,88 @@
+/** Judges when the jobs of all consumers have started: limits, pauses and postponements. */
+import type { ConsumerLimit, Delivery } from '@goethe/core'
+import { check, checkEqual } from '../check.js'
+import type { History } from './history.js'
+import { type Span, isBefore, overlap } from './span.js'
+import type { Work } from './work.js'
+
+/** A moment of the counter, with the monotonic time of the log's clock. */
+export interface Instant {
+  readonly moment: number
+  readonly ms: number
+}
+
+export interface Attempt {
+  readonly work: Work
+  readonly delivery: Delivery
+  readonly isLimited: boolean
+  /** The log has handed the event over between these two. */
+  readonly earliest: Instant
+  readonly came: Instant
+  /** The program's ack, nack or postponement. It has ended only if it has succeeded. */
+  answer: Span
+  /** For a postponement: when the event may come again. */
+  dueMs?: number
+}
+
+export class Attempts {
+  readonly all: Attempt[] = []
+  readonly switches: { work: Work; isPause: boolean; span: Span }[] = []
+
+  constructor(
+    private readonly history: History,
+    readonly limit: ConsumerLimit,
+  ) {}
+
+  /** The attempts whose programs have neither answered nor been told to stop. */
+  get open(): Attempt[] {
+    return this.all.filter(
+      ({ answer, delivery }) => answer.begun === Infinity && !delivery.signal.aborted,
+    )
+  }
+
+  /** `isNext` is true if no attempt can have been lost before its program got it. */
+  judge(attempt: Attempt, isNext: (before: Attempt) => boolean): void {
+    const { work, earliest, came, delivery } = attempt
+    const before = this.all.filter((one) => one.came.moment < came.moment)
+    const span = { begun: earliest.moment, ended: came.moment }
+    check('A pause holds', !this.isPaused(work, span), work.consumer.name, 'gets an event', span)
+    if (attempt.isLimited)
+      this.#judgeLimit(
+        attempt,
+        before.filter(({ isLimited }) => isLimited),
+      )
+    const last = before.findLast(
+      (one) => one.work === work && one.delivery.event.id === delivery.event.id,
+    )
+    // A delivery that the log has taken back may reach its program at any time.
+    if (last?.dueMs === undefined || !isAnswered(last) || !isAnswered(attempt)) return
+    const promise = 'A postponed event waits, and keeps its attempt'
+    check(promise, came.ms >= last.dueMs, came, 'is before', last.dueMs)
+    if (isNext(last)) checkEqual(promise, came, delivery.attempt, last.delivery.attempt)
+  }
+
+  /** True if the consumer was certainly paused during the whole span. */
+  isPaused(work: Work, span: Span): boolean {
+    const own = this.switches.filter((one) => one.work === work)
+    const pause = own.findLast((one) => one.isPause && isBefore(one.span, span))?.span
+    if (pause === undefined) return false
+    const since = { begun: pause.begun, ended: span.ended }
+    const mayResume = own.some((one) => !one.isPause && overlap(one.span, since))
+    return !mayResume && !this.history.mayBeDeleted(work.consumer.topics, since)
+  }
+
+  #judgeLimit(attempt: Attempt, before: readonly Attempt[]): void {
+    const { concurrency = Infinity, count = Infinity, perMs = 0 } = this.limit
+    const { came } = attempt
+    const all = [...before, attempt]
+    // An answer that has succeeded proves that the attempt had its place until then.
+    const running = all.filter((one) => isAnswered(one) && one.answer.begun > came.moment)
+    check('Limits hold', running.length <= concurrency, running.length, 'run at', came, this.limit)
+    const recent = all.filter(({ earliest }) => earliest.ms > came.ms - perMs)
+    check('Limits hold', recent.length <= count, recent.length, 'start until', came, this.limit)
+  }
+}
+
+function isAnswered({ answer }: Attempt): boolean {
+  return answer.ended < Infinity
+}

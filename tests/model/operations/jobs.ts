@@ -1,0 +1,106 @@
+/** What controls the jobs of consumers: one limit that they share, pauses, signals, and the list of running events. */
+import type { ConsumerDescription, ConsumerOptions, Delivery, EventLogApi } from '@goethe/core'
+import { check } from '../check.js'
+import { type Attempt, Attempts, type Instant } from '../history/attempts.js'
+import { type Span, isBefore, never } from '../history/span.js'
+import type { Work } from '../history/work.js'
+import { type World, orCode } from '../world.js'
+
+export class Jobs {
+  readonly #attempts: Attempts
+
+  constructor(private readonly world: World) {
+    const { random } = world
+    const concurrency = { concurrency: random.int(1, 2) }
+    const rate = { count: random.int(1, 4), perMs: random.pick([5, 50, 1000]) }
+    const rules = random.pick([concurrency, rate, { ...concurrency, ...rate }])
+    this.#attempts = new Attempts(world.history, { name: 'api', ...rules })
+  }
+
+  /** True if a program hears at once what the log decides. */
+  get #isDirect(): boolean {
+    return this.world.way.log === this.world.way.embedded
+  }
+
+  /** Further options of a worker. */
+  options(): ConsumerOptions {
+    const { random } = this.world
+    const limit = random.chance(0.5) && { limit: this.#attempts.limit, priority: random.int(0, 1) }
+    return { ...limit, delayFirstRetry: random.chance(0.2), onWarning: () => undefined }
+  }
+
+  /** Notes a delivery to a worker that has started at `since`. */
+  note(
+    work: Work,
+    delivery: Delivery,
+    { limit }: ConsumerOptions,
+    since: Instant,
+    runs: boolean,
+  ): Attempt {
+    const { world } = this
+    const attempts = this.#attempts
+    // In `run`, a delivery may wait for an earlier handler.
+    const isPrompt = this.#isDirect && !runs && world.lastTurn.moment > since.moment
+    const earliest = isPrompt ? world.lastTurn : since
+    const isLimited = limit !== undefined
+    const attempt = { work, delivery, isLimited, earliest, came: world.instant(), answer: never }
+    attempts.all.push(attempt)
+    const { round } = world
+    // Only within one worker's life, because a crash or a close may cost an attempt that no program has seen.
+    const isNext = ({ came }: Attempt): boolean =>
+      this.#isDirect && round.stops.length === 1 && came.moment > since.moment
+    round.judges.push(() => attempts.judge(attempt, isNext))
+    round.judges.push(() => {
+      const isOpen = attempts.open.includes(attempt)
+      check('A lost job is told to stop', !isOpen, attempt.came, 'outlives its worker')
+    })
+    if (this.#isDirect) void world.turn().then(() => this.#countOpen())
+    return attempt
+  }
+
+  /** An export has no state of limits. */
+  forgetStarts(): void {
+    this.#attempts.all.length = 0
+  }
+
+  async switch(log: EventLogApi, work: Work, isPause: boolean): Promise<void> {
+    const { world } = this
+    const { topics, name } = work.consumer
+    const first = work.deliveries[0]?.span
+    const span = world.begin(isPause ? 'pause' : 'resume', name)
+    if (!isPause) this.#attempts.switches.push({ work, isPause, span })
+    const call = isPause ? log.pauseConsumer(topics, name) : log.resumeConsumer(topics, name)
+    if ((await world.end(span, orCode(call, 'GOETHE_INVALID_ARGUMENT'))) !== undefined) {
+      const mayLack = !first || world.history.mayBeDeleted(topics, { ...span, begun: first.begun })
+      check('A refusal has a reason', mayLack, name, 'does not exist', span)
+    } else if (isPause) this.#attempts.switches.push({ work, isPause, span })
+  }
+
+  judgeDescription(work: Work, { running, paused }: ConsumerDescription, span: Span): void {
+    const attempts = this.#attempts
+    check('A pause holds', paused === true || !attempts.isPaused(work, span), span, 'lacks it')
+    for (const { id } of running) {
+      const done = work.deliveries.find(({ event, ack }) => event.id === id && isBefore(ack, span))
+      check('Handled work does not come again', !done, span, 'lists', id, 'as running')
+    }
+    this.world.round.judges.push(() => {
+      const throughout = attempts.all.filter(
+        ({ work: of, came, answer }) =>
+          of === work &&
+          came.moment < span.begun &&
+          isBefore(span, answer) &&
+          answer.ended < Infinity,
+      )
+      for (const { delivery } of this.#isDirect ? throughout : []) {
+        const listed = running.find(({ id }) => id === delivery.event.id)
+        check('Counts equal the events', listed?.attempt === delivery.attempt, span, running)
+      }
+    })
+  }
+
+  #countOpen(): void {
+    const { open, limit } = this.#attempts
+    const places = open.filter(({ isLimited }) => isLimited).map(({ came }) => came.moment)
+    check('Limits hold', places.length <= (limit.concurrency ?? Infinity), places, 'run', limit)
+  }
+}

@@ -1,0 +1,109 @@
+/** Bugs in the limits, pauses and postponements of the engine on abstract-level. */
+import type { Mutant } from '../mutant.js'
+
+const level = 'packages/core/src/level'
+const stored = { tests: [`${level}/limit/shared-limit.test.ts`] }
+const model = { tests: ['tests/model/model.e2e.test.ts'], title: 'a log in memory' }
+const conformance = (title: string): Pick<Mutant, 'tests' | 'title'> => ({
+  tests: ['packages/core/conformance/memory-level.int.test.ts'],
+  title: `stores view consumer: ${title}`,
+})
+
+export const mutants: Mutant[] = [
+  {
+    name: 'the laxest concurrency holds',
+    promise: 'Limits hold',
+    file: `${level}/limit/shared-limit.ts`,
+    before: 'Math.min(...this.#definitions.map(({ concurrency',
+    after: 'Math.max(...this.#definitions.map(({ concurrency',
+    ...conformance('limit of concurrency the strictest'),
+  },
+  {
+    name: 'a limit has one place too many',
+    promise: 'Limits hold',
+    file: `${level}/limit/shared-limit.ts`,
+    before: 'this.#concurrency - this.#placesInUse,',
+    after: 'this.#concurrency - this.#placesInUse + 1,',
+    ...model,
+  },
+  {
+    name: 'a start that is under way does not count for the rate',
+    promise: 'Limits hold',
+    file: `${level}/limit/shared-limit.ts`,
+    before: '(nowMs) - this.#starting.size',
+    after: '(nowMs)',
+    ...stored,
+  },
+  {
+    name: 'a lower priority passes between an ack and the next request',
+    promise: 'Limits hold',
+    file: `${level}/limit/shared-limit.ts`,
+    before: 'binding = claimed',
+    after: 'binding = 0',
+    ...conformance('priority the highest'),
+  },
+  {
+    name: 'a restart frees the places of remote workers',
+    promise: 'Limits hold',
+    file: `${level}/limit/shared-limit.ts`,
+    before: 'this.#kept.add(id, count)',
+    after: 'this.#kept.add(id, count - 1)',
+    ...stored,
+  },
+  {
+    name: 'booked starts are never used up',
+    promise: 'Limits hold',
+    file: `${level}/limit/limit-store.ts`,
+    before: 'booked.count -= starts',
+    after: 'booked.count -= 0',
+    ...stored,
+  },
+  {
+    name: 'a limited delivery leaves before its start is stored',
+    promise: 'Limits hold',
+    file: `${level}/limit/shared-limit.ts`,
+    before: 'answerAfter(stored)',
+    after: 'answerAfter(Promise.resolve())',
+    ...stored,
+  },
+  {
+    name: 'a new group ignores a stored pause',
+    promise: 'A pause holds',
+    file: `${level}/consumer/group-cursor.ts`,
+    before: '??= record.paused === true',
+    after: '??= false',
+    ...conformance('pause it survives a restart'),
+  },
+  {
+    name: 'running workers do not hear of a pause',
+    promise: 'A pause holds',
+    file: `${level}/consumer/consumer-group.ts`,
+    before: 'this.#cursor.isPaused = isPaused',
+    after: 'this.#cursor.isPaused &&= isPaused',
+    ...conformance('pause the running job'),
+  },
+  {
+    name: 'a postponed event comes again at once',
+    promise: 'A postponed event waits, and keeps its attempt',
+    file: `${level}/consumer/group-deliveries.ts`,
+    before: 'this.release(lease, dueMs)',
+    after: 'this.release(lease)',
+    ...model,
+  },
+  {
+    name: 'a narrower query passes over a postponed event',
+    promise: 'A postponed event waits, and keeps its attempt',
+    file: `${level}/consumer/dispatcher.ts`,
+    before: 'isPostponed || attempt > 1',
+    after: '(isPostponed && isReplay) || attempt > 1',
+    tests: [`${level}/consumer/postponed-work.test.ts`],
+  },
+  {
+    name: 'a worker that leaves aborts no signal',
+    promise: 'A lost job is told to stop',
+    file: `${level}/consumer/group-deliveries.ts`,
+    before: 'of all) abortSignalOf(',
+    after: 'of all.slice(1)) abortSignalOf(',
+    ...model,
+  },
+]
