@@ -1,7 +1,7 @@
 import { type AbortSignalLike, onAbort } from '../../contract/api/abort-signal.js'
-import type { CloseConsumerOptions, Delivery } from '../../contract/api/consumer-api.js'
+import type { Delivery } from '../../contract/api/consumer-api.js'
 import type { Clock } from '../../contract/clock.js'
-import { type ConsumerSettings, checkClose } from '../../contract/consumer/consumer-options.js'
+import type { ConsumerSettings } from '../../contract/consumer/consumer-options.js'
 import type { ConsumerGroup } from './consumer-group.js'
 import { type GoetheError, abortedError } from '../../contract/errors.js'
 import { ConsumerShell, consumerClosedError } from '../../contract/consumer/consumer-shell.js'
@@ -53,10 +53,8 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     this.#stopListening = signal && onAbort(signal, () => void this.#leave(abortedError(signal)))
   }
 
-  override async close(options?: CloseConsumerOptions): Promise<void> {
-    checkClose(options)
+  protected override stopAsking(): void {
     this.withdraw()
-    await super.close(options)
   }
 
   /** For a worker that only finishes its jobs: its open requests get no more places, and so use none of the rate. */
