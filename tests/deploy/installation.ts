@@ -1,6 +1,7 @@
 /** The types of the deployed objects, with the parts that have to match each other. */
 import { readFileSync } from 'node:fs'
 import { type Config, readConfig } from '@goethe/server'
+import type { IDeployment } from 'kubernetes-models/apps/v1/Deployment'
 import type { IStatefulSet } from 'kubernetes-models/apps/v1/StatefulSet'
 import type { INetworkPolicy } from 'kubernetes-models/networking.k8s.io/v1/NetworkPolicy'
 import type { IPodDisruptionBudget } from 'kubernetes-models/policy/v1/PodDisruptionBudget'
@@ -14,6 +15,7 @@ import type { IServiceAccount } from 'kubernetes-models/v1/ServiceAccount'
 import type { KubernetesObject } from './objects.js'
 
 interface Kinds {
+  Deployment: IDeployment
   StatefulSet: IStatefulSet
   NetworkPolicy: INetworkPolicy
   PodDisruptionBudget: IPodDisruptionBudget
@@ -41,7 +43,11 @@ const imageEnvironment = Object.fromEntries(
 )
 
 export class Installation {
-  constructor(readonly objects: readonly KubernetesObject[]) {}
+  /** `secrets` has the values of the user's own Secrets, by 'NAME/KEY'. */
+  constructor(
+    readonly objects: readonly KubernetesObject[],
+    private readonly secrets: Readonly<Record<string, string>> = {},
+  ) {}
 
   all<Kind extends keyof Kinds>(kind: Kind): (KubernetesObject & Kinds[Kind])[] {
     return this.objects.filter((object) => object.kind === kind) as (KubernetesObject &
@@ -56,11 +62,11 @@ export class Installation {
   }
 
   get pod(): IPodSpec {
-    return this.the('StatefulSet').spec!.template.spec!
+    return this.#servers.spec!.template.spec!
   }
 
   get podLabels(): Record<string, string> {
-    return this.the('StatefulSet').spec!.template.metadata!.labels as Record<string, string>
+    return this.#servers.spec!.template.metadata!.labels as Record<string, string>
   }
 
   get container(): IContainer {
@@ -94,14 +100,21 @@ export class Installation {
     return pairs.length > 0 && pairs.every(([name, value]) => this.podLabels[name] === value)
   }
 
+  get #servers(): KubernetesObject & (IDeployment | IStatefulSet) {
+    return this.all('Deployment')[0] ?? this.the('StatefulSet')
+  }
+
   get #environment(): Record<string, string> {
     const fields: Record<string, string> = {
-      'metadata.name': `${this.the('StatefulSet').metadata.name}-0`,
+      'metadata.name': `${this.#servers.metadata.name}-0`,
       'metadata.namespace': namespace,
     }
     const known: Record<string, string> = {}
     for (const { name, value, valueFrom } of this.container.env ?? []) {
-      const text = value ?? fields[valueFrom?.fieldRef?.fieldPath ?? '']!
+      const { fieldRef, secretKeyRef: secret } = valueFrom ?? {}
+      const text =
+        value ??
+        (secret ? this.secrets[`${secret.name}/${secret.key}`] : fields[fieldRef!.fieldPath])!
       known[name] = text.replaceAll(/\$\((\w+)\)/g, (whole, other: string) => known[other] ?? whole)
     }
     return known

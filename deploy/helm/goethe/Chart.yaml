@@ -1,6 +1,6 @@
 apiVersion: v2
 name: goethe
-description: A cluster of the event log Goethe, whose members agree by a Lease
+description: Servers of the event log Goethe, on PostgreSQL or as a cluster with its own disks
 type: application
 version: 0.4.0
 appVersion: 0.4.0

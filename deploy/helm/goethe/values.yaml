@@ -1,5 +1,16 @@
-# Members of the cluster. Three survive the loss of one, five that of two.
+# The number of servers. A cluster of three survives the loss of one, and a cluster of five that of two.
+# On PostgreSQL, any one server can answer all calls.
 replicas: 3
+
+# With secretName, the log is in PostgreSQL, and the chart installs a Deployment without disks in place
+# of a cluster. config.postgres has the other settings, such as the schema.
+postgres:
+  # A Secret with the address of the database: postgres://USER:PASSWORD@HOST/DATABASE.
+  secretName: ''
+  # The key of the address in that Secret.
+  secretKey: url
+  # The NetworkPolicy lets the servers connect to these ports. The defaults are those of PostgreSQL and pgbouncer.
+  ports: [5432, 6432]
 
 image:
   repository: registry.example.com/goethe
@@ -49,6 +60,7 @@ bucket:
 
 terminationGracePeriodSeconds: 60
 
+# The disk of each member of a cluster.
 storage:
   size: 20Gi
   # Default: the cluster's.
@@ -93,6 +105,7 @@ tolerations: []
 priorityClassName: ''
 podAnnotations: {}
 podLabels: {}
+# Only for a cluster. Servers on PostgreSQL always restart one at a time.
 updateStrategy:
   type: RollingUpdate
 

@@ -1,5 +1,9 @@
 # The values that the first release lacked, with the defaults of values.yaml. `helm upgrade --reuse-values` does
 # not read the new values.yaml, so the templates take them from here.
+postgres:
+  secretName: ''
+  secretKey: url
+  ports: [5432, 6432]
 image:
   digest: ''
 bucket:

@@ -61,7 +61,11 @@ $(GOETHE_CLUSTER_MEMBER).{{ include "goethe.name" . }}-members.$(POD_NAMESPACE).
 {{- $_ := set $cluster "tlsCert" "/etc/goethe/members-tls/tls.crt" -}}
 {{- $_ := set $cluster "tlsKey" "/etc/goethe/members-tls/tls.key" -}}
 {{- end -}}
-{{- $known := dict "data" "/goethe-data/log" "insecure" .Values.insecure "cluster" $cluster -}}
+{{- $known := dict "insecure" .Values.insecure -}}
+{{- if not .Values.postgres.secretName -}}
+{{- $_ := set $known "data" "/goethe-data/log" -}}
+{{- $_ := set $known "cluster" $cluster -}}
+{{- end -}}
 {{- if .Values.tls.secretName -}}
 {{- $_ := set $known "tls" (dict "cert" "/etc/goethe/tls/tls.crt" "key" "/etc/goethe/tls/tls.key") -}}
 {{- end -}}

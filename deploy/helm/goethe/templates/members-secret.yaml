@@ -1,5 +1,5 @@
 {{- include "goethe.completeValues" . -}}
-{{- if not .Values.members.secretName }}
+{{- if not (or .Values.members.secretName .Values.postgres.secretName) }}
 {{- $name := include "goethe.membersSecret" . }}
 {{- $there := lookup "v1" "Secret" .Release.Namespace $name }}
 apiVersion: v1

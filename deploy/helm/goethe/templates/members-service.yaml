@@ -1,5 +1,5 @@
 {{- include "goethe.completeValues" . -}}
-# The members, by name.
+# All pods, also those that are not ready. Members find each other here, and Prometheus finds each server.
 apiVersion: v1
 kind: Service
 metadata:
@@ -15,11 +15,13 @@ spec:
   selector:
     {{- include "goethe.selector" . | nindent 4 }}
   ports:
+    {{- if not .Values.postgres.secretName }}
     # Members look for this name.
     - name: peer
       port: 1339
       targetPort: peer
       appProtocol: tcp
+    {{- end }}
     # Clients are sent to the leader by its name.
     - name: grpc
       port: 1337

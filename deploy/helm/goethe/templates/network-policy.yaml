@@ -13,6 +13,7 @@ spec:
       {{- include "goethe.selector" . | nindent 6 }}
   policyTypes: [Ingress, Egress]
   ingress:
+    {{- if not .Values.postgres.secretName }}
     # Members among themselves.
     - from:
         - podSelector:
@@ -21,6 +22,7 @@ spec:
       ports:
         - port: peer
         - port: grpc
+    {{- end }}
     {{- with .Values.networkPolicy.clients }}
     - from:
         {{- toYaml . | nindent 8 }}
@@ -52,6 +54,7 @@ spec:
         - port: grpc
     {{- end }}
   egress:
+    {{- if not .Values.postgres.secretName }}
     - to:
         - podSelector:
             matchLabels:
@@ -59,6 +62,7 @@ spec:
       ports:
         - port: 1337
         - port: 1339
+    {{- end }}
     # DNS.
     - ports:
         - port: 53
@@ -93,9 +97,22 @@ spec:
         - port: 80
     {{- end }}
     {{- end }}
+    {{- if not .Values.postgres.secretName }}
     # The API server, which no selector can name.
     - ports:
         {{- range .Values.networkPolicy.apiServerPorts }}
         - port: {{ . }}
         {{- end }}
+    {{- else }}
+    # The database.
+    - ports:
+        {{- range .Values.postgres.ports }}
+        - port: {{ . }}
+        {{- end }}
+    {{- if dig "auth" "jwt" "" .Values.config }}
+    # The issuer of tokens, for its keys.
+    - ports:
+        - port: 443
+    {{- end }}
+    {{- end }}
 {{- end }}

@@ -1,4 +1,5 @@
 {{- include "goethe.completeValues" . -}}
+{{- if not .Values.postgres.secretName }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
@@ -14,3 +15,4 @@ subjects:
   - kind: ServiceAccount
     name: {{ include "goethe.name" . }}
     namespace: {{ .Release.Namespace }}
+{{- end }}

@@ -1,4 +1,5 @@
 {{- include "goethe.completeValues" . -}}
+{{- if not .Values.postgres.secretName }}
 # What a member asks of the API server, and nothing else.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -21,3 +22,4 @@ rules:
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [list, watch]
+{{- end }}
