@@ -1,16 +1,21 @@
 import { once } from 'node:events'
-import { openLog } from 'goethe'
+import { type EventLogApi, openLog } from 'goethe'
 import { connect } from 'goethe/client'
+import { openPostgresLog } from 'goethe/postgres'
 import { createApi } from './api.js'
 import { withEvents } from './events.js'
 import { startStandingOrders } from './standing-orders.js'
 import { startWebhooks } from './webhooks.js'
 
-const { GOETHE_SERVER, WEBHOOK_URL, PORT = '3000' } = process.env
+const { GOETHE_POSTGRES, GOETHE_SERVER, WEBHOOK_URL, PORT = '3000' } = process.env
 
-const log = withEvents(
-  GOETHE_SERVER ? connect(GOETHE_SERVER) : await openLog('ledger-data', { shared: true }),
-)
+async function open(): Promise<EventLogApi> {
+  if (GOETHE_POSTGRES) return await openPostgresLog(GOETHE_POSTGRES)
+  if (GOETHE_SERVER) return connect(GOETHE_SERVER)
+  return await openLog('ledger-data', { shared: true })
+}
+
+const log = withEvents(await open())
 const api = createApi(log)
 const workers = [
   startStandingOrders(log),
