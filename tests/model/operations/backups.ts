@@ -1,8 +1,14 @@
-import { EventLog, type EventLogApi } from '@goethe/core'
+import {
+  type CursorDescription,
+  EventLog,
+  type EventLogApi,
+  type TopicDescription,
+} from '@goethe/core'
 import { steadyLevel } from '../../../packages/core/tests-support/unsteady-level.js'
 import { check, checkEqual } from '../check.js'
 import { judgeRead } from '../history/answers.js'
 import { judgeBytes } from '../history/secrets.js'
+import type { Copy } from '../ways/way.js'
 import { type World, orCode } from '../world.js'
 import { verify } from './catalog.js'
 
@@ -11,12 +17,18 @@ const promise = 'A restore equals its source'
 export class Backups {
   /** Made of a full backup and the incremental ones after it. */
   #copy: EventLog | undefined
+  /** Gets the same backups, if the way has another engine. */
+  #otherCopy: Copy | undefined
   #level = steadyLevel()
 
   constructor(private readonly world: World) {}
 
   get copy(): EventLog | undefined {
     return this.#copy
+  }
+
+  get #copies(): EventLogApi[] {
+    return [this.#copy, this.#otherCopy?.log].filter((log) => log !== undefined)
   }
 
   get #log(): EventLogApi {
@@ -28,13 +40,18 @@ export class Backups {
     const { world } = this
     if (world.random.chance(0.2)) await this.#dropCopy()
     const copy = (this.#copy ??= await this.#openCopy())
+    this.#otherCopy ??= await world.way.openCopy?.()
     const { lastId } = copy.status()
     const earlier = world.choose.id()
     const after = earlier < lastId && world.random.chance(0.2) ? earlier : lastId
     const { bytes, span } = await this.#export(after)
-    await copy.importFrom(this.#inPieces(bytes))
-    const events = await copy.read('*').toArray()
-    world.round.judges.push(() => judgeRead(promise, world.history, { topics: '*' }, events, span))
+    for (const log of this.#copies) {
+      await log.importFrom(this.#inPieces(bytes))
+      const events = await log.read('*').toArray()
+      world.round.judges.push(() =>
+        judgeRead(promise, world.history, { topics: '*' }, events, span),
+      )
+    }
     return copy
   }
 
@@ -42,11 +59,11 @@ export class Backups {
   async replaceLog(): Promise<void> {
     const { way } = this.world
     await way.reopen()
-    const before = await stateOf(this.#log)
+    const before = await this.#stateOf(this.#log)
     const { bytes } = await this.#export(0n)
     await way.reopen('empty')
     await this.#log.importFrom(this.#inPieces(bytes))
-    checkEqual(promise, 'the restored log', await stateOf(this.#log), before)
+    checkEqual(promise, 'the restored log', await this.#stateOf(this.#log), before)
     await this.#dropCopy()
   }
 
@@ -54,11 +71,17 @@ export class Backups {
   async finish(): Promise<void> {
     if (this.#copy === undefined) return
     const copy = await this.backUp()
-    checkEqual(promise, 'the copy', await stateOf(copy), await stateOf(this.#log))
-    await verify(copy)
+    for (const log of this.#copies) {
+      checkEqual(promise, 'the copy', await this.#stateOf(log), await this.#stateOf(this.#log))
+      await verify(log)
+    }
     await copy.close()
     await this.#damage()
     await this.#dropCopy()
+  }
+
+  #stateOf(log: EventLogApi): Promise<unknown[]> {
+    return stateOf(log, this.world.way.openCopy !== undefined)
   }
 
   async #damage(): Promise<void> {
@@ -110,15 +133,29 @@ export class Backups {
 
   async #dropCopy(): Promise<void> {
     await this.#copy?.close()
-    this.#copy = undefined
+    await this.#otherCopy?.drop()
+    this.#copy = this.#otherCopy = undefined
     this.#level = steadyLevel()
   }
 }
 
 /** The topics, the cursors and the waiting events, as plain values. */
-async function stateOf(log: EventLogApi): Promise<unknown[]> {
+async function stateOf(log: EventLogApi, isTranslated: boolean): Promise<unknown[]> {
   const topics = await Promise.all((await log.topics()).map((topic) => log.describe(topic)))
   // An earlier release has no waiting events.
   const waiting = (await log.scheduled?.('*')) ?? []
-  return JSON.parse(JSON.stringify([...topics, ...(await log.cursors()), ...waiting])) as unknown[]
+  const cursors = (await log.cursors()).map((cursor) =>
+    isTranslated ? portable(cursor, topics) : cursor,
+  )
+  return JSON.parse(JSON.stringify([...topics, ...cursors, ...waiting])) as unknown[]
+}
+
+/** PostgreSQL translates its cursors for an export. This leaves out what may change then; see docs/reference/postgres.md. */
+function portable(described: CursorDescription, topics: readonly TopicDescription[]): object {
+  // The leases of a dead worker count as running until they end, and an export has no leases.
+  const cursor = { ...described, running: undefined }
+  const unknown = { id: undefined, sequence: undefined, acknowledgedAhead: undefined }
+  if (cursor.topic.startsWith('*')) return { ...cursor, ...unknown, inFlight: undefined }
+  const first = topics.find(({ topic }) => topic === cursor.topic)?.first?.sequence ?? Infinity
+  return first > 1 && cursor.sequence < first ? { ...cursor, ...unknown } : cursor
 }

@@ -62,6 +62,8 @@ export class Link implements PostgresPool {
   async connect(): Promise<PostgresConnection> {
     let borrowed: Promise<PoolClient> | undefined
     let last: Promise<unknown> | undefined
+    // An export cannot repeat a statement of its snapshot, so only the death of its process interrupts it.
+    let isExport = false
     const send: Send = (text, values) => {
       const answer = (borrowed ??= this.pool.connect()).then((client) => {
         if (this.#cutsNext && isWrite(text)) this.#terminate(client)
@@ -75,10 +77,14 @@ export class Link implements PostgresPool {
     const giveBack = async (): Promise<void> => {
       await last
       const client = await borrowed
+      if (isExport && this.#isDead) await client?.query('rollback')
       client?.release(this.#cut.has(client))
     }
     return {
-      query: (text, values) => this.#query(send, text, values),
+      query: (text, values) => {
+        isExport ||= text.startsWith('begin isolation level repeatable read')
+        return isExport && !this.#isDead ? send(text, values) : this.#query(send, text, values)
+      },
       release: () => void giveBack(),
     }
   }

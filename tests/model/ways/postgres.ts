@@ -5,7 +5,7 @@ import * as postgres from '@goethe/postgres'
 import { check } from '../check.js'
 import { Link } from '../postgres/link.js'
 import { type Database, databaseAt } from '../postgres/server.js'
-import type { Transaction, Upkeep, Way, WayOptions } from './way.js'
+import type { Copy, Transaction, Upkeep, Way, WayOptions } from './way.js'
 
 interface Process {
   readonly log: postgres.PostgresLog
@@ -21,9 +21,9 @@ interface Process {
 export class PostgresWay implements Way {
   readonly isRemote = true
   readonly repeatsCalls = true
-  readonly lacks = ['backUp', 'branches']
+  readonly lacks = ['branches']
   readonly #database: Database
-  readonly #schema: string
+  #schema: string
   readonly #lossShare: number
   #processes: Process[] = []
   /** The first failure of work in the background. */
@@ -65,6 +65,22 @@ export class PostgresWay implements Way {
     return { log, query: (text) => client.query(text), end }
   }
 
+  async openCopy(): Promise<Copy> {
+    const { pool, schemas } = this.#database
+    const schema = schemas.take()
+    const { log, link } = await this.#open({
+      schema,
+      holdScheduled: true,
+      retentionIntervalMs: 1e12,
+    })
+    const drop = async (): Promise<void> => {
+      await log.close()
+      while (link.isWriting) await setTimeout(1)
+      await schemas.giveBack(pool, schema)
+    }
+    return { log, drop }
+  }
+
   async interrupt(): Promise<void> {
     const { random } = this.options
     const ending = random.shuffle(this.#processes).slice(0, random.int(1, 3))
@@ -95,8 +111,13 @@ export class PostgresWay implements Way {
     return rows.map(({ name, text }) => [name, Buffer.from(text)])
   }
 
-  /** Replaces the processes that have ended, or all of them if none has. The schema of a new way is empty. */
-  async reopen(): Promise<void> {
+  /** Replaces the processes that have ended, or all of them if none has. */
+  async reopen(how?: 'empty'): Promise<void> {
+    // The schema of a new way is empty already.
+    if (how === 'empty' && this.#processes.length > 0) {
+      await this.close()
+      this.#schema = this.#database.schemas.take()
+    }
     const ended = this.#processes.filter(({ hasEnded }) => hasEnded)
     const hasDied = this.#processes.some(({ link }) => link.isDead)
     await this.#close(ended.length > 0 ? ended : this.#processes)
@@ -115,7 +136,7 @@ export class PostgresWay implements Way {
     return this.options.random.pick(living.length > 0 ? living : this.#processes)
   }
 
-  async #open(): Promise<Process> {
+  async #open(options?: postgres.PostgresLogOptions): Promise<Process> {
     const { random, trace, logOptions } = this.options
     const { clock, holdScheduled, index = {}, retentionIntervalMs } = logOptions()
     const link = new Link(this.#database.pool, random, trace)
@@ -128,6 +149,7 @@ export class PostgresWay implements Way {
       holdScheduled,
       index,
       retentionIntervalMs,
+      ...options,
     })
     link.lossShare = this.#lossShare
     return { log: log.on('error', (error) => link.isDead || (this.#failure ??= error)), link }

@@ -41,6 +41,8 @@ export interface Way {
   readonly repeatsCalls?: boolean
   /** Begins a transaction of the application. */
   begin?(): Promise<Transaction>
+  /** Opens an empty log of the way's engine, if that is not the engine of a directory. */
+  openCopy?(): Promise<Copy>
   /** Waits for the writes that are under way although no caller waits for them. */
   settle?(): Promise<void>
   /** Waits until `log` shows all that was acknowledged. */
@@ -53,6 +55,11 @@ export interface Way {
 }
 
 export type Upkeep = Pick<EventLog, 'appendDue' | 'enforceRetention' | 'scheduled'>
+
+export interface Copy {
+  readonly log: EventLogApi
+  drop(): Promise<void>
+}
 
 export interface Transaction {
   readonly log: TransactionLog
