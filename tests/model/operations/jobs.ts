@@ -4,7 +4,7 @@ import { check } from '../check.js'
 import { type Attempt, Attempts, type Instant } from '../history/attempts.js'
 import { type Span, isBefore, never } from '../history/span.js'
 import type { Work } from '../history/work.js'
-import { type World, orCode } from '../world.js'
+import type { World } from '../world.js'
 
 export class Jobs {
   readonly #attempts: Attempts
@@ -70,7 +70,12 @@ export class Jobs {
     const span = world.begin(isPause ? 'pause' : 'resume', name)
     if (!isPause) this.#attempts.switches.push({ work, isPause, span })
     const call = isPause ? log.pauseConsumer(topics, name) : log.resumeConsumer(topics, name)
-    if ((await world.end(span, orCode(call, 'GOETHE_INVALID_ARGUMENT'))) !== undefined) {
+    if (
+      await world.end(
+        span,
+        call.then(() => false, isUnknown),
+      )
+    ) {
       const mayLack = !first || world.history.mayBeDeleted(topics, { ...span, begun: first.begun })
       check('A refusal has a reason', mayLack, name, 'does not exist', span)
     } else if (isPause) this.#attempts.switches.push({ work, isPause, span })
@@ -103,4 +108,10 @@ export class Jobs {
     const places = open.filter(({ isLimited }) => isLimited).map(({ came }) => came.moment)
     check('Limits hold', places.length <= (limit.concurrency ?? Infinity), places, 'run', limit)
   }
+}
+
+/** Throws any other error. */
+function isUnknown(error: Error): true {
+  if (error.name === 'ArgumentError' && error.message.includes('There is no consumer')) return true
+  throw error
 }
