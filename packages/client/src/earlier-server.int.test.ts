@@ -113,6 +113,10 @@ it('a consumer or a cursor with a query says that such a server must be upgraded
   const match = { tags: ['order:17'] }
   const deliveries = client.consumer('t', 'worker', { match })[Symbol.asyncIterator]()
   await expect(deliveries.next()).rejects.toThrow(/earlier version of Goethe.* upgrade it/)
+  for (const options of [{ limit: { name: 'mail', concurrency: 1 } }, { delayFirstRetry: true }]) {
+    const running = client.consumer('t', 'worker', options).run(() => undefined)
+    await expect(running).rejects.toThrow(`does not know the option '${Object.keys(options)[0]}'`)
+  }
   await expect(client.cursor('t', 'reader', { match }).lag()).rejects.toThrow(/upgrade it/)
   expect(await client.cursor('t', 'reader').lag()).toBe(2)
   await expect(client.scheduled('t')).rejects.toThrow(/scheduled events: upgrade it/)

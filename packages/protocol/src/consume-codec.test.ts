@@ -124,15 +124,20 @@ function requestOf(given: ConsumeCommand): ConsumeRequest {
     ...(open !== undefined && { open }),
     credit,
     acks: given.acks.map(BigInt),
-    nacks: nacks.map(({ number, delayMs, error = '' }) => ({
+    nacks: nacks.map(({ number, delayMs, error = '', stack = '', postpone = false }) => ({
       number: BigInt(number),
       error,
+      stack,
+      postpone,
       ...(delayMs !== undefined && { delayMs: BigInt(delayMs) }),
     })),
     extends: given.extends.map(BigInt),
     releases: given.releases.map(BigInt),
     begun: BigInt(given.begun ?? 0),
     awaited: BigInt(given.awaited ?? 0),
+    ping: BigInt(given.ping ?? 0),
+    withdraw: given.withdraw ?? false,
+    ...(given.busyCount !== undefined && { busyCount: given.busyCount }),
     ...(given.busy && { busy: { keys: [...given.busy] } }),
   })
 }
@@ -143,11 +148,17 @@ function responseOf({
   settlements,
   countsBegun = false,
   selects = false,
+  knowsLimits = false,
+  pong = 0,
+  recall = false,
 }: ConsumeReport): ConsumeResponse {
   return create(ConsumeResponseSchema, {
     instance,
     countsBegun,
     selects,
+    knowsLimits,
+    pong: BigInt(pong),
+    recall,
     deliveries: deliveries.map(({ number, sequence, attributes, topic = '', ...rest }) => ({
       ...rest,
       topic,

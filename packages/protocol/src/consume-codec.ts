@@ -32,6 +32,7 @@ const fields = {
     busy: 0x4a,
     busyCount: 0x50,
     ping: 0x58,
+    withdraw: 0x60,
   },
   nack: { number: 0x08, delayMs: 0x10, error: 0x1a, permanent: 0x20, postpone: 0x28, stack: 0x32 },
   response: {
@@ -80,6 +81,8 @@ export interface ConsumeCommand {
   /** How many handlers the program still runs for earlier instances. */
   busyCount?: number | undefined
   ping?: number | undefined
+  /** True if the program takes back all credit. */
+  withdraw?: boolean | undefined
 }
 
 interface SentNack {
@@ -162,6 +165,7 @@ export function encodeConsumeCommand(command: ConsumeCommand): Uint8Array {
   }
   if (command.busyCount !== undefined) writer.tag(10, WireType.Varint).uint32(command.busyCount)
   if (command.ping) writer.tag(11, WireType.Varint).uint64(command.ping)
+  if (command.withdraw === true) writer.tag(12, WireType.Varint).bool(true)
   return writer.finish()
 }
 
@@ -198,6 +202,7 @@ export function decodeConsumeCommand(bytes: Uint8Array): ConsumeCommand {
     else if (tag === fields.request.busy) command.busy = readBusyKeys(reader)
     else if (tag === fields.request.busyCount) command.busyCount = reader.varint()
     else if (tag === fields.request.ping) command.ping = reader.varint()
+    else if (tag === fields.request.withdraw) command.withdraw = reader.varint() !== 0
     else if (unpacked === (fields.request.acks & ~7)) reader.varints(tag, command.acks)
     else if (unpacked === (fields.request.extends & ~7)) reader.varints(tag, command.extends)
     else if (unpacked === (fields.request.releases & ~7)) reader.varints(tag, command.releases)

@@ -260,6 +260,8 @@ export const command: fc.Arbitrary<ConsumeCommand> = fc.record({
       number,
       delayMs: fc.option(number, { nil: undefined }),
       error: fc.option(label, { nil: undefined }),
+      stack: fc.option(label, { nil: undefined }),
+      postpone: fc.constantFrom(true, undefined),
     }),
     { maxLength: 4 },
   ),
@@ -267,6 +269,9 @@ export const command: fc.Arbitrary<ConsumeCommand> = fc.record({
   releases: numbers,
   begun: fc.option(position, { nil: undefined }),
   awaited: fc.option(position, { nil: undefined }),
+  busyCount: fc.option(small, { nil: undefined }),
+  ping: fc.option(position, { nil: undefined }),
+  withdraw: fc.constantFrom(true, undefined),
   busy: fc.option(fc.array(label, { maxLength: 3 }), { nil: undefined }),
 })
 
@@ -289,4 +294,7 @@ export const report: fc.Arbitrary<ConsumeReport> = fc.record({
   }),
   countsBegun: fc.constantFrom(true, undefined),
   selects: fc.constantFrom(true, undefined),
+  knowsLimits: fc.constantFrom(true, undefined),
+  pong: fc.option(position, { nil: undefined }),
+  recall: fc.constantFrom(true, undefined),
 })

@@ -26,10 +26,13 @@ export function isEmpty({
   busy,
   busyCount,
   ping,
+  withdraw,
 }: ConsumeCommand): boolean {
   const count = acks.length + nacks.length + extensions.length + releases.length
   return (
-    credit === 0 && count === 0 && (begun ?? awaited ?? busy ?? busyCount ?? ping) === undefined
+    credit === 0 &&
+    count === 0 &&
+    (begun ?? awaited ?? busy ?? busyCount ?? ping ?? withdraw) === undefined
   )
 }
 

@@ -194,11 +194,16 @@ export class RemoteConsumer extends ConsumerShell {
 
   protected async closeNow(): Promise<void> {
     this.#closed = true
-    for (let waiter = this.#waiters.shift(); waiter !== undefined; waiter = this.#waiters.shift()) {
-      waiter.resolve({ done: true, value: undefined })
-    }
+    this.#endWaiters()
     this.#leaving ??= this.#leave(deliveryEndedError())
     await this.#leaving
+  }
+
+  protected override stopAsking(): void {
+    if (this.#waiters.length === 0) return
+    this.#endWaiters()
+    this.#window.close()
+    this.#stream.message().withdraw = true
   }
 
   /** Like `close`, but rejects waiting callers with an error. */
@@ -460,6 +465,11 @@ export class RemoteConsumer extends ConsumerShell {
     this.#deliveries.end(error)
     this.#stream.abort()
     this.#detach()
+  }
+
+  #endWaiters(): void {
+    while (this.#waiters.length > 0)
+      this.#waiters.shift()!.resolve({ done: true, value: undefined })
   }
 
   #rejectWaiters(error: Error): void {

@@ -104,6 +104,9 @@ export class WebConsumer extends ConsumerShell {
   readonly #takes = new Serial()
   /** How many events the program waits for. */
   #awaited = 0
+  #isAsking = true
+  /** Ends the open take. */
+  #stopTake: (() => void) | undefined
   #isChecking = false
   #stopAnnouncing: (() => void) | undefined
   #wake: (() => void) | undefined
@@ -211,6 +214,11 @@ export class WebConsumer extends ConsumerShell {
     return (this.#left ??= this.#leave())
   }
 
+  protected override stopAsking(): void {
+    this.#isAsking = false
+    this.#stopTake?.()
+  }
+
   protected waitUntilIdle(
     waitForRetries: boolean,
     signal: AbortSignalLike | undefined,
@@ -242,6 +250,7 @@ export class WebConsumer extends ConsumerShell {
       if (waitedMs > Math.max(this.serverTimeoutMs * 0.75, freshMsMin)) this.#returnAhead()
       const delivery = this.#ahead.shift()
       if (delivery !== undefined) return { done: false, value: this.#begin(delivery, waitedMs) }
+      if (!this.#isAsking) return { done: true, value: undefined }
       // An event that the program has returned comes before new ones.
       await new Promise<void>((resolve, reject) => {
         this.#wake = resolve
@@ -299,7 +308,7 @@ export class WebConsumer extends ConsumerShell {
   async #fetch(): Promise<void> {
     const { signal } = this.#leaving
     let failures = 0
-    while (!signal.aborted) {
+    while (!signal.aborted && this.#isAsking) {
       try {
         const deliveries = await this.#ask()
         if (deliveries.length > 0) return this.#receive(deliveries)
@@ -330,6 +339,7 @@ export class WebConsumer extends ConsumerShell {
     const { signal } = this.#leaving
     const asking = new AbortController()
     const stop = (): void => asking.abort()
+    this.#stopTake = stop
     const turn = await requests.turns.take(stop, signal)
     signal.addEventListener('abort', stop)
     const lostMs = Math.min(Math.max(this.serverTimeoutMs / 2, lostMsMin), lostMsMax)
@@ -365,7 +375,7 @@ export class WebConsumer extends ConsumerShell {
       turn.end()
     }
     // A take that has given way may have lost its answer too, and the next turn may come after the timeout.
-    if (isLost || (this.#options.deadLetter && !signal.aborted)) {
+    if (isLost || ((this.#options.deadLetter ?? this.#options.limit) && !signal.aborted)) {
       this.#window = 1
       // A take must not go out twice, so it cannot look for a live connection. Released servers know no `cancel`.
       const more = { received: this.#received, number: ++this.#number }

@@ -1,4 +1,26 @@
-/** Keeps the order of a consumer while its workers in other processes go from one group to the next. */
+/**
+ * How an ordered worker survives a failover. A worker in another process outlives a restart of the log or a change of
+ * the leader, and its handlers go on. The next log knows none of its deliveries. It must not give the same event, or a
+ * later one with the same key, to anybody while such a handler runs.
+ *
+ * 1. Before. The cursor stores how many remote workers the consumer has (`returning-workers.ts`). Each client tracks the
+ *    keys that its program is handling (the client's `consume/busy-deliveries.ts`).
+ * 2. The old server lets go. If it stops, it calls `interrupt`, so its workers stay in that number. If it is cut off, it
+ *    fails to confirm its role, delivers nothing more, and sends its workers away (the server's `consume/role-watch.ts`).
+ *    It keeps extending their deliveries, in case there is no successor (`consume/outage-watch.ts`). If it is frozen,
+ *    the clients miss its heartbeats or answers, and leave it.
+ * 3. The new log waits. It delivers nothing until as many workers have returned as the cursor says, or until
+ *    `workerReturnMs` has passed.
+ * 4. Each worker returns and names its busy keys: in the first message of its gRPC stream, or with each `take` and `busy`
+ *    over HTTP. The server passes them to `attend`, and `busy-keys.ts` holds back the events with these keys.
+ * 5. The worker learns that its deliveries are lost, so their signals abort and their acks fail. It repeats its keys every
+ *    few seconds, and leaves one out when its handler has ended. The log then delivers that event again. The keys of a
+ *    worker that falls silent expire.
+ *
+ * A worker that cannot return in time loses this protection, so it aborts its signals just before (the client's
+ * `consume/contact-watch.ts`). Within one process, `running-handlers.ts` of the contract keeps the order without the log.
+ * The places of a limit survive in a similar way (`limit/kept-places.ts`).
+ */
 import type { Clock } from '../../contract/clock.js'
 import { BusyKeys } from './busy-keys.js'
 import type { GroupInstance, InstanceProgram } from './group-instance.js'
