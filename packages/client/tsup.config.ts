@@ -10,6 +10,7 @@ const visibleClasses = [
   'ArgumentError',
   'CursorShell',
   'GoetheError',
+  'HandledDelivery',
   'LogEvent',
   'PermanentError',
   'WaitingEvent',

@@ -8,7 +8,7 @@ const remoteJobs = ['packages/client/src/remote-jobs.int.test.ts']
 export const mutants: Mutant[] = [
   {
     name: 'a handler that has timed out is not told to stop',
-    promise: 'Consumers keep order where they are told',
+    promise: 'A lost job is told to stop',
     file: 'packages/core/src/contract/consumer/handler-watch.ts',
     before: 'handler?.abort(reason)',
     after: 'if (handler?.isAborted) handler.abort(reason)',
@@ -17,7 +17,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'closing with a timeout counts an attempt',
-    promise: 'No gap, no duplicate',
+    promise: 'A postponed event waits, and keeps its attempt',
     file: 'packages/core/src/contract/consumer/handler-loop.ts',
     before: 'delivery.postpone({ delayMs: 0 })',
     after: 'delivery.nack({ delayMs: 0 })',
@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a late ack of an event that went back seems to succeed',
-    promise: 'No gap, no duplicate',
+    promise: 'A lost job is told to stop',
     file: 'packages/core/src/contract/consumer/base-delivery.ts',
     before: 'this.#isGivenUp = true',
     after: '',
@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a postponement over gRPC is a nack',
-    promise: 'No gap, no duplicate',
+    promise: 'A postponed event waits, and keeps its attempt',
     file: 'packages/client/src/consume/remote-delivery.ts',
     before: 'postpone: true',
     after: 'postpone: false',
@@ -44,7 +44,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'the first retry never waits',
-    promise: 'No gap, no duplicate',
+    promise: 'A postponed event waits, and keeps its attempt',
     file: 'packages/core/src/contract/consumer/retry-delay.ts',
     before: 'delayFirstRetry ? 1 : 2',
     after: 'delayFirstRetry ? 2 : 2',
@@ -62,7 +62,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a cut-off worker stops later than the log waits',
-    promise: 'Consumers keep order where they are told',
+    promise: 'A lost job is told to stop',
     file: 'packages/client/src/consume/contact-watch.ts',
     before: 'contactMs = 9000',
     after: 'contactMs = 10_000',
@@ -71,7 +71,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a server that may have a successor answers pings',
-    promise: 'Consumers keep order where they are told',
+    promise: 'A lost job is told to stop',
     file: 'packages/server/src/grpc/streamed-consumer.ts',
     before: 'await this.#role?.confirmRole()',
     after: '',
@@ -80,7 +80,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a paused worker starts its prefetched events',
-    promise: 'No gap, no duplicate',
+    promise: 'A pause holds',
     file: 'packages/client/src/consume/remote-consumer.ts',
     before: 'report.recall === true || ',
     after: '',

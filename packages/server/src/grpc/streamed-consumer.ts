@@ -221,7 +221,7 @@ export class StreamedConsumer implements Watched {
     if (acks.length > 0) this.#settle(acks, (delivery) => delivery.ack())
     for (const nack of nacks) this.#settle([nack.number], (delivery) => giveBack(delivery, nack))
     this.#deliveries.release(releases)
-    this.#credit += credit
+    this.#credit = command.withdraw === true ? 0 : this.#credit + credit
     this.#take()
   }
 
@@ -317,10 +317,9 @@ export class StreamedConsumer implements Watched {
         else throw new GoetheError('GOETHE_CLOSED', 'The consumer was closed')
         return
       }
-      // An absent program must not keep further places of a limit.
-      const isAbsent =
-        this.#expire !== undefined || (this.isDetached && this.#workerId !== undefined)
-      if (this.#leaving || isAbsent || this.#sendsAway()) {
+      // A program that is absent or has withdrawn its credit must not take further places of a limit.
+      const isUnwanted = this.#workerId !== undefined && this.#credit === 0
+      if (this.#leaving || this.#expire !== undefined || isUnwanted || this.#sendsAway()) {
         releaseAll(taken)
         return
       }
