@@ -255,7 +255,7 @@ export const mutants: Mutant[] = [
     name: 'a write does not notice that the lock file is gone',
     promise: 'A replaced directory is left alone',
     file: 'packages/store/src/directory/pinned-directory.ts',
-    before: '!== true || this.#lock?.isAtAddress() === false) this.check()',
+    before: '!== true || this.#lock?.isAtPath() === false) this.check()',
     after: '!== true) this.check()',
     tests: ['packages/store/src/write/lone-calls.int.test.ts'],
     title: 'acknowledges no lone append',

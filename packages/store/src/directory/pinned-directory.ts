@@ -85,8 +85,8 @@ export class PinnedDirectory {
    * calls, unless the file has a hard link: then a copy of the directory could have it too.
    */
   checkWritten(): void {
-    // `rm DIRECTORY/*` leaves the segments.
-    if (this.#written?.isOnlyAtPath() !== true || this.#lock?.isAtAddress() === false) this.check()
+    // `rm DIRECTORY/*` leaves the segments. The system follows the lock's path faster than its address.
+    if (this.#written?.isOnlyAtPath() !== true || this.#lock?.isAtPath() === false) this.check()
   }
 
   /**

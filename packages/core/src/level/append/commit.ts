@@ -276,10 +276,12 @@ class Planner {
     if (block !== undefined && (firstId !== next || draft.lastId !== this.#lastId)) {
       block = undefined
     }
+    let bytes = 0
     for (let index = 0; index < payloads.length; index++) {
       const payload = payloads[index]!
       const own = attributes?.[index]
-      const size = payloadBytesInBlock(payload.length)
+      const { length } = payload
+      const size = payloadBytesInBlock(length)
       const ownSize = own === undefined ? 0 : own.size
       if (block === undefined || block.room === 0 || isFull(block, size + ownSize)) {
         block = this.#open(draft, firstId + BigInt(index), placed.firstSequence + index)
@@ -293,9 +295,11 @@ class Planner {
       block.payloads.push(payload)
       block.sizeBytes += size
       block.room--
-      draft.bytes += payload.length
-      this.#bytes += payload.length
+      block.payloadBytes += length
+      bytes += length
     }
+    draft.bytes += bytes
+    this.#bytes += bytes
     draft.block = block
     draft.lastSequence += payloads.length
     draft.lastId = payloads.length === 1 ? firstId : firstId + BigInt(payloads.length - 1)
@@ -314,6 +318,7 @@ class Planner {
       payloads: [],
       attributes: undefined,
       sizeBytes: blockHeaderBytes,
+      payloadBytes: 0,
       attributesBytes: 0,
       intervalStart: start,
       room: idsLeft > enoughIds ? blockBytesMax : Number(idsLeft),

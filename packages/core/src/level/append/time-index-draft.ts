@@ -8,6 +8,7 @@ interface IndexedBlock {
   readonly firstId: bigint
   readonly firstSequence: number
   readonly payloads: readonly Uint8Array[]
+  readonly payloadBytes: number
 }
 
 /** The time index entries that one commit writes for one topic: the last one of each interval. */
@@ -31,7 +32,7 @@ export class TimeIndexDraft {
 
   /** Takes the next block of the topic, which ends with `lastId`. */
   add(
-    { intervalStart, firstId, firstSequence, payloads }: IndexedBlock,
+    { intervalStart, firstId, firstSequence, payloads, payloadBytes }: IndexedBlock,
     lastId: bigint,
     operations: StoreOperation[],
   ): void {
@@ -40,7 +41,7 @@ export class TimeIndexDraft {
     this.#start = intervalStart
     this.#lastSequence = firstSequence + payloads.length - 1
     this.#lastId = lastId
-    for (const payload of payloads) this.#bytes += payload.length
+    this.#bytes += payloadBytes
   }
 
   flush(operations: StoreOperation[], memory?: RecordMemory): void {

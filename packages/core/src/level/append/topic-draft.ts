@@ -22,6 +22,8 @@ export interface OpenBlock {
   attributes: (EventAttributes | undefined)[] | undefined
   /** Bytes of the header and the payloads. */
   sizeBytes: number
+  /** Bytes of the payloads alone. */
+  payloadBytes: number
   /** About how many bytes the attributes take. */
   attributesBytes: number
   intervalStart: bigint
