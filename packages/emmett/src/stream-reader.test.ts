@@ -56,6 +56,8 @@ test('a read ends although a trim overtakes each attempt', async () => {
   let before = 1
   vi.spyOn(log, 'read').mockImplementation((topic, options) => {
     const reader = read(topic, options)
+    // As with a client, only a second read tells of removals.
+    delete reader.removals
     const toArray = reader.toArray.bind(reader)
     reader.toArray = () => log.trim('account', { before: ++before }).then(toArray)
     return reader as never
@@ -107,4 +109,12 @@ test('a read of a trimmed range ends while a writer keeps only the last event', 
     return describe(topic)
   })
   expect((await getGoetheEventStore(log).readStream('account', { to: 1n })).events).toEqual([])
+})
+
+test('a stream of an embedded log takes one read', async () => {
+  await using log = await memoryLog()
+  await log.append('account', { type: 'Opened' })
+  const read = vi.spyOn(log, 'read')
+  expect((await getGoetheEventStore(log).readStream('account')).currentStreamVersion).toBe(1n)
+  expect(read).toHaveBeenCalledOnce()
 })

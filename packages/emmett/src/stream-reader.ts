@@ -4,6 +4,7 @@ import {
   type BasicLogApi,
   GoetheError,
   type LogEvent,
+  type Reader,
   isGoetheError,
 } from '@goethe/core'
 import { checkVersion, versionOfNoStream } from './expected-version.js'
@@ -16,6 +17,13 @@ interface StreamState {
   readonly version: bigint
   /** The id of the last event that was read, or else of the stream's last one; undefined if the stream does not exist. */
   readonly lastId: bigint | undefined
+}
+
+interface RangeEnd {
+  /** Undefined if the range has no event. */
+  readonly last: LogEvent | undefined
+  /** True if it is known that no removal has overtaken the read. */
+  readonly isWhole: boolean
 }
 
 const overtakenReadsMax = 3
@@ -50,7 +58,7 @@ export class StreamReader {
     for (let overtaken = 0; ;) {
       let state = initialState()
       let isTorn = false
-      const last = await this.#readEvents(streamName, options, {
+      const { last, isWhole } = await this.#readEvents(streamName, options, {
         add(event) {
           state = evolve(state, event)
         },
@@ -62,7 +70,7 @@ export class StreamReader {
       let stream: StreamState
       if (last !== undefined) {
         before = undefined
-        if (isTorn || !(await this.#stillHas(streamName, last.id))) {
+        if (isTorn || !(isWhole || (await this.#stillHas(streamName, last.id)))) {
           if (await this.#mustRepeat(streamName, stateAt(last), ++overtaken)) continue
         }
         stream = stateAt(last)
@@ -87,18 +95,21 @@ export class StreamReader {
     return overtaken < overtakenReadsMax || (await this.current(streamName)).version < seen.version
   }
 
-  /** Returns the last event of the range; undefined if the range has none. */
   async #readEvents<EventType extends Event, StoredType extends Event>(
     streamName: string,
     options: ReadStreamOptions<bigint, EventType, StoredType>,
     fold: { add(event: GoetheReadEvent<EventType>): void; reset(): void },
-  ): Promise<LogEvent | undefined> {
+  ): Promise<RangeEnd> {
     const { from = 1n, to = lastPosition, maxCount = lastPosition } = options
-    const reader = this.#log.read(topicOf(streamName), {
+    const topic = topicOf(streamName)
+    const reader = this.#log.read(topic, {
       from: from > 1n ? Number(from) : 'start',
       limit: Number(smallest(maxCount, atLeastZero(to - from + 1n))),
       consistency: this.#consistency,
     })
+    // An embedded log tells of removals without a second read.
+    const { removals } = reader as Partial<Reader>
+    const mark = removals?.mark() ?? 0
     let last: LogEvent | undefined
     for await (const stored of reader) {
       // If the first events were removed, the limit alone would let later ones through.
@@ -117,7 +128,9 @@ export class StreamReader {
       const event = readEventOf<StoredType>(stored, this.#replaceRedacted)
       if (event) fold.add(upcastRecordedMessage(event, options.schema?.versioning))
     }
-    return last
+    const isWhole =
+      removals?.isSettled === true && !removals.hasSince(mark, { type: 'topic', topic })
+    return { last, isWhole }
   }
 
   /** A deletion ends a read early and without an error. `describe` may learn of it later than a read. */

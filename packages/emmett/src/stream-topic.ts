@@ -10,6 +10,7 @@ export function topicOf(streamName: string): string {
 
 /** Returns the name of the stream that a topic holds. */
 export function streamOf(topic: string): string {
+  if (!topic.includes('%')) return topic
   return topic.replaceAll(escapes, (_, code: string) =>
     String.fromCharCode(Number.parseInt(code, 16)),
   )

@@ -83,7 +83,7 @@ export class Reader<
 > implements EventReader<Event> {
   /** True once `blocks` has ended after a trim has overtaken it. Its blocks may have a gap. */
   hasTornBlocks?: boolean
-  /** Only for `decide` and `fold`. */
+  /** Only for `decide`, `fold` and the event store for Emmett. */
   removals?: RemovalFeed
   readonly #open: OpenSource<Range>
   readonly #bounds: ReaderBounds
