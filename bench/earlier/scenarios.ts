@@ -2,15 +2,26 @@ import type { EventLog, NewEvent } from '@goethe/core'
 import { eachInFlight } from '../events/in-flight'
 import { taggedBatches } from '../events/tagged-events'
 import type { Durability } from '../src/durability'
-import { earlierStore } from '../src/earlier-version'
+import { type Packages, earlierPackages } from '../src/earlier-version'
 import { EventChecker } from '../src/event-checker'
 import { lapsInRound, measureLaps } from '../src/laps'
 import { backgroundWork, mustEqual } from '../src/measure'
 import { batchSize, payloadBatches } from '../src/payloads'
 import type { Contestant, Run, Sample, Scenario } from '../src/scenario'
+import { repeatedCommands, withDecide, withEmmett } from './repeated-commands'
 
-type Measure = (open: (durability: Durability) => Promise<EventLog>, run: Run) => Promise<Sample[]>
+type Measure = (
+  open: (durability: Durability) => Promise<EventLog>,
+  run: Run,
+  packages: Packages,
+) => Promise<Sample[]>
 type Batches = () => (Buffer | NewEvent)[][]
+
+const ownPackages: Packages = {
+  core: () => import('@goethe/core'),
+  store: () => import('@goethe/store'),
+  emmett: () => import('@goethe/emmett'),
+}
 
 const topic = 'orders'
 const warmUpLaps = 3
@@ -27,6 +38,9 @@ export const scenarios: readonly Scenario[] = [
   scenario('in-flight-fsync', '1,000 appends in flight, fsync', singles('fsync', 1000, 20_000)),
   scenario('one-at-a-time-os', 'one append at a time, os', singles('os', 1, 600)),
   scenario('one-at-a-time-fsync', 'one append at a time, fsync', singles('fsync', 1, 200)),
+  scenario('commands-tag', 'repeated commands, by tag', commands('tag')),
+  scenario('commands-topic', 'repeated commands, by topic', commands('topic')),
+  scenario('commands-emmett', 'repeated commands, with Emmett', commands('emmett')),
   scenario('scan', 'scan of plain events', scan(small, 150_000)),
   scenario('scan-tagged', 'scan of events with a type and two tags', scan(taggedBatches, 100_000)),
   scenario(
@@ -37,22 +51,19 @@ export const scenarios: readonly Scenario[] = [
 ]
 
 function scenario(name: string, title: string, measure: Measure): Scenario {
-  const ours = version('Goethe', () => import('@goethe/store'), measure)
-  const theirs = version('earlier version', ({ earlier }) => earlierStore(earlier!), measure)
+  const ours = version('Goethe', () => ownPackages, measure)
+  const theirs = version('earlier version', ({ earlier }) => earlierPackages(earlier!), measure)
   const goals = [{ ours: ours.name, theirs: theirs.name, atLeast: 0.95 }]
   return { name, title, unit: 'events/s', contestants: [ours, theirs], goals }
 }
 
-function version(
-  name: string,
-  load: (run: Run) => ReturnType<typeof earlierStore>,
-  measure: Measure,
-): Contestant {
+function version(name: string, packagesOf: (run: Run) => Packages, measure: Measure): Contestant {
   return {
     name,
     async run(run) {
-      const { openLog } = await load(run)
-      return measure((durability) => openLog(run.directory, { durability }), run)
+      const packages = packagesOf(run)
+      const { openLog } = await packages.store()
+      return measure((durability) => openLog(run.directory, { durability }), run, packages)
     },
   }
 }
@@ -87,6 +98,17 @@ async function measureAppends(
   mustEqual('Events in the log', count, (warmUpLaps + lapsInRound) * events)
   await log.close()
   return samples
+}
+
+function commands(way: 'tag' | 'topic' | 'emmett'): Measure {
+  return async (open, run, packages) => {
+    const log = await open('fsync')
+    const command =
+      way === 'emmett'
+        ? withEmmett(await packages.emmett(), log)
+        : withDecide(await packages.core(), log, way === 'tag')
+    return repeatedCommands(log, run, command)
+  }
 }
 
 function scan(create: Batches, fullEvents: number, fill = appendBatches): Measure {

@@ -1,7 +1,7 @@
 import type { Suite } from '../src/suite'
 import { scenarios } from './scenarios'
 
-/** Finds out whether a change has slowed down appends or scans. */
+/** Finds out whether a change has slowed down appends, commands or scans. */
 export const earlierSuite: Suite = {
   name: 'earlier',
   description: 'Measures this version against the one that --earlier names.',
