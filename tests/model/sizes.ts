@@ -19,6 +19,7 @@ const groups: Groups<typeof limits> = [
   { namedTopicsMax: [1, 3] },
   { recentCommitsMax: [1, 8] },
   { topicStatesMax: [1, 4] },
+  { restingTopicsMax: [1, 3] },
   { producerStatesMax: [1, 3] },
   { cursorStatesMax: [1, 3] },
   { labelAgesMax: [2, 8] },

@@ -108,4 +108,29 @@ export const mutants: Mutant[] = [
     tests: ['packages/store/src/repeated-loads.int.test.ts'],
     title: 'bytes',
   },
+
+  {
+    name: 'a resting topic misses a write',
+    promise: 'One order',
+    file: 'packages/core/src/level/state/topic-state.ts',
+    before: 'this.#resting.delete(topic)',
+    after: '',
+    tests: ['packages/core/src/level/state/resting-topics.test.ts'],
+  },
+  {
+    name: 'a resting topic forgets its trim',
+    promise: 'Readers see stored events only',
+    file: 'packages/core/src/level/state/resting-topics.ts',
+    before: ' || record.trimmed !== nothingTrimmed',
+    after: '',
+    tests: ['packages/core/src/level/state/resting-topics.test.ts'],
+  },
+  {
+    name: 'Emmett trusts a read that a deletion has overtaken',
+    promise: 'Decisions miss no event',
+    file: 'packages/emmett/src/stream-reader.ts',
+    before: "!removals.hasSince(mark, { type: 'topic', topic })",
+    after: 'mark >= 0',
+    tests: ['packages/emmett/src/stream-reader.test.ts'],
+  },
 ]

@@ -57,8 +57,11 @@ export const topicLoadsMax = 1000
 /** Conditions and idempotency keys for which a commit reads at a time. Each read may hold a large block. */
 export const conflictReadsMax = 16
 
-/** Topics whose state stays in memory between commits. */
+/** Topics whose state stays in memory between commits: about 300 bytes each. */
 export const topicStatesMax = 65_536
+
+/** Further topics of which memory keeps only the ends: about 120 bytes each. */
+export const restingTopicsMax = 262_144
 
 /**
  * Topics of at most this many events and bytes are read through the event index. For longer ones, an

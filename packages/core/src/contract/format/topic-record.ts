@@ -6,7 +6,7 @@ export interface TopicRecord {
   /** The id of the topic's very first event. */
   createdId: bigint
   retention: Retention | null
-  trimmed: Trimmed
+  trimmed: Readonly<Trimmed>
 }
 
 /** The part of a topic that was trimmed from its start. */
@@ -19,7 +19,7 @@ export interface Trimmed {
   bytes: number
 }
 
-export const nothingTrimmed: Trimmed = { id: 0n, sequence: 0, bytes: 0 }
+export const nothingTrimmed: Readonly<Trimmed> = { id: 0n, sequence: 0, bytes: 0 }
 
 /** Encodes the value of a `topics` entry. Retention limits are stored plus one; 0 means none. */
 export function encodeTopicRecord(record: TopicRecord): Uint8Array {
@@ -40,7 +40,9 @@ export function encodeTopicRecord(record: TopicRecord): Uint8Array {
 export function decodeTopicRecord(bytes: Uint8Array): TopicRecord {
   const reader = new RecordReader(bytes)
   const createdId = reader.id()
-  const trimmed = { id: reader.id(), sequence: reader.number(), bytes: reader.number() }
+  const stored = { id: reader.id(), sequence: reader.number(), bytes: reader.number() }
+  // Most topics share this object, which keeps their states small.
+  const trimmed = stored.id === 0n && stored.sequence + stored.bytes === 0 ? nothingTrimmed : stored
   const ageMs = reader.number()
   const maxBytes = reader.number()
   const count = reader.number()

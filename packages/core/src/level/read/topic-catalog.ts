@@ -103,13 +103,13 @@ export async function firstOf(store: Store, state: TopicState): Promise<FirstEve
 }
 
 async function readFirst(store: Store, state: TopicState): Promise<FirstEvent | undefined> {
-  const { trimmed } = state
+  const { record, trimmed } = state
   const [range] = await onceOf(new TopicScan(store, state, 0n, { needed: 1 }))
   if (range === undefined) return undefined
   const { block, from, firstId: id } = range
   const trimmedBytes = block.payloadBytesBefore(from)
   const first = { id, sequence: block.firstSequence + from, trimmedId: trimmed.id, trimmedBytes }
   // Otherwise the block may have lost its trimmed events meanwhile.
-  if (state.trimmed === trimmed) state.first = first
+  if (state.record === record) state.first = first
   return first
 }

@@ -66,6 +66,9 @@ export class LoadedStates<State> {
     return undefined
   }
 
+  /** Called with a state that leaves the cache. It is still up to date. */
+  protected onEvicted(_state: State): void {}
+
   /** Rejects as `read` does. That is called only if the state is neither loaded nor being loaded. */
   async load(name: string): Promise<State> {
     const known = this.loadNow(name)
@@ -84,7 +87,7 @@ export class LoadedStates<State> {
     else entry.state = state
   }
 
-  /** Call this when stored entries may have changed during a load: the load starts again. */
+  /** Call this when the stored entries of a state change that is not loaded. A load in progress starts again. */
   invalidate(name: string): void {
     this.#loading.invalidate(name)
   }
@@ -115,6 +118,7 @@ export class LoadedStates<State> {
       const [oldest, entry] = this.#oldestNew.next().value!
       this.#new.delete(oldest)
       if (entry.isUsed || this.#hasRoom()) this.#prove(oldest, entry)
+      else this.onEvicted(entry.state)
     }
     while (this.#new.size + this.#proven.size > this.#max) this.#hasRoom()
   }
@@ -127,7 +131,10 @@ export class LoadedStates<State> {
     if (this.#proven.size < this.#max - this.#newMax) return true
     const [next, entry] = this.#oldestProven.next().value!
     this.#proven.delete(next)
-    if (!entry.isUsed) return true
+    if (!entry.isUsed) {
+      this.onEvicted(entry.state)
+      return true
+    }
     this.#prove(next, entry)
     entry.isUsed = false
     return false

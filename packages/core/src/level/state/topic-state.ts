@@ -6,9 +6,15 @@ import {
   decodeTimeIndexEntry,
   intervalStart,
 } from '../format/time-index-entry.js'
-import { appendId, trailingId, within } from '../store/keyspace.js'
-import { shortTopicBytesMax, shortTopicEventsMax, topicStatesMax } from '../tuning.js'
+import { type Keyspaces, trailingId, within } from '../store/keyspace.js'
+import {
+  restingTopicsMax,
+  shortTopicBytesMax,
+  shortTopicEventsMax,
+  topicStatesMax,
+} from '../tuning.js'
 import { LoadedStates } from './loaded-states.js'
+import { RestingTopics } from './resting-topics.js'
 import { beyondAllIds } from '../../contract/arguments/position.js'
 import type { EventSearch, FoundEvents } from '../store/event-index.js'
 import { nameBytes } from '../../contract/arguments/names.js'
@@ -30,12 +36,12 @@ export interface FirstEvent extends EventReference {
 
 export type Landmark = Pick<Block, 'lastId' | 'firstSequence' | 'count'>
 
-/** The state of a topic that appends and reads need, as of the last commit. */
+/**
+ * The state of a topic that appends and reads need, as of the last commit. It keeps no keys, because one byte array
+ * takes more memory than all its fields.
+ */
 export class TopicState {
   readonly topic: string
-  /** The prefix `topic:` in the events sublevel, and in the time index. */
-  readonly eventsPrefix: Uint8Array
-  readonly timeIndexPrefix: Uint8Array
   /** Undefined while the topic does not exist. */
   record: TopicRecord | undefined
   /** The last event ever appended; 0n and 0 before the first. */
@@ -47,12 +53,22 @@ export class TopicState {
   first: FirstEvent | undefined
   /** Some blocks that searches by sequence have found. They are only hints, and may be gone. */
   landmarks: Landmark[] | undefined
+  readonly #keyspaces: Keyspaces
+  readonly #nameBytes: number
 
   constructor(topic: string, store: Store) {
-    const name = nameBytes('topic', topic)
+    this.#nameBytes = nameBytes('topic', topic).length
     this.topic = topic
-    this.eventsPrefix = store.keyspaces.events.topicPrefix(name)
-    this.timeIndexPrefix = store.keyspaces.index.topicPrefix(name)
+    this.#keyspaces = store.keyspaces
+  }
+
+  /** The prefix `topic:` in the events sublevel. */
+  get eventsPrefix(): Uint8Array {
+    return this.#keyspaces.events.topicPrefix(this.topic)
+  }
+
+  get timeIndexPrefix(): Uint8Array {
+    return this.#keyspaces.index.topicPrefix(this.topic)
   }
 
   get trimmed(): TopicRecord['trimmed'] {
@@ -60,11 +76,11 @@ export class TopicState {
   }
 
   eventKey(id: bigint): Uint8Array {
-    return appendId(this.eventsPrefix, id)
+    return this.#keyspaces.events.topicKey(this.topic, this.#nameBytes, id)
   }
 
   indexKey(start: bigint): Uint8Array {
-    return appendId(this.timeIndexPrefix, start)
+    return this.#keyspaces.index.topicKey(this.topic, this.#nameBytes, start)
   }
 
   /** Resets the state to that of a topic without events. */
@@ -86,6 +102,7 @@ interface IndexedLog {
 export class TopicStates extends LoadedStates<TopicState> {
   readonly #store: Store
   readonly #log: IndexedLog
+  readonly #resting = new RestingTopics(restingTopicsMax)
 
   /** A load rejects with GOETHE_CORRUPT if nothing intact tells where the topic ends. */
   constructor(store: Store, log: IndexedLog) {
@@ -94,11 +111,21 @@ export class TopicStates extends LoadedStates<TopicState> {
     this.#log = log
   }
 
+  override invalidate(topic: string): void {
+    super.invalidate(topic)
+    this.#resting.delete(topic)
+  }
+
+  protected override onEvicted(state: TopicState): void {
+    this.#resting.add(state)
+  }
+
   protected override readNow(topic: string): TopicState | undefined {
     const store = this.#store
+    const state = new TopicState(topic, store)
+    if (this.#resting.moveInto(state)) return state
     const lastId = lastBlockIn(store.eventIndex?.findNow(lastBlockOf(topic)))
     if (lastId === undefined) return undefined
-    const state = new TopicState(topic, store)
     const keys = this.#keysOf(state, lastId)
     // The time index entry must name the last block.
     const values = store.getNow(keys, keys[1])

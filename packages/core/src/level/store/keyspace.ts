@@ -80,6 +80,17 @@ export class Keyspace {
     return prefix
   }
 
+  /** The key `topic:id`. `nameBytes` is the length of the topic's name in UTF-8. */
+  topicKey(topic: string, nameBytes: number, id: bigint): Uint8Array {
+    const { prefix } = this
+    const key = new Uint8Array(prefix.length + nameBytes + 1 + idBytes)
+    key.set(prefix)
+    const at = putText(key, prefix.length, topic)
+    key[at] = separator
+    putUint64BigEndian(key, at + 1, id)
+    return key
+  }
+
   /** The `topic:id` keys of many blocks. They share one buffer, which saves LevelDB's binding one for each. */
   blockKeys(names: readonly { topic: string; lastId: bigint }[]): Uint8Array[] {
     const { prefix } = this
