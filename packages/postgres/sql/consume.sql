@@ -135,6 +135,8 @@ declare
   bytes_max int := request->>'bytesMax';
   steps_max int := request->>'stepsMax';
   token text := request->>'lease';
+  own_limit text := request->'limit'->>'name';
+  now bigint := c.clock_at - c.clock_offset;
   until bigint := goethe.later(c.clock_at, (request->>'timeoutMs')::numeric);
   d goethe.deliveries;
   e goethe.stored_events;
@@ -175,7 +177,7 @@ begin
   places := goethe.rows_of(c.number, leased);
   update goethe.deliveries
     set lease = token, due_at = until, attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun),
-      started_at = case when id = any (begun) then c.clock_at - c.clock_offset end, limit_name = request->'limit'->>'name'
+      started_at = case when id = any (begun) then now end, limit_name = own_limit
     where ctid = any (places);
 end $$;
 

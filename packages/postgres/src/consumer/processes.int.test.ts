@@ -184,6 +184,18 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     expect(narrowed.mock.calls).toEqual([[{ topic: 'jobs', consumer: 'worker', after: 0n }]])
   })
 
+  test('makes a dead letter of a postponed event that a narrower query leaves out', async () => {
+    const clock = manualClock()
+    const log = await database.open({ clock })
+    await log.append('jobs', [{ type: 'Old' }, { type: 'New' }])
+    const wide = log.consumer('jobs', 'worker')
+    await (await nextOf(wide)).postpone({ delayMs: 1000 })
+    await wide.close()
+    clock.advance(1000)
+    await nextOf(log.consumer('jobs', 'worker', { match: { types: ['New'] }, ...dead }))
+    expect((await log.read('dead').toArray()).map(({ type }) => type)).toEqual(['Old'])
+  })
+
   test('gives up the order of an earlier release after ten minutes, and keeps its leases', async () => {
     const clock = manualClock()
     const log = await database.open({ clock })
