@@ -45,6 +45,7 @@ describe('the choice of the log', () => {
 
   test.each([
     [{ postgres: 'postgres://db', data: 'a' }, '--data and --postgres are both set'],
+    [{ postgres: 'postgres://db', tlsCa: 'ca.pem' }, 'apply only to a Goethe server'],
     [{ postgres: '' }, '--postgres is empty'],
     [{ postgresSchema: 'a' }, '--postgres-schema needs a database'],
     [{ data: 'postgres://db' }, '--data cannot be the address of a database'],

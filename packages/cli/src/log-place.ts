@@ -120,6 +120,13 @@ export function placeOf(options: PlaceOptions, environment: Environment): LogPla
       { type: 'server', name: 'GOETHE_SERVER', value: environment['GOETHE_SERVER'] },
     ])
   if (chosen?.type === 'postgres') {
+    // The user would believe that the connection is encrypted.
+    if (options.tls ?? options.tlsCa ?? options.tlsCert ?? options.tlsKey) {
+      throw wrongUsage(
+        'The TLS options apply only to a Goethe server',
+        'For TLS to a database, add ?sslmode=verify-full to its address',
+      )
+    }
     return { type: 'postgres', url: chosen.value, schema: schemaOf(options, environment) }
   }
   if (options.postgresSchema !== undefined) {

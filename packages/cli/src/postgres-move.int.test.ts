@@ -146,6 +146,24 @@ describe.skipIf(!hasPostgres)('a move', () => {
     })
   })
 
+  test('keeps a consumer paused', async () => {
+    const [first, second, third] = [
+      newPlace('directory'),
+      newPlace('PostgreSQL'),
+      newPlace('directory'),
+    ]
+    await use(first, (log) => work(log, 'key'))
+    await copyChanges(first, second)
+    await use(first, (log) => log.pauseConsumer('orders', 'billing'))
+    await copyChanges(first, second)
+    await copyChanges(second, third)
+    for (const place of [second, third]) {
+      expect(await use(place, (log) => log.cursors({ topic: 'orders' }))).toMatchObject([
+        { paused: true },
+      ])
+    }
+  })
+
   test('goes on after an interrupted restore, and shows its progress', async () => {
     const [from, to] = [newPlace('directory'), newPlace('PostgreSQL')]
     await use(from, async (log) => {
@@ -177,9 +195,8 @@ describe.skipIf(!hasPostgres)('a move', () => {
     const lines = commitLines(commitCount)
     const fields = '--topic-field source --time-field time --type-field type --tag-field id'
     await goethe(first, ['import', ...fields.split(' ')], { input: lines.join('\n') })
-    const { id, type, time } = JSON.parse(lines[commitCount >> 1]!)
-    const topics = await use(first, (log) => log.topics())
-    await goethe(first, ['consume', topics[0]!, '--consumer', 'reader', '--limit', '1'])
+    const { id, source, type, time } = JSON.parse(lines[commitCount >> 1]!)
+    await goethe(first, ['consume', source, '--consumer', 'reader', '--limit', '1'])
     expect([await copyChanges(first, second), await copyChanges(second, third)]).toEqual([
       commitCount,
       commitCount,
@@ -191,7 +208,8 @@ describe.skipIf(!hasPostgres)('a move', () => {
       ['read', '*', '--tag', `id:${id}`],
       ['read', '*', '--type', type, '--from', time, '--reverse', '--limit', '500'],
       ['histogram', '*', '--interval', '30d'],
-      ...topics.map((topic) => ['seek', topic, time]),
+      ['seek', source, time],
+      ['histogram', source, '--interval', '1d'],
     ]
     for (const question of questions) {
       const printed = jsonLines(await goethe(first, question))
