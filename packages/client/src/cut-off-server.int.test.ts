@@ -12,7 +12,7 @@ const bucketWith = (code: string): object => ({
 
 describe.each(['gRPC', 'HTTP'])('a worker over %s', (way) => {
   it.each<[string, object]>([
-    ['cluster', { cluster: {}, refusal: () => error }],
+    ['cluster', { cluster: { majorityClock: (clock: unknown) => clock }, refusal: () => error }],
     ['bucket', bucketWith('GOETHE_UNAVAILABLE')],
     ['right to the bucket', bucketWith('GOETHE_FORBIDDEN')],
   ])('leaves a server that has lost its %s', async (_, trouble) => {

@@ -87,6 +87,16 @@ export function consumerStopTests({ group, test }: Suite): void {
       await job.ended
     })
 
+    test('waits for the handler that has called it', async ({ log }) => {
+      await appendTexts(log, 'jobs', 'first', 'second')
+      const worker = log.consumer('jobs', 'worker')
+      await worker.run(async () => {
+        void worker.close({ timeoutMs: 600_000 })
+        await log.append('results', 'done')
+      })
+      assertEqual(await nextJob(log), ['second', 1])
+    })
+
     for (const [kind, handle] of [
       ['returns at its signal', abortCodeOf],
       ['never ends', () => new Promise(() => undefined)],

@@ -141,10 +141,12 @@ export class HandlerLoop {
   }
 
   /** Starts no more handlers. Resolves when the running ones have ended, and their acks are stored. */
-  drained(): Promise<void> {
+  async drained(): Promise<void> {
     this.#isDraining = true
     this.stop()
-    return this.#drain()
+    // A handler that calls this before its first `await` is not yet among the running ones.
+    await Promise.resolve()
+    await this.#drain()
   }
 
   /** Aborts the running handlers, and gives their events back without an attempt. It does not wait for them. */
