@@ -69,7 +69,7 @@ export const consumerOperations = {
 }
 
 function consumerToMessage(consumer: ConsumerDescription): messages.DescribeConsumerResponse {
-  const { instances, running = [], delayed, handled = [], paused = false, limit } = consumer
+  const { instances, running, delayed, handled = [], paused = false, limit } = consumer
   return create(messages.DescribeConsumerResponseSchema, {
     instances,
     paused,

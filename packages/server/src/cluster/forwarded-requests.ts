@@ -104,7 +104,11 @@ const works = new Map<string, Work>([
   carried(methods.append, (call, part) => append(call, asChecked(part))),
   carried(appendAllMethod, (call, parts) => appendAll(call, parts.map(asChecked))),
   ...unaryServices
-    .filter(({ kind, method }) => kind !== 'read' || method.path === methods.listProjections.path)
+    .filter(
+      ({ kind, method }) =>
+        kind !== 'read' ||
+        [methods.listCursors.path, methods.listProjections.path].includes(method.path),
+    )
     .map(({ method, serve }) => carried(method, ({ log }, request) => serve(log, request))),
   carried(memberErasureMethod, ({ erasure }, question) => erasure.answer(question)),
 ])

@@ -4,7 +4,9 @@ import {
   type AppendAllOptions,
   type AppendEntry,
   type AppendOptions,
+  type CursorDescription,
   type NewEvent,
+  type OwnCursorsOptions,
   type Payload,
   type ReadTopics,
   type Receipt,
@@ -35,6 +37,7 @@ import {
 } from '@goethe/protocol'
 import { ReopenableLog, type ReopenableLogOptions } from '../store/reopenable-log.js'
 import type { ServedCursor, ServedCursorOptions } from '../store/served-log.js'
+import { withWorkers } from './cursors-with-workers.js'
 import { forwardingCursor } from './forwarding-cursor.js'
 
 /**
@@ -101,6 +104,11 @@ export class ForwardingLog extends ReopenableLog {
     }
     return new CursorShell(topics, consumer, options, (cursor) => forwardingCursor(context, cursor))
   }
+
+  override readonly cursors = async (
+    options: OwnCursorsOptions = {},
+  ): Promise<CursorDescription[]> =>
+    withWorkers(await this.operate('cursors', [options]), options, this.#forwarder)
 
   protected override async operate<Name extends OperationName>(
     name: Name,

@@ -195,6 +195,19 @@ describe('a write that reaches a follower', () => {
     await deliveries.return!()
   })
 
+  test('pauses a consumer, and lists the running events and the limit that only the leader knows', async () => {
+    await log.append('limited', 'one')
+    const limit = { name: 'api', concurrency: 2 }
+    for await (const { ack } of leading.consumer('limited', 'worker', { limit })) {
+      await log.pauseConsumer('limited', 'worker')
+      await expect
+        .poll(() => log.cursors({ prefix: 'limit' }))
+        .toMatchObject([{ paused: true, running: 1, limit: { running: 1, ...limit } }])
+      await ack()
+      break
+    }
+  })
+
   test('changes the retention of a topic, trims it and deletes it', async () => {
     await log.append('kept', ['one', 'two', 'three'].map(text))
     await log.setRetention('kept', { count: 100, ageMs: 86_400_000 })
