@@ -131,7 +131,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await page.getByText('third').waitFor()
   })
 
-  test('shows what a consumer has given up, and gives it back', async () => {
+  test('shows the dead letter of a consumer, and gives it back', async () => {
     await log.append('mails', [{ type: 'Invoice', payload: 'one' }, { payload: 'two' }])
     const options = { maxAttempts: 1, deadLetter: 'mails-failed' }
     let count = 0
@@ -149,7 +149,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await button('Retry all').click()
     await page.getByText('handle them again').waitFor()
     await confirm('Retry')
-    await page.getByText('Given up by consumers').waitFor({ state: 'detached' })
+    await page.getByRole('heading', { name: 'Dead letters' }).waitFor({ state: 'detached' })
     for await (const { event, ack } of log.consumer('mails', 'mailer', options)) {
       expect(event.text()).toBe('one')
       await ack()
@@ -157,7 +157,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     }
   })
 
-  test('shows instances and delayed events, and settles single dead letters', async () => {
+  test('shows workers and retrying events, and settles single dead letters', async () => {
     await log.append('hooks', ['kept', 'discarded', 'retried'])
     const options = { maxAttempts: 1, deadLetter: 'hooks-failed' }
     for await (const { event, nack } of log.consumer('hooks', 'sender', options)) {
@@ -169,26 +169,83 @@ describe.skipIf(!hasChromium)('the console', () => {
       await nack({ error: 'The shop is down', delayMs: 36_000_000 })
       await open('consumers')
       await row(/^patient hooks 1 /)
-        .getByRole('link', { name: '1 delayed' })
+        .getByRole('link', { name: '1 retrying' })
         .click()
-      await row(/^hooks #1 1 .* in 10 hours The shop is down/).waitFor()
+      await row(/hooks #1 kept 1 in 10 hours .* The shop is down/).waitFor()
       await row(/^sender hooks none /).waitFor()
       break
     }
     await open('topics/hooks-failed')
     for (const [name, text] of [
-      ['Discard', /sender 1 discarded/],
-      ['Retry', /sender 1 retried/],
+      ['Discard', / 1 .* discarded in sender/],
+      ['Retry', / 1 .* retried in sender/],
     ] as const) {
       await row(text).getByRole('button', { name }).click()
       await confirm(name)
       await row(text).waitFor({ state: 'detached' })
     }
-    await row(/sender 1 kept/).waitFor()
+    await row(/ 1 .* kept in sender/).waitFor()
     for await (const { event } of log.consumer('hooks', 'sender', options)) {
       expect(event.text()).toBe('retried')
       break
     }
+    expect(problems).toEqual([])
+  })
+
+  test('shows a running job and its limit, and pauses and resumes its consumer', async () => {
+    await log.append('films', [{ type: 'Uploaded', payload: 'faust.mp4' }, { payload: 'next' }])
+    const limit = { name: 'captions', concurrency: 4, count: 100, perMs: 60_000 }
+    const options = { limit, priority: 2, ackTimeoutMs: 600_000 }
+    for await (const { ack } of log.consumer('films', 'captioner', options)) {
+      await open('consumers')
+      const row = page.getByRole('row', { name: /^captioner/ })
+      await row.getByRole('link', { name: '1 running' }).click()
+      await page.getByRole('row', { name: /^Details ?films #1 Uploaded faust.mp4 1 / }).waitFor()
+      await page
+        .getByRole('row', {
+          name: 'captions 1 of 4 at most 100 per 1m captioner of films priority 2',
+        })
+        .waitFor()
+      for (const [name, state, paused] of [
+        ['Pause', 'visible', true],
+        ['Resume', 'detached', undefined],
+      ] as const) {
+        await row.getByRole('button', { name }).click()
+        await confirm(name)
+        await row.getByText('Paused').waitFor({ state })
+        expect((await log.describeConsumer('films', 'captioner')).paused).toBe(paused)
+      }
+      await ack()
+      break
+    }
+    expect(problems).toEqual([])
+  })
+
+  test('leads from the first page to a dead letter, its stack, and the timeline of its tag', async () => {
+    const tags = ['clip:7']
+    await log.append('clips', { type: 'Cut', tags, payload: 'egmont.mp4' })
+    const options = { maxAttempts: 1, deadLetter: 'clips-failed' }
+    for await (const { nack } of log.consumer('clips', 'cutter', options)) {
+      await nack({ error: new Error('No sound') })
+      break
+    }
+    await log.append('clips', { tags, payload: 'later' })
+    await open('')
+    await page.getByLabel('Needs attention').getByRole('link', { name: 'cutter' }).click()
+    await page
+      .getByRole('row', { name: /^Details ?clips #1 Cut clip:7 egmont.mp4 1 .* No sound/ })
+      .waitFor()
+    await button('Retry').click()
+    await page.getByText('Retry clips #1?').waitFor()
+    await confirm('Cancel')
+    await button('Details').click()
+    expect(await page.locator('.stack').textContent()).toMatch(/No sound\n +at .*console\.e2e/)
+    const shown = () => page.locator('.events .preview').allTextContents()
+    const timeline = ['later', 'Dead letter cutter: No sound egmont.mp4', 'egmont.mp4']
+    await page.getByRole('link', { name: 'clip:7' }).first().click()
+    await expect.poll(shown, { timeout: waitMs }).toEqual(timeline)
+    await open('topics/clips?tags=clip:7&order=oldest')
+    await expect.poll(shown, { timeout: waitMs }).toEqual([...timeline].reverse())
     expect(problems).toEqual([])
   })
 
@@ -203,7 +260,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     }
     await log.append('problems', notes)
     await open('topics/problems')
-    await page.getByRole('cell', { name: 'No paper' }).waitFor()
+    await page.getByRole('cell', { name: 'No paper in fax' }).waitFor()
     expect(problems).toEqual([])
   })
 
@@ -244,7 +301,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     expect(problems).toEqual([])
   })
 
-  test('lists waiting events by their times, runs one and removes it', async () => {
+  test('lists scheduled events by their times, runs one and removes it', async () => {
     const tags = ['order:17']
     const unless = { match: { types: ['OrderPaid'], tags } }
     const expired = { type: 'OrderExpired', tags, data: { order: 17, reason: 'not paid' } }
@@ -263,9 +320,29 @@ describe.skipIf(!hasChromium)('the console', () => {
     expect((await log.describe('orders')).count).toBe(1)
     await button('Remove').click()
     await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
-    await page.getByText('No event waits.').waitFor()
+    await page.getByText('There are no scheduled events.').waitFor()
     expect((await log.scheduled('*')).map(({ key }) => key)).toEqual(['remind-17'])
     expect(problems).toEqual([])
+  })
+
+  test('finds a scheduled event by its key, and its tag leads to no error', async () => {
+    const schedule = (user: number) =>
+      log.schedule(
+        'digests',
+        { tags: [`user:${user}`] },
+        { key: `digest-${user}`, delayMs: 86_400_000 + user },
+      )
+    await Promise.all(Array.from({ length: 1200 }, (_, user) => schedule(user)))
+    await open('scheduled')
+    await page.getByLabel('Key').fill('-1199')
+    await page.getByLabel('Key').press('Enter')
+    const shown = () => page.locator('.scheduled .labels').allTextContents()
+    await expect.poll(shown, { timeout: waitMs }).toEqual(['user:1199'])
+    await open('scheduled?topic=digests&key=digest-999')
+    await expect.poll(shown, { timeout: waitMs }).toEqual(['user:999'])
+    await page.getByText('user:999').click()
+    await page.getByText('There are no such events.').waitFor()
+    expect(await page.getByRole('alert').count()).toBe(0)
   })
 
   test('says what a trim and a deletion remove before they do', async () => {
@@ -391,7 +468,7 @@ describe.skipIf(!hasChromium)('the console', () => {
       'topics',
       'topics/google%2Fleveldb',
       'events',
-      'consumers',
+      'consumers?consumer=clips%3Acutter',
       'scheduled',
       'cluster',
     ]) {
@@ -419,7 +496,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await button('Log in').click()
     await page.getByText('There are no topics yet').waitFor()
     await open('topics/google%2Fleveldb', guarded)
-    await page.getByText('There is no topic').waitFor()
+    await page.getByText('No event is stored under this name').waitFor()
     expect(await button('Append').count()).toBe(0)
     await button('Log out').click()
     await page.getByLabel('Access token').waitFor()

@@ -17,15 +17,16 @@ const goethe = inRoot('packages/cli/dist/main.js')
 const [grpcPort, httpPort] = ['24337', '24338']
 const server = `goethe://127.0.0.1:${grpcPort}`
 
-/** @type {{ name: string, place: string, scheme?: 'dark', width?: number, row?: number }[]} */
+/** @type {{ name: string, place: string, scheme?: 'dark', width?: number, height?: number, row?: number }[]} */
 const pictures = [
-  // First, because an instance soon stops counting as running.
+  // First, because a worker soon stops counting as running.
   { name: 'projections', place: 'projections' },
   { name: 'topics', place: 'topics' },
   { name: 'topic', place: 'topics/fastify%2Ffastify' },
   { name: 'topic-dark', place: 'topics/fastify%2Ffastify', scheme: 'dark' },
-  { name: 'consumers', place: 'consumers?consumer=mails%3Amailer' },
-  { name: 'event', place: 'topics/mails', row: 2 },
+  { name: 'consumers', place: 'consumers?consumer=videos-paid%3Acaptioner', height: 1000 },
+  { name: 'dead-letter', place: 'topics/videos-failed', height: 960, row: 0 },
+  { name: 'event', place: 'topics/mails', height: 960, row: 2 },
   { name: 'scheduled', place: 'scheduled' },
   { name: 'narrow', place: 'topics/mails', width: 400 },
 ]
@@ -39,6 +40,7 @@ try {
   })
   const log = connect(server)
   await fill(log)
+  await startJobs(log)
   const running = log
     .consumer('mails', 'archive')
     .run(() => undefined)
@@ -117,6 +119,44 @@ async function fill(log) {
   }
 }
 
+/**
+ * Starts workers with a shared limit, which run until the client closes.
+ *
+ * @param {import('@goethe/client').Client} log
+ */
+async function startJobs(log) {
+  await log.pauseConsumer('mails', 'printer')
+  const limit = { name: 'captions', concurrency: 4, count: 100, perMs: 60_000 }
+  const retries = { maxAttempts: 3, deadLetter: 'videos-failed', retryDelayMs: 0 }
+  for (const [priority, plan] of ['free', 'paid'].entries()) {
+    const events = Array.from({ length: plan === 'free' ? 40 : 12 }, (_, at) => {
+      const video = 100 * (priority + 1) + at
+      const url = `https://storage.example.com/eu-central/uploads/transcoded/1080p/${video}.mp4`
+      return { type: 'Transcoded', tags: [`video:${video}`], data: { url, language: 'de' } }
+    })
+    await log.append(`videos-${plan}`, events)
+    log
+      .consumer(`videos-${plan}`, 'captioner', { limit, priority, ...retries })
+      .run(
+        async ({ sequence }, { nack, signal }) => {
+          if (plan === 'free' || sequence > 3) await once(signal, 'abort')
+          else if (sequence === 3) await nack({ error: 'The API answered 503', delayMs: 600_000 })
+          else throw captionError()
+        },
+        { concurrency: 1 + priority, onError: () => undefined },
+      )
+      .catch(() => undefined)
+  }
+}
+
+/** A real stack would show the paths of this machine. */
+function captionError() {
+  const error = new Error('The video has no sound')
+  const frames = ['readTrack (/app/audio.js:41:11)', 'async caption (/app/workers.js:72:19)']
+  error.stack = [String(error), ...frames].join('\n    at ')
+  return error
+}
+
 async function take() {
   const browser = await chromium.launch({
     executablePath: '/usr/bin/chromium',
@@ -124,12 +164,12 @@ async function take() {
     args: ['--disable-quic', '--disable-background-networking', '--disable-component-update'],
   })
   mkdirSync(inRoot('docs/pictures'), { recursive: true })
-  for (const { name, place, scheme = 'light', width = 1100, row } of pictures) {
-    const viewport = { width, height: row === undefined ? 720 : 960 }
+  for (const { name, place, scheme = 'light', width = 1100, height = 720, row } of pictures) {
+    const viewport = { width, height }
     const page = await browser.newPage({ colorScheme: scheme, timezoneId: 'UTC', viewport })
     await page.goto(`http://127.0.0.1:${httpPort}/#/${place}`)
     await page.locator('main table').first().waitFor()
-    if (row !== undefined) await page.locator('.opens .number').nth(row).click()
+    if (row !== undefined) await page.locator('.opens [aria-expanded]').nth(row).click()
     // Until the charts are drawn; that of the consumers needs some values.
     await page.waitForTimeout(place.startsWith('consumers') ? 9000 : 1500)
     await page.screenshot({ path: inRoot(`docs/pictures/${name}.png`) })

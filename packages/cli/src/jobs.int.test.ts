@@ -2,6 +2,8 @@ import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { BasicLogApi } from '@goethe/core'
+// The owner would load this within the deadline of a call, which takes long from the sources.
+import '@goethe/server'
 import { openSharedLog } from '@goethe/shared'
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { jsonLines, runGoethe } from '../tests-support/run-goethe.js'
@@ -91,7 +93,9 @@ describe.skipIf(process.platform === 'win32')('consume --exec', () => {
 
   test('a timeout fails the attempt', async () => {
     await work(`${lastAttempt} --timeout 50ms --drain`, polite).ended
-    expect((await goethe('dead-letters dead')).stdout).toContain('the command ran longer than 50ms')
+    expect((await goethe('dead-letters dead')).stdout).toContain(
+      'the command ran longer than 50 ms',
+    )
   })
 
   test.each([

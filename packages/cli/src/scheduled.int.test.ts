@@ -35,7 +35,7 @@ test('removes one event, or all with their topic', async () => {
     code: 0,
   })
   expect(await keys()).toEqual(['overdue'])
-  expect((await goethe('delete', 'mails', '--yes')).stderr).toContain('the waiting events')
+  expect((await goethe('delete', 'mails', '--yes')).stderr).toContain('the scheduled events')
   expect(await keys()).toEqual([])
 })
 
