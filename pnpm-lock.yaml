@@ -345,11 +345,21 @@ importers:
         specifier: 0.27.7
         version: 0.27.7
 
-  examples/testing:
+  examples/videos:
     dependencies:
+      esbuild:
+        specifier: 0.27.7
+        version: 0.27.7
+      fastify:
+        specifier: 5.12.8
+        version: 5.12.8
       goethe:
         specifier: workspace:*
         version: link:../..
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+    devDependencies:
       memory-level:
         specifier: 3.1.0
         version: 3.1.0
