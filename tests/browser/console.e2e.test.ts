@@ -241,7 +241,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await button('Details').click()
     expect(await page.locator('.stack').textContent()).toMatch(/No sound\n +at .*console\.e2e/)
     const shown = () => page.locator('.events .preview').allTextContents()
-    const timeline = ['later', 'Dead letter cutter: No sound egmont.mp4', 'egmont.mp4']
+    const timeline = ['later', 'Dead letter cutter: Error: No sound egmont.mp4', 'egmont.mp4']
     await page.getByRole('link', { name: 'clip:7' }).first().click()
     await expect.poll(shown, { timeout: waitMs }).toEqual(timeline)
     await open('topics/clips?tags=clip:7&order=oldest')

@@ -24,7 +24,7 @@ const pictures = [
   { name: 'topics', place: 'topics' },
   { name: 'topic', place: 'topics/fastify%2Ffastify' },
   { name: 'topic-dark', place: 'topics/fastify%2Ffastify', scheme: 'dark' },
-  { name: 'consumers', place: 'consumers?consumer=videos-paid%3Acaptioner', height: 1000 },
+  { name: 'consumers', place: 'consumers?consumer=videos-paid%3Acaptioner', height: 1060 },
   { name: 'dead-letter', place: 'topics/videos-failed', height: 960, row: 0 },
   { name: 'event', place: 'topics/mails', height: 960, row: 2 },
   { name: 'scheduled', place: 'scheduled' },
@@ -169,9 +169,9 @@ async function take() {
     const page = await browser.newPage({ colorScheme: scheme, timezoneId: 'UTC', viewport })
     await page.goto(`http://127.0.0.1:${httpPort}/#/${place}`)
     await page.locator('main table').first().waitFor()
-    if (row !== undefined) await page.locator('.opens [aria-expanded]').nth(row).click()
     // Until the charts are drawn; that of the consumers needs some values.
     await page.waitForTimeout(place.startsWith('consumers') ? 9000 : 1500)
+    if (row !== undefined) await page.locator('.opens [aria-expanded]').nth(row).click()
     await page.screenshot({ path: inRoot(`docs/pictures/${name}.png`) })
     await page.close()
   }

@@ -19,6 +19,9 @@ interface AnswerOptions<Result> {
   readonly everyMs?: number | undefined
 }
 
+/** Asking again cancels the running request, so a slow one gets this much time. */
+const slowAnswerMs = 30_000
+
 /** Gets an answer of the server, and the next one when the path changes. Without a path, there is none. */
 export function useAnswer<Result>(
   path: string | undefined,
@@ -59,15 +62,16 @@ export function useAnswer<Result>(
   const reload = useCallback(() => {
     setAsked((count) => count + 1)
   }, [])
+  const waitMs = everyMs && (state.isLoading ? slowAnswerMs : everyMs)
   useEffect(() => {
-    if (everyMs === undefined) return undefined
+    if (waitMs === undefined) return undefined
     const timer = setInterval(() => {
       if (!document.hidden) reload()
-    }, everyMs)
+    }, waitMs)
     return () => {
       clearInterval(timer)
     }
-  }, [everyMs])
+  }, [waitMs])
   return { ...state, reload }
 }
 

@@ -4,11 +4,15 @@ import { OpeningRow } from '../parts/opening-row.js'
 import { linkTo } from '../parts/route.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { useVisibility } from '../parts/use-visibility.js'
-import type { EventReference, StoredEvent } from '../server/answers.js'
+import type { EventPage, EventReference, StoredEvent } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { may } from '../server/rights.js'
 import { Labels } from './labels.js'
 import { EventDetails, ShortPayload } from './payload.js'
+import { previewsOf } from './previews.js'
+
+/** A row also reads the events before its own, so that its preview can show what differs. */
+const comparedMax = 4
 
 interface JobRowProps {
   readonly job: EventReference
@@ -26,13 +30,13 @@ export function JobRow({ job, letter, preview, columns, children }: JobRowProps)
   const { topic, id, sequence } = job
   const [isOpen, setIsOpen] = useState(false)
   const { ref, wasVisible } = useVisibility()
-  const { result, problem } = useAnswer<{ event: StoredEvent | null }>(
+  const { result, problem } = useAnswer<EventPage>(
     !letter && wasVisible && may('read', topic)
-      ? pathOf(['v1', 'topics', topic, 'seek'], { at: `seq:${sequence}` })
+      ? pathOf(['v1', 'topics', topic, 'events'], { from: id, reverse: true, limit: comparedMax })
       : undefined,
   )
-  // After a trim, the seek finds a later event.
-  const event = letter ?? (result?.event?.id === id ? result.event : undefined)
+  const events = result?.events ?? []
+  const event = letter ?? (events[0]?.id === id ? events[0] : undefined)
   return (
     <>
       <OpeningRow
@@ -61,7 +65,7 @@ export function JobRow({ job, letter, preview, columns, children }: JobRowProps)
                 tagsMax={3}
               />
               <div class="payload">
-                <ShortPayload event={event} text={preview} />
+                <ShortPayload event={event} text={preview ?? previewsOf(events)[0]} />
               </div>
             </>
           )}
