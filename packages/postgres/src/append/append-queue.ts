@@ -149,7 +149,10 @@ export class AppendQueue {
     if (isUntidy) this.#listeners.onUntidy()
   }
 
-  /** During an outage, an append must not wait for one deadline after the other. */
+  /**
+   * During an outage, an append must not wait for one deadline after the other. Nor may a producer's append overtake
+   * the failed ones, which its client sends again.
+   */
   #refuseOverdue(cause: unknown): void {
     if (
       !isGoetheError(cause, 'GOETHE_UNAVAILABLE') &&
@@ -160,7 +163,8 @@ export class AppendQueue {
     const message =
       'The append was not sent, because PostgreSQL did not complete the call before it in time'
     for (const waiting of this.#waiting) {
-      if (performance.now() - waiting.queuedAtMs < deadlineMs / 2) return
+      const isOverdue = performance.now() - waiting.queuedAtMs >= deadlineMs / 2
+      if (!isOverdue && waiting.parts[0]?.producer === undefined) continue
       this.#refuse(waiting, new GoetheError('GOETHE_UNAVAILABLE', message, { cause }))
     }
   }
@@ -174,7 +178,7 @@ export class AppendQueue {
 
 function count(stored: StoredCall, parts: Waiting['parts'], receipts: readonly Receipt[]): void {
   for (const [index, receipt] of receipts.entries()) {
-    if (receipt.duplicate || receipt.count === 0) continue
+    if (receipt.repeated || receipt.count === 0) continue
     stored.lastId = receipt.lastId
     stored.events += receipt.count
     for (const payload of parts[index]!.payloads) stored.bytes += payload.length

@@ -193,6 +193,28 @@ describe.skipIf(!hasPostgres)('appends and failures', () => {
     expect(await textsOf(log)).toEqual(['1'])
   })
 
+  test("a producer's append does not overtake one that has failed in an outage", async () => {
+    const pool = faultyPool(database.pool)
+    const log = await database.open({ deadlineMs: 150_000, holdScheduled: true }, pool)
+    const append = (sequence: number) =>
+      log
+        .append('a', 'x', { producer: { id: 'client', sequence } })
+        .catch((error: unknown) => error)
+    let second: Promise<unknown> | undefined
+    pool.intercept = async (text, run) => {
+      if (!isAppend(text) || second !== undefined) return run()
+      second = append(2)
+      vi.setSystemTime(Date.now() + 150_000)
+      throw lostConnection()
+    }
+    try {
+      expect(await append(1)).toMatchObject({ code: 'GOETHE_OUTCOME_UNKNOWN' })
+      expect(await second).toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
+    } finally {
+      vi.useRealTimers()
+    }
+  })
+
   test('the error names a statement timeout, also if the deadline cuts off the last attempt', async () => {
     const timeout = new Error('canceling statement due to statement timeout')
     const failures = [Object.assign(timeout, { code: '57014', severity: 'ERROR' })]
