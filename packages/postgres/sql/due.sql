@@ -5,11 +5,21 @@
 -- that are due. The process sends a plan for each with its next step: the `occurrence` for the metadata, and the next
 -- time as `nextMs`. A plan counts only while its event is at the same position.
 
+-- When the log may append the first event. One that was overdue in an import waits a moment, because the next export may
+-- have it as appended, and could then not follow.
+create function goethe.due_time(at_ms bigint, now_ms bigint) returns bigint language plpgsql stable strict as $$
+begin
+  if at_ms > now_ms then return at_ms; end if;
+  return coalesce((select upper(pause) from goethe.imports where pause @> now_ms and at_ms < lower(pause)), at_ms);
+end $$;
+
 -- How long it takes until the first event is due; zero or less if it is due, and null if none waits.
 create function goethe.due_in_ms(request jsonb) returns bigint language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  now_ms bigint := goethe.time_ms(request);
 begin
-  return (select w.at_ms from goethe.waiting w order by w.at_ms, w.number limit 1) - goethe.time_ms(request)::bigint;
+  return goethe.due_time((select w.at_ms from goethe.waiting w order by w.at_ms, w.number limit 1), now_ms) - now_ms;
 end $$;
 
 -- The name of an event's plan in a request.
@@ -143,8 +153,8 @@ begin
     if jsonb_exists(request, 'notify') then perform pg_notify(request->>'notify', ''); end if;
   end if;
   return jsonb_build_object('count', count, 'nowMs', now_ms,
-    'nextMs', (select w.at_ms from goethe.waiting w
-      where coalesce(w.recurrence <> all (passed), true) order by w.at_ms, w.number limit 1),
+    'nextMs', goethe.due_time((select w.at_ms from goethe.waiting w
+      where coalesce(w.recurrence <> all (passed), true) order by w.at_ms, w.number limit 1), now_ms),
     'recurring', array(
       select jsonb_build_object('topic', topic, 'key', key, 'atMs', at_ms, 'order', number, 'recurrence', recurrence)
       from (select w.topic, w.key, w.at_ms, w.number, w.recurrence from goethe.waiting w

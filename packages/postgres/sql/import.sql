@@ -23,7 +23,9 @@ create table goethe.imports (
   point text,
   -- The last id and the `records_hash` with which the last import has ended.
   through_id bigint,
-  records_hash numeric
+  records_hash numeric,
+  -- From its end on, in UNIX milliseconds; see `due_time`.
+  pause int8range
 );
 create unique index imports_has_one_row on goethe.imports ((true));
 
@@ -387,10 +389,11 @@ begin
   return null;
 end $$;
 
--- The last step. The export ends at { lastId }.
+-- The last step. The export ends at { lastId }. Overdue scheduled events wait for another { pauseMs }.
 create function goethe.end_import(request jsonb) returns jsonb language plpgsql set jit = off as $$
 declare
   last_number bigint := (select max(number) from goethe.waiting);
+  now_ms bigint := goethe.time_ms(request);
   deleted text;
 begin
   perform goethe.lock_import(request);
@@ -412,6 +415,7 @@ begin
   update goethe.retention_clock set version = version + 1, ticked_at = goethe.now(request) where ticked_at is null;
   -- This wakes the processes that wait. `note_change` would also begin a span.
   insert into goethe.changes default values;
-  update goethe.imports set stage = 'complete', through_id = goethe.last_id(), records_hash = goethe.records_hash();
+  update goethe.imports set stage = 'complete', through_id = goethe.last_id(), records_hash = goethe.records_hash(),
+    pause = int8range(now_ms, now_ms + (request->>'pauseMs')::int);
   return null;
 end $$;

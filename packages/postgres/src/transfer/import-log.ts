@@ -10,6 +10,7 @@ import {
   readExport,
   readingExport,
   runningImportError,
+  restoredPauseMs,
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import { importDeliveries, openWorkOf, rowOfCursor } from './import-cursors.js'
@@ -101,7 +102,10 @@ class Importer {
         return await this.#steps.add('import_records', 'waiting', row, part.bytes.length)
       }
       case 'end':
-        await this.#steps.take('end_import', { lastId: String(part.lastId) })
+        await this.#steps.take('end_import', {
+          lastId: String(part.lastId),
+          pauseMs: restoredPauseMs,
+        })
     }
   }
 
