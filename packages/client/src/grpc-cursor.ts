@@ -22,6 +22,7 @@ import { callUnary } from './connection/calls.js'
 import type { Connection } from './connection/connection.js'
 import { asThrown } from './connection/failures.js'
 import { assertGoingOn } from './connection/waiting.js'
+import { withOverlappingCommits } from './overlapping-commits.js'
 import { ReadSource } from './read-source.js'
 
 /** Carries the calls of a cursor over gRPC. */
@@ -40,7 +41,7 @@ export function grpcCursor(connection: Connection, cursor: CheckedCursor): Curso
   }
   let source: ReadSource | undefined
   return {
-    ...cursorWrites(cursor, send),
+    ...withOverlappingCommits(cursorWrites(cursor, send)),
     point: () => source?.point,
     // The owner of a shared log changes often, and a retry would fail behind a later commit.
     keepsOrder: connection.options.local === undefined,

@@ -8,7 +8,7 @@ import {
   positionFromMessage,
   queryFromMessage,
 } from '@goethe/protocol'
-import type { Position } from '@goethe/core'
+import { type Position, isGoetheError } from '@goethe/core'
 import type { ServedLog } from '../store/served-log.js'
 
 export async function openCursor(
@@ -45,14 +45,27 @@ export async function getCursor(
 
 export async function commitCursor(
   log: ServedLog,
-  { topic, consumer, id, sequence, session, hold, point }: messages.CommitCursorRequest,
+  {
+    topic,
+    consumer,
+    id,
+    sequence,
+    session,
+    hold,
+    point,
+    refusePassed,
+  }: messages.CommitCursorRequest,
+  keepsOrder = true,
 ): Promise<messages.CommitCursorResponse> {
   const cursor = log.cursor(topic, consumer, {
     hold,
     point,
     session: session === undefined ? undefined : Number(session),
   })
-  await cursor.commit({ id, sequence: Number(sequence) })
+  const mayBeOvertaken = !keepsOrder && session !== undefined && !refusePassed
+  await cursor.commit({ id, sequence: Number(sequence) }).catch((error: unknown) => {
+    if (!mayBeOvertaken || !isGoetheError(error, 'GOETHE_ALREADY_COMMITTED')) throw error
+  })
   return create(messages.CommitCursorResponseSchema, { session: BigInt(cursor.session ?? 0) })
 }
 

@@ -180,7 +180,7 @@ function eventLogService(context: ServerContext, consumers: StreamedConsumers): 
   unary(methods.append, append)
   unary(appendAllMethod, appendAll)
   for (const { method, serve } of unaryServices) {
-    unary(method, ({ log }, request) => serve(log, request))
+    unary(method, ({ log }, request) => serve(log, request, context.database === undefined))
   }
   unary(methods.status, status)
   unary(methods.purgeBucket, purge)

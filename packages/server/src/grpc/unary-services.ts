@@ -16,7 +16,8 @@ import { waitForIdle } from './consume-service.js'
 interface UnaryService<Request = unknown, Response = unknown> {
   readonly kind: Operation<OperationName>['kind']
   readonly method: Method<Request, Response>
-  serve(log: ServedLog, request: Request): Promise<Response>
+  /** `keepsOrder` is false if a later call of a client can overtake this one. */
+  serve(log: ServedLog, request: Request, keepsOrder?: boolean): Promise<Response>
 }
 
 export const unaryServices: readonly UnaryService[] = [
@@ -35,7 +36,7 @@ export const unaryServices: readonly UnaryService[] = [
 function service<Request, Response>(
   kind: UnaryService['kind'],
   method: Method<Request, Response>,
-  serve: (log: ServedLog, request: Request) => Promise<Response>,
+  serve: UnaryService<Request, Response>['serve'],
 ): UnaryService<Request, Response> {
   return { kind, method, serve }
 }
