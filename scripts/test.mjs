@@ -48,6 +48,7 @@ const quickTests = [
   'tests/{browser,cluster,nemesis,server}/**',
   '*.e2e.test.ts',
   'client/src/web/conformance.int.test.ts',
+  'client/src/postgres-conformance.int.test.ts',
   'client/src/deadlines.int.test.ts',
   'cluster-member.int.test.ts',
   'conformance/*-level.int.test.ts',

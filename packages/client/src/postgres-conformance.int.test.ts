@@ -1,7 +1,8 @@
 /** Two servers on one database must look like one log, although each request reaches the other server. */
 import { type EventLogApi, systemClock } from '@goethe/core'
 import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
-import { describe, it } from 'vitest'
+import { afterAll, describe, it } from 'vitest'
+import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
@@ -13,12 +14,20 @@ import { startHttp } from '../../server/src/http/http-server.js'
 import { createLogger } from '../../server/src/observe/log-writer.js'
 import { StepStack } from '../../server/src/step-stack.js'
 import { grpcProxy, httpProxy } from '../../server/tests-support/alternating-proxy.js'
+import { ReusedListener, type StartListener } from '../../server/tests-support/reused-listener.js'
 import { connect } from './index.js'
 import { connect as connectWeb } from './web/index.js'
 
+const pairOf = (start: StartListener) => [new ReusedListener(start), new ReusedListener(start)]
+
 const transports = {
-  gRPC: { listen: startGrpc, proxy: grpcProxy, connect, lacks: [] },
-  HTTP: { listen: startHttp, proxy: httpProxy, connect: connectWeb, lacks: ['verify', 'transfer'] },
+  gRPC: { listeners: pairOf(startGrpc), proxy: grpcProxy, connect, lacks: [] },
+  HTTP: {
+    listeners: pairOf(startHttp),
+    proxy: httpProxy,
+    connect: connectWeb,
+    lacks: ['verify', 'transfer'],
+  },
 } as const
 
 type Transport = (typeof transports)[keyof typeof transports]
@@ -51,13 +60,12 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
       postgresOptions: { clock, retentionIntervalMs },
     }
     const steps = new StepStack(logger)
-    const serve = async (): Promise<number> => {
-      const { context, listeners } = await startParts(config, dependencies, steps)
-      const listener = await transport.listen(context)
-      listeners.push(listener)
-      return listener.address.port
+    const ports: number[] = []
+    for (const listener of transport.listeners) {
+      const { context } = await startParts(config, dependencies, steps)
+      ports.push(await listener.serve(context))
     }
-    const proxy = await transport.proxy([await serve(), await serve()])
+    const proxy = await transport.proxy(ports)
     steps.done('proxy', async () => proxy[Symbol.asyncDispose]())
     return {
       log: transport.connect(proxy.address, { clock: steadyClock() }) as EventLogApi,
@@ -67,10 +75,11 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
   }
 
   for (const [name, transport] of Object.entries(transports)) {
+    afterAll(() => Promise.all(transport.listeners.map((listener) => listener.stop())))
     eventLogConformance({
       name: `over ${name}`,
       describe,
-      it,
+      it: process.env['GOETHE_TEST_SERVED'] === 'all' ? it : withoutLongCases(it),
       traits: ['clock', 'reopen'],
       lacks: transport.lacks,
       open: (options) => open(transport, schemas.take(), options),

@@ -1,11 +1,13 @@
 /** What servers on one database do beyond the conformance suite. */
 import { type ManualClock, manualClock } from '@goethe/core/testing'
+import { create, eventLogMethods, messages } from '@goethe/protocol'
 import { defaultConfig, hashToken, printConfig } from '@goethe/server'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { faultyPool, lostConnection } from '../../postgres/tests-support/faulty-pool.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
+import { grpcCaller } from '../../server/tests-support/grpc-caller.js'
 import { type TestServer, startTestServer } from '../../server/tests-support/test-server.js'
 import { type Client, connect } from './index.js'
 
@@ -181,6 +183,24 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
     expect(await other.server.log.topics()).toEqual(['mails'])
   })
 
+  test('a commit that a later one has overtaken succeeds for a client that does not expect that', async () => {
+    const { firstId, lastId } = await one.server.log.append('mails', ['a', 'b'])
+    const cursor = one.server.log.cursor('mails', 'reader')
+    await cursor.commit({ id: lastId, sequence: 2 })
+    const request = create(messages.CommitCursorRequestSchema, {
+      topic: 'mails',
+      consumer: 'reader',
+      id: firstId,
+      sequence: 1n,
+      session: BigInt(cursor.session!),
+    })
+    const caller = grpcCaller(two.server.addresses.grpc.port, { token: tokenOf('all') })
+    const { code } = await caller
+      .ask(eventLogMethods.commitCursor as never, request)
+      .finally(caller.close)
+    expect([code, await cursor.lag()]).toEqual([0, 0])
+  })
+
   test('a caller lists only its own cursors, and replays only for its own consumers', async () => {
     const [all, shop] = [clientOf('all', one), clientOf('shop', two)]
     for (const topic of ['bank', 'shop']) {
@@ -220,7 +240,11 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
 
   test('a server accepts the tickets of another, and stores a repeated CloudEvent once', async () => {
     const event = JSON.stringify({ specversion: '1.0', id: '1', source: '/shop', type: 'Placed' })
-    const headers = { 'content-type': 'application/cloudevents+json', ...as('shop') }
+    const headers = {
+      'idempotency-key': '1',
+      'content-type': 'application/cloudevents+json',
+      ...as('shop'),
+    }
     for (const { url } of [one, two]) {
       const answer = await fetch(`${url}/v1/topics/shop/events`, {
         method: 'POST',

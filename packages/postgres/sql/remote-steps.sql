@@ -15,11 +15,11 @@ create function goethe.held_deliveries(request jsonb) returns jsonb language plp
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
   c goethe.cursors := goethe.cursor_of(request);
+  w goethe.remote_workers := (select own from goethe.remote_workers own where id = (request->>'worker')::uuid);
 begin
   return to_jsonb(array(
-    select goethe.describe_held(r, d) from goethe.remote_deliveries r, goethe.leased_row(c.number, r) d
-    where r.worker = (request->>'worker')::uuid and r.lost_at is null
-      and coalesce(request->'numbers' @> to_jsonb(r.number), true)
+    select goethe.describe_held(r, d) from goethe.open_rows(w) r, goethe.leased_row(c.number, r) d
+    where coalesce(request->'numbers' @> to_jsonb(r.number), true)
     order by r.number));
 end $$;
 
@@ -31,8 +31,9 @@ declare
 begin
   return array(
     select goethe.describe_held(r, d) || jsonb_build_object('overdueMs', (now - d.due_at) / 1000000)
-    from goethe.deliveries d, lateral (select r from goethe.remote_deliveries r
-      where r.worker = substring(d.lease from '^(.{36})/')::uuid and r.id = d.id and r.lease = d.lease offset 0) own
+    from goethe.deliveries d, lateral (select r from goethe.remote_workers w, goethe.open_rows(w) r
+      where w.id = substring(d.lease from '^(.{36})/')::uuid and w.team = c.team
+        and r.id = d.id and r.lease = d.lease offset 0) own
     where d.cursor = c.number and d.lease is not null and d.due_at <= now
     order by d.due_at limit (request->>'stepsMax')::int);
 end $$;
@@ -42,7 +43,7 @@ end $$;
 --
 -- { actions } has the program's own by their numbers. The program has begun the deliveries up to { begunTo } and
 -- those of a 'check', and has never got those after `received`.
-create function goethe.remote_settlements(c goethe.cursors, of_worker uuid, request jsonb, received bigint)
+create function goethe.remote_settlements(c goethe.cursors, w goethe.remote_workers, request jsonb, received bigint)
 returns jsonb language plpgsql stable as $$
 declare
   actions jsonb := request->'actions';
@@ -53,11 +54,11 @@ begin
   return to_jsonb(array(
     select jsonb_build_object('number', r.number, 'id', r.id::text, 'lease', r.lease,
       'attempts', r.attempt - (own.action->>'action' = 'return')::int) || own.action
-    from goethe.remote_deliveries r, lateral (select case
+    from goethe.open_rows(w) r, lateral (select case
       when actions->(r.number::text)->>'action' <> 'check' then actions->(r.number::text)
       when r.number > received then '{"action": "return", "isLost": true}'
       when not r.is_begun and (r.number <= begun_to or jsonb_exists(actions, r.number::text)) then extension end as action) own
-    where r.worker = of_worker and r.lost_at is null and own.action is not null
+    where own.action is not null
       -- A restart of the database may have extended a lease since it was overdue.
       and (not jsonb_exists(request, 'timesOut') or exists (select from goethe.leased_row(c.number, r) where due_at <= now))
     order by r.number));
@@ -65,7 +66,7 @@ end $$;
 
 -- Notes the settlements that `consume` has not refused, and returns their numbers. Notes as lost the leases that have
 -- ended in any other way.
-create function goethe.note_remote_ends(c goethe.cursors, of_worker uuid, settlements jsonb, refused jsonb)
+create function goethe.note_remote_ends(c goethe.cursors, w goethe.remote_workers, settlements jsonb, refused jsonb)
 returns bigint[] language plpgsql as $$
 declare
   s jsonb;
@@ -79,13 +80,14 @@ begin
     continue when jsonb_exists(s, 'isLost');
     if s->>'action' = 'extend' then
       update goethe.remote_deliveries set is_begun = true
-        where worker = of_worker and number = (s->>'number')::bigint and not is_begun;
+        where worker = w.id and number = (s->>'number')::bigint and not is_begun;
     else
-      delete from goethe.remote_deliveries where worker = of_worker and number = (s->>'number')::bigint;
+      delete from goethe.remote_deliveries where worker = w.id and number = (s->>'number')::bigint;
     end if;
   end loop;
   update goethe.remote_deliveries r set lost_at = now()
-    where r.worker = of_worker and r.lost_at is null and not exists (select from goethe.leased_row(c.number, r));
+    where r.worker = w.id and r.number >= w.open_from and r.lost_at is null
+      and not exists (select from goethe.leased_row(c.number, r));
   return applied;
 end $$;
 
@@ -140,11 +142,11 @@ begin
 end $$;
 
 -- One step of the { worker }. The request has those of the functions above, and { maxInFlight, burials }. A { claim } of
--- { turn, received, returns } makes the caller the { holder }. An earlier holder can only settle deliveries.
+-- { turn, received, returns } makes the caller the { holder }. An earlier holder can only settle deliveries. The
+-- time of the cursor is at least { earliest }.
 --
 -- Answers { fenced }, or { overdue } if the caller must end those first. Otherwise it answers as `consume` does, and with
--- { team, isHolder, lastNumber }, the new { numbers } by their ids, the numbers that are { held }, and those of the actions
--- that have { expired }. After a claim, these include all lost ones.
+-- the facts of `describe_open` and { time, isHolder, lastNumber, hadRoom, applied, expired }.
 create function goethe.remote_step(request jsonb) returns jsonb language plpgsql
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
@@ -159,16 +161,21 @@ declare
   freed int;
   repeated bigint[];
   applied bigint[];
+  remaining record;
   answer jsonb := '{}';
 begin
   select * into w from goethe.remote_workers where id = (request->>'worker')::uuid for no key update;
   if not found then return '{"fenced": "forgotten"}'; end if;
-  if c.team is distinct from w.team and (c.number is null or not jsonb_exists(request, 'timesOut')) then
+  if c.team is distinct from w.team then
     -- The program hears of this when it asks for events. Its next request then begins a new worker.
-    if jsonb_exists_any(request, '{wanted, leaves}') then
+    if (request->>'wanted')::int > 0 or jsonb_exists(request, 'leaves') then
       update goethe.remote_workers set has_left = true where id = w.id;
     end if;
     return jsonb_build_object('fenced', case when c.number is null then 'deleted' else 'taken' end);
+  end if;
+  if (request->>'earliest')::bigint > goethe.time_of(c, request) then
+    c.clock_at := request->>'earliest';
+    perform goethe.save_cursor(c);
   end if;
   if c.server_start <> pg_postmaster_start_time() then
     c := goethe.outlast_restart(c, request);
@@ -181,9 +188,9 @@ begin
 
   if jsonb_exists(claim, 'returns') then w.has_left := false; end if;
   if claim is not null and w.holder is distinct from request->>'holder'
-    and coalesce((claim->>'turn')::bigint > w.turn, true) then
+    and coalesce((claim->>'turn')::numeric > w.turn, true) then
     w.holder := request->>'holder';
-    w.turn := coalesce((claim->>'turn')::bigint, w.turn);
+    w.turn := coalesce((claim->>'turn')::numeric, w.turn);
     received := claim->>'received';
   end if;
   is_holder := not w.has_left and coalesce(w.holder = request->>'holder', true);
@@ -193,10 +200,10 @@ begin
     received := request->>'leaves';
   end if;
 
-  settlements := goethe.remote_settlements(c, w.id, request, received);
+  settlements := goethe.remote_settlements(c, w, request, received);
   freed := (select count(*) from jsonb_array_elements(settlements) s where s->>'action' <> 'extend');
   select (request->>'maxInFlight')::int - count(*), array_agg(id order by number) filter (where lease = request->>'lease')
-    into room, repeated from goethe.remote_deliveries where worker = w.id and lost_at is null;
+    into room, repeated from goethe.open_rows(w);
   if room <= 0 and freed > 0 then
     -- A request may wait for this room on another server.
     update goethe.cursors set wakes = wakes + 1 where number = c.number;
@@ -208,32 +215,45 @@ begin
   elsif is_holder or settlements <> '[]' then
     answer := goethe.consume_remotely(c, w, request || jsonb_build_object('settlements', settlements), room + freed);
   end if;
-  applied := goethe.note_remote_ends(c, w.id, settlements, answer->'refused');
+  applied := goethe.note_remote_ends(c, w, settlements, answer->'refused');
   if repeated is not null then answer := answer || goethe.describe_leases(c, repeated) || '{"hasMore": true}';
   elsif answer->'leases' <> '[]' then w.last_number := goethe.number_leases(c, w, request);
   end if;
-  update goethe.remote_workers
-    set holder = w.holder, turn = w.turn, has_left = w.has_left, last_number = w.last_number, used_at = now()
+  remaining := goethe.describe_open(c, w, request);
+  update goethe.remote_workers set holder = w.holder, turn = w.turn, has_left = w.has_left,
+      last_number = w.last_number, open_from = remaining.lowest, used_at = now()
     where id = w.id;
-
-  return answer || (select jsonb_build_object('team', w.team, 'isHolder', is_holder, 'lastNumber', w.last_number,
-      'hadRoom', room + freed > 0, 'applied', applied,
-      'timeoutInMs', ceil((min((select due_at from goethe.leased_row(c.number, r))) filter (where lost_at is null)
-        - goethe.time_of(c, request)) / 1e6),
-      'numbers', coalesce(jsonb_object_agg(id, number) filter (where lease = request->>'lease' and lost_at is null), '{}'),
-      'held', coalesce(array_agg(number) filter (where lost_at is null), '{}'),
-      'expired', array_agg(number) filter (where lost_at is not null
-          and (jsonb_exists(claim, 'returns') or jsonb_exists(request->'actions', number::text)))
-        || goethe.unknown_numbers(w, request->'actions', applied))
-    from goethe.remote_deliveries r where worker = w.id);
+  return answer || remaining.facts || jsonb_build_object('time', goethe.time_of(c, request)::text, 'isHolder', is_holder,
+    'lastNumber', w.last_number, 'hadRoom', room + freed > 0, 'applied', applied,
+    'expired', goethe.expired_numbers(w, request, applied));
 end $$;
 
--- The numbers of actions that the worker has never had, or of which it no longer knows how they ended.
-create function goethe.unknown_numbers(w goethe.remote_workers, actions jsonb, applied bigint[]) returns bigint[]
-language sql stable as $$
-  select array(select named::bigint from jsonb_object_keys(actions) named
-    where named::bigint not between w.forgotten_to + 1 and w.last_number and named::bigint <> all (applied))
-$$;
+-- The `lowest` open delivery of a worker. `facts` has the numbers of all as { held }, those of the new { lease } as
+-- { numbers } by their ids, and { timeoutInMs }.
+create function goethe.describe_open(c goethe.cursors, w goethe.remote_workers, request jsonb,
+  out lowest bigint, out facts jsonb) language plpgsql stable as $$
+begin
+  select coalesce(min(r.number), w.last_number + 1), jsonb_build_object(
+      'held', coalesce(array_agg(r.number), '{}'),
+      'numbers', coalesce(jsonb_object_agg(r.id, r.number) filter (where r.lease = request->>'lease'), '{}'),
+      'timeoutInMs', ceil((min(d.due_at) - goethe.time_of(c, request)) / 1e6))
+    into lowest, facts from goethe.open_rows(w) r left join goethe.leased_row(c.number, r) d on true;
+end $$;
+
+-- The numbers of the { actions } whose deliveries are lost, forgotten, or have never existed. A program that returns
+-- also hears of its other losses.
+create function goethe.expired_numbers(w goethe.remote_workers, request jsonb, applied bigint[]) returns numeric[]
+language plpgsql stable as $$
+begin
+  return array(
+    select named::numeric from jsonb_object_keys(request->'actions') named
+    where case when named::numeric > w.last_number then true else coalesce(
+      (select lost_at is not null from goethe.remote_deliveries where worker = w.id and number = named::bigint),
+      named::bigint <= w.forgotten_to and named::bigint <> all (applied)) end
+    union all
+    select number from goethe.remote_deliveries
+    where jsonb_exists(request->'claim', 'returns') and worker = w.id and lost_at is not null);
+end $$;
 
 -- Stores the timeouts of a worker. It does not call `consume`, which would take them for a sign that the worker lives.
 create function goethe.time_out(c goethe.cursors, settlements jsonb, request jsonb) returns jsonb language plpgsql as $$

@@ -13,11 +13,13 @@ create table goethe.remote_workers (
   definition text not null,
   team bigint not null,
   last_number bigint not null default 0,
+  -- All deliveries before this number have ended, so a step need not pass over their rows, dead or lost.
+  open_from bigint not null default 1,
   -- Up to this number, a delivery without a row may have been lost.
   forgotten_to bigint not null default 0,
   -- Only this stream or request gets events. It has replaced all those with a lower `turn`.
   holder text,
-  turn bigint not null default 0,
+  turn numeric not null default 0,
   has_left boolean not null default false,
   used_at timestamptz not null default now()
 ) with (fillfactor = 50);
@@ -37,6 +39,10 @@ create table goethe.remote_deliveries (
   primary key (worker, number)
 ) with (autovacuum_vacuum_scale_factor = 0.02);
 
+create function goethe.open_rows(w goethe.remote_workers) returns setof goethe.remote_deliveries language sql stable as $$
+  select * from goethe.remote_deliveries r where r.worker = w.id and r.number >= w.open_from and r.lost_at is null
+$$;
+
 -- The row in `deliveries` while the lease lasts.
 create function goethe.leased_row(of_cursor bigint, r goethe.remote_deliveries) returns setof goethe.deliveries
 language sql stable as $$
@@ -48,8 +54,8 @@ create function goethe.has_program_left(program text) returns boolean language s
   select exists (select from goethe.calls where call = 'left ' || program)
 $$;
 
--- Finds a worker by its { id }, or by its { instance } and { program }. Answers { id, instance, definition, lastNumber,
--- hasProgramLeft }.
+-- Finds a worker by its { id }, or by its { instance } and { program }. Answers { id, instance, definition, team,
+-- lastNumber, hasProgramLeft }.
 create function goethe.find_remote_worker(request jsonb) returns jsonb language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
@@ -61,7 +67,7 @@ begin
     select * into w from goethe.remote_workers where id = (request->>'id')::uuid;
   end if;
   return jsonb_build_object('id', w.id, 'instance', w.instance, 'definition', w.definition,
-    'lastNumber', w.last_number, 'hasProgramLeft', goethe.has_program_left(request->>'program'));
+    'team', w.team, 'lastNumber', w.last_number, 'hasProgramLeft', goethe.has_program_left(request->>'program'));
 end $$;
 
 create function goethe.lock_program(program text) returns void language sql as $$

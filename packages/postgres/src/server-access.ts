@@ -20,7 +20,7 @@ export class ServerAccess {
 
   constructor(log: PostgresLog) {
     this.#parts = PostgresLog.partsOf(log)
-    this.workers = new RemoteWorkers(this.#parts.context.database, this.#parts.consumers)
+    this.workers = new RemoteWorkers(this.#parts.context, this.#parts.consumers)
   }
 
   /** A random text that all servers of the log get. */

@@ -6,10 +6,12 @@ import { type Known, Stop } from './cursor-news.js'
 import type { Reply, WorkerCalls } from './worker-calls.js'
 
 /**
- * What a worker waits for. Each includes those before it: the time to show that it lives, the loss of its deliveries,
- * any other change of its consumer, and events or places.
+ * What a worker waits for. Each includes those before it: the time to show that it lives, a pause or the loss of its
+ * deliveries, any other change of its consumer, and events or places.
  */
 export type Awaited = 'heartbeat' | 'losses' | 'changes' | 'events'
+
+type Caller = Pick<WorkerCalls, 'instance' | 'elapsedMs'>
 
 interface Sleeper {
   wake(): void
@@ -18,13 +20,13 @@ interface Sleeper {
 
 export class Rest {
   readonly #context: ConsumerContext
-  readonly #calls: WorkerCalls
+  readonly #calls: Caller
   readonly #sleeper: Sleeper
   readonly #cancels: (() => void)[] = []
   /** Since when its limit has given the worker no place. */
   #heldSinceMs: number | undefined
 
-  constructor(context: ConsumerContext, calls: WorkerCalls, sleeper: Sleeper) {
+  constructor(context: ConsumerContext, calls: Caller, sleeper: Sleeper) {
     this.#context = context
     this.#calls = calls
     this.#sleeper = sleeper
@@ -60,9 +62,13 @@ export class Rest {
     for (const cancel of this.#cancels.splice(0)) cancel()
   }
 
-  #known(team: number, { moves, wakes, change, mark, dueMs }: Reply, awaited: Awaited): Known {
+  #known(
+    team: number,
+    { moves, wakes, change, mark, dueMs, isPaused }: Reply,
+    awaited: Awaited,
+  ): Known {
     const { name, settings } = this.#context
-    if (awaited === 'losses') return { name, team, moves, change }
+    if (awaited === 'losses') return { name, team, moves, change, isPaused }
     if (awaited === 'changes') return { name, team, moves, change, wakes }
     const events = { topics: settings.topics.selector, after: BigInt(mark) }
     const claim = settings.limit && {

@@ -13,17 +13,24 @@ import {
   onAbort,
 } from '@goethe/core/engine'
 import type { ConsumerContext } from '../consumer/consumer-context.js'
-import { Stop } from '../consumer/cursor-news.js'
 import { reportNarrowing } from '../consumer/join.js'
 import {
+  type Lease,
   type Settlement,
   burialOf,
   eventOf,
   leasesOf,
   rowOfSettlement,
 } from '../consumer/leases.js'
-import { type ConsumeAnswer, reportBurial, requestOf } from '../consumer/worker-calls.js'
-import { consumerStepsMax, instanceCallMs, remoteAheadMs } from '../limits.js'
+import { Rest } from '../consumer/rest.js'
+import {
+  type ConsumeAnswer,
+  type Reply,
+  reportBurial,
+  requestOf,
+} from '../consumer/worker-calls.js'
+import { consumerStepsMax, remoteAheadMs } from '../limits.js'
+import type { CursorTimes } from './cursor-times.js'
 import { type Held, type RemoteAction, RemoteActions } from './remote-actions.js'
 
 export interface WorkerDefinition {
@@ -44,10 +51,15 @@ export interface Step {
   readonly actions?: ReadonlyMap<number, RemoteAction> | undefined
   /** The program has begun the deliveries up to this number. */
   readonly begunTo?: number | undefined
-  /** How many events the program waits for, and how many more it would prefetch. */
-  readonly demand?: { readonly wanted: number; readonly ahead: number } | undefined
+  readonly demand?: Demand | undefined
   /** Makes this object the only one that gets events, unless a later `turn` has come first. */
   readonly claim?: Claim | undefined
+}
+
+/** How many events the program waits for, and how many more it would prefetch. */
+interface Demand {
+  readonly wanted: number
+  readonly ahead: number
 }
 
 interface Claim {
@@ -82,7 +94,8 @@ export interface StepOutcome {
 interface Answer extends Omit<ConsumeAnswer, 'fenced'>, Omit<StepOutcome, 'deliveries'> {
   readonly fenced?: ConsumeAnswer['fenced'] | 'forgotten'
   readonly overdue?: readonly Held[]
-  readonly team: number
+  /** The time of the cursor. */
+  readonly time: string
   readonly hadRoom: boolean
   /** The time until the first of its own leases runs out. */
   readonly timeoutInMs: number | null
@@ -94,32 +107,40 @@ interface Answer extends Omit<ConsumeAnswer, 'fenced'>, Omit<StepOutcome, 'deliv
 export interface StoredWorker {
   readonly id: string
   readonly instance: string
+  readonly team: number
   readonly definition: WorkerDefinition
   /** The number of its last delivery when it was found. */
   readonly lastNumber: number
 }
 
+/** What the workers of one server share. */
+interface Peers {
+  readonly times: CursorTimes
+  find(id: string): Promise<RemoteWorker | undefined>
+}
+
 export class RemoteWorker {
   readonly stored: StoredWorker
   readonly #context: ConsumerContext
-  readonly #find: (id: string) => Promise<RemoteWorker | undefined>
+  readonly #peers: Peers
   readonly #elapsedMs: () => number
+  readonly #rest: Rest
   #holder: string | undefined
-  #last: { answer: Answer; askedAtMs: number } | undefined
-  /** Since when its limit has given it no place. */
-  #heldSinceMs: number | undefined
+  #last: (Answer & Reply) | undefined
+  #sleeper: { resolve(): void; reject(error: unknown): void } | undefined
   #searches = false
 
   /** @internal */
-  constructor(
-    context: ConsumerContext,
-    stored: StoredWorker,
-    find: (id: string) => Promise<RemoteWorker | undefined>,
-  ) {
+  constructor(context: ConsumerContext, stored: StoredWorker, peers: Peers) {
     this.stored = stored
     this.#context = context
-    this.#find = find
+    this.#peers = peers
     this.#elapsedMs = elapsedMsOf(context.clock)
+    const caller = { instance: stored.instance, elapsedMs: this.#elapsedMs }
+    this.#rest = new Rest(context, caller, {
+      wake: () => this.#sleeper?.resolve(),
+      fail: (error) => this.#sleeper?.reject(error),
+    })
   }
 
   /** One step must end before the next begins. Rejects with GOETHE_FENCED if somebody else has the cursor. */
@@ -132,20 +153,22 @@ export class RemoteWorker {
       begunTo,
       claim,
       lease,
+      aheadMs: this.stored.definition.tellsBegun ? remoteAheadMs : undefined,
+      searches: this.#searches || undefined,
       ...(demand && this.#bounded(demand)),
     })
     if (answer.fenced !== undefined) return forgotten(given.keys())
-    const deliveries = await this.#deliveriesOf(answer, lease)
+    const leased = answer.lines ? leasesOf(answer, lease, askedAtMs) : []
+    const deliveries = await this.#deliveriesOf(leased, answer)
     // A redaction has come between the reading of an event and its dead letter.
     const again = [...actions.burials.keys()].filter((number) => answer.held.includes(number))
     const second =
       again.length > 0
         ? await this.step({ actions: new Map(again.map((one) => [one, given.get(one)!])) })
         : undefined
-    this.#last = { answer, askedAtMs }
+    this.#last = { leased, askedAtMs, ...answer }
     this.#searches = answer.hasMore && deliveries.length < (demand?.wanted ?? 0) && answer.hadRoom
-    if (!answer.isHeldBack || deliveries.length > 0) this.#heldSinceMs = undefined
-    if (answer.isHeldBack) this.#heldSinceMs ??= performance.now()
+    this.#rest.note(this.#last)
     // The log notes a released delivery as lost, so that a later ack fails. The release itself has succeeded.
     const expired = answer.expired.filter(
       (number) => given.get(number)?.action !== 'release' || !answer.applied.includes(number),
@@ -159,44 +182,23 @@ export class RemoteWorker {
   }
 
   /** Resolves when there is a reason for another step, or when the signal fires. It waits through an outage. */
-  async rest(
-    { wanted, ahead }: NonNullable<Step['demand']>,
-    signal: AbortSignalLike,
-  ): Promise<void> {
-    const { clock, database, news, name, settings } = this.#context
-    const { answer, askedAtMs } = this.#last!
-    const { team, moves, wakes, change, dueMs, held } = answer
-    const asks = wanted + ahead > 0 && held.length < settings.maxInFlight && !answer.isPaused
+  async rest(demand: Demand, signal: AbortSignalLike): Promise<void> {
+    const { clock, settings } = this.#context
+    const last = this.#last!
+    const { wanted, ahead } = this.#bounded(demand)
+    const asks = wanted + ahead > 0
+    const mayGet = asks && last.held.length < settings.maxInFlight && !last.isPaused
+    const leftMs = last.askedAtMs + (last.timeoutInMs ?? Infinity) - this.#elapsedMs()
     // The next event may be one that nobody can prefetch, so only a program that waits asks again at once.
-    if (signal.aborted || (asks && wanted > 0 && (answer.hasMore || !answer.hadRoom))) return
-    const leftMs = dueMs === null ? Infinity : askedAtMs + dueMs - this.#elapsedMs()
-    const stop = new Stop()
-    const end = (): void => stop.stop()
-    const cancels = [
-      onAbort(signal, end),
-      database.realClock.setTimer(end, instanceCallMs, 'background'),
-    ]
-    const timeoutMs =
-      answer.timeoutInMs === null ? Infinity : askedAtMs + answer.timeoutInMs - this.#elapsedMs()
-    const delayMs = Math.min(asks ? leftMs : Infinity, timeoutMs)
-    if (delayMs <= 0) end()
-    else if (delayMs < Infinity) cancels.push(clock.setTimer(end, delayMs, 'background'))
-    const events = asks
-      ? { topics: settings.topics.selector, after: BigInt(answer.mark) }
-      : undefined
-    const limit = asks ? settings.limit : undefined
-    const claim = limit && {
-      limit: limit.name,
-      instance: this.stored.instance,
-      heldSinceMs: this.#heldSinceMs,
-    }
-    // Other workers change `wakes` all the time, and a worker that asks for nothing only needs to hear of a pause.
-    const known = wanted + ahead > 0 ? { wakes } : { isPaused: answer.isPaused }
-    try {
-      await news.untilWoken({ name, team, moves, change, events, claim, ...known }, stop)
-    } finally {
-      for (const cancel of cancels) cancel()
-    }
+    if (signal.aborted || leftMs <= 0 || (mayGet && wanted > 0 && (last.hasMore || !last.hadRoom)))
+      return
+    const cancels = [() => this.#rest.end()]
+    await new Promise<void>((resolve, reject) => {
+      this.#sleeper = { resolve, reject }
+      cancels.push(onAbort(signal, resolve))
+      if (leftMs < Infinity) cancels.push(clock.setTimer(resolve, leftMs, 'background'))
+      this.#rest.begin(this.stored.team, last, mayGet ? 'events' : asks ? 'changes' : 'losses')
+    }).finally(() => cancels.forEach((cancel) => cancel()))
   }
 
   /**
@@ -220,13 +222,12 @@ export class RemoteWorker {
     })
   }
 
-  #bounded(demand: NonNullable<Step['demand']>): object {
+  #bounded(demand: Demand): Demand {
     const { limit, maxAttempts } = this.#context.settings
     // A program with a limit asks only for events that it can start.
     const wanted = Math.min(demand.wanted + (limit ? demand.ahead : 0), consumerStepsMax)
     const ahead = limit || maxAttempts === 1 ? 0 : Math.min(demand.ahead, consumerStepsMax - wanted)
-    const aheadMs = this.stored.definition.tellsBegun ? remoteAheadMs : undefined
-    return { wanted, ahead, aheadMs, searches: this.#searches || undefined }
+    return { wanted, ahead }
   }
 
   async #actionsOf(given: ReadonlyMap<number, RemoteAction>): Promise<RemoteActions> {
@@ -246,11 +247,11 @@ export class RemoteWorker {
   }
 
   /** Makes dead letters of the leased events that no program must get, and returns the others. */
-  async #deliveriesOf(answer: Answer, token: string): Promise<RemoteDelivery[]> {
+  async #deliveriesOf(leased: readonly Lease[], answer: Answer): Promise<RemoteDelivery[]> {
     const context = this.#context
     const deliveries: RemoteDelivery[] = []
     const burials: Settlement[] = []
-    for (const lease of answer.lines ? leasesOf(answer, token, 0) : []) {
+    for (const lease of leased) {
       const { attempt, isBegun } = lease
       const number = answer.numbers[String(lease.stored.id)]
       const burial = burialOf(context, lease)
@@ -273,6 +274,7 @@ export class RemoteWorker {
       ...requestOf(context, this.stored.instance, settings.ackTimeoutMs),
       worker: this.stored.id,
       holder: this.#holder,
+      earliest: this.#peers.times.earliest(this.stored.team),
       maxInFlight: settings.maxInFlight,
       actions: actions.rows,
       burials: [],
@@ -286,6 +288,7 @@ export class RemoteWorker {
     if (answer.fenced === 'forgotten') return answer
     if (answer.fenced !== undefined)
       throw endedByOthersError(name.topics, name.consumer, answer.fenced)
+    this.#peers.times.note(this.stored.team, answer.time)
     if (answer.hasChanged) watcher.poke()
     reportNarrowing(context, answer.narrowedAfter ?? null)
     if (answer.limitDiffers) settings.onWarning(limitDiffersWarning(settings.limit!.name))
@@ -297,7 +300,7 @@ export class RemoteWorker {
   /** Each timeout follows the options of the worker that had the event. */
   async #endOverdue(overdue: readonly Held[]): Promise<void> {
     for (const id of new Set(overdue.map(({ worker }) => worker))) {
-      const worker = id === this.stored.id ? this : await this.#find(id)
+      const worker = id === this.stored.id ? this : await this.#peers.find(id)
       if (worker !== undefined) await worker.#timeOut(overdue.filter((held) => held.worker === id))
     }
   }

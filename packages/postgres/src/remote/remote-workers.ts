@@ -3,7 +3,9 @@ import { type AbortSignalLike, onAbort } from '@goethe/core/engine'
 import type { Consumers } from '../consumer/consumers.js'
 import { Stop } from '../consumer/cursor-news.js'
 import { join } from '../consumer/join.js'
+import type { LogContext } from '../context.js'
 import type { Database } from '../database/database.js'
+import { CursorTimes } from './cursor-times.js'
 import { RemoteWorker, type WorkerDefinition } from './remote-worker.js'
 
 export interface WorkerNames {
@@ -22,6 +24,7 @@ interface Found {
   readonly id: string | null
   readonly instance: string
   readonly definition: string
+  readonly team: number
   readonly lastNumber: number
   readonly hasProgramLeft: boolean
 }
@@ -31,11 +34,13 @@ type OnWarning = (message: string) => void
 const uuid = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/
 
 export class RemoteWorkers {
+  readonly times: CursorTimes
   readonly #database: Database
   readonly #consumers: Consumers
 
   /** @internal */
-  constructor(database: Database, consumers: Consumers) {
+  constructor({ database, clock }: LogContext, consumers: Consumers) {
+    this.times = new CursorTimes(clock)
     this.#database = database
     this.#consumers = consumers
   }
@@ -84,13 +89,11 @@ export class RemoteWorkers {
   }
 
   #workerOf(found: Found, onWarning: OnWarning = () => undefined): RemoteWorker | undefined {
-    const { id, instance, lastNumber } = found
+    const { id, instance, team, lastNumber } = found
     if (id === null) return undefined
     const definition = JSON.parse(found.definition) as WorkerDefinition
     const { topic, consumer, options } = definition
     const context = this.#consumers.contextOf(topic, consumer, { ...options, onWarning })
-    return new RemoteWorker(context, { id, instance, definition, lastNumber }, (other) =>
-      this.find(other),
-    )
+    return new RemoteWorker(context, { id, instance, team, definition, lastNumber }, this)
   }
 }

@@ -60,7 +60,12 @@ export function healthRoutes(app: FastifyInstance, context: ServerContext): void
 /** Serves the metrics to every identified caller, or to everybody with `http.publicMetrics`. */
 export async function metricsRoute(app: FastifyInstance, context: ServerContext): Promise<void> {
   if (!context.config.http.publicMetrics) identifyCallers(app, context)
-  const workList = new WorkList(() => context.logFor(everybody, { forward: false }), context.clock)
+  const workList = new WorkList(() => {
+    // A scrape must not wait for a database that is away.
+    const refusal = context.database && context.refusal()
+    if (refusal !== undefined) throw refusal
+    return context.logFor(everybody, { forward: false })
+  }, context.clock)
   app.get('/metrics', hide, async (request, reply) => {
     const { registry } = context.metrics
     const identity = request.call.identity ?? (await knownOf(request, context))

@@ -14,6 +14,8 @@ import type {
 } from '../served-workers.js'
 import { isOwnedBy, remoteAction } from './stored-workers.js'
 
+const nothing = { wanted: 0, ahead: 0 }
+
 export class StoredPolledWorkers implements PolledWorkers {
   readonly #workers: RemoteWorkers
   readonly #clock: Clock
@@ -48,7 +50,7 @@ export class StoredPolledWorkers implements PolledWorkers {
   async cancel(polled: PolledWorker, turn: number, received: string): Promise<void> {
     polled.open()
     const worker = await this.#open(polled, turn, AbortSignal.abort())
-    await worker?.step({ claim: { turn, received: numberIn(received, worker) } })
+    await worker?.step({ demand: nothing, claim: { turn, received: numberIn(received, worker) } })
   }
 
   act(caller: Identity, tokens: readonly string[], action: DeliveryAction): Promise<string[]> {
@@ -96,7 +98,7 @@ export class StoredPolledWorkers implements PolledWorkers {
       await worker.rest(demand, signal)
       if (signal.aborted) {
         // Nobody waits any more, so the limit must keep no place for this worker.
-        if (polled.options.limit) await worker.step({ demand: { wanted: 0, ahead: 0 } })
+        if (polled.options.limit) await worker.step({ demand: nothing })
         break
       }
       outcome = await worker.step({ demand })

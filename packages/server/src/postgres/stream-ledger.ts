@@ -60,6 +60,7 @@ export class StreamLedger {
     this.#awaitedTo = Math.max(this.#awaitedTo, awaited)
     this.#credit += credit
     this.isDue ||= credit > 0 || this.demand.wanted > wanted
+    if (command.withdraw) this.withdrawCredit()
   }
 
   /** The program gets no more deliveries. */

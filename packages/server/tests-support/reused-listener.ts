@@ -1,0 +1,49 @@
+import { setMaxListeners } from 'node:events'
+import type { Listener, ServerContext } from '../src/server-context.js'
+
+export type StartListener = (context: ServerContext) => Promise<Listener>
+
+/** Listens for one server on a database after the other. To compile the routes anew would take longer than most tests. */
+export class ReusedListener {
+  readonly #start: StartListener
+  readonly #stopping = new AbortController()
+  #current!: ServerContext
+  #listener: Listener | undefined
+
+  constructor(start: StartListener) {
+    this.#start = start
+    setMaxListeners(0, this.#stopping.signal)
+  }
+
+  /** Resolves with the port. */
+  async serve(context: ServerContext): Promise<number> {
+    this.#current = context
+    // The services keep these three from their start.
+    const kept = {
+      stopping: this.#stopping.signal,
+      clock: forwarding(() => this.#current.clock),
+      database: forwarding(() => this.#current.database!, {
+        polledWorkers: forwarding(() => this.#current.database!.polledWorkers),
+      }),
+    }
+    this.#listener ??= await this.#start(forwarding(() => this.#current, kept))
+    return this.#listener.address.port
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort()
+    await this.#listener?.stop(1000)
+  }
+}
+
+function forwarding<Target extends object>(
+  current: () => Target,
+  own: Partial<Target> = {},
+): Target {
+  return new Proxy(own as Target, {
+    get(_, name) {
+      const value: unknown = Reflect.get(own, name) ?? Reflect.get(current(), name)
+      return typeof value === 'function' ? value.bind(current()) : value
+    },
+  })
+}
