@@ -153,7 +153,8 @@ async function stateOf(log: EventLogApi, isTranslated: boolean): Promise<unknown
 /** PostgreSQL translates its cursors for an export. This leaves out what may change then; see docs/reference/postgres.md. */
 function portable(described: CursorDescription, topics: readonly TopicDescription[]): object {
   // The leases of a dead worker count as running until they end, and an export has no leases.
-  const cursor = { ...described, running: undefined }
+  const plain = JSON.parse(JSON.stringify(described)) as CursorDescription
+  const cursor = { ...plain, running: undefined, limit: undefined }
   const unknown = { id: undefined, sequence: undefined, acknowledgedAhead: undefined }
   if (cursor.topic.startsWith('*')) return { ...cursor, ...unknown, inFlight: undefined }
   const first = topics.find(({ topic }) => topic === cursor.topic)?.first?.sequence ?? Infinity
