@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { defaultServer, placeOf } from './log-place.js'
+import { defaultServer } from './default-server.js'
+import { placeOf } from './log-place.js'
 
 describe('the choice of the log', () => {
   test('options name a directory or a server', () => {

@@ -1,12 +1,10 @@
 import { homedir } from 'node:os'
 import { pathOfText } from '@goethe/core/contract'
 import { Option } from 'commander'
+import { defaultServer } from './default-server.js'
 import { Failure } from './output/failure.js'
 import { exitCode } from './output/exit-code.js'
 import type { Environment } from './shell.js'
-
-/** The default address of a server. */
-export const defaultServer = 'goethe://127.0.0.1:1337'
 
 /** Where a log is: in a directory on this machine, in PostgreSQL, or on a server. */
 export type LogPlace = DirectoryPlace | PostgresPlace | ServerPlace

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
+import { CommanderError } from 'commander'
 import { onEndSignal } from './end-signals.js'
 import { Ending } from './ending.js'
 import { exitCode } from './output/exit-code.js'
-import { exitCodeOf, linesOfError } from './output/failure.js'
 import { Output } from './output/output.js'
 import { program } from './program.js'
 import type { Shell } from './shell.js'
@@ -35,8 +35,12 @@ try {
   const goethe = await program(shell, process.argv.slice(2))
   await goethe.parseAsync()
 } catch (error) {
-  await shell.notes.lines(linesOfError(error))
-  process.exitCode = exitCodeOf(error)
+  // Commander also throws after it has printed the help or the version.
+  if (!(error instanceof CommanderError && error.exitCode === 0)) {
+    const { exitCodeOf, linesOfError } = await import('./output/failure.js')
+    await shell.notes.lines(linesOfError(error))
+    process.exitCode = exitCodeOf(error)
+  }
 } finally {
   clearInterval(waiting)
 }

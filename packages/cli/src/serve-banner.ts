@@ -1,5 +1,5 @@
 import type { Address, Config } from '@goethe/server'
-import { defaultServer } from './log-place.js'
+import { defaultServer } from './default-server.js'
 import { escapeControls } from './output/payload.js'
 
 /**

@@ -20,13 +20,8 @@ interface Options {
 
 type ServerPackage = typeof import('@goethe/server')
 
-/**
- * Creates the command `serve`. Loading its settings takes time, so they are left out if only its
- * name and description are needed.
- */
-export async function serveCommand(shell: Shell, withSettings: boolean): Promise<Command> {
+export async function serveCommand(shell: Shell): Promise<Command> {
   const command = new Command('serve').description('Start a server for a log.').usage('[options]')
-  if (!withSettings) return command
   const server = await import('@goethe/server')
   const settings = server.settings()
   command

@@ -1,7 +1,13 @@
 import type { LogEvent } from '@goethe/core'
-import { JsonText, onOneLine } from './json-line.js'
+import { JsonText } from './json-line.js'
 import type { Colors } from './output.js'
-import { type PayloadForm, escapeControls, payloadFields, showPayload } from './payload.js'
+import {
+  type PayloadForm,
+  escapeControls,
+  payloadFields,
+  onOneLine,
+  showPayload,
+} from './payload.js'
 
 /**
  * Returns an event as JSON fields for programs. `export` writes the same fields, and `import` reads

@@ -1,5 +1,3 @@
-import { compactJson } from '@goethe/protocol/text'
-
 /** JSON text that is inserted unchanged into a line, so that its numbers keep all digits. */
 export class JsonText {
   readonly text: string
@@ -28,9 +26,4 @@ export function jsonLine(value: unknown): string {
   })
   if (texts.length === 0) return `${line}\n`
   return `${line.replaceAll(JSON.stringify(placeholder), () => texts.shift()!)}\n`
-}
-
-/** Returns JSON without line breaks. Clients in other languages may have written some. */
-export function onOneLine(json: string): string {
-  return /[\n\r]/.test(json) ? compactJson(json) : json
 }

@@ -77,3 +77,8 @@ const escapes = new Map([
 function hexadecimal(control: string): string {
   return `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`
 }
+
+/** Returns JSON without line breaks. Clients in other languages may have written some. */
+export function onOneLine(json: string): string {
+  return /[\n\r]/.test(json) ? compactJson(json) : json
+}
