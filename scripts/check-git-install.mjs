@@ -43,6 +43,12 @@ export async function checkGitInstall() {
     await runTool('typescript/bin/tsc', ['-p', 'tsconfig.nodenext.json'], { cwd: folder })
     await run(process.execPath, ['out/program.js'], { cwd: folder })
     await run(process.execPath, ['out/wrapped-all.js'], { cwd: folder })
+    // `module: commonjs` implies a resolution that ignores the `exports` of a package.
+    const commonJs = ['--module', 'commonjs', '--target', 'es2022', '--strict', '--skipLibCheck']
+    await runTool('typescript/bin/tsc', [...commonJs, '--outDir', 'out', 'required.cts'], {
+      cwd: folder,
+    })
+    await run(process.execPath, ['out/required.cjs'], { cwd: folder })
     await runReadme(folder)
     const command = join(folder, 'node_modules/.bin/goethe')
     const topics = await run(command, ['topics', '--names', '--data', 'log'], { cwd: folder })
