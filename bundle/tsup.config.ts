@@ -6,9 +6,22 @@ import { consolePage } from '../scripts/console-page.mjs'
 import { deferredPackages } from './deferred-packages.js'
 import { additions, forNode, postgres, web } from './entries.mjs'
 
+/**
+ * One character beyond Latin-1 makes V8 keep a whole file with two bytes for each character. esbuild escapes
+ * such characters in strings, but not in comments.
+ */
+const asciiComments: typeof classNames = {
+  name: 'ascii-comments',
+  renderChunk: (code) => ({
+    code: code.replaceAll(/^ *(\/\/|\/?\*).*/gm, (line) =>
+      line.replaceAll('…', '...').replaceAll(/\P{ASCII}/gu, '?'),
+    ),
+  }),
+}
+
 const shared: Options = {
   format: 'esm',
-  plugins: [classNames],
+  plugins: [classNames, asciiComments],
   removeNodeProtocol: false,
   loader: { '.sql': 'text' },
 }

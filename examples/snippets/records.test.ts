@@ -20,7 +20,7 @@ function namesIn(text: string, pattern: RegExp): string[] {
 const withoutJobs = [
   /^core\/src\/(testing|level\/options|contract\/(clock|consumer\/(consumer-shell|handler-watch)|decide\/))/,
   /^bucket\/src\/(objects\/(bucket|connect-gaps|s3-connections)|writing\/tenure)/,
-  /^cluster\/src\/(call-limits|member\/pause|(coordinator|discovery|etcd|kubernetes|transport)\/)/,
+  /^cluster\/src\/(call-limits|member\/pause|(coordinator|discovery|etcd|kubernetes|serving|transport)\/)/,
   /^durable-streams\/src\/stream-watch/,
   /^server\/src\/(goethe|(auth|cluster|consume|grpc|http|limits)\/)/,
   /^shared\/src\/(keep-alive|owner)/,

@@ -11,10 +11,11 @@ const project = process.env.GOETHE_TEST_PROJECT
 const native = ['classic-level', 'fs-native-extensions']
 
 test.each(['cjs', 'esm'] as const)(
-  'a bundle as %s opens a log with its lock, and shares it',
+  'a bundle as %s opens a log with its lock, shares it, and reads a configuration',
   async (format) => {
     const code = await bundle(
-      `import { openLog } from 'goethe'
+      `import { openLog, readConfig } from 'goethe'
+     console.log(readConfig({ file: { path: 'goethe.yaml', text: 'grpc: { port: 7 }' } }).grpc.port)
      openLog('my-log').then(async (log) => {
        console.log((await log.append('orders', 'Faust')).durability)
        await log.close()
@@ -30,7 +31,7 @@ test.each(['cjs', 'esm'] as const)(
     const file = format === 'cjs' ? 'program.cjs' : 'program.mjs'
     writeFileSync(join(cwd, file), code)
     const printed = await promisify(execFile)(process.execPath, [file], { cwd })
-    expect(printed).toEqual({ stdout: 'fsync\nfalse Faust\n', stderr: '' })
+    expect(printed).toEqual({ stdout: '7\nfsync\nfalse Faust\n', stderr: '' })
   },
 )
 

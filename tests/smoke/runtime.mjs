@@ -9,9 +9,14 @@ import { MemoryLevel } from 'memory-level'
 
 const [grpcAddress = '', httpAddress = ''] = process.argv.slice(2)
 
+/** @type {string[]} */
+const warnings = []
+process.on('warning', ({ message }) => warnings.push(message))
+
 await use('memory', await EventLog.open(new MemoryLevel()))
 await use('directory', await openLog('./log'))
 await reopen('./log')
+assert.deepEqual(warnings, [])
 await use('grpc', connect(grpcAddress))
 await use('http', connectOverHttp(httpAddress))
 await serve()

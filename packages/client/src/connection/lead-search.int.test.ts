@@ -36,7 +36,7 @@ beforeEach(async () => {
       asked++
       return { ...nobody, role: leads[index] ? 'leader' : 'follower', writable: leads[index] }
     }
-    const cluster = { status, majorityClock: (own) => own } as ServedCluster
+    const cluster = { status, majorityClock: (own: unknown) => own } as ServedCluster
     return TestServer.start(served, { context: { cluster, logFor: () => served } })
   }
   servers = [await member(0, hanging), await member(1, log)]

@@ -1,0 +1,110 @@
+// A program pays only for what it uses. These tests list the packages whose code a process loads.
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { expect, onTestFinished, test } from 'vitest'
+import { entries } from '../../bundle/entries.mjs'
+import { root, run } from '../../scripts/run.mjs'
+
+const dist = join(root, 'bundle/dist')
+
+const core = ['@goethe/core', '@goethe/directory-lock', '@noble/hashes', 'croner']
+const client = ['@bufbuild/protobuf', '@goethe/client', '@goethe/protocol']
+const store = [
+  '@goethe/store',
+  'abstract-level',
+  'level-supports',
+  'level-transcoder',
+  'maybe-combine-errors',
+  'module-error',
+]
+
+/** The packages of each entry point, and a limit in kB that leaves about a fifth for growth. */
+const expected: Record<keyof typeof entries, [packages: string[], kilobytesMax: number]> = {
+  // Of the server, this has the configuration. Of the cluster, it has the repair of a member's directory.
+  index: [[...core, ...client, ...store, '@goethe/cluster', '@goethe/server'], 2600],
+  core: [core, 1300],
+  client: [[...core, ...client], 2000],
+  web: [['@goethe/client', '@goethe/core'], 230],
+  postgres: [['@goethe/core', '@goethe/postgres', '@noble/hashes', 'croner', 'events'], 1050],
+  projections: [['@goethe/core', '@goethe/projections'], 350],
+  emmett: [['@goethe/core', '@goethe/emmett'], 280],
+  'event-stream': [['@goethe/core', '@goethe/extensions'], 110],
+  schemas: [['@goethe/core', '@goethe/extensions'], 340],
+  opentelemetry: [['@goethe/core', '@goethe/extensions'], 250],
+  testing: [['@goethe/core'], 6],
+}
+
+test.each(Object.entries(expected))(
+  'the entry %s loads only its own code',
+  async (name, [packages, kilobytesMax]) => {
+    const loaded = await loadedBy(join(dist, `${name}.js`))
+    expect(loaded.packages).toEqual(packages.toSorted())
+    expect(loaded.kilobytes).toBeLessThan(kilobytesMax)
+  },
+)
+
+test('a program that opens a log and appends loads nothing more', async () => {
+  const loaded = await loadedByProgram(`
+    const log = await goethe.openLog('my-log')
+    await log.append('orders', 'Faust')
+    await log.close()`)
+  const [packages, kilobytesMax] = expected.index
+  expect(loaded.packages).toEqual(packages.toSorted())
+  expect(loaded.kilobytes).toBeLessThan(kilobytesMax)
+})
+
+test('a server for a directory loads no other store', async () => {
+  const { packages, sources } = await loadedByProgram(`
+    const flags = { 'grpc.port': 0, 'http.port': 0, 'log.level': 'silent' }
+    const server = await goethe.startServer(goethe.readConfig({ flags }))
+    await server.stop()`)
+  expect(packages).toEqual(expect.arrayContaining(['@grpc/grpc-js', 'fastify', 'zod']))
+  const others = /packages\/(bucket|postgres|cluster\/src\/(replica|serving))\/|node_modules\/pg\//
+  expect(sources.filter((path) => others.test(path))).toEqual([])
+})
+
+test.each(['--version', '--help'])('goethe %s loads no command and no log', async (flag) => {
+  const { packages, kilobytes } = await loadedBy(join(dist, 'main.js'), flag)
+  expect(packages).toEqual(['@goethe/cli', 'commander', 'picocolors'])
+  expect(kilobytes).toBeLessThan(180)
+})
+
+interface Loaded {
+  sources: string[]
+  packages: string[]
+  kilobytes: number
+}
+
+function loadedByProgram(code: string): Promise<Loaded> {
+  const url = JSON.stringify(pathToFileURL(join(dist, 'index.js')))
+  return loadedBy('--input-type=module', '--eval', `import * as goethe from ${url}\n${code}`)
+}
+
+/** Runs Node.js with these arguments, and returns what it has loaded of the bundle. */
+async function loadedBy(...args: string[]): Promise<Loaded> {
+  const cwd = mkdtempSync(join(tmpdir(), 'goethe-loaded-'))
+  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  await run(
+    process.execPath,
+    ['--require', join(import.meta.dirname, 'list-scripts.cjs'), ...args],
+    { cwd },
+  )
+  const urls: string[] = JSON.parse(readFileSync(join(cwd, 'scripts.json'), 'utf8'))
+  const code = [...new Set(urls)]
+    .filter((url) => url.startsWith(pathToFileURL(dist).href))
+    .map((url) => readFileSync(new URL(url), 'utf8'))
+    .join('\n')
+  // esbuild writes the path of each source file above its code.
+  const sources = code.match(/(?<=^\/\/ \.\.\/)(packages|node_modules)\/\S+$/gm) ?? []
+  return {
+    sources,
+    packages: [...new Set(sources.map(packageOf))].sort(),
+    kilobytes: code.length / 1000,
+  }
+}
+
+function packageOf(path: string): string {
+  return /.*node_modules\/((@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? `@goethe/${path.split('/')[1]}`
+}
