@@ -140,6 +140,9 @@ spec:
                 secretKeyRef:
                   name: {{ .Values.postgres.secretName | quote }}
                   key: {{ .Values.postgres.secretKey | quote }}
+            # Commands in the pod, such as `goethe doctor`, do not read the settings of the server.
+            - name: GOETHE_POSTGRES_SCHEMA
+              value: {{ dig "postgres" "schema" "goethe" .Values.config | quote }}
             {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}

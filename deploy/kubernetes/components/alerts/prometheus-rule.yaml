@@ -16,7 +16,7 @@ spec:
             severity: critical
           annotations:
             summary: No member of {{ $labels.job }} takes writes.
-            action: Run `goethe cluster status`. It names the cause.
+            action: Run `goethe cluster status`, or `goethe doctor` for servers on PostgreSQL. It names the cause.
         # Without metrics, the other alerts are silent. A pod that is pending or deleted has not even `up`.
         - alert: GoetheIsGone
           expr: |-
@@ -145,6 +145,22 @@ spec:
           annotations:
             summary: The log of {{ $labels.pod }} has damaged files.
             action: Run `goethe verify`, and check the disk.
+        - alert: GoetheDatabaseDoesNotAnswer
+          expr: goethe_postgres_reachable < 1
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: The server {{ $labels.pod }} of {{ $labels.job }} cannot reach its database.
+            action: Run `goethe doctor` in the pod.
+        - alert: GoetheAppendsWaitForTheLock
+          expr: max by (namespace, job) (goethe_postgres_lock_wait_seconds > 5)
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: A transaction in the database keeps the appends of {{ $labels.job }} waiting.
+            action: Run `goethe doctor` in a pod. It names the connection that holds the lock.
         - alert: GoetheBucketFails
           expr: goethe_bucket_failing > 0
           for: 5m
