@@ -24,7 +24,7 @@ interface Place {
 
 async function goethe(place: Place, args: string[], options?: RunOptions): Promise<string> {
   const { code, stdout, stderr } = await runGoethe([...args, ...place.options], options)
-  expect(code, stderr).toBe(0)
+  if (code !== 0) throw new Error(stderr)
   return stdout
 }
 
@@ -38,7 +38,7 @@ async function use<Result>(
 
 /** A directory that has just opened does not know yet whether a projection is running. */
 async function answersOf(log: EventLogApi): Promise<object> {
-  const projections = (await log.projections()).map(({ isRunning: _, ...rest }) => rest)
+  const projections = (await log.projections()).map((one) => ({ ...one, isRunning: undefined }))
   return { ...(await allAnswersOf(log)), projections }
 }
 
@@ -87,11 +87,11 @@ describe.skipIf(!hasPostgres)('a move', () => {
   /** Runs a projection whose position is in PostgreSQL. Resolves with the sequences that this run has applied. */
   async function project(log: EventLogApi, name: string): Promise<number[]> {
     const sequences: number[] = []
-    const projection = new Projection(log, 'orders', {
+    await using projection = new Projection(log, 'orders', {
       store: postgresStore(database.pool, name),
       apply: (events) => void sequences.push(...events.map(({ sequence }) => sequence)),
     })
-    await Promise.all([projection.run(), projection.catchUp().finally(() => projection.close())])
+    await Promise.all([projection.run(), projection.catchUp().then(() => projection.close())])
     return sequences
   }
 

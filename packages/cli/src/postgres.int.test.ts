@@ -72,7 +72,7 @@ describe.skipIf(!hasPostgres)('with a log in PostgreSQL', () => {
 
   async function results(line: string, options?: RunOptions): Promise<Record<string, unknown>[]> {
     const { code, stdout, stderr } = await goethe(line, options)
-    expect(code, stderr).toBe(0)
+    if (code !== 0) throw new Error(stderr)
     return jsonLines(stdout)
   }
 
