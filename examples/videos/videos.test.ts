@@ -20,7 +20,12 @@ beforeEach(async () => {
   clock = manualClock()
   log = await EventLog.open(new MemoryLevel(), { clock })
   api = createApi(withEvents(log))
-  services = { transcode: vi.fn(), caption: vi.fn(), publish: vi.fn(), remove: vi.fn() }
+  services = {
+    transcode: vi.fn<Services['transcode']>(),
+    caption: vi.fn<Services['caption']>(),
+    publish: vi.fn<Services['publish']>(),
+    remove: vi.fn<Services['remove']>(),
+  }
   services.caption.mockResolvedValue(answer(204))
   // Two sets of workers stand for two processes.
   workers = [1, 2].flatMap(() => startWorkers(withEvents(log), services))
@@ -131,9 +136,9 @@ test('a removal that fails waits as a dead letter until it is retried', async ()
 
 /** One consumer makes work for the next, so this waits until a whole round appends nothing. */
 async function idle(): Promise<void> {
-  const { lastId } = await log.status()
+  const { lastId } = log.status()
   for (const { consumer } of workers) await consumer.idle()
-  if ((await log.status()).lastId !== lastId) await idle()
+  if (log.status().lastId !== lastId) await idle()
 }
 
 async function upload(id: string, plan = 'free'): Promise<number> {
