@@ -190,6 +190,8 @@ const open = [
   'POST /v1/deliveries/ack',
   'POST /v1/deliveries/nack',
   'POST /v1/deliveries/extend',
+  'POST /v1/deliveries/postpone',
+  'POST /v1/deliveries/check',
   'POST /v1/deliveries/release',
   'POST /v1/deliveries/leave',
 ]
