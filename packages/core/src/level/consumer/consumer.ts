@@ -17,7 +17,6 @@ import { IdleWatcher, type WatchedConsumer } from './idle-watcher.js'
 import { BaseDelivery, type SettlingAction } from '../../contract/consumer/base-delivery.js'
 import type { RunningHandlers } from '../../contract/consumer/running-handlers.js'
 import { ownEvents } from '../../contract/format/own-events.js'
-import type { LogEvent } from '../../contract/api/log-event.js'
 
 /** How an instance gets to the others with its name. */
 interface GroupAccess {
