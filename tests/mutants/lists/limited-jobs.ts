@@ -24,7 +24,7 @@ export const mutants: Mutant[] = [
     file: `${level}/limit/shared-limit.ts`,
     before: 'this.#concurrency - this.#placesInUse,',
     after: 'this.#concurrency - this.#placesInUse + 1,',
-    ...model,
+    ...conformance('limit of concurrency all workers'),
   },
   {
     name: 'a start that is under way does not count for the rate',
