@@ -251,7 +251,7 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
         headers,
         body: event,
       })
-      expect(answer.ok, await answer.text()).toBe(true)
+      expect(answer.ok).toBe(true)
     }
     const { ticket } = await post(one, 'tickets', { topic: 'shop' })
     expect((await two.get(`/v1/topics/shop/events?ticket=${ticket}`)).json['events']).toMatchObject(
@@ -294,7 +294,17 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
     )
     await holder.query('rollback')
     holder.release()
-    await appended
+    expect(await appended).toMatchObject({ count: 1 })
+  })
+
+  test('a call waits while the database refuses the login of its server', async () => {
+    const { connect: login } = pool
+    const refusal = Object.assign(new Error('wrong password'), { code: '28P01', severity: 'FATAL' })
+    pool.connect = () => Promise.reject(refusal)
+    const appended = one.server.log.append('shop', 'a')
+    await expect.poll(() => JSON.stringify(one.lines)).toContain('refuses the login of the server')
+    pool.connect = login
+    expect(await appended).toMatchObject({ count: 1 })
   })
 
   test('a server is not ready while its database is away, and its status and metrics say why', async () => {

@@ -19,6 +19,7 @@ import type { LogStore } from '../store/log-store.js'
 import type { StoreParts } from '../store/store-parts.js'
 import { observeDatabase } from './database-metrics.js'
 import { DatabaseWatch, type Inspected } from './database-watch.js'
+import { withLoginsAsOutages } from './refused-logins.js'
 import { ServedPostgresLog } from './served-postgres-log.js'
 import { StoredPolledWorkers } from './stored-polled-workers.js'
 import { serveStoredStream } from './stored-stream.js'
@@ -93,7 +94,8 @@ async function openLog(
   const { config, clock, logger, steps, postgresOptions } = parts
   const { index, eventBytesMax, holdScheduled } = config
   const { schema, createSchema, pollIntervalMs, poolSize } = config.postgres!
-  const log = await openPostgresLog(await openPool(parts, poolSize), {
+  const pool = withLoginsAsOutages(await openPool(parts, poolSize), logger)
+  const log = await openPostgresLog(pool, {
     schema,
     createSchema,
     pollIntervalMs,
