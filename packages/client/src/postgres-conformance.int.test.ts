@@ -1,6 +1,11 @@
 /** Two servers on one database must look like one log, although each request reaches the other server. */
 import { type EventLogApi, systemClock } from '@goethe/core'
-import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
+import {
+  type OpenOptions,
+  type OpenedLog,
+  type TestFunctions,
+  eventLogConformance,
+} from '@goethe/core/conformance'
 import { afterAll, describe, it } from 'vitest'
 import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
@@ -14,16 +19,14 @@ import { startHttp } from '../../server/src/http/http-server.js'
 import { createLogger } from '../../server/src/observe/log-writer.js'
 import { StepStack } from '../../server/src/step-stack.js'
 import { grpcProxy, httpProxy } from '../../server/tests-support/alternating-proxy.js'
-import { ReusedListener, type StartListener } from '../../server/tests-support/reused-listener.js'
+import { ReusedListeners } from '../../server/tests-support/reused-listeners.js'
 import { connect } from './index.js'
 import { connect as connectWeb } from './web/index.js'
 
-const pairOf = (start: StartListener) => [new ReusedListener(start), new ReusedListener(start)]
-
 const transports = {
-  gRPC: { listeners: pairOf(startGrpc), proxy: grpcProxy, connect, lacks: [] },
+  gRPC: { listeners: new ReusedListeners(startGrpc), proxy: grpcProxy, connect, lacks: [] },
   HTTP: {
-    listeners: pairOf(startHttp),
+    listeners: new ReusedListeners(startHttp),
     proxy: httpProxy,
     connect: connectWeb,
     lacks: ['verify', 'transfer'],
@@ -31,6 +34,12 @@ const transports = {
 } as const
 
 type Transport = (typeof transports)[keyof typeof transports]
+
+/** The engine and each transport run all cases elsewhere. Here, each transport takes another third. */
+function everyThird(offset: number, declare: TestFunctions['it']): TestFunctions['it'] {
+  let count = offset
+  return (title, body) => count++ % 3 === 0 && declare(title, body)
+}
 
 describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
   const database = useDatabase()
@@ -61,9 +70,9 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
     }
     const steps = new StepStack(logger)
     const ports: number[] = []
-    for (const listener of transport.listeners) {
+    while (ports.length < 2) {
       const { context } = await startParts(config, dependencies, steps)
-      ports.push(await listener.serve(context))
+      ports.push(await transport.listeners.serve(context))
     }
     const proxy = await transport.proxy(ports)
     steps.done('proxy', async () => proxy[Symbol.asyncDispose]())
@@ -74,12 +83,13 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
     }
   }
 
-  for (const [name, transport] of Object.entries(transports)) {
-    afterAll(() => Promise.all(transport.listeners.map((listener) => listener.stop())))
+  for (const [index, [name, transport]] of Object.entries(transports).entries()) {
+    afterAll(() => transport.listeners.stop())
     eventLogConformance({
       name: `over ${name}`,
       describe,
-      it: process.env['GOETHE_TEST_SERVED'] === 'all' ? it : withoutLongCases(it),
+      it:
+        process.env['GOETHE_TEST_SERVED'] === 'all' ? it : withoutLongCases(everyThird(index, it)),
       traits: ['clock', 'reopen'],
       lacks: transport.lacks,
       open: (options) => open(transport, schemas.take(), options),

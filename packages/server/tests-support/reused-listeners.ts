@@ -1,10 +1,30 @@
 import { setMaxListeners } from 'node:events'
 import type { Listener, ServerContext } from '../src/server-context.js'
 
-export type StartListener = (context: ServerContext) => Promise<Listener>
+type StartListener = (context: ServerContext) => Promise<Listener>
 
-/** Listens for one server on a database after the other. To compile the routes anew would take longer than most tests. */
-export class ReusedListener {
+/** Listens for servers on a database. To compile the routes for each would take longer than most tests. */
+export class ReusedListeners {
+  readonly #start: StartListener
+  readonly #all: ReusedListener[] = []
+
+  constructor(start: StartListener) {
+    this.#start = start
+  }
+
+  /** Resolves with the port, which belongs to the server until it stops. */
+  serve(context: ServerContext): Promise<number> {
+    let listener = this.#all.find(({ isFree }) => isFree)
+    if (listener === undefined) this.#all.push((listener = new ReusedListener(this.#start)))
+    return listener.serve(context)
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#all.map((listener) => listener.stop()))
+  }
+}
+
+class ReusedListener {
   readonly #start: StartListener
   readonly #stopping = new AbortController()
   #current!: ServerContext
@@ -15,7 +35,10 @@ export class ReusedListener {
     setMaxListeners(0, this.#stopping.signal)
   }
 
-  /** Resolves with the port. */
+  get isFree(): boolean {
+    return this.#current.stopping.aborted
+  }
+
   async serve(context: ServerContext): Promise<number> {
     this.#current = context
     // The services keep these three from their start.
