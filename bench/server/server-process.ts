@@ -28,7 +28,9 @@ export async function startServer(
   args: readonly string[],
   port: number,
 ): Promise<ServerProcess> {
-  const child = spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe'] })
+  // `goethe serve` would take this variable of the benchmark for a misspelled setting.
+  const env = { ...process.env, GOETHE_BENCH_POSTGRES: undefined }
+  const child = spawn(command, args, { env, stdio: ['ignore', 'pipe', 'pipe'] })
   const endWithThis = () => child.kill('SIGKILL')
   process.once('exit', endWithThis)
   child.once('exit', () => process.off('exit', endWithThis))
