@@ -153,11 +153,16 @@ function explained({ ConfigError }: ServerPackage, error: unknown): unknown {
       cause: error,
     })
   }
+  if (isGoetheError(error) && error.message.startsWith('PostgreSQL')) {
+    return new Failure(messageOf(error), {
+      advice: 'The address of the database comes from --postgres, GOETHE_POSTGRES or postgres.url',
+      cause: error,
+    })
+  }
   if (isGoetheError(error, 'GOETHE_UNAVAILABLE')) {
     return new Failure(messageOf(error), {
-      advice: error.message.startsWith('PostgreSQL')
-        ? 'Check that the database runs, and that --postgres or GOETHE_POSTGRES has its address'
-        : 'If another process uses this port, stop it, or choose other ports with --grpc-port and --http-port',
+      advice:
+        'If another process uses this port, stop it, or choose other ports with --grpc-port and --http-port',
       cause: error,
     })
   }
