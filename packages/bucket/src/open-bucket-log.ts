@@ -3,6 +3,7 @@ import { checkLogOptions } from '@goethe/core/contract'
 import { type OpenLogOptions, type Position, takesWritesOffline } from '@goethe/store'
 import type { BucketLevel } from './directory/bucket-level.js'
 import { restBeforeExit } from './before-exit.js'
+import { directorySource } from './directory/directory-source.js'
 import { LogDirectory, anotherLog, diverged } from './directory/log-directory.js'
 import { openDirectory } from './directory/open-directory.js'
 import { type Link, getLink } from './format/link.js'
@@ -194,7 +195,7 @@ async function beginWriter(
   await local.remember(chain.reached)
   // The claim has taken the number of any link in doubt.
   if (local.upload.state!.mayLag) await local.upload.change({ mayLag: undefined })
-  const shipper = new Shipper(settings, chain, local.source(), local)
+  const shipper = new Shipper(settings, chain, directorySource(local, settings.bucket.url), local)
   shipper.onStop = ({ code, message }) => {
     level.divert(() => level.refuse(new GoetheError(code, message)))
     if (code === 'GOETHE_FENCED') void level.noteReplaced(new GoetheError(code, message))

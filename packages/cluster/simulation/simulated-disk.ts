@@ -7,7 +7,7 @@
 import { type DurableFacts, noFacts } from '../src/replica/durable-facts.js'
 import type { JournalEntry } from '../src/replica/messages.js'
 import type { RestoredState } from '../src/replica/options.js'
-import { type Position, origin } from '../src/replica/position.js'
+import { type JournalPosition, origin } from '../src/replica/position.js'
 import type { Random } from './random.js'
 
 export type Write =
@@ -34,17 +34,17 @@ export class SimulatedDisk {
   /** When the last planned write will be done. Writes are done in order. */
   busyUntilMs = 0
   factsBusyUntilMs = 0
-  #base: Position = origin
+  #base: JournalPosition = origin
   #safe: JournalEntry[] = []
   #seen: JournalEntry[] = []
   /** The journal before the last trims, which only the next write makes safe. */
-  #untrimmed: { base: Position; safe: JournalEntry[] } | undefined
+  #untrimmed: { base: JournalPosition; safe: JournalEntry[] } | undefined
   #writes: Write[] = []
   #factsWritten: DurableFacts[] = []
 
   constructor(readonly storeId: string) {}
 
-  get base(): Position {
+  get base(): JournalPosition {
     return this.#base
   }
 
@@ -91,7 +91,7 @@ export class SimulatedDisk {
   }
 
   /** A snapshot replaces everything. */
-  install(base: Position): void {
+  install(base: JournalPosition): void {
     this.#base = base
     this.#untrimmed = undefined
     this.#safe = []
@@ -137,7 +137,7 @@ export class SimulatedDisk {
 
   /** Returns what a member finds when it opens the disk. */
   restore(): RestoredState {
-    const ends: Position[] = []
+    const ends: JournalPosition[] = []
     for (const { lsn, epoch } of this.#safe) {
       if (ends.at(-1)?.epoch === epoch) ends.pop()
       ends.push({ lsn, epoch })

@@ -22,7 +22,7 @@ import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
 import type { StoredEntry } from './journal/stored-entry.js'
 import type { SnapshotChunk } from './snapshot-source.js'
 import { decodeOperations } from './operation-codec.js'
-import { type Position, origin } from './replica/position.js'
+import { type JournalPosition, origin } from './replica/position.js'
 import { type LocalDatabase, type Write, views, writeBatch } from './local-database.js'
 
 const recordBytes = 20
@@ -40,7 +40,7 @@ export class AppliedStore {
   readonly #syncFiles: () => Promise<void>
   /** True if a database with segments still has a note of the last flush from its time without them. */
   #hasOldNote = false
-  #applied: Position = origin
+  #applied: JournalPosition = origin
   #flushedLsn = 0
   #damage: Error | undefined
   #writing: Promise<void> = Promise.resolve()
@@ -79,7 +79,7 @@ export class AppliedStore {
   }
 
   /** The last applied entry, which readers see. */
-  get applied(): Position {
+  get applied(): JournalPosition {
     return this.#applied
   }
 
@@ -99,11 +99,11 @@ export class AppliedStore {
   }
 
   /** Returns the last applied entry of a snapshot of the database, or of the current state. */
-  positionAt(snapshot?: AbstractSnapshot): Promise<Position> {
+  positionAt(snapshot?: AbstractSnapshot): Promise<JournalPosition> {
     return this.#noteAt(this.#appliedKey, snapshot)
   }
 
-  async #noteAt(key: Uint8Array, snapshot?: AbstractSnapshot): Promise<Position> {
+  async #noteAt(key: Uint8Array, snapshot?: AbstractSnapshot): Promise<JournalPosition> {
     const options = snapshot === undefined ? views : { snapshot, ...views }
     const bytes = await this.root.get<Uint8Array, Uint8Array>(key, options)
     if (bytes === undefined) return origin
@@ -142,7 +142,7 @@ export class AppliedStore {
    * the final note, which marks the store as complete. Resolves to the last entry of the snapshot.
    * Rejects with GOETHE_CORRUPT if the end of the snapshot is missing.
    */
-  async restore(chunks: AsyncIterable<SnapshotChunk>): Promise<Position> {
+  async restore(chunks: AsyncIterable<SnapshotChunk>): Promise<JournalPosition> {
     let writes: Write[] = []
     let bytes = 0
     let writing: Promise<void> = Promise.resolve()
@@ -175,7 +175,7 @@ export class AppliedStore {
   }
 
   /** Writes the notes last, so that they never precede the data that they describe. */
-  async #restored(applied: Position): Promise<Position> {
+  async #restored(applied: JournalPosition): Promise<JournalPosition> {
     const value = encodePosition(applied)
     const notes: Write[] = [{ type: 'put', key: this.#appliedKey, value }]
     if (this.root.sync === undefined) notes.push({ type: 'put', key: this.#flushedKey, value })
@@ -265,7 +265,7 @@ function sublevelsOf(root: LocalDatabase) {
   }
 }
 
-function encodePosition({ lsn, epoch }: Position): Uint8Array {
+function encodePosition({ lsn, epoch }: JournalPosition): Uint8Array {
   const bytes = new Uint8Array(recordBytes)
   const view = viewOf(bytes)
   putNumber(view, 0, lsn)

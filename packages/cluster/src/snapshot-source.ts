@@ -1,4 +1,4 @@
-import type { Position } from './replica/position.js'
+import type { JournalPosition } from './replica/position.js'
 
 /** Keys and values of a store, ascending by key. */
 export type SnapshotEntry = readonly [key: Uint8Array, value: Uint8Array]
@@ -9,7 +9,7 @@ export type SnapshotEntry = readonly [key: Uint8Array, value: Uint8Array]
  */
 export type SnapshotChunk =
   | { readonly type: 'entries'; readonly entries: readonly SnapshotEntry[] }
-  | { readonly type: 'end'; readonly applied: Position; readonly entries: number }
+  | { readonly type: 'end'; readonly applied: JournalPosition; readonly entries: number }
 
 /** Fetches snapshots of other members' stores. */
 export interface SnapshotSource {

@@ -128,12 +128,8 @@ export {
   trimPositionOfText,
 } from './contract/arguments/position-text.js'
 export { type CheckedRead, checkLimit, checkRead, checkSeek } from './contract/read/read-options.js'
-export {
-  Reader,
-  type OpenSource,
-  type RangeSource,
-  type ReaderBounds,
-} from './contract/read/reader.js'
+export { Reader } from './contract/read/reader.js'
+export type { OpenSource, RangeSource, ReaderBounds } from './contract/read/range-source.js'
 export { withJson } from './contract/api/result-json.js'
 export {
   featureFacts,

@@ -55,6 +55,7 @@ export * from './contract/decide/decide.js'
 export * from './contract/decide/fold.js'
 export * from './contract/format/dead-letter-origin.js'
 export * from './contract/read/read-options.js'
+export type * from './contract/read/range-source.js'
 export * from './contract/read/reader.js'
 
 // Cursors and consumers

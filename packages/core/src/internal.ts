@@ -10,7 +10,7 @@ export { withoutKeys } from './contract/format/block-parts.js'
 export { checkAwaited } from './contract/arguments/awaited-log.js'
 export { isBefore, startOf } from './contract/arguments/position.js'
 export { startOfText } from './contract/arguments/position-text.js'
-export type { Drain } from './contract/read/reader.js'
+export type { Drain } from './contract/read/collect-events.js'
 export {
   eventKeysPrefix,
   formatKey,

@@ -37,7 +37,15 @@ test('an error that quotes nobody stays as it is', () => {
   expect(goetheError(error)).toBe(error)
 })
 
+test.each(['The directory % was removed', 'The log in % is damaged'])(
+  'a sentence stays whole without its path: %s',
+  (sentence) => {
+    const error = new GoetheError('GOETHE_WRITE_FAILED', sentence.replace('%', '/srv/goethe'))
+    expect(goetheError(error).message).toBe(sentence.replace('%', '[path hidden]'))
+  },
+)
+
 test("the store's own errors name no files", () => {
   const error = new GoetheError('GOETHE_CORRUPT', `${path} is damaged at offset 7`)
-  expect(goetheError(error).message).toBe('a file of the server is damaged at offset 7')
+  expect(goetheError(error).message).toBe('[path hidden] is damaged at offset 7')
 })

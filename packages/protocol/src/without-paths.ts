@@ -1,6 +1,9 @@
-/** Replaces the paths of files in a reason. The server's own reasons name no topics. */
+/**
+ * Replaces the paths of files in a reason. The server's own reasons name no topics. The replacement reads as a name,
+ * so it fits wherever a path does: after "the directory", after "the log in", and at the start of a sentence.
+ */
 export function withoutPaths(reason: string): string {
-  return reason.replaceAll(paths, 'a file of the server')
+  return reason.replaceAll(paths, '[path hidden]')
 }
 
 /** Matches paths in quotes, as Node.js writes them, and plain paths, but not the path of a URL. */

@@ -14,7 +14,7 @@ import { type Operation, textOfKey } from '../format/changes.js'
 import type { Link } from '../format/link.js'
 import { unusable } from '../objects/object-store.js'
 import type { Reached, Target } from '../reading/chain-reader.js'
-import type { Shipped, Source } from '../writing/source.js'
+import type { Shipped } from '../writing/source.js'
 import type { BucketLevel } from './bucket-level.js'
 import { type Difference, differences } from './differences.js'
 
@@ -188,23 +188,6 @@ export class LogDirectory implements Target {
     this.#mayHavePacks = false
     await this.#write(gathered, reached)
     if (!this.isLive) await this.upload.change({ note: { ...mixed, isMixed: false, reached } })
-  }
-
-  /** The directory as the source of a shipper. */
-  source(): Source<Position> {
-    const { upload } = this
-    const noteOf = (shipped: Shipped): Note => ({ url: this.#url, ...shipped })
-    return {
-      logId: () => this.logId(),
-      end: () => upload.end(),
-      read: (after, through, bytesMax, take) => upload.read(after, through, bytesMax, take),
-      snapshot: (renewed) => upload.snapshot(renewed && noteOf(renewed)),
-      advance: (position, shipped) => upload.change({ position, note: noteOf(shipped) }),
-      release: () => upload.lapse(),
-      noteLag: (mayLag) => upload.change({ mayLag: mayLag || undefined }),
-      bytesAfter: (position) => upload.bytesAfter(position),
-      bytes: () => upload.bytes(),
-    }
   }
 
   async #hasWritesAfter(position: Position): Promise<boolean> {

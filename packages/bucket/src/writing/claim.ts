@@ -1,4 +1,22 @@
-/** Begins the turn of a writer. Its claim takes the number of the earlier writer's next link, which stops that one. */
+/**
+ * How a bucket passes from one writer to the next. The bucket holds a chain of numbered objects, the links. A writer
+ * creates a link only if its number is still free, so two writers can never both continue the chain. That needs no
+ * clock. The waits below let the old writer upload its last writes first.
+ *
+ * 1. The newcomer downloads the chain (`reading/chain-reader.ts`). If the last link says `released`, it goes to step 5.
+ * 2. It knocks: it writes a request into an object that the writer reads every `knockMs` (`ask-writer.ts`).
+ * 3. The writer answers in the same object (`doorkeeper.ts`). It stays unless the newcomer has `takeOver`. A cluster
+ *    always stays, and so does a writer that is still opening or owes a checkpoint. The newcomer then gets GOETHE_LOCKED.
+ * 4. A writer that leaves finishes its accepted writes, and refuses later ones with GOETHE_FENCED. It uploads the rest,
+ *    and appends a `released` link (`shipper.ts`). The newcomer follows these links, so it lacks nothing. Processes
+ *    without `takeOver` wait a moment, so that the one that has knocked comes first (`yieldToHeir`).
+ * 5. The newcomer appends a `claim` link. If somebody else has taken that number, it catches up and begins again.
+ *
+ * If the writer does not answer for `silenceMs`, the newcomer claims the bucket anyway. The claim takes the number of
+ * the old writer's next link, so that writer stops with GOETHE_FENCED at its next upload or check of the chain. The new
+ * log lacks what it had not uploaded; with `durability: 'bucket'`, none of that was acknowledged. A writer that wakes
+ * from a long stall looks for a successor before it writes again (`tenure.ts`).
+ */
 import { isGoetheError } from '@goethe/core'
 import { type Link, noBody, seal } from '../format/link.js'
 import { names } from '../format/names.js'

@@ -366,5 +366,3 @@ function tooLate({ sends, refusal }: Group, cause: GoetheError | undefined): Goe
   if (sends > 0) return noAnswerInTime(cause ?? refusal)
   return refusal === undefined ? neverSent(cause) : refusedAllTheTime(refusal)
 }
-
-/** Checks the estimated size first, and computes the exact size only if that is too large. */

@@ -16,7 +16,7 @@ const quietMs = 200
 const turnMs = 2000
 
 /** The right to wait for events. */
-export interface Turn {
+export interface LiveTurn {
   /** Says that something has come. */
   moved(): void
   /** Lets the next one wait. */
@@ -29,7 +29,7 @@ interface Host {
   onEnd(signal: AbortSignalLike | undefined, callback: (error: Error) => void): () => void
 }
 
-interface Holder extends Turn {
+interface Holder extends LiveTurn {
   readonly giveWay: () => void
   /** Until when the others wait for it. */
   until: number
@@ -37,7 +37,7 @@ interface Holder extends Turn {
 
 interface Waiter {
   readonly giveWay: () => void
-  start(turn: Turn): void
+  start(turn: LiveTurn): void
 }
 
 export class LiveTurns {
@@ -54,10 +54,10 @@ export class LiveTurns {
    * Resolves when a request may wait for events. `giveWay` is called when it should end, and take
    * another turn. Rejects if the signal fires or the client closes.
    */
-  async take(giveWay: () => void, signal: AbortSignalLike | undefined): Promise<Turn> {
+  async take(giveWay: () => void, signal: AbortSignalLike | undefined): Promise<LiveTurn> {
     if (this.#holders.size < this.#host.options.liveRequestsMax) return this.#start(giveWay)
     return new Promise((resolve, reject) => {
-      const start = (turn: Turn): void => {
+      const start = (turn: LiveTurn): void => {
         stopListening()
         resolve(turn)
       }
@@ -72,7 +72,7 @@ export class LiveTurns {
     })
   }
 
-  #start(giveWay: () => void): Turn {
+  #start(giveWay: () => void): LiveTurn {
     const { nowMs } = this.#host.options
     const end = nowMs() + turnMs
     const holder: Holder = {

@@ -1,7 +1,4 @@
-/**
- * Sends requests to one of the given servers, with the token of the client and a deadline. After a
- * failure it goes on with the next server.
- */
+/** Sends requests with the client's token and a deadline, and repeats them. `server-choice.ts` says where they go. */
 import { type AbortSignalLike, ArgumentError, GoetheError } from '@goethe/core'
 import { abortedError, onAbort } from '@goethe/core/contract'
 import { AppendGate } from '../connection/append-gate.js'
@@ -17,6 +14,7 @@ import {
 import { errorOfAnswer, lateAnswer, noAnswer, origins, withOrigin } from './answers.js'
 import { LiveTurns } from './live-turns.js'
 import type { CheckedWebOptions } from './options.js'
+import { ServerChoice } from './server-choice.js'
 
 /** Parameters of a query; undefined ones are left out, and those of a list come one by one. */
 export type Query = Readonly<
@@ -79,15 +77,9 @@ export class Requests {
   readonly turns = new LiveTurns(this)
   /** True once a server has answered. Before that, a failure is probably a wrong URL. */
   everAnswered = false
-  /** The given ones, and those of leaders that the servers have named. */
-  readonly #urls: string[]
+  readonly #servers: ServerChoice
   readonly #closing = new AbortController()
-  #at = 0
   #hasWorked = false
-  /** When the current server last began an answer. Live events do not count: it may accept no new connection. */
-  #answeredMs = 0
-  /** Since when requests have waited for the current server in vain. Set once one of them is cut off. */
-  #silentSinceMs = Infinity
   /** True while a late notice looks for a live connection. */
   #insists = false
   #openAttempts = 0
@@ -95,13 +87,13 @@ export class Requests {
   #awaitedUntil: number | undefined
 
   constructor(urls: readonly string[], options: CheckedWebOptions) {
-    this.#urls = [...urls]
+    this.#servers = new ServerChoice(urls, options)
     this.options = options
   }
 
   /** Where the next request goes to. */
   get url(): string {
-    return this.#urls[this.#at]!
+    return this.#servers.url
   }
 
   /** Ends all requests, and those that are sent later. */
@@ -215,11 +207,7 @@ export class Requests {
     let isLate = false
     const cutOff = (): void => {
       isLate = true
-      if (url === this.url) {
-        this.#silentSinceMs = Math.min(this.#silentSinceMs, Math.max(begunMs, this.#answeredMs))
-        // Otherwise only this connection may be dead, or the request has spent its time in a queue.
-        if (nowMs() - this.#silentSinceMs > deadlineMs / 2) this.#leave(url)
-      }
+      this.#servers.noteTimeout(url, begunMs)
       connection.abort()
     }
     const keep = clock.setTimer(cutOff, Math.max(deadline - begunMs, 0))
@@ -228,7 +216,7 @@ export class Requests {
     const watch = (): void => {
       stopWatch?.()
       stopWatch = clock.setTimer(() => {
-        this.#leave(url)
+        this.#servers.leave(url)
         onLate?.()
       }, waitMs!)
     }
@@ -276,10 +264,7 @@ export class Requests {
         this.options.fetch(`${url}/v1${path}${textOfQuery(query)}`, init),
       )
       this.everAnswered = true
-      if (url === this.url) {
-        this.#silentSinceMs = Infinity
-        this.#answeredMs = nowMs()
-      }
+      this.#servers.noteAnswer(url)
       onAnswer?.(sentMs)
       if (!response.ok)
         throw withOrigin(
@@ -303,12 +288,13 @@ export class Requests {
   async mayRepeat(failure: GoetheError, failures: number, patience: Patience): Promise<boolean> {
     this.assertGoingOn(patience.signal)
     if (!isPassing(failure)) return false
-    const { length } = this.#urls
-    if (!this.#goToLeader(failure) && isDisconnect(failure)) this.#leave(origins.get(failure))
+    const { count } = this.#servers
+    if (!this.#servers.goToLeader(failure) && isDisconnect(failure))
+      this.#servers.leave(origins.get(failure))
     // The other servers are tried at once.
-    const isNext = isDisconnect(failure) && (failures + 1) % length !== 0
+    const isNext = isDisconnect(failure) && (failures + 1) % count !== 0
     const { awaitsServer, connectTimeoutMs, random, nowMs } = this.options
-    const delayMs = isNext ? 0 : retryDelayMs(failure, Math.floor(failures / length), random)
+    const delayMs = isNext ? 0 : retryDelayMs(failure, Math.floor(failures / count), random)
     const end =
       this.everAnswered || isNext
         ? patience.deadline
@@ -348,25 +334,6 @@ export class Requests {
   assertGoingOn(signal?: AbortSignalLike): void {
     if (this.#closing.signal.aborted) throw closedError()
     if (signal?.aborted === true) throw abortedError(signal)
-  }
-
-  /** Many requests can fail at one server. Only the first moves the client on, or the others would move it back. */
-  #leave(url = this.url): void {
-    if (url === this.url) {
-      this.#silentSinceMs = Infinity
-      this.#at = (this.#at + 1) % this.#urls.length
-    }
-  }
-
-  /** Goes on with the leader if the server names it, as followers do for consumers. */
-  #goToLeader({ code, details }: GoetheError): boolean {
-    const leader = details.leaderUrl?.replace(/\/+$/, '')
-    if (code !== 'GOETHE_NOT_LEADER' || leader === undefined) return false
-    // The token must not go over a connection that others can read.
-    if (this.url.startsWith('https:') && !leader.startsWith('https:')) return false
-    if (!this.#urls.includes(leader)) this.#urls.push(leader)
-    this.#at = this.#urls.indexOf(leader)
-    return true
   }
 }
 

@@ -2,7 +2,7 @@
 import { type Database, GoetheError } from '@goethe/core'
 import { type LocalDatabase, type Write, views, writeBatch } from '../local-database.js'
 import type { EpochHistory } from '../replica/epoch-history.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 import type { StoredEntry } from './stored-entry.js'
 import { decodeChecked, encodeChecked } from '../disk/whole-file.js'
 import { entryKey, headKey } from '../member-keys.js'
@@ -12,9 +12,9 @@ export interface JournalHead {
   /** Grows with each durable change. */
   readonly version: number
   /** The last entry before the journal. */
-  readonly base: Position
+  readonly base: JournalPosition
   /** The last entry of each epoch in it. */
-  readonly ends: readonly Position[]
+  readonly ends: readonly JournalPosition[]
 }
 
 const lsnMax = Number.MAX_SAFE_INTEGER

@@ -9,7 +9,7 @@ import { Random } from '../../../core/tests-support/random.js'
 import { assertForSeeds, randomTimeout } from '../../../core/tests-support/seeds.js'
 import { allEntries, openJournal, randomEntries } from '../../tests-support/journals.js'
 import { MemoryDisk } from '../../tests-support/memory-disk.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 import type { StoredEntry } from './stored-entry.js'
 
 const segmented = (path: string) => new SegmentLevel(path, { segmentBytes: 16 * 1024 })
@@ -167,11 +167,11 @@ describe('Journal', () => {
 
 interface Model {
   /** The position before the first entry that the journal must still have. */
-  base: Position
+  base: JournalPosition
   entries: StoredEntry[]
 }
 
-const lastOf = ({ base, entries }: Model): Position => {
+const lastOf = ({ base, entries }: Model): JournalPosition => {
   const last = entries.at(-1)
   return last === undefined ? base : { lsn: last.lsn, epoch: last.epoch }
 }

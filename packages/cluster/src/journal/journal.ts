@@ -8,7 +8,7 @@ import { isStoreDamage } from '../damage.js'
 import { EpochHistory } from '../replica/epoch-history.js'
 import type { DurableFacts } from '../replica/durable-facts.js'
 import { JournalSizes, type SizeMark } from '../replica/journal-sizes.js'
-import { type Position, origin } from '../replica/position.js'
+import { type JournalPosition, origin } from '../replica/position.js'
 import type { Disk } from '../disk/disk.js'
 import { copyFiles, removeFiles } from './format-1/read-files.js'
 import { writeFiles } from './format-1/write-files.js'
@@ -25,7 +25,7 @@ export interface JournalOptions {
   /** The open database that has the entries. */
   readonly database: Database
   /** The last entry of a snapshot that has just replaced the store, and so may have no journal yet. */
-  readonly snapshot?: Position | undefined
+  readonly snapshot?: JournalPosition | undefined
   /** The last entry that the store has applied durably. Damaged entries up to it are dropped. Default 0. */
   readonly flushedLsn?: number | undefined
 }
@@ -156,7 +156,7 @@ export class Journal {
   }
 
   /** The position of the last durable entry; without entries, the position before the first one. */
-  get last(): Position {
+  get last(): JournalPosition {
     return this.#epochs.last
   }
 
@@ -198,7 +198,7 @@ export class Journal {
    * Drops all entries and continues after `place`, the last position of a snapshot. Before that,
    * `replaceStore` runs while the journal neither reads nor writes, and returns the new store.
    */
-  async reset(place: Position, replaceStore?: () => Promise<Database>): Promise<void> {
+  async reset(place: JournalPosition, replaceStore?: () => Promise<Database>): Promise<void> {
     this.#submitted = new EpochHistory(place)
     await this.#submit({
       run: async () => {

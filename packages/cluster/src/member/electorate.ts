@@ -1,7 +1,7 @@
 /** The majority of members that must grant an epoch before the named leader can begin it. */
 import { GoetheError } from '@goethe/core'
 import type { ClusterRecord, MemberStore } from '../record.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 import type { GrantAnswer } from './record-exchange.js'
 
 interface ElectorateOptions {
@@ -14,7 +14,7 @@ interface ElectorateOptions {
    */
   ask(member: string, epoch: number): Promise<GrantAnswer>
   /** The last entry in this member's journal. */
-  last(): Position
+  last(): JournalPosition
   /** Called when a member knows of an epoch that is at least as high as the requested one. */
   onEpoch(epoch: number): void
 }
@@ -105,7 +105,7 @@ function grantsOf(answers: readonly Named[]) {
  * Compares the last epochs first: the longer journal may only have more entries that were never
  * committed.
  */
-function isBehind(own: Position, other: Position): boolean {
+function isBehind(own: JournalPosition, other: JournalPosition): boolean {
   if (own.epoch !== other.epoch) return own.epoch < other.epoch
   return own.lsn < other.lsn
 }

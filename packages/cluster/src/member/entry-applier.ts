@@ -1,7 +1,7 @@
 import { Serial } from '@goethe/core/contract'
 import type { AppliedStore } from '../applied-store.js'
 import type { StoredEntry } from '../journal/stored-entry.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 
 /** Bytes of operations that are applied in one batch. */
 const batchBytesMax = 4 * 1024 * 1024
@@ -15,7 +15,7 @@ interface EntryApplierOptions {
   read(lsn: number, bytesMax: number): readonly StoredEntry[] | Promise<readonly StoredEntry[]>
   /** Called after each batch, in order, before its progress. */
   onApplied(entries: readonly StoredEntry[]): void
-  onProgress(applied: Position, flushedLsn: number): void
+  onProgress(applied: JournalPosition, flushedLsn: number): void
 }
 
 /** Applies committed entries to the store, one batch after the other. */

@@ -10,7 +10,7 @@ import type { Coordinator } from '../coordinator/coordinator.js'
 import { RecordFile } from '../coordinator/record-file.js'
 import type { Disk } from '../disk/disk.js'
 import type { MemberStore } from '../record.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 import { type Rules, rules } from '../replica/rules.js'
 import { Electorate, majorityOf } from './electorate.js'
 import {
@@ -41,7 +41,7 @@ interface AgreementOptions {
   /** Asks another member, whose answer is a single piece. */
   fetch(from: string, request: Uint8Array, signal: AbortSignal): AsyncIterable<Uint8Array>
   /** The last entry in this member's journal. */
-  last(): Position
+  last(): JournalPosition
   /** Called when another member knows of this epoch. */
   onEpoch(epoch: number): void
   /** Asks this member itself for its grant. */

@@ -1,5 +1,5 @@
 import { GoetheError, isGoetheError } from '@goethe/core'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 import { decodeSnapshotFrame } from './snapshot-codec.js'
 import { encodeSnapshotRequest } from './snapshot-request.js'
 import type { SnapshotChunk, SnapshotSource } from '../snapshot-source.js'
@@ -33,7 +33,7 @@ export class PeerSnapshots implements SnapshotSource {
     signal: AbortSignal,
   ): AsyncGenerator<SnapshotChunk, void, undefined> {
     let session: string | undefined
-    let applied: Position | undefined
+    let applied: JournalPosition | undefined
     let after: Uint8Array | undefined
     let count = 0
     for (let failures = 0; ; failures++) {

@@ -7,7 +7,7 @@ import { GoetheError } from '@goethe/core'
 import type { VersionedRecord } from '../coordinator/coordinator.js'
 import { recordJson, recordOfJson } from '../coordinator/record-json.js'
 import type { MemberStore } from '../record.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 
 export type RecordRequest =
   | { readonly about: 'record' }
@@ -16,7 +16,7 @@ export type RecordRequest =
 /** The answer to a member that wants to begin an epoch. */
 export type GrantAnswer =
   /** The member refuses lower epochs from now on. Its journal ends at `last`. */
-  | { readonly outcome: 'granted'; readonly last: Position }
+  | { readonly outcome: 'granted'; readonly last: JournalPosition }
   /** `epoch` is the highest that the member knows of. */
   | { readonly outcome: 'not-granted'; readonly epoch: number; readonly reason: string }
 
@@ -58,7 +58,7 @@ export function encodeGrantAnswer(answer: GrantAnswer): Uint8Array {
 /** Throws GOETHE_INVALID_ARGUMENT. */
 export function decodeGrantAnswer(bytes: Uint8Array): GrantAnswer {
   const { outcome, last, epoch, reason } = objectOf(bytes)
-  const { lsn, epoch: lastEpoch } = (last ?? {}) as Partial<Position>
+  const { lsn, epoch: lastEpoch } = (last ?? {}) as Partial<JournalPosition>
   if (outcome === 'granted' && Number.isSafeInteger(lsn) && Number.isSafeInteger(lastEpoch)) {
     return { outcome, last: { lsn: lsn!, epoch: lastEpoch! } }
   }

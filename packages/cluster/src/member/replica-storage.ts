@@ -6,7 +6,7 @@ import type { StoredEntry } from '../journal/stored-entry.js'
 import type { DurableFacts } from '../replica/durable-facts.js'
 import type { Input } from '../replica/input.js'
 import type { JournalEntry } from '../replica/messages.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 import type { ReplicaDriverOptions } from './driver-options.js'
 import { EntryApplier } from './entry-applier.js'
 import { EntrySource } from './entry-source.js'
@@ -166,7 +166,7 @@ export class ReplicaStorage {
     this.#options.work.add(this.#snapshots.fetch(from, epoch))
   }
 
-  install({ lsn, epoch }: Position): void {
+  install({ lsn, epoch }: JournalPosition): void {
     const { work, input, onApplied } = this.#options
     // A trim that still waits belongs to the journal that the snapshot replaces.
     this.#trimLsn = lsn

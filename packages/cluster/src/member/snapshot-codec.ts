@@ -11,14 +11,14 @@
 import { crc32 } from 'node:zlib'
 import { GoetheError } from '@goethe/core'
 import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 import type { SnapshotEntry } from '../snapshot-source.js'
 
 type SnapshotFrame =
   /**
    * `session` identifies the snapshot, so that the transfer can continue after a broken connection.
    */
-  | { readonly type: 'header'; readonly applied: Position; readonly session: string }
+  | { readonly type: 'header'; readonly applied: JournalPosition; readonly session: string }
   | { readonly type: 'entries'; readonly entries: readonly SnapshotEntry[] }
   | { readonly type: 'end'; readonly entries: number }
 

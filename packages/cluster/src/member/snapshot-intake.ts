@@ -2,7 +2,7 @@ import type { Clock } from '@goethe/core'
 import type { AppliedStore } from '../applied-store.js'
 import type { Journal } from '../journal/journal.js'
 import type { Input } from '../replica/input.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 import { pause } from './pause.js'
 import type { SnapshotSource } from '../snapshot-source.js'
 import type { StoreDirectory } from './store-directory.js'
@@ -79,7 +79,7 @@ export class SnapshotIntake {
   }
 
   /** Rejects if the disk fails. Then only opening the files again shows what is there. */
-  async install(place: Position): Promise<void> {
+  async install(place: JournalPosition): Promise<void> {
     const { stores, journal, onReplace, onReplaced } = this.#options
     await onReplace()
     await journal.reset(place, async () => {

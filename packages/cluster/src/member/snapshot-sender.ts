@@ -3,7 +3,7 @@ import { verifyLevelFiles, verifyPinnedLevel } from '@goethe/store'
 import type { AbstractSnapshot } from 'abstract-level'
 import type { AppliedStore } from '../applied-store.js'
 import { isStoreDamage } from '../damage.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 import { encodeSnapshotFrame } from './snapshot-codec.js'
 import { type SnapshotRequest, decodeSnapshotRequest } from './snapshot-request.js'
 import type { SnapshotEntry } from '../snapshot-source.js'
@@ -21,7 +21,7 @@ interface Session {
   readonly id: string
   readonly store: AppliedStore
   readonly snapshot: AbstractSnapshot
-  readonly applied: Position
+  readonly applied: JournalPosition
   busy: boolean
   forget: () => void
 }

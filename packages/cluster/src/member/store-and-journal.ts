@@ -1,6 +1,6 @@
 import { GoetheError } from '@goethe/core'
 import type { EpochHistory } from '../replica/epoch-history.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 
 /**
  * Checks whether the journal can bring the store beside it up to date.
@@ -9,7 +9,7 @@ import type { Position } from '../replica/position.js'
  * `isReplaced`: a snapshot has replaced the store, so the journal may have to be reset to it.
  */
 export function checkStoreAndJournal(
-  applied: Position,
+  applied: JournalPosition,
   epochs: EpochHistory,
   isReplaced: boolean,
 ): 'fit' | 'journal-follows' {

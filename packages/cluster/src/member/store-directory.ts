@@ -17,7 +17,7 @@ import { type Database, GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
 import { PinnedDirectory, SegmentLevel, isDamage, replaceFile, syncDirectory } from '@goethe/store'
 import { AppliedStore } from '../applied-store.js'
-import type { Position } from '../replica/position.js'
+import type { JournalPosition } from '../replica/position.js'
 import { ownDirectory } from './owned-directory.js'
 import { SnapshotProof } from './snapshot-proof.js'
 import type { SnapshotChunk } from '../snapshot-source.js'
@@ -133,7 +133,7 @@ export class StoreDirectory {
   async receive(
     chunks: AsyncIterable<SnapshotChunk>,
     { folder = 'incoming', check }: ReceiveOptions = {},
-  ): Promise<Position> {
+  ): Promise<JournalPosition> {
     await this.discard(folder)
     const proof = new SnapshotProof()
     try {

@@ -2,7 +2,7 @@
 import type { ClusterRecord } from '../record.js'
 import type { DurableFacts } from './durable-facts.js'
 import type { AppendHeader, JournalEntry, PeerMessage } from './messages.js'
-import type { Position } from './position.js'
+import type { JournalPosition } from './position.js'
 
 /** Why an append or a confirmation was refused. */
 export type Refusal =
@@ -59,7 +59,7 @@ export type Effect =
   | { readonly type: 'confirmed'; readonly confirmation: number }
   | { readonly type: 'unconfirmed'; readonly confirmation: number; readonly refusal: Refusal }
   /** This member grants the epoch and refuses all lower ones. Its journal ends at `last`. */
-  | { readonly type: 'granted'; readonly grant: number; readonly last: Position }
+  | { readonly type: 'granted'; readonly grant: number; readonly last: JournalPosition }
   /** This member refuses the grant; `epoch` is the highest that it knows of. */
   | {
       readonly type: 'not-granted'

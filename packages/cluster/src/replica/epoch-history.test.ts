@@ -1,18 +1,18 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { EpochHistory } from './epoch-history.js'
-import { origin, type Position } from './position.js'
+import { origin, type JournalPosition } from './position.js'
 
 /** A plain history to compare with: it stores every entry with its epoch. */
 class PlainHistory {
-  base: Position = origin
-  entries: Position[] = []
+  base: JournalPosition = origin
+  entries: JournalPosition[] = []
 
-  get last(): Position {
+  get last(): JournalPosition {
     return this.entries.at(-1) ?? this.base
   }
 
-  append(entry: Position): void {
+  append(entry: JournalPosition): void {
     this.entries.push(entry)
   }
 
@@ -25,7 +25,7 @@ class PlainHistory {
     this.entries = this.entries.filter((entry) => entry.lsn > lsn)
   }
 
-  endOf(epoch: number): Position | undefined {
+  endOf(epoch: number): JournalPosition | undefined {
     return [this.base, ...this.entries].findLast((entry) => entry.epoch <= epoch)
   }
 }

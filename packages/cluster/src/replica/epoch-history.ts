@@ -6,26 +6,26 @@
  * leader's.
  */
 import { assert } from '@goethe/core'
-import type { Position } from './position.js'
+import type { JournalPosition } from './position.js'
 
 export class EpochHistory {
   // The last entry of each epoch, ascending in lsn and epoch. The first element stands for
   // everything before the journal.
-  #ends: Position[]
+  #ends: JournalPosition[]
 
   /** `base` is the last entry before the journal; `ends` the last entry of each epoch in it. */
-  constructor(base: Position, ends: readonly Position[] = []) {
+  constructor(base: JournalPosition, ends: readonly JournalPosition[] = []) {
     this.#ends = [base, ...ends]
   }
 
   /**
    * The last entry before the journal: the last one that was trimmed, or that a snapshot contained.
    */
-  get base(): Position {
+  get base(): JournalPosition {
     return this.#ends[0]!
   }
 
-  get last(): Position {
+  get last(): JournalPosition {
     return this.#ends.at(-1)!
   }
 
@@ -34,7 +34,7 @@ export class EpochHistory {
   }
 
   /** Adds an entry at the end. */
-  append({ lsn, epoch }: Position): void {
+  append({ lsn, epoch }: JournalPosition): void {
     const last = this.last
     assert(lsn === last.lsn + 1, `entries are dense: ${lsn} came after ${last.lsn}`)
     assert(epoch >= last.epoch, `epochs never go down: ${epoch} came after ${last.epoch}`)
@@ -73,12 +73,12 @@ export class EpochHistory {
    * The leader sends this entry to a follower whose journal ends in `epoch`. The follower then
    * looks up the epoch of that answer in its own history, to drop every entry of a later epoch.
    */
-  endOf(epoch: number): Position | undefined {
+  endOf(epoch: number): JournalPosition | undefined {
     return this.#ends.findLast((end) => end.epoch <= epoch)
   }
 
   /** The last entry of each epoch in the journal, ascending. */
-  get ends(): readonly Position[] {
+  get ends(): readonly JournalPosition[] {
     return this.#ends.slice(1)
   }
 }

@@ -1,14 +1,14 @@
 /** What the state machine knows about the journal on disk: its entries, and which are durable. */
 import { EpochHistory } from './epoch-history.js'
 import { JournalSizes, type SizeMark } from './journal-sizes.js'
-import type { Position } from './position.js'
+import type { JournalPosition } from './position.js'
 
 /** The contents of a journal on disk, as found when it was opened. */
 export interface JournalContents {
   /** The last entry before the journal. */
-  readonly base: Position
+  readonly base: JournalPosition
   /** The last entry of each epoch, ascending. */
-  readonly ends: readonly Position[]
+  readonly ends: readonly JournalPosition[]
   /** The sizes of its entries, ascending by lsn. */
   readonly sizes: readonly SizeMark[]
 }
@@ -36,7 +36,7 @@ export class JournalIndex {
     return this.#history
   }
 
-  get last(): Position {
+  get last(): JournalPosition {
     return this.#history.last
   }
 
@@ -57,7 +57,7 @@ export class JournalIndex {
   }
 
   /** Appends entries of one or several epochs, and returns the ticket of the write. */
-  append(entries: readonly (Position & { readonly bytes: number })[]): number {
+  append(entries: readonly (JournalPosition & { readonly bytes: number })[]): number {
     for (const entry of entries) {
       this.#history.append(entry)
       this.sizes.append(entry.lsn, entry.bytes)
@@ -80,7 +80,7 @@ export class JournalIndex {
   }
 
   /** Starts over after a snapshot that ends at `base`. Unfinished writes no longer count. */
-  restart(base: Position): void {
+  restart(base: JournalPosition): void {
     this.#history = new EpochHistory(base)
     this.sizes.restart()
     this.#durableLsn = base.lsn

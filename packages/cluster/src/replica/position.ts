@@ -1,8 +1,8 @@
 /** A place in the journal: an entry's number and the epoch whose leader made it. */
-export interface Position {
+export interface JournalPosition {
   readonly lsn: number
   readonly epoch: number
 }
 
 /** The position before the very first entry. */
-export const origin: Position = { lsn: 0, epoch: 0 }
+export const origin: JournalPosition = { lsn: 0, epoch: 0 }

@@ -15,7 +15,7 @@ import { Grants } from './grants.js'
 import type { Input } from './input.js'
 import type { Leader } from './leader.js'
 import type { FromLeader, PeerMessage } from './messages.js'
-import type { Position } from './position.js'
+import type { JournalPosition } from './position.js'
 import { isForeign, recordTrouble, rivalTrouble } from './record-trouble.js'
 import type { ReplicaOptions, RestoredState } from './options.js'
 import { Roles } from './roles.js'
@@ -323,12 +323,12 @@ export class Replica {
     emit({ type: 'trim-journal', lsn })
   }
 
-  #snapshotFetched(snapshot: Position): void {
+  #snapshotFetched(snapshot: JournalPosition): void {
     if (!this.#roles.follower?.wantsSnapshot || this.#install.active) return
     if (this.#install.begin(snapshot) === 'needless') this.#roles.follower.snapshotFailed()
   }
 
-  #snapshotInstalled(snapshot: Position): void {
+  #snapshotInstalled(snapshot: JournalPosition): void {
     this.#install.done(snapshot)
     this.#roles.followAnew()
     this.#roles.follower?.continue()

@@ -10,7 +10,7 @@ import type { EpochHistory } from './epoch-history.js'
 import type { DurableFacts } from './durable-facts.js'
 import type { JournalIndex } from './journal-index.js'
 import type { Reconciled, Sender } from './messages.js'
-import type { Position } from './position.js'
+import type { JournalPosition } from './position.js'
 
 export interface Rules {
   /** The promises that a member finds on disk after a restart (rule 2). */
@@ -65,7 +65,7 @@ export interface Rules {
   /** The outcome that the replica assumes for an attempt to change the record. */
   outcome(outcome: ChangeOutcome): ChangeOutcome
   /** The answer to a follower whose journal ends at `last` (rule 9). */
-  reconcile(leader: EpochHistory, last: Position): Reconciled['answer']
+  reconcile(leader: EpochHistory, last: JournalPosition): Reconciled['answer']
   /**
    * Whether a leader has applied everything before its epoch, so that it may take appends (rule 8).
    */

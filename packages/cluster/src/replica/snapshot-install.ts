@@ -3,10 +3,10 @@
  * are being applied. Nothing else touches the store or the journal until it is done.
  */
 import type { Context } from './context.js'
-import type { Position } from './position.js'
+import type { JournalPosition } from './position.js'
 
 export class SnapshotInstall {
-  #snapshot: Position | undefined
+  #snapshot: JournalPosition | undefined
   #begun = false
 
   constructor(private readonly context: Context) {}
@@ -17,7 +17,7 @@ export class SnapshotInstall {
   }
 
   /** Returns `needless` if the store has already applied everything in the snapshot. */
-  begin({ lsn, epoch }: Position): 'needless' | undefined {
+  begin({ lsn, epoch }: JournalPosition): 'needless' | undefined {
     this.#snapshot = { lsn, epoch }
     this.context.applier.freeze()
     return this.continue()
@@ -37,7 +37,7 @@ export class SnapshotInstall {
     return undefined
   }
 
-  done({ lsn, epoch }: Position): void {
+  done({ lsn, epoch }: JournalPosition): void {
     this.#snapshot = undefined
     this.#begun = false
     this.context.journal.restart({ lsn, epoch })

@@ -11,7 +11,7 @@ interface Lane {
   answered: number
 }
 
-export interface Turn {
+export interface AppendTurn {
   readonly number: number
   readonly lanes: readonly Lane[]
   isQueued: boolean
@@ -22,12 +22,12 @@ export interface Turn {
 export class AppendOrder {
   readonly #lanes = new Map<string, Lane>()
   /** In the order of their numbers. */
-  readonly #queue: Turn[] = []
-  readonly #sent = new Set<Turn>()
+  readonly #queue: AppendTurn[] = []
+  readonly #sent = new Set<AppendTurn>()
   #isRefused = false
   #last = 0
 
-  enter(topics: readonly string[]): Turn {
+  enter(topics: readonly string[]): AppendTurn {
     const lanes = topics.map((topic) => {
       const lane = this.#lanes.get(topic) ?? { topic, open: 0, answered: 0 }
       if (lane.open++ === 0) this.#lanes.set(topic, lane)
@@ -37,12 +37,12 @@ export class AppendOrder {
   }
 
   /** True if the leader has refused this append, and then taken a later one that was already on its way. */
-  isOvertaken({ number, lanes }: Turn): boolean {
+  isOvertaken({ number, lanes }: AppendTurn): boolean {
     return lanes.some(({ answered }) => answered > number)
   }
 
   /** Returns false if the append has to wait. Otherwise the caller must send it at once. */
-  begin(turn: Turn): boolean {
+  begin(turn: AppendTurn): boolean {
     if (this.#queue.length > 0) {
       this.#enqueue(turn)
       if (this.#queue[0] !== turn) return false
@@ -53,13 +53,13 @@ export class AppendOrder {
     return true
   }
 
-  refused(turn: Turn): void {
+  refused(turn: AppendTurn): void {
     this.#sent.delete(turn)
     this.#isRefused = true
     this.#enqueue(turn)
   }
 
-  leave(turn: Turn): void {
+  leave(turn: AppendTurn): void {
     const isAnswered = this.#sent.delete(turn)
     for (const lane of turn.lanes) {
       if (isAnswered) lane.answered = Math.max(lane.answered, turn.number)
@@ -69,14 +69,14 @@ export class AppendOrder {
     if (turn.isQueued) this.#dequeue(turn)
   }
 
-  #enqueue(turn: Turn): void {
+  #enqueue(turn: AppendTurn): void {
     if (turn.isQueued) return
     turn.isQueued = true
     const before = this.#queue.findLastIndex(({ number }) => number < turn.number)
     this.#queue.splice(before + 1, 0, turn)
   }
 
-  #dequeue(turn: Turn): void {
+  #dequeue(turn: AppendTurn): void {
     turn.isQueued = false
     this.#queue.splice(this.#queue.indexOf(turn), 1)
     if (!this.#isRefused) this.#queue[0]?.wake?.()

@@ -11,7 +11,7 @@ import {
 } from '@goethe/core'
 import type { Method, Send } from '@goethe/protocol'
 import type { ClusterMember } from '../cluster-member.js'
-import { AppendOrder, type Turn } from './append-order.js'
+import { AppendOrder, type AppendTurn } from './append-order.js'
 import { decodeAnswer, encodeRequest } from './forward-codec.js'
 
 /** The parts of a member that forwarding uses. */
@@ -171,7 +171,7 @@ export class Forwarder {
     return new GoetheError('GOETHE_UNAVAILABLE', message, { details: { retryDelayMs } })
   }
 
-  #pause(signal: AbortSignalLike | undefined, turn: Turn | undefined): Promise<void> {
+  #pause(signal: AbortSignalLike | undefined, turn: AppendTurn | undefined): Promise<void> {
     const { clock, retryDelayMs } = this.#options
     return this.#until(signal, (resolve) => {
       if (turn) turn.wake = resolve

@@ -12,7 +12,7 @@ const lookMs = 500
 /** A longer time between two looks, or without the answer to a cheap probe, is a stall. */
 const stallMs = 1000
 
-/** A troubled server keeps its workers for this long after its last confirmation. */
+/** If its writes fail, the server sends its workers away this long after it last confirmed its role. */
 const doubtMs = 3000
 
 /** The waits for a probe grow by as much as the last confirmation took, up to this, because a slow link is no outage. */

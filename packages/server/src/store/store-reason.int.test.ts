@@ -56,9 +56,9 @@ test('the caller whose write failed does not get the message of the store', () =
 })
 
 test.each([
-  ["The record in '/srv/a b/record' is gone", 'The record in a file of the server is gone'],
-  ['ENOENT, open /srv/goethe/record', 'ENOENT, open a file of the server'],
-  ['C:\\goethe\\record is gone', 'a file of the server is gone'],
+  ["The record in '/srv/a b/record' is gone", 'The record in [path hidden] is gone'],
+  ['ENOENT, open /srv/goethe/record', 'ENOENT, open [path hidden]'],
+  ['C:\\goethe\\record is gone', '[path hidden] is gone'],
   ['http://etcd.test:2379/v3/kv/range', 'http://etcd.test:2379/v3/kv/range'],
   ['and/or 1/2', 'and/or 1/2'],
 ])('a public reason names no files: %s', (reason, shown) => {
@@ -106,5 +106,5 @@ test.for([
   String.raw`\\host\share\goethe\CURRENT`,
   String.raw`'\\?\C:\My Data\CURRENT'`,
 ])('the Windows path %s is hidden', (path) => {
-  expect(withoutPaths(`${path} is missing`)).toBe('a file of the server is missing')
+  expect(withoutPaths(`${path} is missing`)).toBe('[path hidden] is missing')
 })

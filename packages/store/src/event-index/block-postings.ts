@@ -1,7 +1,7 @@
 /** Derives the postings of a block: one for its topic, one for the log, and one for each tag of each event. */
 import { Block, BlockError } from '@goethe/core/contract'
 import { EventWalk, checksumOfBlock, crc32OfBlock, uint64BigEndian } from '@goethe/core/internal'
-import type { Place } from '../format/pointer.js'
+import type { ValuePlace } from '../format/pointer.js'
 import { type LabelHashes, topicLabel } from './label-hashes.js'
 import {
   allBlocks,
@@ -41,7 +41,11 @@ export class BlockPostings {
   }
 
   /** Call it after `nameOf`. `place` is undefined if LevelDB has the value itself. */
-  derive(value: Uint8Array, place: Place | undefined, add: (posting: Uint32Array) => void): void {
+  derive(
+    value: Uint8Array,
+    place: ValuePlace | undefined,
+    add: (posting: Uint32Array) => void,
+  ): void {
     const posting = this.#posting
     const isPlaced = place !== undefined && place.offset < 2 ** 32
     posting[field.segment] = isPlaced ? place.segment : 0

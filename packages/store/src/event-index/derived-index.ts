@@ -4,7 +4,7 @@
  * store discards the index and builds it again.
  */
 import { Serial, assert } from '@goethe/core/contract'
-import type { Place } from '../format/pointer.js'
+import type { ValuePlace } from '../format/pointer.js'
 import { startsWith } from '../format/written-once.js'
 import { BlockPostings, idBytes } from './block-postings.js'
 import { LabelHashes } from './label-hashes.js'
@@ -124,7 +124,7 @@ export class DerivedIndex {
   }
 
   /** Takes a write. Without a value, the key was deleted. */
-  note(key: Uint8Array, value: Uint8Array | undefined, place: Place | undefined): void {
+  note(key: Uint8Array, value: Uint8Array | undefined, place: ValuePlace | undefined): void {
     if (!this.covers(key)) return
     const recent = this.#current
     const wasFull = this.isFull
@@ -136,7 +136,7 @@ export class DerivedIndex {
   }
 
   /** Takes the stored block that follows `builtTo`. */
-  extend(key: Uint8Array, value: Uint8Array, place: Place | undefined): void {
+  extend(key: Uint8Array, value: Uint8Array, place: ValuePlace | undefined): void {
     assert(
       this.#builtTo !== undefined && Buffer.compare(key, this.#builtTo) > 0,
       'the build of the event index takes each block once, in the order of the keys',
@@ -221,7 +221,7 @@ export class DerivedIndex {
     return this.#recent[this.#recent.length - 1]!
   }
 
-  #derive(name: Uint32Array, value: Uint8Array, place: Place | undefined): void {
+  #derive(name: Uint32Array, value: Uint8Array, place: ValuePlace | undefined): void {
     const id = idAt(name, field.blockId)
     if (id > this.#lastId) this.#lastId = id
     this.#blocks.derive(value, place, this.#current.add)

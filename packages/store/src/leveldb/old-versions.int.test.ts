@@ -6,7 +6,7 @@ import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { SegmentLevel } from '../index.js'
 import { Pace } from '../system/pace.js'
 import { type LevelFiles, listLevelFiles } from './check-files.js'
-import { type Span, TableLayout } from './table-layout.js'
+import { type TableSpan, TableLayout } from './table-layout.js'
 import { Table, endOf } from './table.js'
 
 afterEach(() => void vi.restoreAllMocks())
@@ -56,7 +56,7 @@ async function checkedBytes(read: () => Promise<unknown>): Promise<number> {
     vi.spyOn(TableLayout.prototype, 'addForRange'),
   ]
   await read()
-  const spans = spies.flatMap(({ mock }) => mock.calls.flatMap((call): Span[] => call[0]))
+  const spans = spies.flatMap(({ mock }) => mock.calls.flatMap((call): TableSpan[] => call[0]))
   return spans.reduce((sum, { length }) => sum + length, 0)
 }
 

@@ -13,7 +13,7 @@ import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { bloomHash } from './bloom-filter.js'
 import { levelFileName } from './file-names.js'
 import type { ListedTable } from './manifest.js'
-import { type Span, TableLayout, type Versions, spanBytesMax } from './table-layout.js'
+import { type TableSpan, TableLayout, type Versions, spanBytesMax } from './table-layout.js'
 import { TableLevels } from './table-levels.js'
 
 type Bytes = Uint8Array
@@ -78,7 +78,7 @@ export class ReadGuard {
     for (const { number } of tables) {
       const layout = this.#layouts.get(number) as TableLayout | undefined
       if (layout === undefined) return false
-      const spans: Span[] = []
+      const spans: TableSpan[] = []
       layout.addForKey(spans, key, hash, !isFound, versionsIn(number, newestTable))
       // A damaged filter can hide a key. If LevelDB has found one, that matters only if it has several versions.
       if (spans.length > 0 && isFound && ++holders > 1)
@@ -117,11 +117,11 @@ export class ReadGuard {
 
   async #check(
     tables: readonly ListedTable[],
-    add: (layout: TableLayout, spans: Span[], number: number) => void,
+    add: (layout: TableLayout, spans: TableSpan[], number: number) => void,
   ): Promise<void> {
     for (const table of tables) {
       const { number } = table
-      const spans: Span[] = []
+      const spans: TableSpan[] = []
       const layout = (this.#layouts.get(number) as TableLayout) ?? (await this.#load(table))
       if (layout !== undefined) add(layout, spans, number)
       for (const span of spans) {
@@ -174,7 +174,7 @@ export class ReadGuard {
     throw await onDamage(directory.withPath(finding))
   }
 
-  #isIntactNow(number: number, { offset, length, isIntact }: Span): boolean {
+  #isIntactNow(number: number, { offset, length, isIntact }: TableSpan): boolean {
     if (length > spanBytesMax || !this.#numbers.has(number)) return false
     const buffer = this.#buffer
     try {

@@ -17,7 +17,7 @@ import {
 } from './table.js'
 
 /** Some bytes of a table, and how to tell that they are right. */
-export interface Span extends BlockPlace {
+export interface TableSpan extends BlockPlace {
   isIntact(bytes: Buffer): boolean
 }
 
@@ -90,7 +90,7 @@ export class TableLayout {
    * The versions of a key may fill many blocks. The newest comes first, so a search for it needs no others.
    */
   addForKey(
-    spans: Span[],
+    spans: TableSpan[],
     key: Uint8Array,
     hash: number,
     withFilter: boolean,
@@ -112,7 +112,7 @@ export class TableLayout {
    * `versions` tells how far it has gone in those of `high`.
    */
   addForRange(
-    spans: Span[],
+    spans: TableSpan[],
     low: Uint8Array | undefined,
     high: Uint8Array | undefined,
     reverse: boolean,
@@ -151,7 +151,7 @@ export class TableLayout {
     return compareKeys(this.#index.content, key, this.#keys[2 * block], this.#keys[2 * block + 1])
   }
 
-  #blocks(first: number, end: number): Span {
+  #blocks(first: number, end: number): TableSpan {
     const offsets = this.#offsets
     const offset = offsets[first]!
     const isIntact = (bytes: Buffer): boolean => {
@@ -165,7 +165,7 @@ export class TableLayout {
   }
 
   /** The filter block ends with the offsets of its filters, the place of these offsets, and the bytes that each covers. */
-  #passesFilter(block: number, hash: number, spans: Span[] | undefined): boolean {
+  #passesFilter(block: number, hash: number, spans: TableSpan[] | undefined): boolean {
     const filter = this.#filter
     if (filter === undefined) return true
     const { content } = filter
@@ -178,12 +178,12 @@ export class TableLayout {
     return true
   }
 
-  #addIndex(spans: Span[]): void {
+  #addIndex(spans: TableSpan[]): void {
     if (this.#index.isMapped) spans.push(partOf(this.#index, 0, this.#index.content.length))
   }
 }
 
-function partOf({ offset, content }: Copy, from: number, to: number): Span {
+function partOf({ offset, content }: Copy, from: number, to: number): TableSpan {
   const isIntact = (bytes: Buffer): boolean => content.compare(bytes, 0, to - from, from, to) === 0
   return { offset: offset + from, length: to - from, isIntact }
 }

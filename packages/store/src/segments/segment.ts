@@ -17,7 +17,7 @@ import {
   writePartsNow,
 } from '../system/files.js'
 import { Pace } from '../system/pace.js'
-import type { Place } from '../format/pointer.js'
+import type { ValuePlace } from '../format/pointer.js'
 
 /**
  * On Linux, O_DSYNC makes a write durable before it returns, which saves the second trip through the
@@ -301,7 +301,7 @@ function writeNow(
 /** Creates the error for a place whose bytes are not those that were written. */
 export function damageAt(
   { path }: Pick<Segment, 'path'>,
-  { offset }: Pick<Place, 'offset'>,
+  { offset }: Pick<ValuePlace, 'offset'>,
   what: string,
 ): GoetheError {
   return damageError(damagedAt(path, offset, what))

@@ -3,7 +3,7 @@ import { type GoetheError, isGoetheError } from '@goethe/core'
 import { crc32Of, mapped, noteCrc32 } from '@goethe/core/contract'
 import { damageError, damagedAt, missing } from '../damage.js'
 import { hasCode } from '../system/files.js'
-import type { Place, Pointers } from '../format/pointer.js'
+import type { ValuePlace, Pointers } from '../format/pointer.js'
 import { readNowMax } from './segment.js'
 import type { Segments } from './segments.js'
 
@@ -36,7 +36,7 @@ export class ValueReader {
   }
 
   /** The place that a stored value points to; undefined if it is the value itself. */
-  placeOf(stored: Uint8Array | undefined): Place | undefined {
+  placeOf(stored: Uint8Array | undefined): ValuePlace | undefined {
     return stored && this.#pointers.decode(stored)
   }
 
@@ -63,11 +63,14 @@ export class ValueReader {
   }
 
   /** Like `resolve`, for places. */
-  read(places: readonly Place[]): Promise<Uint8Array[]> {
+  read(places: readonly ValuePlace[]): Promise<Uint8Array[]> {
     return this.#fill<Uint8Array>([], places)
   }
 
-  async #fill<Value>(values: Value[], places: readonly (Place | undefined)[]): Promise<Value[]> {
+  async #fill<Value>(
+    values: Value[],
+    places: readonly (ValuePlace | undefined)[],
+  ): Promise<Value[]> {
     const take = (run: Run, bytes: Buffer | string): void => {
       for (const member of run.members)
         values[member] = this.#valueIn(bytes, run, places[member]!) as Value
@@ -104,7 +107,7 @@ export class ValueReader {
     return missing(this.#segments.pathOf(number))
   }
 
-  #valueIn(bytes: Buffer | string, run: Run, place: Place): Uint8Array {
+  #valueIn(bytes: Buffer | string, run: Run, place: ValuePlace): Uint8Array {
     if (typeof bytes === 'string') return this.#damaged(bytes)
     const begin = place.offset - run.from
     const value = bytes.subarray(begin, begin + place.length)
@@ -135,7 +138,7 @@ export function checkIntact(value: Uint8Array | undefined): void {
 }
 
 /** Groups the places that are read together. */
-function runsOf(places: readonly (Place | undefined)[]): Run[] {
+function runsOf(places: readonly (ValuePlace | undefined)[]): Run[] {
   const order: number[] = []
   for (let index = 0; index < places.length; index++)
     if (places[index] !== undefined) order.push(index)

@@ -21,7 +21,7 @@ export interface WalkedGroup {
 }
 
 /** A part of a segment. */
-export interface Span {
+export interface SegmentSpan {
   readonly offset: number
   readonly length: number
 }
@@ -29,7 +29,7 @@ export interface Span {
 /** Some groups, and the damaged part behind them, if there is one. */
 interface Stretch {
   readonly groups: readonly WalkedGroup[]
-  readonly damaged?: Span
+  readonly damaged?: SegmentSpan
   readonly isUnreadable?: boolean
 }
 

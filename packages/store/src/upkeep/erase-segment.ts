@@ -8,7 +8,7 @@ import { usedAmong, usedIn, valuesIn } from './large-values.js'
 import type { Segment } from '../segments/segment.js'
 import type { StoreParts } from '../store-parts.js'
 import type { Position } from '../format/store-state.js'
-import { type Span, type WalkedGroup, walk } from '../segments/walk.js'
+import { type SegmentSpan, type WalkedGroup, walk } from '../segments/walk.js'
 
 /** The store when an erasure was asked for. Readers may still see what was in use then, or written later. */
 export interface Moment {
@@ -31,8 +31,8 @@ export async function eraseSegment(
     segment.number === position.segment && offset >= position.offset
   const ownIn = (groups: WalkedGroup[]) =>
     valuesIn(segment, groups).filter(({ key }) => !parts.journal.has(key))
-  const all: Span[] = []
-  const used: Span[][] = []
+  const all: SegmentSpan[] = []
+  const used: SegmentSpan[][] = []
   let hasGaps = false
   for await (const { groups, damaged } of walk(segment)) {
     const earlier = ownIn(groups.filter((group) => !isLater(group)))
@@ -81,12 +81,15 @@ async function eraseCopies(
 }
 
 /** Drops the key, which would keep all bytes in memory that were read with it. */
-function spanOf({ offset, length }: Span): Span {
+function spanOf({ offset, length }: SegmentSpan): SegmentSpan {
   return { offset, length }
 }
 
 /** Cuts holes into parts. Both are in ascending order. */
-function* without(parts: readonly Span[], holes: readonly Span[]): Generator<Span> {
+function* without(
+  parts: readonly SegmentSpan[],
+  holes: readonly SegmentSpan[],
+): Generator<SegmentSpan> {
   let next = 0
   for (const { offset, length } of parts) {
     let from = offset

@@ -1,12 +1,12 @@
 /** Finds large values, and tells which of them are in use. */
 import type { AbstractSnapshot } from 'abstract-level'
 import { LevelView } from '../leveldb/level-view.js'
-import { type Place, isSamePlace } from '../format/pointer.js'
+import { type ValuePlace, isSamePlace } from '../format/pointer.js'
 import type { Segment } from '../segments/segment.js'
 import type { StoreParts } from '../store-parts.js'
 import type { WalkedGroup } from '../segments/walk.js'
 
-export interface PlacedValue extends Place {
+export interface PlacedValue extends ValuePlace {
   readonly key: Uint8Array
 }
 

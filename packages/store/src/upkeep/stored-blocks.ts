@@ -1,7 +1,7 @@
 /** Reads the blocks of events in the order of their keys, a step at a time. */
 import type { LevelView } from '../leveldb/level-view.js'
 import { successor } from '../keys.js'
-import type { Place } from '../format/pointer.js'
+import type { ValuePlace } from '../format/pointer.js'
 import type { StoreParts } from '../store-parts.js'
 
 /** During a build of the event index, appends wait for a step. */
@@ -12,7 +12,7 @@ interface StoredBlock {
   readonly key: Uint8Array
   /** Empty if it is damaged. */
   readonly value: Uint8Array
-  readonly place: Place | undefined
+  readonly place: ValuePlace | undefined
 }
 
 export async function storedBlocks(

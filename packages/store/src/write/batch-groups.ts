@@ -3,7 +3,7 @@ import type { DerivedIndex } from '../event-index/derived-index.js'
 import { type EncodedGroup, type Operation, encodeGroup } from '../format/group.js'
 import type { JournalEntries } from './journal-entries.js'
 import type { LevelEntry } from '../leveldb/pending-entries.js'
-import type { Place, Pointers } from '../format/pointer.js'
+import type { ValuePlace, Pointers } from '../format/pointer.js'
 import type { Segment } from '../segments/segment.js'
 import type { WalkedGroup } from '../segments/walk.js'
 import type { WrittenOnce } from '../format/written-once.js'
@@ -91,7 +91,7 @@ export class BatchGroups {
   async noteFound(
     segment: Segment,
     groups: readonly WalkedGroup[],
-    read: (places: readonly Place[]) => Promise<Uint8Array[]>,
+    read: (places: readonly ValuePlace[]) => Promise<Uint8Array[]>,
   ): Promise<LevelEntry[]> {
     const { events, journal, pointers } = this.#options
     segment.noteUnused(0)
@@ -115,9 +115,9 @@ export class BatchGroups {
 
 /** `begin` is where the group of the value begins. */
 function placeOf(
-  { offset, length, checksum }: Omit<Place, 'segment'>,
+  { offset, length, checksum }: Omit<ValuePlace, 'segment'>,
   segment: Segment,
   begin: number,
-): Place {
+): ValuePlace {
   return { segment: segment.number, offset: begin + offset, length, checksum }
 }

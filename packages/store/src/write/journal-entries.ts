@@ -4,13 +4,13 @@
  * events are on the disk only once.
  */
 import type { LevelView } from '../leveldb/level-view.js'
-import type { Place, Pointers } from '../format/pointer.js'
+import type { ValuePlace, Pointers } from '../format/pointer.js'
 import { startsWith } from '../format/written-once.js'
 
 /** The default of the option `journalPrefix`. Programs that create the store of a member rely on it. */
 export const journalPrefix = '!cluster!entry:'
 
-type Beginning = Pick<Place, 'segment' | 'offset'>
+type Beginning = Pick<ValuePlace, 'segment' | 'offset'>
 
 export class JournalEntries {
   readonly #places = new WeakMap<Uint8Array, Beginning>()

@@ -22,7 +22,7 @@ import { LevelView, type ViewedLevel } from '../leveldb/level-view.js'
 import { LevelWriter } from './level-writer.js'
 import type { LevelEntry, PendingEntries } from '../leveldb/pending-entries.js'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
-import type { Place } from '../format/pointer.js'
+import type { ValuePlace } from '../format/pointer.js'
 import { type Segment, smallBytes } from '../segments/segment.js'
 import type { Segments } from '../segments/segments.js'
 import type { SpareDescriptors } from '../system/spare-descriptors.js'
@@ -302,7 +302,7 @@ export class Writer {
     groups: readonly WalkedGroup[],
     values: ValueReader,
   ): Promise<void> {
-    const read = (places: readonly Place[]): Promise<Uint8Array[]> => values.read(places)
+    const read = (places: readonly ValuePlace[]): Promise<Uint8Array[]> => values.read(places)
     await this.#level.repeat(await this.#groups.noteFound(segment, groups, read))
   }
 

@@ -5,7 +5,7 @@
 import { GoetheError, type LogEvent } from '@goethe/core'
 import { asThrown } from '../../connection/error-kinds.js'
 import { afterSilence, errorOfProblem } from '../answers.js'
-import type { Turn } from '../live-turns.js'
+import type { LiveTurn } from '../live-turns.js'
 import type { Exchange, Requests } from '../requests.js'
 import { type EventJson, eventOfJson } from './event-json.js'
 import type { EventSource } from './event-reader.js'
@@ -25,7 +25,7 @@ interface Stream {
   readonly parser: BlockParser
   readonly reader: ReadableStreamDefaultReader<Uint8Array>
   readonly exchange: Exchange
-  readonly turn: Turn
+  readonly turn: LiveTurn
 }
 
 export class LiveEvents implements EventSource {

@@ -13,7 +13,7 @@
 import { crc32 } from 'node:zlib'
 import { GoetheError } from '@goethe/core'
 import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
-import type { Position } from '../../replica/position.js'
+import type { JournalPosition } from '../../replica/position.js'
 
 export const fileHeaderBytes = 48
 const journalFormat = 1
@@ -28,7 +28,7 @@ export interface FileHeader {
   /**
    * The position before the file's first entry; lsn 0 and epoch 0 at the start of the journal.
    */
-  readonly previous: Position
+  readonly previous: JournalPosition
 }
 
 export function encodeFileHeader({ number, salt, previous }: FileHeader): Uint8Array {

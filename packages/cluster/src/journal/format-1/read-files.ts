@@ -1,7 +1,7 @@
 /** A journal of format 1 has its entries in files. A member copies them when it starts. */
 import type { GoetheError } from '@goethe/core'
 import type { EpochHistory } from '../../replica/epoch-history.js'
-import { type Position, origin } from '../../replica/position.js'
+import { type JournalPosition, origin } from '../../replica/position.js'
 import type { Disk } from '../../disk/disk.js'
 import type { EarlierMeta } from '../journal-meta.js'
 import { damagedJournal } from '../journal-records.js'
@@ -16,7 +16,7 @@ interface Target {
   readonly epochs: EpochHistory
   append(entries: readonly StoredEntry[]): Promise<void>
   truncate(lsn: number): Promise<void>
-  reset(place: Position): Promise<void>
+  reset(place: JournalPosition): Promise<void>
 }
 
 /** Groups whose entries share a write. */
@@ -85,7 +85,7 @@ function decodeFile(
   number: number,
   isLast: boolean,
   durableBytes: number,
-): { previous: Position; groups: Group[] } | undefined {
+): { previous: JournalPosition; groups: Group[] } | undefined {
   const header = decodeFileHeader(bytes)
   if (header?.number !== number) {
     const isBegun = bytes.length <= fileHeaderBytes && !bytes[fileHeaderBytes - 1]

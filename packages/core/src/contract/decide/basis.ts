@@ -3,7 +3,7 @@
  *
  * A removal may overtake a read, or take events of a state that was folded earlier. So a state counts only if the
  * log's version of removals is the same before and after its reads. If the version differs or the log has none, the
- * head of the events decides (see `Place`).
+ * head of the events decides (see `FoldPlace`).
  */
 import type { AppendOptions } from '../api/append-api.js'
 import type { DecidedWrite, FoldLog, FoldOptions, FoldResult } from '../api/decision-api.js'
@@ -15,11 +15,12 @@ import { pointOfText } from '../arguments/history-point.js'
 import { type CheckedTopics, checkReadTopics, readsTopic } from '../arguments/position.js'
 import { GoetheError } from '../errors.js'
 import { overtakenReadsMax } from '../tuning.js'
-import type { Reader, RemovalFeed } from '../read/reader.js'
+import type { Reader } from '../read/reader.js'
+import type { RemovalFeed } from '../read/range-source.js'
 import { eachEvent } from './each-event.js'
 import { KeptStates, isErasedAfter } from './kept-states.js'
 import { type OwnOptions, ownOptions } from './own-options.js'
-import { type Place, placeOf, positionOf } from './place.js'
+import { type FoldPlace, placeOf, positionOf } from './place.js'
 import { copyState } from './state-copy.js'
 import { type Start, Tally } from './tally.js'
 import { keyOfQuery } from './turn-keys.js'
@@ -44,7 +45,7 @@ export class Basis<State> {
   /** The feed's mark before the first read, or before the last version. */
   #mark = 0
   #tally!: Tally<State>
-  #snapshotHead: Pick<Place, 'headCount' | 'headId'> | undefined
+  #snapshotHead: Pick<FoldPlace, 'headCount' | 'headId'> | undefined
 
   /** Throws ArgumentError for wrong topics, a wrong query or a wrong signal. Reads nothing yet. */
   constructor(log: FoldLog, topic: string, options: FoldOptions<State>, readsMax: number) {

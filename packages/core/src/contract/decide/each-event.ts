@@ -2,7 +2,7 @@
 import type { LogEvent } from '../api/log-event.js'
 import type { EventReader } from '../api/read-api.js'
 import { foldSliceMs, foldedAtOnceMax, foldBufferBytesMax, foldBufferEventsMax } from '../tuning.js'
-import type { Drain } from '../read/reader.js'
+import type { Drain } from '../read/collect-events.js'
 import { nextTurn } from '../support/next-turn.js'
 
 // The caller's clock may stand still.

@@ -10,7 +10,7 @@ import {
 import { type Clock, systemClock } from '../clock.js'
 import { keptSweepMs } from '../limits.js'
 import { keptBytesMax, keptStatesMax, rereadEventsMax } from '../tuning.js'
-import type { RemovalFeed } from '../read/reader.js'
+import type { RemovalFeed } from '../read/range-source.js'
 import { statesOfLog } from './own-erasure.js'
 import { copyState } from './state-copy.js'
 import type { Start } from './tally.js'

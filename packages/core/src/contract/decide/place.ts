@@ -7,7 +7,7 @@ import { bytesOfText } from '../text/utf8.js'
 import type { Version } from './version.js'
 
 /** Ids are 0n where there is no such event. */
-export interface Place {
+export interface FoldPlace {
   count: number
   lastId: bigint
   /** The state has all events up to this id, which may be behind the last one that matches. */
@@ -26,7 +26,7 @@ export interface Place {
   version: Version | undefined
 }
 
-export function firstPlace(): Place {
+export function firstPlace(): FoldPlace {
   return {
     count: 0,
     lastId: 0n,
@@ -40,7 +40,7 @@ export function firstPlace(): Place {
 }
 
 /** The text that a program stores. Its checksum also covers the query. */
-export function positionOf(place: Place, query: string): string {
+export function positionOf(place: FoldPlace, query: string): string {
   const { lastId, throughId, ownId, headId, count, headCount, version } = place
   const fields = [
     lastId,
@@ -56,7 +56,7 @@ export function positionOf(place: Place, query: string): string {
 }
 
 /** Throws ArgumentError unless `positionOf` has made the text for this query. */
-export function placeOf(position: unknown, query: string): Place {
+export function placeOf(position: unknown, query: string): FoldPlace {
   const text = typeof position === 'string' ? position.slice(0, position.lastIndexOf('_')) : ''
   if (sealed(text, query) !== position) {
     throw new ArgumentError(

@@ -5,16 +5,16 @@ import { type CheckedTopics, readsTopic } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
 import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
 import { headTopicsMax } from '../tuning.js'
-import { type Place, firstPlace } from './place.js'
+import { type FoldPlace, firstPlace } from './place.js'
 
 /** A state and its place. The tally that gets them changes both. */
 export interface Start<State> {
   readonly state: State
-  readonly place: Place
+  readonly place: FoldPlace
 }
 
 export class Tally<State> {
-  readonly place: Place
+  readonly place: FoldPlace
   /** The last event that was added. */
   last: LogEvent | undefined
   redactedCount = 0

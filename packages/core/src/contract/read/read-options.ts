@@ -19,7 +19,7 @@ import {
   isBefore,
   startOf,
 } from '../arguments/position.js'
-import type { ReaderBounds } from './reader.js'
+import type { ReaderBounds } from './range-source.js'
 
 /** The checked arguments of a read, with their defaults. */
 export interface CheckedRead {

@@ -4,7 +4,7 @@ import { placeClaimMs } from '../tuning.js'
 import type { BusyReport } from './kept-places.js'
 
 /** What a limit needs to know of a delivery. */
-export interface Place {
+export interface LimitPlace {
   readonly stage: 'reserved' | 'sent' | 'begun'
   /** Undefined until the delivery has ended. */
   readonly outcome: unknown
@@ -13,7 +13,7 @@ export interface Place {
 }
 
 /** Connects a worker with its consumer group. */
-export interface WorkSource<Taken extends Place> {
+export interface WorkSource<Taken extends LimitPlace> {
   /** The same object for all workers of a consumer. */
   readonly consumer: object
   readonly maxInFlight: number
@@ -36,7 +36,7 @@ interface PlaceRequest<Taken> {
   reject(error: unknown): void
 }
 
-export class LimitedWorker<Taken extends Place = Place> {
+export class LimitedWorker<Taken extends LimitPlace = LimitPlace> {
   readonly definition: CheckedLimit
   readonly source: WorkSource<Taken>
   /** Names the program across restarts of the log. Empty if the program has given no id. */
@@ -148,6 +148,6 @@ export class LimitedWorker<Taken extends Place = Place> {
   }
 }
 
-function isOpen({ taken, countMax }: PlaceRequest<Place>): boolean {
+function isOpen({ taken, countMax }: PlaceRequest<LimitPlace>): boolean {
   return taken.length < countMax
 }

@@ -25,7 +25,7 @@ import type { CheckedLimit } from '../../contract/consumer/limit-options.js'
 import { WakeTimer } from '../wake-timer.js'
 import { KeptPlaces } from './kept-places.js'
 import { type LimitContext, LimitStore, type LimitUse } from './limit-store.js'
-import type { LimitedWorker, Place } from './limited-worker.js'
+import type { LimitedWorker, LimitPlace } from './limited-worker.js'
 import { RecentStarts } from './recent-starts.js'
 
 export class SharedLimit {
@@ -36,7 +36,7 @@ export class SharedLimit {
   #definitions: CheckedLimit[] = []
   readonly #starts = new RecentStarts()
   /** Deliveries that count against the rate, and that their programs have not received yet. */
-  readonly #starting = new Set<Place>()
+  readonly #starting = new Set<LimitPlace>()
   readonly #kept: KeptPlaces
   readonly #store: LimitStore
   readonly #timer: WakeTimer

@@ -1,7 +1,7 @@
 /** Lets a query go on where a scan has stopped at damaged events. */
 import { type DamagedRange, damagedRangeOf } from '../../contract/errors.js'
 import type { BlockRange } from '../../contract/format/block-range.js'
-import type { RangeSource } from '../../contract/read/reader.js'
+import type { RangeSource } from '../../contract/read/range-source.js'
 import type { BlockScan } from './topic-scan.js'
 
 /** Reads one scan up to its first damage, and from there the scan that `open` returns. */

@@ -1,35 +1,30 @@
 /**
- * Reads the blocks of several topics from the store, in the order of the log. The `commits` entries
- * name the blocks of each commit; the scan reads those whose topics match. If blocks were merged since
- * their commits were read, it reads the commits again. Where a pack has the blocks, it reads that instead.
+ * Puts the blocks of several topics into the order of the log, and checks that no topic has a gap. It takes the blocks
+ * from a pack where there is one (`pack-fetches.ts`). Elsewhere, `commit-listing.ts` names them, and `block-fetches.ts`
+ * reads those whose topics match. If blocks were merged after they were listed, the scan lists them again.
  */
 import { BlockRange } from '../../contract/format/block-range.js'
 import type { BlockName } from '../format/commit-record.js'
 import type { Block } from '../../contract/format/block.js'
-import { RangeOrder, inReadOrder, neededAt } from './range-order.js'
-import { trailingId, within } from '../store/keyspace.js'
+import { RangeOrder, neededAt } from './range-order.js'
 import { type TopicFilter, matches } from '../state/recent.js'
 import { BlockFetches } from './block-fetches.js'
-import { ListingCheck, isIndexed } from './listing-check.js'
+import { CommitListing } from './commit-listing.js'
+import { isIndexed } from './listing-check.js'
 import { PackFetches } from './pack-fetches.js'
 import type { IdSpan } from '../format/pack.js'
 import { packedBlocksMin } from '../tuning.js'
 import type { Store } from '../store/store.js'
-import type { StoreEntry, StoreScan } from '../store/store-scan.js'
 import { decodeTopicRecord } from '../../contract/format/topic-record.js'
 import { type BlockScan, firstKeptId, gapError } from './topic-scan.js'
 import { blockAt, reading } from '../store/stored-entry.js'
 import { TopicPlaces } from './topic-places.js'
 import { topicRecords } from './topic-catalog.js'
 import { damageAround, damagedEventsError } from '../store/damaged-range.js'
-import { blocksOfCommit } from '../store/commit-blocks.js'
 import type { GoetheError } from '../../contract/errors.js'
 
 /** Maximum number of topics whose next sequence and trimmed start one scan remembers. */
 const topicsMax = 65_536
-
-/** Bytes of `commits` entries that name several hundred blocks. */
-const fewBytes = 16 * 1024
 
 interface LogScanOptions {
   reverse?: boolean | undefined
@@ -49,10 +44,8 @@ export class LogScan implements BlockScan {
   /** The next id to read. */
   #id: bigint
   readonly #reverse: boolean
-  #scan: StoreScan | undefined
+  #commits: CommitListing | undefined
   readonly #endId: bigint | undefined
-  /** Belongs to `#scan`. */
-  #check: ListingCheck | undefined
   readonly #fetches: BlockFetches
   readonly #packs: PackFetches | undefined
   #order: RangeOrder
@@ -124,15 +117,15 @@ export class LogScan implements BlockScan {
   }
 
   async close(): Promise<void> {
-    await this.#scan?.close()
+    await this.#commits?.close()
     await this.#fetches.settled()
     await this.#packs?.settled()
   }
 
-  /** Leaves the ids of the pack to the commits if anything is in doubt. */
+  /** Returns nothing if the pack is gone, damaged or outdated. The scan then finds its blocks through the commits. */
   async #readPack({ lastId }: IdSpan): Promise<BlockRange[]> {
-    await this.#scan?.close()
-    this.#scan = undefined
+    await this.#commits?.close()
+    this.#commits = undefined
     this.#fetches.begin([])
     const all = await this.#packs!.take()
     if (all === undefined) return []
@@ -165,18 +158,16 @@ export class LogScan implements BlockScan {
 
   /** Reads commits until there are blocks to fetch. Returns false at the end, or at the pack. */
   async #list(pack: IdSpan | undefined): Promise<boolean> {
-    const scan = (this.#scan ??= await this.#open(pack))
+    const commits = (this.#commits ??= await CommitListing.open(this.#store, {
+      id: this.#id,
+      reverse: this.#reverse,
+      beforeId: pack?.firstId,
+      endId: this.#endId,
+      mayEndSoon: this.#skippedMax !== Infinity,
+    }))
     while (this.#fetches.next === undefined) {
-      const entries = this.isSparse ? [] : await scan.next()
-      if (this.isSparse) return false
-      const listed: BlockName[] = []
-      for (const entry of entries) {
-        const found = blocksOfCommit(this.#store, entry)
-        const names = Array.isArray(found) ? found : await found
-        for (const name of inReadOrder(names, this.#reverse)) listed.push(name)
-      }
-      await this.#check?.check(listed, this.#listedThrough(entries.at(-1), pack))
-      if (entries.length === 0) return false
+      const listed = this.isSparse ? undefined : await commits.next()
+      if (listed === undefined) return false
       const wanted = listed.filter(({ topic, lastId }) => {
         return (this.#reverse || lastId >= this.#id) && matches(this.#filter, topic)
       })
@@ -186,16 +177,10 @@ export class LogScan implements BlockScan {
     return true
   }
 
-  /** The id up to which the commits were read, if this is the last entry. Without one, they have ended. */
-  #listedThrough(last: StoreEntry | undefined, pack: IdSpan | undefined): bigint {
-    if (last !== undefined) return trailingId(last[0])
-    return this.#reverse ? 0n : pack === undefined ? this.#endId! : pack.firstId - 1n
-  }
-
   /** Continues with the commits as they are now. */
   async #beginAgain(): Promise<void> {
     await this.close()
-    this.#scan = undefined
+    this.#commits = undefined
     this.#fetches.begin([])
     this.#order = new RangeOrder(this.#reverse)
     // The next block of a topic may begin with events that were read before.
@@ -293,20 +278,5 @@ export class LogScan implements BlockScan {
     if (bytes === undefined) return !(await isIndexed(this.#store, { topic, lastId }))
     const record = reading('topics', key, topic, () => decodeTopicRecord(bytes))
     return record.createdId > lastId || record.trimmed.id >= lastId
-  }
-
-  async #open(pack: IdSpan | undefined): Promise<StoreScan> {
-    const { commits } = this.#store.keyspaces
-    const { gte, lt } = within(commits.prefix)
-    const from = commits.idKey(this.#id)
-    const endId = this.#endId
-    if (endId !== undefined) {
-      const first = this.#reverse && this.#id > endId ? endId : this.#id
-      this.#check = new ListingCheck(this.#store, first, this.#reverse)
-    }
-    // A scan that may end soon reads little at a time.
-    const size = this.#skippedMax === Infinity ? {} : { bytesAtATime: fewBytes }
-    if (this.#reverse) return this.#store.scanBack({ gte, lt }, from, size)
-    return this.#store.scan({ gte: from, lt: pack ? commits.idKey(pack.firstId) : lt }, size)
   }
 }

@@ -12,7 +12,8 @@ import {
   beyondAllIds,
 } from '../../contract/arguments/position.js'
 import { checkLimit, checkRead } from '../../contract/read/read-options.js'
-import { type RangeSource, Reader, type RemovalFeed } from '../../contract/read/reader.js'
+import { Reader } from '../../contract/read/reader.js'
+import type { RangeSource, RemovalFeed } from '../../contract/read/range-source.js'
 import type { Recent } from '../state/recent.js'
 import type { Store } from '../store/store.js'
 import { topicRecords } from './topic-catalog.js'

@@ -6,7 +6,7 @@ import { type CheckedTopics, readsTopic } from '../../contract/arguments/positio
 import { contentHash } from '../../contract/format/content-hash.js'
 import { decodeTopicRecord } from '../../contract/format/topic-record.js'
 import { removalSelectorsMax, removalTopicsMax } from '../tuning.js'
-import type { RemovalFeed } from '../../contract/read/reader.js'
+import type { RemovalFeed } from '../../contract/read/range-source.js'
 import { ErasedTopics } from '../state/erased-topics.js'
 import type { WrittenOperation } from '../store/database.js'
 import { type PendingErasure, nameStartOfSpan } from '../store/erasure-records.js'

@@ -7,7 +7,7 @@
  */
 import { textOfQuery } from '../../contract/arguments/event-match.js'
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
-import type { RemovalFeed } from '../../contract/read/reader.js'
+import type { RemovalFeed } from '../../contract/read/range-source.js'
 import { ByteCache } from '../byte-cache.js'
 import { notedLoadsMax } from '../tuning.js'
 import { CachedResult } from './cached-result.js'

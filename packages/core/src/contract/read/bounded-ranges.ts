@@ -1,0 +1,88 @@
+import { damagedRangeOf } from '../errors.js'
+import type { EventRange, OpenSource, RangeSource, ReaderBounds } from './range-source.js'
+
+/** The ranges of a source within the bounds of a read. */
+export class BoundedRanges<Range extends EventRange<Range>> {
+  readonly #open: OpenSource<Range>
+  readonly #bounds: ReaderBounds
+  #source: RangeSource<Range> | undefined
+  #left: number
+  #ended = false
+  #hasReachedEnd = false
+  /** True if a trim has overtaken the source. It is known only once `next` has returned undefined. */
+  wasTorn = false
+
+  constructor(open: OpenSource<Range>, bounds: ReaderBounds) {
+    this.#open = open
+    this.#bounds = bounds
+    this.#left = bounds.limit
+  }
+
+  async next(): Promise<Range[] | undefined> {
+    while (!this.#ended && !this.#hasReachedEnd && this.#left > 0) {
+      try {
+        this.#source ??= await this.#open()
+        if (this.#ended) break
+        const ranges = await this.#source.next()
+        if (ranges === undefined) break
+        const bounded = this.#bound(ranges)
+        if (bounded.length > 0) return bounded
+      } catch (error) {
+        if (this.#endsBefore(error)) break
+        await this.close()
+        throw error
+      }
+    }
+    this.wasTorn = this.#source?.isTorn === true
+    await this.close()
+    return undefined
+  }
+
+  async close(): Promise<void> {
+    this.#ended = true
+    const source = this.#source
+    this.#source = undefined
+    await source?.close()
+  }
+
+  /** True if the error is about damaged events beyond the end of the read. */
+  #endsBefore(error: unknown): boolean {
+    const { to, reverse } = this.#bounds
+    const damaged = damagedRangeOf(error)
+    if (to === undefined || damaged === undefined || this.#source === undefined) return false
+    return reverse ? damaged.lastId <= to : damaged.firstId >= to
+  }
+
+  get isStale(): boolean {
+    return this.#source?.isStale === true
+  }
+
+  /** Returns the last `count` events once more, as they are now. The first of them has this id. */
+  rewind(id: bigint, count: number): void {
+    this.#source?.rewind?.(id)
+    this.#left += count
+    this.#hasReachedEnd = false
+  }
+
+  #bound(ranges: Range[]): Range[] {
+    const { to, reverse, limit, match, withoutCopiesIn } = this.#bounds
+    if (to === undefined && limit === Infinity && match === undefined) return ranges
+    const bounded: Range[] = []
+    for (const range of ranges) {
+      let part =
+        to === undefined
+          ? range
+          : reverse
+            ? range.within(to + 1n, range.lastId)
+            : range.within(0n, to - 1n)
+      if (part.count < range.count) this.#hasReachedEnd = true
+      if (match !== undefined) part = part.matching(match)
+      if (withoutCopiesIn !== undefined) part = part.withoutCopies(withoutCopiesIn)
+      if (part.count > this.#left) part = reverse ? part.last(this.#left) : part.first(this.#left)
+      if (part.count > 0) bounded.push(part)
+      this.#left -= part.count
+      if (this.#ended || this.#hasReachedEnd || this.#left === 0) break
+    }
+    return bounded
+  }
+}

@@ -1,0 +1,69 @@
+/**
+ * Collects the events of a read in an array, for `toArray`, `fold` and `decide`.
+ *
+ * How a read survives a trim that overtakes it. A read takes several steps, and they need not share a snapshot. Say
+ * the first step returns events 1 to 64, a trim removes 1 to 100, and the next step begins at 101. The result has a
+ * gap that the topic never had, and a state that is folded from it is wrong. We call such a read torn.
+ *
+ * 1. The source notices it, and sets `isTorn`. On abstract-level, it checks whether its topic is now trimmed beyond
+ *    the end of the first step (`level/read/block-source.ts`). In PostgreSQL, each later page checks whether a new
+ *    removal has taken events that the reader has not reached (`read.sql`).
+ * 2. `toArray` has shown the program nothing yet, so it drops its events and reads again. An iterator cannot take
+ *    events back, so it continues with those that remain.
+ * 3. A server that answers a short read with one page sends no torn page. It tells the client to use a stream
+ *    instead (the server's `grpc/page-service.ts`).
+ * 4. A fold cannot rely on that for a stream, for several topics, or for a read that is too long to buffer (`Drain`).
+ *    So it asks afterwards whether its topics have lost events meanwhile (`decide/basis.ts`). If they may have, it
+ *    checks that the events with which its state began are still there, and otherwise folds again.
+ *
+ * A redaction or a deletion sets `isStale` instead. The reader then drops what it has fetched ahead, and reads those
+ * events again, so that it does not hand out their erased content.
+ */
+import type { LogEvent } from '../api/log-event.js'
+import { ownEvents } from '../format/own-events.js'
+import { foldBufferBytesMax, foldBufferEventsMax } from '../tuning.js'
+import type { BoundedRanges } from './bounded-ranges.js'
+import type { AnyRange } from './range-source.js'
+
+/** Takes the events of a long read in parts. Removals may overtake such a read, and it does not begin again. */
+export interface Drain {
+  /** Resolves to false to end the read. */
+  take(events: LogEvent[]): Promise<boolean>
+}
+
+/** Resolves with the events that `drain` has not taken, or with undefined if the caller must read again. */
+export async function collectEvents(
+  ranges: BoundedRanges<AnyRange>,
+  reverse: boolean,
+  drain: Drain | undefined,
+): Promise<LogEvent[] | undefined> {
+  const all: LogEvent[] = []
+  let bytes = 0
+  let isDrained = false
+  for (let next = await ranges.next(); next !== undefined; next = await ranges.next()) {
+    const count = all.length
+    for (const range of next) {
+      addEvents(all, range, reverse)
+      bytes += range.heldBytes
+      if (
+        drain?.take !== undefined &&
+        (all.length > foldBufferEventsMax || bytes > foldBufferBytesMax)
+      ) {
+        isDrained = true
+        bytes = 0
+        if (!(await drain.take(all.splice(0)))) return await ranges.close().then(() => [])
+      }
+    }
+    if (isDrained || !ranges.isStale || all.length === count) continue
+    // Some events of this step may have been erased meanwhile, so read them again.
+    ranges.rewind(all[count]!.id, all.length - count)
+    all.length = count
+  }
+  return ranges.wasTorn && !isDrained ? undefined : all
+}
+
+function addEvents(all: LogEvent[], range: AnyRange, reverse: boolean): void {
+  const events = range.isShared ? ownEvents(range.events()) : range.events()
+  if (reverse) for (let at = events.length - 1; at >= 0; at--) all.push(events[at]!)
+  else for (let at = 0; at < events.length; at++) all.push(events[at]!)
+}

@@ -1,0 +1,65 @@
+/** What an engine or a client gives to a `Reader`. */
+import type { LogEvent } from '../api/log-event.js'
+import type { CheckedQuery } from '../arguments/event-query.js'
+import type { CheckedTopics } from '../arguments/position.js'
+import type { BlockRange } from '../format/block-range.js'
+
+/** The limits of one iteration, except its start. */
+export interface ReaderBounds {
+  reverse: boolean
+  limit: number
+  /** Undefined if all events match. */
+  match?: CheckedQuery | undefined
+  /** With `match`: leaves out dead letters of other events in these topics. */
+  withoutCopiesIn?: CheckedTopics | undefined
+  /**
+   * Exclusive end: stops before events with this id or a higher one (in reverse: this id or a lower
+   * one).
+   */
+  to: bigint | undefined
+}
+
+/** Events in ascending order, which a reader cuts to its bounds: a part of a block, or a page of rows. */
+export interface EventRange<Self> {
+  readonly count: number
+  readonly lastId: bigint
+  /** The bytes that stay in memory while a program keeps the events. */
+  readonly heldBytes: number
+  /** True if the log keeps the events or their bytes. Readers then get copies. */
+  readonly isShared: boolean
+  events(): LogEvent[]
+  within(firstId: bigint, lastId: bigint): Self
+  matching(query: CheckedQuery): Self
+  withoutCopies(topics: CheckedTopics): Self
+  first(count: number): Self
+  last(count: number): Self
+}
+
+export interface AnyRange extends EventRange<AnyRange> {}
+
+/** The source of the events for one iteration: the embedded log's store, a server, or a database. */
+export interface RangeSource<Range = BlockRange> {
+  /** Returns at least one range, or undefined at the end. */
+  next(): Promise<Range[] | undefined>
+  close(): Promise<void>
+  /** True if the ranges that it returned last may have events that were erased since. */
+  readonly isStale?: boolean
+  /** True if a trim has overtaken the source, so that its ranges may have a gap. */
+  readonly isTorn?: boolean
+  /** Continues with an event that it has returned before. Needed with `isStale`. */
+  rewind?(id: bigint): void
+}
+
+/** Opens the source for one iteration; rejects if the position cannot be found. */
+export type OpenSource<Range = BlockRange> = () => Promise<RangeSource<Range>>
+
+/** The trims, redactions and deletions of an embedded log. */
+export interface RemovalFeed {
+  listener: { noteRemoval(topic: string, isErasure: boolean): void; clear(): void } | undefined
+  /** False if a read may have met a removal that the store has not reported yet. `settle` waits for that. */
+  readonly isSettled: boolean
+  settle(): Promise<void>
+  mark(): number
+  /** False only if these topics have lost nothing since the mark. */
+  hasSince(mark: number, topics: CheckedTopics): boolean
+}
