@@ -32,10 +32,10 @@ const data: DataSet = {
   },
 }
 
-/** An opening lasts until the log has found its first waiting event. */
+/** An opening lasts until the log has found its first scheduled event. */
 export const millionScenario: Scenario = {
   name: 'million',
-  title: 'open a log with waiting events',
+  title: 'open a log with scheduled events',
   unit: 'opens/s',
   data,
   contestants: Object.entries(sizes).map(([name, size]) => ({

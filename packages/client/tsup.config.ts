@@ -24,8 +24,9 @@ const visibleClasses = [
 const innerMembers =
   `added also answer assertGoingOn assertOpen atMs awaitsServer beginIn bounds callbacks calls changes
   checked closed closeNow comesAgain consumers deadline delivery edits ended enter entry everAnswered
-  exchange fail failure forget gate gathers giveWay halves handlers handlersEnded idempotency insist
-  isOpen isOver items keep keepsOrder lastAction lateEnds matches mayRepeat moved nextDelivery notify
+  exchange fail failure forget gate gathers giveWay goToLeader halves handlers handlersEnded idempotency insist
+  isOpen isOver items keep keepsOrder lastAction lateEnds matches mayRepeat moved nextDelivery noteAnswer
+  noteTimeout notify
   nowMs onAbort onAnswer onEnd onLate onOpen onRetry open options parser part parts path pause
   query reader ready release removed renew request response selector sendExtension sendSettlement
   sequences serverTimeoutMs shut sinceMs span stop take tell times tree turn turnOf turns until url

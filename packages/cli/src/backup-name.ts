@@ -16,7 +16,7 @@ export interface BackupName {
   lastId: bigint
   /**
    * Numbers the backups that end with the same event, from 1. They may differ in the positions of
-   * consumers, in their history, or in marks of lost events.
+   * consumers, in their history, or in placeholders.
    */
   revision: number
   file: string

@@ -20,7 +20,7 @@ const goethe = (...args: string[]) => runGoethe([...args, '--data', data])
 const keys = async (...args: string[]) =>
   jsonLines((await goethe('scheduled', ...args, '--json')).stdout).map(({ key }) => key)
 
-test('lists the waiting events, and leaves an overdue one in its directory', async () => {
+test('lists the scheduled events, and leaves an overdue one in its directory', async () => {
   const { stdout, stderr } = await goethe('scheduled', '--text', '--limit', '1')
   expect(stdout).toMatch(
     /^DUE +TOPIC +KEY +TYPE +UNLESS +REPEATS +PAYLOAD\n.* mails +overdue +no +no +late\n$/,

@@ -188,7 +188,7 @@ describe('backup and restore', () => {
     expect(await readdir(backups)).toHaveLength(2)
     expect(await readFile(`${single}.kept-1`)).toEqual(intact)
     data = join(folder, 'copy')
-    expect((await goethe(['restore', backups])).stderr).toContain('has marks in place of')
+    expect((await goethe(['restore', backups])).stderr).toContain('has placeholders for')
   })
 
   test('a backup replaces a file only if the log has all that the file has', async () => {

@@ -115,7 +115,7 @@ function batchTests({ test }: Suite): void {
     assertEqual(counts, [17, 2, 1])
   })
 
-  test('one append replaces or removes each of 300 waiting events', async ({ log }) => {
+  test('one append replaces or removes each of 300 scheduled events', async ({ log }) => {
     const keys = range(1, 300).map(String)
     await log.append('a', [], { schedule: keys.map((key) => ({ key, event: 'old', at })) })
     await log.append('a', [], {

@@ -1,4 +1,4 @@
-/** Recurring events, and waiting events that run before their time. */
+/** Recurring events, and scheduled events that run before their time. */
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { WaitingEvent } from '../src/contract/api/waiting-event.js'
 import { assert, assertArgumentError, assertEqual } from './assert.js'
@@ -161,7 +161,7 @@ export function recurrenceTests({ test }: Suite): void {
 }
 
 export function runTests({ test }: Suite): void {
-  test('runs a waiting event now, once however often it is asked', async ({ log }) => {
+  test('runs a scheduled event now, once however often it is asked', async ({ log }) => {
     for (const options of [{ key: 'k', delayMs: everyMs }, hourly]) {
       await log.schedule('a', 'due', options)
       const { position, at } = await waiting(log)

@@ -57,7 +57,7 @@ function timeTests({ test }: Suite): void {
     assertEqual(texts(await appended(log, '*', 5)), ['z', 'y', 'x', 'b', 'c'])
   })
 
-  test('replaces a waiting event with the same key and topic', withClock, async (subject) => {
+  test('replaces a scheduled event with the same key and topic', withClock, async (subject) => {
     const { log, clock } = subject
     await Promise.all([
       log.schedule('a', 'first', { key: 'k', delayMs: 1000 }),
@@ -207,7 +207,7 @@ function appendTests({ test }: Suite): void {
 }
 
 function listTests({ test }: Suite): void {
-  test('lists a waiting event with all that it has', async ({ log }) => {
+  test('lists a scheduled event with all that it has', async ({ log }) => {
     const event = { type: 'Due', data: { event: [1] }, tags: ['a:1'], metadata: { events: 1 } }
     const unless = { match: [{ types: ['Paid'] }, { tags: ['a:1'] }], in: ['a', 'b'], after: 7n }
     await log.schedule('a', event, { key: 'ä/:1', at: later, unless })
@@ -251,7 +251,7 @@ function upkeepTests({ test }: Suite): void {
   const add = (log: EventLogApi, topic: string, key: string, at = later): Promise<void> =>
     log.schedule(topic, { payload: key, tags: [key] }, { key, at })
 
-  test('redact removes the waiting events that match', async ({ log }) => {
+  test('redact removes the scheduled events that match', async ({ log }) => {
     await Promise.all([add(log, 'a', 'alice'), add(log, 'a', 'bob'), add(log, 'b', 'alice')])
     const options = { match: { tags: ['alice'] }, reason: 'She asked' }
     assertEqual(await log.redact('*', { ...options, dryRun: true }), { count: 2 })
@@ -259,7 +259,7 @@ function upkeepTests({ test }: Suite): void {
     assertEqual([await keysOf(log, 'a'), await keysOf(log, 'b')], [['bob'], ['alice']])
   })
 
-  test('deleteTopic removes the waiting events of the topic, and trim keeps them', async ({
+  test('deleteTopic removes the scheduled events of the topic, and trim keeps them', async ({
     log,
   }) => {
     await log.append('a', 'x')

@@ -79,8 +79,9 @@ begin
   return case when is_used then jsonb_build_object('keys', uses) end;
 end $$;
 
--- Unless each part has its producer's next sequence, returns that producer's last sequence for each part, with the
--- result of the part's own sequence. The process then tells a repetition from an error.
+-- Checks that each part has its producer's next sequence. If one does not, it returns two things for each part: the
+-- producer's last sequence, and the stored result for the part's sequence. The process then tells a repetition from
+-- an error.
 create function goethe.used_sequences(parts goethe.part[]) returns jsonb language plpgsql stable as $$
 declare
   p goethe.part;
@@ -171,7 +172,7 @@ declare
   outcomes jsonb[] := '{}';
   has_changes boolean := false;
 begin
-  -- A condition may have to scan many events. That happens here, so only newer events are left for the lock.
+  -- A condition may have to scan many events. That happens here, so only newer events are checked under the lock.
   for n in 1 .. cardinality(parts) loop
     p := parts[n];
     continue when p.unless is null;

@@ -1,7 +1,8 @@
--- The one call of a working instance. It stores the instance's acks, nacks and extensions, and leases its next events.
--- The instances of a consumer take turns by the row of its cursor.
+-- The one call that a running worker repeats. It stores the worker's acks, nacks and extensions, and leases its
+-- next events.
+-- The workers of a consumer take turns by locking the row of its cursor.
 --
--- An instance sends one call at a time, and numbers them. After a lost answer it sends the same call again. The
+-- A worker sends one call at a time, and numbers them. After a lost answer it sends the same call again. The
 -- repetition changes nothing, and gets the stored outcome and the same leases.
 --
 -- A lease that the program waits for begins an attempt, so an event that crashes its program uses up its attempts.
@@ -99,7 +100,7 @@ begin
   return has_released;
 end $$;
 
--- What an instance does with a ready delivery that its own query does not match: 'skip' it for another instance,
+-- What a worker does with a ready delivery that its own query does not match: 'skip' it for another worker,
 -- 'park' it, 'drop' it, or 'lease' it to make a dead letter. Work that a consumer has begun never counts as done.
 create function goethe.fate_of_unwanted(d goethe.deliveries, e goethe.stored_events, has_dead_letters boolean)
 returns text language plpgsql stable as $$
@@ -109,7 +110,7 @@ begin
   return case
     when who = 'running' then 'skip'
     when who = 'absent' then 'park'
-    -- A redacted event may have lost the tags by which any instance could want it.
+    -- A redacted event may have lost the tags by which any worker could want it.
     when goethe.is_redacted(e) or (d.attempts = 0 and not d.is_replay and not d.is_suspect and not d.was_delayed) then 'drop'
     when d.is_replay or has_dead_letters then 'lease'
     else 'park' end;
@@ -209,7 +210,7 @@ begin
       order by due_at limit 1)) - c.clock_at) / 1e6);
 end $$;
 
--- The request has those of instances.sql, of `lease_ready`, and { team, moves, call, settlements, leaves }. With
+-- The request has the fields of instances.sql, of `lease_ready`, and { team, moves, call, settlements, leaves }. With
 -- { searches }, the call before has found too few events, for example because they wait in a long lane.
 create function goethe.consume(request jsonb) returns jsonb language plpgsql
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
@@ -246,7 +247,7 @@ begin
   c.clock_at := greatest(now + c.clock_offset, c.clock_at);
   c.clock_offset := c.clock_at - now;
   select * into own from goethe.instances where cursor = c.number and instance = request->>'instance';
-  -- The instance has had the answer to another attempt of this call, so nobody reads this one.
+  -- The worker has had the answer to another attempt of this call, so nobody reads this one.
   if this_call < own.last_call then return null; end if;
   if c.server_start <> pg_postmaster_start_time() then c := goethe.outlast_restart(c, request); end if;
 

@@ -1,4 +1,4 @@
--- Appends the waiting events that are due. Any process does that, in steps under the log's lock. A step stores events
+-- Appends the scheduled events that are due. Any process does that, in steps under the log's lock. A step stores events
 -- and deletes their rows in one transaction, so each event comes exactly once.
 --
 -- Only JavaScript knows cron patterns. So a step stops at a recurring event, and answers with the recurring events
@@ -27,7 +27,7 @@ create function goethe.place_of(w goethe.waiting) returns text language sql immu
   select w.at_ms::text || ' ' || w.number::text
 $$;
 
--- Appends waiting events of one topic, without any check. The caller holds the lock, and sets a mark afterwards.
+-- Appends scheduled events of one topic, without any check. The caller holds the lock, and sets a mark afterwards.
 create function goethe.store_waiting(events goethe.waiting[], now bigint) returns void language plpgsql as $$
 begin
   if cardinality(events) = 0 then return; end if;

@@ -4,7 +4,7 @@
 -- one does if the caller has died. Each step names the stage and the position that it expects, and does nothing if
 -- another process was faster. The stages are:
 --
--- 1. 'waiting': the process removes the waiting events. One that is appended meanwhile is then a stored event.
+-- 1. 'waiting': the process removes the scheduled events. One that is appended meanwhile is then a stored event.
 -- 2. 'events', only for a deletion: each step is a trim, and the last one also removes the topic.
 -- 3. 'content': the process walks up the log, and replaces the content of matching events and of dead letters. A dead
 --    letter has a higher id than its event, and no consumer writes one during a step. So it either copies the redacted
@@ -89,7 +89,7 @@ declare
   job goethe.erasures := goethe.lock_erasure(request);
   is_caller boolean := request->>'isCaller';
 begin
-  -- The lock waits for a transaction that has taken a waiting event, and is about to append it.
+  -- The lock waits for a transaction that has taken a scheduled event, and is about to append it.
   perform goethe.lock_log();
   update goethe.erasures set
       stage = case when options is null then 'events' else 'content' end,

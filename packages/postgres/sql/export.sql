@@ -3,7 +3,7 @@
 -- An export shows one moment, so it is the only call that keeps a connection: it reads everything in one transaction
 -- with one snapshot, and takes no lock. It opens an SQL cursor for each part of the log, and fetches it in pages.
 --
--- It has the events up to the last id, not the last mark, because their producers and waiting events are in the
+-- It has the events up to the last id, not the last mark, because their producers and scheduled events are in the
 -- snapshot too. The process makes sure that they have a mark before it ends the export.
 
 -- An incremental export repeats the redacted events, so that the log which imports it loses their content too.

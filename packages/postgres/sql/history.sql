@@ -15,7 +15,7 @@ create table goethe.spans (
   imported jsonb
 );
 
--- A row for each recent change of cursors or waiting events. One counter would make all of them wait for its row.
+-- A row for each recent change of cursors or scheduled events. One counter would make all of them wait for its row.
 create table goethe.changes (number bigint generated always as identity primary key);
 
 -- Differs between any two servers, starts of a server, databases and restores of a dump.
@@ -44,7 +44,7 @@ begin
     on conflict do nothing;
 end $$;
 
--- Call this in each transaction that changes cursors, deliveries or waiting events. It moves the log's point, and
+-- Call this in each transaction that changes cursors, deliveries or scheduled events. It moves the log's point, and
 -- wakes the processes that wait for such a change.
 create function goethe.note_change() returns void language plpgsql as $$
 begin

@@ -4,7 +4,7 @@
 --    `refuse_during_import` when it tries to begin the next one. Appends pay nothing for that check at other times.
 -- 2. The topics of the export go into `imported_topics`. `check_import` compares them with those of the log. It is the
 --    last step that can refuse the export, and the first that changes the log.
--- 3. An export has all records, so the next steps delete the cursors, producers, waiting events and reports of the log.
+-- 3. An export has all records, so the next steps delete the cursors, producers, scheduled events and reports of the log.
 --    Then they repeat the trims and deletions of the exported log, and add its topics.
 -- 4. Events follow in their order, and then the records. `end_import` lets the writers in again.
 --
@@ -49,7 +49,7 @@ begin
   if goethe.is_importing() then raise 'An import into this log is incomplete' using errcode = 'GT010'; end if;
 end $$;
 
--- Changes when a cursor moves or a waiting event changes, but not when a reader only takes its cursor over.
+-- Changes when a cursor moves or a scheduled event changes, but not when a reader only takes its cursor over.
 create function goethe.records_hash() returns numeric language sql stable as $$
   select coalesce(sum(hashtextextended(record, 0)), 0) from (
     select concat_ws(' ', name, read_id, updated_at, hold, is_paused) from goethe.cursors where updated_at > 0 or hold
@@ -311,7 +311,7 @@ begin
   insert into goethe.producers
     select topic, producer, sequence, first_id, first_sequence, count, coalesce(nullif(first_id, 0), now)
     from jsonb_populate_recordset(null::goethe.producers, request->'producers');
-  -- In a directory, the number of a waiting event is the time in microseconds at which it was scheduled.
+  -- In a directory, the number of a scheduled event is the time in microseconds at which it was scheduled.
   insert into goethe.waiting
     (topic, key, at_ms, number, scheduled_ms, type, tags, metadata, payload, unless, search, after, recurrence)
     select topic, key, at_ms, number, least(number / 1000, now / 1000000), type, tags, metadata,

@@ -78,7 +78,7 @@ create function goethe.began_after(request jsonb) returns jsonb language sql sta
 $$;
 
 -- What a waiting process wants to know: the last mark, the last id, the number of the last change without an
--- event, and when the first waiting event is due.
+-- event, and when the first scheduled event is due.
 -- `topics` are those with events above { after }; null if there are too many events to look at.
 create function goethe.news(request jsonb) returns jsonb language plpgsql stable
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$

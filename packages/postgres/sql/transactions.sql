@@ -2,7 +2,7 @@
 --
 -- A call only stages its request, in a row that no other transaction sees. So a transaction that stalls holds no lock
 -- of ours, and a rollback, also to a savepoint, takes the request with it. At COMMIT, a deferred trigger joins the
--- requests of the transaction, and makes one call of `write`. That takes the log's lock before it touches a waiting
+-- requests of the transaction, and makes one call of `write`. That takes the log's lock before it touches a scheduled
 -- event, as every append does. If the transaction only schedules, the trigger does not take that lock.
 --
 -- The trigger stores the outcome of each call in `calls`, where the process finds its receipt. If the log refuses one
@@ -21,7 +21,7 @@ create unlogged table goethe.staged (
   primary key (xid, number)
 );
 
--- Stages one append, and answers { xid, at, isUntidy }. `needsLock` is false if it only changes waiting events.
+-- Stages one append, and answers { xid, at, isUntidy }. `needsLock` is false if it only changes scheduled events.
 -- `terms` goes into the error if the log refuses the append.
 --
 -- This reads no row of `staged`, because serializable transactions would then conflict with each other.

@@ -99,7 +99,7 @@ begin
   perform goethe.refuse_during_import();
 end $$;
 
--- The bytes by which a waiting event counts towards the size of a page or a step.
+-- The bytes by which a scheduled event counts towards the size of a page or a step.
 create function goethe.size_of_waiting(w goethe.waiting) returns int language sql immutable as $$
   select octet_length(w.payload) + coalesce(octet_length(w.metadata), 0) + coalesce(octet_length(w.unless), 0)
 $$;
@@ -163,7 +163,7 @@ begin
   return jsonb_build_object('nowMs', goethe.time_ms(request), 'events', events);
 end $$;
 
--- Whether a search would find a waiting event by its own topic, type and tags.
+-- Whether a search would find a scheduled event by its own topic, type and tags.
 create function goethe.finds_waiting(search jsonb, w goethe.waiting) returns boolean language sql stable as $$
   select exists (select from jsonb_array_elements(coalesce(search->'items', '[{}]')) item
     where goethe.fits(
@@ -215,7 +215,7 @@ begin
   return jsonb_build_object('count', count, 'after', case when seen_count = count_max then name end);
 end $$;
 
--- Removes all waiting events of a topic, and returns their number. The caller holds the log's lock.
+-- Removes all scheduled events of a topic, and returns their number. The caller holds the log's lock.
 create function goethe.delete_waiting(of_topic text) returns int language plpgsql as $$
 declare
   count int;

@@ -32,7 +32,7 @@ export const pageBytesMax: number = 1024 * 1024
 export const readsPerStatementMax = 16
 export const readStatementsMax = 4
 
-/** One step under the log's lock appends or removes at most so many waiting events. */
+/** One step under the log's lock appends or removes at most so many scheduled events. */
 export const dueEventsMax = 1000
 
 /** A process first looks for due events this long after it has opened the log, so a short one never does. */

@@ -167,7 +167,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   }
 
   /**
-   * Appends the waiting events that are due, unless `holdScheduled` is on, and does the log's upkeep. A long-running
+   * Appends the scheduled events that are due, unless `holdScheduled` is on, and does the log's upkeep. A long-running
    * process does both by itself. If all your processes are short-lived, call this from a timer of your platform.
    */
   async appendDue(): Promise<void> {

@@ -26,7 +26,7 @@ test('a gap is found also between two events of one batch', async () => {
 
 const lost = { metadata: { redacted: { at: '2026-01-01', reason: 'damage', lost: true } } }
 
-test('a position is foreign if the stand-in at its sequence has another id', async () => {
+test('a position is foreign if the placeholder at its sequence has another id', async () => {
   await using log = await EventLog.open(new MemoryLevel())
   const { lastId } = await log.append('orders', 'a')
   const standIn = await log.append('orders', lost, { time: lastId + 10n, keepRecords: true })
@@ -36,7 +36,7 @@ test('a position is foreign if the stand-in at its sequence has another id', asy
   expect(await history.fateOf({ version: 1, lastId: lastId + 1n, last })).toBe('foreign')
 })
 
-test('a batch gets no point from a log that has the real event in place of its stand-in', async () => {
+test('a batch gets no point from a log that has the real event in place of its placeholder', async () => {
   await using log = await EventLog.open(new MemoryLevel())
   await log.append('orders', ['a', 'b'])
   await using repaired = await EventLog.open(new MemoryLevel())

@@ -130,7 +130,7 @@ export class LogHistory {
     return (await this.#firstOf(checkSelector(topic), { deletedAfter: id - 1n })) !== undefined
   }
 
-  /** Whether the log has the real event in the place of a stand-in that was just read. */
+  /** Whether the log has the real event in the place of a placeholder that was just read. */
   async hasOriginalOf({ topic, sequence }: LogEvent): Promise<boolean> {
     const event = await this.#log.seek(topic, sequence, latest)
     return event?.sequence === sequence && event.redacted?.lost !== true
@@ -145,7 +145,7 @@ export class LogHistory {
     const found = await this.#log.seek(topic, lastId)
     if (found?.id === lastId && found.sequence === sequence) return 'known'
     const event = await this.#log.seek(topic, sequence, latest)
-    // With a stand-in that has another id, the position would repeat or skip events.
+    // With a placeholder that has another id, the position would repeat or skip events.
     if (event?.sequence === sequence && event.id === lastId) return 'known'
     const described = await this.#describe(topic)
     if (described !== undefined && !isCreatedAfter(described, lastId)) {

@@ -1,4 +1,4 @@
-/** The operations that list waiting events, and run one. */
+/** The operations that list scheduled events, and run one. */
 import { create } from '@bufbuild/protobuf'
 import type { ConflictingEvents, Recurrence } from '@goethe/core'
 import { WaitingEvent, checkQuery, checkScheduled } from '@goethe/core/contract'

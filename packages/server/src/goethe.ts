@@ -99,7 +99,7 @@ export async function startServer(
   }
 }
 
-/** All of a server but its listeners. */
+/** The parts of a server, except those that listen on its ports. */
 interface ServerParts {
   readonly context: ServerContext
   readonly store: LogStore
@@ -206,7 +206,7 @@ async function start(
   let failure: Error | undefined
   const stop: Server['stop'] = ({ deadlineMs = config.shutdown.deadlineMs } = {}) => {
     stopping ??= steps.undo(deadlineMs).then(async () => {
-      // The step has closed the log. This only asks how that ended.
+      // The log is already closed. Closing it again only returns the result.
       if (config.bucket?.url !== undefined)
         await store.close(0).catch((error: Error) => (failure = error))
       logger.info('Goethe has stopped')

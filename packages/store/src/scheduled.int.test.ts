@@ -53,7 +53,7 @@ it('deleteTopic erases what has waited in a topic that never had an event', asyn
   expect(filesWith(directory, secret)).toEqual([])
 })
 
-it('a repair keeps waiting events with their order, and reports a damaged one', async () => {
+it('a repair keeps scheduled events with their order, and reports a damaged one', async () => {
   const first = await stores.ClassicLevel()
   const schedule = ['c', 'b', 'a'].map((key) => ({ event: key, key, at: later }))
   await first.append('people', 'stored', { schedule })
@@ -64,7 +64,7 @@ it('a repair keeps waiting events with their order, and reports a damaged one', 
   await database.close()
   const to = `${directory}-repaired`
   const { unknown } = await repairLog(directory, { to })
-  expect(unknown).toEqual([{ topic: 'people', message: "The waiting event 'b' is lost" }])
+  expect(unknown).toEqual([{ topic: 'people', message: "The scheduled event 'b' is lost" }])
   await using log = await openLog(to)
   expect((await log.scheduled('*')).map(({ key }) => key)).toEqual(['c', 'a'])
   expect(await problemsOf(log)).toEqual([])

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream'
 import { expect, onTestFinished, test } from 'vitest'
 import { openLog } from './index.js'
 
-test('a standby with waiting events takes further backups after its erasures', async () => {
+test('a standby with scheduled events takes further backups after its erasures', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'goethe-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true, maxRetries: 3 }))
   await using log = await openLog(join(folder, 'log'))

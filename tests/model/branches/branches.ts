@@ -109,7 +109,7 @@ class Branches {
     return this.world.without.includes(kind) ? undefined : kind
   }
 
-  /** Changes a waiting event or a cursor. */
+  /** Changes a scheduled event or a cursor. */
   async #change(copy: Copy): Promise<void> {
     const { random, without } = this.world
     const { log } = copy

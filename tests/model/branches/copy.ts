@@ -41,10 +41,10 @@ export class Copy {
     return Copy.open(this.options, await copyOf(this.level), this.changes)
   }
 
-  /** The events, the waiting events, the retentions and the cursors. */
+  /** The events, the scheduled events, the retentions and the cursors. */
   async content(): Promise<string[]> {
     const events = await this.log.read('*').toArray()
-    // An earlier release has no waiting events.
+    // An earlier release has no scheduled events.
     const waiting = (await this.log.scheduled?.('*')) ?? []
     const retentions: string[] = []
     for (const topic of await this.log.topics()) {

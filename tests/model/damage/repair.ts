@@ -18,9 +18,9 @@ export interface BeforeRepair {
   readonly records: unknown[] | undefined
 }
 
-/** The cursors and the waiting events, as plain values. */
+/** The cursors and the scheduled events, as plain values. */
 export async function recordsOf(log: EventLogApi): Promise<unknown[]> {
-  // A stand-in has the sequence of the lost event, but may have another id.
+  // A placeholder has the sequence of the lost event, but may have another id.
   const cursors = (await log.cursors()).map(({ consumer, id, sequence }) => [
     consumer,
     sequence || id,
@@ -69,7 +69,7 @@ export async function repair(
   if (records !== undefined && (looksWhole || (!isVague && report.changes.length === 0)))
     checkEqual(
       promise,
-      'the list of cursors and waiting events',
+      'the list of cursors and scheduled events',
       await recordsOf(world.log),
       records,
     )

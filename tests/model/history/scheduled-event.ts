@@ -23,7 +23,7 @@ export interface ScheduledEvent {
   appended?: StoredEvent
 }
 
-/** A call that schedules or removes waiting events. */
+/** A call that schedules or removes scheduled events. */
 export interface ScheduleCall {
   readonly span: Span
   /** Whether it took effect, as known after the round. Undefined if nobody can tell. */

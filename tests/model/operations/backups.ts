@@ -139,10 +139,10 @@ export class Backups {
   }
 }
 
-/** The topics, the cursors and the waiting events, as plain values. */
+/** The topics, the cursors and the scheduled events, as plain values. */
 async function stateOf(log: EventLogApi, isTranslated: boolean): Promise<unknown[]> {
   const topics = await Promise.all((await log.topics()).map((topic) => log.describe(topic)))
-  // An earlier release has no waiting events.
+  // An earlier release has no scheduled events.
   const waiting = (await log.scheduled?.('*')) ?? []
   const cursors = (await log.cursors()).map((cursor) =>
     isTranslated ? portable(cursor, topics) : cursor,

@@ -165,7 +165,7 @@ export class Removals {
         ({ stored, redacted, removed }) =>
           isBefore(stored, span) && redacted.begun === span.begun && !mayBeBefore(removed, span),
       )
-      // The call also counts the waiting events that it removes.
+      // The call also counts the scheduled events that it removes.
       const most = own.length + history.scheduled.filter(({ state }) => state !== 'over').length
       check(promise, certain.length <= count && count <= most, span, count, { certain, own })
     })

@@ -215,7 +215,7 @@ export class Schedules {
 
   async #judgeRound(round: Span, latestTime: bigint): Promise<void> {
     const { history, log } = this.world
-    const span = this.world.begin('list the waiting events')
+    const span = this.world.begin('list the scheduled events')
     const waiting = this.#find(await log.scheduled('*', linearizable), history.scheduled)
     for (const event of history.scheduled) {
       const { call, state, appended } = event

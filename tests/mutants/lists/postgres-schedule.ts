@@ -7,7 +7,7 @@ const tests = ['packages/postgres/src/schedule/schedule.int.test.ts']
 
 export const mutants: Mutant[] = [
   {
-    name: 'PostgreSQL appends a waiting event before its time',
+    name: 'PostgreSQL appends a scheduled event before its time',
     promise,
     file: 'packages/postgres/sql/waiting.sql',
     before: '/ 1000000 + a.delay_ms)',

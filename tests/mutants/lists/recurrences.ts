@@ -1,4 +1,4 @@
-/** Bugs in recurring events, and in running a waiting event now. */
+/** Bugs in recurring events, and in running a scheduled event now. */
 import type { Mutant } from '../mutant.js'
 
 export const mutants: Mutant[] = [
@@ -58,15 +58,15 @@ export const mutants: Mutant[] = [
     before: 'positionOf(name, record) === position',
     after: 'positionOf(name, record) >= position',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
-    title: 'runs a waiting event now',
+    title: 'runs a scheduled event now',
   },
   {
-    name: 'the right to one topic runs the waiting event of another',
+    name: 'the right to one topic runs the scheduled event of another',
     promise: 'Rights are checked',
     file: 'packages/core/src/contract/schedule/scheduled-check.ts',
     before: 'name.startsWith(`${topic}:`)',
     after: "name.includes(':')",
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
-    title: 'runs a waiting event now',
+    title: 'runs a scheduled event now',
   },
 ]

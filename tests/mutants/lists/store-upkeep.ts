@@ -69,7 +69,7 @@ export const mutants: Mutant[] = [
   },
   {
     ...unchecked,
-    name: 'LevelDB compacts unchecked tables of waiting events when it opens',
+    name: 'LevelDB compacts unchecked tables of scheduled events when it opens',
     before: '(isDue || !isReadLater(',
     after: '(!isReadLater(',
     title: 'would compact them at once',

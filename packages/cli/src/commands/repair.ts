@@ -34,7 +34,7 @@ export function repairCommand(shell: Shell): Command {
   return withManual(command, {
     details: [
       `Stop the program that uses the log first. The command only reads the damaged directory. Events keep
-their ids and sequences, and an empty event with a mark takes the place of each lost one. The directory
+their ids and sequences, and an empty event, a placeholder, replaces each lost one. The directory
 of a cluster member becomes a single log.
 
 The exit code is 0 if the new log is sound, even if events are lost: read the report.`,

@@ -114,7 +114,7 @@ async function restore(
   }
   if (hasLoss(result.point ?? ''))
     await notes.line(
-      `${input.name} has marks in place of damaged events, or lacks damaged consumers, producers or scheduled events. ` +
+      `${input.name} has placeholders for damaged events, or lacks damaged consumers, producers or scheduled events. ` +
         'The log keeps its own copies, which may be older or lack a redaction. Another backup may have what is missing',
     )
   if (isJson(options, output)) await output.json({ ...result, file })
@@ -130,7 +130,7 @@ function lackNote(topics: readonly string[]): string {
   const names = topics.slice(0, 10).map((topic) => `'${topic}'`)
   return (
     `The log lacks events that the backed-up log had, in ${names.join(', ')}${topics.length > 10 ? ' and more' : ''}: ` +
-    'it has removed them, or has marks in their place. To get them, restore the backups into a new log'
+    'it has removed them, or has placeholders for them. To get them, restore the backups into a new log'
   )
 }
 

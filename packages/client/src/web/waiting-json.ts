@@ -1,4 +1,4 @@
-/** Waiting events as the HTTP API sends them. */
+/** Scheduled events as the HTTP API sends them. */
 import type { ConflictingEvents, Recurrence } from '@goethe/core'
 import { WaitingEvent } from '@goethe/core/contract'
 import { type EventJson, eventOfJson } from './read/event-json.js'

@@ -74,7 +74,7 @@ export interface Rules {
    * The latest question that all needed followers have answered: `answers` has one number for each.
    */
   confirmed(answers: readonly number[]): number
-  /** Whether a linearizable read may begin that has to show all committed entries up to `lsn`. */
+  /** Whether a linearizable read may begin, if it must show all committed entries up to `lsn`. */
   isReadable(appliedLsn: number, lsn: number): boolean
   /**
    * Whether the answer to the request `answered` counts for a read that waited when `asked` was
@@ -100,7 +100,7 @@ export interface Rules {
 }
 
 /**
- * The most epochs that a member may have missed when nobody can tell it of them any more. If two
+ * The most epochs that a member is assumed to have missed when the record is lost. If two
  * leaders had the same epoch, each would take the other's entries for its own.
  */
 const unheardEpochs = 1_000

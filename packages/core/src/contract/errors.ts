@@ -92,9 +92,9 @@ export interface GoetheErrorDetails {
   expectedSequence?: number
   /** GOETHE_LIMIT, GOETHE_READ_ONLY, GOETHE_UNAVAILABLE: when to try again, in milliseconds. */
   retryDelayMs?: number
-  /** GOETHE_NOT_LEADER: `host:port` of the instance that leads, where it is known. */
+  /** GOETHE_NOT_LEADER: `host:port` of the member that leads, where it is known. */
   leader?: string
-  /** GOETHE_NOT_LEADER: where the HTTP API of that instance is, where it is known. */
+  /** GOETHE_NOT_LEADER: where the HTTP API of that member is, where it is known. */
   leaderUrl?: string
 }
 

@@ -59,7 +59,7 @@ export const redactReasonMax = 1000
 export const metadataBytesMax = 64 * 1024
 
 /**
- * Unacknowledged events that all instances of one consumer may have together; they are kept in
+ * Unacknowledged events that all workers of one consumer may have together; they are kept in
  * memory.
  */
 export const inFlightEventsMax = 10_000
@@ -74,18 +74,18 @@ export const retriesMax = 100_000
 export const replaysMax = 50_000
 
 /**
- * How long new events wait for an instance with their query while only other instances run. Kubernetes
- * restarts a program that crashes within half of that time.
+ * How long new events wait for a worker with their query while only other workers run. Kubernetes needs at most
+ * half of that time to restart a crashed program.
  */
 export const absentQueryMs = 10 * 60_000
 
-/** Queries without an instance that a consumer remembers. Each change of its cursor stores them. */
+/** Queries without a worker that a consumer remembers. Each change of its cursor stores them. */
 export const absentQueriesMax = 32
 
 /** How long the log remembers a deleted topic at least, for readers that lag behind. */
 export const deletionNoteMs = 30 * 24 * 60 * 60_000
 
-/** After this time, `run` takes a handler for hung. It is generous, because the work is then done twice. */
+/** After this time, `run` assumes that a handler hangs. It is generous, because the work is then done twice. */
 export const handlerTimeoutMsDefault = 30 * 60_000
 
 /** Characters of an error that a dead letter keeps. */
@@ -112,7 +112,7 @@ export const letterOriginsMax = 8
 
 /**
  * Timeout of events sent to another process ahead of time: if its program has not received an event
- * by then, the event goes to another instance. Clients keep such events for a shorter time.
+ * by then, the event goes to another worker. Clients keep such events for a shorter time.
  */
 export const reservedMsMax = 20_000
 
@@ -128,7 +128,7 @@ export const workerReturnMs = 10_000
  */
 export const runAckTimeoutMsMin = 15_000
 
-/** The most keys for which a returning worker can say that it is busy. An instance holds no more events. */
+/** The most keys for which a returning worker can say that it is busy. A worker holds no more events. */
 export const busyKeysMax = 10_000
 
 /** How long closing the log may wait for the compaction of events that were just trimmed. */
@@ -164,7 +164,7 @@ export const listedTopicBytesMax = 4000
 /** Bytes of the name of a cursor over a list of topics, which must fit into the path of a URL. */
 export const listNameBytesMax = 700
 
-/** A waiting event with its tags, metadata and condition. LevelDB rewrites it again and again while it waits. */
+/** A scheduled event with its tags, metadata and condition. LevelDB rewrites it again and again while it waits. */
 export const waitingBytesMax = 256 * 1024
 
 /** Events that one append schedules and unschedules. Other appends wait while the log looks them up. */
@@ -183,18 +183,18 @@ export const cronPatternsMax = 100
 /** The metadata of a recurring event. The rest of `metadataBytesMax` is for `occurrence`. */
 export const recurringMetadataBytesMax = 63 * 1024
 
-/** Delay before the log tries a due event again that damage has kept from being appended. */
+/** If damage prevents the append of a due event, the log tries again after this delay. */
 export const dueRetryMs = 60_000
 
 /** How long a restored log waits for a further export before it appends overdue events. */
 export const restoredPauseMs = 2000
 
-/** A page of waiting events ends after so many bytes, so that it fits into one message. */
+/** A page of scheduled events ends after this many bytes, so that it fits into one message. */
 export const waitingPageBytesMax = 2 * 1024 * 1024
 
 /**
- * Attempts of one decision. Each lost attempt means that another decision was stored, so this is how many
- * may overtake it: a busy process that is nearer to the log wins until its queue is empty.
+ * Attempts of one decision. Each lost attempt means that another decision was stored, so this many decisions may
+ * overtake it. A busy process that is nearer to the log wins until its queue is empty.
  */
 export const decisionAttemptsMaxDefault = 1000
 
@@ -213,7 +213,7 @@ export const projectionsMax = 1000
 /** Characters of the name of a projection, which each of its reports stores. */
 export const projectionNameMax = 255
 
-/** An instance of a projection counts as stopped after so much silence: three of its heartbeats, and time for the last. */
+/** An instance of a projection counts as stopped after this much silence: three of its heartbeats, and time for the last. */
 export const projectionSilenceMs = 35_000
 
 /** Instances of one projection that the log keeps in memory. One is enough to show that it runs. */
@@ -225,7 +225,10 @@ export const projectionInstanceIdMax = 64
 /** Characters of a query that a report stores: some 800 tags. Each list of projections reads all reports. */
 export const reportedQueryMax = 8 * 1024
 
-/** While an update runs two versions of a projection, the lower one reports only after so much silence. */
+/**
+ * While an update runs two versions of a projection, the log ignores the lower one until the higher one has been
+ * silent for this long.
+ */
 export const lowerVersionMs = 60_000
 
 /** Events that a list reads for one count. The console asks for the list every few seconds. */
@@ -234,7 +237,7 @@ export const countedEventsMax = 10_000
 /** Events and topics that one list of projections looks at. The projections share them evenly. */
 export const listedLagStepsMax = 100_000
 
-/** So many bytes that a list reads count as one more event. */
+/** This many bytes that a list reads count as one more event. */
 export const lagStepBytes = 4096
 
 /** Events of a dead-letter topic that the log counts. It reads them again after each trim or replay. */
@@ -243,5 +246,5 @@ export const countedLettersMax = 100_000
 /** Spans of its history that a log keeps. Each takes about 30 bytes in a full export. */
 export const historySpansMax = 10_000
 
-/** Names of epochs that a cluster keeps. Its bucket falls so many leaders behind only in a long outage. */
+/** Names of epochs that a cluster keeps. Only in a long outage does its bucket miss this many changes of the leader. */
 export const epochNamesMax = 1000

@@ -1,6 +1,6 @@
 /** Sizes and delays of the code that all logs share. Any version may change them. See also `limits.ts`. */
 
-/** Up to so many types and tags, comparing each with an event is faster than a tree of the query. */
+/** Up to this many types and tags, comparing each with an event is faster than a tree of the query. */
 export const comparedTermsMax = 32
 
 /** A fold buffers about this much of a read at once. A shorter read may need no check for removals. */
@@ -10,20 +10,26 @@ export const foldBufferBytesMax = 4 * 1024 * 1024
 /** A fold gives the event loop a turn after this time. Ten folds at once then stop it for about 10 ms. */
 export const foldSliceMs = 1
 
-/** For so few events, a fold does not look at the time. */
+/** Up to this many events, a fold does not check the clock. */
 export const foldedAtOnceMax = 256
 
 /** Topics that a state remembers. With more, the check after a trim reads more events. */
 export const headTopicsMax = 100
 
-/** Reads for newer events while trims overtake each. Steady trims must not keep a fold from ending. */
+/**
+ * How often a fold reads newer events if a trim overtakes each read. Without a limit, steady trims would keep it from
+ * ending.
+ */
 export const overtakenReadsMax = 4
 
 /** The kept states of one log, and their estimated size. Each removal looks at all of them. */
 export const keptStatesMax = 10_000
 export const keptBytesMax = 64 * 1024 * 1024
 
-/** A second read of more events costs a client more than the two versions that save it. */
+/**
+ * A client reads up to this many events a second time. For more, it is cheaper to ask twice for the version of
+ * removals.
+ */
 export const rereadEventsMax = 256
 
 /** The steps of a worker's timeout. `run` extends a delivery after a third of it, so it outlasts many stalls in a row. */

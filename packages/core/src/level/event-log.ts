@@ -204,7 +204,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   /**
-   * Resolves when the log has appended the waiting events that are due, unless `holdScheduled` is on. The log
+   * Resolves when the log has appended the scheduled events that are due, unless `holdScheduled` is on. The log
    * does that by itself; a test calls this after it has moved the clock.
    */
   async appendDue(): Promise<void> {
@@ -247,7 +247,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
         return groups.group(topics, consumer, from)
       },
       watch: () => {
-        // Only the log that writes knows the instances.
+        // Only the log that writes knows the workers.
         this.#assertWritable()
         return groups.watch(topics, consumer, from, settings)
       },
@@ -294,7 +294,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   async projections(): Promise<ProjectionDescription[]> {
     this.#assertOpen()
     const { access, forCursors, reports } = this.#parts
-    // A log that refuses writes hears no heartbeats.
+    // A log that refuses writes receives no heartbeats.
     const listed = await describeProjections(forCursors, await reports.all(), (entry) =>
       access.refusal() === undefined ? reports.isRunning(entry) : undefined,
     )
@@ -506,7 +506,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     return this.close()
   }
 
-  /** Only a write shows a former leader that it is behind, so it may not say that there was nothing to do. */
+  /** Confirms the lead if a call wrote nothing. Otherwise a former leader could answer from an outdated state. */
   async #confirmed<Result extends { count: number }>(result: Result): Promise<Result> {
     if (result.count === 0) await this.#parts.store.confirm()
     return result

@@ -91,7 +91,7 @@ describe('a history', () => {
 
   test.each([
     ['an event', (of: EventLog) => of.append('orders', 'b')],
-    ['a waiting event', (of: EventLog) => of.schedule('orders', 'b', { key: 'b', ...tomorrow })],
+    ['a scheduled event', (of: EventLog) => of.schedule('orders', 'b', { key: 'b', ...tomorrow })],
     ['a cursor', (of: EventLog) => of.cursor('orders', 'mailer').seek('end')],
   ])('branches where a copy and its original each change %s', async (_, change) => {
     await append(log, 'a')
@@ -200,7 +200,7 @@ describe('an import', () => {
     await append(standby, 'own')
   })
 
-  test('refuses a branch that differs only in waiting events', async () => {
+  test('refuses a branch that differs only in scheduled events', async () => {
     const lastId = await append(log, 'a')
     const copy = await open(await copyOf(level))
     await log.schedule('orders', 'b', { key: 'original', ...tomorrow })
@@ -210,7 +210,7 @@ describe('an import', () => {
     expect(await waitingIn(standby)).toEqual(['original'])
   })
 
-  test('refuses a branch with fewer events and another waiting event', async () => {
+  test('refuses a branch with fewer events and another scheduled event', async () => {
     await append(log, 'a')
     const copy = await open(await copyOf(level))
     await log.schedule('orders', 'b', { key: 'original', ...tomorrow })
@@ -232,7 +232,7 @@ describe('an import', () => {
   test.each([
     ['this version', () => true],
     ['an earlier version', withoutHistory],
-  ])('keeps the waiting events of a log that %s has written', async (_, keeps) => {
+  ])('keeps the scheduled events of a log that %s has written', async (_, keeps) => {
     await log.schedule('mails', 'b', { key: 'own', ...tomorrow })
     const target = await open(await copyOf(level, keeps))
     const other = await open()
@@ -271,7 +271,7 @@ describe('an import', () => {
     expect((await next).value?.event.text()).toBe('a')
   })
 
-  test('counts a waiting event that was accepted right before it', async () => {
+  test('counts a scheduled event that was accepted right before it', async () => {
     await append(log, 'a')
     const frames = await exportOf(log)
     const target = await open()

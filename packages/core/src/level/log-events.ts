@@ -21,7 +21,7 @@ export type LogEventMap = SharedEventMap & {
    */
   retentionHeld: (clock: { clockAheadMs: number }) => void
   /**
-   * A consumer gets no new events for now, because its instances have too many unacknowledged events (`held`,
+   * A consumer gets no new events for now, because its workers have too many unacknowledged events (`held`,
    * 10,000 at most), or too many events wait for a retry or for an earlier event with the same `orderBy` value
    * (`retries`, 100,000 at most).
    */

@@ -23,10 +23,10 @@ export const orderedWritesMax = 2
 /** Bytes that must be queued before a commit starts while another one is still in flight. */
 export const commitAheadBytesMin = 256 * 1024
 
-/** A commit of so many bytes does not wait for the other callers of the event loop's turn. */
+/** A commit of this many bytes does not wait for the other callers of the event loop's turn. */
 export const gatheredBytesMax = 32 * 1024
 
-/** The log uses the memory of written blocks again if they are this large, and keeps so much of it. */
+/** The log uses the memory of written blocks again if they are this large, and keeps this much of it. */
 export const reusedBlockBytesMin = 16 * 1024
 export const reusedBytesMax = 2 * 1024 * 1024
 
@@ -105,8 +105,7 @@ export const sectionsPerLevel = 16
 export const sectionLevelMax = 3
 
 /**
- * A label with at least this many blocks, which are more than an eighth of all, is not worth an
- * entry for each.
+ * The index does not list the blocks of a label that is in at least this many blocks, and in more than an eighth of all.
  */
 export const frequentBlocksMin = 4096
 
@@ -132,13 +131,13 @@ export const namedTopicsMax = 65_536
 /** In a topic with so few events, a query reads all of them instead of the label index. */
 export const scannedEventsMax = 4096
 
-/** To begin the scan of a topic costs about as much as to read so many bytes. */
+/** To begin the scan of a topic costs about as much as to read this many bytes. */
 export const scannedTopicBytes = 8 * 1024
 
-/** A cursor with more unsettled rows is stored as deltas. So many rows take about a kilobyte. */
+/** A cursor with more unsettled rows is stored as deltas. This many rows take about a kilobyte. */
 export const wholeCursorRowsMax = 128
 
-/** The deltas of a cursor may take so many bytes for each of its rows. A row itself takes 4 to 20. */
+/** The deltas of a cursor may take this many bytes for each of its rows. A row itself takes 4 to 20. */
 export const deltaBytesPerRowMax = 32
 
 /** What a delta costs a reader beyond its bytes. */
@@ -169,7 +168,7 @@ export const expiredNotesPerDeletion = 16
 export const waitingEventsMax = 10_000
 
 /**
- * Events that an instance gets at a time if there are several, so that each gets a share of a few
+ * Events that a worker gets at a time if there are several, so that each gets a share of a few
  * events.
  */
 export const deliveriesPerTurn = 16
@@ -189,7 +188,10 @@ export const deletesPerBatch = 500
  */
 export const compactionBytesMin = 8 * 1024 * 1024
 
-/** Or once they are this many, however small: each read of their range walks past all of them. */
+/**
+ * The store also compacts once this many entries were removed, however small: each read of their range walks past all
+ * of them.
+ */
 export const compactionEntriesMin = 50_000
 
 /**
@@ -216,19 +218,18 @@ export const leftoversTopicsMax = 100_000
 /** The longest pause before the log tries a background job again. Each attempt may read many files. */
 export const jobRetryMsMax = 60_000
 
-/** An erasure deletes an unused key after so many bytes, so that each of LevelDB's 2 MiB files gets one. */
+/** An erasure deletes an unused key after this many bytes, so that each of LevelDB's 2 MiB files gets one. */
 export const erasureMarkBytes = 1024 * 1024
 
 /**
- * Blocks that a merge looks at. Of a topic that gets a single event at a time, a block then has as many
- * events as one of a large append.
+ * Blocks that a merge looks at. Single appends thus end up in blocks that have as many events as those of a large append.
  */
 export const mergedBlocks = 1024
 
 /** The same if the blocks are of many topics. Appends wait while the merge is written. */
 export const mergedBlocksMax = 4096
 
-/** So many of the newest blocks are not merged: readers at the end of the log are likely to read them. */
+/** This many of the newest blocks are not merged: readers at the end of the log are likely to read them. */
 export const unmergedBlocks = 1024
 
 /** Fewer blocks of a topic than this are not worth a merge. */
@@ -258,7 +259,7 @@ export const packedPercentMax = 50
 /** Delay before the log replaces a deleted pack, so that this covers further trims in that time. */
 export const repackDelayMs = 60_000
 
-/** Records of waiting events that an append reads at a time, to replace them. */
+/** Records of scheduled events that an append reads at a time, to replace them. */
 export const waitingReadsMax = 256
 
 /** Due events of one commit, their bytes, and their conditions. Appends wait while the log reads them. */
@@ -266,17 +267,20 @@ export const dueEventsMax = 1000
 export const dueBytesMax = 4 * 1024 * 1024
 export const dueConditionsMax = 100
 
-/** Once its conditions have had so many types and tags, or taken so long, a commit takes no further due event. */
+/** Once its conditions have had this many types and tags, or taken this long, a commit takes no further due event. */
 export const dueTermsMax = 1000
 export const dueConditionsMsMax = 20
 
 /** While events wait, the log looks at the clock this often, because the clock may jump. */
 export const dueCheckMs = 1000
 
-/** So many waiting events of some topics are sorted in memory. More are searched among those of all topics. */
+/** This many scheduled events of some topics are sorted in memory. More are searched among those of all topics. */
 export const sortedWaitingMax = 2000
 
-/** Topics, and lists or prefixes, whose version of removals is in memory. Losing one costs its states a check. */
+/**
+ * Topics, and lists or prefixes, whose version of removals is in memory. If one is evicted, its kept states need one
+ * more check.
+ */
 export const removalTopicsMax = 50_000
 export const removalSelectorsMax = 1000
 
@@ -292,7 +296,10 @@ export const stallGraceMs = 5000
  */
 export const placeClaimMs = 500
 
-/** A rate remembers its starts in so many batches. A start may count for one batch too long, which costs under 2 %. */
+/**
+ * A rate remembers its starts in this many batches. A start may thus count longer by the time of one batch, which costs
+ * under 2 %.
+ */
 export const startBatchesPerWindow = 64
 
 /** Windows that a limit keeps although no present worker has their `perMs`, because such a worker may return. */
@@ -301,7 +308,7 @@ export const unusedWindowsMax = 4
 /** The share of a rate's `count` that one write books in advance. A crash wastes at most that much of one window. */
 export const bookedStartsShare = 1 / 16
 
-/** How long booked starts are valid, and how long the record of a limit may say more than is used. */
+/** How long booked starts are valid, and how long the record of a limit may overstate its use. */
 export const limitCorrectionMs = 1000
 
 /** Characters of a worker's id that the record of a limit keeps: more than a UUID has. */

@@ -141,7 +141,7 @@ export class EventSchema {
 
   #read(event: LogEvent): unknown {
     // An event that waits for its time has no id yet.
-    const which = event.sequence === 0 ? 'waiting event' : `event ${event.id}`
+    const which = event.sequence === 0 ? 'scheduled event' : `event ${event.id}`
     const subject = `The ${which} '${this.#type}' of topic '${event.topic}'`
     const mark = markOf(event)
     const version = mark?.version ?? event.metadata?.['schemaVersion'] ?? 1

@@ -287,7 +287,7 @@ describe('a field that the schema strips', () => {
     ).toBe('Ada1')
   })
 
-  test('is not stored in a waiting event or from a payload either', async () => {
+  test('is not stored in a scheduled event or from a payload either', async () => {
     const log = withSchemas(stored, { A: user }, { exact: true })
     await log.schedule('a', { type: 'A', data }, { key: 'k', delayMs: 1e9 })
     await log.append('a', { type: 'A', payload: JSON.stringify(data) } as never)

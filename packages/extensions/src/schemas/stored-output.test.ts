@@ -179,7 +179,7 @@ test('an upcast gets the stored output, and no transform runs again', async () =
   await expect(lastPaid()).rejects.toThrow('version 2 (number) is unknown')
 })
 
-test('a waiting event has its output before and after its time', async () => {
+test('a scheduled event has its output before and after its time', async () => {
   const log = withSchemas(stored, { Paid }, exact)
   await log.schedule('a', paid, { key: 'k', delayMs: 1000 })
   expect((await log.scheduled('a'))[0]!.data).toEqual(output)

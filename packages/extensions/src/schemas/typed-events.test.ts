@@ -245,7 +245,7 @@ describe('a scheduled event', () => {
     expect([await stored.topics(), await stored.scheduled('*')]).toEqual([[], []])
     await stored.schedule('a', event, later)
     const [waiting] = await log.scheduled('a')
-    expect(() => waiting!.data).toThrow("The waiting event 'Noted' of topic 'a' does not match")
+    expect(() => waiting!.data).toThrow("The scheduled event 'Noted' of topic 'a' does not match")
   })
 })
 

@@ -16,7 +16,7 @@ import type { Lifecycle } from '../lifecycle.js'
 export interface Interest {
   /** Wakes for events of these topics with ids above `after`. */
   readonly events?: { readonly topics: CheckedTopics; readonly after: bigint } | undefined
-  /** Wakes when the number of the last change of cursors or waiting events is not this one. */
+  /** Wakes when the number of the last change of cursors or scheduled events is not this one. */
   readonly change?: number | undefined
 }
 

@@ -39,7 +39,7 @@ export interface Result {
 }
 
 export class Erasure {
-  /** The number of waiting events that this process has removed. */
+  /** The number of scheduled events that this process has removed. */
   waitingCount = 0
   readonly #database: Database
   readonly #name: string

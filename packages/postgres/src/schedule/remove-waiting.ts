@@ -15,8 +15,8 @@ interface RemovalOptions {
 }
 
 /**
- * Removes the waiting events that a search in one topic or prefix finds, and returns their number. A removal of
- * stored events must come afterwards, because a waiting event may be appended meanwhile.
+ * Removes the scheduled events that a search in one topic or prefix finds, and returns their number. A removal of
+ * stored events must come afterwards, because a scheduled event may be appended meanwhile.
  */
 export async function removeWaiting(
   database: Database,

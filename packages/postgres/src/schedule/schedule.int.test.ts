@@ -93,7 +93,7 @@ describe.skipIf(!hasPostgres)('scheduled events in PostgreSQL', () => {
     }
   })
 
-  test('a waiting event does not keep the process alive', async () => {
+  test('a scheduled event does not keep the process alive', async () => {
     // The timers of idle connections belong to the pool.
     const pool = database.newPool({ idleTimeoutMillis: 0 })
     const [started, cleared] = [
@@ -139,7 +139,7 @@ describe.skipIf(!hasPostgres)('scheduled events in PostgreSQL', () => {
     expect([years, await textsOf(log)]).toEqual([[nextYear, nextYear + 5], []])
   })
 
-  test('a stalled transaction that has locked a waiting event delays no other', async () => {
+  test('a stalled transaction that has locked a scheduled event delays no other', async () => {
     const clock = manualClock()
     const log = await database.open({ clock })
     for (const key of ['locked', 'free']) await log.schedule('a', key, { key, delayMs: 1000 })

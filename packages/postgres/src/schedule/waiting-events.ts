@@ -1,4 +1,4 @@
-/** Lists waiting events, and runs one before its time. */
+/** Lists scheduled events, and runs one before its time. */
 import {
   EventAttributes,
   type Recurrence,

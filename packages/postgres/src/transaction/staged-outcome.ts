@@ -11,7 +11,7 @@ export interface StagedCall {
   readonly at: string
 }
 
-/** The outcome is empty if the transaction has only changed waiting events. */
+/** The outcome is empty if the transaction has only changed scheduled events. */
 type Stored = Partial<Extract<Outcome, { stored: unknown }>>
 
 type Answer =

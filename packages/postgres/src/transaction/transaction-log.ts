@@ -153,7 +153,7 @@ export class TransactionLog {
   }
 }
 
-/** False for a part that only changes waiting events. */
+/** False for a part that only changes scheduled events. */
 function needsLock({ payloads, expect, unless, producer, time }: AppendPart): boolean {
   return payloads.length > 0 || (expect ?? unless ?? producer ?? time) !== undefined
 }

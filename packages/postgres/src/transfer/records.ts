@@ -1,4 +1,4 @@
-/** Turns producers, waiting events and reports of projections from rows into core's records, and back. */
+/** Turns producers, scheduled events and reports of projections from rows into core's records, and back. */
 import {
   BytePool,
   type EventQueryItem,

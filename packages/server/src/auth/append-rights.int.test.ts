@@ -27,7 +27,7 @@ test('while the format is held, only an admin can write messages that expire', a
   expect(server.server.log.status().features).not.toContain('attributes')
 })
 
-test('running a waiting event needs the right to read the topics of its condition', async () => {
+test('running a scheduled event needs the right to read the topics of its condition', async () => {
   const limited = await startLimitedServer()
   await using server = limited.server
   const { log } = server.server

@@ -92,7 +92,7 @@ test('the metrics name only the work that a scraper may list, and count all', as
   ])
 })
 
-test('a caller sees the condition of a waiting event if it may read all its topics', async () => {
+test('a caller sees the condition of a scheduled event if it may read all its topics', async () => {
   const { log } = limited.server.server
   const conditions = { own: 'orders-2', hidden: 'secret', mixed: ['orders-2', 'secret'], all: '*' }
   for (const [key, topics] of Object.entries(conditions)) {

@@ -1,4 +1,4 @@
-/** What a caller sees of consumers, projections and waiting events. */
+/** What a caller sees of consumers, projections and scheduled events. */
 import type { ConsumerDescription, CursorDescription, ProjectionDescription } from '@goethe/core'
 import { type CheckedTopics, WaitingEvent, checkReadTopics } from '@goethe/core/contract'
 import { allows, allowsSelector } from '../grants.js'

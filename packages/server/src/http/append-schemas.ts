@@ -85,7 +85,7 @@ export const scheduleProperties = {
 
 const nameProperties = {
   topic: { type: 'string', description: 'Default: the topic of the entry' },
-  key: { type: 'string', description: 'Names the waiting event within its topic' },
+  key: { type: 'string', description: 'Names the scheduled event within its topic' },
 }
 
 export const appendAllBody = object(
@@ -113,7 +113,7 @@ export const appendAllBody = object(
           unschedule: {
             type: 'array',
             items: object(nameProperties, ['key']),
-            description: 'Waiting events to remove',
+            description: 'Scheduled events to remove',
           },
           keepRecords: {
             type: 'boolean',

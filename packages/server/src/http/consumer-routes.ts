@@ -164,7 +164,7 @@ function cancelRoute(app: FastifyInstance, context: ServerContext, workers: Work
     '/consumers/:consumer/cancel',
     {
       schema: {
-        summary: 'Give up on a take of an instance: the events of its lost answer count no attempt',
+        summary: 'Give up on a take of a worker: the events of its lost answer count no attempt',
         tags,
         params: consumerParam,
         querystring: object({ ...selectorProperties, ...takeProperties }, [
@@ -248,7 +248,7 @@ function deliveryRoutes(app: FastifyInstance, workers: Workers): void {
     '/deliveries/leave',
     {
       schema: {
-        summary: 'End an instance of a consumer: others get the events that it still has',
+        summary: 'End a worker of a consumer: others get the events that it still has',
         tags,
         querystring: object({ received: takeProperties.received }),
         body: leaveBody,

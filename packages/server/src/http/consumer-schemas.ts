@@ -99,7 +99,7 @@ export const takeProperties = {
     type: 'string',
     pattern: '^([0-9a-f-]{36}\\.[0-9]{1,15})?$',
     description:
-      'With `instance`: the last token that has arrived, or nothing if none has. What the instance ' +
+      'With `instance`: the last token that has arrived, or nothing if none has. What the worker ' +
       'took after it was lost on the way, and comes again',
   },
   number: {
@@ -113,7 +113,7 @@ export const takeProperties = {
     type: 'integer',
     minimum: 1,
     maximum: 10_000,
-    description: 'Events without ack or nack that the instance may have. Default: 10000',
+    description: 'Events without ack or nack that the worker may have. Default: 10000',
   },
   payload: payloadProperty,
 }

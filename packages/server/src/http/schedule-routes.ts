@@ -74,7 +74,7 @@ export function waitingRoutes(app: FastifyInstance): void {
     '/scheduled',
     {
       schema: {
-        summary: 'List waiting events in the order of their times',
+        summary: 'List scheduled events in the order of their times',
         description: 'An empty page is the end.',
         tags,
         querystring: listQuery,
@@ -94,7 +94,7 @@ export function waitingRoutes(app: FastifyInstance): void {
     path,
     {
       schema: {
-        summary: 'Remove a waiting event, if there is one',
+        summary: 'Remove a scheduled event, if there is one',
         tags,
         params: keyParams,
         response: answers(object({})),
@@ -118,7 +118,7 @@ function runRoute(app: FastifyInstance): void {
     '/topics/:topic/run-scheduled',
     {
       schema: {
-        summary: 'Run a waiting event now',
+        summary: 'Run a scheduled event now',
         description: 'A repeated request runs nothing more.',
         tags,
         params: topicParams,

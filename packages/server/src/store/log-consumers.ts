@@ -13,7 +13,7 @@ export function logConsumers(log: EventLog, logger: Logger): void {
   log.on('consumerNarrowed', ({ topic, consumer, after }) => {
     logger.warn(
       { topic, consumer, after: String(after) },
-      'A consumer now skips events that match only the queries of its former instances; to get them, move its cursor back',
+      'A consumer now skips events that match only the queries of its former workers; to get them, move its cursor back',
     )
   })
   log.on('consumerFull', (full) => {

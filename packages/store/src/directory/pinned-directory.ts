@@ -1,9 +1,10 @@
 /**
- * The directory that a path led to at an opening. The path may lead elsewhere later: after `rm -r`, `mv`, or the end
- * of a mount. Some files are pinned with it, so it also counts as another one after it was emptied, or after `rsync`.
+ * The directory that a path led to when the store opened. The path may lead elsewhere later: after `rm -r`, `mv`, or
+ * the end of a mount. Some files are pinned with it, so it also counts as replaced after it was emptied, or after
+ * `rsync`.
  *
- * On Linux, the descriptor of the directory is also its address, which LevelDB's own threads cannot follow into
- * another directory.
+ * On Linux, the store reaches its files by a path through the directory's descriptor, which we call its address. So
+ * LevelDB's own threads never write into a directory that has replaced this one.
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,7 +17,7 @@ import { PinnedInode } from './pinned-inode.js'
 
 export const lockName = 'goethe.lock'
 
-/** How soon an idle store notices. Each write checks by itself. */
+/** How often an idle store checks its directory. Each write checks by itself. */
 const watchMs = 1000
 
 export class PinnedDirectory {
@@ -56,7 +57,7 @@ export class PinnedDirectory {
     return this.#address !== this.path
   }
 
-  /** From now on, the directory counts as replaced once this file is gone or another one. */
+  /** From now on, the directory counts as replaced once this file is removed or replaced. */
   pin(...names: string[]): void {
     this.#pin(names)
   }
@@ -75,7 +76,7 @@ export class PinnedDirectory {
     if (!this.#isInPlace()) throw this.#replaced()
   }
 
-  /** Like `check`, but of the files only the lock file counts. The caller looks at the others itself. */
+  /** Like `check`, but ignores all pinned files except the lock file. The caller looks at the others itself. */
   checkDirectory(): void {
     if (!this.#directory.isAtPath() || this.#lock?.isAtAddress() === false) throw this.#replaced()
   }
@@ -137,7 +138,7 @@ export class PinnedDirectory {
     return text.replace(new RegExp(`${this.#address}(?!\\d)`, 'g'), () => this.path)
   }
 
-  /** Nothing may use a result of `pathOf` any more: the system gives the descriptor to another file. Idempotent. */
+  /** After this call, do not use a result of `pathOf`, because the system reuses the descriptor. Idempotent. */
   close(): void {
     if (this.#isClosed) return
     if (this.#timer !== undefined) this.#reportFiles()

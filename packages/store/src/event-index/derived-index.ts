@@ -28,10 +28,13 @@ export interface DerivedIndexOptions {
   onFailure(error: unknown): void
 }
 
-/** They take 6 MiB, and about as much for their lists. */
+/** A checkpoint is due at this many postings in memory. They take 6 MiB, and their lists about as much. */
 const recentPostingsMax = 2 ** 17
 
-/** Beyond 200 MiB of postings since a checkpoint, or so many checkpoints that could write no run, the index gives up. */
+/**
+ * The store discards the index at about 200 MiB of postings in memory, or if `frozenMax` checkpoints could write no
+ * run.
+ */
 const bufferedPostingsMax = 2 ** 22
 const frozenMax = 16
 
@@ -47,7 +50,7 @@ export class DerivedIndex {
   readonly #blocks: BlockPostings
   readonly #flushes = new Serial()
   #runs: readonly Run[] = []
-  /** Those that checkpoints are writing, and then the one that takes the writes. */
+  /** The postings in memory. The last part takes new writes; checkpoints are writing the others to runs. */
   #recent = [new RecentPostings()]
   /** The index has the keys up to this one, and ignores writes of later ones. Undefined once it is complete. */
   #builtTo: Uint8Array | undefined
@@ -158,7 +161,10 @@ export class DerivedIndex {
     this.#builtTo = this.#storedTo = undefined
   }
 
-  /** Call it at the place of a checkpoint. The result writes the run once the groups are durable, and never rejects. */
+  /**
+   * Sets the postings aside for a checkpoint. Call the returned function once the groups are durable: it writes the
+   * run, and never rejects.
+   */
   freeze(group: number): () => Promise<void> {
     const last = this.#current
     this.#ends.set(last, { group, builtTo: this.#builtTo })

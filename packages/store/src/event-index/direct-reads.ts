@@ -1,4 +1,4 @@
-/** What the log gets of the index: it finds postings, and reads their bytes straight from the segments. */
+/** The event index as the log uses it: it finds postings, and reads their bytes straight from the segments. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { BlockError, Serial } from '@goethe/core/contract'
 import {
@@ -32,7 +32,7 @@ export class DirectReads implements EventIndex {
   readonly #parts: DirectReadsParts
   readonly #walk = new EventWalk()
   readonly #turns = new Serial()
-  /** Takes the beginning of a block, and the bytes of all hits. */
+  /** Buffers for the beginning of a block, and for the bytes of all hits. */
   #memory: { readonly block: Uint8Array; readonly hits: Uint8Array } | undefined
   #isClosed = false
 
@@ -48,7 +48,7 @@ export class DirectReads implements EventIndex {
   find(search: EventSearch): FoundEvents | undefined | Promise<FoundEvents | undefined> {
     const { loop } = this.#parts
     if (!loop.needsTurn()) return this.#find(search)
-    // One search at a time waits for a turn. So many of them cannot stop the event loop, and none waits for ever.
+    // Searches queue for their turns of the event loop. That way, they cannot block it together, and none starves.
     const waited = this.#turns.run(async () => {
       if (loop.needsTurn()) await nextTurn()
       return { found: this.#find(search) }
@@ -70,7 +70,7 @@ export class DirectReads implements EventIndex {
     return found === undefined || 'hits' in found ? found : this.#fetching(search, found)
   }
 
-  /** Begins again after each page that it has waited for. So the result is that of one moment. */
+  /** Restarts the search whenever it had to wait for a page, so that the result shows the index at one moment. */
   async #fetching(search: EventSearch, first: Missing): Promise<FoundEvents | undefined> {
     const { events } = this.#parts
     const pages = new Map<string, Uint32Array>()
@@ -113,7 +113,7 @@ export class DirectReads implements EventIndex {
     return { hits, next: isEnd ? undefined : horizon + (search.reverse ? -1n : 1n) }
   }
 
-  /** Gives the hits their bytes, as far as the system has them at once. The log reads the others by their keys. */
+  /** Reads the bytes of those hits that need no waiting. The log reads the others by their keys. */
   #read(hits: readonly PlacedHit[]): void {
     const ends: number[] = []
     let end = 0

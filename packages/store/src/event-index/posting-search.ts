@@ -56,7 +56,7 @@ export class PostingSearch implements Fetches {
     this.#topicCheck = hashes.topic(1, name, 0, end)
   }
 
-  /** Returns undefined if a damaged block may match. The result is void if `missing` is set. Throws EventIndexDamage. */
+  /** Returns undefined if a damaged block may match. Ignore the result if `missing` is set. Throws EventIndexDamage. */
   run(): Page | undefined {
     const { items } = this.#search
     if (items === undefined)
@@ -115,7 +115,7 @@ export class PostingSearch implements Fetches {
     }
     start[field.label] = label
     putId(start, field.id, from)
-    // Later sources mostly have later ids, so one that is cut short saves the reads of the others.
+    // Later sources mostly have later ids, so once one source reaches the limit, the others need few reads.
     for (let step = 0; step < sources.length && this.missing === undefined; step++) {
       number = reverse ? sources.length - 1 - step : step
       const source = sources[number]!

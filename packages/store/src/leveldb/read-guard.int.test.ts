@@ -208,7 +208,7 @@ const calls: [what: string, keys: string, call: (log: EventLog) => Promise<unkno
     (log) => log.append('user-150', 'again', { producer: { id: 'web', sequence: 1 } }),
   ],
   ['the list of topics', '!topics!user-150', (log) => log.topics()],
-  ['the list of waiting events', '!meta!waiting:user-150', (log) => log.scheduled('user-150')],
+  ['the list of scheduled events', '!meta!waiting:user-150', (log) => log.scheduled('user-150')],
   ['the append of due events', '!meta!waiting:user-150', (log) => log.appendDue()],
 ]
 

@@ -173,7 +173,7 @@ it('stops at a damaged table that it checks in the background, and does not open
   await expect(level.open()).rejects.toMatchObject({ cause: corrupt })
 })
 
-it('checks a table of waiting events in the background, so that the opening need not wait', async () => {
+it('checks a table of scheduled events in the background, so that the opening need not wait', async () => {
   const written = new SegmentLevel(path)
   for (const key of ['a', 'b']) await written.put(`!meta!waiting:orders:${key}`, key.repeat(9))
   await written.close()

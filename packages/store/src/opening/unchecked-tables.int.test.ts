@@ -19,7 +19,7 @@ const mustCheck = async (path: string) => (await readState(join(path, 'segments'
 /** The background check would begin after a delay. */
 const withoutCheck = () => vi.spyOn(Upkeep.prototype, 'checkRest').mockReturnValue()
 
-/** Writes one table, which has only waiting events. */
+/** Writes one table, which has only scheduled events. */
 async function write(path: string): Promise<void> {
   await using level = new SegmentLevel(path)
   for (const key of ['a', 'b']) await level.put(`!meta!waiting:orders:${key}`, `Faust ${key}`)
@@ -45,7 +45,7 @@ async function fillLevelZero(path: string): Promise<void> {
   appendFileSync(manifest, record)
 }
 
-it('an opening checks the tables of waiting events if LevelDB would compact them at once', async () => {
+it('an opening checks the tables of scheduled events if LevelDB would compact them at once', async () => {
   await using folder = await tempFolder()
   await write(folder.path)
   await fillLevelZero(folder.path)

@@ -18,7 +18,7 @@ beforeEach(async () => {
   return () => folder[Symbol.asyncDispose]()
 })
 
-/** A read model over all topics, which notes events and stand-ins alike. */
+/** A read model over all topics, which notes events and placeholders alike. */
 class Model {
   readonly rows: string[] = []
   #state: string | undefined

@@ -65,7 +65,7 @@ export class Checkpoints {
       },
       async () => {
         const written = await flushLevel(level, range)
-        // After LevelDB, which needs the room on a nearly full disk more.
+        // The event index writes second, because LevelDB needs the space more if the disk is nearly full.
         await writeRun()
         return written
       },
@@ -73,7 +73,7 @@ export class Checkpoints {
     await splitKeys.mend()
     // The caller may free or erase what LevelDB no longer points to.
     await this.#checks.after()
-    // A directory without segments stays one that ClassicLevel can use.
+    // A directory without segments must stay usable for ClassicLevel.
     if (segments.current === undefined) return
     const { group } = reached.flushed
     await this.#writes.run(async () => {

@@ -1,4 +1,4 @@
-/** Writes to LevelDB what the segments have: small values, and pointers to large ones. */
+/** Copies the writes from the segments to LevelDB: small values, and pointers to large ones. */
 import { assert } from '@goethe/core/contract'
 import type { ClassicLevel } from 'classic-level'
 import { LevelView, type ViewedLevel } from '../leveldb/level-view.js'
@@ -30,7 +30,7 @@ interface LevelWriterOptions extends ViewedLevel {
   readonly position: Position
   /** The buffer of LevelDB must not become larger than twice this size. */
   readonly flushBytes: number
-  /** Called when the buffer is this large. */
+  /** Called when the buffer reaches `flushBytes`. */
   onFull(): void
   /** Called when a large value is no longer in use. */
   onUnused(bytes: number): void
@@ -40,7 +40,7 @@ interface LevelWriterOptions extends ViewedLevel {
 /** About how much memory an entry takes in the buffer of LevelDB besides its key and value. */
 const bytesPerEntry = 64
 
-/** Entries that share a write, unless a single one has more. */
+/** The most entries in one batch for LevelDB, unless a single write has more. */
 const entriesMax = 10_000
 
 /** Writes that may wait for LevelDB. */

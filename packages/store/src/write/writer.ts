@@ -6,7 +6,7 @@
  * The segments are the only write-ahead log. LevelDB has one too, which the store ignores: after a crash it
  * begins with the tables of LevelDB, and applies the groups behind `flushed` again. So LevelDB must never
  * write a table with a group that is not durable in the segments. It writes one when its buffer is full,
- * and the store has it do so before (`flush`).
+ * so the store syncs and flushes before that happens (`flush`).
  */
 import { GoetheError } from '@goethe/core'
 import { assert, mapped } from '@goethe/core/contract'
@@ -168,7 +168,10 @@ export class Writer {
     })
   }
 
-  /** Like `write`, for a small batch that meets no other. Returns false if the caller must use `write`. */
+  /**
+   * Like `write`, but synchronous, for a small batch while no other write runs. Returns false if the caller must use
+   * `write`.
+   */
   writeInline(operations: readonly WriteOperation[], sync: boolean): boolean {
     const { segments, segmentBytes } = this.#options
     const segment = segments.current
@@ -240,7 +243,7 @@ export class Writer {
     writeTable: () => Promise<Result>,
   ): Promise<Flushed & { result: Result }> {
     const { segments } = this.#options
-    // Most of it, while writes go on.
+    // Sync most of the data first, without blocking writes.
     await this.sync()
     const flushed = await this.exclusively(async () => {
       if (this.#failure !== undefined) throw this.#failure
@@ -264,7 +267,7 @@ export class Writer {
     }
   }
 
-  /** Gives LevelDB the values again that `find` looks up, except those that writes replace meanwhile. */
+  /** Writes the values from `find` to LevelDB again, except those that writes replace meanwhile. */
   async rewrite(
     keys: readonly Uint8Array[],
     find: () => Promise<(Uint8Array | undefined)[]>,
@@ -366,10 +369,10 @@ export class Writer {
       const begin = segment.end
       try {
         await spares.retry(() => segment.append(parts, { bytes, sync, segmentBytes }))
-        // An open file takes writes also after its removal.
+        // A write to an open file succeeds even if the file was removed.
         this.#options.directory.checkWritten()
       } catch (error) {
-        // Frees what a full disk has taken, which LevelDB may need.
+        // Remove the partial write, because LevelDB may need that space on a full disk.
         await segment.cut(begin).catch(nothing)
         throw error
       }

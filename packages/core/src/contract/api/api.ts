@@ -87,22 +87,22 @@ export interface EventLogApi {
   appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]>
   /**
    * Schedules an event. The log appends it exactly once, never early, and after the events with an earlier time.
-   * Resolves once the waiting event is stored. It can have at most 256 KiB, including its tags, metadata and
+   * Resolves once it is stored. It can have at most 256 KiB, including its tags, metadata and
    * condition. Rejects as `append` does.
    */
   schedule(topic: string, event: Payload | NewEvent, options: ScheduleOptions): Promise<void>
   /**
-   * Removes the waiting event with this key, if there is one. Once this resolves, the log has either appended
+   * Removes the scheduled event with this key, if there is one. Once this resolves, the log has either appended
    * the event already, or never will. Rejects as `append` does.
    */
   unschedule(topic: string, key: string): Promise<void>
   /**
-   * Lists the waiting events of one topic or of several, in the order of their times, one page at a time. An
+   * Lists the scheduled events of one topic or of several, in the order of their times, one page at a time. An
    * empty page is the end.
    */
   scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]>
   /**
-   * Appends the waiting event with this `position` now instead of at its time, if its `unless` allows that. A
+   * Appends the scheduled event with this `position` now instead of at its time, if its `unless` allows that. A
    * recurring event then waits for the following occurrence, at another position. So a repeated call does nothing.
    */
   runScheduled(topic: string, position: string): Promise<RunOutcome>
@@ -128,7 +128,7 @@ export interface EventLogApi {
    */
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): CursorApi
   /**
-   * An instance of a consumer of a topic, or of all topics with a prefix. All instances
+   * A worker of a consumer of a topic, or of all topics with a prefix. All workers
    * with the same name and topics share the events.
    */
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ConsumerApi
@@ -197,7 +197,7 @@ export interface EventLogApi {
   /**
    * Replaces the payload, the tags and the metadata of events by a mark that says when and why: the event then
    * has an empty payload, and `metadata.redacted` is `{ at, reason }`. Ids, sequences and types stay. The dead
-   * letters of these events are redacted too, in all topics. Waiting events that match are removed. Conditions
+   * letters of these events are redacted too, in all topics. Scheduled events that match are removed. Conditions
    * no longer find an event by its tags, except for those of `keepTags`. The old bytes leave the files in the
    * background (see `waitForErasure`); earlier backups still have them. Rejects as `append` does if the log
    * takes no writes.
@@ -215,7 +215,7 @@ export interface EventLogApi {
    */
   setRetention(topic: string, retention: Retention | null): Promise<void>
   /**
-   * Deletes a topic with its events, waiting events, cursors, producers and settings. Cursors over several
+   * Deletes a topic with its events, scheduled events, cursors, producers and settings. Cursors over several
    * topics stay. The next append creates a new topic that starts with sequence 1. Rejects as `trim` does, and
    * with GOETHE_CONFLICT while the topic has replayed dead letters that are not handled yet.
    *
@@ -246,7 +246,7 @@ export interface EventLogApi {
    * the same log can follow: after each one this log equals the exported log, so the import also removes topics
    * and consumers that were deleted there. `lackingTopics` lists the topics whose events it cannot bring back.
    * An export that is older than the log changes nothing. Rejects with GOETHE_NOT_EMPTY if the log has its own
-   * events, waiting events or commits of cursors, if the export is from another history, or if it has events
+   * events, scheduled events or commits of cursors, if the export is from another history, or if it has events
    * that the log has lost; also with GOETHE_CORRUPT, GOETHE_FORMAT, GOETHE_ABORTED.
    */
   importFrom(source: AsyncIterable<Uint8Array>, options?: ImportOptions): Promise<TransferResult>

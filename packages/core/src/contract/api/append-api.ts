@@ -78,7 +78,7 @@ export interface ConflictingEvents {
 /** When the log appends a scheduled event. Set exactly one of `at`, `delayMs`, `cron` and `everyMs`. */
 export interface ScheduleOptions {
   /**
-   * Names the event within its topic while it waits, in 1 to 255 bytes. It replaces a waiting event with the
+   * Names the event within its topic while it waits, in 1 to 255 bytes. It replaces a scheduled event with the
    * same key. With the same `cron` and `timeZone`, or the same `everyMs`, it keeps that event's time, unless a clock
    * that was more than a day ahead has set it.
    */
@@ -110,7 +110,7 @@ export interface ScheduleEntry<Event = Payload | NewEvent> extends ScheduleOptio
   readonly event: Event
 }
 
-/** A waiting event that an append removes. */
+/** A scheduled event that an append removes. */
 export interface UnscheduleEntry {
   /** Default: the topic of the append. */
   readonly topic?: string | undefined
@@ -150,7 +150,7 @@ export interface AppendConditions {
    * and the sequences. Default: none.
    */
   schedule?: readonly ScheduleEntry[] | undefined
-  /** Removes waiting events in the same atomic write, before `schedule` takes effect. Default: none. */
+  /** Removes scheduled events in the same atomic write, before `schedule` takes effect. Default: none. */
   unschedule?: readonly UnscheduleEntry[] | undefined
 }
 

@@ -4,15 +4,15 @@ import type { EventQuery, Position } from './read-api.js'
 
 export interface ConsumerOptions {
   /**
-   * Delivers only the events that match, and skips the others. If instances of the same consumer have different
-   * queries, each event goes to an instance whose query matches. If that instance has left, its events wait for
+   * Delivers only the events that match, and skips the others. If workers of the same consumer have different
+   * queries, each event goes to a worker whose query matches. If that worker has left, its events wait for
    * ten minutes. An event that was delivered before waits longer, or becomes a dead letter. Default: all events.
    */
   match?: EventQuery | undefined
   /**
    * Delivers related events in order. Pass 'topic' to order by topic, or a tag name without the colon:
    * 'customer' orders the events with the tag `customer:4`. An event waits until the previous one is
-   * acknowledged or becomes a dead letter, also during retries and across instances. Unrelated events are
+   * acknowledged or becomes a dead letter, also during retries and across workers. Unrelated events are
    * delivered concurrently. Default: no order.
    */
   orderBy?: string | undefined
@@ -27,7 +27,7 @@ export interface ConsumerOptions {
   inheritProgress?: boolean | undefined
   /** Gets the warnings of the log about this consumer, each of them once. Default: prints them with `console.warn`. */
   onWarning?: ((message: string) => void) | undefined
-  /** Maximum number of unacknowledged deliveries of this instance, 1 to 10,000. Default: 256. */
+  /** Maximum number of unacknowledged deliveries of this worker, 1 to 10,000. Default: 256. */
   maxInFlight?: number | undefined
   /**
    * Acknowledgement timeout in milliseconds. It starts when the program receives an event. Without an ack, nack
@@ -69,7 +69,7 @@ export interface ConsumerOptions {
    * event. Requires `maxAttempts`. Default: none.
    */
   deadLetter?: string | undefined
-  /** Ends the consumer with GOETHE_ABORTED; other instances get its unacknowledged events. */
+  /** Ends the consumer with GOETHE_ABORTED; other workers get its unacknowledged events. */
   signal?: AbortSignalLike | undefined
 }
 
@@ -89,9 +89,9 @@ export interface ConsumerLimit {
 }
 
 /**
- * One instance of a consumer. All instances with the same name share the events of their topics:
+ * One worker of a consumer. All workers with the same name share the events of their topics:
  * each event goes to one of them, at least once. Leaving the loop or closing the consumer gives its
- * unacknowledged events to other instances. The loop rejects with GOETHE_FENCED if somebody else
+ * unacknowledged events to other workers. The loop rejects with GOETHE_FENCED if somebody else
  * takes over or deletes the cursor of that name, with GOETHE_ABORTED when the signal fires, with
  * GOETHE_CLOSED when the log closes, and with the errors of reading and storing.
  */
@@ -111,14 +111,14 @@ export interface ConsumerApi extends AsyncIterable<Delivery> {
   /**
    * Resolves once the consumer has no work left: each event of its topics is acknowledged, is a dead
    * letter, or waits for a retry that is not due, and the log has stored that state. This covers what handlers
-   * append to these topics, scheduled events that are due at the call, and all instances with this name. It
-   * handles no events, so some instance must be running. Do not await it in a handler. It changes nothing for
-   * other instances. Rejects with GOETHE_CLOSED when this instance is closed, and as the loop over the consumer
+   * append to these topics, scheduled events that are due at the call, and all workers with this name. It
+   * handles no events, so some worker must be running. Do not await it in a handler. It changes nothing for
+   * other workers. Rejects with GOETHE_CLOSED when this worker is closed, and as the loop over the consumer
    * does.
    */
   idle(options?: IdleOptions): Promise<void>
   /**
-   * Gives its unacknowledged events to other instances and ends the loop over it. `run` first
+   * Gives its unacknowledged events to other workers and ends the loop over it. `run` first
    * finishes the events that it is handling; wait for its promise if the program ends. With `timeoutMs`, this
    * call itself waits for them, so do not await it in a handler. Idempotent.
    */
@@ -225,7 +225,7 @@ export interface DescribeConsumerOptions {
 
 export interface ConsumerDescription {
   /**
-   * Number of active instances, in all processes. An instance that has lost its connection counts until it times
+   * Number of active workers, in all processes. A worker that has lost its connection counts until it times
    * out.
    */
   instances: number
@@ -274,7 +274,7 @@ export interface DelayedEvent {
   sequence: number
   /** How many times the event has been delivered. */
   attempts: number
-  /** When the retry is due. If it is already due and waits for an instance, this is the current time. */
+  /** When the retry is due. If it is already due and waits for a worker, this is the current time. */
   nextAttemptAt: Date
   /**
    * Why the last attempt failed. It may quote events, so the log keeps only the newest 10,000 errors, in memory. It is

@@ -3,7 +3,7 @@ import type { ReadTopics } from './read-api.js'
 export interface HistoryOptions {
   /**
    * Returns the point of the event with this id. That point covers the events up to the id, but no cursors or
-   * waiting events. Default: the log's current point.
+   * scheduled events. Default: the log's current point.
    */
   at?: bigint | undefined
   /** A point of this log or of a copy. The result tells whether the log's history includes it. */
@@ -14,7 +14,7 @@ export interface HistoryOptions {
 
 export interface HistoryResult {
   /**
-   * A short, opaque string that identifies the state of the log's events, cursors and waiting events. Store it
+   * A short, opaque string that identifies the state of the log's events, cursors and scheduled events. Store it
    * unchanged: only the log can compare points.
    */
   point: string

@@ -35,8 +35,8 @@ export interface ProjectionReport {
       }
     | undefined
   /**
-   * The instance that sends the report. Without it, the log cannot tell whether the projection runs. Release 0.3
-   * refuses it.
+   * The instance that sends the report. Without it, the log cannot tell whether the projection runs. A server that
+   * does not know this field refuses it.
    */
   readonly instance?:
     | {

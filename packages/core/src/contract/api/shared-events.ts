@@ -17,8 +17,8 @@ export type SharedEventMap = {
     error: string | undefined
   }) => void
   /**
-   * A consumer begins to skip events that match only the queries of its former instances. If that is not
-   * intended, start such an instance, and move the cursor to `{ after }`.
+   * A consumer begins to skip events that match only the queries of its former workers. If that is not
+   * intended, start such a worker, and move the cursor to `{ after }`.
    */
   consumerNarrowed: (narrowed: { topic: string; consumer: string; after: bigint }) => void
   close: () => void

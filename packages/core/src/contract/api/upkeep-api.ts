@@ -55,7 +55,7 @@ export interface ErasureOptions {
 }
 
 export interface RedactResult {
-  /** Number of redacted events, with their dead letters and the removed waiting events. */
+  /** Number of redacted events, with their dead letters and the removed scheduled events. */
   count: number
 }
 

@@ -20,7 +20,7 @@ export class WaitingEvent {
   readonly key: string
   /** The log appends it at this time, or as soon as it can afterwards. */
   readonly at: Date
-  /** Its place in the list of waiting events, for the option `after` and for `runScheduled`. */
+  /** Its place in the list of scheduled events, for the option `after` and for `runScheduled`. */
   readonly position: string
   readonly type: string | undefined
   readonly tags: readonly string[]

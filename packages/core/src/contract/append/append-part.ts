@@ -12,7 +12,7 @@ export interface CheckedConflict {
   after: bigint
 }
 
-/** What identifies a waiting event. */
+/** What identifies a scheduled event. */
 export interface WaitingName {
   topic: string
   key: string
@@ -29,7 +29,7 @@ export interface CheckedSchedule extends WaitingName {
   unless: ConflictingEvents | undefined
 }
 
-/** What an append does to waiting events: it removes some, and then adds others. */
+/** What an append does to scheduled events: it removes some, and then adds others. */
 export interface ScheduleChanges {
   removed: WaitingName[]
   added: CheckedSchedule[]

@@ -61,12 +61,12 @@ export function checkScheduleChanges(
   }
 }
 
-/** Throws ArgumentError unless the value is the key of a waiting event. */
+/** Throws ArgumentError unless the value is the key of a scheduled event. */
 export function checkScheduleKey(key: unknown): void {
   checkLabel('The key of a scheduled event', key)
 }
 
-/** About how many bytes a waiting event takes. */
+/** About how many bytes a scheduled event takes. */
 export function scheduledBytes({ payload, attributes, unless }: CheckedSchedule): number {
   const condition = unless === undefined ? 0 : JSON.stringify([unless.match, unless.in]).length
   return payload.length + (attributes?.size ?? 0) + condition

@@ -4,7 +4,7 @@ import { describeTopics } from './cursor-topics.js'
 import { replayConsumer } from './dead-letter-options.js'
 
 /** The error in the dead letter of an event that no worker wants. */
-export const unwantedEventText = 'No instance of the consumer has a query that matches it any more'
+export const unwantedEventText = 'No worker of the consumer has a query that matches it any more'
 
 /** `topic` is that of the event. */
 export function noConsumerReason(consumer: string, topic: string): string {

@@ -1,4 +1,4 @@
-/** The position of a waiting event: its time and its order as digits of a fixed width, a colon, and its name. */
+/** The position of a scheduled event: its time and its order as digits of a fixed width, a colon, and its name. */
 
 const timeDigits = 14
 const orderDigits = 16

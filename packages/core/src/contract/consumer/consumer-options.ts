@@ -20,13 +20,13 @@ import type { RetryDelays } from './retry-delay.js'
 
 export const ackTimeoutMsDefault = 30_000
 
-/** The settings of one instance. */
+/** The settings of one worker. */
 export interface InstanceOptions extends RetryDelays {
   maxInFlight: number
   ackTimeoutMs: number
   maxAttempts: number
   deadLetter: string | undefined
-  /** Undefined if the instance takes all events. */
+  /** Undefined if the worker takes all events. */
   match: CheckedQuery | undefined
   /** See `ConsumerOptions`. */
   orderBy: string | undefined

@@ -22,7 +22,7 @@ import { runAckTimeoutMsMin } from '../limits.js'
 
 /** Keeps `run` from starting a handler beside one for the same event or the same order. */
 export interface HandlerOrder {
-  /** The same for all instances on one log or client. */
+  /** The same for all workers on one log or client. */
   readonly handlers: RunningHandlers
   readonly orderBy: string | undefined
 }
@@ -110,7 +110,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   }
 
   /**
-   * Gives its unacknowledged events to other instances and ends the loop over it. `run` first
+   * Gives its unacknowledged events to other workers and ends the loop over it. `run` first
    * finishes the events that it is handling.
    */
   async close(options?: CloseConsumerOptions): Promise<void> {
@@ -150,7 +150,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   }
 
   /**
-   * Whether to release this unsettled delivery when the instance disconnects. In `run`, the handler keeps
+   * Whether to release this unsettled delivery when the worker disconnects. In `run`, the handler keeps
    * running and may still succeed, so its last attempt must not become a dead letter.
    */
   protected comesAgain(
@@ -175,7 +175,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
    */
   protected stopAsking?(): void
 
-  /** Ends the instance without waiting for handlers. It may be called again. */
+  /** Ends the worker without waiting for handlers. It may be called again. */
   protected abstract closeNow(): Promise<void>
 
   /** Passes a delivery to the program's own loop, unless the consumer has begun to close meanwhile. */

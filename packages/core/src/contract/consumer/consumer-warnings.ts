@@ -60,7 +60,7 @@ export function warnOnce(
     try {
       onWarning(message)
     } catch (error) {
-      // The warning concerns all instances, so the callback of one must not end them.
+      // The warning concerns all workers, so the callback of one must not end them.
       console.error(message, error)
     }
   }

@@ -1,5 +1,5 @@
 /**
- * Has a program's function handle the deliveries of a consumer, for `ConsumerApi.run`: acknowledges
+ * Calls a program's handler for each delivery of a consumer, for `ConsumerApi.run`: acknowledges
  * events that it has handled and returns those for which it throws. Acks are stored while the next
  * events are handled.
  */
@@ -58,12 +58,15 @@ export class HandlerLoop {
     },
   }
   #isStopped = false
-  /** True if late events go back: a timeout leaves them too little time, and with a limit there may be many. */
+  /**
+   * If true, events that arrive during the close go back to the log. With a timeout, their handlers would have too
+   * little time, and with a limit there may be many of them.
+   */
   #isDraining = false
   /** The reason with which `giveUp` has aborted the handlers. */
   #givenUp: GoetheError | undefined
   #hasEnded = false
-  /** Each ends a wait for an event. */
+  /** The functions that end the current waits for an event. */
   readonly #wakes: (() => void)[] = []
   #lateEnds = 0
   #failure: { readonly error: unknown } | undefined
@@ -115,7 +118,7 @@ export class HandlerLoop {
     return this.#failure
   }
 
-  /** Number of handlers that have ended after their own ack or nack. */
+  /** Number of ended handlers that had called `ack` or `nack` themselves. */
   get lateEnds(): number {
     return this.#lateEnds
   }
@@ -188,7 +191,7 @@ export class HandlerLoop {
     }
   }
 
-  /** Resolves with undefined at the end. An event that arrives after `stop` goes to `start` all the same. */
+  /** Resolves with undefined at the end. An event that arrives after `stop` still goes to `start`. */
   #nextUnlessStopped(place: number): Promise<Delivery | undefined> {
     return new Promise((resolve, reject) => {
       this.#wakes[place] = () => resolve(undefined)

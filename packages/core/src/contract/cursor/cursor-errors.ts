@@ -17,7 +17,7 @@ export function takenOverError(topics: string, consumer: string): GoetheError {
   return fencedError(topics, consumer, 'taken over by another reader; to take it back, read again')
 }
 
-/** For the instances of a consumer. */
+/** For the workers of a consumer. */
 export function endedByOthersError(
   topics: string,
   consumer: string,

@@ -264,7 +264,7 @@ export class Block {
   slice(from: number, to: number): LogEvent[] {
     if (this.#events !== undefined) return this.#events.slice(from, to)
     if (from === 0 && to === this.count) return this.events()
-    // One event is not worth decoding the attributes of all.
+    // For a single event, do not decode the attributes of the whole block.
     if (to - from === 1 && this.hasAttributes) return this.pick([from])
     return this.#decodeEvents(from, to)
   }
@@ -303,8 +303,7 @@ export class Block {
   }
 
   /**
-   * The block as programs know it that were written before there were attributes: they refuse any
-   * other field than payloads.
+   * The block without its attributes, for clients that do not know that field and would refuse it.
    */
   withoutAttributes(): Block {
     if (!this.hasAttributes) return this

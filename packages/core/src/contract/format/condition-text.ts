@@ -1,4 +1,4 @@
-/** The condition of a waiting event, as the JSON that a log stores. */
+/** The condition of a scheduled event, as the JSON that a log stores. */
 import type { ConflictingEvents } from '../api/append-api.js'
 
 export function textOfCondition(unless: ConflictingEvents): string {

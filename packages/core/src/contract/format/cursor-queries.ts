@@ -4,7 +4,7 @@ import type { RecordReader, RecordWriter } from './record.js'
 export interface StoredQuery {
   /** That of a `HashedQuery`; empty for all events. */
   readonly text: string
-  /** How much longer new events wait for an instance with this query while other instances run. */
+  /** How much longer new events wait for a worker with this query while other workers run. */
   readonly waitMs: number
 }
 

@@ -1,7 +1,7 @@
 import { EventAttributes } from '../api/event-attributes.js'
 
 /**
- * The attributes of the stand-in for a lost event. It is a redacted event without a type, so whatever
+ * The attributes of the placeholder for a lost event. It is a redacted event without a type, so whatever
  * handles redacted events handles it too.
  */
 export function lostMark(at: Date): EventAttributes {

@@ -10,7 +10,7 @@ export interface Span {
   readonly afterId: bigint
   /** The first event of the span; 0n if that is not known. */
   readonly firstId: bigint
-  /** Number of its commits that have changed cursors or waiting events, and had no event. */
+  /** Number of its commits that have changed cursors or scheduled events, and had no event. */
   readonly changes: number
   /** Number of its commits that have trimmed, redacted or deleted events, or have set a retention. */
   readonly edits: number

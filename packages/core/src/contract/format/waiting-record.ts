@@ -1,5 +1,5 @@
 /**
- * The record of a waiting event: its time, its order, its payload, type, tags and metadata, and its condition
+ * The record of a scheduled event: its time, its order, its payload, type, tags and metadata, and its condition
  * as JSON. An empty text stands for a part that the event lacks. A recurring event ends with its recurrence as JSON.
  */
 import type { ConflictingEvents } from '../api/append-api.js'
@@ -24,7 +24,7 @@ export interface WaitingContent {
 
 export interface WaitingRecord extends WaitingTime, WaitingContent {}
 
-/** What a log needs for a waiting event, and to append it: nobody could refuse a feature when the event is due. */
+/** What a log needs for a scheduled event, and to append it: nobody could refuse a feature when the event is due. */
 export function featuresToWait({ attributes, recurrence }: WaitingContent): LogFeature[] {
   if (recurrence !== undefined) return ['schedules', 'attributes', 'recurrences']
   return attributes === undefined ? ['schedules'] : ['schedules', 'attributes']

@@ -31,7 +31,7 @@ export function endPoint(last: Span | undefined, lastId: bigint): Point {
   return { ...eventPointIn(last, lastId), changes: last.changes, edits: last.edits }
 }
 
-/** True if the opening has changed no cursor and no waiting event, and has appended nothing. */
+/** True if the opening has changed no cursor and no scheduled event, and has appended nothing. */
 export function hasOnlyEdits({ firstId, changes, edits }: Span): boolean {
   return edits > 0 && changes === 0 && firstId === 0n
 }

@@ -2,7 +2,7 @@
  * A log that has lost events keeps its spans, but gives their points another name from the first loss on. So a log
  * that still has these events denies such a point.
  *
- * Stand-ins and marks have guessed ids. So a position among them no longer tells which events were read. A span with
+ * Placeholders have guessed ids. So a position among them no longer tells which events were read. A span with
  * a loss keeps the end of these ids as its `firstId`: from there on, earlier positions hold again.
  */
 import { spanNameBytes, type Loss, type Span } from '../format/span-record.js'
@@ -12,7 +12,7 @@ import { type MarkedRange, writeMarked } from '../format/marked-ranges.js'
 import { RecordWriter } from '../format/record.js'
 
 export interface NewLoss extends Loss {
-  /** No lost event, stand-in or mark has a higher id. 0n if there is none. */
+  /** No lost event or placeholder has a higher id. 0n if there is none. */
   readonly throughId: bigint
 }
 
@@ -20,7 +20,7 @@ export function isLost({ loss }: Span, lastId: bigint): boolean {
   return loss !== undefined && lastId >= loss.fromId
 }
 
-/** True if a lost event and its stand-in may lie on different sides of this position. */
+/** True if a lost event and its placeholder may lie on different sides of this position. */
 export function isAmongGuesses(span: Span, lastId: bigint): boolean {
   return isLost(span, lastId) && lastId < span.firstId
 }
@@ -42,7 +42,7 @@ export function withoutLoss(point: Point): Point {
   return { ...point, name: point.name.slice(0, 2 * spanNameBytes) }
 }
 
-/** True for the point of a state with marks of lost events, or without a damaged record. */
+/** True for the point of a state with placeholders, or without a damaged record. */
 export function hasLoss(point: string): boolean {
   return (pointOfText(point)?.name.length ?? 0) > 2 * spanNameBytes
 }
@@ -58,7 +58,7 @@ export function withLoss(span: Span, loss: NewLoss | undefined): Span {
   return { ...span, firstId, loss: { fromId, hash: (before.hash + loss.hash) % 2 ** 32 } }
 }
 
-/** The loss of a log that has marks in place of these events. */
+/** The loss of a log that has placeholders for these events. */
 export function lossOfMarks(ranges: readonly MarkedRange[] = []): NewLoss | undefined {
   if (ranges.length === 0) return undefined
   const fromId = ranges.reduce((id, { firstId }) => (firstId < id ? firstId : id), 2n ** 64n)

@@ -23,7 +23,7 @@ export function checkScheduled(
   }
   if (after !== undefined && !isWaitingPosition(after)) {
     throw new ArgumentError(
-      `'after' must be the position of a waiting event; got ${describeValue(after)}`,
+      `'after' must be the position of a scheduled event; got ${describeValue(after)}`,
     )
   }
   const consistency = checkConsistency(options.consistency)
@@ -39,6 +39,6 @@ export function checkRunScheduled(topic: string, position: string): string {
   const name = isWaitingPosition(position) ? nameOfPosition(position) : ''
   if (name.startsWith(`${topic}:`)) return partsOfName(name).key
   throw new ArgumentError(
-    `The position must come from scheduled(), for a waiting event of topic '${topic}'; got ${describeValue(position)}`,
+    `The position must come from scheduled(), for a scheduled event of topic '${topic}'; got ${describeValue(position)}`,
   )
 }

@@ -63,7 +63,7 @@ export function runningImportError(): GoetheError {
 export function ownChangesError(): GoetheError {
   return new GoetheError(
     'GOETHE_NOT_EMPTY',
-    'The log has its own changes of cursors or waiting events, which the import would undo; import all exports ' +
+    'The log has its own changes of cursors or scheduled events, which the import would undo; import all exports ' +
       'into a new log, and start its consumers afterwards',
   )
 }

@@ -46,16 +46,16 @@ import type { KeyUse } from './used-keys.js'
 
 export type Outcome = Receipt[] | GoetheError
 
-/** The store gets the CRC-32 of blocks of this size and larger ones; others are read again as quickly. */
+/** From this size on, the log passes a block's CRC-32 to the store. For a smaller block, that saves no time. */
 const largeBytes = 8192
 
-/** No block has so many events. */
+/** More ids than any block needs. */
 const enoughIds = BigInt(blockBytesMax)
 
 interface CommitContext {
   keyspaces: Keyspaces
   memory?: BlockMemory
-  /** What to write with events that have attributes. */
+  /** The extra operations of a commit whose events have attributes. */
   forAttributes(): StoreOperation[]
   durability: Receipt['durability']
   intervalNs: bigint
@@ -115,7 +115,7 @@ class Planner {
   readonly #topics: TopicDraft[] = []
   /** Undefined if the commit has only one request, or none with the condition `unless`. */
   #fresh: FreshEvents | undefined
-  /** The conditions of the run; undefined like `#fresh`. */
+  /** The conditions of the parts in `#run`. Undefined whenever `#fresh` is. */
   #conditions: OpenConditions | undefined
   /** The topics whose accepted parts have no ids yet. */
   #run: TopicDraft[] = []
@@ -183,7 +183,7 @@ class Planner {
   }
 
   /**
-   * If a producer repeats itself, returns its first results; if its sequence is wrong, the error.
+   * Returns the original results if a producer repeats an append, or an error if its sequence is wrong.
    */
   #repeated(parts: readonly AppendPart[]): (Placed | RepeatOf)[] | Refusal | undefined {
     if (!parts.some(isProduced)) return undefined
@@ -237,7 +237,7 @@ class Planner {
     draft.plannedSequence += count
     if (count === 0) {
       this.#hasEmptyPart = true
-      // The record of a producer expires by this id.
+      // This id tells when the producer's record expires.
       placed.firstId = this.#context.now > this.#lastId ? this.#context.now : this.#lastId
     } else if (part.time === undefined && !keepsPlace) {
       if (this.#conditions?.mayForbid(part)) this.#placeRun()

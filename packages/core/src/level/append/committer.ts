@@ -202,7 +202,7 @@ export class Committer {
   }
 
   /**
-   * A store may wait for a fast disk without the thread pool, and no other caller can arrive meanwhile. So a small commit
+   * On a fast disk, a store may write synchronously, so no other append can arrive during the write. So a small commit
    * first lets the event loop finish its turn, and the requests of that turn share a sync.
    */
   #gather(): Promise<void> | undefined {
@@ -297,7 +297,7 @@ export class Committer {
       const operations = options.operations(outcome)
       for (const operation of operations) plan.operations.push(operation)
       if (plan.events > 0 || operations.length === 0 || options.isLazy?.()) continue
-      // An edit has a commit of its own.
+      // A trim, a deletion, a redaction or a change of retention has a commit of its own.
       effect ??= options.effect?.(lastId)
     }
     if (effect !== undefined) plan.operations.push(...spans.forEffect(effect, lastId))
@@ -351,7 +351,7 @@ export class Committer {
   }
 }
 
-/** Whether a work writes entries other than events, or plans from the stored state. */
+/** Whether this work writes entries other than events, or plans from the stored state. */
 function changesMore({ options }: Work): boolean {
   return options?.prepare !== undefined || options?.operations !== undefined
 }

@@ -31,7 +31,7 @@ export class Conflicts {
   readonly #context: ConflictsContext
   /** What the log has read for the next commit; undefined if it has found no event. */
   readonly #found = new Map<CheckedConflict, Pick<LogEvent, 'topic' | 'type' | 'id'> | undefined>()
-  /** The conditions of the next commit that rest on a topic which was deleted since. */
+  /** The conditions of the next commit whose topic was deleted after the caller read it. */
   readonly #outlived = new Set<CheckedConflict>()
   /** The results of `#freeUpTo` for the next commit. */
   readonly #searched = new Map<CheckedConflict, bigint>()
@@ -57,7 +57,7 @@ export class Conflicts {
     return lastId() <= freeId || !ages.mayMatchAfter(query, freeId)
   }
 
-  /** An id up to which no event conflicts, as far as the event index tells at once. */
+  /** An id up to which no event conflicts, as far as the event index can tell without waiting. */
   #freeUpTo(conflict: CheckedConflict): bigint {
     const { index, storedId } = this.#context
     const { selector, query, after } = conflict
@@ -97,7 +97,7 @@ export class Conflicts {
     if (this.#searched.size > 0) this.#searched.clear()
   }
 
-  /** True if the part wants the topic that its caller has read, and that topic began later. */
+  /** True if the part requires the same topic that its caller has read, but the present topic began later. */
   #mayOutliveTopic({ topic, expect, unless }: AppendPart): boolean {
     if (expect !== 'exists' || unless === undefined || unless.after === 0n) return false
     const createdId = this.#context.createdIdOf(topic)

@@ -1,7 +1,7 @@
 /**
- * All instances of one consumer. The group reads the events in order and gives each
- * one to an instance that asks. It delivers an event again if the acknowledgement timeout passes or
- * the instance releases the event. The stored position is the last event before the first one that
+ * All workers of one consumer. The group reads the events in order and gives each
+ * one to a worker that asks. It delivers an event again if the acknowledgement timeout passes or
+ * the worker releases the event. The stored position is the last event before the first one that
  * is not acknowledged; acknowledgements beyond it are stored as ranges. One change of the cursor
  * stores many acknowledgements: those that arrive during a commit go with the next one.
  * `group-deliveries.ts` shows the states of an event.
@@ -114,7 +114,8 @@ export class ConsumerGroup {
       if (typeof news === 'object') this.#replay(news)
       else if (news === 'moved') this.#restart()
       else if (news === 'paused' || news === 'resumed') this.#setPaused(news === 'paused')
-      // An heir may delete the cursor before this group has claimed it. The group then waits for the heir's workers.
+      // A consumer that inherits the progress may delete the cursor before this group has claimed it. The group then
+      // waits for that consumer's workers.
       else if (this.#cursor.isClaimed || !context.isInheriting())
         this.fail(endedByOthersError(topics.name, consumer, news))
     })
@@ -168,9 +169,9 @@ export class ConsumerGroup {
     return instance
   }
 
-  /** Removes an instance; other instances get its unacknowledged events. */
+  /** Removes a worker; other workers get its unacknowledged events. */
   async leave(instance: GroupInstance, reason: GoetheError): Promise<void> {
-    // The instances of a group that has ended hold nothing.
+    // The workers of a group that has ended hold nothing.
     if (!this.#instances.delete(instance) || this.#failure !== undefined) return
     this.#dispatcher.drop(instance, reason)
     this.handover.leave(instance)
@@ -185,7 +186,7 @@ export class ConsumerGroup {
   }
 
   /**
-   * Reserves the next event for an instance. Resolves once there is an event and the instance may
+   * Reserves the next event for a worker. Resolves once there is an event and the worker may
    * hold one more.
    */
   take(instance: GroupInstance): Promise<Lease> {
@@ -194,15 +195,15 @@ export class ConsumerGroup {
   }
 
   /**
-   * Reserves events that are available at once, without waiting. Reserves none if other instances
-   * are already waiting, and only a few at a time if the group has several instances.
+   * Reserves events that are available at once, without waiting. Reserves none if other workers
+   * are already waiting, and only a few at a time if the group has several workers.
    */
   takeReady(instance: GroupInstance, countMax: number): Lease[] {
     const share = this.#instances.size > 1 ? Math.min(countMax, deliveriesPerTurn) : countMax
     return this.#failure === undefined ? this.#dispatcher.takeReady(instance, share) : []
   }
 
-  /** Like `take`, for an instance with a limit. Some of the deliveries may have ended already. */
+  /** Like `take`, for a worker with a limit. Some of the deliveries may have ended already. */
   takePlaces(instance: GroupInstance, countMax: number): Promise<Lease[]> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure as Error)
     // `from: 'end'` must not wait for a free place.
@@ -233,12 +234,12 @@ export class ConsumerGroup {
     this.#dispatcher.serve()
   }
 
-  /** Ends the group with an error, which its instances receive. */
+  /** Ends the group with an error, which its workers receive. */
   fail(error: unknown): void {
     void this.end(error)
   }
 
-  /** Ends the group as `end` does, because no instance needs it any more. */
+  /** Ends the group as `end` does, because no worker needs it any more. */
   async makeWay(reason: GoetheError): Promise<void> {
     this.#hasMadeWay ||= this.#failure === undefined
     await this.end(reason)
@@ -278,7 +279,7 @@ export class ConsumerGroup {
       await Promise.all([stores, this.#source.close()])
     } finally {
       this.#cursor.end()
-      // Only now, or the last writes would drop the dead letters that have gone back meanwhile.
+      // If the group stopped listening earlier, its last writes would drop the dead letters that were replayed meanwhile.
       this.#stopListening()
     }
   }
@@ -289,7 +290,7 @@ export class ConsumerGroup {
     if (this.handover.keys.keepsEvents) return false
     const cursor = this.#cursor
     const isDrained = this.#source.isDrained(cursor)
-    // Only now, because the source may have found an event that was postponed before a restart.
+    // This check comes late, because the source may have found an event that was postponed before a restart.
     const isDelayed = waitForRetries && this.#unsettled.retryCount > 0
     if (!(await isDrained) || isDelayed) return false
     // Events that the group has passed over count as lag until that is stored.
@@ -304,7 +305,10 @@ export class ConsumerGroup {
     this.limits.changed()
   }
 
-  /** Only a program knows which of its prefetched events it has begun, so the group asks for them and takes none. */
+  /**
+   * Only a program knows which of its prefetched events it has begun, so a pause asks the programs to give the others
+   * back.
+   */
   #setPaused(isPaused: boolean): void {
     this.#cursor.isPaused = isPaused
     for (const lease of isPaused ? this.#unsettled.leases : [])
@@ -323,7 +327,7 @@ export class ConsumerGroup {
     this.#dispatcher.serve()
   }
 
-  /** Has the source read what the instances want, and looks at the parked events again. */
+  /** Tells the source which events the workers want, and looks at the parked events again. */
   #selectWanted(): void {
     this.#source.select(this.#cursor, this.#wanted.query)
     this.#unsettled.unpark()
@@ -349,7 +353,7 @@ export class ConsumerGroup {
   /** Delivers all events again that are not settled, because another order applies to them. */
   async #reorder(): Promise<void> {
     const cursor = this.#cursor
-    // A last attempt comes again, because its job has not failed.
+    // An event in its last attempt is delivered again, because its job has not failed.
     const spared = new WeakSet<Lease>()
     const lastAttempts = (): Lease[] =>
       this.#unsettled.leases.filter((lease) => isCountedLastAttempt(lease) && !spared.has(lease))

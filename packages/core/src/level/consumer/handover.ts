@@ -5,10 +5,10 @@
  *
  * 1. Before. The cursor stores how many remote workers the consumer has (`returning-workers.ts`). Each client tracks the
  *    keys that its program is handling (the client's `consume/busy-deliveries.ts`).
- * 2. The old server lets go. If it stops, it calls `interrupt`, so its workers stay in that number. If it is cut off, it
- *    fails to confirm its role, delivers nothing more, and sends its workers away (the server's `consume/role-watch.ts`).
- *    It keeps extending their deliveries, in case there is no successor (`consume/outage-watch.ts`). If it is frozen,
- *    the clients miss its heartbeats or answers, and leave it.
+ * 2. The old server lets go. If it stops, it calls `interrupt`, so the cursor keeps counting its workers. If it is cut
+ *    off, it fails to confirm its role, delivers nothing more, and sends its workers away (the server's
+ *    `consume/role-watch.ts`). It keeps extending their deliveries, in case there is no successor
+ *    (`consume/outage-watch.ts`). If it is frozen, the clients miss its heartbeats or answers, and leave it.
  * 3. The new log waits. It delivers nothing until as many workers have returned as the cursor says, or until
  *    `workerReturnMs` has passed.
  * 4. Each worker returns and names its busy keys: in the first message of its gRPC stream, or with each `take` and `busy`

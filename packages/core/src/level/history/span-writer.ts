@@ -1,7 +1,7 @@
 /**
  * Writes the span of this opening, in the batch of its first change. So an opening that only reads or tidies up
  * leaves the history as it is, and nobody has to tell a log that it is a copy. Later appends cost nothing, because
- * their ids tell the place.
+ * their ids show which span they belong to.
  */
 import type { Span } from '../../contract/format/span-record.js'
 import type { Store, StoreOperation } from '../store/store.js'
@@ -11,7 +11,7 @@ import type { StoredHistory } from './stored-history.js'
 /**
  * What a commit without events means for the history:
  *
- * - `change`: it changes a cursor or a waiting event. An import would undo that, so it refuses the log.
+ * - `change`: it changes a cursor or a scheduled event. An import would undo that, so it refuses the log.
  * - `edit`: it trims or redacts events, deletes a topic or sets a retention. Only the points of exports count that.
  */
 export type Effect = 'change' | 'edit'
@@ -21,7 +21,7 @@ export class SpanWriter {
   readonly #history: StoredHistory
   readonly #isHalfImported: () => boolean
   #isPaused = false
-  /** As it is after the commits in flight. */
+  /** The span of this opening, including the commits in flight. */
   #own: Span | undefined
   #key: Uint8Array | undefined
 
@@ -31,7 +31,7 @@ export class SpanWriter {
     this.#isHalfImported = isHalfImported
   }
 
-  /** True until a commit with events needs no operation any more. */
+  /** True while the span has yet to record its first event. */
   get awaitsEvent(): boolean {
     return this.#own === undefined || this.#own.firstId === 0n
   }

@@ -89,7 +89,7 @@ export class StoredHistory {
     return { ...stored, spanOf }
   }
 
-  /** Like `lineage`, but as if no import had stored marks of lost events. */
+  /** Like `lineage`, but as if no import had stored placeholders. */
   get storedLineage(): Lineage {
     const [store, length, last] = [this.#store, this.#length, this.last]
     const spanOf = async (number: number): Promise<Span | undefined> => {
@@ -175,7 +175,7 @@ export class StoredHistory {
     }
   }
 
-  /** The point of the events, cursors and waiting events. Edits do not move it. */
+  /** The point of the events, cursors and scheduled events. Edits do not move it. */
   async #statePoint(): Promise<Point> {
     const { lineage } = this
     // An incomplete import leaves no state that another log has had.

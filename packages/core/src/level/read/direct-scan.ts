@@ -1,6 +1,6 @@
 /**
  * Reads what the event index finds: the blocks of a topic, or the events with a tag. Where the event index cannot tell,
- * or another scan is faster, it hands the rest of the read over to that.
+ * or another scan is faster, it hands the rest of the read over to the other scan.
  */
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import { beyondAllIds } from '../../contract/arguments/position.js'
@@ -210,7 +210,7 @@ export class DirectScan implements BlockScan {
   }
 }
 
-/** Leaves out the hits behind an id. */
+/** Leaves out the hits after an id. */
 function upTo(lastId: bigint, found: FoundEvents, reverse: boolean): FoundEvents {
   const { hits, next } = found
   const passesEnd = !reverse && next !== undefined && next > lastId

@@ -1,4 +1,4 @@
-/** Turns the hits of the event index into verified events. It reads a block by its key if a hit has no sound bytes. */
+/** Turns the hits of the event index into verified events. It reads a block by its key if a hit has no intact bytes. */
 import { Block } from '../../contract/format/block.js'
 import { BlockError } from '../../contract/format/block-error.js'
 import { BlockRange } from '../../contract/format/block-range.js'
@@ -62,7 +62,7 @@ export class HitBlocks {
         continue
       }
       const block = blockOf(topic, hit.bytes, hit.blockId, hit.id)
-      // The merged blocks of several topics take turns.
+      // The events of merged blocks of several topics interleave.
       let key = block === undefined && topic !== filter ? placeOf(names, hit.blockId) : -1
       if (block === undefined && key < 0) {
         if (names.length === matchedBlocksAtATime) break

@@ -94,7 +94,7 @@ export class Readers {
     return reader
   }
 
-  /** Has all readers close their scans, so that the store can drop what these still see. */
+  /** Closes the scans of all readers, so that the store can drop the old data that those scans keep alive. */
   release(): void {
     for (const source of this.#scanning) source.release()
   }
@@ -187,7 +187,7 @@ export class Readers {
     const { store, states, recent, erased, lastId, assertOpen } = this.#context
     const { reverse, follow, signal, onCaughtUp } = options
     const needs = needsOf(options, store)
-    // Events that arrive while the state loads are behind the end.
+    // Events that arrive while the state loads come after the end of this read.
     const endId = reverse ? beyondAllIds : lastId() + 1n
     const state = states.loadNow(topic) ?? (await states.load(topic))
     const knownId = from.type === 'start' ? 0n : from.type === 'end' ? endId : undefined
@@ -200,7 +200,7 @@ export class Readers {
           }
     return new BlockSource({
       filter: topic,
-      // An iterator reads a long topic at one moment.
+      // A long topic is read with an iterator, whose snapshot no trim can change.
       trimmedId:
         follow || (options.match === undefined && !isShort(state))
           ? undefined

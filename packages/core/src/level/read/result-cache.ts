@@ -1,7 +1,7 @@
 /**
  * Keeps the results of repeated loads, so that the next load reads only the events that came since.
  *
- * Appends never make a result wrong, because it claims nothing behind its `throughId`. Only removals do. So a result
+ * Appends never make a result wrong, because it covers only the events up to its `throughId`. Only removals do. So a result
  * follows the rule of the kept states of `decide`: it counts only if the `RemovalFeed` is settled, and knows of no
  * removal from its topic since its mark. The feed of a cluster's member is never settled, so a member caches nothing.
  */

@@ -54,7 +54,7 @@ export class Scans {
     const { states, results, lastId } = this.#context
     const { topic } = state
     const { match, limit = Infinity } = needs
-    // A state that has left the memory hears of no trim.
+    // Trims do not update a state that was evicted from memory.
     const usesCache =
       needs.usesCache &&
       last === undefined &&
@@ -175,7 +175,10 @@ export class Scans {
     return new SearchCost(topics, firstBytes)
   }
 
-  /** Only the labels can tell that damaged events do not match. So they take over where a scan from `id` meets any. */
+  /**
+   * Switches to the label index if a scan from `id` meets damage. Only that index can tell that damaged events do not
+   * match.
+   */
   #aroundDamage(
     first: BlockScan,
     filter: TopicFilter,
@@ -225,7 +228,7 @@ function isWholeLog(selector: SeveralTopics): boolean {
   return selector.type === 'prefix' && selector.prefix === ''
 }
 
-/** True if a query reads all events of the topic faster than it searches for many of them. */
+/** True if the topic is so small that reading all of it is faster than searching for many of its events. */
 function isSmall({ lastSequence, trimmed }: TopicState): boolean {
   return lastSequence - trimmed.sequence <= scannedEventsMax
 }

@@ -15,7 +15,7 @@ import type { Rebuild } from './rebuild.js'
 import { exists } from './remains.js'
 import type { Survey } from './survey.js'
 
-/** Call it when the report has all losses. `guessed` has the ids of all lost events and stand-ins. */
+/** Call it when the report has all losses. `guessed` has the ids of all lost events and placeholders. */
 export async function copySpans(
   rebuild: Rebuild,
   gaps: readonly Gap[],

@@ -79,7 +79,7 @@ function noteGuesses(
     if (reachedId < firstId || cursor.id >= lastId || !selects(topics, gap.topic)) continue
     const message =
       `The cursor of '${name}' stands among the lost events ${gap.before.sequence + 1} to ` +
-      `${gap.after.sequence - 1}. It may get stand-ins of events that it has handled, or miss those of others`
+      `${gap.after.sequence - 1}. It may get placeholders of events that it has handled, or miss those of others`
     report.changes.push({ topic: gap.topic, message })
   }
 }
@@ -109,7 +109,7 @@ async function fitCursor(
 
 const idMax = 2n ** 64n - 1n
 
-/** A stand-in may have another id than the event that the cursor has acknowledged. */
+/** A placeholder may have another id than the event that the cursor has acknowledged. */
 async function withStandInIds(
   rebuild: Rebuild,
   gaps: readonly Gap[],

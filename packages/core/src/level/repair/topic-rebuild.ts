@@ -77,7 +77,7 @@ class TopicRebuild {
     return [...chain.gaps, ...(await this.#displaced.end())]
   }
 
-  /** If the first event is lost as well, its stand-in sets the id later. */
+  /** If the first event is lost as well, its placeholder sets the id later. */
   #createdId(): bigint {
     const { createdId, trimmed } = this.#record
     const { first } = this.#chain

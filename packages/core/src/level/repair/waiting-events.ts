@@ -1,4 +1,4 @@
-/** Copies the records of waiting events, and derives their order from them. */
+/** Copies the records of scheduled events, and derives their order from them. */
 import { partsOfName, positionOf } from '../../contract/arguments/waiting-position.js'
 import { BytePool } from '../../contract/format/byte-pool.js'
 import {
@@ -22,7 +22,7 @@ export async function copyWaiting(rebuild: Rebuild, lastId: bigint): Promise<voi
     const name = nameOfKey(rebuild, remnant.key)
     const { topic, key } = partsOfName(name)
     const note = (what: string): void => {
-      report.unknown.push({ topic, message: `The waiting event '${key}' ${what}` })
+      report.unknown.push({ topic, message: `The scheduled event '${key}' ${what}` })
     }
     const record =
       remnant.state === 'stored' ? await decodeRemnant(remnant, decodeWaiting) : undefined

@@ -60,7 +60,7 @@ export class DueStep {
   readonly operations: StoreOperation[] = []
   /** The next occurrences of recurring events. */
   readonly added: Due[] = []
-  /** True if the step removes a waiting event, also one that it does not append. */
+  /** True if the step removes a scheduled event, also one that it does not append. */
   removesWaiting = false
   /** The first event that the step leaves for later; undefined if there is none. */
   next: Due | undefined

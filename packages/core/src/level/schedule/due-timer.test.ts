@@ -67,7 +67,7 @@ test.for([
   expect(log.status().commits).toBe(2)
 })
 
-test('opening and waiting read as much for many waiting events as for a few', async () => {
+test('opening and waiting read as much for many scheduled events as for a few', async () => {
   const readsWith = async (count: number): Promise<number[]> => {
     const { clock, level, open } = setUp()
     const first = await open()
@@ -145,7 +145,7 @@ test('a held format refuses the whole append that schedules', async () => {
   expect([await log.topics(), await other.topics()]).toEqual([[], []])
 })
 
-test('a damaged waiting event is reported, holds up no other, and can be replaced', async () => {
+test('a damaged scheduled event is reported, holds up no other, and can be replaced', async () => {
   const { clock, level, open } = setUp()
   await using log = await open()
   const errors: GoetheError[] = []
@@ -170,16 +170,16 @@ test('a damaged waiting event is reported, holds up no other, and can be replace
   expect(await appendedTexts(log)).toEqual(['1', '3', 'again'])
 })
 
-test('verify reports a waiting event that would never become due', async () => {
+test('verify reports a scheduled event that would never become due', async () => {
   const database = new MemoryLevel()
   await using log = await EventLog.open(database, { clock: manualClock() })
   await log.append('a', [], { schedule: entries(1) })
   expect(await problemsOf(log)).toEqual([])
   await database.clear({ gte: '!meta!due:', lt: '!meta!due;' })
-  expect(JSON.stringify(await problemsOf(log))).toContain("The waiting event '1' lacks")
+  expect(JSON.stringify(await problemsOf(log))).toContain("The scheduled event '1' lacks")
 })
 
-test('a topic with many waiting events is listed in pages, and deleted', async () => {
+test('a topic with many scheduled events is listed in pages, and deleted', async () => {
   await using log = await setUp().open()
   await log.schedule('b', 'other', { key: 'other', delayMs: 2 })
   await log.append('a', [], { schedule: entries(sortedWaitingMax + 1) })

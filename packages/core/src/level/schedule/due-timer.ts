@@ -1,5 +1,5 @@
 /**
- * Has the log append waiting events when they are due. It keeps nothing in memory but the time and the position of
+ * Has the log append scheduled events when they are due. It keeps nothing in memory but the time and the position of
  * the first one, and a log that never had one starts no timer.
  */
 import type { RunOutcome } from '../../contract/api/schedule-api.js'
@@ -51,14 +51,14 @@ export class DueTimer {
     this.#elapsedMs = elapsedMsOf(context.clock)
   }
 
-  /** How long the first waiting event has been due, by the local clock; 0 if the log appends none anyway. */
+  /** How long the first scheduled event has been due, by the local clock; 0 if the log appends none anyway. */
   get overdueMs(): number {
     if (this.#context.paused === true) return 0
     const firstMs = Math.min(this.#nextMs, this.#stuckMs.reported)
     return Math.max(0, Number(this.#context.clock.now() / 1_000_000n) - firstMs)
   }
 
-  /** Looks for the first waiting event, in the background. Call it when the log opens, and after an import. */
+  /** Looks for the first scheduled event, in the background. Call it when the log opens, and after an import. */
   start(): void {
     const atMs = Number(this.#context.clock.now() / 1_000_000n)
     const pausedUntilMs = this.#elapsedMs() + restoredPauseMs

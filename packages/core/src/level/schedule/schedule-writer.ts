@@ -42,7 +42,7 @@ interface Place extends WaitingTime {
   readonly unless: WaitingContent['unless']
 }
 
-/** The places of waiting events by their names; undefined for a damaged record. */
+/** The places of scheduled events by their names; undefined for a damaged record. */
 type Places = Map<string, Place | undefined>
 
 export class ScheduleWriter {
@@ -57,7 +57,7 @@ export class ScheduleWriter {
     this.#pool = poolFor(context.store)
   }
 
-  /** The work for parts of which some change waiting events. Throws ArgumentError for a wrong recurrence. */
+  /** The work for parts of which some change scheduled events. Throws ArgumentError for a wrong recurrence. */
   work(
     parts: readonly AppendPart[],
     bytes: number,

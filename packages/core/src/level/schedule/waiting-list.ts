@@ -1,4 +1,4 @@
-/** Lists waiting events in the order in which the log will append them. */
+/** Lists scheduled events in the order in which the log will append them. */
 import type { TopicSelector } from '../../contract/api/read-api.js'
 import type { ScheduledOptions } from '../../contract/api/schedule-api.js'
 import { WaitingEvent } from '../../contract/api/waiting-event.js'

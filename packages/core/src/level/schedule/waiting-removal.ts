@@ -1,4 +1,4 @@
-/** Removes many waiting events, for a redaction or the deletion of a topic. */
+/** Removes many scheduled events, for a redaction or the deletion of a topic. */
 import type { Committer } from '../append/committer.js'
 import { deletesPerBatch, dueBytesMax } from '../tuning.js'
 import type { Store, StoreOperation } from '../store/store.js'
@@ -58,7 +58,7 @@ export async function* findWaiting(
   if (keys.length > 0) yield keys
 }
 
-/** The operations that remove all waiting events whose names start with a text. */
+/** The operations that remove all scheduled events whose names start with a text. */
 export async function removalOfAll(store: Store, nameStart: string): Promise<StoreOperation[]> {
   const operations: StoreOperation[] = []
   for await (const [key, record] of store.scan(waitingRange(store, nameStart))) {

@@ -146,7 +146,7 @@ export class TopicStates extends LoadedStates<TopicState> {
     if (lastId === undefined) return this.#search(state)
     if (takeRecords(state, lastId, await store.getMany(this.#keysOf(state, lastId)))) return state
     await this.#search(state)
-    // A search takes lost keys for missing ones. The block may also have gone meanwhile.
+    // A search cannot tell a lost key from one that never existed. The block may also have been removed meanwhile.
     if (state.lastId >= lastId) return state
     if (lastBlockIn(await store.eventIndex?.find(lastBlockOf(topic))) !== lastId) return state
     const error = damageError(`The records of topic '${topic}' are missing`, { details: { topic } })

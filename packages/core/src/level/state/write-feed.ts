@@ -42,7 +42,7 @@ export class WriteFeed {
     if (operations[0]?.isResult === true) this.#onResult(operations)
     else this.#onWrite(operations)
   }
-  /** Gets the bytes of new blocks back. Whoever keeps a block or a view of it must set `isShared`. */
+  /** Takes the memory of written blocks back for reuse. Whoever keeps a block or a view of it must set `isShared`. */
   readonly memory: BlockMemory
   /** The last id of the log that readers may see; 0n for an empty one. */
   lastId = 0n
@@ -75,7 +75,10 @@ export class WriteFeed {
     this.#context.store.root.off('write', this.#listener)
   }
 
-  /** In the result of several batches, a block may have old and new events, and a topic may have begun anew. */
+  /**
+   * Handles a write that combines several batches. There, a block may have both old and new events, and a topic may
+   * have been deleted and created again.
+   */
   #onResult(operations: WrittenOperation[]): void {
     const { store, states, recent } = this.#context
     const { events, topics } = store.keyspaces

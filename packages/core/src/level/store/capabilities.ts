@@ -39,7 +39,7 @@ export interface OwnFiles {
    * that removes the listener.
    */
   onFailure?(listener: (error: GoetheError) => void): () => void
-  /** Throws if the path of the database has become another directory, where others may write. */
+  /** Throws if the path of the database now leads to another directory, where others may write. */
   checkPlace?(): void
   /**
    * Rejects with GOETHE_CORRUPT if a table of LevelDB is damaged, or was damaged at any time since the database

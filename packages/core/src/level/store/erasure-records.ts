@@ -26,7 +26,7 @@ export interface EventSpan {
   readonly lastId: bigint
 }
 
-/** Stands for the records of the waiting events whose names start with a text. No topic has a colon. */
+/** Stands for the records of the scheduled events whose names start with a text. No topic has a colon. */
 export function waitingSpan(nameStart: string): EventSpan {
   return { topic: `:${nameStart}`, firstId: 0n, lastId: 0n }
 }
@@ -67,7 +67,7 @@ export function readPendingErasure(
   store: Pick<Store, 'keyspaces'>,
   [key, value]: StoreEntry,
 ): PendingErasure | undefined {
-  // This sees each entry of each waiting event, so it first looks at one letter.
+  // This sees each entry of each scheduled event, so it first looks at one letter.
   if (key[store.keyspaces.meta.prefix.length] !== 'e'.charCodeAt(0)) return undefined
   const prefix = pendingErasuresPrefix(store)
   if (compareBytes(key.subarray(0, prefix.length), prefix) !== 0) return undefined

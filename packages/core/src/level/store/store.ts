@@ -55,7 +55,7 @@ export class Store {
   readonly writesMax: number
   /** Number of reads from the database; tests pin it. */
   reads = 0
-  /** True while a write is under way that deletes keys. No other write runs beside such a one. */
+  /** True while a write is under way that deletes keys. No other write runs at the same time. */
   isDeleting = false
   readonly openReads = new OpenReads()
   readonly #prefix: string
@@ -101,7 +101,7 @@ export class Store {
     return store
   }
 
-  /** Reads a few keys at once. Returns undefined if the caller must use `getMany`. */
+  /** Reads a few keys synchronously. Returns undefined if the caller must use `getMany`. */
   getNow(
     keys: readonly Uint8Array[],
     checked?: Uint8Array,
@@ -237,7 +237,7 @@ export class Store {
     }
   }
 
-  /** Like `write`, at once. Returns false if the caller must use `write`. */
+  /** Like `write`, but synchronous. Returns false if the caller must use `write`. */
   writeNow(operations: readonly StoreOperation[], lazy: boolean): boolean {
     if (this.#withNextWrite !== undefined || !operations.every(isBytes)) return false
     return this.root.writeNow?.(operations, this.#writeOptions.sync && !lazy) === true

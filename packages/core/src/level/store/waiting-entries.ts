@@ -1,5 +1,5 @@
 /**
- * The entries of the `meta` sublevel for scheduled events. Each waiting event has both:
+ * The entries of the `meta` sublevel for scheduled events. Each event has both:
  *
  *     'waiting:' topic ':' key                 its record
  *     'due:' time order ':' topic ':' key      the size of that record
@@ -45,7 +45,7 @@ export function poolFor({ root }: Store): BytePool {
   return new BytePool(root.supports.createIfMissing === true)
 }
 
-/** What the names of the waiting events of these topics start with. */
+/** What the names of the scheduled events of these topics start with. */
 export function nameStartOf(selector: CheckedSelector): string {
   return selector.type === 'topic' ? waitingName(selector.topic, '') : selector.prefix
 }

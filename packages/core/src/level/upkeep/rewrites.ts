@@ -4,8 +4,8 @@ import { replacing } from '../store/database.js'
 import { Serial } from '../../contract/support/serial.js'
 
 /**
- * Lets one step run at a time. So a step can read and plan while appends go on, which change nothing that
- * is stored, and needs the committer only for its write.
+ * Lets one step run at a time. Appends change no stored block. So a step can read and plan while they go on, and
+ * needs the committer only for its write.
  */
 export class Rewrites extends Serial {}
 

@@ -1,4 +1,4 @@
-/** What a redaction and the deletion of a topic do to waiting events. */
+/** What a redaction and the deletion of a topic do to scheduled events. */
 import type { TopicSelector } from '../../../contract/api/read-api.js'
 import { type CheckedQuery, isMatch } from '../../../contract/arguments/event-query.js'
 import { checkSelector } from '../../../contract/arguments/position.js'
@@ -16,7 +16,7 @@ import { decoded } from '../../store/stored-entry.js'
 import { nameStartOf, waitingRange } from '../../store/waiting-entries.js'
 import type { TrimContext } from '../trim-context.js'
 
-/** Removes the waiting events that match, and returns their number. */
+/** Removes the scheduled events that match, and returns their number. */
 export async function redactWaiting(
   context: TrimContext,
   topics: TopicSelector,
@@ -47,7 +47,7 @@ export async function hasWaiting({ store }: TrimContext, topic: string): Promise
   return (await store.first(waitingRange(store, waitingName(topic, '')))) !== undefined
 }
 
-/** Removes the waiting events of a topic, in batches. */
+/** Removes the scheduled events of a topic, in batches. */
 export async function removeWaitingOf(context: TrimContext, topic: string): Promise<void> {
   const nameStart = waitingName(topic, '')
   const all = (): boolean => true

@@ -77,8 +77,9 @@ export class Erasures {
   }
 
   /**
-   * From now on, a directory that is open without its bucket gives up the writes that it keeps for it, if they are in
-   * the way. It can then no longer follow another writer, so a program that only looks must not cause that.
+   * A directory that is open without its bucket keeps its writes for a later upload. After this call, it drops that
+   * backlog if it blocks an erasure. The directory can then no longer follow another writer, so a program that only
+   * reads must not cause this call.
    */
   insist(): void {
     this.#insists = true
@@ -93,7 +94,7 @@ export class Erasures {
     }
   }
 
-  /** Returns the operations that store a pending erasure. Without files it ends at once, and only tells readers. */
+  /** Returns the operations that store a pending erasure. In a store without files, the erasure only notifies readers. */
   oblige(spans: readonly EventSpan[]): StoreOperation[] {
     const [key, value] = pendingErasureEntry(this.#context.store, this.#context.lastId(), spans)
     const put = { type: 'put', key, value } as const

@@ -1,6 +1,6 @@
 /**
  * Writes a log as one stream of frames: the records of its topics, its commits in order, then the
- * cursors, producers and waiting events. An incremental export leaves out only older commits; it has all records.
+ * cursors, producers and scheduled events. An incremental export leaves out only older commits; it has all records.
  * If the store has snapshots, the export shows one moment.
  */
 import type { ByteSink, ExportOptions, TransferResult } from '../../../contract/api/upkeep-api.js'
@@ -380,7 +380,7 @@ function damageOf(record: StoredRecord): GoetheError | undefined {
   const { type, topic, name, value } = record
   const cause = record.cause ?? decoded(() => new RecordReader(value))
   if (!(cause instanceof Error)) return undefined
-  const owner = type === 'waiting' ? 'the waiting event' : type
+  const owner = type === 'waiting' ? 'the scheduled event' : type
   const message = `The record of ${owner} '${name}' in '${topic}' is damaged: ${cause.message}`
   return damageError(message, { cause, details: { topic } })
 }

@@ -1,5 +1,5 @@
 /**
- * Makes the marks that stand for damaged events in an export, one for each sequence. A mark gets the id
+ * Makes the placeholders ("marks" in this code) for damaged events in an export, one for each sequence. A mark gets the id
  * of its event where the commit tells it. Otherwise it gets the highest free id that the block may have had.
  */
 import type { EventAttributes } from '../../../contract/api/event-attributes.js'

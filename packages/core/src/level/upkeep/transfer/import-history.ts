@@ -73,7 +73,7 @@ export async function importedSpans(
     if (edits.length > 0 && last !== undefined) edits.push(putSpan(store, last))
     return new ImportedSpans(store, spans, last, edits)
   }
-  // An earlier version changes cursors and waiting events without a span, so the same point may be a later state.
+  // An earlier version changes cursors and scheduled events without a span, so the same point may be a later state.
   const isSame = theirs && textOfPoint(theirs) === textOfPoint(endPoint(last, base.lastId))
   if (lastId === context.lastId() && !isSame && (await isAhead(lineage, theirs, base)))
     return undefined
@@ -107,7 +107,7 @@ export class ImportedSpans {
     this.last = last
   }
 
-  /** The operations for a batch with the events up to this id. Cursors and waiting events come only at the end. */
+  /** The operations for a batch with the events up to this id. Cursors and scheduled events come only at the end. */
   through(id: bigint): StoreOperation[] {
     const from = this.#next
     while ((this.#spans[this.#next]?.afterId ?? id) < id) this.#next++
@@ -128,7 +128,7 @@ export class ImportedSpans {
   }
 }
 
-/** Whether the log has changed cursors or waiting events since it was created, or since its last import. */
+/** Whether the log has changed cursors or scheduled events since it was created, or since its last import. */
 async function hasOwnChanges(context: HistoryContext, last: Span | undefined): Promise<boolean> {
   const { store, history } = context
   const imported = context.imported()
@@ -150,7 +150,7 @@ async function isAhead(
   if (theirs !== undefined) return true
   throw new GoetheError(
     'GOETHE_NOT_EMPTY',
-    'An earlier version of Goethe wrote this export, which may be older than the cursors and waiting events of ' +
+    'An earlier version of Goethe wrote this export, which may be older than the cursors and scheduled events of ' +
       'this log; to restore it, import it into a new log',
   )
 }

@@ -1,5 +1,5 @@
 /**
- * Makes the records of a log equal to those of an export: topics, consumers' cursors, producers, waiting events.
+ * Makes the records of a log equal to those of an export: topics, consumers' cursors, producers, scheduled events.
  * An export has all records, so the import removes all others from the log. The log keeps its own copy of a damaged
  * record that the export leaves out.
  */

@@ -70,7 +70,7 @@ export async function planTopics(
   return plan
 }
 
-/** Throws GOETHE_NOT_EMPTY if the export has an event for which an earlier one has given the log a mark. */
+/** Throws GOETHE_NOT_EMPTY if the export has an event for which an earlier one has given the log a placeholder. */
 export function checkMarks(
   marked: readonly MarkedRange[],
   header: ExportHeader,
@@ -82,7 +82,7 @@ export function checkMarks(
   if (mark === undefined) return
   throw topicRefusal(
     mark.topic,
-    `has a mark for the lost event ${mark.lastId} in this log, but the export has that event`,
+    `has a placeholder for the lost event ${mark.lastId} in this log, but the export has that event`,
   )
 }
 

@@ -1,4 +1,4 @@
-/** Makes the waiting events of a log equal to those of an export. */
+/** Makes the scheduled events of a log equal to those of an export. */
 import { partsOfName, positionOf } from '../../../contract/arguments/waiting-position.js'
 import { decodeWaiting, featuresToWait } from '../../../contract/format/waiting-record.js'
 import { waitingSpan } from '../../store/erasure-records.js'
@@ -21,7 +21,7 @@ export class WaitingImport {
   readonly #context: TrimContext
   readonly #batch: ImportBatch
   readonly #stored: StoredBeside
-  /** True if the log may have had waiting events before. */
+  /** True if the log may have had scheduled events before. */
   readonly #hadAny: boolean
 
   constructor(

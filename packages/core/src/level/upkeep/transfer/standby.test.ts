@@ -232,7 +232,7 @@ test('an import waits for a deletion in progress, and then refuses the log', asy
   expect(await texts(standby)).toEqual([])
 })
 
-test('an import does not revive a waiting event whose redaction is in progress', async () => {
+test('an import does not revive a scheduled event whose redaction is in progress', async () => {
   await log.append('users', 'Faust')
   await log.schedule('users', { payload: 'Gretchen', tags: ['user:2'] }, { key: 'a', delayMs: 1e6 })
   const full = await backUp()
@@ -298,7 +298,7 @@ test('an incremental backup does not leave out a damaged redaction', async () =>
   expect(await texts(standby)).toEqual(['', 'Faust'])
 })
 
-describe('a backup with marks of lost events', () => {
+describe('a backup with placeholders', () => {
   const onDamage = (): void => undefined
   let damaged: EventLog
   let intact: Backup

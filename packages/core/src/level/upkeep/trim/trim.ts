@@ -96,7 +96,7 @@ export async function deleteTopic(
 ): Promise<void> {
   const mayWait = (): boolean => context.format.has('schedules')
   if (!mayWait() || !(await hasWaiting(context, topic))) {
-    // A topic that never had an event may still have old copies of waiting events in the files.
+    // A topic that never had an event may still have old copies of scheduled events in the files.
     const isMissing = (await context.states.load(topic)).record === undefined
     if (isMissing && mayWait()) await eraseFormerWaiting(context, topic)
     await existingTopic(context.states, topic)

@@ -56,7 +56,7 @@ export async function* checkRecords(reads: VerifyReads): AsyncGenerator<VerifySt
   })
 }
 
-/** Without its second entry, a waiting event would never become due. */
+/** Without its second entry, a scheduled event would never become due. */
 async function checkDue(
   reads: VerifyReads,
   key: Uint8Array,
@@ -67,5 +67,5 @@ async function checkDue(
   const position = storedPosition(name, record)
   if (position !== undefined && (await reads.get(dueKey(reads, position))) !== undefined) return []
   const { topic, key: own } = partsOfName(name)
-  return [problem('meta', topic, key, `The waiting event '${own}' lacks the entry of its time`)]
+  return [problem('meta', topic, key, `The scheduled event '${own}' lacks the entry of its time`)]
 }

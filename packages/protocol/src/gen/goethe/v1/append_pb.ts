@@ -97,7 +97,7 @@ export type AppendRequest = Message<"goethe.v1.AppendRequest"> & {
   schedule: ScheduleEntry[];
 
   /**
-   * Removes waiting events in the same atomic write, before `schedule` takes effect.
+   * Removes scheduled events in the same atomic write, before `schedule` takes effect.
    *
    * @generated from field: repeated goethe.v1.UnscheduleEntry unschedule = 11;
    */

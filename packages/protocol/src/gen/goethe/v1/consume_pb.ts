@@ -154,7 +154,7 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
   topic: string;
 
   /**
-   * The name that all instances share.
+   * The name that all workers share.
    *
    * @generated from field: string consumer = 2;
    */
@@ -168,7 +168,7 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
   from?: Position | undefined;
 
   /**
-   * Unacknowledged deliveries that this instance may hold, 1 to 10,000. 0: 256.
+   * Unacknowledged deliveries that this worker may hold, 1 to 10,000. 0: 256.
    *
    * @generated from field: uint32 max_in_flight = 4;
    */
@@ -680,7 +680,7 @@ export const ReplayDeadLettersResponseSchema: GenMessage<ReplayDeadLettersRespon
  */
 export type WaitForIdleRequest = Message<"goethe.v1.WaitForIdleRequest"> & {
   /**
-   * The consumer, as its instances open it. `topic`, `consumer`, `from`, `inherit_progress`, `match` and
+   * The consumer, as its workers open it. `topic`, `consumer`, `from`, `inherit_progress`, `match` and
    * `order_by` count.
    *
    * @generated from field: goethe.v1.ConsumeOpen consumer = 1;

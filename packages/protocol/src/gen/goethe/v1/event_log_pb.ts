@@ -81,7 +81,7 @@ export const EventLog: GenService<{
     output: typeof ListScheduledResponseSchema;
   },
   /**
-   * Appends a waiting event now instead of at its time. A repeated request does nothing.
+   * Appends a scheduled event now instead of at its time. A repeated request does nothing.
    *
    * @generated from rpc goethe.v1.EventLog.RunScheduled
    */
@@ -122,7 +122,7 @@ export const EventLog: GenService<{
     output: typeof SeekResponseSchema;
   },
   /**
-   * Distributes the events of a topic among all instances of a consumer.
+   * Distributes the events of a topic among all workers of a consumer.
    *
    * @generated from rpc goethe.v1.EventLog.Consume
    */

@@ -145,7 +145,7 @@ export type RunScheduledRequest = Message<"goethe.v1.RunScheduledRequest"> & {
   topic: string;
 
   /**
-   * That of a waiting event of this topic.
+   * That of a scheduled event of this topic.
    *
    * @generated from field: string position = 2;
    */

@@ -26,7 +26,7 @@ export type ExportRequest = Message<"goethe.v1.ExportRequest"> & {
   after?: bigint | undefined;
 
   /**
-   * Goes on after damage, and reports it in `damage`. Marks of lost events replace damaged ones.
+   * Goes on after damage, and reports it in `damage`. Placeholders replace damaged events.
    *
    * @generated from field: bool skip_damaged = 2;
    */

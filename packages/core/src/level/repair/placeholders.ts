@@ -1,6 +1,6 @@
 /**
- * Puts a stand-in in the place of each lost event, so that sequences have no gaps and readers see the loss.
- * A stand-in needs an id between those of its neighbours that no other event has.
+ * Puts a placeholder in the place of each lost event, so that sequences have no gaps and readers see the loss.
+ * A placeholder needs an id between those of its neighbours that no other event has.
  */
 import { LogEvent } from '../../contract/api/log-event.js'
 import { assert } from '../../contract/errors.js'
@@ -13,7 +13,7 @@ import type { BlockOrder, IdRun } from './block-order.js'
 import type { Rebuild } from './rebuild.js'
 import type { Survey } from './survey.js'
 
-/** So many stand-ins are about as large as other blocks with attributes. */
+/** So many placeholders are about as large as other blocks with attributes. */
 const perBlockMax = 200
 
 interface StandInBlock extends IdRun {
@@ -21,7 +21,7 @@ interface StandInBlock extends IdRun {
   readonly firstSequence: number
 }
 
-/** Resolves with ids that cover all lost events and their stand-ins; undefined without a gap. */
+/** Resolves with ids that cover all lost events and their placeholders; undefined without a gap. */
 export async function fillGaps(
   rebuild: Rebuild,
   survey: Survey,
@@ -68,8 +68,8 @@ function covering(one: IdRun, other: IdRun): IdRun {
 }
 
 /**
- * Splits a gap, so that a stand-in gets the last id of each lost block. Nothing tells how many events each block had.
- * So the last block takes all that are left, and no stand-in comes before the place of its event.
+ * Splits a gap, so that a placeholder gets the last id of each lost block. Nothing tells how many events each block had.
+ * So the last block takes all that are left, and no placeholder comes before the place of its event.
  */
 async function* byBlock(survey: Survey, gap: Gap): AsyncGenerator<Gap, void, undefined> {
   const { topic, after } = gap
