@@ -26,7 +26,7 @@ import type { CheckedOptions } from './options.js'
 import { Packs } from './upkeep/merges/packs.js'
 import { ProducerStates } from './state/producer-states.js'
 import { Readers } from './read/readers.js'
-import { ResultCache } from './read/result-cache.js'
+import { ResultCache, resultCacheBytes } from './read/result-cache.js'
 import { Removals } from './read/removals.js'
 import { Recent } from './state/recent.js'
 import type { RedactContext } from './upkeep/erasure/redact.js'
@@ -108,7 +108,7 @@ export class LogParts {
       this.history,
       () => this.access.imported?.complete === false,
     )
-    const resultBytes = store.eventIndex === undefined ? 0 : Math.floor(options.cacheBytesMax / 2)
+    const resultBytes = resultCacheBytes(store, options.cacheBytesMax)
     this.#results = new ResultCache(this.removals, resultBytes)
     this.removals.onErasure = () => this.#results.clear()
     this.labels = new LabelIndex(store, new ByteCache(options.cacheBytesMax - resultBytes))

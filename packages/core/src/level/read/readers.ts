@@ -55,7 +55,7 @@ interface SourceOptions extends Pick<ForwardOptions, 'match' | 'signal' | 'onCau
   limit?: number
   /** The reader needs the blocks as they are stored, not copies of the events that match. */
   asStored?: boolean
-  /** See `ScanNeeds`. Conditions, consumers and upkeep always read the store. */
+  /** See `ScanNeeds`. Only `read` sets it, so conditions and redactions always read the store. */
   usesCache?: boolean
 }
 

@@ -3,14 +3,22 @@
  *
  * Appends never make a result wrong, because it covers only the events up to its `throughId`. Only removals do. So a result
  * follows the rule of the kept states of `decide`: it counts only if the `RemovalFeed` is settled, and knows of no
- * removal from its topic since its mark. The feed of a cluster's member is never settled, so a member caches nothing.
+ * removal from its topic since its mark. The feed of a cluster's member or of a bucket's replica is never settled,
+ * so those cache nothing.
  */
 import { textOfQuery } from '../../contract/arguments/event-match.js'
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import type { RemovalFeed } from '../../contract/read/range-source.js'
 import { ByteCache } from '../byte-cache.js'
+import type { Store } from '../store/store.js'
 import { notedLoadsMax } from '../tuning.js'
 import { CachedResult } from './cached-result.js'
+
+/** The share of `cacheBytesMax` for results. A log that caches none leaves all of it to the label index. */
+export function resultCacheBytes({ eventIndex, root }: Store, cacheBytesMax: number): number {
+  const cachesResults = eventIndex !== undefined && root.localCopy === undefined
+  return cachesResults ? Math.floor(cacheBytesMax / 2) : 0
+}
 
 export class ResultCache {
   readonly #removals: RemovalFeed
