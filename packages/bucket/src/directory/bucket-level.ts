@@ -14,7 +14,7 @@ interface Role extends LogBucket {
 export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
   bucket: Role | undefined
   /** With this, the log erases its own files although it is read-only. */
-  declare localCopy?: { database: BucketLevel; prefix: Uint8Array }
+  declare localCopy?: { database: BucketLevel; prefix: Uint8Array; keepAlive: typeof keepAlive }
   onClose: () => void = () => undefined
   /** True in a server, whose clients retry GOETHE_UNAVAILABLE and so reach the next writer. */
   isServed = false
@@ -34,7 +34,7 @@ export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
 
   becomeReplica(replica: Role): void {
     this.bucket = replica
-    this.localCopy = { database: this, prefix: new Uint8Array(0) }
+    this.localCopy = { database: this, prefix: new Uint8Array(0), keepAlive }
   }
 
   confirm(): Promise<void> {
@@ -77,4 +77,11 @@ export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
       await super.close()
     }
   }
+}
+
+/** A replica downloads in the background, so a program that only waits for its events would otherwise exit. */
+function keepAlive(wait: Promise<unknown>): void {
+  const timer = setInterval(() => undefined, 3_600_000)
+  const end = (): void => clearInterval(timer)
+  wait.then(end, end)
 }

@@ -122,7 +122,7 @@ export class LogParts {
     })
     this.descriptions = new TopicDescriptions(store, this.states)
     this.trimmedTopics = new TrimmedTopics(store, () => this.feed.trimmedId)
-    this.recent = new Recent(options.recentBytesMax)
+    this.recent = new Recent(options.recentBytesMax, store.root.localCopy?.keepAlive)
     const producers = new ProducerStates(store)
     const removed = new RemovedEvents(store.keyspaces.events)
     const { states, recent, format, ages, labels } = this

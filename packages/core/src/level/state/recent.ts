@@ -28,6 +28,7 @@ interface Waiter {
  */
 export class Recent {
   readonly #bytesMax: number
+  readonly #onWait: ((wait: Promise<unknown>) => void) | undefined
   /** `#commits[i]` has the ordinal `#firstOrdinal + i`. */
   #commits: RecentCommit[] = []
   #firstOrdinal = 0
@@ -38,8 +39,9 @@ export class Recent {
   readonly #topicWaiters = new Map<string, Set<Waiter>>()
   readonly #filterWaiters = new Map<Waiter, (topic: string) => boolean>()
 
-  constructor(bytesMax: number) {
+  constructor(bytesMax: number, onWait?: (wait: Promise<unknown>) => void) {
     this.#bytesMax = bytesMax
+    this.#onWait = onWait
   }
 
   /** The ordinal that the next commit gets. */
@@ -124,6 +126,7 @@ export class Recent {
       else this.#topicWaiters.get(filter)?.delete(waiter)
       waiter.reject(error)
     }
+    this.#onWait?.(promise)
     return { promise, cancel }
   }
 

@@ -99,6 +99,8 @@ export interface Replica<Local> {
   readonly localCopy?: {
     readonly database: Local
     readonly prefix: Uint8Array
+    /** Keeps the process alive until this wait for new events ends. */
+    readonly keepAlive?: (wait: Promise<unknown>) => void
     /** Drops the applied entries from the replica's journal. */
     releaseJournal?(): Promise<void>
     /** Called when the log finds damage in this copy. */
