@@ -41,7 +41,9 @@ create type goethe.part as (
   producer_sequence bigint,
   -- The sequence of the same producer in an earlier part of this append.
   follows bigint,
-  -- The producer's results up to this sequence can go.
+  -- The producer's results in this range of sequences can go. Earlier ones are gone already, but the index has their
+  -- dead rows for as long as an old snapshot lasts.
+  forget_from bigint,
   forget_through bigint,
   -- What the part schedules and unschedules; see `change_waiting`.
   changes jsonb
@@ -208,8 +210,8 @@ begin
         last_id := first_id + event_count - 1;
       end if;
       if p.producer is not null then
-        delete from goethe.producers r
-          where r.topic = p.topic and r.producer = p.producer and r.sequence <= p.forget_through;
+        delete from goethe.producers r where r.topic = p.topic and r.producer = p.producer
+          and r.sequence between p.forget_from and p.forget_through;
         insert into goethe.producers
           values (p.topic, p.producer, p.producer_sequence, first_id, first_sequence, event_count, now);
       end if;

@@ -51,7 +51,9 @@ begin
   return removed.count;
 end $$;
 
-create index on goethe.producers (topic, at);
+-- All rows meet the condition, but only `forget_producers` names it. Otherwise an append may use this index, and read
+-- the results of all producers of its topic.
+create index on goethe.producers (topic, at) where at >= 0;
 
 -- Forgets some of a topic's results of producers from before a time. A producer without results is a new one.
 create function goethe.forget_producers(of_topic text, before bigint) returns void language plpgsql as $$
@@ -59,7 +61,7 @@ declare
   old record;
 begin
   for old in select r.producer, r.sequence from goethe.producers r
-    where r.topic = of_topic and r.at < before order by r.at limit 1000
+    where r.topic = of_topic and r.at >= 0 and r.at < before order by r.at limit 1000
   loop
     -- The earlier results go too, even if a clock was set back. Otherwise one of them would count as the last.
     delete from goethe.producers r

@@ -72,6 +72,7 @@ function rowOfPart(
     producer: producer?.id,
     producer_sequence: producer?.sequence,
     follows: run?.previous,
+    forget_from: producer && producer.sequence - producerResultsMax,
     forget_through: run?.forgetThrough,
     changes: changes && rowOfChanges(changes, payloads, shift, nowMs),
   }
