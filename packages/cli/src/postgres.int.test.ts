@@ -188,6 +188,12 @@ describe.skipIf(!hasPostgres)('with a log in PostgreSQL', () => {
     expect(stderr).not.toMatch(/hush|token/)
   })
 
+  test('the error for a misspelled option has no password', async () => {
+    const { stderr } = await goethe('topics --postgress=postgres://app:hush@127.0.0.1/shop')
+    expect(stderr).toContain("unknown option '--postgress'")
+    expect(stderr).not.toContain('hush')
+  })
+
   test('the command that continues an import has no password', async () => {
     const address = Object.assign(new URL(database.server.address), { password: 'hush' }).href
     const input = '{"at":"2020-01-02"}\n{"at":"soon"}\n'

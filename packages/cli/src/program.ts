@@ -60,6 +60,8 @@ and --json override this. NO_COLOR turns colours off.`,
       .configureOutput({
         writeOut: (text) => shell.output.stream.write(text),
         writeErr: (text) => shell.notes.stream.write(text),
+        // The value of a misspelled option may be a token, or an address with a password.
+        outputError: (text, write) => write(text.replace(/(unknown option '--[\w-]+)=.*'/, "$1'")),
         getOutHelpWidth: () => Math.min(shell.output.width, helpWidthMax),
         getErrHelpWidth: () => Math.min(shell.notes.width, helpWidthMax),
         getOutHasColors: () => shell.output.colors.isColorSupported,
