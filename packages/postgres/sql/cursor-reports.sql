@@ -101,7 +101,9 @@ declare
   open record;
 begin
   select count(*) as total, count(*) filter (where not is_replay) as own,
-    count(*) filter (where attempts > 0) as begun, count(*) filter (where lease is null and due_at is not null) as delayed
+    -- A postponed event may have no attempt.
+    count(*) filter (where attempts > 0 or (lease is null and due_at is not null)) as begun,
+    count(*) filter (where lease is null and due_at is not null) as delayed
   into open from goethe.open_deliveries(c.number, null);
   return jsonb_strip_nulls(jsonb_build_object(
     'topic', c.topics, 'consumer', c.consumer, 'id', place.id::text, 'sequence', place.sequence,

@@ -184,6 +184,16 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     expect(narrowed.mock.calls).toEqual([[{ topic: 'jobs', consumer: 'worker', after: 0n }]])
   })
 
+  test('counts a postponed event as in flight, although it has no attempt', async () => {
+    const log = await database.open()
+    await log.append('jobs', 'busy')
+    for await (const { postpone } of log.consumer('jobs', 'worker')) {
+      await postpone({ delayMs: 3_600_000 })
+      break
+    }
+    expect(await log.cursors()).toMatchObject([{ inFlight: 1, retrying: 1 }])
+  })
+
   test('makes a dead letter of a postponed event that a narrower query leaves out', async () => {
     const clock = manualClock()
     const log = await database.open({ clock })
