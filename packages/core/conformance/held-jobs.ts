@@ -15,6 +15,7 @@ export class HeldJobs {
   readonly #log: EventLogApi
   /** Jobs that have started, and that `next` has not returned yet. */
   readonly #started: HeldJob[] = []
+  readonly #limitedTopics = new Set<string>()
   #failure: unknown
   #wake: (() => void) | undefined
 
@@ -25,6 +26,7 @@ export class HeldJobs {
   /** Starts a worker of the consumer 'worker'. It ends with the log. */
   start(topics: ReadTopics, options: ConsumerOptions = {}, concurrency = 1): ConsumerApi {
     const worker = this.#log.consumer(topics, 'worker', options)
+    if (options.limit !== undefined) this.#limitedTopics.add(JSON.stringify(topics))
     const running = worker.run((_, delivery) => this.#hold(delivery), {
       concurrency,
       onError: () => undefined,
@@ -69,9 +71,13 @@ export class HeldJobs {
     assertEqual(texts, [], 'the jobs that should not have started')
   }
 
-  /** Like `assertNone`, after the log knows a worker of these topics. */
+  /** Like `assertNone`, after the log knows a worker of these topics, and its limit if it has one. */
   async assertWaits(topics: ReadTopics): Promise<void> {
-    while ((await this.#log.describeConsumer(topics, 'worker')).instances === 0);
+    const hasLimit = this.#limitedTopics.has(JSON.stringify(topics))
+    for (;;) {
+      const { instances, limit } = await this.#log.describeConsumer(topics, 'worker')
+      if (instances !== 0 && (!hasLimit || limit !== undefined)) break
+    }
     await this.assertNone()
   }
 

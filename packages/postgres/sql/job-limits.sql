@@ -42,9 +42,9 @@ create table goethe.limit_workers (
   wanted int not null,
   -- A program may wait for its ack before it asks again. For a moment, no lower priority gets the places it has freed.
   freed int not null,
-  -- These two are in real time, whichever clock the log has.
-  freed_until timestamptz,
-  offer_until timestamptz,
+  -- These two are in the time of the limit. So with a manual clock, the machine's speed does not decide who goes first.
+  freed_until bigint,
+  offer_until bigint,
   primary key (name, instance)
 ) with (fillfactor = 50);
 
@@ -122,7 +122,7 @@ end $$;
 
 -- How many places the rivals of a worker can use, and which of them have no offer yet. Among equal priorities, the
 -- consumer comes first whose last turn is the oldest. It leaves out the consumers for which no `free` place remains.
-create function goethe.rivals_of(own goethe.limit_workers, own_turn bigint, free bigint, now bigint,
+create function goethe.rivals_of(own goethe.limit_workers, own_turn bigint, free bigint, now bigint, limit_now bigint,
   out places int, out unaware text[]) language plpgsql stable as $$
 declare
   rival record;
@@ -134,10 +134,10 @@ begin
   places := 0;
   for rival in
     select c, w.cursor, w.instance, w.wanted > 0 and w.offer_until is null as is_unaware,
-      w.wanted + case when w.priority > own.priority and w.freed_until > clock_timestamp() then w.freed else 0 end as claim
+      w.wanted + case when w.priority > own.priority and w.freed_until > limit_now then w.freed else 0 end as claim
     from goethe.live_workers(own.name) w,
       lateral (select c from goethe.cursors c where c.number = w.cursor offset 0) consumer
-    where not (c).is_paused and coalesce(w.offer_until > clock_timestamp(), true)
+    where not (c).is_paused and coalesce(w.offer_until > limit_now, true)
       and (-w.priority, (c).turn, w.cursor) < (-own.priority, own_turn, own.cursor)
     order by w.priority desc, (c).turn, w.cursor
   loop
@@ -153,7 +153,8 @@ begin
 end $$;
 
 -- Notes how a worker defines the limit, how many events it wants, and how many places it has just freed.
-create function goethe.claim_places(c goethe.cursors, request jsonb) returns goethe.limit_workers language plpgsql as $$
+create function goethe.claim_places(c goethe.cursors, request jsonb, limit_now bigint) returns goethe.limit_workers
+language plpgsql as $$
 declare
   given jsonb := request->'limit';
   ended int := (select count(*) from jsonb_array_elements(request->'settlements') s where s->>'action' <> 'extend');
@@ -166,9 +167,9 @@ begin
       (given->>'perMs')::bigint, (given->>'priority')::bigint, asked, 0)
   on conflict (name, instance) do update set cursor = c.number, wanted = asked, offer_until = null,
     freed = greatest(
-      case when w.freed_until > clock_timestamp() then w.freed else 0 end + ended - greatest(asked - w.wanted, 0), 0),
+      case when w.freed_until > limit_now then w.freed else 0 end + ended - greatest(asked - w.wanted, 0), 0),
     freed_until = case when ended = 0 then w.freed_until
-      else clock_timestamp() + (given->>'askAgainMs')::int * interval '1 ms' end
+      else goethe.later(limit_now, (given->>'askAgainMs')::int) end
   returning * into own;
   return own;
 end $$;
@@ -177,16 +178,16 @@ end $$;
 create function goethe.grant_places(l goethe.limits, c goethe.cursors, request jsonb, now bigint) returns int
 language plpgsql as $$
 declare
-  own goethe.limit_workers := goethe.claim_places(c, request);
+  own goethe.limit_workers := goethe.claim_places(c, request, l.clock_at);
   free bigint;
   rivals record;
 begin
   if own.wanted = 0 or c.is_paused then return 0; end if;
   free := (goethe.free_places(l, now)).places;
   if free = 0 then return 0; end if;
-  rivals := goethe.rivals_of(own, c.turn, free, now);
+  rivals := goethe.rivals_of(own, c.turn, free, now, goethe.limit_time(l, now));
   if free - rivals.places >= own.wanted then return own.wanted; end if;
-  update goethe.limit_workers set offer_until = clock_timestamp() + (request->'limit'->>'offerMs')::int * interval '1 ms'
+  update goethe.limit_workers set offer_until = goethe.later(l.clock_at, (request->'limit'->>'offerMs')::int)
     where name = l.name and instance = any (rivals.unaware);
   if found then perform goethe.note_change(); end if;
   return greatest(free - rivals.places, 0);
@@ -222,15 +223,19 @@ create function goethe.limit_wakes(waiter jsonb, c goethe.cursors, now bigint) r
 language plpgsql stable as $$
 declare
   own goethe.limit_workers;
+  l goethe.limits;
   free bigint;
   rivals record;
 begin
   select * into own from goethe.limit_workers where name = waiter->>'limit' and instance = waiter->>'instance';
   if not found or own.offer_until is not null then return true; end if;
   if not jsonb_exists(waiter, 'isHeldBack') then return false; end if;
-  free := (goethe.free_places((select l from goethe.limits l where l.name = own.name), now)).places;
+  select * into l from goethe.limits where name = own.name;
+  -- The clock was set back. The time of the limit stands still until a call notes that.
+  if now + l.clock_offset < l.clock_at then return true; end if;
+  free := (goethe.free_places(l, now)).places;
   if free = 0 then return false; end if;
-  rivals := goethe.rivals_of(own, c.turn, free, now);
+  rivals := goethe.rivals_of(own, c.turn, free, now, goethe.limit_time(l, now));
   return free > rivals.places or rivals.unaware is not null;
 end $$;
 

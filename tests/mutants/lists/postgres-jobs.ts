@@ -33,7 +33,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a free place in PostgreSQL waits for a dead process',
     ...limits,
-    before: ' and coalesce(w.offer_until > clock_timestamp(), true)',
+    before: ' and coalesce(w.offer_until > limit_now, true)',
     after: '',
     title: 'only for a short time',
   },

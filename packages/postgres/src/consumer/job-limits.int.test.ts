@@ -5,6 +5,7 @@ import { faultyPool, lostConnection } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { nextOf, numbers, patiently, refusal, untilIdle } from '../../tests-support/workers.js'
+import { askAgainMs, placeOfferMs } from '../limits.js'
 
 const one = { name: 'api', concurrency: 1 }
 
@@ -98,7 +99,7 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
   })
 
   test('keeps a place for a dead process with a higher priority only for a short time', async () => {
-    const { log, schema, other, pool } = await twoProcesses()
+    const { log, clock, schema, other, pool } = await twoProcesses()
     const free = log.consumer('free', 'worker', { limit: one })
     const held = await nextOf(free)
     void ask(other.consumer('paid', 'worker', { limit: one, priority: 1 }))
@@ -107,9 +108,26 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
     await other.close()
     await database.pool.query(`update ${schema}.instances set lives_until = 'infinity'`)
     await held.ack()
-    expect((await nextOf(free)).event.sequence).toBe(2)
-    const missed = `select count(*) from ${schema}.limit_workers where offer_until <= now()`
+    const next = nextOf(free)
+    await untilWanted(schema, 2)
+    clock.advance(placeOfferMs)
+    expect((await next).event.sequence).toBe(2)
+    const missed = `select count(*) from ${schema}.limit_workers where offer_until = ${clock.now()}`
     expect(await valueOf(missed)).toBe(1)
+  })
+
+  test("keeps a freed place for a higher priority by the log's clock, even if that is set back", async () => {
+    const { log, clock, schema } = await twoProcesses()
+    await (await nextOf(log.consumer('paid', 'worker', { limit: one, priority: 1 }))).ack()
+    clock.advance(askAgainMs - 1)
+    const next = nextOf(log.consumer('free', 'worker', { limit: one }))
+    await untilWanted(schema, 1)
+    clock.set(clock.now() - 3_600_000_000_000n)
+    const offsetSeconds = () => valueOf(`select clock_offset / 1e9 from ${schema}.limits`)
+    await expect.poll(offsetSeconds, patiently).toBe(3600)
+    await untilWanted(schema, 1)
+    clock.advance(1)
+    expect((await next).event.topic).toBe('free')
   })
 
   test('counts a start once if its answer is lost, and remembers it after a crash of the database', async () => {
