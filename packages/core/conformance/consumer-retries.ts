@@ -54,6 +54,13 @@ export function consumerRetryTests({ group, test }: Suite): void {
       },
     )
 
+    test('accepts a delay with a fraction', async ({ log }) => {
+      await appendTexts(log, 'jobs', 'busy')
+      const { postpone } = await nextOf(iterate(log.consumer('jobs', 'worker', oneAttempt)))
+      await postpone({ delayMs: hourMs + 0.25 })
+      assertEqual(await delayedOf(log), [[1, 0]])
+    })
+
     test('refuses an invalid delay, and leaves the delivery open', async ({ log }) => {
       await appendTexts(log, 'jobs', 'busy')
       const { postpone, ack } = await nextOf(iterate(log.consumer('jobs', 'worker')))

@@ -202,7 +202,7 @@ export interface Delivery {
 }
 
 export interface PostponeOptions {
-  /** Milliseconds until the event may be delivered again. */
+  /** Milliseconds until the event may be delivered again. A fraction is rounded up. */
   delayMs: number
 }
 

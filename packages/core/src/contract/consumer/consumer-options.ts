@@ -152,7 +152,10 @@ export function checkPostpone(options: PostponeOptions | undefined): number {
   if (options?.delayMs === undefined) {
     throw new ArgumentError('postpone() needs a delay, such as { delayMs: 30_000 }')
   }
-  return checkNumber('delayMs', options.delayMs, { default: 0, min: 0 })
+  // A delay with random jitter has a fraction. An error would cost the attempt that the handler wants to keep.
+  const { delayMs } = options
+  const wholeMs = typeof delayMs === 'number' && delayMs > 0 ? Math.ceil(delayMs) : delayMs
+  return checkNumber('delayMs', wholeMs, { default: 0, min: 0 })
 }
 
 /** Throws ArgumentError for invalid arguments of `describeConsumer`. */
