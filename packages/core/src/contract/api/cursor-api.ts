@@ -73,7 +73,10 @@ export interface CursorApi {
    * Current readers of the cursor are fenced; consumers with this name continue from there.
    */
   seek(position: Exclude<Position, { cursor: string }>): Promise<void>
-  /** Number of events that are not handled yet. */
+  /**
+   * Number of events that are not handled yet. If a cursor over several topics stands among damaged events, the
+   * number may include those of them that it has passed.
+   */
   lag(options?: ConsistencyOptions): Promise<number>
   /** The committed position, or undefined when nothing was committed yet. */
   position(options?: ConsistencyOptions): Promise<CursorPosition | undefined>

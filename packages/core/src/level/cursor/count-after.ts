@@ -1,5 +1,6 @@
 /** Counts the events of several topics after an id, without reading all of them. */
 import type { CheckedSelector, CheckedTopics } from '../../contract/arguments/position.js'
+import type { DamagedRange } from '../../contract/errors.js'
 import type { Block } from '../../contract/format/block.js'
 import { lagStepBytes } from '../../contract/limits.js'
 import { lagCommitsMax } from '../tuning.js'
@@ -11,6 +12,8 @@ import { blocksOfCommit } from '../store/commit-blocks.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 
 type Several = CheckedSelector & { type: 'prefix' }
+
+type BlockStart = Pick<Block, 'firstId' | 'firstSequence'>
 
 interface Count {
   count: number
@@ -25,7 +28,7 @@ interface CountContext {
 }
 
 /** The large blocks that a list has read, by their topics and last ids. Each of its counts would read them again. */
-export type LargeBlocks = Map<string, Map<bigint, Pick<Block, 'firstId' | 'firstSequence'>>>
+export type LargeBlocks = Map<string, Map<bigint, BlockStart>>
 
 interface CountLimit {
   /** The count looks at so many commits at most, and at as many topics. */
@@ -104,7 +107,7 @@ async function sequenceAfter(
   if (large !== undefined) {
     for await (const [key] of store.scan(range, { keysOnly: true, limit: 1 })) {
       const known = large.get(trailingId(key))
-      if (known) return known.firstSequence + Math.max(Number(id + 1n - known.firstId), 0)
+      if (known) return sequenceIn(known, id)
     }
   }
   const found = await store.first(range)
@@ -113,16 +116,26 @@ async function sequenceAfter(
   const lastId = trailingId(key)
   const block = blockAt(topic, key, value)
   const isDamaged = block instanceof Error
-  // All events of a damaged block count.
-  const { firstId, firstSequence } = isDamaged
-    ? {
-        firstId: lastId,
-        firstSequence: (await damageAround(store, { topic, lastId })).firstSequence,
-      }
-    : block
   // The ids of a merged block have gaps.
-  if (isDamaged || (value.length > lagStepBytes && !block.isMerged)) {
-    largeBlocks?.set(topic, new Map(large).set(lastId, { firstId, firstSequence }))
-  }
-  return firstSequence + (isDamaged ? 0 : block.indexOf(id + 1n))
+  if (!isDamaged && (block.isMerged || value.length <= lagStepBytes))
+    return block.firstSequence + block.indexOf(id + 1n)
+  const { firstId, firstSequence } = isDamaged
+    ? latestStartOf(await damageAround(store, { topic, lastId }))
+    : block
+  const start = { firstId, firstSequence }
+  largeBlocks?.set(topic, new Map(large).set(lastId, start))
+  return sequenceIn(start, id)
+}
+
+/** The first sequence after an id, among events whose ids have no gaps. */
+function sequenceIn({ firstId, firstSequence }: BlockStart, id: bigint): number {
+  return firstSequence + Math.max(Number(id + 1n - firstId), 0)
+}
+
+/**
+ * Assumes that the ids of damaged events have no gaps, which is true within a block that was not merged. Otherwise
+ * some of them lie earlier than assumed, so a count may be too high.
+ */
+function latestStartOf({ firstSequence, lastSequence, lastId }: DamagedRange): BlockStart {
+  return { firstId: lastId - BigInt(lastSequence - firstSequence), firstSequence }
 }
