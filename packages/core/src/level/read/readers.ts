@@ -21,7 +21,7 @@ import type { LabelIndex } from '../labels/label-index.js'
 import type { ResultCache } from './result-cache.js'
 import { type ScanNeeds, Scans } from './scans.js'
 import { firstKeptId } from './topic-scan.js'
-import { isShort } from '../state/topic-state.js'
+import { type TopicState, isShort } from '../state/topic-state.js'
 import { withDamageLast } from './damage-detours.js'
 import { checkIdUnit } from './id-units.js'
 import type { ErasedTopics } from '../state/erased-topics.js'
@@ -189,7 +189,7 @@ export class Readers {
     const needs = needsOf(options, store)
     // Events that arrive while the state loads come after the end of this read.
     const endId = reverse ? beyondAllIds : lastId() + 1n
-    const state = states.loadNow(topic) ?? (await states.load(topic))
+    const state = states.peek(topic) ?? (await this.#loadState(topic))
     const knownId = from.type === 'start' ? 0n : from.type === 'end' ? endId : undefined
     const start =
       from.type === 'sequence' && !reverse
@@ -233,6 +233,12 @@ export class Readers {
         return states.load(topic).then((loaded) => this.#scans.ofTopic(loaded, id, last, needs))
       },
     })
+  }
+
+  /** A store that owes the event loop a turn refuses immediate reads, and the load would then search the index again. */
+  #loadState(topic: string): Promise<TopicState> {
+    const { store, states } = this.#context
+    return store.root.dueTurn?.()?.then(() => states.load(topic)) ?? states.load(topic)
   }
 
   /** The store may show a write before it reports it. A member of a cluster cannot tell when one is under way. */
