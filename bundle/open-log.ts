@@ -44,6 +44,10 @@ export async function openLog(
   directory: string,
   { shared, bucket, ...others }: Partial<BucketLogOptions> & { shared?: boolean | undefined } = {},
 ): Promise<EventLog | SharedLog> {
+  if (/^postgres(ql)?:\/\//.test(directory))
+    throw new ArgumentError(
+      "openLog takes a directory. For a database, call openPostgresLog from 'goethe/postgres'",
+    )
   if (bucket !== undefined) {
     if (checkBoolean('shared', shared))
       throw new ArgumentError("A log with 'bucket' cannot be 'shared'")

@@ -16,6 +16,11 @@ const unfit: Readonly<Record<string, string>> = {
 
 /** No sentence repeats the address, because it may have a password. */
 export function postgresProblems(config: Config): string[] {
+  // The address may have been resolved as a relative path.
+  if (/(^|\/)postgres(ql)?:\//.test(config.data))
+    return [
+      'data must be a directory: put the address of a database into postgres.url (--postgres)',
+    ]
   const changed = settings()
     .filter(({ key, default: fallback }) => (valueOf(config, key) ?? fallback) !== fallback)
     .map(({ key }) => key)
