@@ -21,6 +21,21 @@ test.each([
   expect(code).toBe(2)
 })
 
+test.each([
+  [[nowhere], 'ada:***@'],
+  [['postgres://127.0.0.1/shop?password=hush'], 'password=***'],
+  [['topics', `--postgres ${nowhere}`], 'ada:***@'],
+  [['topics', '-token=hush'], "'-token'"],
+  [['topics', '--postgres', nowhere, '--postgres-schema', nowhere], 'ada:***@'],
+  [['serve', '--config', nowhere], 'ada:***@'],
+  [['serve', '--print-config', '--data', nowhere], 'data must be a directory'],
+  [['serve', '--postgres', nowhere.slice(1)], 'such as postgres://user:password@host'],
+])('the error for wrong command line %# has no password', async (words, expected) => {
+  const { stderr } = await runGoethe(words)
+  expect(stderr).toContain(expected)
+  expect(stderr).not.toContain('hush')
+})
+
 test.each(['topics', 'doctor', 'postgres status'])(
   'goethe %s reports a database that is down, without the password',
   async (line) => {

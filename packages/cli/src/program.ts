@@ -3,6 +3,7 @@ import { commandTable } from './command-table.js'
 import { exitCodeTable } from './output/exit-code.js'
 import { defaultServer } from './default-server.js'
 import { withManual } from './output/manual.js'
+import { withoutPasswords } from './output/passwords.js'
 import type { Shell } from './shell.js'
 import { version } from './version.js'
 
@@ -61,7 +62,8 @@ and --json override this. NO_COLOR turns colours off.`,
         writeOut: (text) => shell.output.stream.write(text),
         writeErr: (text) => shell.notes.stream.write(text),
         // The value of a misspelled option may be a token, or an address with a password.
-        outputError: (text, write) => write(text.replace(/(unknown option '--[\w-]+)=.*'/, "$1'")),
+        outputError: (text, write) =>
+          write(withoutPasswords(text.replace(/(unknown option '-[\w-]+)=.*'/, "$1'"))),
         getOutHelpWidth: () => Math.min(shell.output.width, helpWidthMax),
         getErrHelpWidth: () => Math.min(shell.notes.width, helpWidthMax),
         getOutHasColors: () => shell.output.colors.isColorSupported,

@@ -4,6 +4,7 @@ import { InputError, type InputFault } from '@goethe/input'
 import { CommanderError } from 'commander'
 import { endingOf } from '../ending.js'
 import { exitCode } from './exit-code.js'
+import { withoutPasswords } from './passwords.js'
 import { escapeControls } from './payload.js'
 
 /** An error that ends a command with an explanation, and optionally with advice. */
@@ -33,7 +34,7 @@ export function linesOfError(error: unknown): string[] {
   // output.
   const message = isExplained(error) ? linesOf(error.message).join('\n') : messageOf(error)
   const first = `goethe: ${message}`
-  return advice === undefined ? [first] : [first, `        ${advice}`]
+  return (advice === undefined ? [first] : [first, `        ${advice}`]).map(withoutPasswords)
 }
 
 /** Returns the exit code for an error. */
