@@ -72,6 +72,13 @@ export function consumerRetryTests({ group, test }: Suite): void {
   })
 
   group('consumer: failed attempts', () => {
+    test('nack accepts a delay with a fraction', async ({ log }) => {
+      await appendTexts(log, 'jobs', 'bad')
+      const { nack } = await nextOf(iterate(log.consumer('jobs', 'worker')))
+      await nack({ delayMs: hourMs + 0.25 })
+      assertEqual(await delayedOf(log), [[1, 1]])
+    })
+
     test('the first retry waits with delayFirstRetry', async ({ log }) => {
       await appendTexts(log, 'jobs', 'bad', 'good')
       const options = {

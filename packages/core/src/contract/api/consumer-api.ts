@@ -208,8 +208,8 @@ export interface PostponeOptions {
 
 export interface NackOptions {
   /**
-   * Milliseconds until the event may be delivered again. Default: the retry delay of the consumer,
-   * see `retryDelayMs`.
+   * Milliseconds until the event may be delivered again. A fraction is rounded up.
+   * Default: the retry delay of the consumer, see `retryDelayMs`.
    */
   delayMs?: number | undefined
   /** Why the attempt failed: an error or a text, which a dead letter keeps. Default: none. */

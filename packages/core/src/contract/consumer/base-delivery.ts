@@ -39,7 +39,7 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
     checkNack(options)
     await this.#settle({
       action: 'nack',
-      delayMs: options.delayMs,
+      delayMs: options.delayMs && Math.ceil(options.delayMs),
       error: textOfError(options.error),
       stack: stackOfError(options.error),
       permanent: isPermanent(options) || undefined,

@@ -134,7 +134,7 @@ function checkOrder(name: string): void {
 export function checkNack(options: NackOptions): void {
   checkOptions(options, ['delayMs', 'error', 'permanent'])
   checkBoolean('permanent', options.permanent)
-  checkNumber('delayMs', options.delayMs, { default: 0, min: 0 })
+  checkDelay(options.delayMs)
 }
 
 /** Returns the timeout, if there is one. Throws ArgumentError for invalid options of `close`. */
@@ -152,8 +152,11 @@ export function checkPostpone(options: PostponeOptions | undefined): number {
   if (options?.delayMs === undefined) {
     throw new ArgumentError('postpone() needs a delay, such as { delayMs: 30_000 }')
   }
-  // A delay with random jitter has a fraction. An error would cost the attempt that the handler wants to keep.
-  const { delayMs } = options
+  return checkDelay(options.delayMs)
+}
+
+/** Rounds the delay up, because one with random jitter has a fraction. */
+function checkDelay(delayMs: number | undefined): number {
   const wholeMs = typeof delayMs === 'number' && delayMs > 0 ? Math.ceil(delayMs) : delayMs
   return checkNumber('delayMs', wholeMs, { default: 0, min: 0 })
 }
