@@ -1,7 +1,8 @@
 /**
  * Keeps the stored use of a limit at or above the real one. The record may say too much, which only makes the next
- * log wait. That saves most writes: a worker refills its stored places without one, and each write books some starts
- * in advance. The record becomes exact a little later, and when a worker leaves or the log closes.
+ * log wait. That saves most writes: the record keeps the most places that each worker has held, so workers that take
+ * turns need none, and each write books some starts in advance. The record becomes exact a little later, and when a
+ * worker leaves or the log closes.
  */
 import type { Clock } from '../../contract/clock.js'
 import { queueBytesPerPayload } from '../../contract/limits.js'
@@ -63,14 +64,14 @@ export class LimitStore {
     const hasPlaces = [...places].every(([id, count]) => count <= (this.#places.get(id) ?? 0))
     const hasStarts = starts <= (this.#context.elapsedMs() < booked.untilMs ? booked.count : 0)
     if (hasPlaces && hasStarts) booked.count -= starts
-    else this.#write(bookedStartsShare)
+    else this.#write(bookedStartsShare, this.#places)
     this.correctLater()
     return this.#written
   }
 
   /** Stores the exact use. It never rejects, because a record that says too much is safe. */
   async correct(): Promise<void> {
-    if (this.#exists) this.#write(0)
+    if (this.#exists) this.#write(0, new Map())
     await this.#written.catch(() => undefined)
   }
 
@@ -89,10 +90,12 @@ export class LimitStore {
     this.#stopTimer?.()
   }
 
-  /** Books this share of the rate in advance. */
-  #write(share: number): void {
+  /** Books this share of the rate in advance, and stores at least these places. */
+  #write(share: number, placesMin: LimitRecord['places']): void {
     if (this.#isStopped || this.#context.onlyReads()) return
-    const { places, windows, starting, countMin } = this.#use()
+    const { places: used, windows, starting, countMin } = this.#use()
+    const places = new Map(placesMin)
+    for (const [id, held] of used) places.set(id, Math.max(held, places.get(id) ?? 0))
     const moment = this.#moment()
     const count = countMin === Infinity ? 0 : Math.floor(countMin * share)
     const untilMs = moment.nowMs + limitCorrectionMs

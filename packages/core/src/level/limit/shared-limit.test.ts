@@ -134,6 +134,24 @@ it('a worker refills its places without a write', async () => {
   expect(writes()).toBe(1)
 })
 
+it.each([
+  [999, 0],
+  [1000, 1],
+])('workers take turns without a write; a crash %i ms later leaves %i places', async (ms, free) => {
+  const writes = countWrites()
+  const workers = [remote(two, 'first'), remote(two, 'second')]
+  for (let round = 0; round < 20; round++) await (await workers[round % 2]!.take(1))[0]!.ack()
+  await workers[0]!.take(1)
+  expect(writes()).toBe(2)
+  clock.advance(ms)
+  await turns()
+  await restart('crash')
+  const count = greedy(two)
+  expect(await count()).toBe(free)
+  remote(two, 'second')
+  expect(await count()).toBe(1)
+})
+
 it('a start that cannot be stored is not delivered', async () => {
   const worker = remote({ ...rate, count: 2 }, 'first')
   await worker.take(1)
