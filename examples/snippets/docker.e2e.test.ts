@@ -45,6 +45,7 @@ describe('the health check', () => {
       bundle: true,
       platform: 'node',
       format: 'esm',
+      loader: { '.sql': 'text' },
       banner: {
         js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url)",
       },

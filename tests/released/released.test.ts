@@ -33,7 +33,8 @@ test('every released command and option of the command line still exists', async
     signal: new AbortController().signal,
     onHangUp: () => () => undefined,
   }
-  const present = promisesOfCommand(await program(shell, ['serve']))
+  // Only `completion` loads the options of all commands.
+  const present = promisesOfCommand(await program(shell, ['completion']))
   expect(brokenIn('command-line.txt', present)).toEqual([])
 })
 

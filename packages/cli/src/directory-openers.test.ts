@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 const harmless = new Set([
   ...['diskSpace', 'hasSegments', 'isShared', 'otherUserError', 'replaceFile', 'syncDirectory'],
   ...['bucketWarnings', 'checkBucket', 'describeBucket', 'hashToken', 'newToken'],
-  ...['absolutePath', 'isUnwritable', 'openConsolePort', 'openSharedLog'],
+  ...['absolutePath', 'isUnwritable', 'openConsolePort', 'openGuardedPort', 'openSharedLog'],
 ])
 
 const packages = "'@goethe/(?:bucket|cluster|server|shared|store)[/\\w]*'"

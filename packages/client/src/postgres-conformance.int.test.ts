@@ -35,10 +35,24 @@ const transports = {
 
 type Transport = (typeof transports)[keyof typeof transports]
 
-/** The engine and each transport run all cases elsewhere. Here, each transport takes another third. */
-function everyThird(offset: number, declare: TestFunctions['it']): TestFunctions['it'] {
+/**
+ * The engine and each transport run all cases elsewhere. Here, each transport takes another third of the short ones,
+ * and the first of each group, because vitest refuses an empty group.
+ */
+function sample(offset: number): TestFunctions {
   let count = offset
-  return (title, body) => count++ % 3 === 0 && declare(title, body)
+  let isFirst = true
+  return {
+    describe: (name, body) =>
+      describe(name, () => {
+        isFirst = true
+        body()
+      }),
+    it: withoutLongCases((title, body) => {
+      if (count++ % 3 === 0 || isFirst) it(title, body)
+      isFirst = false
+    }),
+  }
 }
 
 describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
@@ -87,9 +101,7 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
     afterAll(() => transport.listeners.stop())
     eventLogConformance({
       name: `over ${name}`,
-      describe,
-      it:
-        process.env['GOETHE_TEST_SERVED'] === 'all' ? it : withoutLongCases(everyThird(index, it)),
+      ...(process.env['GOETHE_TEST_SERVED'] === 'all' ? { describe, it } : sample(index)),
       traits: ['clock', 'reopen'],
       lacks: transport.lacks,
       open: (options) => open(transport, schemas.take(), options),
