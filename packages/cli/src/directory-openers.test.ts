@@ -5,12 +5,23 @@ import { expect, it } from 'vitest'
 /** What commands may take from the packages that open directories. None of it creates a file in a log unchecked. */
 const harmless = new Set([
   ...['diskSpace', 'hasSegments', 'isShared', 'otherUserError', 'replaceFile', 'syncDirectory'],
-  ...['bucketWarnings', 'checkBucket', 'describeBucket', 'hashToken', 'newToken'],
+  ...[
+    'bucketWarnings',
+    'checkBucket',
+    'describeBucket',
+    'defaultConfig',
+    'everybody',
+    'hashToken',
+    'newToken',
+  ],
   ...['absolutePath', 'isUnwritable', 'openConsolePort', 'openGuardedPort', 'openSharedLog'],
 ])
 
 const packages = "'@goethe/(?:bucket|cluster|server|shared|store)[/\\w]*'"
-const imports = new RegExp(`(?:const|import) {([^}]*)} (?:= await import\\(|from )${packages}`, 'g')
+const imports = new RegExp(
+  `(?:const|import) {([^}]*)} (?:=\\s+await import\\(|from )${packages}`,
+  'g',
+)
 
 it('no command opens a directory without the check for another user', () => {
   const unchecked = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })

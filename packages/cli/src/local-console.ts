@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import { type Socket, connect } from 'node:net'
 import type { ConsolePort } from '@goethe/shared'
+import { startServer } from './directory-openers.js'
 import type { LogPlace, PostgresPlace, ServerPlace } from './log-place.js'
 import { explainOpening, sharedOptions } from './open-log.js'
 import { databaseState, existingLog, toolOptions } from './open-postgres.js'
@@ -41,8 +42,7 @@ async function forDirectory(directory: string, port: number): Promise<ConsolePor
 /** Starts a server that accepts one token, which never leaves this process. */
 async function forDatabase(place: PostgresPlace, port: number): Promise<ConsolePort> {
   existingLog(place, await databaseState(place))
-  const { defaultConfig, everybody, hashToken, newToken, startServer } =
-    await import('@goethe/server')
+  const { defaultConfig, everybody, hashToken, newToken } = await import('@goethe/server')
   const { openGuardedPort } = await import('@goethe/shared')
   const token = newToken()
   const { holdScheduled, retentionIntervalMs } = toolOptions
@@ -58,6 +58,7 @@ async function forDatabase(place: PostgresPlace, port: number): Promise<ConsoleP
       'log.level': 'silent',
     }),
     { postgresOptions: { retentionIntervalMs } },
+    {},
   )
   const connectToServer = async (): Promise<Socket> => {
     const socket = connect(server.addresses.http)

@@ -1,4 +1,5 @@
 /** Two servers on one database must look like one log, although each request reaches the other server. */
+import { Readable } from 'node:stream'
 import { type EventLogApi, systemClock } from '@goethe/core'
 import {
   type OpenOptions,
@@ -6,7 +7,8 @@ import {
   type TestFunctions,
   eventLogConformance,
 } from '@goethe/core/conformance'
-import { afterAll, describe, it } from 'vitest'
+import { manualClock } from '@goethe/core/testing'
+import { afterAll, describe, expect, it } from 'vitest'
 import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
@@ -35,6 +37,10 @@ const transports = {
 
 type Transport = (typeof transports)[keyof typeof transports]
 
+/** One case expects the first call to win, but two servers share no order of calls. A test below replaces it. */
+const declare: TestFunctions['it'] = (title, body) =>
+  title !== 'two imports at a time are refused' && it(title, body)
+
 /**
  * The engine and each transport run all cases elsewhere. Here, each transport takes another third of the short ones,
  * and the first of each group, because vitest refuses an empty group.
@@ -49,7 +55,7 @@ function sample(offset: number): TestFunctions {
         body()
       }),
     it: withoutLongCases((title, body) => {
-      if (count++ % 3 === 0 || isFirst) it(title, body)
+      if (count++ % 3 === 0 || isFirst) declare(title, body)
       isFirst = false
     }),
   }
@@ -97,11 +103,28 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
     }
   }
 
+  it('two imports at different servers store each event once', async ({ onTestFinished }) => {
+    const from = await open(transports.gRPC, schemas.take(), { clock: manualClock() })
+    onTestFinished(() => from.log.close().then(from.remove))
+    const to = await open(transports.gRPC, schemas.take(), { clock: manualClock() })
+    onTestFinished(() => to.log.close().then(to.remove))
+    await from.log.append('orders', ['Faust', 'Egmont'])
+    const chunks: Uint8Array[] = []
+    await from.log.exportTo(new WritableStream({ write: (chunk) => void chunks.push(chunk) }))
+
+    const imports = [1, 2].map(() => to.log.importFrom(Readable.from(chunks)))
+    const outcomes = await Promise.allSettled(imports)
+    expect(outcomes.map(({ status }) => status)).toContain('fulfilled')
+    await to.log.append('orders', 'Stella')
+    const events = await to.log.read('orders').toArray()
+    expect(events.map((event) => event.text())).toEqual(['Faust', 'Egmont', 'Stella'])
+  })
+
   for (const [index, [name, transport]] of Object.entries(transports).entries()) {
     afterAll(() => transport.listeners.stop())
     eventLogConformance({
       name: `over ${name}`,
-      ...(process.env['GOETHE_TEST_SERVED'] === 'all' ? { describe, it } : sample(index)),
+      ...(process.env['GOETHE_TEST_SERVED'] === 'all' ? { describe, it: declare } : sample(index)),
       traits: ['clock', 'reopen'],
       lacks: transport.lacks,
       open: (options) => open(transport, schemas.take(), options),
