@@ -38,19 +38,20 @@ const transports = {
 type Transport = (typeof transports)[keyof typeof transports]
 
 /** One case expects the first call to win, but two servers share no order of calls. A test below replaces it. */
-const declare: TestFunctions['it'] = (title, body) =>
-  title !== 'two imports at a time are refused' && it(title, body)
+function withoutImportRace(declare: TestFunctions['it']): TestFunctions['it'] {
+  return (title, body) => title !== 'two imports at a time are refused' && declare(title, body)
+}
 
 /**
  * The engine and each transport run all cases elsewhere. Here, each transport takes another third of the short ones,
  * and the first of each group, because vitest refuses an empty group.
  */
-function sample(offset: number): TestFunctions {
+function sample(offset: number, { describe: group, it: declare }: TestFunctions): TestFunctions {
   let count = offset
   let isFirst = true
   return {
     describe: (name, body) =>
-      describe(name, () => {
+      group(name, () => {
         isFirst = true
         body()
       }),
@@ -120,11 +121,12 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
     expect(events.map((event) => event.text())).toEqual(['Faust', 'Egmont', 'Stella'])
   })
 
+  const all = { describe, it: withoutImportRace(it) }
   for (const [index, [name, transport]] of Object.entries(transports).entries()) {
     afterAll(() => transport.listeners.stop())
     eventLogConformance({
       name: `over ${name}`,
-      ...(process.env['GOETHE_TEST_SERVED'] === 'all' ? { describe, it: declare } : sample(index)),
+      ...(process.env['GOETHE_TEST_SERVED'] === 'all' ? all : sample(index, all)),
       traits: ['clock', 'reopen'],
       lacks: transport.lacks,
       open: (options) => open(transport, schemas.take(), options),
