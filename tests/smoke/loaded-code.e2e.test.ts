@@ -22,7 +22,7 @@ const store = [
 
 /** The packages of each entry point, and a limit in kB that leaves about a fifth for growth. */
 const expected: Record<keyof typeof entries, [packages: string[], kilobytesMax: number]> = {
-  // Of the server, this has the configuration. Of the cluster, it has the repair of a member's directory.
+  // This loads only the server's configuration, and the cluster's code for repairs.
   index: [[...core, ...client, ...store, '@goethe/cluster', '@goethe/server'], 2600],
   core: [core, 1300],
   client: [[...core, ...client], 2000],
