@@ -2,8 +2,34 @@
 import type { Mutant } from '../mutant.js'
 
 const tests = ['packages/store/src/leveldb/read-guard.int.test.ts']
+const hiddenMerges = ['packages/store/src/leveldb/hidden-merges.int.test.ts']
 
 export const mutants: Mutant[] = [
+  {
+    name: 'a load takes a block that lacks the event of its posting',
+    promise: 'Damage is reported',
+    file: 'packages/core/src/level/read/hit-blocks.ts',
+    before: 'return block.firstId <= lowestId && ',
+    after: 'return ',
+    tests: hiddenMerges,
+  },
+  {
+    name: 'a read of a short topic takes a block of another size than its posting',
+    promise: 'Damage is reported',
+    file: 'packages/core/src/level/read/hit-blocks.ts',
+    before: 'areBlocks ? first.length : undefined',
+    after: 'undefined',
+    tests: hiddenMerges,
+  },
+  {
+    name: 'a small block counts as the merged block that a commit names',
+    promise: 'Damage is reported',
+    file: 'packages/core/src/level/store/stored-entry.ts',
+    before: 'block.firstId > merged.firstId ?',
+    after: 'block.firstId < merged.firstId ?',
+    tests: hiddenMerges,
+    title: 'a read of all topics',
+  },
   {
     name: 'a read by key skips the check of its table',
     promise: 'Damage is reported',

@@ -59,7 +59,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   readonly #checkPath: (() => void) | undefined
   readonly #immediate = new ImmediateReads()
   readonly #loop = new BusyLoop()
-  /** A block has a checksum and the id of its key, and the log compares both. */
+  /** The log compares a block with its checksum and its key, and its version with the index or the commit. */
   readonly #provesItself = (key: Bytes): boolean => this.#parts?.events.isBlockKey(key) === true
   #parts: OpenStore | undefined
   #damage: GoetheError | undefined

@@ -1,16 +1,17 @@
 /** A table gets damaged while the store is open. Each read is then right, or reports the damage. */
 import { hash } from 'node:crypto'
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { EventLog } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
+import { loseKeys, spoil, writeTable } from '../../tests-support/damaged-tables.js'
 import { SegmentLevel, logDatabase } from '../index.js'
 import { Pace } from '../system/pace.js'
 import { type LevelFiles, listLevelFiles } from './check-files.js'
 import { ReadGuard } from './read-guard.js'
-import { Table, type TableBlock, endOf } from './table.js'
+import { type TableBlock, endOf } from './table.js'
 
 afterEach(() => void vi.restoreAllMocks())
 
@@ -19,9 +20,6 @@ const corrupt = { code: 'GOETHE_CORRUPT' }
 const keyOf = (at: number) => `key ${String(at).padStart(3, '0')}${'ü-ü'.slice(0, at % 4)}`
 const valueOf = (at: number, version: number) => hash('sha512', `${at} ${version}`, 'base64')
 const numbers = Array.from({ length: 300 }, (_, at) => at)
-
-const writeTable = (level: SegmentLevel<any, any>) =>
-  level.compactRange('~', '~~', { keyEncoding: 'utf8', erases: false })
 
 /** Writes a table for each version of the keys. */
 async function filled(path: string, versions: number) {
@@ -34,30 +32,6 @@ async function filled(path: string, versions: number) {
   }
   return level
 }
-
-/** Changes the newest table. */
-async function spoil(
-  directory: string,
-  change: (bytes: Buffer, blocks: TableBlock[], table: Table) => void,
-) {
-  const { path } = ((await listLevelFiles(directory)) as LevelFiles).tables[0]!
-  const bytes = readFileSync(path)
-  const table = new Table(bytes)
-  change(bytes, [...table.blocks()], table)
-  writeFileSync(path, bytes, { flag: 'r+' })
-}
-
-/** LevelDB takes a block of zeros for an empty one. */
-const loseKeys = (directory: string, start: string) =>
-  spoil(directory, (bytes, blocks, table) => {
-    const lost = blocks.filter(
-      (block) =>
-        block.hasEntries &&
-        table.entries(block).some(({ key }) => key.toString().startsWith(start)),
-    )
-    expect(lost).not.toEqual([])
-    for (const block of lost) bytes.fill(0, block.offset, endOf(block))
-  })
 
 const reads: Record<string, (level: SegmentLevel) => Promise<unknown>> = {
   get: (level) => level.get(keyOf(150)),

@@ -12,7 +12,7 @@ import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { damageAround, damagedEventsError } from '../store/damaged-range.js'
 import type { EventIndex, FoundEvents } from '../store/event-index.js'
 import type { Store } from '../store/store.js'
-import type { HitBlocks, HitRanges } from './hit-blocks.js'
+import type { HitBlocks, HitRanges, UnreadableBlock } from './hit-blocks.js'
 import { lostCommitError } from './listing-check.js'
 import { type SearchCost, passedHitBytes, passedPostingBytes } from './search-cost.js'
 import { type BlockScan, type TopicPlace, firstKeptId } from './topic-scan.js'
@@ -65,7 +65,7 @@ export class DirectScan implements BlockScan {
   #last: TopicPlace | undefined
   /** True once a search has ended at its limit. */
   #hasMore = false
-  /** The block that could not be read at the last attempt. */
+  /** The hit that could not be read at the last attempt. */
   #doubted: bigint | undefined
   #damage: GoetheError | undefined
   #other: BlockScan | undefined
@@ -190,10 +190,10 @@ export class DirectScan implements BlockScan {
     return true
   }
 
-  /** A block may have gone since the search. If the next search finds it too, it is damaged. */
-  async #doubt({ topic, lastId }: NonNullable<HitRanges['unreadable']>): Promise<void> {
+  /** An event may have gone since the search. If the next search finds it too, its block is damaged. */
+  async #doubt({ topic, lastId, hitId }: UnreadableBlock): Promise<void> {
     const { store } = this.#read
-    if (this.#doubted !== lastId) this.#doubted = lastId
+    if (this.#doubted !== hitId) this.#doubted = hitId
     else if (topic === undefined) this.#damage = lostCommitError(store, lastId)
     else this.#damage = damagedEventsError(await damageAround(store, { topic, lastId }))
   }

@@ -16,8 +16,16 @@ export interface HitRanges {
   readonly count: number
   /** The number of hits that were left out, because they belong to other topics. */
   readonly passed: number
-  /** The block of the next hit, if it is damaged or gone. Its topic is undefined if no commit names it. */
-  readonly unreadable?: { readonly topic: string | undefined; readonly lastId: bigint }
+  readonly unreadable?: UnreadableBlock
+}
+
+/** The block of the next hit, if it is damaged or gone, or is not the version that the index has. */
+export interface UnreadableBlock {
+  /** Undefined if no commit names the block. */
+  readonly topic: string | undefined
+  readonly lastId: bigint
+  /** The id of a hit that could not be read. */
+  readonly hitId: bigint
 }
 
 /** Hits in a row that one block serves. */
@@ -97,9 +105,9 @@ export class HitBlocks {
     if (this.#topics.size + unknown.size > namedTopicsMax) this.#topics.clear()
     for (const [at, code] of [...unknown.keys()].entries())
       if (topics[at] !== undefined) this.#topics.set(code, topics[at])
-    const { topicCode, blockId: lastId } = hits[0]!
+    const { topicCode, id: hitId, blockId: lastId } = hits[0]!
     if (this.#topics.has(topicCode)) return this.read(store, hits, filter, areBlocks)
-    return { ranges: [], count: 0, passed: 0, unreadable: { topic: undefined, lastId } }
+    return { ranges: [], count: 0, passed: 0, unreadable: { topic: undefined, lastId, hitId } }
   }
 }
 
@@ -142,9 +150,9 @@ function rangesOf(
 ): HitRanges {
   const ranges: BlockRange[] = []
   for (const { topic, first, last, at, block } of stretches) {
-    if (block === undefined)
-      return { ranges, count: at, passed, unreadable: { topic, lastId: first.blockId } }
     const [low, high] = first.id < last.id ? [first.id, last.id] : [last.id, first.id]
+    if (block === undefined || !isIndexedVersion(block, low, areBlocks ? first.length : undefined))
+      return { ranges, count: at, passed, unreadable: { topic, lastId: first.blockId, hitId: low } }
     const isWhole = areBlocks || (block.count === 1 && block.firstId === low)
     const range = isWhole
       ? new BlockRange(block, 0, block.count)
@@ -152,4 +160,12 @@ function rangesOf(
     if (range.count > 0) ranges.push(range)
   }
   return { ranges, count, passed }
+}
+
+/**
+ * A key can have another version of its block than the index has found. A trim may have shortened the block since the
+ * search. Or a damaged table hides a merged block, and LevelDB returns the small block that had the key before.
+ */
+function isIndexedVersion(block: Block, lowestId: bigint, length = block.bytes.length): boolean {
+  return block.firstId <= lowestId && block.bytes.length === length
 }

@@ -11,7 +11,7 @@ import { compareBytes } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import { type CommitBlock, blocksOfCommit, blockContaining } from '../store/commit-blocks.js'
-import { blockAt } from '../store/stored-entry.js'
+import { namedBlock } from '../store/stored-entry.js'
 
 export interface LabelledContext {
   store: Store
@@ -78,7 +78,7 @@ async function read({ store }: LabelledContext, all: readonly Wanted[]): Promise
   const keys = store.keyspaces.events.blockKeys(names)
   const values = await store.getMany(keys)
   const blocks = new Map(
-    names.map(({ topic, lastId }, at) => [lastId, blockAt(topic, keys[at]!, values[at])]),
+    names.map((name, at) => [name.lastId, namedBlock(name, keys[at]!, values[at])]),
   )
   for (const wanted of all) {
     const block = wanted.name && blocks.get(wanted.name.lastId)

@@ -17,7 +17,7 @@ import { packedBlocksMin } from '../tuning.js'
 import type { Store } from '../store/store.js'
 import { decodeTopicRecord } from '../../contract/format/topic-record.js'
 import { type BlockScan, firstKeptId, gapError } from './topic-scan.js'
-import { blockAt, reading } from '../store/stored-entry.js'
+import { namedBlock, reading } from '../store/stored-entry.js'
 import { TopicPlaces } from './topic-places.js'
 import { topicRecords } from './topic-catalog.js'
 import { damageAround, damagedEventsError } from '../store/damaged-range.js'
@@ -193,7 +193,7 @@ export class LogScan implements BlockScan {
     const { names, keys, values: fetched } = this.#fetches.take()
     let values = await fetched
     const decode = (): (Block | Error)[] =>
-      names.map(({ topic }, at) => blockAt(topic, keys[at]!, values[at]))
+      names.map((name, at) => namedBlock(name, keys[at]!, values[at]))
     let blocks = decode()
     if (!(await this.#meet(blocks))) {
       values = await this.#store.getMany(keys)

@@ -53,6 +53,8 @@ export interface Hit {
   readonly blockId: bigint
   /** Equal for the events of one topic. Set only in a search of all topics. */
   readonly topicCode: bigint
+  /** In a search without items, the size of the block in bytes. */
+  readonly length?: number
   /** The block, or its excerpt with this event. The caller owns and verifies the bytes. */
   readonly bytes: Uint8Array | undefined
 }

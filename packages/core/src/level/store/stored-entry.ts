@@ -2,6 +2,7 @@
 import { Block } from '../../contract/format/block.js'
 import { BlockError } from '../../contract/format/block-error.js'
 import { damageError } from '../../contract/errors.js'
+import type { BlockName } from '../format/commit-record.js'
 import { hexadecimalKey, trailingId } from './keyspace.js'
 import { RecordError } from '../../contract/format/record.js'
 
@@ -43,4 +44,18 @@ export function blockAt(
     if (block.lastId === trailingId(key)) return block
     throw new BlockError(`it ends with event ${block.lastId}, so this is not its key`)
   })
+}
+
+/**
+ * Like `blockAt`, for a block that a commit names and that was read by its key. A merged block has the key of its last
+ * small block. If a damaged table hides it, LevelDB returns that small block, whose checksum is right.
+ */
+export function namedBlock(
+  { topic, merged }: BlockName,
+  key: Uint8Array,
+  value: Uint8Array | undefined,
+): Block | BlockError {
+  const block = blockAt(topic, key, value)
+  if (merged === undefined || block instanceof Error || block.isMerged) return block
+  return block.firstId > merged.firstId ? new BlockError('it lacks the events of its merge') : block
 }

@@ -5,7 +5,7 @@ import type { IdSpan } from '../../format/pack.js'
 import { blockBytesMax, packedBlockBytes, packedBlocks, packedBlocksMin } from '../../tuning.js'
 import { trailingId } from '../../store/keyspace.js'
 import type { Store } from '../../store/store.js'
-import { blockAt, decoded } from '../../store/stored-entry.js'
+import { decoded, namedBlock } from '../../store/stored-entry.js'
 
 /** Bytes of commits to read at a time. */
 const bytesAtATime = 48 * 1024
@@ -48,7 +48,7 @@ export async function blocksToPack(store: Store, { names }: Stretch): Promise<Bl
     const keys = store.keyspaces.events.blockKeys(some)
     const values = await store.getMany(keys)
     for (let at = 0; at < some.length; at++) {
-      const block = blockAt(some[at]!.topic, keys[at]!, values[at])
+      const block = namedBlock(some[at]!, keys[at]!, values[at])
       if (block instanceof Error) return undefined
       room += packedBlockBytes - block.bytes.length
       if (room < 0) return undefined
