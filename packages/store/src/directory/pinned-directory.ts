@@ -14,6 +14,7 @@ import { lockDirectory } from '@goethe/directory-lock'
 import { absolutePath } from './absolute-path.js'
 import { LostFiles, replacedError } from './lost-files.js'
 import { PinnedInode } from './pinned-inode.js'
+import { WrittenFile } from './written-file.js'
 
 export const lockName = 'goethe.lock'
 
@@ -28,7 +29,7 @@ export class PinnedDirectory {
   readonly #lock: PinnedInode | undefined
   readonly #files = new Set<PinnedInode>()
   /** The one of `#files` that takes the writes. */
-  #written: PinnedInode | undefined
+  #written: WrittenFile | undefined
   #onReplaced: ((error: GoetheError) => void) | undefined
   #timer: NodeJS.Timeout | undefined
   #isClosed = false
@@ -64,8 +65,8 @@ export class PinnedDirectory {
 
   /** Like `pin`, for the file that takes the writes. It releases the file that has taken them before. */
   pinWritten(...names: string[]): void {
-    const before = this.#written
-    this.#written = this.#pin(names)
+    const before = this.#written?.inode
+    this.#written = new WrittenFile(this.#pin(names), join(this.path, ...names))
     if (before === undefined) return
     this.#files.delete(before)
     before.close()
@@ -82,12 +83,12 @@ export class PinnedDirectory {
   }
 
   /**
-   * Throws as `check` does unless the next opening at the path would find what was just written. It takes two system
-   * calls, unless the file has a hard link: then a copy of the directory could have it too.
+   * Throws as `check` does unless the next opening at the path would find what was just written. It mostly takes two
+   * system calls. It takes more if the file has a hard link, because a copy of the directory could then have it too.
    */
   checkWritten(): void {
     // `rm DIRECTORY/*` leaves the segments. The system follows the lock's path faster than its address.
-    if (this.#written?.isOnlyAtPath() !== true || this.#lock?.isAtPath() === false) this.check()
+    if (this.#written?.isAtPath() !== true || this.#lock?.isAtPath() === false) this.check()
   }
 
   /**

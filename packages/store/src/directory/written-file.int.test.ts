@@ -1,0 +1,92 @@
+import fs from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
+import { join } from 'node:path'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { tempFolder } from '../../../core/tests-support/temp-folder.js'
+import { PinnedInode } from './pinned-inode.js'
+import { WrittenFile, folderTickMs } from './written-file.js'
+
+afterEach(() => {
+  vi.restoreAllMocks()
+  syncBuiltinESMExports()
+})
+
+/** A file in a folder whose time the test sets, with a clock that the test turns. */
+async function written(ctimeNs = 1_500_000_000n) {
+  const temporary = await tempFolder()
+  const folder = join(temporary.path, 'segments')
+  const path = join(folder, 'current')
+  fs.mkdirSync(folder)
+  fs.writeFileSync(path, 'Faust')
+  const inode = new PinnedInode(path)
+  const times = { ctimeNs, nowMs: 0 }
+  const { statSync } = fs
+  const stats = vi.spyOn(fs, 'statSync').mockImplementation(((name: string, options: object) => {
+    const found = statSync(name, options)
+    return name === folder ? Object.assign(found, { ctimeNs: times.ctimeNs }) : found
+  }) as typeof statSync)
+  syncBuiltinESMExports()
+  vi.spyOn(performance, 'now').mockImplementation(() => times.nowMs)
+  const file = new WrittenFile(inode, path)
+  return {
+    file,
+    folder,
+    path,
+    times,
+    looksAtFile: () => stats.mock.calls.filter(([name]) => name === path).length,
+    settle() {
+      expect(file.isAtPath()).toBe(true)
+      times.nowMs += folderTickMs + 1
+      expect(file.isAtPath()).toBe(true)
+    },
+    async [Symbol.asyncDispose]() {
+      inode.close()
+      await temporary[Symbol.asyncDispose]()
+    },
+  }
+}
+
+describe.runIf(process.platform === 'linux')('the file that takes the writes', () => {
+  it('needs no look of its own while its folder stays the same', async () => {
+    await using one = await written()
+    one.settle()
+    const looks = one.looksAtFile()
+    expect(one.file.isAtPath()).toBe(true)
+    expect(one.looksAtFile()).toBe(looks)
+  })
+
+  it('is missed, again and again, after a change of its folder', async () => {
+    await using one = await written()
+    one.settle()
+    fs.rmSync(one.path)
+    one.times.ctimeNs++
+    for (let count = 0; count < 4; count++, one.times.nowMs += folderTickMs + 1)
+      expect(one.file.isAtPath()).toBe(false)
+  })
+
+  it('is missed if it goes in the same tick as an earlier change', async () => {
+    await using one = await written()
+    one.settle()
+    one.times.ctimeNs++
+    for (let count = 0; count < 3; count++) expect(one.file.isAtPath()).toBe(true)
+    fs.rmSync(one.path)
+    one.times.nowMs += folderTickMs + 1
+    expect(one.file.isAtPath()).toBe(false)
+  })
+
+  it('is missed on a file system that stores whole seconds', async () => {
+    await using one = await written(2_000_000_000n)
+    one.settle()
+    fs.rmSync(one.path)
+    expect(one.file.isAtPath()).toBe(false)
+  })
+
+  it('is missed if another folder with the same time has a hard link to it', async () => {
+    await using one = await written()
+    one.settle()
+    fs.renameSync(one.folder, `${one.folder}-away`)
+    fs.mkdirSync(one.folder)
+    fs.linkSync(join(`${one.folder}-away`, 'current'), one.path)
+    expect(one.file.isAtPath()).toBe(false)
+  })
+})
