@@ -1,6 +1,7 @@
 /** A file or a directory, and the path at which it was found. */
 import {
   type BigIntStats,
+  type Stats,
   closeSync,
   constants,
   fstatSync,
@@ -18,6 +19,8 @@ export class PinnedInode {
   readonly #path: string
   readonly #address: string
   readonly #identity: BigIntStats
+  /** The same as numbers, with which a check is faster. Undefined if the file system uses more bits than they have. */
+  readonly #numbers: Pick<Stats, 'dev' | 'ino'> | undefined
   /** Keeps the system from giving the inode to another file. */
   #descriptor: number | undefined
   #holders = 1
@@ -33,13 +36,15 @@ export class PinnedInode {
       this.#descriptor = openSync(address, flags)
       this.#identity = fstatSync(this.#descriptor, exactly)
     }
+    const [dev, ino] = [Number(this.#identity.dev), Number(this.#identity.ino)]
+    if (Number.isSafeInteger(dev) && Number.isSafeInteger(ino)) this.#numbers = { dev, ino }
   }
 
   /** Returns a path that leads to the inode wherever it is. Undefined if the system has none. */
   link(): string | undefined {
     const link = `/proc/self/fd/${this.#descriptor}`
     try {
-      return this.#is(statSync(link, exactly)) ? link : undefined
+      return this.#linksAt(link) === undefined ? undefined : link
     } catch {
       // This system has no /proc, or this process may not use it.
       return undefined
@@ -58,8 +63,7 @@ export class PinnedInode {
   /** True if the path leads to this file, and no other directory has it. It takes one system call. */
   isOnlyAtPath(): boolean {
     try {
-      const found = statSync(this.#path, exactly)
-      return found.nlink === 1n && this.#is(found)
+      return this.#linksAt(this.#path) === 1
     } catch {
       return false
     }
@@ -79,7 +83,7 @@ export class PinnedInode {
 
   #isAt(path: string): boolean {
     try {
-      return this.#is(statSync(path, exactly))
+      return this.#linksAt(path) !== undefined
     } catch (error) {
       return hasCode(error, 'EACCES', 'EPERM') && this.#hasKeptName()
     }
@@ -94,7 +98,10 @@ export class PinnedInode {
     }
   }
 
-  #is({ dev, ino }: BigIntStats): boolean {
-    return ino === this.#identity.ino && dev === this.#identity.dev
+  /** The number of hard links to this inode, if the path leads to it. Throws the errors of the file system. */
+  #linksAt(path: string): number | undefined {
+    const own = this.#numbers ?? this.#identity
+    const { dev, ino, nlink } = this.#numbers ? statSync(path) : statSync(path, exactly)
+    return ino === own.ino && dev === own.dev ? Number(nlink) : undefined
   }
 }

@@ -12,18 +12,18 @@ afterEach(() => {
 })
 
 /** A file in a folder whose time the test sets, with a clock that the test turns. */
-async function written(ctimeNs = 1_500_000_000n) {
+async function written(ctimeMs = 1500) {
   const temporary = await tempFolder()
   const folder = join(temporary.path, 'segments')
   const path = join(folder, 'current')
   fs.mkdirSync(folder)
   fs.writeFileSync(path, 'Faust')
   const inode = new PinnedInode(path)
-  const times = { ctimeNs, nowMs: 0 }
+  const times = { ctimeMs, nowMs: 0 }
   const { statSync } = fs
   const stats = vi.spyOn(fs, 'statSync').mockImplementation(((name: string, options: object) => {
     const found = statSync(name, options)
-    return name === folder ? Object.assign(found, { ctimeNs: times.ctimeNs }) : found
+    return name === folder ? Object.assign(found, { ctimeMs: times.ctimeMs }) : found
   }) as typeof statSync)
   syncBuiltinESMExports()
   vi.spyOn(performance, 'now').mockImplementation(() => times.nowMs)
@@ -59,7 +59,7 @@ describe.runIf(process.platform === 'linux')('the file that takes the writes', (
     await using one = await written()
     one.settle()
     fs.rmSync(one.path)
-    one.times.ctimeNs++
+    one.times.ctimeMs++
     for (let count = 0; count < 4; count++, one.times.nowMs += folderTickMs + 1)
       expect(one.file.isAtPath()).toBe(false)
   })
@@ -67,7 +67,7 @@ describe.runIf(process.platform === 'linux')('the file that takes the writes', (
   it('is missed if it goes in the same tick as an earlier change', async () => {
     await using one = await written()
     one.settle()
-    one.times.ctimeNs++
+    one.times.ctimeMs++
     for (let count = 0; count < 3; count++) expect(one.file.isAtPath()).toBe(true)
     fs.rmSync(one.path)
     one.times.nowMs += folderTickMs + 1
@@ -75,7 +75,7 @@ describe.runIf(process.platform === 'linux')('the file that takes the writes', (
   })
 
   it('is missed on a file system that stores whole seconds', async () => {
-    await using one = await written(2_000_000_000n)
+    await using one = await written(2000)
     one.settle()
     fs.rmSync(one.path)
     expect(one.file.isAtPath()).toBe(false)
@@ -89,4 +89,20 @@ describe.runIf(process.platform === 'linux')('the file that takes the writes', (
     fs.linkSync(join(`${one.folder}-away`, 'current'), one.path)
     expect(one.file.isAtPath()).toBe(false)
   })
+})
+
+it('tells apart two inodes that a number would confuse', async () => {
+  await using folder = await tempFolder()
+  let ino = 2n ** 60n
+  for (const name of ['statSync', 'fstatSync'] as const) {
+    const real = fs[name] as (file: unknown, options?: object) => object
+    vi.spyOn(fs, name).mockImplementation(((file: unknown, options?: object) =>
+      Object.assign(real(file, options), { ino: options ? ino : Number(ino) })) as never)
+  }
+  syncBuiltinESMExports()
+  const inode = new PinnedInode(folder.path)
+  expect(inode.isAtPath()).toBe(true)
+  ino++
+  expect(inode.isAtPath()).toBe(false)
+  inode.close()
 })

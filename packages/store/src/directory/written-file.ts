@@ -5,21 +5,19 @@
  * write, and that makes a small synced write a third slower. So this class looks at the file's folder instead: nobody can
  * remove, rename or replace a file without changing the time of its folder.
  */
-import { type BigIntStats, statSync } from 'node:fs'
+import { type Stats, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import type { PinnedInode } from './pinned-inode.js'
 
 /** Changes within one tick of the system's clock may get the same time. A tick has at most 10 ms. */
 export const folderTickMs = 50
 
-const exactly = { bigint: true } as const
-
 export class WrittenFile {
   readonly inode: PinnedInode
   /** Undefined on other systems, which may update the times of folders late. */
   readonly #folder: string | undefined
   /** The folder as it was last seen, and since when it has looked like that. */
-  #seen: BigIntStats | undefined
+  #seen: Stats | undefined
   #seenSinceMs = 0
   /** True if the file was at its path at a moment after which each change must give the folder another time. */
   #isProven = false
@@ -43,18 +41,18 @@ export class WrittenFile {
     const before = this.#seen
     const now = (this.#seen = this.#folderNow())
     if (now === undefined) return false
-    if (now.ctimeNs === before?.ctimeNs && now.ino === before.ino && now.dev === before.dev)
+    if (now.ctimeMs === before?.ctimeMs && now.ino === before.ino && now.dev === before.dev)
       return true
     this.#seenSinceMs = performance.now()
     return false
   }
 
-  /** Undefined if the time of the folder proves nothing, as on a file system that stores whole seconds. */
-  #folderNow(): BigIntStats | undefined {
+  /** Undefined if its numbers prove nothing, as on a file system that stores whole seconds. */
+  #folderNow(): Stats | undefined {
     if (this.#folder === undefined) return undefined
     try {
-      const folder = statSync(this.#folder, exactly)
-      return folder.ctimeNs % 1_000_000_000n === 0n ? undefined : folder
+      const folder = statSync(this.#folder)
+      return folder.ctimeMs % 1000 !== 0 && Number.isSafeInteger(folder.ino) ? folder : undefined
     } catch {
       // The look at the file itself decides.
       return undefined
