@@ -11,6 +11,7 @@ import { type Compaction, compactedTables } from './compacted-tables.js'
 import { type NumberedFile, levelFileName, levelFilesIn } from './file-names.js'
 import { type ListedTable, type SplitKey, decodeManifest, manifestName } from './manifest.js'
 import { recordsOf } from './records.js'
+import { TableBuffer } from './table-buffer.js'
 
 /** The files that count. */
 export interface LevelFiles {
@@ -38,8 +39,9 @@ export async function checkLevelFiles(directory: string): Promise<void> {
 
 /** Like `checkLevelFiles`, for the tables alone. */
 export async function checkTables({ tables }: LevelFiles): Promise<void> {
+  const buffer = new TableBuffer()
   for (const table of tables) {
-    const [message] = await checkTable(table.path, table, true)
+    const [message] = await checkTable(table.path, table, true, buffer)
     if (message !== undefined) throw damageError(message)
   }
 }
@@ -59,10 +61,11 @@ export async function* verifyLevelFiles(
 ): AsyncGenerator<FileProblem, void, undefined> {
   const files = (await listLevelFiles(directory)) ?? fatal(join(directory, 'CURRENT'))
   if ('message' in files) return yield files
+  const buffer = new TableBuffer()
   for (const table of compacted ? compactedTables(files.tables, compacted) : files.tables) {
     if (pauseMs !== undefined) await delay(pauseMs, undefined, { signal, ref: false })
     signal?.throwIfAborted()
-    const messages = await checkTable(table.path, table, false)
+    const messages = await checkTable(table.path, table, false, buffer)
     if (messages.length === 0) continue
     // A compaction may have replaced the table meanwhile.
     const now = await listLevelFiles(directory)

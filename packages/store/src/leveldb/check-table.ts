@@ -5,9 +5,10 @@
 import { open, realpath } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { damagedAt, describeKey, missing } from '../damage.js'
-import { hasCode, readIfThere } from '../system/files.js'
+import { closeFile, hasCode, openFile, unlessMissing } from '../system/files.js'
 import type { ListedTable } from './manifest.js'
 import { Table } from './table.js'
+import type { TableBuffer } from './table-buffer.js'
 
 /** About a millisecond of work. */
 const bytesPerTurn = 1024 * 1024
@@ -20,10 +21,11 @@ export async function checkTable(
   path: string,
   { bytes, smallest, largest }: ListedTable,
   corrects: boolean,
+  buffer: TableBuffer,
 ): Promise<string[]> {
   const keys = (from = smallest, to = largest): string =>
     `the keys from ${describeKey(from)} to ${describeKey(to)}`
-  const file = await readIfThere(path).catch((error: unknown) => {
+  const file = await unlessMissing(readTable(path, bytes, buffer)).catch((error: unknown) => {
     if (hasCode(error, 'EIO')) return 'unreadable' as const
     throw error
   })
@@ -32,7 +34,7 @@ export async function checkTable(
   if (file === undefined) return [`${missing(path)}, with ${keys()}`]
   if (file.length < bytes)
     return [damagedAt(path, file.length, `the table of ${keys()} ends early`)]
-  const table = new Table(file.subarray(0, bytes))
+  const table = new Table(file)
   const found: string[] = []
   let pauseAt = bytesPerTurn
   for (const { offset, isIntact, hasEntries, from, to } of table.blocks()) {
@@ -50,6 +52,15 @@ export async function checkTable(
     else found.push(damagedAt(path, offset, 'one bit has flipped, which the next opening corrects'))
   }
   return found
+}
+
+async function readTable(path: string, bytes: number, buffer: TableBuffer): Promise<Buffer> {
+  const file = await openFile(path, 'r')
+  try {
+    return await buffer.read(file, bytes)
+  } finally {
+    await closeFile(file)
+  }
 }
 
 async function writeBack(path: string, file: Buffer, offset: number): Promise<void> {

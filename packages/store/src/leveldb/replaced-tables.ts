@@ -7,11 +7,11 @@ import { closeSync, openSync } from 'node:fs'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Serial } from '@goethe/core/contract'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
-import { readBytes } from '../system/files.js'
 import { type Compaction, compactedTables } from './compacted-tables.js'
 import { levelFileName } from './file-names.js'
 import type { ListedTable } from './manifest.js'
 import { Table } from './table.js'
+import { TableBuffer } from './table-buffer.js'
 
 interface OpenTable extends ListedTable {
   readonly file: number
@@ -58,9 +58,11 @@ export class ReplacedTables {
   /** Checks the tables that were replaced. Resolves with the name of the first one that was ever found damaged. */
   check(): Promise<string | undefined> {
     return this.#checks.run(async () => {
+      const buffer = new TableBuffer()
       for (let table; (table = this.#replaced.pop());) {
         try {
-          if (!(await hasIntactEntries(table))) this.#damaged ??= levelFileName(table.number, 'ldb')
+          if (!(await hasIntactEntries(table, buffer)))
+            this.#damaged ??= levelFileName(table.number, 'ldb')
         } finally {
           closeSync(table.file)
         }
@@ -99,8 +101,8 @@ export class ReplacedTables {
 }
 
 /** A compaction does not read the filters, which follow the entries. It does copy a single flipped bit. */
-async function hasIntactEntries({ file, bytes }: OpenTable): Promise<boolean> {
-  const table = new Table(await readBytes(file, 0, bytes))
+async function hasIntactEntries({ file, bytes }: OpenTable, buffer: TableBuffer): Promise<boolean> {
+  const table = new Table(await buffer.read(file, bytes))
   let pauseAt = bytesPerTurn
   for (const { offset, hasEntries, isIntact } of table.blocks()) {
     if (!hasEntries) break

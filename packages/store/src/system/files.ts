@@ -21,8 +21,13 @@ export function syncFile(file: number): Promise<void> {
 }
 
 /** Reads `length` bytes; fewer if the file ends before. */
-export async function readBytes(file: number, offset: number, length: number): Promise<Buffer> {
-  const bytes = Buffer.allocUnsafeSlow(length)
+export function readBytes(file: number, offset: number, length: number): Promise<Buffer> {
+  return readInto(file, offset, Buffer.allocUnsafeSlow(length))
+}
+
+/** Like `readBytes`, into memory of the caller. */
+export async function readInto(file: number, offset: number, bytes: Buffer): Promise<Buffer> {
+  const { length } = bytes
   let done = 0
   while (done < length) {
     const count = await readOnce(file, bytes, done, length - done, offset + done)
