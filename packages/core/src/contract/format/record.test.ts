@@ -204,3 +204,11 @@ it('a checksum that the store knows saves a second one, and hides no damage', ()
   noteCrc32(damaged, crc32(damaged))
   expect(() => new RecordReader(damaged)).toThrow(RecordError)
 })
+
+it.for([41, 42, 43, 64, 128])('stores a text of %i characters as its bytes', (count) => {
+  for (const character of ['a', 'ü', '€', '\ud800']) {
+    const text = character.repeat(count)
+    const expected = new RecordWriter().bytes(new TextEncoder().encode(text)).seal()
+    expect(new RecordWriter(0).text(text).seal()).toEqual(expected)
+  }
+})

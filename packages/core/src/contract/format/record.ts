@@ -11,7 +11,7 @@ import {
   uint64LittleEndian,
 } from './fixed-integers.js'
 import { knownCrc32 } from './known-crc32.js'
-import { bytesOfText, textOfBytes } from '../text/utf8.js'
+import { bytesOfText, putText, textOfBytes } from '../text/utf8.js'
 import { damageOfValue } from './value-damage.js'
 import { putVarint, varintEnd, varintOf } from './varint.js'
 
@@ -23,6 +23,9 @@ const intactCrc32 = 0x2144df1c
 
 /** So many are copied one by one; see fixed-integers.ts. */
 const fewWords = 16
+
+/** A character takes up to 3 bytes, and a number below 128 takes one. */
+const oneByteTextMax = 42
 
 /** Describes the damage of a record; the caller adds which record it is. */
 export class RecordError extends Error {}
@@ -92,7 +95,13 @@ export class RecordWriter {
   }
 
   text(value: string): this {
-    return this.bytes(bytesOfText(value))
+    // Most texts are short names. They need no array of their own, because their length takes one byte.
+    if (value.length > oneByteTextMax) return this.bytes(bytesOfText(value))
+    this.reserve(1 + 3 * value.length)
+    const end = putText(this.#bytes, this.#at + 1, value)
+    this.#bytes[this.#at] = end - this.#at - 1
+    this.#at = end
+    return this
   }
 
   /** The fields so far, for `raw` of another record. */

@@ -18,9 +18,12 @@ interface MergedPlace {
   readonly ids: Uint8Array
 }
 
+/** The writer begins with so much room for each block, because growing takes longer than writing. */
+const usualNameBytes = 32
+
 /** Encodes the value of a `commits` entry: the blocks of that commit in the order of their last ids. */
 export function encodeCommit(blocks: readonly BlockName[]): Uint8Array {
-  const writer = new RecordWriter().number(blocks.length)
+  const writer = new RecordWriter(usualNameBytes * (blocks.length + 1)).number(blocks.length)
   for (const { topic, lastId } of blocks) writer.text(topic).id(lastId)
   for (const [index, { merged }] of blocks.entries()) {
     if (merged !== undefined) writer.number(index).id(merged.firstId).bytes(merged.ids)

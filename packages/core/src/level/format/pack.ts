@@ -14,9 +14,15 @@ export interface IdSpan {
 /** No topic has it in its name. One long text is faster to decode than many short ones. */
 const separator = ':'
 
+/** About what the length of a block takes, and what the other fields of a pack take. */
+const lengthBytes = 2
+const otherBytes = 64
+
 export function encodePack({ firstId, lastId }: IdSpan, blocks: readonly Block[]): Uint8Array {
   const topics = blocks.map(({ topic }) => topic).join(separator)
-  const writer = new RecordWriter().id(firstId).id(lastId).text(topics)
+  const blockBytes = blocks.reduce((sum, { bytes }) => sum + bytes.length + lengthBytes, 0)
+  const writer = new RecordWriter(blockBytes + topics.length + otherBytes)
+  writer.id(firstId).id(lastId).text(topics)
   for (const { bytes } of blocks) writer.bytes(bytes)
   return writer.seal()
 }

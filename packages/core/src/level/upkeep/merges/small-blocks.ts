@@ -16,13 +16,8 @@ export async function smallBlocks(
   store: Store,
   names: readonly BlockName[],
 ): Promise<Map<BlockName, Block>> {
-  const byTopic = new Map<string, BlockName[]>()
-  for (const name of names) {
-    const own = byTopic.get(name.topic)
-    if (own === undefined) byTopic.set(name.topic, [name])
-    else own.push(name)
-  }
-  const topics = [...byTopic.keys()].filter((one) => byTopic.get(one)!.length >= mergedBlocksMin)
+  const byTopic = frequentTopics(names)
+  const topics = [...byTopic.keys()]
   const blocks = new Map<BlockName, Block>()
   for (const [topic, { trimmed }] of await topicRecords(store, topics)) {
     const prefix = store.keyspaces.events.topicPrefix(topic)
@@ -40,6 +35,18 @@ export async function smallBlocks(
     }
   }
   return blocks
+}
+
+/** The names of the topics that have enough blocks for a merge. With a topic for each entity, most have one. */
+function frequentTopics(names: readonly BlockName[]): Map<string, BlockName[]> {
+  const counts = new Map<string, number>()
+  for (const { topic } of names) counts.set(topic, (counts.get(topic) ?? 0) + 1)
+  const byTopic = new Map<string, BlockName[]>()
+  for (const name of names) {
+    if (counts.get(name.topic)! < mergedBlocksMin) continue
+    if (byTopic.get(name.topic)?.push(name) === undefined) byTopic.set(name.topic, [name])
+  }
+  return byTopic
 }
 
 function smallBlock(
