@@ -6,7 +6,7 @@ import { blocksOfCommit } from '../store/commit-blocks.js'
 import { appendId, trailingId } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
-import { blockAt } from '../store/stored-entry.js'
+import { namedBlock } from '../store/stored-entry.js'
 import { bytesOfText } from '../../contract/text/utf8.js'
 import type { BlockLabels } from './label-records.js'
 import { RecentLabels } from './recent-labels.js'
@@ -49,9 +49,9 @@ async function labelsOfCommit(
   endId: bigint,
 ): Promise<BlockLabels[] | undefined> {
   const found: BlockLabels[] = []
-  for (const { topic, lastId } of await blocksOfCommit(store, commit)) {
-    const key = appendId(store.keyspaces.events.topicPrefix(topic), lastId)
-    const block = blockAt(topic, key, (await store.getMany([key]))[0])
+  for (const name of await blocksOfCommit(store, commit)) {
+    const key = appendId(store.keyspaces.events.topicPrefix(name.topic), name.lastId)
+    const block = namedBlock(name, key, (await store.getMany([key]))[0])
     if (block instanceof Error) return undefined
     if (block.hasAttributes) for (const run of runsOf(block, endId)) found.push(run)
   }

@@ -65,8 +65,8 @@ export class DirectScan implements BlockScan {
   #last: TopicPlace | undefined
   /** True once a search has ended at its limit. */
   #hasMore = false
-  /** The hit that could not be read at the last attempt. */
-  #doubted: bigint | undefined
+  /** What could not be read at the last attempt. */
+  #doubted: UnreadableBlock | undefined
   #damage: GoetheError | undefined
   #other: BlockScan | undefined
 
@@ -190,10 +190,11 @@ export class DirectScan implements BlockScan {
     return true
   }
 
-  /** An event may have gone since the search. If the next search finds it too, its block is damaged. */
-  async #doubt({ topic, lastId, hitId }: UnreadableBlock): Promise<void> {
+  /** A trim or a merge may have come since the search. If the next one finds the same event in the same block, that is damaged. */
+  async #doubt(block: UnreadableBlock): Promise<void> {
     const { store } = this.#read
-    if (this.#doubted !== hitId) this.#doubted = hitId
+    const { topic, lastId, hitId } = block
+    if (this.#doubted?.hitId !== hitId || this.#doubted.lastId !== lastId) this.#doubted = block
     else if (topic === undefined) this.#damage = lostCommitError(store, lastId)
     else this.#damage = damagedEventsError(await damageAround(store, { topic, lastId }))
   }
