@@ -74,6 +74,15 @@ describe.runIf(process.platform === 'linux')('the file that takes the writes', (
     expect(one.file.isAtPath()).toBe(false)
   })
 
+  it('is missed if a symbolic link to it loses its target', async () => {
+    await using one = await written()
+    fs.renameSync(one.path, `${one.folder}-target`)
+    fs.symlinkSync(`${one.folder}-target`, one.path)
+    one.settle()
+    fs.rmSync(`${one.folder}-target`)
+    expect(one.file.isAtPath()).toBe(false)
+  })
+
   it('is missed on a file system that stores whole seconds', async () => {
     await using one = await written(2000)
     one.settle()

@@ -5,7 +5,7 @@
  * write, and that makes a small synced write a third slower. So this class looks at the file's folder instead: nobody can
  * remove, rename or replace a file without changing the time of its folder.
  */
-import { type Stats, statSync } from 'node:fs'
+import { type Stats, lstatSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import type { PinnedInode } from './pinned-inode.js'
 
@@ -14,7 +14,8 @@ export const folderTickMs = 50
 
 export class WrittenFile {
   readonly inode: PinnedInode
-  /** Undefined on other systems, which may update the times of folders late. */
+  readonly #path: string
+  /** Undefined on other systems than Linux, which may update the times of folders late. */
   readonly #folder: string | undefined
   /** The folder as it was last seen, and since when it has looked like that. */
   #seen: Stats | undefined
@@ -24,6 +25,7 @@ export class WrittenFile {
 
   constructor(inode: PinnedInode, path: string) {
     this.inode = inode
+    this.#path = path
     if (process.platform === 'linux') this.#folder = dirname(path)
   }
 
@@ -33,8 +35,18 @@ export class WrittenFile {
     if (isUnchanged && this.#isProven) return true
     const isSettled = isUnchanged && performance.now() - this.#seenSinceMs > folderTickMs
     const isThere = this.inode.isOnlyAtPath()
-    this.#isProven = isThere && isSettled
+    this.#isProven = isThere && isSettled && this.#isInFolder()
     return isThere
+  }
+
+  /** The target of a symbolic link can go without a change of the folder. */
+  #isInFolder(): boolean {
+    try {
+      return lstatSync(this.#path).isFile()
+    } catch {
+      // It has gone just now, and the next write will notice that.
+      return false
+    }
   }
 
   #isFolderUnchanged(): boolean {
