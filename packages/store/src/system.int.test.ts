@@ -68,9 +68,13 @@ it('takes a table that the disk cannot read for damage', async () => {
   const level = new SegmentLevel(folder.path)
   await level.put('play', 'Faust')
   await level.close()
-  const { readFile } = fs.promises
-  vi.spyOn(fs.promises, 'readFile').mockImplementation((path, options) =>
-    (path as string).endsWith('.ldb') ? Promise.reject(failure('EIO')) : readFile(path, options),
+  const table = fs.readdirSync(folder.path).find((name) => name.endsWith('.ldb'))!
+  const { ino } = fs.statSync(`${folder.path}/${table}`)
+  const { read } = fs
+  vi.spyOn(fs, 'read').mockImplementation((file, ...rest: any[]) =>
+    fs.fstatSync(file).ino === ino
+      ? rest.at(-1)(failure('EIO'))
+      : Reflect.apply(read, fs, [file, ...rest]),
   )
   syncBuiltinESMExports()
   await expect(level.open()).rejects.toMatchObject({ cause: { code: 'GOETHE_CORRUPT' } })
