@@ -59,11 +59,11 @@ export class Backups {
   async replaceLog(): Promise<void> {
     const { way } = this.world
     await way.reopen()
-    const before = await this.#stateOf(this.#log)
+    const before = await stateOf(this.#log)
     const { bytes } = await this.#export(0n)
     await way.reopen('empty')
     await this.#log.importFrom(this.#inPieces(bytes))
-    checkEqual(promise, 'the restored log', await this.#stateOf(this.#log), before)
+    this.#compare('the restored log', await stateOf(this.#log), before)
     await this.#dropCopy()
   }
 
@@ -72,7 +72,7 @@ export class Backups {
     if (this.#copy === undefined) return
     const copy = await this.backUp()
     for (const log of this.#copies) {
-      checkEqual(promise, 'the copy', await this.#stateOf(log), await this.#stateOf(this.#log))
+      this.#compare('the copy', await stateOf(log), await stateOf(this.#log))
       await verify(log)
     }
     await copy.close()
@@ -80,8 +80,14 @@ export class Backups {
     await this.#dropCopy()
   }
 
-  #stateOf(log: EventLogApi): Promise<unknown[]> {
-    return stateOf(log, this.world.way.openCopy !== undefined)
+  #compare(what: string, copy: State, source: State): void {
+    const isTranslated = this.world.way.openCopy !== undefined
+    const comparable = ({ topics, cursors, waiting }: State): unknown[] => [
+      ...topics,
+      ...cursors.map((cursor) => (isTranslated ? portable(cursor, source) : cursor)),
+      ...waiting,
+    ]
+    checkEqual(promise, what, plain(comparable(copy)), plain(comparable(source)))
   }
 
   async #damage(): Promise<void> {
@@ -139,24 +145,42 @@ export class Backups {
   }
 }
 
-/** The topics, the cursors and the scheduled events, as plain values. */
-async function stateOf(log: EventLogApi, isTranslated: boolean): Promise<unknown[]> {
+interface State {
+  readonly topics: readonly TopicDescription[]
+  readonly cursors: readonly CursorDescription[]
+  /** The scheduled events. */
+  readonly waiting: readonly unknown[]
+}
+
+async function stateOf(log: EventLogApi): Promise<State> {
   const topics = await Promise.all((await log.topics()).map((topic) => log.describe(topic)))
   // An earlier release has no scheduled events.
   const waiting = (await log.scheduled?.('*')) ?? []
-  const cursors = (await log.cursors()).map((cursor) =>
-    isTranslated ? portable(cursor, topics) : cursor,
-  )
-  return JSON.parse(JSON.stringify([...topics, ...cursors, ...waiting])) as unknown[]
+  return { topics, waiting, cursors: await log.cursors() }
+}
+
+function plain<T>(value: T): T {
+  return JSON.parse(JSON.stringify(value)) as T
 }
 
 /** PostgreSQL translates its cursors for an export. This leaves out what may change then; see docs/reference/postgres.md. */
-function portable(described: CursorDescription, topics: readonly TopicDescription[]): object {
+function portable(described: CursorDescription, source: State): object {
   // The leases of a dead worker count as running until they end, and an export has no leases.
-  const plain = JSON.parse(JSON.stringify(described)) as CursorDescription
-  const cursor = { ...plain, running: undefined, limit: undefined }
+  const cursor = { ...plain(described), running: undefined, limit: undefined }
   const unknown = { id: undefined, sequence: undefined, acknowledgedAhead: undefined }
   if (cursor.topic.startsWith('*')) return { ...cursor, ...unknown, inFlight: undefined }
-  const first = topics.find(({ topic }) => topic === cursor.topic)?.first?.sequence ?? Infinity
-  return first > 1 && cursor.sequence < first ? { ...cursor, ...unknown } : cursor
+  return standsAtTrimmed(cursor, source) ? { ...cursor, ...unknown } : cursor
+}
+
+/**
+ * Returns whether the source's cursor stands before the first event of its topic. Only the source can tell:
+ * the copy's cursor may have passed the trimmed events, and the finished ones behind them.
+ */
+function standsAtTrimmed(
+  { topic, consumer }: Pick<CursorDescription, 'topic' | 'consumer'>,
+  { topics, cursors }: State,
+): boolean {
+  const first = topics.find((one) => one.topic === topic)?.first?.sequence ?? Infinity
+  const own = cursors.find((one) => one.topic === topic && one.consumer === consumer)
+  return first > 1 && own !== undefined && own.sequence < first
 }

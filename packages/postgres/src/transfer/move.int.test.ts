@@ -162,6 +162,23 @@ describe.skipIf(!hasPostgres)('a move', () => {
     ['directory', 'postgres'],
     ['postgres', 'directory'],
     ['postgres', 'postgres'],
+  ])('from %s to %s repeats nothing behind a trimmed retry', async (home, away) => {
+    const [{ log }, { log: copy, clock }] = [await open(home), await open(away)]
+    for (const n of [1, 2, 3]) await log.append('jobs', { data: { n } })
+    await work(log, ['jobs', 'worker'], 3, { retried: [2] })
+    await log.trim('jobs', { before: 3 })
+    await move(log, copy)
+    expect(await log.cursors()).toMatchObject([{ sequence: 1, acknowledgedAhead: 1, lag: 0 }])
+    expect(await copy.cursors()).toMatchObject([{ sequence: 3, acknowledgedAhead: 0, lag: 0 }])
+    clock.advance(2 * hourMs)
+    await copy.append('jobs', { data: { n: 4 } })
+    expect(await work(copy, ['jobs', 'worker'], 1)).toEqual(['4/1'])
+  })
+
+  test.each([
+    ['directory', 'postgres'],
+    ['postgres', 'directory'],
+    ['postgres', 'postgres'],
   ])('from %s to %s takes all later changes with an increment', async (home, away) => {
     const [{ log }, { log: copy }] = [await open(home), await open(away)]
     await log.append(
