@@ -3,6 +3,7 @@ import type { Mutant } from '../mutant.js'
 
 const tests = ['packages/store/src/leveldb/read-guard.int.test.ts']
 const hiddenMerges = ['packages/store/src/leveldb/hidden-merges.int.test.ts']
+const storedEntries = ['packages/core/src/level/store/stored-entry.test.ts']
 
 export const mutants: Mutant[] = [
   {
@@ -29,6 +30,24 @@ export const mutants: Mutant[] = [
     after: 'block.firstId < merged.firstId ?',
     tests: hiddenMerges,
     title: 'a read of all topics',
+  },
+  {
+    name: 'a pack takes a small block for the merged one',
+    promise: 'Damage is reported',
+    file: 'packages/core/src/level/upkeep/merges/pack-plan.ts',
+    before: 'namedBlock(some[at]!,',
+    after: 'namedBlock({ topic: some[at]!.topic, lastId: some[at]!.lastId },',
+    tests: storedEntries,
+    title: 'a pack',
+  },
+  {
+    name: 'labels are rebuilt from a small block in place of the merged one',
+    promise: 'Damage is reported',
+    file: 'packages/core/src/level/labels/rebuilt-labels.ts',
+    before: 'namedBlock(name,',
+    after: 'namedBlock({ topic: name.topic, lastId: name.lastId },',
+    tests: storedEntries,
+    title: 'labels',
   },
   {
     name: 'a read by key skips the check of its table',
