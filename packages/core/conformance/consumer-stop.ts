@@ -25,6 +25,21 @@ export function consumerStopTests({ group, test }: Suite): void {
     )
 
     test(
+      'a handler that has timed out learns that its ack is too late',
+      { needs: ['clock', 'inProcess'] },
+      async ({ log, clock }) => {
+        await appendTexts(log, 'jobs', 'slow')
+        const worker = log.consumer('jobs', 'worker', oneAttempt)
+        const job = await startJob(worker, abortCodeOf, { handlerTimeoutMs: 900 })
+        clock.advance(900)
+        await worker.idle()
+        await assertRejects('GOETHE_DELIVERY_EXPIRED', job.delivery.ack())
+        await worker.close()
+        assertEqual((await eventsOf(log, 'dead')).length, 1)
+      },
+    )
+
+    test(
       'aborts when the ack times out',
       { needs: ['clock', 'inProcess'] },
       async ({ log, clock }) => {

@@ -198,6 +198,22 @@ export function consumerTests({ group, test }: Suite): void {
       },
     )
 
+    test('an event that went back cannot be settled again, but an ack can be repeated', async (s) => {
+      const { log } = s
+      await log.append(topic, numbered('o', 3))
+      const { deliveries } = start(log, {})
+      const [failed, postponed, handled] = await takeFrom(deliveries, 3)
+      const later = { delayMs: 3_600_000 }
+      await Promise.all([failed!.nack(later), postponed!.postpone(later), handled!.ack()])
+      for (const { ack, nack, postpone } of [failed!, postponed!]) {
+        await assertRejects('GOETHE_DELIVERY_EXPIRED', ack())
+        await assertRejects('GOETHE_DELIVERY_EXPIRED', nack())
+        await assertRejects('GOETHE_DELIVERY_EXPIRED', postpone(later))
+      }
+      await handled!.ack()
+      assertEqual(await log.cursor(topic, 'mailer').lag(), 2)
+    })
+
     test('what is not acknowledged in time is delivered again', { needs: ['clock'] }, async (s) => {
       const { log, clock } = s
       await log.append(topic, numbered('o', 1))

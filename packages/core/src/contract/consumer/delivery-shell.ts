@@ -11,6 +11,8 @@ interface BusyDeliveries {
 export abstract class DeliveryShell extends BaseDelivery {
   #busy: BusyDeliveries | undefined
   #outcome: Promise<void> | undefined
+  /** True after a nack or a postponement. */
+  #wentBack = false
   #failure: GoetheError | undefined
   readonly extend = (): void => {
     this.#busy?.renew(this)
@@ -45,7 +47,11 @@ export abstract class DeliveryShell extends BaseDelivery {
   protected settle(action: SettlingAction): Promise<void> {
     this.#busy?.delete(this)
     this.#busy = undefined
-    this.#outcome ??=
+    // `run` gives back the event of a handler that takes too long. Its late ack must not look like a success.
+    if (this.#wentBack) return Promise.reject(this.#failure ?? deliveryEndedError())
+    if (this.#outcome !== undefined) return this.#outcome
+    this.#wentBack = action.action !== 'ack'
+    this.#outcome =
       this.#failure === undefined ? this.sendSettlement(action) : Promise.reject(this.#failure)
     return this.#outcome
   }
