@@ -24,6 +24,24 @@ export function failedWorkTests({ group, test }: Suite): void {
       assertEqual(await workOf(log, 'mailer'), { lag: 0, retrying: 0, failed: 0 })
     })
 
+    test('a dead letter that went back is in flight from its first attempt on', async ({ log }) => {
+      await log.append('mails', numbered('m', 3))
+      await giveUp(log, 'mailer', 3)
+      await log.replayDeadLetters('dead')
+      const counts = async () => {
+        const [{ lag, inFlight, retrying }] = (await log.cursors({ topic: 'mails' })) as [never]
+        return [lag, inFlight ?? 0, retrying ?? 0]
+      }
+      assertEqual(await counts(), [3, 0, 0])
+      const worker = log.consumer('mails', 'mailer', { maxInFlight: 1 })
+      await (await nextOf(iterate(worker))).nack({ delayMs: 3_600_000 })
+      const second = await nextOf(iterate(worker))
+      await log.pauseConsumer('mails', 'mailer')
+      await second.nack({ delayMs: 0 })
+      await worker.close()
+      assertEqual(await counts(), [3, 2, 1])
+    })
+
     test('dead letters count as failed after the deletion of their origin', async ({ log }) => {
       await log.append('mails', 'one')
       await giveUp(log, 'mailer', 1, { prefix: 'mail' })

@@ -17,7 +17,7 @@ import type { Store } from '../store/store.js'
 import { lagOf } from './track.js'
 import { trackOf } from './track-of.js'
 import type { CursorContext } from './cursor-context.js'
-import { countDelayed, recount } from './delayed-events.js'
+import { countBegunReplays, countDelayed, recount } from './delayed-events.js'
 import { areReleased } from './letter-notes.js'
 import { waitsToInherit } from './namesakes.js'
 import { ReadBudget } from './read-budget.js'
@@ -85,7 +85,8 @@ export async function listCursors(
     const delivered = await track.delivered(counted)
     const noted = delivered.retrying + (await countDelayed(forRetries, topics, name, record))
     const retrying = counts?.delayed ?? noted
-    const inFlight = Math.max(delivered.inFlight, retrying)
+    const replays = await countBegunReplays(forRetries, topics, name, counted)
+    const inFlight = Math.max(delivered.inFlight + replays, retrying)
     found.push({
       topic: of,
       consumer: name,

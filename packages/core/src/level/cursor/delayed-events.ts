@@ -4,7 +4,7 @@ import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { type CheckedPosition, atMostBeyond } from '../../contract/arguments/position.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { originalOf } from '../../contract/format/dead-letter-origin.js'
-import { type WorkAhead, isDelayed } from '../../contract/format/work-ahead.js'
+import { type StoredSpan, type WorkAhead, isDelayed } from '../../contract/format/work-ahead.js'
 import { countedEventsMax } from '../../contract/limits.js'
 import type { CursorContext } from './cursor-context.js'
 import { type ReadBudget, endsCount } from './read-budget.js'
@@ -26,7 +26,20 @@ export async function countDelayed(
 ): Promise<number> {
   let count = 0
   for (const spanned of spannedOf(topics, consumer, record))
-    count += await countIn(context, spanned)
+    count += await countIn(context, spanned, isDelayed)
+  return count
+}
+
+/** Counts the dead letters that went back to a consumer, and that have had an attempt or wait for one. */
+export async function countBegunReplays(
+  context: CursorContext,
+  topics: CursorTopics,
+  consumer: string,
+  record: CursorRecord,
+): Promise<number> {
+  let count = 0
+  for (const spanned of spannedOf(topics, consumer, { ...record, ahead: undefined }))
+    count += await countIn(context, spanned, isBegun)
   return count
 }
 
@@ -44,10 +57,10 @@ export async function recount(
   let delayed = 0
   const counted: WorkAhead[] = []
   for (const spanned of spannedOf(topics, consumer, record)) {
-    const found = await readOpen(budget.context, spanned)
+    const found = await readOpen(budget.context, spanned, isDelayed)
     budget.spend(found.readCount)
     if (!found.isWhole) return undefined
-    delayed += found.delayed
+    delayed += found.wanted
     counted.push({ ...spanned.ahead, open: Math.min(spanned.ahead.open ?? Infinity, found.open) })
   }
   const [ahead, ...letters] = counted
@@ -98,8 +111,13 @@ export async function* delayedEvents(
 }
 
 /** True for events that are delayed or in flight. */
-function isOpen({ attempts }: WorkAhead['spans'][number]): boolean {
+function isOpen({ attempts }: StoredSpan): boolean {
   return attempts !== undefined
+}
+
+/** A postponed event may have had no attempt. */
+function isBegun(span: StoredSpan): boolean {
+  return (span.attempts ?? 0) > 0 || isDelayed(span)
 }
 
 /** A delay may be longer than a Date can tell. */
@@ -107,25 +125,31 @@ function dueAtOf(storedAt: bigint, delayMs: number): bigint {
   return atMostBeyond(storedAt + BigInt(delayMs) * 1_000_000n)
 }
 
-async function countIn(context: CursorContext, spanned: Spanned): Promise<number> {
+/** Counts the events in the spans that `isWanted` selects among the open ones. */
+async function countIn(
+  context: CursorContext,
+  spanned: Spanned,
+  isWanted: (span: StoredSpan) => boolean,
+): Promise<number> {
   const { spans, open } = spanned.ahead
-  const delayed = spans.filter(isDelayed)
+  const wanted = spans.filter(isWanted).length
   const openSpans = spans.filter(isOpen).length
-  // Neighbours share a span only if they are due at the same time, which is rare.
-  if (delayed.length === 0 || open === openSpans) return delayed.length
-  if (open !== undefined && delayed.length === openSpans) return open
-  return Math.max((await readOpen(context, spanned)).delayed, delayed.length)
+  // The record tells the count if each open event has a span of its own, or if all of them are wanted.
+  if (wanted === 0 || open === openSpans) return wanted
+  if (open !== undefined && wanted === openSpans) return open
+  return Math.max((await readOpen(context, spanned, isWanted)).wanted, wanted)
 }
 
-/** Counts the events that are not handled, and those of them that are delayed. */
+/** Counts the events that are not handled, and those of them that are in wanted spans. */
 async function readOpen(
   context: CursorContext,
   { ahead: { spans }, selector, firstId, placeOf, isOwn }: Spanned,
-): Promise<{ open: number; delayed: number; readCount: number; isWhole: boolean }> {
+  isWanted: (span: StoredSpan) => boolean,
+): Promise<{ open: number; wanted: number; readCount: number; isWhole: boolean }> {
   const last = spans.findLast(isOpen)
   const begin = () => Promise.resolve({ type: 'id', id: firstId } as const)
-  let [open, delayed, readCount, at] = [0, 0, 0, 0]
-  if (last === undefined) return { open, delayed, readCount, isWhole: true }
+  let [open, wanted, readCount, at] = [0, 0, 0, 0]
+  if (last === undefined) return { open, wanted, readCount, isWhole: true }
   try {
     for await (const event of context.readFrom(selector, begin, { limit: countedEventsMax })) {
       if (placeOf(event) > last.to) break
@@ -133,11 +157,11 @@ async function readOpen(
       while (spans[at]!.to < placeOf(event)) at++
       if (spans[at]!.attempts === undefined || !isOwn(event)) continue
       open++
-      if (isDelayed(spans[at]!)) delayed++
+      if (isWanted(spans[at]!)) wanted++
     }
-    return { open, delayed, readCount, isWhole: readCount < countedEventsMax }
+    return { open, wanted, readCount, isWhole: readCount < countedEventsMax }
   } catch (error) {
     if (!endsCount(error)) throw error
-    return { open, delayed, readCount, isWhole: false }
+    return { open, wanted, readCount, isWhole: false }
   }
 }
