@@ -216,13 +216,14 @@ create function goethe.consume(request jsonb) returns jsonb language plpgsql
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
   c goethe.cursors := goethe.lock_cursor(request, false);
-  l goethe.limits := case when jsonb_exists(request, 'limit') then goethe.lock_limit(request) end;
+  l goethe.limits := case when jsonb_exists(request, 'limit')
+    then goethe.lock_limit(goethe.with_newest_time(request, c.given_time)) end;
   this_call bigint := request->>'call';
   wanted int := request->>'wanted';
   count_max int := case when c.is_paused then 0 else wanted + (request->>'ahead')::int end;
   steps_max int := request->>'stepsMax';
   mark bigint := goethe.last_mark();
-  now bigint := goethe.now(request);
+  now bigint;
   take goethe.take := row('{}'::bigint[], 0, count_max = 0, 0);
   own goethe.instances;
   s goethe.settlement;
@@ -244,6 +245,11 @@ begin
   if c.team is distinct from (request->>'team')::bigint then
     return jsonb_build_object('fenced', case when c.number is null then 'deleted' else 'taken' end);
   end if;
+  if jsonb_exists(request, 'reading') then
+    request := goethe.with_newest_time(request, coalesce(l.given_time, c.given_time));
+    c.given_time := goethe.given_time(request);
+  end if;
+  now := goethe.now(request);
   c.clock_at := greatest(now + c.clock_offset, c.clock_at);
   c.clock_offset := c.clock_at - now;
   select * into own from goethe.instances where cursor = c.number and instance = request->>'instance';

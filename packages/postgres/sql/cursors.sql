@@ -41,6 +41,8 @@ create table goethe.cursors (
   -- See `time_of`.
   clock_at bigint not null default 0,
   clock_offset bigint not null default 0,
+  -- Null except with a clock for tests; see `given_time`.
+  given_time jsonb,
   -- See `outlast_restart`.
   server_start timestamptz not null default pg_postmaster_start_time(),
   -- See inheritance.sql.
@@ -123,7 +125,8 @@ begin
   update goethe.cursors set read_id = c.read_id, read_sequence = c.read_sequence, updated_at = c.updated_at,
     hold = c.hold, query = c.query, session = c.session, team = c.team, orders = c.orders, moves = c.moves,
     wakes = c.wakes, clock_at = c.clock_at, clock_offset = c.clock_offset, server_start = c.server_start,
-    start_id = c.start_id, last_use = c.last_use, sources = c.sources, is_paused = c.is_paused, turn = c.turn
+    start_id = c.start_id, last_use = c.last_use, sources = c.sources, is_paused = c.is_paused, turn = c.turn,
+    given_time = c.given_time
   where number = c.number;
 end $$;
 

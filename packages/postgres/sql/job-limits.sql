@@ -16,6 +16,7 @@ create table goethe.limits (
   -- As for a cursor; see `time_of`.
   clock_at bigint not null default 0,
   clock_offset bigint not null default 0,
+  given_time jsonb,
   -- When the last start leaves its window, in the time of the limit.
   kept_until bigint not null default 0
 ) with (fillfactor = 50);
@@ -62,6 +63,8 @@ begin
     exit when found;
     insert into goethe.limits (name) values (request->'limit'->>'name') on conflict do nothing;
   end loop;
+  request := goethe.with_newest_time(request, l.given_time);
+  l.given_time := goethe.given_time(request);
   now := goethe.now(request);
   l.clock_at := goethe.limit_time(l, now);
   l.clock_offset := l.clock_at - now;
@@ -209,8 +212,8 @@ begin
     l.starts := l.starts + started;
     l.kept_until := goethe.later(l.clock_at, window_ms);
   end if;
-  update goethe.limits set starts = l.starts, kept_until = l.kept_until, clock_at = l.clock_at, clock_offset = l.clock_offset
-    where name = l.name;
+  update goethe.limits set starts = l.starts, kept_until = l.kept_until, clock_at = l.clock_at,
+    clock_offset = l.clock_offset, given_time = l.given_time where name = l.name;
   return jsonb_build_object('limitDiffers', exists (select from goethe.live_workers(l.name) w
       where (w.concurrency, w.count, w.per_ms) is distinct from (own.concurrency, own.count, own.per_ms)))
     || case when is_held_back

@@ -31,6 +31,18 @@ create function goethe.now(request jsonb) returns bigint language sql as $$
   select coalesce((request->>'now')::bigint, (extract(epoch from clock_timestamp()) * 1e9)::bigint)
 $$;
 
+-- Such requests may overtake each other, and a late one must not look like a clock that was set back. So they number
+-- their times with { reading }. A row that keeps a time of its own stores the `given_time` of its newest request.
+create function goethe.given_time(request jsonb) returns jsonb language sql stable as $$
+  select case when jsonb_exists(request, 'reading')
+    then jsonb_build_object('now', request->'now', 'reading', request->'reading') end
+$$;
+
+-- The request, with the time that a row has stored if that is newer.
+create function goethe.with_newest_time(request jsonb, given_time jsonb) returns jsonb language sql immutable as $$
+  select case when given_time->'reading' > request->'reading' then request || given_time else request end
+$$;
+
 -- Each statement under the log's lock needs a snapshot that is younger than the lock. An older one would miss conflicts.
 create function goethe.check_isolation() returns void language plpgsql as $$
 begin

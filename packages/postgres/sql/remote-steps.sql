@@ -173,6 +173,7 @@ begin
     end if;
     return jsonb_build_object('fenced', case when c.number is null then 'deleted' else 'taken' end);
   end if;
+  request := goethe.with_newest_time(request, c.given_time);
   if (request->>'earliest')::bigint > goethe.time_of(c, request) then
     c.clock_at := request->>'earliest';
     perform goethe.save_cursor(c);
@@ -264,6 +265,7 @@ declare
 begin
   c.clock_at := goethe.time_at(c, now);
   c.clock_offset := c.clock_at - now;
+  c.given_time := goethe.given_time(request);
   for s in select * from jsonb_populate_recordset(null::goethe.settlement, settlements) loop
     continue when goethe.settle(c, s) is not null or s.action <> 'bury';
     perform goethe.lock_log();

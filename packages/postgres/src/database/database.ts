@@ -6,6 +6,7 @@
 import { type Clock, backoffMs, systemClock } from '@goethe/core/engine'
 import { type Query, type Row, attempt } from './attempt.js'
 import { isPanic, lateError, refusalOf } from './failures.js'
+import { givenTimeOf } from './given-time.js'
 import type { OpenedPool } from './pool.js'
 import { inSchema } from './schema-name.js'
 import { Snapshot } from './snapshot.js'
@@ -83,8 +84,8 @@ export class Database {
 
   /** The JSON of a request, with the time of the log's own clock if it has one. Ids must be text already. */
   textOf(request: object): string {
-    const now = this.#givenClock?.now()
-    return JSON.stringify(now === undefined ? request : { now: String(now), ...request })
+    const clock = this.#givenClock
+    return JSON.stringify(clock === undefined ? request : { ...givenTimeOf(clock), ...request })
   }
 
   /** Resolves after a delay in real time. */
