@@ -19,6 +19,8 @@ const help = `npm run model -- [options]
   --way NAME       ${wayNames.join(', ')} (default: the seed decides)
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
+  --keep-traces DIR
+                   writes the trace of each failed seed into DIR, for the ways that do not repeat exactly
   --without A,B    leaves out these operations of operations/index.ts, or branches, command, damage,
                    before, exists, idle, keepTags, keys, lists, reload, replace, reports, within
   --damage-open-leveldb
@@ -43,6 +45,7 @@ const { values } = parseArgs({
     without: text,
     checkout: text,
     trace: flag,
+    'keep-traces': text,
     'damage-open-leveldb': flag,
     help: flag,
   },
@@ -105,8 +108,16 @@ async function runSeeds(): Promise<void> {
         ],
       })
       const without = values.without?.split(',') ?? []
-      const { trace, 'damage-open-leveldb': damagesOpenLevelDb } = values
-      const report = await ask(child, { seed, way, without, trace, damagesOpenLevelDb, database })
+      const { trace, 'keep-traces': keepTraces, 'damage-open-leveldb': damagesOpenLevelDb } = values
+      const report = await ask(child, {
+        seed,
+        way,
+        without,
+        trace,
+        keepTraces,
+        damagesOpenLevelDb,
+        database,
+      })
       reports.push({ ...report, way })
       if (report.failure === undefined) continue
       console.log(`Seed ${seed} fails on ${way}: ${report.failure}\n  ${commandFor(seed, way)}`)

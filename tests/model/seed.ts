@@ -1,5 +1,7 @@
 /** Sets up the world of a seed, keeps its time going, and catches whatever goes wrong in it. */
 import { once } from 'node:events'
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import type { EventLogOptions } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
@@ -16,6 +18,8 @@ export interface SeedOptions {
   readonly seed: number
   readonly way: WayName
   readonly trace: boolean
+  /** The folder for the trace of a failed seed. */
+  readonly keepTraces: string | undefined
   /** Names of operations to leave out. Also 'exists' and 'keepTags', which an earlier release refuses. */
   readonly without: readonly string[]
   readonly damagesOpenLevelDb: boolean
@@ -27,15 +31,31 @@ export interface SeedOptions {
 const turnsMax = 60_000
 const hangMs = 120_000
 
+type Trace = (...facts: unknown[]) => void
+
 /** Resolves to what is wrong, if anything. */
 export async function runSeed(options: SeedOptions): Promise<string | undefined> {
-  if (options.way === 'bucket') return runBucketSeed(options)
+  const { seed, way, keepTraces } = options
+  const lines: string[] = []
+  const trace: Trace = (...facts) => {
+    if (options.trace) console.log(show(facts))
+    if (keepTraces !== undefined) lines.push(show(facts))
+  }
+  const failure = await (way === 'bucket' ? runBucketSeed : runLogSeed)(options, trace)
+  if (failure !== undefined && keepTraces !== undefined) {
+    await mkdir(keepTraces, { recursive: true })
+    await writeFile(join(keepTraces, `${way}-${seed}.txt`), [...lines, failure, ''].join('\n'))
+  }
+  return failure
+}
+
+async function runLogSeed(options: SeedOptions, onTrace: Trace): Promise<string | undefined> {
   const random = new Random(options.seed)
   const clock = manualClock(options.way === 'memory' ? undefined : new Date())
   let lastTraced: unknown[] = []
   const trace = (...facts: unknown[]): void => {
     lastTraced = facts
-    if (options.trace) console.log(show(facts))
+    onTrace(...facts)
   }
   const logOptions = (): EventLogOptions => {
     const sizes = {
@@ -66,14 +86,13 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
   }
 }
 
-async function runBucketSeed({ seed, trace, without }: SeedOptions): Promise<string | undefined> {
+async function runBucketSeed(
+  { seed, without }: SeedOptions,
+  trace: Trace,
+): Promise<string | undefined> {
   shrinkLimits(seed)
   const over = new AbortController()
-  const running = runOnBucket(
-    new Random(seed),
-    (...facts) => trace && console.log(show(facts)),
-    without,
-  )
+  const running = runOnBucket(new Random(seed), trace, without)
   const hanging = setTimeout(hangMs, 'The seed hangs', over)
   try {
     return (await Promise.race([running, hanging, uncaught(over.signal)])) ?? undefined

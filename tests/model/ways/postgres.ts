@@ -123,6 +123,8 @@ export class PostgresWay implements Way {
     await this.#close(ended.length > 0 ? ended : this.#processes)
     const length = Math.max(this.options.random.int(2, 3) - this.#processes.length, 1)
     this.#processes.push(...(await Promise.all(Array.from({ length }, () => this.#open()))))
+    // `appendDue` runs retention if it has never run. The history expects that only from `enforceRetention`.
+    if (how === 'empty') await this.#processes[0]!.log.enforceRetention()
     if (hasDied) await this.#outliveTheDead()
   }
 
