@@ -6,10 +6,11 @@
 -- time as `nextMs`. A plan counts only while its event is at the same position.
 
 -- When the log may append the first event. One that was overdue in an import waits a moment, because the next export may
--- have it as appended, and could then not follow.
-create function goethe.due_time(at_ms bigint, now_ms bigint) returns bigint language plpgsql stable strict as $$
+-- have it as appended, and could then not follow. A call of `appendDue` has { isAsked }, and does not wait.
+create function goethe.due_time(request jsonb, at_ms bigint, now_ms bigint) returns bigint
+language plpgsql stable strict as $$
 begin
-  if at_ms > now_ms then return at_ms; end if;
+  if at_ms > now_ms or jsonb_exists(request, 'isAsked') then return at_ms; end if;
   return coalesce((select upper(pause) from goethe.imports where pause @> now_ms and at_ms < lower(pause)), at_ms);
 end $$;
 
@@ -19,7 +20,8 @@ set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode
 declare
   now_ms bigint := goethe.time_ms(request);
 begin
-  return goethe.due_time((select w.at_ms from goethe.waiting w order by w.at_ms, w.number limit 1), now_ms) - now_ms;
+  return goethe.due_time(request, (select w.at_ms from goethe.waiting w order by w.at_ms, w.number limit 1), now_ms)
+    - now_ms;
 end $$;
 
 -- The name of an event's plan in a request.
@@ -131,8 +133,8 @@ begin
   return count;
 end $$;
 
--- One step. The request is { limit, bytesMax, plans, plannedMs, passed, notify }. The plans cover the time up to
--- `plannedMs`, and `passed` lists the recurrences that this process cannot compute.
+-- One step. The request is { limit, bytesMax, plans, plannedMs, passed, notify, isAsked }. The plans cover the time
+-- up to `plannedMs`, and `passed` lists the recurrences that this process cannot compute.
 --
 -- Answers { count, nowMs, nextMs, recurring }: the events that the step has taken, the time of the first one that it
 -- has left, and the due events that need a plan.
@@ -153,7 +155,7 @@ begin
     if jsonb_exists(request, 'notify') then perform pg_notify(request->>'notify', ''); end if;
   end if;
   return jsonb_build_object('count', count, 'nowMs', now_ms,
-    'nextMs', goethe.due_time((select w.at_ms from goethe.waiting w
+    'nextMs', goethe.due_time(request, (select w.at_ms from goethe.waiting w
       where coalesce(w.recurrence <> all (passed), true) order by w.at_ms, w.number limit 1), now_ms),
     'recurring', array(
       select jsonb_build_object('topic', topic, 'key', key, 'atMs', at_ms, 'order', number, 'recurrence', recurrence)

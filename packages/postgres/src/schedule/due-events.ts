@@ -22,6 +22,8 @@ export class DueEvents {
   #wasRefused = false
   /** The run that has not begun yet. */
   #next: Promise<void> | undefined
+  /** True if the program has asked for that run. */
+  #isNextAsked = false
   /** Resolves when all runs so far have ended. */
   #ended: Promise<unknown> = Promise.resolve()
 
@@ -37,22 +39,16 @@ export class DueEvents {
     })
   }
 
-  /** Resolves when the events are appended that are due now. */
+  /** For `appendDue`. Resolves when the events are appended that are due now. */
   append(): Promise<void> {
-    // A run that has begun may miss them. A test clock also moves in one go before the next run reads it.
-    if (this.#next !== undefined) return this.#next
-    const next = this.#ended.then(() => {
-      this.#next = undefined
-      return this.#run()
-    })
-    this.#ended = next.catch(() => undefined)
-    return (this.#next = next)
+    this.#isNextAsked = true
+    return this.#nextRun()
   }
 
-  /** As `append`, but a failure becomes an error of the log. */
+  /** Appends due events in the background. A failure becomes an error of the log. */
   async settle(): Promise<void> {
     const isReported = this.#next !== undefined
-    await this.append().catch((error: unknown) => {
+    await this.#nextRun().catch((error: unknown) => {
       if (!isReported) reportFailure(this.#context.emit, error)
     })
   }
@@ -101,10 +97,23 @@ export class DueEvents {
     this.#cancelLook = this.#context.database.realClock.setTimer(look, this.#lookMs, 'background')
   }
 
-  async #run(): Promise<void> {
+  #nextRun(): Promise<void> {
+    // A run that has begun may miss events. A test clock also moves in one go before the next run reads it.
+    if (this.#next !== undefined) return this.#next
+    const next = this.#ended.then(() => {
+      const isAsked = this.#isNextAsked
+      this.#next = undefined
+      this.#isNextAsked = false
+      return this.#run(isAsked)
+    })
+    this.#ended = next.catch(() => undefined)
+    return (this.#next = next)
+  }
+
+  async #run(isAsked: boolean): Promise<void> {
     try {
       if (!this.#mayAppend) return
-      const { dueInMs, isBlocked } = await this.#steps.run(() => this.#mayAppend)
+      const { dueInMs, isBlocked } = await this.#steps.run(() => this.#mayAppend, isAsked)
       this.#wasRefused = false
       if (isBlocked) this.expect()
       else if (dueInMs !== null) this.note(dueInMs)

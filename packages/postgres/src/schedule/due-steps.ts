@@ -33,28 +33,32 @@ export class DueSteps {
     this.#context = context
   }
 
-  /** Ends when the events are appended that were due at its start, or when `mayGoOn` returns false. */
-  async run(mayGoOn: () => boolean): Promise<DueResult> {
-    let step = await this.#step({ plans: {} })
+  /**
+   * Ends when the events are appended that were due at its start, or when `mayGoOn` returns false. A run that the
+   * program has asked for does not wait after an import.
+   */
+  async run(mayGoOn: () => boolean, isAsked: boolean): Promise<DueResult> {
+    let step = await this.#step({ plans: {} }, isAsked)
     const startMs = step.nowMs
     // A step may take nothing because it lacks plans, or because another process has been faster. Two in a row may not.
     let idleSteps = step.count === 0 ? 1 : 0
     while (step.nextMs !== null && step.nextMs <= startMs && idleSteps < 2 && mayGoOn()) {
       const { nextMs } = step
-      step = await this.#step(this.#plansFor(step))
+      step = await this.#step(this.#plansFor(step), isAsked)
       idleSteps = step.count === 0 && step.nextMs === nextMs ? idleSteps + 1 : 0
     }
     const dueInMs = step.nextMs === null ? null : step.nextMs - step.nowMs
     return { dueInMs, isBlocked: idleSteps === 2 }
   }
 
-  async #step(plans: Plans): Promise<Step> {
+  async #step(plans: Plans, isAsked: boolean): Promise<Step> {
     const { database, facts, options, watcher } = this.#context
     const step = await database.change<Step>('append_due', {
       limit: dueEventsMax,
       bytesMax: callBytesMax,
       passed: [...this.#passed],
       notify: options.listen === undefined ? undefined : channelOf(facts),
+      isAsked: isAsked || undefined,
       ...plans,
     })
     if (step.count > 0) watcher.poke()

@@ -240,6 +240,23 @@ describe.skipIf(!hasPostgres)('a move', () => {
     expect(await work(copy, [['a', 'b'], 'worker'], 1)).toEqual(['3/1'])
   })
 
+  test.each(['directory', 'postgres'])(
+    'to %s lets overdue events wait for the next backup, but not for appendDue',
+    async (away) => {
+      const [{ log }, { log: copy, clock }] = [await open('directory'), await open(away)]
+      await log.append('jobs', 'first')
+      await log.schedule('mails', 'overdue', { key: 'k', delayMs: hourMs })
+      clock.advance(2 * hourMs)
+      const { point: since } = await move(log, copy)
+      // A consumer that is idle has looked for due events.
+      await copy.consumer('mails', 'mailer').idle()
+      await log.append('jobs', 'second')
+      expect(await move(log, copy, { since })).toMatchObject({ events: 1 })
+      await (copy as EventLog).appendDue()
+      expect(await copy.read('mails').toArray()).toHaveLength(1)
+    },
+  )
+
   test('keeps more open events than one page has', async () => {
     const [{ log }, { log: copy }] = [await open('directory'), await open('postgres')]
     await log.append(
