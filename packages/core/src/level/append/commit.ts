@@ -285,6 +285,12 @@ class Planner {
       const ownSize = own === undefined ? 0 : own.size
       if (block === undefined || block.room === 0 || isFull(block, size + ownSize)) {
         block = this.#open(draft, firstId + BigInt(index), placed.firstSequence + index)
+        if (attributes === undefined && payloads.length > 1) {
+          fillPlain(block, payloads, index)
+          index += block.payloads.length - 1
+          bytes += block.payloadBytes
+          continue
+        }
       }
       if (own !== undefined) {
         block.attributes ??= new Array<undefined>(block.payloads.length).fill(undefined)
@@ -429,6 +435,24 @@ class Planner {
 function isFull({ sizeBytes, attributesBytes }: OpenBlock, moreBytes: number): boolean {
   const bytesMax = attributesBytes > 0 ? labelledBlockBytesMax : blockBytesMax
   return sizeBytes + attributesBytes + moreBytes > bytesMax
+}
+
+/**
+ * Gives a new block as many events without attributes as fit, from an index on, and at least one. One copy of the
+ * array is faster than adding them one by one.
+ */
+function fillPlain(block: OpenBlock, payloads: readonly Uint8Array[], from: number): void {
+  const end = Math.min(payloads.length, from + block.room)
+  let to = from
+  for (; to < end; to++) {
+    const { length } = payloads[to]!
+    const size = payloadBytesInBlock(length)
+    if (to > from && isFull(block, size)) break
+    block.sizeBytes += size
+    block.payloadBytes += length
+  }
+  block.payloads = payloads.slice(from, to)
+  block.room -= to - from
 }
 
 type Refusal = { expect: Expectation; draft: TopicDraft } | { error: GoetheError }
