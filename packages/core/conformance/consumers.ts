@@ -198,20 +198,31 @@ export function consumerTests({ group, test }: Suite): void {
       },
     )
 
-    test('an event that went back cannot be settled again, but an ack can be repeated', async (s) => {
+    test('an event that went back cannot be acknowledged, but an ack can be repeated', async (s) => {
       const { log } = s
       await log.append(topic, numbered('o', 3))
       const { deliveries } = start(log, {})
       const [failed, postponed, handled] = await takeFrom(deliveries, 3)
       const later = { delayMs: 3_600_000 }
       await Promise.all([failed!.nack(later), postponed!.postpone(later), handled!.ack()])
-      for (const { ack, nack, postpone } of [failed!, postponed!]) {
-        await assertRejects('GOETHE_DELIVERY_EXPIRED', ack())
-        await assertRejects('GOETHE_DELIVERY_EXPIRED', nack())
-        await assertRejects('GOETHE_DELIVERY_EXPIRED', postpone(later))
-      }
+      await assertRejects('GOETHE_DELIVERY_EXPIRED', failed!.ack())
+      await assertRejects('GOETHE_DELIVERY_EXPIRED', postponed!.ack())
       await handled!.ack()
       assertEqual(await log.cursor(topic, 'mailer').lag(), 2)
+    })
+
+    test("'onError' can postpone the event of a failed handler", async ({ log }) => {
+      await log.append(topic, numbered('o', 1))
+      const worker = log.consumer(topic, 'mailer', { maxAttempts: 1, deadLetter: 'dead' })
+      const postponed: Promise<void>[] = []
+      const running = worker.run(() => Promise.reject(new Error('too many requests')), {
+        onError: (_, delivery) => void postponed.push(delivery.postpone({ delayMs: 3_600_000 })),
+      })
+      await worker.idle()
+      await worker.close()
+      await Promise.all([running, ...postponed])
+      const [cursor] = await log.cursors({ topic })
+      assertEqual([postponed.length, cursor!.retrying, cursor!.failed], [1, 1, undefined])
     })
 
     test('what is not acknowledged in time is delivered again', { needs: ['clock'] }, async (s) => {

@@ -160,8 +160,8 @@ export interface RunOptions {
    */
   handlerTimeoutMs?: number | undefined
   /**
-   * Called when the handler throws, and when an ack cannot be stored. If it throws, `run` ends with
-   * that error. Default: prints the error with `console.error`.
+   * Called when the handler throws, and when an ack cannot be stored. After a handler's error, it may settle the
+   * delivery before it returns. If it throws, `run` ends with that error. Default: prints the error with `console.error`.
    */
   onError?: ((error: unknown, delivery: Delivery) => void) | undefined
 }
@@ -180,18 +180,19 @@ export interface Delivery {
   readonly signal: RuntimeAbortSignal
   /**
    * Marks the event as handled; resolves when that is stored. The log stores many acknowledgements
-   * together, so there is no need to wait for one before the next. Rejects with
-   * GOETHE_DELIVERY_EXPIRED if the delivery has already ended.
+   * together, so there is no need to wait for one before the next. Rejects if the event has already
+   * gone back: with GOETHE_DELIVERY_EXPIRED, or with the error that has ended the consumer. After an ack, further calls
+   * of `ack`, `nack` and `postpone` change nothing, and end as that ack does.
    */
   ack(): Promise<void>
   /**
    * Marks the event as not handled: it is delivered again after a delay, which survives a restart.
-   * Resolves and rejects as `ack` does.
+   * Resolves and rejects as `ack` does. After an earlier `nack` or `postpone` it changes nothing, and may reject.
    */
   nack(options?: NackOptions): Promise<void>
   /**
    * Gives the event back without using an attempt. It is delivered again after the delay, which survives a restart.
-   * With `orderBy`, the events behind it wait. Resolves and rejects as `ack` does.
+   * With `orderBy`, the events behind it wait. Resolves and rejects as `nack` does.
    */
   postpone(options: PostponeOptions): Promise<void>
   /**

@@ -48,10 +48,9 @@ export abstract class DeliveryShell extends BaseDelivery {
     this.#busy?.delete(this)
     this.#busy = undefined
     // `run` gives back the event of a handler that takes too long. Its late ack must not look like a success.
-    if (this.#wentBack) return Promise.reject(this.#failure ?? deliveryEndedError())
-    if (this.#outcome !== undefined) return this.#outcome
-    this.#wentBack = action.action !== 'ack'
-    this.#outcome =
+    if (action.action !== 'ack') this.#wentBack ||= this.#outcome === undefined
+    else if (this.#wentBack) return Promise.reject(this.#failure ?? deliveryEndedError())
+    this.#outcome ??=
       this.#failure === undefined ? this.sendSettlement(action) : Promise.reject(this.#failure)
     return this.#outcome
   }

@@ -228,7 +228,8 @@ export class HandlerLoop {
   }
 
   #fail(delivery: Delivery, own: HandledDelivery, error: unknown): void {
-    this.#report(error, delivery)
+    // `onError` may settle the delivery, as the handler may.
+    this.#report(error, own)
     if (own.isSettled) return
     const storing = this.#owner.nack(delivery, { error })
     // A handler that stops at its signal has reported the loss already.
