@@ -119,7 +119,12 @@ export class Removals {
     world.history.removals.push(change)
     // Dead letters of its events stay, but redacted.
     world.history.redactions.push(change)
-    deletion.isDone = (await this.#change(topic, span, world.log.deleteTopic(topic))) === undefined
+    const { way, round } = world
+    // A client that repeats the call takes a missing topic for the work of its first attempt.
+    const mayBeRepeated = (): boolean =>
+      round.hasFault && way.log !== way.embedded && !way.repeatsCalls
+    const call = world.log.deleteTopic(topic)
+    deletion.isDone = (await this.#change(topic, span, call, mayBeRepeated)) === undefined
   }
 
   async redact(): Promise<void> {
@@ -171,11 +176,18 @@ export class Removals {
     })
   }
 
-  /** A call that needs its topic to exist. */
-  async #change<Result>(topic: string, span: Span, call: Promise<Result>) {
+  /** A call that needs its topic to exist. If it `mayLackTopic`, its success proves nothing. */
+  async #change<Result>(
+    topic: string,
+    span: Span,
+    call: Promise<Result>,
+    mayLackTopic = (): boolean => false,
+  ) {
     const { history, round } = this.world
     const answer = await this.world.end(span, orCode(call, 'GOETHE_TOPIC_NOT_FOUND'))
-    round.judges.push(() => judgeExistence(history, topic, typeof answer !== 'string', span))
+    const exists = typeof answer !== 'string'
+    if (!exists || !mayLackTopic())
+      round.judges.push(() => judgeExistence(history, topic, exists, span))
     return answer
   }
 }
