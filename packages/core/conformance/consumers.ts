@@ -225,6 +225,27 @@ export function consumerTests({ group, test }: Suite): void {
       assertEqual([postponed.length, cursor!.retrying, cursor!.failed], [1, 1, undefined])
     })
 
+    test("'onError' hears once of a lost event that it settles without waiting", async (s) => {
+      const { log } = s
+      for (const action of ['ack', 'nack'] as const) {
+        await log.append(topic, numbered('o', 1))
+        const worker = log.consumer(topic, 'mailer')
+        const errors: string[] = []
+        const loseAndFail = async (): Promise<void> => {
+          await log.cursor(topic, 'mailer').seek('end')
+          void worker.close()
+          throw new Error('failed')
+        }
+        await worker.run(loseAndFail, {
+          onError: (error, delivery) => {
+            errors.push(String(error))
+            void delivery[action]()
+          },
+        })
+        assertEqual(errors, ['Error: failed'])
+      }
+    })
+
     test('what is not acknowledged in time is delivered again', { needs: ['clock'] }, async (s) => {
       const { log, clock } = s
       await log.append(topic, numbered('o', 1))

@@ -161,7 +161,7 @@ export interface RunOptions {
   handlerTimeoutMs?: number | undefined
   /**
    * Called when the handler throws, and when an ack cannot be stored. After a handler's error, it may settle the
-   * delivery before it returns. If it throws, `run` ends with that error. Default: prints the error with `console.error`.
+   * delivery, but only before its first `await`. If it throws, `run` ends with that error. Default: prints the error with `console.error`.
    */
   onError?: ((error: unknown, delivery: Delivery) => void) | undefined
 }
@@ -187,7 +187,7 @@ export interface Delivery {
   ack(): Promise<void>
   /**
    * Marks the event as not handled: it is delivered again after a delay, which survives a restart.
-   * Resolves and rejects as `ack` does. After an earlier `nack` or `postpone` it changes nothing, and may reject.
+   * Resolves and rejects as `ack` does. If the event has already gone back, it changes nothing, but may resolve.
    */
   nack(options?: NackOptions): Promise<void>
   /**

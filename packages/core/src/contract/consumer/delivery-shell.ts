@@ -47,11 +47,20 @@ export abstract class DeliveryShell extends BaseDelivery {
   protected settle(action: SettlingAction): Promise<void> {
     this.#busy?.delete(this)
     this.#busy = undefined
-    // `run` gives back the event of a handler that takes too long. Its late ack must not look like a success.
     if (action.action !== 'ack') this.#wentBack ||= this.#outcome === undefined
-    else if (this.#wentBack) return Promise.reject(this.#failure ?? deliveryEndedError())
+    else if (this.#wentBack) return this.#refuseAck()
     this.#outcome ??=
       this.#failure === undefined ? this.sendSettlement(action) : Promise.reject(this.#failure)
     return this.#outcome
+  }
+
+  /**
+   * `run` gives back the event of a handler that takes too long, and its late ack must not look like a success. A program
+   * that does not wait for that ack has heard of the timeout from `onError`, so the rejection does not end its process.
+   */
+  #refuseAck(): Promise<void> {
+    const refusal = Promise.reject(this.#failure ?? deliveryEndedError())
+    refusal.catch(() => undefined)
+    return refusal
   }
 }

@@ -18,6 +18,7 @@ export class HandledDelivery extends LazySignal implements Delivery {
   isSettled = false
   /** True once the signal has told the handler that the log has ended the delivery. */
   isLost = false
+  #settlement: Promise<void> | undefined
   readonly #delivery: Delivery
   readonly #owner: HandlerOwner
   readonly #turn: HandlerTurn | undefined
@@ -25,18 +26,11 @@ export class HandledDelivery extends LazySignal implements Delivery {
   readonly extend = (): void => this.#owner.extend(this.#delivery)
   readonly ack = (): Promise<void> => {
     this.#settle()
-    return this.#delivery.ack()
+    return this.#note(this.#delivery.ack())
   }
-  readonly nack = async (options: NackOptions = {}): Promise<void> => {
-    checkNack(options)
-    this.#settle()
-    await this.#owner.nack(this.#delivery, options)
-  }
-  readonly postpone = async (options: PostponeOptions): Promise<void> => {
-    checkPostpone(options)
-    this.#settle()
-    await this.#delivery.postpone(options)
-  }
+  readonly nack = (options: NackOptions = {}): Promise<void> => this.#note(this.#nack(options))
+  readonly postpone = (options: PostponeOptions): Promise<void> =>
+    this.#note(this.#postpone(options))
 
   constructor(delivery: Delivery, owner: HandlerOwner, turn: HandlerTurn | undefined) {
     super()
@@ -47,6 +41,11 @@ export class HandledDelivery extends LazySignal implements Delivery {
     this.#turn = turn
   }
 
+  /** What the first valid call of `ack`, `nack` or `postpone` has returned. */
+  get settlement(): Promise<void> | undefined {
+    return this.#settlement
+  }
+
   protected override onSignalRead(): void {
     const { signal } = this.#delivery
     const follow = (): void => {
@@ -55,6 +54,23 @@ export class HandledDelivery extends LazySignal implements Delivery {
     }
     if (signal.aborted) follow()
     else signal.addEventListener('abort', follow)
+  }
+
+  async #nack(options: NackOptions): Promise<void> {
+    checkNack(options)
+    this.#settle()
+    await this.#owner.nack(this.#delivery, options)
+  }
+
+  async #postpone(options: PostponeOptions): Promise<void> {
+    checkPostpone(options)
+    this.#settle()
+    await this.#delivery.postpone(options)
+  }
+
+  #note(settlement: Promise<void>): Promise<void> {
+    if (this.isSettled) this.#settlement ??= settlement
+    return settlement
   }
 
   #settle(): void {

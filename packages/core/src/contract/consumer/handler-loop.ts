@@ -228,12 +228,13 @@ export class HandlerLoop {
   }
 
   #fail(delivery: Delivery, own: HandledDelivery, error: unknown): void {
-    // `onError` may settle the delivery, as the handler may.
+    const wasSettled = own.isSettled
     this.#report(error, own)
-    if (own.isSettled) return
-    const storing = this.#owner.nack(delivery, { error })
-    // A handler that stops at its signal has reported the loss already.
-    this.#store(delivery, own.isLost ? storing.catch(() => undefined) : storing)
+    if (wasSettled) return
+    // `onError` may have settled the delivery, and cannot wait for that.
+    const storing = own.settlement ?? this.#owner.nack(delivery, { error })
+    // A second report would make it settle again. A handler that stops at its signal has reported the loss already.
+    this.#store(delivery, own.isSettled || own.isLost ? storing.catch(() => undefined) : storing)
   }
 
   #giveBack(delivery: Delivery): void {
