@@ -3,7 +3,15 @@ import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerApi, Delivery, RunOptions } from '../src/contract/api/consumer-api.js'
 import { assertEqual, assertRejects, assertRejectsWithArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
-import { abortController, appendTexts, eventsOf, iterate, nextOf, takeFrom } from './support.js'
+import {
+  abortController,
+  appendTexts,
+  eventsOf,
+  iterate,
+  nextOf,
+  takeFrom,
+  texts,
+} from './support.js'
 
 const oneAttempt = { maxAttempts: 1, deadLetter: 'dead' }
 
@@ -156,6 +164,23 @@ export function consumerStopTests({ group, test }: Suite): void {
       assertEqual(await abortCodeOf(delivery), 'GOETHE_CLOSED')
       await assertRejects('GOETHE_DELIVERY_EXPIRED', delivery.ack())
       assertEqual(await nextJob(log), ['slow', 1])
+    })
+
+    test('a narrower query makes a dead letter of the interrupted job', async ({ log, clock }) => {
+      const types = ['Old', 'Kept']
+      await log.append(
+        'jobs',
+        types.map((type) => ({ type, payload: type })),
+      )
+      const worker = log.consumer('jobs', 'worker', { maxInFlight: 1 })
+      const job = await startJob(worker, abortCodeOf)
+      const closed = worker.close({ timeoutMs: 1 })
+      clock.advance(1)
+      await Promise.all([closed, job.ended])
+      const narrower = log.consumer('jobs', 'worker', { match: { types: ['Kept'] }, ...oneAttempt })
+      await (await nextOf(iterate(narrower))).ack()
+      await narrower.idle()
+      assertEqual(texts(await eventsOf(log, 'dead')), ['Old'])
     })
 
     test('refuses invalid options', async ({ log }) => {

@@ -18,7 +18,7 @@ create type goethe.settlement as (
   action text,
   -- The attempts that have begun, including this one if the program has got the event.
   attempts int,
-  -- For 'return': the delay of the retry. For 'extend': the new timeout.
+  -- For 'return': the delay of the retry, or null if the program never got the event. For 'extend': the new timeout.
   delay_ms numeric,
   error text,
   -- For 'bury'; see `store_letter`.
@@ -45,6 +45,7 @@ begin
       lease = case when s.action = 'extend' then lease end,
       started_at = coalesce(started_at, c.clock_at - c.clock_offset),
       due_at = goethe.later(c.clock_at, nullif(s.delay_ms, 0)),
+      went_back = went_back or (s.action = 'return' and s.delay_ms is not null),
       error = case when is_whole then s.error end
     where cursor = c.number and id = s.id and lease || '' = s.lease;
     if not found then return 'ended'; end if;
@@ -93,7 +94,7 @@ begin
       order by due_at, id limit count_max)
   loop
     update goethe.deliveries set is_suspect = is_suspect or lease is not null, lease = null, due_at = null,
-      was_delayed = was_delayed or lease is null, error = case when lease is null then error end
+      error = case when lease is null then error end
     where cursor = c.number and id = due_id;
     has_released := true;
   end loop;
@@ -111,7 +112,7 @@ begin
     when who = 'running' then 'skip'
     when who = 'absent' then 'park'
     -- A redacted event may have lost the tags by which any worker could want it.
-    when goethe.is_redacted(e) or (d.attempts = 0 and not d.is_replay and not d.is_suspect and not d.was_delayed) then 'drop'
+    when goethe.is_redacted(e) or (d.attempts = 0 and not d.is_replay and not d.is_suspect and not d.went_back) then 'drop'
     when d.is_replay or has_dead_letters then 'lease'
     else 'park' end;
 end $$;

@@ -31,8 +31,8 @@ create table goethe.deliveries (
   limit_name text collate "C",
   -- True once a lease has run out, so that the event may have crashed its program. It is never leased ahead again.
   is_suspect boolean not null default false,
-  -- True once a delay has ended. A postponed event counts as begun work, although it may have used no attempt.
-  was_delayed boolean not null default false,
+  -- True once a program has given it back. A postponed or interrupted job counts as begun, although it used no attempt.
+  went_back boolean not null default false,
   is_parked boolean not null default false,
   lanes text[] collate "C",
   place bigint,

@@ -53,16 +53,18 @@ begin
     where topics is not null and after < id - 1 having count(*) > 0);
 end $$;
 
--- The deliveries of a cursor whose events exist, each as [topic, id, sequence, attempts, delay, before]. The delay of
--- a retry counts from `updated_at`. `before` is the id of the topic's previous event. For a cursor of several topics,
--- it is the number of finished events since the previous delivery.
+-- The deliveries of a cursor whose events exist, each as [topic, id, sequence, attempts, delay, before, is interrupted].
+-- The delay of a retry counts from `updated_at`. `before` is the id of the topic's previous event. For a cursor of several
+-- topics, it is the number of finished events since the previous delivery. An interrupted job was begun, although it has
+-- neither an attempt nor a delay.
 create function goethe.export_deliveries(c goethe.cursors, are_replays boolean) returns json language plpgsql stable as $$
 begin
   return (select coalesce(json_agg(json_build_array(topic, id::text, sequence, attempts,
       case when lease is null and due_at is not null then greatest((due_at - c.clock_offset) / 1000000 - c.updated_at / 1000000, 0) end,
       case when are_replays then 0
         when goethe.is_several(c.topics) then goethe.count_between(c.topics, coalesce(previous, id), id - 1)
-        else (goethe.topic_end(topic, id - 1)).id end::text) order by id), '[]')
+        else (goethe.topic_end(topic, id - 1)).id end::text,
+      attempts = 0 and (went_back or is_suspect) and (lease is not null or due_at is null)) order by id), '[]')
     from (select *, lag(id) over (order by id) as previous
       from goethe.open_deliveries(c.number, null) where is_replay = are_replays) d);
 end $$;

@@ -372,7 +372,8 @@ begin
     limit count_max));
 end $$;
 
--- Adds deliveries to the cursor { topics, consumer }, each as [id, attempts, a time, the delay of its retry since].
+-- Adds deliveries to the cursor { topics, consumer }, each as [id, attempts, a time, the delay of its retry since,
+-- is interrupted].
 create function goethe.import_deliveries(request jsonb) returns jsonb language plpgsql
 set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
@@ -380,9 +381,10 @@ declare
   is_replay boolean := request->'isReplay';
 begin
   perform goethe.lock_import(request);
-  insert into goethe.deliveries (cursor, id, topic, sequence, is_replay, rank, attempts, due_at)
+  insert into goethe.deliveries (cursor, id, topic, sequence, is_replay, rank, attempts, due_at, went_back)
     select c.number, e.id, e.topic, e.sequence, is_replay, case when is_replay then e.origin_ids[1] else e.id end,
-      (r->1)::int, goethe.later((r->>2)::bigint, (r->>3)::numeric)
+      (r->1)::int, goethe.later((r->>2)::bigint, (r->>3)::numeric),
+      r->>3 is not null or (r->4)::boolean
     from jsonb_array_elements(request->'rows') r,
       lateral (select * from goethe.stored_events where id = (r->>0)::bigint offset 0) e
     where c.number is not null on conflict do nothing;

@@ -7,7 +7,7 @@ import {
 } from '@goethe/core/engine'
 import type { ConsumerContext } from './consumer-context.js'
 import { type LeaseClocks, type Moment, watchLease } from './lease-term.js'
-import { type Lease, type Settlement, eventOf, release, settlementOf } from './leases.js'
+import { type Lease, type Settlement, eventOf, postponement, settlementOf } from './leases.js'
 
 /** The worker, as its deliveries see it. */
 export interface DeliveryOwner extends LeaseClocks {
@@ -47,7 +47,7 @@ export class LeasedDelivery extends DeliveryShell {
   giveBack(why: GoetheError): void {
     if (!this.#owner.comesAgain(this)) return this.#endAttempt(why, 0, why.message)
     this.lose(why)
-    this.#owner.send(release(this.#lease))
+    this.#owner.send(postponement(this.#lease, 0))
   }
 
   /** The log has ended the lease. */

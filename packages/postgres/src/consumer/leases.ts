@@ -83,6 +83,11 @@ export function release(lease: Lease): Settlement {
   return { lease, action: 'return', attempts: lease.attempt - 1 }
 }
 
+/** Gives back an event that the program has got, without using an attempt. */
+export function postponement(lease: Lease, delayMs: number): Settlement {
+  return { delayMs, ...release(lease) }
+}
+
 /** An ack, a postponement, a retry, or a dead letter. */
 export function settlementOf(
   { settings }: ConsumerContext,
@@ -91,7 +96,7 @@ export function settlementOf(
 ): Settlement {
   const { attempt: attempts, stored } = lease
   if (action.action === 'ack') return { lease, action: 'ack', attempts }
-  if (action.action === 'postpone') return { delayMs: action.delayMs, ...release(lease) }
+  if (action.action === 'postpone') return postponement(lease, action.delayMs)
   const { deadLetter, maxAttempts } = settings
   const { error, permanent, delayMs = retryDelayMs(stored.sequence, attempts, settings) } = action
   if (deadLetter !== undefined && (permanent === true || attempts >= maxAttempts))

@@ -6,6 +6,7 @@ import {
   type StoredReplays,
   type StoredSpan,
   encodeCursor,
+  interruptedQuery,
   isOverSeveral,
   newCursor,
 } from '@goethe/core/engine'
@@ -19,6 +20,7 @@ type Delivery = readonly [
   attempts: number,
   delayMs: number | null,
   before: string,
+  isInterrupted: boolean,
 ]
 
 /** The notes of a dead-letter topic without their cursor. */
@@ -61,13 +63,11 @@ export function exportedCursor(row: ExportedCursor | ExportedNotes): NamedRecord
 }
 
 function recordOf(row: ExportedCursor): CursorRecord {
-  const { topics, session, hold, query, deliveries, replays } = row
-  // A consumer of core finds its open events by the stored queries. The empty text finds all of them.
-  const text = deliveries.length + replays.length > 0 ? '' : query && hashedTextOf(query)
+  const { topics, session, hold } = row
   const record: CursorRecord = {
     ...newCursor(topics),
     ...{ updatedAt: BigInt(row.updatedAt), session, hold },
-    queries: text === null ? undefined : [{ text, waitMs: 0 }],
+    queries: queriesOf(row),
     replays: replaysOf(row),
     inherited: inheritedOf(row),
     ...(row.isPaused && { paused: true }),
@@ -75,12 +75,24 @@ function recordOf(row: ExportedCursor): CursorRecord {
   return isOverSeveral(topics) ? withSpans(record, row) : withSequences(record, row)
 }
 
+function queriesOf({ query, deliveries, replays }: ExportedCursor): CursorRecord['queries'] {
+  // A consumer of core finds its open events by the stored queries. The empty text finds all of them.
+  const text = deliveries.length + replays.length > 0 ? '' : query && hashedTextOf(query)
+  if (text === null) return undefined
+  const interrupted = deliveries.filter(isInterrupted).map(([, id]) => BigInt(id))
+  return [{ text, waitMs: 0 }, ...(interrupted.length > 0 ? [interruptedQuery(interrupted)] : [])]
+}
+
+function isInterrupted(delivery: Delivery): boolean {
+  return delivery[6]
+}
+
 /** For a cursor of one topic. */
 function withSequences(record: CursorRecord, row: ExportedCursor): CursorRecord {
   const finished: SequenceRange[] = []
   const attempts = new Map<number, number>()
   const ranges: { from: number; to: number; delayMs: number }[] = []
-  const deliveredTo = row.deliveries.findLast(([, , , count]) => count > 0)?.[2] ?? 0
+  const deliveredTo = row.deliveries.findLast((one) => one[3] > 0 || isInterrupted(one))?.[2] ?? 0
   let from = 1
   for (const [, , sequence, count, delayMs, before] of row.deliveries) {
     if (from < sequence) finished.push({ from, to: sequence - 1, toId: BigInt(before) })

@@ -4,6 +4,7 @@ import {
   LogEvent,
   type Spanned,
   checkCursorTopics,
+  interruptedIdsOf,
   isDelayed,
   isOverSeveral,
   replayConsumer,
@@ -33,6 +34,8 @@ export interface OpenWork {
   readonly topics: string
   readonly isReplay: boolean
   readonly ranges: OpenRange[]
+  /** The ids of the jobs that were begun, although they have neither an attempt nor a delay. */
+  readonly interrupted: ReadonlySet<bigint>
 }
 
 /** An element of `events_in_ranges` in import.sql. */
@@ -40,6 +43,25 @@ type Found = [number, string, number, string, string | null, string[], string | 
 
 const afterId = (id: bigint): Place => ({ id: textOfId(id + 1n) })
 const afterSequence = (sequence: number | bigint): Place => ({ sequence: Number(sequence) + 1 })
+
+/**
+ * The record of one topic may name an interrupted job only by its id, behind all sequences that it has. This adds the
+ * sequence of the last one, so that each gets a delivery. The log must have the events.
+ */
+export async function withInterruptedJobs(
+  steps: ImportSteps,
+  { topics }: CursorName,
+  record: CursorRecord,
+): Promise<CursorRecord> {
+  const ids = interruptedIdsOf(record.queries)
+  if (ids.length === 0 || isOverSeveral(topics)) return record
+  const lastId = ids.reduce((last, id) => (id > last ? id : last))
+  const ranges = [[afterId(lastId - 1n), afterId(lastId)]]
+  const [found] = await steps.ask<Found[]>('events_in_ranges', { topics, ranges, limit: 1 })
+  const sequence = found?.[2] ?? 0
+  if (sequence <= lastReadOf(record)) return record
+  return { ...record, attempts: new Map([...record.attempts, [sequence, 0]]) }
+}
 
 export function rowOfCursor(name: CursorName, record: CursorRecord): object {
   const { id, sequence, hold, ahead, acknowledged, inherited } = record
@@ -77,21 +99,22 @@ export function rowOfCursor(name: CursorName, record: CursorRecord): object {
 export function openWorkOf(name: CursorName, record: CursorRecord): OpenWork[] {
   if (isNotes(name)) return []
   const { topics, consumer } = name
+  const interrupted = new Set(interruptedIdsOf(record.queries))
   const work = [...spannedOf(checkCursorTopics(topics), consumer, record)].map((spanned) => {
     const { selector } = spanned
     const isReplay = selector.type === 'topic'
     return { topics: isReplay ? selector.topic : topics, isReplay, ranges: rangesOf(spanned) }
   })
-  return [{ topics, isReplay: false, ranges: gapsOf(record) }, ...work].filter(
-    ({ ranges }) => ranges.length > 0,
-  )
+  return [{ topics, isReplay: false, ranges: gapsOf(record) }, ...work]
+    .filter(({ ranges }) => ranges.length > 0)
+    .map((open) => ({ interrupted, ...open }))
 }
 
 /** The log must have the cursor and its events. */
 export async function importDeliveries(
   steps: ImportSteps,
   name: CursorName,
-  { topics, isReplay, ranges }: OpenWork,
+  { topics, isReplay, ranges, interrupted }: OpenWork,
 ): Promise<void> {
   const limit = pageEventsMax
   while (ranges.length > 0) {
@@ -101,7 +124,7 @@ export async function importDeliveries(
       const attributes = storedAttributes(type ?? undefined, tags, metadata ?? undefined)
       const event = new LogEvent(BigInt(id), sequence, topic, new Uint8Array(0), attributes)
       const state = ranges[index]!.stateOf(event)
-      return state ? [[id, ...state]] : []
+      return state ? [[id, ...state, interrupted.has(event.id)]] : []
     })
     if (rows.length > 0) await steps.take('import_deliveries', { ...name, isReplay, rows })
     if (found.length < limit) ranges.splice(0, limit)

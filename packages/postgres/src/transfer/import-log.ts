@@ -13,7 +13,7 @@ import {
   restoredPauseMs,
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
-import { importDeliveries, openWorkOf, rowOfCursor } from './import-cursors.js'
+import { importDeliveries, openWorkOf, rowOfCursor, withInterruptedJobs } from './import-cursors.js'
 import { EventImport } from './import-events.js'
 import { type ImportStart, beginImport, checkTopics } from './import-start.js'
 import { ImportSteps } from './import-steps.js'
@@ -137,7 +137,8 @@ class Importer {
       return await steps.add('import_records', 'projections', row, bytes.length)
     }
     const name = { topics: topic, consumer }
-    await steps.add('import_cursors', 'rows', rowOfCursor(name, record), bytes.length)
-    for (const work of openWorkOf(name, record)) await importDeliveries(steps, name, work)
+    const whole = await withInterruptedJobs(steps, name, record)
+    await steps.add('import_cursors', 'rows', rowOfCursor(name, whole), bytes.length)
+    for (const work of openWorkOf(name, whole)) await importDeliveries(steps, name, work)
   }
 }

@@ -240,6 +240,34 @@ describe.skipIf(!hasPostgres)('a move', () => {
     expect(await work(copy, [['a', 'b'], 'worker'], 1)).toEqual(['3/1'])
   })
 
+  test.each(
+    [
+      ['directory', 'postgres'],
+      ['postgres', 'directory'],
+      ['postgres', 'postgres'],
+    ].flatMap((way) => ['jobs', '*'].map((topics) => [...way, topics])),
+  )('from %s to %s keeps that a consumer of %s has begun a job', async (home, away, topics) => {
+    const [{ log }, { log: copy }] = [await open(home), await open(away)]
+    const types = ['Kept', 'Old', 'Old', 'Kept']
+    await log.append(
+      'jobs',
+      types.map((type, at) => ({ type, data: { n: at + 1 } })),
+    )
+    for await (const { event, ack, postpone } of log.consumer(topics, 'w', { maxInFlight: 1 })) {
+      if (event.sequence === 1) await ack()
+      else {
+        await log.pauseConsumer(topics, 'w')
+        await postpone({ delayMs: 0 })
+        break
+      }
+    }
+    await move(log, copy)
+    await copy.resumeConsumer(topics, 'w')
+    const narrow = { match: { types: ['Kept'] }, ...dead }
+    expect(await work(copy, [topics, 'w', narrow], 1)).toEqual(['4/1'])
+    expect((await copy.read('dead').toArray()).map(({ data }) => data)).toEqual([{ n: 2 }])
+  })
+
   test.each(['directory', 'postgres'])(
     'to %s lets overdue events wait for the next backup, but not for appendDue',
     async (away) => {

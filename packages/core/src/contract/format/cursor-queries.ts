@@ -47,4 +47,20 @@ export function readQueries(reader: RecordReader): QueryFields {
 }
 
 /** Begins the query that notes interrupted events. */
-export const interruptedMark = '\u0005'
+const interruptedMark = '\u0005'
+
+/**
+ * Notes the events whose handlers have begun, although no attempt counts and no delay is stored. Like the number of
+ * workers, it is a query for a type that no event has.
+ */
+export function interruptedQuery(ids: Iterable<bigint>): StoredQuery {
+  return { text: `${interruptedMark}${[...ids].join()}\u0001\u0003`, waitMs: 0 }
+}
+
+export function isInterruptedQuery({ text }: StoredQuery): boolean {
+  return text.startsWith(interruptedMark)
+}
+
+export function interruptedIdsOf(queries: readonly StoredQuery[] = []): bigint[] {
+  return queries.find(isInterruptedQuery)?.text.match(/\d+/g)?.map(BigInt) ?? []
+}

@@ -2,12 +2,13 @@
  * Events whose only attempt was interrupted or postponed, and does not count. Their handlers have begun, so a narrower query must not
  * pass over them as it does with new events.
  */
-import { type StoredQuery, interruptedMark } from '../../contract/format/cursor-queries.js'
+import {
+  type StoredQuery,
+  interruptedIdsOf,
+  interruptedQuery,
+  isInterruptedQuery,
+} from '../../contract/format/cursor-queries.js'
 import { type Lease, isLastAttempt } from './group-instance.js'
-
-/** The cursor stores their ids as a query for a type that no event has, which changes nothing for a released version. */
-const start = interruptedMark
-const end = '\u0001\u0003'
 
 export class InterruptedEvents {
   readonly ids = new Set<bigint>()
@@ -30,16 +31,15 @@ export class InterruptedEvents {
 
   /** Returns the real queries. */
   restore(stored: readonly StoredQuery[]): StoredQuery[] {
-    const own = stored.find(({ text }) => text.startsWith(start))
     this.ids.clear()
-    for (const id of own?.text.match(/\d+/g) ?? []) this.ids.add(BigInt(id))
-    return stored.filter((query) => query !== own)
+    for (const id of interruptedIdsOf(stored)) this.ids.add(id)
+    return stored.filter((query) => !isInterruptedQuery(query))
   }
 
   /** Adds those after the position to the queries. */
   addTo(queries: StoredQuery[], positionId: bigint): StoredQuery[] {
     for (const id of this.ids) if (id <= positionId) this.ids.delete(id)
-    if (this.ids.size > 0) queries.push({ text: start + [...this.ids].join() + end, waitMs: 0 })
+    if (this.ids.size > 0) queries.push(interruptedQuery(this.ids))
     return queries
   }
 }

@@ -1,6 +1,6 @@
 /** The queries that a cursor with `hold` stores for a new owner. */
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
-import { interruptedMark } from '../../contract/format/cursor-queries.js'
+import { isInterruptedQuery } from '../../contract/format/cursor-queries.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { absentQueriesMax } from '../../contract/limits.js'
 import { HashedQuery } from '../../contract/cursor/hashed-query.js'
@@ -39,9 +39,5 @@ export function heldQueries(
 
 /** Whether a consumer of one topic has delivered events that are not settled. */
 function hasDeliveries({ sequence, deliveredTo, attempts, queries = [] }: CursorRecord): boolean {
-  return (
-    deliveredTo > sequence ||
-    attempts.size > 0 ||
-    queries.some(({ text }) => text.startsWith(interruptedMark))
-  )
+  return deliveredTo > sequence || attempts.size > 0 || queries.some(isInterruptedQuery)
 }
