@@ -38,6 +38,7 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
     if (random.chance(0.03) && !without.includes('backUp')) {
       await inRound(world, 1, () => backups.replaceLog())
       consumers.jobs?.forgetStarts()
+      projections.noteRestore()
     }
   }
   await inRound(world, 1, () => schedules.during(() => schedules.finish()))

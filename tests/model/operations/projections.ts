@@ -45,11 +45,19 @@ export class Projections {
   readonly #selection: Selection
   #model: ReadModel | undefined
   readonly #runs: { readonly span: Span; readonly round: Round }[] = []
+  /** True once the listed lag may count events that lack the tags of the query. */
+  #mayIgnoreTags = false
 
   constructor(private readonly world: World) {
     const { choose } = world
     const match = choose.maybe(0.4, () => choose.query())
     this.#selection = { topics: choose.readTopics(), match, withoutCopies: true }
+  }
+
+  /** An export has only hashes of tags. PostgreSQL needs the next report to count by them, and that may be late. */
+  noteRestore(): void {
+    const hasTags = [this.#selection.match ?? []].flat().some(({ tags }) => tags !== undefined)
+    this.#mayIgnoreTags = hasTags && this.world.way.openCopy !== undefined
   }
 
   /** Starts an instance that runs until the round ends. Some of its transactions fail. */
@@ -161,7 +169,8 @@ export class Projections {
     for (const { lastId, lag, isLagPartial, isRunning } of listed) {
       check('Counts equal the events', !isRunning || mayRun, 'a stopped projection runs', span)
       const ahead = history.events.filter(({ id }) => id > lastId)
-      if (!isLagPartial) judgeCount('the listed lag', lag, ahead, selection, span)
+      if (!isLagPartial && !this.#mayIgnoreTags)
+        judgeCount('the listed lag', lag, ahead, selection, span)
     }
   }
 
