@@ -41,7 +41,9 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
     if (options.trace) console.log(show(facts))
     if (keepTraces !== undefined) lines.push(show(facts))
   }
-  const failure = await (way === 'bucket' ? runBucketSeed : runLogSeed)(options, trace)
+  const failure = await (way === 'bucket'
+    ? runBucketSeed(options, trace)
+    : runLogSeed({ ...options, way }, trace))
   if (failure !== undefined && keepTraces !== undefined) {
     await mkdir(keepTraces, { recursive: true })
     await writeFile(join(keepTraces, `${way}-${seed}.txt`), [...lines, failure, ''].join('\n'))
@@ -49,7 +51,10 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
   return failure
 }
 
-async function runLogSeed(options: SeedOptions, onTrace: Trace): Promise<string | undefined> {
+async function runLogSeed(
+  options: SeedOptions & { way: keyof typeof ways },
+  onTrace: Trace,
+): Promise<string | undefined> {
   const random = new Random(options.seed)
   const clock = manualClock(options.way === 'memory' ? undefined : new Date())
   let lastTraced: unknown[] = []

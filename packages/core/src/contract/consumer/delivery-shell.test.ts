@@ -31,7 +31,7 @@ it('repeats the outcome of an ack, also after a later nack', async () => {
 })
 
 it('rejects a late ack, but does not end a process that ignores it', async () => {
-  const onUnhandled = vi.fn()
+  const onUnhandled = vi.fn<() => void>()
   process.on('unhandledRejection', onUnhandled)
   onTestFinished(() => void process.off('unhandledRejection', onUnhandled))
   const delivery = new NotedDelivery()
