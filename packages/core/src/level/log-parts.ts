@@ -226,7 +226,10 @@ export class LogParts {
       forgetCursors: (topic) => {
         this.cursors.forgetTopic(topic)
       },
-      read: (topics, match, afterId) => this.readers.matching(topics, match, afterId),
+      readUpToDamage: (topic, match, afterId) => {
+        const begin = () => Promise.resolve({ type: 'id', id: afterId + 1n } as const)
+        return this.readers.readFrom({ type: 'topic', topic }, begin, { match })
+      },
       holds: () => this.cursors.holds,
     }
   }
@@ -234,6 +237,7 @@ export class LogParts {
   get forRedactions(): RedactContext {
     return {
       ...this.forTrims,
+      read: (topics, match, afterId) => this.readers.matching(topics, match, afterId),
       eraseMessages: (topics) => this.reports.eraseMessages(topics),
       redactInMemory: (redact, topics) => {
         this.groups.redact(redact, topics)

@@ -3,7 +3,7 @@ import { allTopics, topicsOfCursor } from '../../contract/arguments/cursor-topic
 import { replayConsumer } from '../../contract/arguments/dead-letter-options.js'
 import { anyOf } from '../../contract/arguments/event-match.js'
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
-import { type CheckedSelector, selects } from '../../contract/arguments/position.js'
+import { selects } from '../../contract/arguments/position.js'
 import { HashedQuery, hashedLabels } from '../../contract/cursor/hashed-query.js'
 import { areReleased } from '../cursor/letter-notes.js'
 import { isGoetheError } from '../../contract/errors.js'
@@ -20,8 +20,8 @@ export interface HoldContext {
   store: Store
   states: TopicStates
   intervalNs: bigint
-  /** Reads the matching events after an id, also dead letters. */
-  read(topics: CheckedSelector, match: CheckedQuery | undefined, afterId: bigint): Reader
+  /** Reads the matching events after an id. It rejects at the first damage, because a cursor may want the damaged events. */
+  readUpToDamage(topic: string, match: CheckedQuery | undefined, afterId: bigint): Reader
 }
 
 /** A consumer needs the events after this id. */
@@ -103,7 +103,7 @@ export async function firstReplayHold(
 
 /** The hold before the first event that one of the queries wants. One read serves all, and ends at `endId`. */
 async function firstWanted(
-  { states, read }: HoldContext,
+  { states, readUpToDamage }: HoldContext,
   topic: string,
   holds: readonly QueryHold[],
   endId: bigint,
@@ -113,7 +113,7 @@ async function firstWanted(
   if (oldest.id >= lastId || oldest.id >= endId) return oldest
   const search = async (): Promise<Hold> => {
     const match = anyOf(holds.map(({ query }) => query.wider))
-    for await (const event of read({ type: 'topic', topic }, match, oldest.id)) {
+    for await (const event of readUpToDamage(topic, match, oldest.id)) {
       const labels = hashedLabels(event)
       const hold =
         event.id > endId

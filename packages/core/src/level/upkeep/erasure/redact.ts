@@ -6,6 +6,7 @@
 import type { TopicSelector } from '../../../contract/api/read-api.js'
 import type { RedactOptions, RedactResult } from '../../../contract/api/upkeep-api.js'
 import { checkRedact } from '../../../contract/arguments/erasure-options.js'
+import type { CheckedQuery } from '../../../contract/arguments/event-query.js'
 import {
   type CheckedSelector,
   checkSelector,
@@ -24,6 +25,8 @@ import { eraseTrimmedRemains } from './trimmed-remains.js'
 import { eraseFormerWaiting, redactWaiting } from './waiting-events.js'
 
 export interface RedactContext extends TrimContext {
+  /** Reads the matching events after an id, also dead letters. It reports damage only after the intact ones. */
+  read(topics: CheckedSelector, match: CheckedQuery | undefined, afterId: bigint): Reader
   /** See `ProjectionReports.eraseMessages`. */
   eraseMessages(topics: CheckedSelector): Promise<void>
   /** See `ConsumerGroups.redact`. */

@@ -1,7 +1,10 @@
 import { setImmediate } from 'node:timers/promises'
 import { MemoryLevel } from 'memory-level'
 import { expect, it, vi } from 'vitest'
+import { storedBlocks } from '../../../../tests-support/stored-blocks.js'
 import { EventLog } from '../../event-log.js'
+import { views } from '../../store/database.js'
+import { appendId, keyspaces } from '../../store/keyspace.js'
 
 /** Ten blocks of ten bytes each. */
 async function filledLog(database = new MemoryLevel()): Promise<EventLog> {
@@ -32,4 +35,22 @@ it('retention by size keeps its bytes while a trim is stored but not yet reporte
   await log.trim('orders', { before: 4 })
   await enforced
   expect(await log.describe('orders')).toMatchObject({ count: 5, bytes: 50 })
+})
+
+it('a holding cursor with a query keeps a damaged event that it may want', async () => {
+  const database = new MemoryLevel<Uint8Array, Uint8Array>(views)
+  {
+    await using log = await EventLog.open(database)
+    for (const tag of ['other', 'own', 'other', 'other'])
+      await log.append('orders', { tags: [tag], payload: 'placed' })
+    const cursor = log.cursor('orders', 'mailer', { hold: true, match: { tags: ['own'] } })
+    await cursor.read({ limit: 1 }).toArray()
+    expect(await log.trim('orders', { before: 4 })).toMatchObject({ count: 1, heldBy: 'mailer' })
+  }
+  await database.open()
+  const { lastId, bytes } = (await storedBlocks(database))[0]!
+  bytes[bytes.length - 1]! ^= 1
+  await database.put(appendId(keyspaces('').events.topicPrefix('orders'), lastId), bytes)
+  await using log = await EventLog.open(database)
+  expect(await log.trim('orders', { before: 4 })).toMatchObject({ count: 0, heldBy: 'mailer' })
 })
