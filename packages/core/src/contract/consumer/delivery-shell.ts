@@ -55,8 +55,8 @@ export abstract class DeliveryShell extends BaseDelivery {
   }
 
   /**
-   * `run` gives back the event of a handler that takes too long, and its late ack must not look like a success. A program
-   * that does not wait for that ack has heard of the timeout from `onError`, so the rejection does not end its process.
+   * `run` gives back the event of a handler that takes too long, and its late ack must not look like a success. The rejection
+   * reaches only a program that awaits the ack. Other programs keep running, and their event comes again or is a dead letter.
    */
   #refuseAck(): Promise<void> {
     const refusal = Promise.reject(this.#failure ?? deliveryEndedError())

@@ -18,29 +18,23 @@ interface Delayed {
 }
 
 /** Counts those of a consumer of several topics, and the dead letters that went back to any consumer. */
-export async function countDelayed(
+export function countDelayed(
   context: CursorContext,
   topics: CursorTopics,
   consumer: string,
   record: CursorRecord,
 ): Promise<number> {
-  let count = 0
-  for (const spanned of spannedOf(topics, consumer, record))
-    count += await countIn(context, spanned, isDelayed)
-  return count
+  return countInAll(context, spannedOf(topics, consumer, record), isDelayed)
 }
 
 /** Counts the dead letters that went back to a consumer, and that have had an attempt or wait for one. */
-export async function countBegunReplays(
+export function countBegunReplays(
   context: CursorContext,
   topics: CursorTopics,
   consumer: string,
   record: CursorRecord,
 ): Promise<number> {
-  let count = 0
-  for (const spanned of spannedOf(topics, consumer, { ...record, ahead: undefined }))
-    count += await countIn(context, spanned, isBegun)
-  return count
+  return countInAll(context, spannedOf(topics, consumer, { ...record, ahead: undefined }), isBegun)
 }
 
 /**
@@ -123,6 +117,16 @@ function isBegun(span: StoredSpan): boolean {
 /** A delay may be longer than a Date can tell. */
 function dueAtOf(storedAt: bigint, delayMs: number): bigint {
   return atMostBeyond(storedAt + BigInt(delayMs) * 1_000_000n)
+}
+
+async function countInAll(
+  context: CursorContext,
+  all: Iterable<Spanned>,
+  isWanted: (span: StoredSpan) => boolean,
+): Promise<number> {
+  let count = 0
+  for (const spanned of all) count += await countIn(context, spanned, isWanted)
+  return count
 }
 
 /** Counts the events in the spans that `isWanted` selects among the open ones. */
