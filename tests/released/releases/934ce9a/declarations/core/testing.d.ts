@@ -1,0 +1,22 @@
+import { AbortSignalLike } from "./engine.js";
+import { BasicLogApi } from "./engine.js";
+import { ConsumerApi } from "./engine.js";
+export { M as ManualClock, m as manualClock } from "./manual-clock-DrMPJK-a.js";
+import "./history-api-Ba1ZxIZ1.js";
+import "./waiting-event-CTdWB4t0.js";
+type AwaitedConsumer = Pick<ConsumerApi, "topic" | "consumer" | "idle">;
+type BackgroundWorker = AwaitedConsumer | {
+    readonly name: string;
+    catchUp(options: {
+        signal: AbortSignalLike;
+    }): Promise<void>;
+} | {
+    readonly consumers: readonly AwaitedConsumer[];
+};
+interface AllIdleOptions {
+    timeoutMs?: number | undefined;
+    signal?: AbortSignalLike | undefined;
+}
+declare function allIdle(log: BasicLogApi, workers: readonly BackgroundWorker[], options?: AllIdleOptions): Promise<void>;
+export { allIdle };
+export type { AllIdleOptions, BackgroundWorker };
