@@ -9,7 +9,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a condition in PostgreSQL misses the events that came before the lock',
     promise: 'Decisions miss no event',
-    file: 'packages/postgres/sql/append.sql',
+    file: 'packages/postgres/sql/append/append.sql',
     before: 'if outcome is null and last_id > known_id then',
     after: 'if outcome is null and last_id < known_id then',
     tests: [processes],
@@ -18,7 +18,7 @@ export const mutants: Mutant[] = [
   {
     name: 'PostgreSQL runs a repeated call again',
     promise: 'Retries are safe',
-    file: 'packages/postgres/sql/append.sql',
+    file: 'packages/postgres/sql/append/append.sql',
     before: 'if found then return outcome; end if;',
     after: 'if found then delete from goethe.calls c where c.call = this_call; end if;',
     tests: [failures],
@@ -27,7 +27,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an error between the two commits of an append counts as a refusal',
     promise: 'Unknown outcomes have their own codes',
-    file: 'packages/postgres/sql/append.sql',
+    file: 'packages/postgres/sql/append/append.sql',
     before: "sqlerrm using errcode = 'GT003'",
     after: 'sqlerrm using errcode = sqlstate',
     tests: [failures],
@@ -36,7 +36,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a read in PostgreSQL goes beyond the last mark',
     promise: 'Readers see stored events only',
-    file: 'packages/postgres/sql/read.sql',
+    file: 'packages/postgres/sql/read/read.sql',
     before: 'r.through := least(r.through, mark);',
     after: 'r.through := least(r.through, goethe.last_id());',
     tests: [failures],
@@ -45,7 +45,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an id in PostgreSQL follows a clock that goes back',
     promise: 'One order',
-    file: 'packages/postgres/sql/append.sql',
+    file: 'packages/postgres/sql/append/append.sql',
     before: 'greatest(last_id + 1, coalesce(p.time, now))',
     after: 'coalesce(p.time, now)',
     tests: [conformance],
@@ -54,7 +54,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a restart of PostgreSQL continues the span of history',
     promise: 'Histories do not mix',
-    file: 'packages/postgres/sql/history.sql',
+    file: 'packages/postgres/sql/read/history.sql',
     before: 'extract(epoch from pg_postmaster_start_time()), current_database()',
     after: 'current_database()',
     tests: [failures],

@@ -1,14 +1,14 @@
 /** Bugs in the cursors and consumers of the log in PostgreSQL. */
 import type { Mutant } from '../mutant.js'
 
-const file = 'packages/postgres/sql/consume.sql'
+const file = 'packages/postgres/sql/consumer/consume.sql'
 const tests = ['packages/postgres/src/consumer/processes.int.test.ts']
 
 export const mutants: Mutant[] = [
   {
     name: 'an event in PostgreSQL waits for only one of its lanes',
     promise: 'Consumers keep order where they are told',
-    file: 'packages/postgres/sql/lanes.sql',
+    file: 'packages/postgres/sql/consumer/lanes.sql',
     before: 'd.blockers := d.blockers + found::int;',
     after: 'd.blockers := greatest(d.blockers, found::int);',
     tests: ['packages/postgres/src/conformance.int.test.ts'],
@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a lease ahead in PostgreSQL uses up an attempt',
     promise: 'Exactly once in a database',
-    file: 'packages/postgres/sql/lease.sql',
+    file: 'packages/postgres/sql/consumer/lease.sql',
     before: 'attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun)',
     after: 'attempts = attempts + 1, is_begun = true',
     tests,
@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a dead letter in PostgreSQL keeps the metadata of a redacted event',
     promise: 'Erasure is finished',
-    file: 'packages/postgres/sql/settle.sql',
+    file: 'packages/postgres/sql/consumer/settle.sql',
     before: "then return 'redacted'; end if;",
     after: 'then null; end if;',
     tests,
@@ -44,7 +44,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an heir in PostgreSQL starts its added topics at the end of its wait',
     promise: 'No gap, no duplicate',
-    file: 'packages/postgres/sql/inheritance.sql',
+    file: 'packages/postgres/sql/consumer/inheritance.sql',
     before: 'set kept_end = goethe.last_mark()',
     after: 'set kept_end = null',
     tests: ['packages/postgres/src/conformance.int.test.ts'],
@@ -53,7 +53,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a silent worker in PostgreSQL goes on beside its heir',
     promise: 'No gap, no duplicate',
-    file: 'packages/postgres/sql/inheritance.sql',
+    file: 'packages/postgres/sql/consumer/inheritance.sql',
     before: 'if source.team is not null then',
     after: 'if false then',
     tests,

@@ -5,7 +5,7 @@ const conformance = ['packages/postgres/src/conformance.int.test.ts']
 const processes = ['packages/postgres/src/consumer/processes.int.test.ts']
 const limits = {
   promise: 'Limits hold',
-  file: 'packages/postgres/sql/job-limits.sql',
+  file: 'packages/postgres/sql/consumer/job-limits.sql',
   tests: ['packages/postgres/src/consumer/job-limits.int.test.ts'],
 }
 const move = {
@@ -39,7 +39,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a repeated call in PostgreSQL gets a place that has gone to another consumer',
     ...limits,
-    file: 'packages/postgres/sql/lease.sql',
+    file: 'packages/postgres/sql/consumer/lease.sql',
     before: 'and (limit_name is null or due_at > c.clock_at)',
     after: '',
     title: 'does not give a repeated call',

@@ -2,7 +2,7 @@
 import type { Mutant } from '../mutant.js'
 
 const sideBySide = {
-  file: 'packages/postgres/sql/side-by-side.sql',
+  file: 'packages/postgres/sql/transaction/side-by-side.sql',
   tests: ['packages/postgres/src/transaction/side-by-side.int.test.ts'],
 }
 const tests = ['packages/postgres/src/transaction/pending.int.test.ts']
@@ -37,7 +37,7 @@ export const mutants: Mutant[] = [
     name: 'a plain append overtakes the pending events',
     promise: 'One order',
     ...sideBySide,
-    file: 'packages/postgres/sql/log.sql',
+    file: 'packages/postgres/sql/database/log.sql',
     before: 'if goethe.has_pending() then',
     after: 'if false then',
     title: 'in the order of their COMMITs',
@@ -45,7 +45,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a read misses an event that has its place and no mark',
     promise: 'Decisions miss no event',
-    file: 'packages/postgres/sql/pending.sql',
+    file: 'packages/postgres/sql/transaction/pending.sql',
     before: 'if latest.round is null or latest.after_id <= goethe.last_mark() then',
     after: 'if true then',
     tests,
@@ -54,7 +54,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a deletion takes a topic with only pending events for a missing one',
     promise: 'Erasure is finished',
-    file: 'packages/postgres/sql/erasure.sql',
+    file: 'packages/postgres/sql/removal/erasure.sql',
     before: ' and not goethe.is_topic_pending(of_topic)',
     after: '',
     tests,

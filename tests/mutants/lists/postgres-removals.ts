@@ -7,7 +7,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction in PostgreSQL leaves the tags in their index',
     promise: 'Erasure is finished',
-    file: 'packages/postgres/sql/erasure.sql',
+    file: 'packages/postgres/sql/removal/erasure.sql',
     before: 'continue when lost_tag = any (kept_tags);',
     after: 'continue when lost_tag = all (kept_tags);',
     tests: [erasure],
@@ -16,7 +16,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an abandoned deletion in PostgreSQL removes later events',
     promise: 'Acknowledged events are stored',
-    file: 'packages/postgres/sql/erasure.sql',
+    file: 'packages/postgres/sql/removal/erasure.sql',
     before: 'if is_caller then job.through_id := goethe.last_id(); end if;',
     after: 'job.through_id := goethe.last_id();',
     tests: [erasure],
@@ -25,7 +25,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction in PostgreSQL overwrites another one',
     promise: 'Erasure is finished',
-    file: 'packages/postgres/sql/erasure.sql',
+    file: 'packages/postgres/sql/removal/erasure.sql',
     before: 'where e.id = event_id and goethe.hash_of(e.tags, e.metadata) = hash;',
     after: 'where e.id = event_id;',
     tests: [erasure],
@@ -34,7 +34,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a forgotten deletion in PostgreSQL makes an old snapshot look current',
     promise: 'Decisions miss no event',
-    file: 'packages/postgres/sql/removals.sql',
+    file: 'packages/postgres/sql/removal/removals.sql',
     before: "greatest(0, last_removal, (select number from goethe.removals where topic = ''))",
     after: 'greatest(0, last_removal)',
     tests: ['packages/postgres/src/removal/readers.int.test.ts'],

@@ -7,7 +7,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a dump that returns into the same tables of PostgreSQL continues the history',
     promise: 'Histories do not mix',
-    file: 'packages/postgres/sql/history.sql',
+    file: 'packages/postgres/sql/read/history.sql',
     before: "select goethe.incarnation() || ' ' || writer::text",
     after: 'select goethe.incarnation()',
     tests,
@@ -16,7 +16,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the log in PostgreSQL takes appends without the index of its tags',
     promise: 'Decisions miss no event',
-    file: 'packages/postgres/sql/restores.sql',
+    file: 'packages/postgres/sql/schema/restores.sql',
     before: "return 'tags';",
     after: 'return null;',
     tests,
@@ -25,7 +25,7 @@ export const mutants: Mutant[] = [
   {
     name: 'scheduled events in PostgreSQL lose their order after a logical replication',
     promise: 'One order',
-    file: 'packages/postgres/sql/history.sql',
+    file: 'packages/postgres/sql/read/history.sql',
     before: 'perform goethe.review_tables(), goethe.review_waiting();',
     after: 'perform goethe.review_tables();',
     tests,

@@ -9,7 +9,7 @@ export const mutants: Mutant[] = [
   {
     name: 'PostgreSQL appends a scheduled event before its time',
     promise,
-    file: 'packages/postgres/sql/waiting.sql',
+    file: 'packages/postgres/sql/schedule/waiting.sql',
     before: '/ 1000000 + a.delay_ms)',
     after: '/ 1000000 + a.delay_ms - 1)',
     tests: conformance,
@@ -18,7 +18,7 @@ export const mutants: Mutant[] = [
   {
     name: 'due events in PostgreSQL overtake a recurring one without a plan',
     promise,
-    file: 'packages/postgres/sql/due.sql',
+    file: 'packages/postgres/sql/schedule/due.sql',
     before: 'exit when w.recurrence is not null and plan is null',
     after: 'continue when w.recurrence is not null and plan is null',
     tests,
@@ -27,7 +27,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a condition in PostgreSQL misses the due events of its own step',
     promise,
-    file: 'packages/postgres/sql/due.sql',
+    file: 'packages/postgres/sql/schedule/due.sql',
     before: 'if w.search is not null or w.topic <> (run[1]).topic then',
     after: 'if w.topic <> (run[1]).topic then',
     tests: conformance,
@@ -36,7 +36,7 @@ export const mutants: Mutant[] = [
   {
     name: 'PostgreSQL stores the message of a projection about a redacted event',
     promise: 'Erasure is finished',
-    file: 'packages/postgres/sql/projections.sql',
+    file: 'packages/postgres/sql/reports/projections.sql',
     before: "if goethe.is_gone(given.error->'event') then",
     after: 'if false then',
     tests: conformance,

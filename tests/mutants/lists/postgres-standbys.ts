@@ -7,7 +7,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a connection that hides warnings misses a cancelled wait for the standby',
     promise: 'Acknowledged events are stored',
-    file: 'packages/postgres/sql/log.sql',
+    file: 'packages/postgres/sql/database/log.sql',
     before: "set_config('client_min_messages', 'warning', true)",
     after: "set_config('client_min_messages', 'error', true)",
     tests,
@@ -16,7 +16,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the receipt of a transaction does not wait for the standby',
     promise: 'Acknowledged events are stored',
-    file: 'packages/postgres/sql/transactions.sql',
+    file: 'packages/postgres/sql/transaction/transactions.sql',
     before: "if answer->>'state' = 'committed' then",
     after: "if answer->>'state' = 'open' then",
     tests,

@@ -1,7 +1,7 @@
 /** Bugs in the SQL that appends in the application's transaction. */
 import type { Mutant } from '../mutant.js'
 
-const file = 'packages/postgres/sql/transactions.sql'
+const file = 'packages/postgres/sql/transaction/transactions.sql'
 const tests = ['packages/postgres/src/transaction/transaction-log.int.test.ts']
 
 export const mutants: Mutant[] = [

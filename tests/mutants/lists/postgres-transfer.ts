@@ -8,7 +8,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an incomplete import in PostgreSQL lets other processes write',
     promise: 'Acknowledged events are stored',
-    file: 'packages/postgres/sql/history.sql',
+    file: 'packages/postgres/sql/read/history.sql',
     before: 'perform goethe.refuse_during_import();',
     after: 'perform goethe.is_importing();',
     tests: [processes],
@@ -17,7 +17,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an import in PostgreSQL undoes the changes of its own cursors',
     promise: 'Acknowledged events are stored',
-    file: 'packages/postgres/sql/import.sql',
+    file: 'packages/postgres/sql/transfer/import.sql',
     before: "if former.stage is distinct from 'copying' and",
     after: "if former.stage = 'copying' and",
     tests: [processes],
@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an incremental export from PostgreSQL leaves out a redaction',
     promise: 'Erasure is finished',
-    file: 'packages/postgres/sql/export.sql',
+    file: 'packages/postgres/sql/transfer/export.sql',
     before: 'and id <= after_id and',
     after: 'and id = after_id and',
     tests: [move],

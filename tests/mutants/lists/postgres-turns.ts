@@ -5,13 +5,13 @@ const sql = 'packages/postgres/sql'
 const source = 'packages/postgres/src'
 const turns = {
   promise: 'Every job gets its turn',
-  file: `${sql}/lease.sql`,
+  file: `${sql}/consumer/lease.sql`,
   tests: [`${source}/consumer/turns.int.test.ts`],
 }
 const lanes = { ...turns, promise: 'Consumers keep order where they are told' }
 const keys = {
   promise: 'Limits hold',
-  file: `${sql}/key-limits.sql`,
+  file: `${sql}/consumer/key-leases.sql`,
   tests: [`${source}/consumer/limit-each.int.test.ts`],
 }
 const remote = [`${source}/remote/remote-workers.int.test.ts`]
@@ -42,7 +42,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replay in PostgreSQL passes a running job of its lane',
     ...lanes,
-    file: `${sql}/lanes.sql`,
+    file: `${sql}/consumer/lanes.sql`,
     before: 'first := goethe.keep_first(first);',
     after: 'null;',
     title: 'let replays pass a running job',
@@ -50,7 +50,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replay in PostgreSQL waits for the retry of a later job',
     ...lanes,
-    file: `${sql}/deliveries.sql`,
+    file: `${sql}/consumer/deliveries.sql`,
     before: 'perform goethe.step_back(d);',
     after: 'null;',
     title: 'let replays pass a running job',
@@ -58,7 +58,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a short rate in PostgreSQL erases the starts of a long one',
     promise: 'Limits hold',
-    file: `${sql}/job-limits.sql`,
+    file: `${sql}/consumer/job-limits.sql`,
     before: 'name = l.name and kept_until <= l.clock_at',
     after: 'name = l.name and at <= l.clock_at - goethe.later(0, window_ms)',
     tests: [`${source}/consumer/job-limits.int.test.ts`],
@@ -67,7 +67,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an HTTP worker on PostgreSQL counts as gone during a long job',
     promise: 'No gap, no duplicate',
-    file: `${sql}/remote-steps.sql`,
+    file: `${sql}/remote/remote-steps.sql`,
     before: 'if w.instance <> w.id::text then',
     after: 'if false then',
     tests: remote,
@@ -106,7 +106,7 @@ export const mutants: Mutant[] = [
     name: 'a tenant in PostgreSQL stays full after a lease has run out',
     ...keys,
     promise: turns.promise,
-    file: `${sql}/deliveries.sql`,
+    file: `${sql}/consumer/deliveries.sql`,
     before: 'perform goethe.free_keys(c.number, array[d.limit_key]);',
     after: '',
     title: 'the lease of a dead process',
@@ -114,7 +114,7 @@ export const mutants: Mutant[] = [
   {
     name: 'jobs that limitEach holds back keep places of a limit in PostgreSQL',
     ...keys,
-    file: `${sql}/job-limits.sql`,
+    file: `${sql}/consumer/job-limits.sql`,
     before: 'goethe.count_by_keys(c, own_query, count_max, cursor_now)',
     after: 'count_max',
     title: 'leaves a lower priority',
@@ -123,7 +123,7 @@ export const mutants: Mutant[] = [
     name: 'an erasure in PostgreSQL leaves the values of limitEach',
     ...keys,
     promise: 'Erasure is finished',
-    file: `${sql}/erasure.sql`,
+    file: `${sql}/removal/erasure.sql`,
     before: 'if not goethe.forget_gone_starts(job.topics, count_max) then',
     after: 'if false then',
     title: 'keeps no hash of a value',

@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an append of a process that is too old goes ahead',
     promise,
-    file: 'packages/postgres/sql/append.sql',
+    file: 'packages/postgres/sql/append/append.sql',
     before: 'then perform goethe.admit(request);',
     after: 'then null;',
     tests: upgrade,

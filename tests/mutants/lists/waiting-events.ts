@@ -9,7 +9,7 @@ const inDirectory = {
 }
 const inPostgres = {
   ...counts,
-  file: 'packages/postgres/sql/cursor-counts.sql',
+  file: 'packages/postgres/sql/cursor/cursor-counts.sql',
   tests: ['packages/postgres/src/conformance.int.test.ts'],
 }
 
