@@ -7,27 +7,33 @@ import { root } from './run.mjs'
 import { cacheFolder } from './unless-done.mjs'
 
 /** The commit of the last release. */
-export const lastRelease = '1d1a010d'
+export const lastRelease = '934ce9ae'
+
+/** The commit of release 0.5, the oldest one that can use today's schema. */
+export const oldestRelease = '1d1a010d'
 
 /** False in a shallow clone, and in a copy without git. */
 export function hasLastRelease() {
   return spawnSync('git', ['cat-file', '-e', lastRelease], { cwd: root }).status === 0
 }
 
-/** Resolves to the URL of a module with that release's exports of `@goethe/postgres`, and its conformance suite. */
-export async function buildReleasedEngine() {
-  const built = join(cacheFolder, `postgres-${lastRelease}.mjs`)
-  if (!existsSync(built)) await build(built)
+/** Resolves to the URL of a module with a release's exports of `@goethe/postgres`, and its conformance suite. */
+export async function buildReleasedEngine(commit = lastRelease) {
+  const built = join(cacheFolder, `postgres-${commit}.mjs`)
+  if (!existsSync(built)) await build(commit, built)
   return pathToFileURL(built).href
 }
 
-/** @param {string} built */
-async function build(built) {
+/**
+ * @param {string} commit
+ * @param {string} built
+ */
+async function build(commit, built) {
   const esbuild = await import('esbuild')
   mkdirSync(cacheFolder, { recursive: true })
   const folder = mkdtempSync(join(cacheFolder, 'release-'))
   const paths = ['packages/core', 'packages/postgres', 'packages/directory-lock']
-  const input = execFileSync('git', ['archive', lastRelease, ...paths], {
+  const input = execFileSync('git', ['archive', commit, ...paths], {
     cwd: root,
     maxBuffer: 2 ** 28,
   })

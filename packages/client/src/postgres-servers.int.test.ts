@@ -271,7 +271,7 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
         isReachable: true,
         address: database.server.address,
         schema,
-        schemaVersion: 2,
+        schemaVersion: 3,
         synchronousCommit: 'on',
       },
     })

@@ -1,6 +1,10 @@
-/** The real code of the last release, beside the present one. */
+/** The real code of earlier releases, beside the present one. */
 import { eventLogConformance } from '@goethe/core/conformance'
-import { buildReleasedEngine, hasLastRelease } from '../../../scripts/released-engine.mjs'
+import {
+  buildReleasedEngine,
+  hasLastRelease,
+  oldestRelease,
+} from '../../../scripts/released-engine.mjs'
 import { openPostgresLog, schemaSql } from '../src/index.js'
 import { hasPostgres } from './postgres-server.js'
 
@@ -10,6 +14,12 @@ export const hasReleasedEngine: boolean = hasPostgres && hasLastRelease()
 /** Vitest lists the tests that it skips, and for that the present code stands in. */
 const present = { openPostgresLog, schemaSql, eventLogConformance }
 
+/** The last release. */
 export const released: typeof present = hasReleasedEngine
   ? await import(await buildReleasedEngine())
+  : present
+
+/** Release 0.5, which knows only version 1 of the schema. */
+export const oldest: typeof present = hasReleasedEngine
+  ? await import(await buildReleasedEngine(oldestRelease))
   : present

@@ -3,7 +3,7 @@ import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test, vi } from 'vitest'
 import { move, problemsOf } from '../../tests-support/exports.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
-import { hasReleasedEngine, released } from '../../tests-support/released-engine.js'
+import { hasReleasedEngine, oldest } from '../../tests-support/released-engine.js'
 import { firstSchemaSql } from '../../tests-support/released-schema.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { ask, nextOf, patiently, untilIdle } from '../../tests-support/workers.js'
@@ -91,7 +91,7 @@ describe.skipIf(!hasPostgres)('limitEach in PostgreSQL', () => {
     const log = await database.open()
     await log.append('jobs', jobs('a1 a2 b1'))
     const held = await nextOf(log.consumer('jobs', 'worker', { limitEach: one }))
-    await using earlier = await released.openPostgresLog(database.pool, { schema: log.schema })
+    await using earlier = await oldest.openPostgresLog(database.pool, { schema: log.schema })
     const consumer = earlier.consumer('jobs', 'worker')
     expect(await finish(consumer, 1)).toBe('b1')
     const next = nextOf(consumer)

@@ -6,15 +6,12 @@ import { ReusedSchemas } from '../../tests-support/reused-schemas.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { openPostgresLog, schemaSql } from '../index.js'
 
-/** This case of release 0.5 moves its clock while a worker's first call may still be on its way, so it fails at random. */
-const racingCase = 'no window has more starts than the count'
-
 /** CI runs every eighth of the short cases, and the first of each group, because vitest refuses an empty group. */
 function sample({ describe: group, it: declare }: TestFunctions): TestFunctions {
   const isAll = process.env['GOETHE_TEST_EARLIER'] === 'all'
   let count = 0
   const some: TestFunctions['it'] = (title, body) => {
-    if (!title.startsWith(racingCase) && (isAll || count++ % 8 === 0)) declare(title, body)
+    if (isAll || count++ % 8 === 0) declare(title, body)
   }
   return {
     describe: (name, body) =>

@@ -44,6 +44,11 @@ export const steps: readonly Step[] = [
     ],
     afterRoutines: [erasedLanes2, tickets2],
   },
+  {
+    version: 3,
+    beforeRoutines: [],
+    afterRoutines: [],
+  },
 ]
 
 /** The tables that a step must lock if they exist already: those that it alters, indexes, refers to or gives a trigger. */
