@@ -1,5 +1,12 @@
 /** Errors and types that programs use with a client, so that one import is enough. */
-export { ArgumentError, GoetheError, LogEvent, PermanentError, isGoetheError } from '@goethe/core'
+export {
+  ArgumentError,
+  GoetheError,
+  LogEvent,
+  PermanentError,
+  isGoetheError,
+  silenceWarnings,
+} from '@goethe/core'
 export type {
   AbortSignalLike,
   AppendAllOptions,
@@ -82,4 +89,5 @@ export type {
   TrimResult,
   UnscheduleEntry,
   WaitingEvent,
+  WarningCode,
 } from '@goethe/core'

@@ -143,3 +143,7 @@ export * from './contract/transfer/transfer-rules.js'
 
 // PGlite in place of a pool
 export { type PGliteDatabase, isPGlite, pglitePool } from './contract/pglite/pglite-pool.js'
+
+// Warnings
+export * from './contract/warnings/warn.js'
+export type * from './contract/warnings/warning-codes.js'

@@ -166,3 +166,5 @@ export type {
   VerifyStep,
 } from './contract/api/upkeep-api.js'
 export type { OwnErasureOptions } from './level/upkeep/space/erasures.js'
+export { silenceWarnings } from './contract/warnings/warn.js'
+export type { WarningCode } from './contract/warnings/warning-codes.js'

@@ -33,4 +33,5 @@ export {
   decide,
   fold,
   isGoetheError,
+  silenceWarnings,
 } from '@goethe/core/engine'

@@ -83,6 +83,8 @@ function envValues(
   for (const [name, value] of Object.entries(env)) {
     if (!name.startsWith('GOETHE_') || value === undefined) continue
     if (name === 'GOETHE_CONFIG' || others.includes(name)) continue
+    // Core reads this one itself, in every kind of process.
+    if (name === 'GOETHE_SILENCE_WARNINGS') continue
     // Variables for Goethe's own tests also reach the servers that the tests start.
     if (name.startsWith('GOETHE_TEST_')) continue
     if (serviceVariable.test(name) || serviceAddress.test(value)) continue

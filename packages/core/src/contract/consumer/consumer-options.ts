@@ -13,7 +13,7 @@ import { ArgumentError } from '../errors.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { type CheckedPosition, checkPosition } from '../arguments/position.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
-import { warnOnce } from './consumer-warnings.js'
+import { warnOnce } from '../warnings/warn.js'
 import {
   type CheckedLimit,
   type CheckedLimitEach,

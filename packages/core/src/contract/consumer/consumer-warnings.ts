@@ -1,82 +1,72 @@
 /** What a consumer tells its program about its options or a change of its topics. Every kind of log gives the same warnings. */
 import { describeTopics } from '../arguments/cursor-topics.js'
 import { limitedValuesMax } from '../limits.js'
-
-declare const console: Record<'warn' | 'error', (...values: unknown[]) => void>
+import { warningText } from '../warnings/warn.js'
 
 /** The texts name only the consumer's own topics, because its caller may have no right to know of others. */
 export function startsAnewWarning(consumer: string, topics: string): string {
-  return (
+  return warningText(
+    'GOETHE_STARTS_ANEW',
     `Consumer '${consumer}' of ${describeTopics(topics)} starts anew at 'from', although this name has already ` +
-    'worked on some of these events with other topics. It may repeat finished events or skip a backlog. ' +
-    'To continue from the earlier topics, set { inheritProgress: true }, or --inherit-progress in a command'
+      'worked on some of these events with other topics. It may repeat finished events or skip a backlog. ' +
+      'To continue from the earlier topics, set { inheritProgress: true }, or --inherit-progress in a command',
   )
 }
 
 export function startedTooLateWarning(consumer: string, topics: string): string {
-  return (
+  return warningText(
+    'GOETHE_STARTED_ANEW',
     `Consumer '${consumer}' of ${describeTopics(topics)} has already started anew at 'from', so it may have skipped ` +
-    'the backlog of its earlier topics. To get that, delete this cursor and start again, which repeats the events ' +
-    'of those topics that it has handled since. To do without it, delete the earlier cursor'
+      'the backlog of its earlier topics. To get that, delete this cursor and start again, which repeats the events ' +
+      'of those topics that it has handled since. To do without it, delete the earlier cursor',
   )
 }
 
 export function waitsForWorkersWarning(consumer: string, topics: string): string {
-  return (
+  return warningText(
+    'GOETHE_WAITS_FOR_WORKERS',
     `Consumer '${consumer}' of ${describeTopics(topics)} inherits the progress that this name has made with ` +
-    'other topics. It delivers no events until the workers with those topics have stopped'
+      'other topics. It delivers no events until the workers with those topics have stopped',
   )
 }
 
 export function narrowerHeirWarning(consumer: string, topics: string): string {
-  return (
+  return warningText(
+    'GOETHE_NARROWER_MATCH',
     `Consumer '${consumer}' of ${describeTopics(topics)} inherits from other topics, and its 'match' may leave out ` +
-    'events that this name has wanted there. It passes over those events, even unfinished retries, and makes no ' +
-    'dead letters of them. To get them, move the cursor back and start a worker with the earlier query'
+      'events that this name has wanted there. It passes over those events, even unfinished retries, and makes no ' +
+      'dead letters of them. To get them, move the cursor back and start a worker with the earlier query',
   )
 }
 
 export function permanentErrorWarning(consumer: string, topics: string): string {
-  return (
+  return warningText(
+    'GOETHE_NO_DEAD_LETTER',
     `Consumer '${consumer}' of ${describeTopics(topics)} got a PermanentError, but has no dead-letter topic, so the ` +
-    "event will be retried. To set such events aside, set 'maxAttempts' and 'deadLetter'"
+      "event will be retried. To set such events aside, set 'maxAttempts' and 'deadLetter'",
   )
 }
 
 export function limitDiffersWarning(name: string): string {
-  return (
+  return warningText(
+    'GOETHE_LIMIT_DIFFERS',
     `Running workers define the limit '${name}' differently, so the strictest definition holds. ` +
-    "That is normal during a rolling update. Otherwise, give all of them the same 'concurrency', 'count' and 'perMs'"
+      "That is normal during a rolling update. Otherwise, give all of them the same 'concurrency', 'count' and 'perMs'",
   )
 }
 
 export function limitEachDiffersWarning(consumer: string): string {
-  return (
+  return warningText(
+    'GOETHE_LIMIT_DIFFERS',
     `Running workers of consumer '${consumer}' define 'limitEach' differently. The 'by' that came first holds, with ` +
-    "its strictest numbers. That is normal during a rolling update. Otherwise, give all of them the same 'by', 'concurrency', 'count' and 'perMs'"
+      "its strictest numbers. That is normal during a rolling update. Otherwise, give all of them the same 'by', 'concurrency', 'count' and 'perMs'",
   )
 }
 
 export function tooManyValuesWarning(consumer: string): string {
-  return (
+  return warningText(
+    'GOETHE_TOO_MANY_VALUES',
     `Consumer '${consumer}' has started jobs for ${limitedValuesMax} values of 'limitEach' within 'perMs', which is the ` +
-    "most that this log remembers. Further values wait. Choose a shorter 'perMs', or a tag with fewer values"
+      "most that this log remembers. Further values wait. Choose a shorter 'perMs', or a tag with fewer values",
   )
-}
-
-/** Returns a function that reports each warning once, and never throws. */
-export function warnOnce(
-  onWarning = (message: string): void => console.warn(message),
-): (message: string) => void {
-  const reported = new Set<string>()
-  return (message) => {
-    if (reported.has(message)) return
-    reported.add(message)
-    try {
-      onWarning(message)
-    } catch (error) {
-      // The warning concerns all workers, so the callback of one must not end them.
-      console.error(message, error)
-    }
-  }
 }
