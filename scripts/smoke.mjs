@@ -6,17 +6,14 @@
 import './check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
-const { mkdtempSync, rmSync } = await import('node:fs')
-const { tmpdir } = await import('node:os')
-const { join } = await import('node:path')
 const { describeCounts, runTests } = await import('./run-tests.mjs')
 const { setUp } = await import('./set-up.mjs')
 const { checkNext, checkNextOnPostgres } = await import('./smoke/next.mjs')
 const { installPacked } = await import('./smoke/project.mjs')
+const { runChecks } = await import('./smoke/run-checks.mjs')
 const { checkRuntime } = await import('./smoke/runtimes.mjs')
-const { step } = await import('./step.mjs')
 
-/** @type {Record<string, [title: string, work: (project: string) => Promise<string>]>} */
+/** @type {import('./smoke/run-checks.mjs').Checks} */
 const checks = {
   snippets: ['Running the snippets of the docs', (project) => test('snippets.int', project)],
   bundles: ['Bundling for Node.js and browsers', (project) => test('tests/smoke/', project)],
@@ -27,29 +24,7 @@ const checks = {
   'next-postgres': ['Running the Next.js recipe on PostgreSQL', checkNextOnPostgres],
 }
 
-const named = process.argv.slice(2)
-const unknown = named.find((name) => !Object.hasOwn(checks, name))
-if (unknown !== undefined) {
-  console.error(`There is no step "${unknown}". The steps are: ${Object.keys(checks).join(', ')}`)
-  process.exit(1)
-}
-
-// Outside the workspace, whose node_modules would provide what the package does not declare.
-const project = mkdtempSync(join(tmpdir(), 'goethe-smoke-'))
-try {
-  const reports = await setUp()
-  const isReady = () => reports.every(({ result }) => result === 'ok')
-  if (isReady()) reports.push(await step('pack', 'Packing', () => installPacked(project)))
-  const chosen = Object.entries(checks).filter(([name]) => !named.length || named.includes(name))
-  for (const [name, [title, work]] of isReady() ? chosen : []) {
-    reports.push(await step(name, title, () => work(project), { loud: true }))
-  }
-  const failed = reports.filter(({ result }) => result === 'failed').map(({ name }) => name)
-  if (failed.length > 0) console.error(`Failed: ${failed.join(', ')}`)
-  process.exitCode = failed.length > 0 ? 1 : 0
-} finally {
-  rmSync(project, { recursive: true, force: true })
-}
+await runChecks(checks, { setUp, pack: installPacked })
 
 /**
  * Runs tests that take the package from the project.

@@ -1,6 +1,6 @@
 // Builds the Next.js recipe of docs/3-connect/recipes.md, starts it, uses it and stops it.
 import assert from 'node:assert/strict'
-import { cpSync, existsSync } from 'node:fs'
+import { cpSync, existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { root, run } from '../run.mjs'
 import { startTemporaryPostgres } from '../temporary-postgres.mjs'
@@ -15,6 +15,7 @@ const env = { ...process.env, NEXT_TELEMETRY_DISABLED: '1', DATABASE_URL: undefi
 
 /** @param {string} project */
 export async function checkNext(project) {
+  rmSync(join(project, 'my-log'), { recursive: true, force: true })
   await build(project, 'next/open-log.mjs')
   assert.ok(!existsSync(join(project, 'my-log')), 'The build has opened the log')
   return await use(project, '--data=my-log', env)

@@ -1,5 +1,5 @@
 // The project of a user who has installed the packed package.
-import { copyFileSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root, run } from '../run.mjs'
 
@@ -12,7 +12,7 @@ const snippets = join(root, 'examples/snippets')
  * @param {string} project
  */
 export async function installPacked(project) {
-  const [packed] = JSON.parse(await run('npm', ['pack', '--json', '--pack-destination', project]))
+  const size = await pack(project)
   const { dependencies } = JSON.parse(readFileSync(join(snippets, 'package.json'), 'utf8'))
   const libraries = Object.fromEntries(
     Object.entries(dependencies).filter(([, version]) => !version.startsWith('workspace:')),
@@ -21,11 +21,31 @@ export async function installPacked(project) {
   const overrides = { '@opentelemetry/api': libraries['@opentelemetry/api'] }
   const manifest = { private: true, type: 'module', dependencies: libraries, overrides }
   writeFileSync(join(project, 'package.json'), JSON.stringify(manifest))
-  await install(project, [`./${packed.filename}`])
+  await install(project, [packedIn(project)])
   for (const name of readdirSync(snippets).filter((file) => file.endsWith('.mjs'))) {
     copyFileSync(join(snippets, name), join(project, name))
   }
+  return size
+}
+
+/**
+ * Packs the package into a folder, and resolves with its size.
+ *
+ * @param {string} folder
+ */
+export async function pack(folder) {
+  const [packed] = JSON.parse(await run('npm', ['pack', '--json', '--pack-destination', folder]))
+  renameSync(join(folder, packed.filename), packedIn(folder))
   return `${Math.round(packed.size / 1000)} kB`
+}
+
+/**
+ * Returns the path of the file that `pack` has written.
+ *
+ * @param {string} folder
+ */
+export function packedIn(folder) {
+  return join(folder, 'goethe.tgz')
 }
 
 /**

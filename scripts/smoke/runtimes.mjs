@@ -1,5 +1,5 @@
 // Runs tests/smoke/runtime.mjs in Node.js, Bun or Deno.
-import { copyFileSync, mkdirSync } from 'node:fs'
+import { copyFileSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { fetchPackage } from '../fetch-package.mjs'
 import { Skip, root, run } from '../run.mjs'
@@ -48,6 +48,7 @@ export async function checkRuntime(runtime, project) {
   const { file, args } =
     runtime === 'node' ? { file: process.execPath, args: [] } : await fetchRuntime(runtime)
   const cwd = join(project, runtime)
+  rmSync(cwd, { recursive: true, force: true })
   mkdirSync(cwd)
   copyFileSync(join(root, 'tests/smoke/runtime.mjs'), join(cwd, 'runtime.mjs'))
   const flags = ['--data=remote', '--grpc-port=0', '--http-port=0', '--disk-reserve-bytes=0']

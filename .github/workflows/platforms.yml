@@ -1,0 +1,29 @@
+# The packed package under other test runners, package managers, runtimes and stores, and on Node.js for Windows.
+name: platforms
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  platforms:
+    runs-on: ubuntu-latest
+    # The steps install Debian packages, such as Wine and PostgreSQL.
+    container:
+      image: node:20-bookworm
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # Node.js for Windows comes from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: npm run platforms
+        env:
+          CI: 'true'
