@@ -1,4 +1,10 @@
-import { errorMessageMax, errorStackMax } from './limits.js'
+import {
+  errorCausesMax,
+  errorFieldMax,
+  errorFieldsMax,
+  errorMessageMax,
+  errorStackMax,
+} from './limits.js'
 
 /** The journal has no run with this id: it was never started, or a sweep has removed it. */
 export class UnknownRunError extends Error {
@@ -17,6 +23,10 @@ export interface StoredError {
   readonly message: string
   readonly code?: string | number
   readonly stack?: string
+  /** The `cause` of the error, or the first error of an AggregateError. It has no stack. */
+  readonly cause?: StoredError
+  /** Numbers, booleans and short strings, such as `status`. Nested objects are left out, because they may hold secrets. */
+  readonly [field: string]: any
 }
 
 export const cancellation: StoredError = { name: 'Cancelled', message: 'The run was cancelled' }
@@ -28,26 +38,74 @@ export function stoppage(message: string): StoredError {
   return { name: 'Stopped', message }
 }
 
+const commonFields = new Set(['name', 'message', 'code', 'stack', 'cause'])
+
+/** The names under which clients keep credentials, or the request that has them. */
+const secretName =
+  /auth|cookie|credential|header|passw|secret|token$|(?:api|access|private).?key|^(?:config|options|req|request)$/iu
+
+/** An address may have a password before its host, or a key in its query. */
+const secretAddress = /:\/\/\S*@|\?\S+=/u
+
 export function storedError(thrown: unknown): StoredError {
-  const { name, message, code, stack } = Object(thrown) as Record<string, unknown>
+  const { stack } = Object(thrown) as { stack?: unknown }
   return {
-    name: typeof name === 'string' ? name.slice(0, errorMessageMax) : 'Error',
-    message: (typeof message === 'string' ? message : textOf(thrown)).slice(0, errorMessageMax),
-    ...(typeof code === 'string' && { code: code.slice(0, errorMessageMax) }),
-    ...(typeof code === 'number' && { code }),
+    ...withCauses(thrown, []),
     ...(typeof stack === 'string' && { stack: stack.slice(0, errorStackMax) }),
   }
 }
 
 /** The class of the original is lost, on the first run as on a replay. */
-export function errorOf(stored: StoredError): Error {
-  return Object.assign(new Error(stored.message), stored)
+export function errorOf({ message, stack, cause, ...fields }: StoredError): Error {
+  const error = new Error(message, cause && { cause: errorOf(cause) })
+  error.stack = stack ?? `${fields.name}: ${message}`
+  return Object.assign(error, fields)
+}
+
+function withCauses(thrown: unknown, outer: readonly unknown[]): StoredError {
+  const { name, message, code, cause: ownCause, errors } = Object(thrown) as Record<string, unknown>
+  const cause: unknown = ownCause ?? (Array.isArray(errors) ? errors[0] : undefined)
+  const chain = [...outer, thrown]
+  const keepsCause = cause !== undefined && outer.length < errorCausesMax && !chain.includes(cause)
+  return {
+    name: typeof name === 'string' ? name.slice(0, errorMessageMax) : 'Error',
+    message: (typeof message === 'string' ? message : textOf(thrown)).slice(0, errorMessageMax),
+    ...(typeof code === 'string' && { code: code.slice(0, errorMessageMax) }),
+    ...(typeof code === 'number' && { code }),
+    ...plainFieldsOf(thrown),
+    ...(keepsCause && { cause: withCauses(cause, chain) }),
+  }
+}
+
+function plainFieldsOf(thrown: unknown): Record<string, unknown> {
+  if (typeof thrown !== 'object' || thrown === null || Array.isArray(thrown)) return {}
+  // A Response and some errors inherit their status.
+  const { status } = thrown as { status?: unknown }
+  const fields = Object.entries({ status, ...thrown }).filter(
+    ([name, value]) =>
+      !commonFields.has(name) && isShort(name) && isShort(value) && !mayBeSecret(name, value),
+  )
+  return Object.fromEntries(fields.slice(0, errorFieldsMax))
+}
+
+function isShort(value: unknown): boolean {
+  if (typeof value === 'string') return value.length <= errorFieldMax
+  return typeof value === 'boolean' || Number.isFinite(value)
+}
+
+function mayBeSecret(name: string, value: unknown): boolean {
+  if (secretName.test(name)) return true
+  return typeof value === 'string' && secretAddress.test(value.slice(0, errorMessageMax))
 }
 
 function textOf(thrown: unknown): string {
+  if (typeof thrown !== 'object') return String(thrown as string)
+  const unknownObject = 'An object that is no error was thrown'
   try {
-    return typeof thrown === 'object' ? JSON.stringify(thrown) : String(thrown)
+    const withoutSecrets = (name: string, value: unknown): unknown =>
+      mayBeSecret(name, value) ? undefined : value
+    return JSON.stringify(thrown, withoutSecrets) ?? unknownObject
   } catch {
-    return 'An object that is no error was thrown'
+    return unknownObject
   }
 }

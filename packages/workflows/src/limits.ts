@@ -28,6 +28,11 @@ export const attemptsMax = 100
 export const errorMessageMax = 1000
 export const errorStackMax = 4000
 
+/** The causes of an error that the journal keeps, the other fields of each, and the characters of such a field. */
+export const errorCausesMax = 4
+export const errorFieldsMax = 16
+export const errorFieldMax = 200
+
 /** The longest delay of a scheduled event. A wait without a timeout has such a timer, so that lists find it. */
 export const foreverMs = 100 * 365 * 24 * 60 * 60_000
 
