@@ -8,6 +8,7 @@ import { isQuick, testFilesIn } from './scripts/quick-tests.mjs'
 import { root } from './scripts/run.mjs'
 import { sourcePaths } from './scripts/source-paths.mjs'
 import { sqlForTests } from './scripts/sql-module.mjs'
+import { partOf } from './scripts/test-parts.mjs'
 
 // Marks of test files, the longest first: a long one begun last would leave the other cores idle.
 const longest = [
@@ -25,7 +26,7 @@ const longest = [
 ]
 // A worker serves one project, so the projects follow each other. The shortest files come last.
 const groupOf = ({ project }: TestSpecification) =>
-  ['built', 'mocked', 'sources'].indexOf(project.name)
+  ['built', 'mocked', 'isolated', 'sources'].indexOf(project.name)
 const rankOf = ({ moduleId }: TestSpecification) =>
   longest.findIndex((mark) => moduleId.includes(mark))
 
@@ -39,19 +40,27 @@ class LongestFirst extends BaseSequencer {
 // x.test.ts is a unit test, x.int.test.ts uses a real store or server, x.e2e.test.ts all of it.
 const testsIn = (...folders: string[]) => folders.map((folder) => `${folder}/**/*.test.ts`)
 
-// Plain `npm test` leaves these out.
-const leftToCi =
+// Plain `npm test` runs the quick files, and a job of CI those of its parts.
+const chosenParts = process.env['GOETHE_TEST_PARTS']?.split(',')
+const isChosen = (path: string) =>
   process.env['GOETHE_TEST_QUICK'] === 'true'
-    ? testFilesIn('packages', 'examples', 'scripts', 'tests').filter((path) => !isQuick(path))
-    : []
+    ? isQuick(path)
+    : (chosenParts?.includes(partOf(path)) ?? true)
+const leftOut = testFilesIn('packages', 'examples', 'scripts', 'tests').filter(
+  (path) => !isChosen(path),
+)
 
 // A project with `exclude` would ignore the option --exclude.
 const without = (paths: string[]) => paths.map((path) => `!${path}`)
 
+const filesWith = (call: RegExp) =>
+  testFilesIn('packages').filter((path) => call.test(readFileSync(join(root, path), 'utf8')))
+
 // Only vitest's own loader can replace a module.
-const mocking = testFilesIn('packages').filter((path) =>
-  /\bvi\.(mock|doMock|resetModules)\(/.test(readFileSync(join(root, path), 'utf8')),
-)
+const mocking = filesWith(/\bvi\.(mock|doMock|resetModules)\(/)
+
+// Fake timers would also catch the timers of whatever an earlier file has left in the process.
+const withFakeTimers = filesWith(/\bvi\.useFakeTimers\(/)
 
 // Node.js runs the code under test faster than vitest's loader, which only a watcher needs.
 const loadedByNode = (files: RegExp) => ({
@@ -60,6 +69,12 @@ const loadedByNode = (files: RegExp) => ({
 
 // Tests of the packages run against sources, so that they need no build.
 const onSources = { resolve: { alias: sourcePaths }, plugins: [consolePageForTests, sqlForTests] }
+
+const withSourceHooks = {
+  execArgv: ['--import', new URL('scripts/use-source-hooks.mjs', import.meta.url).href],
+  server: loadedByNode(/\/packages\/[^/]+\/.*(?<!\.test|\/set-up)\.ts$/),
+  setupFiles: ['scripts/source-lines.mjs'],
+}
 
 export default defineConfig({
   test: {
@@ -73,24 +88,32 @@ export default defineConfig({
           // tests/released compares the sources with what was released.
           include: [
             ...testsIn('packages', 'tests/released'),
-            ...without([...mocking, ...leftToCi]),
+            ...without([...mocking, ...withFakeTimers, ...leftOut]),
           ],
-          execArgv: ['--import', new URL('scripts/use-source-hooks.mjs', import.meta.url).href],
-          server: loadedByNode(/\/packages\/[^/]+\/.*(?<!\.test|\/set-up)\.ts$/),
-          setupFiles: ['scripts/source-lines.mjs'],
+          ...withSourceHooks,
         },
       },
       {
         extends: true,
         ...onSources,
-        test: { name: 'mocked', include: [...mocking, ...without(leftToCi)] },
+        test: {
+          name: 'isolated',
+          include: [...withFakeTimers, ...without([...mocking, ...leftOut])],
+          isolate: true,
+          ...withSourceHooks,
+        },
+      },
+      {
+        extends: true,
+        ...onSources,
+        test: { name: 'mocked', isolate: true, include: [...mocking, ...without(leftOut)] },
       },
       {
         extends: true,
         test: {
           // Examples and servers use what users get: the built packages.
           name: 'built',
-          include: [...testsIn('examples', 'scripts', 'tests/!(released)'), ...without(leftToCi)],
+          include: [...testsIn('examples', 'scripts', 'tests/!(released)'), ...without(leftOut)],
           server: loadedByNode(/\/(bundle|packages\/[^/]+)\/dist\/.*\.js$/),
           globalSetup: ['tests/server/precompile.ts'],
           // These start processes and wait for them, each of which waits for its turn on a machine

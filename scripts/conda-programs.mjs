@@ -10,6 +10,8 @@ const kubernetes = 'kubernetes-server=1.34.3'
 const packages = {
   minio: 'minio-server=2025.01.20',
   litestream: 'litestream=0.5.10',
+  'postgres-14': 'postgresql=14',
+  'postgres-18': 'postgresql=18',
   'kube-apiserver': kubernetes,
   'kube-controller-manager': kubernetes,
 }
@@ -19,6 +21,9 @@ const packages = {
 /** @param {Program} name */
 const folderOf = (name) => join(cacheFolder, packages[name].replace('=', '-'))
 
+/** @param {Program} name a number at its end is a version, which the name of the file lacks */
+const pathOf = (name) => join(folderOf(name), 'bin', name.replace(/-\d+$/, ''))
+
 /**
  * Returns the path of a program, or undefined if it was not installed.
  *
@@ -26,7 +31,7 @@ const folderOf = (name) => join(cacheFolder, packages[name].replace('=', '-'))
  */
 export function condaProgram(name) {
   const folder = folderOf(name)
-  return existsSync(join(folder, 'complete')) ? join(folder, 'bin', name) : undefined
+  return existsSync(join(folder, 'complete')) ? pathOf(name) : undefined
 }
 
 /**
@@ -46,7 +51,7 @@ export async function installCondaProgram(name) {
     })
     writeFileSync(join(folder, 'complete'), '')
   }
-  return join(folder, 'bin', name)
+  return pathOf(name)
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

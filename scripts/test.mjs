@@ -3,9 +3,11 @@
 //     npm test                              the quick ones, in under five minutes; see quick-tests.mjs
 //     CI=true npm test                      all of them, except the steps with a job of their own
 //     npm test -- --only types,lint         only these steps
+//     npm test -- --only postgres           one part of CI: static, or one of test-parts.mjs
 //     npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
 //     npm test -- FILE --reporter=verbose   each test, and what it prints
 import './check-node.mjs'
+import { dirname } from 'node:path'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
 const { checkGitInstall } = await import('./check-git-install.mjs')
@@ -22,6 +24,7 @@ const { describeCounts, runTests } = await import('./run-tests.mjs')
 const { setUpTools } = await import('./set-up.mjs')
 const { setUpForTests } = await import('./set-up-for-tests.mjs')
 const { seconds, step } = await import('./step.mjs')
+const { partOf, parts } = await import('./test-parts.mjs')
 const { startThriftyProcesses } = await import('./thrifty-processes.mjs')
 
 const isCi = process.env.CI === 'true'
@@ -35,13 +38,8 @@ const inCi = { GOETHE_TEST_SIMULATION_SEEDS: '2000' }
 /** Otherwise vitest.config.ts selects the quick files, and random tests make a tenth of their runs. */
 const quickly = { GOETHE_TEST_QUICK: 'true', GOETHE_TEST_RUNS: '0.1' }
 
-/** The tests that start Chromium. */
-const inBrowser = ['tests/browser/', 'examples/browser/', 'examples/recipes/live-orders']
-/** The conformance suites in Chromium take minutes. */
-const browserSuites = [
-  'tests/browser/conformance.e2e.test.ts',
-  'tests/browser/web-client.e2e.test.ts',
-]
+/** The conformance suites in Chromium take minutes, so they have a job of their own. */
+const usualParts = Object.keys(parts).filter((name) => name !== 'browser-suites')
 
 /**
  * Filters for macOS and Windows. They leave out the tests that start processes or an etcd, and most
@@ -92,13 +90,13 @@ const onOtherNode = [
  * The steps. A step with `leftToCi`, which describes it, runs only in CI or if `--only` names it. A
  * step with `ownJob` runs only if `--only` names it, as its job in .github/workflows/test.yml does. So
  * does one with `partOfTests`: in CI the step `tests` has its files, so that no core waits for them. A
- * step with `onSources` needs no built packages.
+ * step with `onSources` needs no built packages. A step brings along the steps that it `needs`.
  *
- * Steps with `beside` start first, at the same time: each mostly uses one core, and needs nothing but
+ * Steps with `beside` are the part `static`. They start first, at the same time: each mostly uses one core, and needs nothing but
  * the built packages. The other steps run in this order. In CI they do not wait for those with
  * `beside`, which then use the time in which tests wait for a server or an election.
  *
- * @type {Record<string, { title: string, work: () => Promise<string>, beside?: boolean, loud?: boolean, leftToCi?: string, ownJob?: boolean, partOfTests?: boolean, onSources?: boolean }>}
+ * @type {Record<string, { title: string, work: () => Promise<string>, needs?: string[], beside?: boolean, loud?: boolean, leftToCi?: string, ownJob?: boolean, partOfTests?: boolean, onSources?: boolean }>}
  */
 const checks = {
   packages: {
@@ -134,7 +132,7 @@ const checks = {
     work: () => findDebian('etcd-server'),
     leftToCi: 'tests with etcd',
   },
-  postgres: {
+  postgresql: {
     title: 'Looking for PostgreSQL and pgbouncer, for the tests with a real database',
     work: () => findDebian('postgresql', 'pgbouncer'),
     leftToCi: 'tests with PostgreSQL',
@@ -167,30 +165,21 @@ const checks = {
   },
   tests: {
     title: `Testing on Node ${process.versions.node}`,
-    work: async () =>
-      isCi
-        ? test(undefined, browserSuites.map(without), inCi)
-        : test(undefined, [], filters.length === 0 ? quickly : {}),
-    loud: true,
-  },
-  browser: {
-    title: 'Testing in Chromium',
     work: async () => {
-      await findDebian('chromium', 'nginx', 'etcd-server')
-      return test(undefined, [...inBrowser, ...browserSuites.map(without)], {})
+      if (filters.length > 0) return test(undefined, [], isCi ? inCi : {})
+      return isCi ? testParts(usualParts) : test(undefined, [], quickly)
     },
     loud: true,
-    partOfTests: true,
   },
-  'browser-suites': {
-    title: 'Running the conformance suites in Chromium',
-    work: async () => {
-      await findDebian('chromium')
-      return test(undefined, browserSuites, {})
-    },
-    loud: true,
-    ownJob: true,
-  },
+  ...Object.fromEntries(
+    Object.entries(parts).map(([name, { title, needs }]) => {
+      const partOfTests = usualParts.includes(name)
+      const work = () => testParts([name])
+      return [name, { title, work, needs, loud: true, partOfTests, ownJob: !partOfTests }]
+    }),
+  ),
+  'postgres-14': onPostgres('postgres-14'),
+  'postgres-18': onPostgres('postgres-18'),
   'any-system': {
     title: 'Running the tests that work on any system',
     work: async () => test(undefined, onAnySystem, {}),
@@ -244,10 +233,16 @@ function readArguments(args) {
     const usual = names.filter((name) => !checks[name]?.ownJob && !checks[name]?.partOfTests)
     return { chosen: usual.filter((name) => isCi || !checks[name]?.leftToCi), filters: args }
   }
-  const chosen = (args[at + 1] ?? '').split(',')
+  const chosen = (args[at + 1] ?? '')
+    .split(',')
+    .flatMap((name) =>
+      name === 'static'
+        ? names.filter((other) => checks[other]?.beside)
+        : [...(checks[name]?.needs ?? []), name],
+    )
   const unknown = chosen.filter((name) => !names.includes(name))
   if (unknown.length > 0) {
-    console.error(`--only takes some of ${names.join(',')} and not "${unknown.join(',')}".`)
+    console.error(`--only takes some of static,${names.join(',')} and not "${unknown.join(',')}".`)
     process.exit(1)
   }
   return { chosen, filters: [...args.slice(0, at), ...args.slice(at + 2)] }
@@ -271,6 +266,27 @@ function without(files) {
 async function findDebian(...names) {
   const installed = await installDebian(names)
   return installed.length === 0 ? '' : 'installed now'
+}
+
+/**
+ * Returns the step that runs the part `postgres` on another version than the system's.
+ *
+ * @param {'postgres-14' | 'postgres-18'} program
+ */
+function onPostgres(program) {
+  const work = async () => {
+    const folder = dirname(await installCondaProgram(program))
+    return testParts(['postgres'], { GOETHE_TEST_POSTGRES_BIN: folder })
+  }
+  return { title: `Testing with ${program}`, work, needs: ['postgresql'], loud: true, ownJob: true }
+}
+
+/**
+ * @param {string[]} names
+ * @param {Record<string, string>} [settings]
+ */
+function testParts(names, settings) {
+  return test(undefined, [], { GOETHE_TEST_PARTS: names.join(), ...(isCi && inCi), ...settings })
 }
 
 /**
@@ -307,6 +323,12 @@ function summarize() {
   )
   if (bad.length > 0) console.log(`\nFailed or skipped: ${bad.map(({ name }) => name).join(', ')}`)
   for (const failure of failures) console.log(`  ${failure}`)
+  const failedFiles = new Set(failures.flatMap((failure) => /^\S+\.test\.ts/.exec(failure) ?? []))
+  if (failedFiles.size > 0) {
+    const failedParts = new Set([...failedFiles].map(partOf))
+    console.log(`\nTo repeat these files: npm test -- ${[...failedFiles].join(' ')}`)
+    console.log(`To repeat their parts: npm test -- --only ${[...failedParts].join()}`)
+  }
   if (process.argv.length === 2) {
     const jobs = Object.keys(checks).filter((name) => checks[name]?.ownJob)
     console.log(

@@ -10,14 +10,30 @@ permissions:
   contents: read
 
 jobs:
-  # `CI=true npm test`, on the oldest supported Node.js.
+  # Each part is a job, so that it can run again alone. They use the oldest supported Node.js.
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        part:
+          [
+            static,
+            unit,
+            integration,
+            postgres,
+            postgres-14,
+            postgres-18,
+            processes,
+            browser,
+            browser-suites,
+            other-node,
+          ]
     runs-on: ubuntu-latest
     # The tests install Debian packages, and the nemesis makes networks, disks and clocks of its own.
     container:
       image: node:20-bookworm
       options: --privileged
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
       # The tests of rolling updates build the last release from the history.
       - uses: actions/checkout@v4
@@ -25,29 +41,12 @@ jobs:
           fetch-depth: 0
       # git refuses a checkout that belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The tests install MinIO from conda-forge.
+      # The tests install MinIO and other versions of PostgreSQL from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: npm test
-        env:
-          CI: 'true'
-
-  # The steps that `npm test` runs only if it is asked to.
-  own-jobs:
-    strategy:
-      fail-fast: false
-      matrix:
-        step: [browser-suites, other-node]
-    runs-on: ubuntu-latest
-    container:
-      image: node:20-bookworm
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v4
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: npm test -- --only ${{ matrix.step }}
+      - run: npm test -- --only ${{ matrix.part }}
         env:
           CI: 'true'
 

@@ -2,24 +2,11 @@ import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
-import { type OpenLog, behindServer, inDirectory, inMemory } from '../tests-support/logs.js'
+import { behindServer, inDirectory } from '../tests-support/logs.js'
 import { inReusedSchema } from '../tests-support/reused-schema.js'
-import { testJobs } from '../tests-support/suite/jobs.js'
-import { testOperations } from '../tests-support/suite/operations.js'
-import { testReleases } from '../tests-support/suite/releases.js'
-import { testRivals } from '../tests-support/suite/rivals.js'
-import { testSteering } from '../tests-support/suite/steering.js'
-import { testUpkeep } from '../tests-support/suite/upkeep.js'
+import { testWorkflows } from '../tests-support/suite/all.js'
 import { UnknownRunError, workflows } from './index.js'
 
-function testWorkflows(open: OpenLog): void {
-  for (const part of [testOperations, testSteering, testJobs, testReleases, testRivals, testUpkeep])
-    part(open)
-}
-
-describe('in memory', () => {
-  testWorkflows(inMemory)
-})
 describe('in a directory', () => {
   testWorkflows(inDirectory)
 })

@@ -2,7 +2,7 @@
 import type { Mutant } from '../mutant.js'
 
 const source = 'packages/workflows/src'
-const suite = [`${source}/every-log.int.test.ts`]
+const suite = [`${source}/in-memory.test.ts`, `${source}/every-log.int.test.ts`]
 const crashes = [`${source}/crashes.test.ts`]
 const generated = [`${source}/generated.test.ts`]
 const json = [`${source}/json-value.test.ts`]

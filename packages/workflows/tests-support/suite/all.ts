@@ -1,0 +1,17 @@
+import type { OpenLog } from '../logs.js'
+import { testJobs } from './jobs.js'
+import { testOperations } from './operations.js'
+import { testReleases } from './releases.js'
+import { testRivals } from './rivals.js'
+import { testSteering } from './steering.js'
+import { testUpkeep } from './upkeep.js'
+
+/** Declares the tests that workflows must pass on every kind of log. */
+export function testWorkflows(open: OpenLog): void {
+  testOperations(open)
+  testSteering(open)
+  testJobs(open)
+  testReleases(open)
+  testRivals(open)
+  testUpkeep(open)
+}
