@@ -12,4 +12,8 @@ const { pack } = await import('../smoke/project.mjs')
 const { runChecks } = await import('../smoke/run-checks.mjs')
 const { checks } = await import('./checks.mjs')
 
-await runChecks(checks, { setUp: setUpTools, pack, maySkip: process.env['CI'] !== 'true' })
+await runChecks(checks, {
+  setUp: async () => [await setUpTools()],
+  pack,
+  maySkip: process.env['CI'] !== 'true',
+})

@@ -31,6 +31,7 @@ export * from './contract/clock.js'
 export * from './contract/support/finding.js'
 export { formatDuration } from './contract/text/duration-text.js'
 export * from './contract/support/listeners.js'
+export * from './contract/support/kinds.js'
 export * from './contract/support/next-turn.js'
 
 // Checks of arguments
