@@ -1,4 +1,5 @@
-// Builds the PostgreSQL engine of an earlier release from the history of this repository, for tests of rolling updates.
+// Builds the PostgreSQL engine or the workflows of an earlier release from the history of this repository, for tests of
+// rolling updates.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -18,34 +19,48 @@ export function hasLastRelease() {
 }
 
 /** Resolves to the URL of a module with a release's exports of `@goethe/postgres`, and its conformance suite. */
-export async function buildReleasedEngine(commit = lastRelease) {
-  const built = join(cacheFolder, `postgres-${commit}.mjs`)
-  if (!existsSync(built)) await build(commit, built)
-  return pathToFileURL(built).href
+export function buildReleasedEngine(commit = lastRelease) {
+  const contents = `
+    export * from './packages/postgres/src/index.js'
+    export { eventLogConformance } from './packages/core/conformance/index.js'`
+  return moduleOf('postgres', commit, contents)
+}
+
+/** Resolves to the URL of a module with the last release's exports of `@goethe/workflows`. */
+export function buildReleasedWorkflows() {
+  return moduleOf('workflows', lastRelease, `export * from './packages/workflows/src/index.js'`)
 }
 
 /**
+ * @param {string} name the folder in `packages`
  * @param {string} commit
- * @param {string} built
+ * @param {string} contents
  */
-async function build(commit, built) {
+async function moduleOf(name, commit, contents) {
+  const built = join(cacheFolder, `${name}-${commit}.mjs`)
+  if (!existsSync(built)) await build({ name, commit, contents, built })
+  return pathToFileURL(built).href
+}
+
+/** @param {{ name: string, commit: string, contents: string, built: string }} module */
+async function build({ name, commit, contents, built }) {
   const esbuild = await import('esbuild')
   mkdirSync(cacheFolder, { recursive: true })
   const folder = mkdtempSync(join(cacheFolder, 'release-'))
-  const paths = ['packages/core', 'packages/postgres', 'packages/directory-lock']
+  const paths = ['packages/core', `packages/${name}`, 'packages/directory-lock']
   const input = execFileSync('git', ['archive', commit, ...paths], {
     cwd: root,
     maxBuffer: 2 ** 28,
   })
   execFileSync('tar', ['-x'], { cwd: folder, input })
-  const contents = `
-    export * from './packages/postgres/src/index.js'
-    export { eventLogConformance } from './packages/core/conformance/index.js'`
   await esbuild.build({
     stdin: { contents, resolveDir: folder },
     alias: {
       '@goethe/directory-lock': join(folder, 'packages/directory-lock/src/index.ts'),
       '@goethe/core/engine': join(folder, 'packages/core/src/engine.ts'),
+      '@goethe/core/contract': join(folder, 'packages/core/src/contract.ts'),
+      '@goethe/core/internal': join(folder, 'packages/core/src/internal.ts'),
+      '@goethe/core': join(folder, 'packages/core/src/index.ts'),
     },
     nodePaths: [join(root, 'packages/core/node_modules')],
     loader: { '.sql': 'text' },
