@@ -8,5 +8,7 @@ export type WarningCode =
   | 'GOETHE_NO_DEAD_LETTER'
   | 'GOETHE_LIMIT_DIFFERS'
   | 'GOETHE_TOO_MANY_VALUES'
+  // Stores
+  | 'GOETHE_UNLOCKED_STORE'
   // Schedules and schemas
   | 'GOETHE_MISLEADING_ZONE'
