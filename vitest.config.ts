@@ -73,7 +73,7 @@ const onSources = { resolve: { alias: sourcePaths }, plugins: [consolePageForTes
 const withSourceHooks = {
   execArgv: ['--import', new URL('scripts/use-source-hooks.mjs', import.meta.url).href],
   server: loadedByNode(/\/packages\/[^/]+\/.*(?<!\.test|\/set-up)\.ts$/),
-  setupFiles: ['scripts/source-lines.mjs'],
+  setupFiles: ['scripts/source-lines.mjs', 'tests/open-logs.ts'],
 }
 
 export default defineConfig({
