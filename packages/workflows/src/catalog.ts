@@ -3,7 +3,7 @@ import { checkNumber, checkOptions, describeValue } from '@goethe/core/contract'
 import { checkFunction, checkId, checkTags } from './checks.js'
 import { started } from './journal/changes.js'
 import type { Draft, RunData } from './journal/stored-form.js'
-import { jsonValue } from './json-value.js'
+import { storableValue } from './values/value.js'
 import type { Definitions, Workflow } from './workflows-api.js'
 
 export interface Definition {
@@ -53,13 +53,13 @@ export class Catalog {
     workflow: unknown,
     id: string,
     input: unknown,
-    origin: Pick<RunData['Started'], 'tags' | 'parent'>,
+    origin: Pick<RunData['Started'], 'tags'> & Partial<RunData['Started']>,
     inherited?: readonly string[],
   ): Draft {
     const { name, version } = this.find(workflow)
     checkId(id)
     checkTags(origin.tags)
-    const checked = jsonValue(`The input of '${name}'`, input)
+    const checked = storableValue(`The input of '${name}'`, input)
     return started(id, { workflow: name, version, input: checked, ...origin }, inherited)
   }
 }

@@ -8,6 +8,21 @@ export const extensionIntervalShare = 0.01
 /** How long a worker leaves a run to others if it lacks the run's code. */
 export const unknownRunDelayMs = 5000
 
+/** How long a run that has crashed several times gives way if another such run has the turn. */
+export const turnDelayMs = 5000
+
+/** Below this many events, one read loads a run. From here on, it pays to look for its last start, and to keep its state. */
+export const shortRunEvents = 32
+
+/** The events of the long runs whose states a worker keeps between wake-ups, in bytes of JSON. */
+export const keptBytesMax = 8_000_000
+
+/** How long it keeps such a state. An erasure by another process does not reach its memory before that. */
+export const keptMs = 60_000
+
+/** Repeated waits whose last events `continueWith` passes on. */
+export const continuedWaitsMax = 100
+
 /** The shortest time between two stored reports of progress. */
 export const progressIntervalMs = 250
 

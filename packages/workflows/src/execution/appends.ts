@@ -15,7 +15,7 @@ import {
 import { checkOptions } from '@goethe/core/contract'
 import { storedError } from '../errors.js'
 import { type Change, done } from '../journal/changes.js'
-import { jsonValue } from '../json-value.js'
+import { storableValue } from '../values/value.js'
 import type { Operation, Scope, Settings } from './operation.js'
 import { Superseded } from './run-writer.js'
 
@@ -82,7 +82,7 @@ function recordingLog({ name, writer }: Scope): DecisionLog {
   const { log } = writer.journal
   const appendAll = async (entries: readonly AppendEntry[]): Promise<Receipt[]> => {
     const events = [entries[0]!.payloads].flat()
-    const value = jsonValue(`The events of decision '${name}'`, events)
+    const value = storableValue(`The events of decision '${name}'`, events)
     const about = events.flatMap((event) => tagsOf(log, event))
     if (await writer.write(done(writer.state, { name, kind: 'decide', value }, about), entries))
       return []

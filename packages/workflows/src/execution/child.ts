@@ -5,11 +5,11 @@ import { storedError } from '../errors.js'
 import { type Change, done, merged, retried, waiting } from '../journal/changes.js'
 import { type RunState, type Wait, outcomeOf } from '../journal/run-state.js'
 import type { Draft } from '../journal/stored-form.js'
-import { jsonValue } from '../json-value.js'
+import { storableValue } from '../values/value.js'
 import type { Operation, Scope, Settings } from './operation.js'
 
 export function child({ catalog }: Settings, workflow: unknown, given: unknown): Operation {
-  const input = jsonValue(`The input of '${catalog.find(workflow).name}'`, given)
+  const input = storableValue(`The input of '${catalog.find(workflow).name}'`, given)
   return {
     kind: 'child',
     isWait: true,

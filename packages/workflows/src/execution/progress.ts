@@ -2,7 +2,7 @@
 import { systemClock } from '@goethe/core'
 import { unlessConflict } from '../journal/journal.js'
 import { type Draft, draft, endTypes, runTag } from '../journal/stored-form.js'
-import { jsonValue } from '../json-value.js'
+import { storableValue } from '../values/value.js'
 import { progressBytesMax } from '../limits.js'
 import { progressIntervalMs, progressIntervalShare } from '../tuning.js'
 import type { Scope } from './operation.js'
@@ -22,7 +22,7 @@ export class Progress {
   }
 
   report(given: unknown): void {
-    const value = jsonValue('A report of progress', given, progressBytesMax)
+    const value = storableValue('A report of progress', given, progressBytesMax)
     if (this.#isClosed) return
     const { name, writer } = this.#scope
     this.#unsent = draft(writer.state.id, 'Progress', { name, value })

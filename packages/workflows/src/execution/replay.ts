@@ -7,7 +7,7 @@ import { checkName } from '../checks.js'
 import { type StoredError, errorOf, stoppage } from '../errors.js'
 import type { RunState } from '../journal/run-state.js'
 import type { RunData } from '../journal/stored-form.js'
-import { jsonValue } from '../json-value.js'
+import { storableValue } from '../values/value.js'
 import { operationsMax } from '../limits.js'
 import type { Operation } from './operation.js'
 import type { Open } from './run-object.js'
@@ -44,7 +44,10 @@ export class Replay {
   /** If the run only waits, its promise never settles. So no `catch` or `finally` sees a pause. */
   async begin(call: Call): Promise<void> {
     const callAndCheck = async (): Promise<unknown> =>
-      jsonValue('The result of a workflow', await call((name, create) => this.#open(name, create)))
+      storableValue(
+        'The result of a workflow',
+        await call((name, create) => this.#open(name, create)),
+      )
     await this.#react(() => {
       callAndCheck().then(
         (value) => (this.ending ??= { value }),

@@ -40,7 +40,8 @@ export class RunWriter {
   /** Loads the prompts that have come since the last read or write. */
   async refresh(): Promise<void> {
     await this.#turns.run(async () => {
-      if (await this.journal.hasNews(this.state.id, this.view.fence)) await this.#reload()
+      if ((await this.journal.newsOf(this.state.id, this.view.fence)).length > 0)
+        await this.#reload()
     })
   }
 

@@ -4,7 +4,7 @@ import { checkFunction } from '../checks.js'
 import { storedError } from '../errors.js'
 import { done, retrying } from '../journal/changes.js'
 import { keyOf } from '../journal/stored-form.js'
-import { jsonValue } from '../json-value.js'
+import { storableValue } from '../values/value.js'
 import { attemptsMax, foreverMs } from '../limits.js'
 import type { Step, StepOptions } from '../run-api.js'
 import type { Operation, Scope, Settings } from './operation.js'
@@ -58,7 +58,7 @@ async function tryWork(
       progress: (report) => progress.report(report),
     })
     hasReturned = true
-    return { value: jsonValue(`The result of step '${name}'`, value) }
+    return { value: storableValue(`The result of step '${name}'`, value) }
   } catch (error) {
     // A refused result would be refused again, and the work has had its effect.
     return { error, isFinal: hasReturned || isPermanent({ error }) }

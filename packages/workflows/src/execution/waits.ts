@@ -12,7 +12,7 @@ import { storedError } from '../errors.js'
 import { type Change, done, waiting } from '../journal/changes.js'
 import { type ReceivedEvent, eventOfReceived } from '../journal/received-event.js'
 import type { Wait } from '../journal/run-state.js'
-import { jsonValue } from '../json-value.js'
+import { storableValue } from '../values/value.js'
 import { foreverMs, waitQueriesMax } from '../limits.js'
 import type { WaitOptions } from '../run-api.js'
 import type { Operation, Scope, Settings } from './operation.js'
@@ -85,7 +85,7 @@ function lostEvent({ name, writer }: Scope): Error {
 
 function received({ name, writer: { state } }: Scope, event: LogEvent): Change {
   try {
-    const value = jsonValue(`The event of wait '${name}'`, event.toJSON())
+    const value = storableValue(`The event of wait '${name}'`, event.toJSON())
     return done(state, { name, kind: 'waitFor', value }, event.tags)
   } catch (error) {
     return done(state, { name, kind: 'waitFor', error: storedError(error) })

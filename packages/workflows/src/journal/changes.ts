@@ -1,7 +1,8 @@
 /** The writes of a run. Each has a record together with its timers, and with its prompts for other runs. */
 import type { ScheduleEntry, UnscheduleEntry } from '@goethe/core'
 import { cancellation, erasure } from '../errors.js'
-import { erasureTagsMax, foreverMs, outcomeTagsMax } from '../limits.js'
+import { erasureTagsMax, foreverMs, outcomeTagsMax, waitQueriesMax } from '../limits.js'
+import { newUid } from './identity.js'
 import { type RunState, type Wait, deadlineOf } from './run-state.js'
 import {
   type Draft,
@@ -33,10 +34,15 @@ export function merged(changes: readonly Change[]): Change {
 /** `inherited` has the subjects of the parent, from which the input comes. The child may outlast the parent. */
 export function started(
   id: string,
-  data: Omit<RunData['Started'], 'format'>,
+  data: Omit<RunData['Started'], 'format'> & { format?: number },
   inherited: readonly string[] = [],
 ): Draft {
-  return draft(id, 'Started', { format, ...data }, aboutTags([...data.tags, ...inherited]))
+  return draft(
+    id,
+    'Started',
+    { format, uid: newUid(), ...data },
+    aboutTags([...data.tags, ...inherited]),
+  )
 }
 
 export function waiting(id: string, data: RunData['Waiting']): Change {
@@ -78,11 +84,19 @@ export function completed(run: RunState, value: unknown): Change {
   return ended(run, draft(run.id, 'Completed', { value }, openWaitTags(run)), { value }, run.waits)
 }
 
+/** The function has returned `continueWith`. The next start takes the place of an end, and inherits a cancellation. */
+export function continued(run: RunState, start: Draft): Change {
+  const tags = [...start.tags, ...openWaitTags(run).slice(0, waitQueriesMax)]
+  const request = run.cancellation === undefined ? [] : [draft(run.id, 'CancelRequested', {})]
+  const events = [...childCancellations(run.waits), { ...start, tags }, ...request]
+  return { events, unschedule: timersOf(run, run.waits) }
+}
+
 export function endedByCancellation(run: RunState, error = cancellation): Change {
   return ended(run, draft(run.id, 'Cancelled', { error }, openWaitTags(run)), { error }, run.waits)
 }
 
-/** The function has thrown. A retry repeats the failed operations, and replaces the children that this cancels. */
+/** The function has thrown. A retry repeats the failed operations, and continues the children that this cancels. */
 export function failed(run: RunState, { error, again }: RunData['Failed']): Change {
   const children = run.waits.filter(({ child }) => child !== undefined)
   const data = { error, again: [...again, ...children.map(({ name }) => name)] }
@@ -90,9 +104,13 @@ export function failed(run: RunState, { error, again }: RunData['Failed']): Chan
 }
 
 /** The run cannot go on. Its children do unless it is to be cancelled, so that a retry continues as if nothing had happened. */
-export function stopped(run: RunState, error: RunData['Failed']['error']): Change {
+export function stopped(
+  run: RunState,
+  error: RunData['Failed']['error'],
+  again: readonly string[] = [],
+): Change {
   const abandoned = run.cancellation === 'requested' ? run.waits : []
-  return ended(run, draft(run.id, 'Failed', { error, again: [] }), { error }, abandoned)
+  return ended(run, draft(run.id, 'Failed', { error, again }), { error }, abandoned)
 }
 
 /** The open waits get their timers back, with the times that they had. */
@@ -105,6 +123,17 @@ export function retried(run: RunState): Change {
       return timer(run.id, wait.name, at === undefined ? { delayMs: foreverMs } : { at })
     })
   return { events: [draft(run.id, 'Retried', {})], schedule }
+}
+
+/**
+ * Continues a run that has ended after a cancellation. A cancelled run first gets a `Failed`, because readers of
+ * format 1 undo no other end, and their sweeps would remove the run.
+ */
+export function revived(run: RunState): Change {
+  const retry = draft(run.id, 'Retried', { isRevived: true })
+  if (run.end?.type === 'Failed') return { ...retried(run), events: [retry] }
+  const again = [...run.cancelledOperations, ...run.waits.map(({ name }) => name)]
+  return { events: [draft(run.id, 'Failed', { error: cancellation, again }), retry] }
 }
 
 function ended(run: RunState, end: Draft, outcome: Outcome, abandoned: readonly Wait[]): Change {

@@ -5,13 +5,14 @@ import {
   type CursorDescription,
   type EventQuery,
   type EventReader,
+  type LogEvent,
   type ReadOptions,
   type WaitingEvent,
   isGoetheError,
 } from '@goethe/core'
 import { nameBytes } from '@goethe/core/contract'
 import { checkReadable } from '@goethe/core/internal'
-import { cursorsPerPage, runsPerRead } from '../tuning.js'
+import { cursorsPerPage, runsPerRead, shortRunEvents } from '../tuning.js'
 import type { Change } from './changes.js'
 import { RunState } from './run-state.js'
 import {
@@ -59,17 +60,30 @@ export class Journal {
 
   async load(id: string, { withProgress = false } = {}): Promise<RunState> {
     const match = withProgress ? { tags: [runTag(id)] } : promptsAndRecordsOf(id)
-    return new RunState(id, (await this.read({ match }).toArray()).map(entryOf))
+    return new RunState(id, (await this.eventsOf(id, match)).map(entryOf))
+  }
+
+  /** The matching events of a run. However many runs have had this id before, it reads only a few of their events. */
+  async eventsOf(id: string, match: EventQuery): Promise<LogEvent[]> {
+    const first = await this.read({ match, limit: shortRunEvents }).toArray()
+    if (first.length < shortRunEvents) return first
+    const starts = { types: ['Started'], tags: [runTag(id)] }
+    const [start] = await this.read({ match: starts, reverse: true, limit: 1 }).toArray()
+    return this.read({ match, from: start?.id }).toArray()
   }
 
   /** Loads several runs with their progress. */
   async loadAll(ids: readonly string[]): Promise<Map<string, RunState>> {
     const entries = new Map(ids.map((id): [string, Entry[]] => [id, []]))
-    const match = [...entries.keys()].map((id) => ({ tags: [runTag(id)] }))
-    for (let at = 0; at < match.length; at += runsPerRead) {
-      for (const event of await this.read({ match: match.slice(at, at + runsPerRead) }).toArray()) {
-        entries.get(runIdOf(event)!)?.push(entryOf(event))
-      }
+    const unique = [...entries.keys()]
+    const matchOf = (id: string): { tags: string[] } => ({ tags: [runTag(id)] })
+    const limit = runsPerRead * shortRunEvents
+    for (let at = 0; at < unique.length; at += runsPerRead) {
+      const part = unique.slice(at, at + runsPerRead)
+      let events = await this.read({ match: part.map(matchOf), limit }).toArray()
+      if (events.length === limit)
+        events = (await Promise.all(part.map((id) => this.eventsOf(id, matchOf(id))))).flat()
+      for (const event of events) entries.get(runIdOf(event)!)?.push(entryOf(event))
     }
     return new Map([...entries].map(([id, own]) => [id, new RunState(id, own)]))
   }
@@ -86,14 +100,11 @@ export class Journal {
     return cursors.find((cursor) => cursor.topic === topic && cursor.consumer === consumer)
   }
 
-  /** True if the run has a prompt or a record after this id. */
-  async hasNews(id: string, after: bigint): Promise<boolean> {
-    const news = await this.read({
-      match: promptsAndRecordsOf(id),
-      from: { after },
-      limit: 1,
-    }).toArray()
-    return news.length > 0
+  /** The prompts and records of a run after this id. */
+  async newsOf(id: string, after: bigint): Promise<Entry[]> {
+    return (await this.read({ match: promptsAndRecordsOf(id), from: { after } }).toArray()).map(
+      entryOf,
+    )
   }
 
   /**
@@ -112,7 +123,9 @@ export class Journal {
     const hasEffects =
       others.length > 0 ||
       schedule.length > 0 ||
-      events.some((event) => runIdOf(event) !== id || event.type === 'Retried')
+      events.some(
+        (event) => runIdOf(event) !== id || promptTypes.some((type) => type === event.type),
+      )
     const guards = hasEffects ? [this.#unlessSwept(view.loadedAfter)] : []
     const receipts = await unlessConflict(this.log.appendAll([own, ...guards, ...others]))
     return receipts?.[0]!.firstId

@@ -1,5 +1,6 @@
 /** What the events of one run add up to. Workers and operators' tools share this fold. */
 import { erasure } from '../errors.js'
+import { Reactions } from './reactions.js'
 import {
   type Entry,
   type OperationKind,
@@ -25,34 +26,41 @@ export type Wait = RunData['Waiting'] & {
   outcomeAt?: bigint
 }
 
+/** Its `id` orders it among the outcomes of the run. */
+export type Done = RunData['Done'] & { readonly id: bigint }
+
 export interface StoredOperation {
   readonly kind: OperationKind
   /** The failed attempts of a step that is not done. */
   readonly failures: number
   readonly wait?: Wait
-  /** Its `id` orders it among the outcomes of the run. */
-  readonly done?: RunData['Done'] & { readonly id: bigint }
+  readonly done?: Done
 }
 
 export class RunState {
   readonly id: string
   readonly entries: Entry[] = []
   readonly operations = new Map<string, StoredOperation>()
+  readonly reactions = new Reactions()
   started: Entry<'Started'> | undefined
   end: End | undefined
   progress: Entry<'Progress'> | undefined
-  cancellation: 'requested' | 'delivered' | undefined
+  /** It is 'delivered' once the function has got the error, and 'repeated' after a further request. */
+  cancellation: 'requested' | 'delivered' | 'repeated' | undefined
   /** The operation of the last record before the cancellation was requested. A retry forgets it. */
   lastOperation: string | undefined
   /** True if one of its events is redacted. */
   isErased = false
   retries = 0
+  /** The retries that undid errors after which the function had gone on, with the index of each among the entries. */
+  readonly rewinds: { readonly index: number; readonly undone: ReadonlySet<string> }[] = []
   /** The delivery attempts with which workers have resumed the run since its last progress. */
   crashes: number[] = []
   /** The id of the last event that only one of two competing workers could have written. */
   lastRecordId = 0n
   lastPromptPosition = 0n
   lastPosition = 0n
+  /** The size of its input, waits and results. Errors do not count, so that an outage cannot use it up. */
   bytes = 0
 
   /** Only the entries from the last `Started` on count. Earlier ones are originals of a copy, or of an older run. */
@@ -82,6 +90,29 @@ export class RunState {
     return [...new Set(this.entries.flatMap(subjectsOf))]
   }
 
+  get uid(): string | undefined {
+    return this.started?.data?.uid
+  }
+
+  get generation(): number {
+    return this.started?.data?.generation ?? 1
+  }
+
+  /** True if workers that know only format 1 may execute the run too. */
+  get isFormat1(): boolean {
+    return this.started?.data?.format === 1
+  }
+
+  /** In the order of the journal. */
+  get outcomes(): Done[] {
+    const outcomes = [...this.operations.values()].flatMap(({ done }) => done ?? [])
+    return outcomes.sort((one, other) => Number(one.id - other.id))
+  }
+
+  get cancelledOperations(): string[] {
+    return this.outcomes.flatMap(({ name, isCancelled }) => (isCancelled ? name : []))
+  }
+
   get waits(): Wait[] {
     return [...this.operations.values()].flatMap(({ wait }) => wait ?? [])
   }
@@ -94,7 +125,8 @@ export class RunState {
   apply(entry: Entry): void {
     this.entries.push(entry)
     this.lastPosition = entry.position
-    if (entry.type !== 'Progress') this.bytes += entry.bytes
+    if (countsForSize(entry)) this.bytes += entry.bytes
+    for (const reaction of entry.reactions ?? []) this.reactions.add(reaction)
     if (entry.data === undefined) this.isErased = true
     if (promptTypes.includes(entry.type)) this.lastPromptPosition = entry.position
     if (entry.type === 'Started' || recordTypes.includes(entry.type)) {
@@ -113,10 +145,10 @@ export class RunState {
         if (entry.data) this.#wake(entry.data, entry.id)
         break
       case 'CancelRequested':
-        if (this.end === undefined) this.cancellation ??= 'requested'
+        this.#requestCancellation(entry.data)
         break
       case 'Retried':
-        this.#retry()
+        this.#retry(entry.data)
         break
       case 'Resumed':
         if (entry.data) this.crashes.push(entry.data.attempt)
@@ -143,13 +175,19 @@ export class RunState {
     }
   }
 
+  #requestCancellation({ isRepeated }: RunData['CancelRequested'] = {}): void {
+    if (this.end !== undefined) return
+    if (isRepeated && this.cancellation === 'delivered') this.cancellation = 'repeated'
+    this.cancellation ??= 'requested'
+  }
+
   #wait(wait: Wait, failures: number): void {
     this.#record(wait.name, { kind: wait.kind, failures, wait })
   }
 
-  #wake({ name, isDue, child, outcome, topic }: RunData['Woken'], id: bigint): void {
+  #wake({ name, isDue, child, outcome, topic, since }: RunData['Woken'], id: bigint): void {
     const wait = this.operations.get(name)?.wait
-    if (wait === undefined) return
+    if (wait === undefined || (since !== undefined && BigInt(since) !== wait.since)) return
     if (isDue) wait.dueAt ??= id
     else if (child === undefined) wait.isRouted = true
     if (topic !== undefined) wait.in = [...new Set([...(wait.in ?? []), topic])]
@@ -158,9 +196,9 @@ export class RunState {
     wait.outcomeAt = id
   }
 
-  #finish(done: NonNullable<StoredOperation['done']>): void {
+  #finish(done: Done): void {
     this.#record(done.name, { kind: done.kind, failures: 0, done })
-    if (done.isCancelled) this.cancellation = 'delivered'
+    if (done.isCancelled && this.cancellation !== 'repeated') this.cancellation = 'delivered'
   }
 
   #record(name: string, operation: StoredOperation): void {
@@ -168,13 +206,29 @@ export class RunState {
     if (this.cancellation === undefined) this.lastOperation = name
   }
 
-  #retry(): void {
+  #retry({ isRevived }: RunData['Retried'] = {}): void {
     if (this.end?.type !== 'Failed') return
-    for (const name of this.end.data?.again ?? []) this.operations.delete(name)
+    const again = this.end.data?.again ?? []
+    this.#undo(new Set(isRevived ? [...again, ...this.cancelledOperations] : again))
+    if (isRevived) this.cancellation = undefined
     this.end = undefined
     this.lastOperation = undefined
     this.retries++
   }
+
+  /** The function may take another path from the first of these outcomes on. */
+  #undo(undone: ReadonlySet<string>): void {
+    const { outcomes } = this
+    const first = outcomes.findIndex(({ name }) => undone.has(name))
+    const later = first < 0 ? [] : outcomes.slice(first)
+    for (const { name } of later) this.reactions.forget(name)
+    if (later.length > 1) this.rewinds.push({ index: this.entries.length - 1, undone })
+    for (const name of undone) this.operations.delete(name)
+  }
+}
+
+function countsForSize({ type, data }: Entry): boolean {
+  return type === 'Done' ? data?.error === undefined : type === 'Started' || type === 'Waiting'
 }
 
 export function outcomeOf({ data }: End): Outcome {

@@ -3,9 +3,11 @@ import type { EventQueryItem, LogEvent, NewEvent } from '@goethe/core'
 import { bytesOfText, labelBytesMax } from '@goethe/core/internal'
 import type { StoredError } from '../errors.js'
 import { erasureTagsMax } from '../limits.js'
+import { dataOf, payloadOf } from '../values/payload.js'
+import type { Reaction } from './reactions.js'
 
 /** The version of the stored form. A worker leaves the runs of a higher version to others. */
-export const format = 1
+export const format = 2
 
 export type OperationKind = 'step' | 'append' | 'decide' | 'sleep' | 'waitFor' | 'child'
 
@@ -24,11 +26,26 @@ export interface RunData {
     input?: unknown
     tags: readonly string[]
     parent?: { id: string; name: string }
+    /** Tells the run from others with its id. Its children and continuations share it. Format 1 lacks it. */
+    uid?: string | undefined
+    /** Counts the runs that have followed each other under this id. Default: 1. */
+    generation?: number
+    /** After `continueWith`: the id of the first start, and that of the last event of each repeated wait. */
+    continues?: { since: string; received: Readonly<Record<string, string>> }
   }
-  /** A timer sets `isDue`, and a child sets `child` and `outcome`. The router sets `topic` if the wait lacks it. */
-  Woken: { name: string; isDue?: true; child?: string; outcome?: Outcome; topic?: string }
-  CancelRequested: object
-  Retried: object
+  /** A timer sets `isDue`, and a child sets `child` and `outcome`. The router sets the wait's `since`, and `topic` if the wait lacks it. */
+  Woken: {
+    name: string
+    isDue?: true
+    child?: string
+    outcome?: Outcome
+    topic?: string
+    since?: string
+  }
+  /** The caller of `cancel` sets `isRepeated` if the function has already got a cancellation. */
+  CancelRequested: { isRepeated?: true }
+  /** The retry of a parent sets `isRevived` to take the cancellation of its child back. */
+  Retried: { isRevived?: true }
   /** A worker has taken the run after a crash. `attempt` is that of the prompt's delivery. */
   Resumed: { attempt: number }
   Waiting: {
@@ -38,7 +55,11 @@ export interface RunData {
     match?: readonly EventQueryItem[]
     in?: readonly string[]
     after?: string
+    /** The number of matching events that belong to other waits. */
+    skip?: number
     child?: string
+    /** The child is being cancelled. Its end decides whether it continues or starts anew. */
+    isEnding?: true
   }
   Retrying: {
     name: string
@@ -94,6 +115,8 @@ export type Entry<Type extends RunEventType = RunEventType> = {
     readonly position: bigint
     readonly tags: readonly string[]
     readonly bytes: number
+    /** What the function has done since the record before. */
+    readonly reactions?: readonly Reaction[] | undefined
   }
 }[Type]
 
@@ -118,7 +141,15 @@ export function draft<Type extends RunEventType>(
   data: RunData[Type],
   tags: readonly string[] = [],
 ): Draft {
-  return journalEvent({ type, tags: [runTag(id), ...tags], payload: JSON.stringify(data) })
+  return journalEvent({ type, tags: [runTag(id), ...tags], payload: payloadOf(data) })
+}
+
+/** Adds reactions to a record, whose data is never empty. */
+export function withReactions(record: Draft, reactions: readonly Reaction[]): Draft {
+  return {
+    ...record,
+    payload: `${record.payload.slice(0, -1)},"reactions":${JSON.stringify(reactions)}}`,
+  }
 }
 
 /** It avoids `event.data`, because the application may have a schema for a type of the same name. */
@@ -126,14 +157,27 @@ export function entryOf(event: LogEvent): Entry {
   const { type, tags, payload, id: position } = event
   const origin = event.metadata?.['carriedFrom']
   const id = typeof origin === 'string' ? BigInt(origin) : position
-  const data = payload.length === 0 ? undefined : event.json()
-  return { type, data, id, position, tags, bytes: payload.length } as Entry
+  const { data, reactions } = payload.length === 0 ? {} : contentOf(event.json())
+  return { type, data, reactions, id, position, tags, bytes: payload.length } as Entry
 }
 
 /** The entry that a draft has become. */
 export function entryOfDraft({ type, tags, payload }: Draft, id: bigint): Entry {
-  const data: unknown = JSON.parse(payload)
-  return { type, data, id, position: id, tags, bytes: bytesOfText(payload).length } as Entry
+  const { data, reactions } = contentOf(JSON.parse(payload))
+  return {
+    type,
+    data,
+    reactions,
+    id,
+    position: id,
+    tags,
+    bytes: bytesOfText(payload).length,
+  } as Entry
+}
+
+function contentOf(json: unknown): { data?: unknown; reactions?: unknown } {
+  const { reactions, ...rest } = Object(json) as Record<string, unknown>
+  return { data: dataOf(rest), reactions }
 }
 
 /** The copy with which a sweep carries an event to the journal's end. */

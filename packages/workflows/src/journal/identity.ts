@@ -1,0 +1,26 @@
+/** An id can serve many runs, one after another. These names tell the runs apart. */
+import type { RunState } from './run-state.js'
+import { keyOf } from './stored-form.js'
+
+/** 72 random bits in 12 characters. So the longest id and name give a key within the 255 that many services allow. */
+export function newUid(): string {
+  const bytes = crypto.getRandomValues(new Uint8Array(9))
+  return btoa(String.fromCharCode(...bytes))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+}
+
+/** The idempotency key of a step. A run of format 1 has no `uid`. */
+export function stepKeyOf(run: RunState, name: string): string {
+  const key = keyOf(idWithGeneration(run), name)
+  return run.uid === undefined ? key : `${key}#${run.uid}`
+}
+
+/** `count` is above 1 if the earlier ids are in use. */
+export function childIdOf(run: RunState, name: string, count: number): string {
+  return `${idWithGeneration(run)}/${name}${count === 1 ? '' : `~${count}`}`
+}
+
+function idWithGeneration({ id, generation }: RunState): string {
+  return generation === 1 ? id : `${id}@${generation}`
+}
