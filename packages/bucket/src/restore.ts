@@ -1,4 +1,5 @@
 import { GoetheError } from '@goethe/core'
+import { isDate } from '@goethe/core/internal'
 import { LogDirectory } from './directory/log-directory.js'
 import { openDirectory } from './directory/open-directory.js'
 import { unusable } from './objects/object-store.js'
@@ -41,7 +42,7 @@ export async function restoreLog(
   directory: string,
   { at, independent, onProgress, ...call }: RestoreOptions = {},
 ): Promise<RestoreResult> {
-  if (at !== undefined && !(at instanceof Date && at.getTime() >= 0))
+  if (at !== undefined && !(isDate(at) && at.getTime() >= 0))
     throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'at' must be a valid Date")
   return withBucket(place, call, async (bucket) => {
     if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')

@@ -53,7 +53,8 @@ export class NewFile {
 
   /** Waits until the file is on disk, and then gives it its name. `freeName` runs just before that. */
   async finish(path: string, freeName?: () => Promise<void>): Promise<void> {
-    await this.#handle.sync()
+    const { replaceFile, syncDirectory, syncHandle } = await import('@goethe/server/store')
+    await syncHandle(this.#handle)
     if (!(await this.#isInPlace())) {
       throw new Failure(`${this.#partial} was removed, moved or replaced while it was written`, {
         advice: 'Run the command again',
@@ -61,7 +62,6 @@ export class NewFile {
     }
     this.#isOwn = true
     await this.#handle.close()
-    const { replaceFile, syncDirectory } = await import('@goethe/server/store')
     await freeName?.()
     await replaceFile(this.#partial, path)
     this.#done = true

@@ -1,5 +1,5 @@
 import type { NewEvent, Payload } from '@goethe/core'
-import { newEventFields, plainCopy } from '@goethe/core/internal'
+import { isBytes, newEventFields, plainCopy } from '@goethe/core/internal'
 
 /** What `append` takes: one event or several, as payloads or as objects. */
 export type NewEvents = Payload | NewEvent | readonly (Payload | NewEvent)[]
@@ -19,7 +19,7 @@ export function mapEvents(
  * refuses it and describes what the program passed.
  */
 export function withMetadata(event: Payload | NewEvent, fields: object): Payload | NewEvent {
-  if (typeof event === 'string' || event instanceof Uint8Array) {
+  if (typeof event === 'string' || isBytes(event)) {
     return { payload: event, metadata: fields }
   }
   const plain = plainEvent(event)

@@ -103,7 +103,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
     const emit: Emit = (name, ...values) => {
       // Node.js would throw an `error` that nobody listens to.
       if (this.listenerCount(name) > 0)
-        queueMicrotask(() => callListeners(() => this.emit(name, ...values)))
+        void Promise.resolve().then(() => callListeners(() => this.emit(name, ...values)))
       else if (name === 'error') warn(values[0] as GoetheError)
     }
     this.#parts = new LogParts(database, facts, options, emit)

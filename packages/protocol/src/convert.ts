@@ -23,6 +23,7 @@ import {
 } from '@goethe/core'
 import { GoetheError, LogEvent } from '@goethe/core'
 import { dateOf, isTopicList, nanoseconds } from '@goethe/core/contract'
+import { isDate } from '@goethe/core/internal'
 import { attributesOf } from './attribute-fields.js'
 import { limitDescriptionFromMessage, limitDescriptionToMessage } from './limit-description.js'
 import {
@@ -78,7 +79,7 @@ function positionAt(position: Position): PositionMessage['at'] {
   if (typeof position === 'bigint') return { case: 'id', value: position }
   if (typeof position === 'number') return { case: 'sequence', value: BigInt(position) }
   // A time before 1970 is before all events, just like 1970 itself.
-  if (position instanceof Date) return { case: 'id', value: idOf(position) }
+  if (isDate(position)) return { case: 'id', value: idOf(position) }
   if ('after' in position) return { case: 'after', value: position.after }
   return { case: 'cursor', value: position.cursor }
 }

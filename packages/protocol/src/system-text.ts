@@ -3,6 +3,7 @@
  * the server and belong only in its log; callers get the rest of the sentence.
  */
 import { ArgumentError, GoetheError, type GoetheErrorCode } from '@goethe/core'
+import { isError } from '@goethe/core/internal'
 import { withoutPaths } from './without-paths.js'
 
 /** Errors whose system messages and paths callers do not get. The server's log has them. */
@@ -33,7 +34,7 @@ export function withoutSystemText(error: GoetheError): GoetheError {
 function quotedTexts(cause: unknown): string[] {
   const texts: string[] = []
   const seen = new Set<unknown>()
-  for (let at = cause; at instanceof Error && !seen.has(at); at = at.cause) {
+  for (let at = cause; isError(at) && !seen.has(at); at = at.cause) {
     seen.add(at)
     const isOurs = at instanceof GoetheError || at instanceof ArgumentError
     if (!isOurs && at.message !== '') texts.push(at.message)

@@ -12,6 +12,7 @@ export {
   otherUserError,
   replaceFile,
   syncDirectory,
+  syncHandle,
 } from '@goethe/store'
 export { repairLog } from '@goethe/cluster/repair'
 export type { DiskSpace } from './directory/disk-space.js'

@@ -3,6 +3,7 @@
  * process. Nothing that it does for other processes keeps it alive, so a script exits when it is done.
  */
 import type { Clock } from '@goethe/core'
+import { isPromise } from '@goethe/core/internal'
 
 export class KeepAlive {
   readonly #timer = setInterval(() => undefined, 2 ** 30).unref()
@@ -30,7 +31,7 @@ export class KeepAlive {
   /** Calls a method. If that returns a reader, a cursor or a consumer, their calls count too. */
   call(target: object, name: PropertyKey, args: unknown[], rejected = this.#rejected): unknown {
     const result: unknown = Reflect.apply(Reflect.get(target, name), target, args)
-    if (result instanceof Promise) return this.until(result, rejected)
+    if (isPromise(result)) return this.until(result, rejected)
     if (typeof result !== 'object' || result === null) return result
     // Such a read waits only for the disk, and a proxy would slow down each of its events.
     if (name === 'read' && !args.some(asksToFollow)) return result

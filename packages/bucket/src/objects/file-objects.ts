@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto'
 import { link, mkdir, open, readFile, readdir, rm, stat, unlink } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { isGoetheError } from '@goethe/core'
-import { replaceFile, syncDirectory } from '@goethe/store'
+import { replaceFile, syncDirectory, syncHandle } from '@goethe/store'
 import { ChainFolder, type SeenLink } from './chain-folder.js'
 import {
   type ListedObject,
@@ -104,7 +104,7 @@ export class FileObjects implements ObjectStore {
         const file = await open(fresh, 'wx')
         try {
           await file.writeFile(bytes)
-          await file.datasync()
+          await syncHandle(file, 'datasync')
         } finally {
           await file.close()
         }

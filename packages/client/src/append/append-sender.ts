@@ -2,6 +2,7 @@
  * Sends the appends of a client through one stream at a time. When a stream breaks, the next one
  * sends the unanswered appends again, with the same producer sequences.
  */
+import { nextTurn } from '@goethe/core/internal'
 import type { Client as GrpcClient } from '@grpc/grpc-js'
 import type { AbortSignalLike, GoetheError } from '@goethe/core'
 import { abortedError, rejectionAtCaller } from '@goethe/core/contract'
@@ -161,7 +162,7 @@ export class AppendSender {
     if (this.#scheduled) return
     this.#scheduled = true
     if (this.#underWay.length === 0) void Promise.resolve().then(this.#run)
-    else setImmediate(this.#run)
+    else void nextTurn().then(this.#run)
   }
 
   #pump(): void {

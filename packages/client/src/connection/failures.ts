@@ -1,4 +1,5 @@
 /** Interprets failed grpc-js calls. */
+import { isBytes, isError } from '@goethe/core/internal'
 import { status as grpcStatus, type ServiceError } from '@grpc/grpc-js'
 import { GoetheError } from '@goethe/core'
 import { decodeError, detailsTrailer } from '@goethe/protocol'
@@ -10,11 +11,11 @@ export function errorOf(failure: unknown): GoetheError {
   if (failure instanceof GoetheError) return failure
   const { code, details, metadata } = failure as Partial<ServiceError>
   if (typeof code !== 'number') {
-    const message = failure instanceof Error ? failure.message : String(failure)
+    const message = isError(failure) ? failure.message : String(failure)
     return new GoetheError('GOETHE_INTERNAL', message, { cause: failure })
   }
   const [trailer] = metadata?.get(detailsTrailer) ?? []
-  const bytes = trailer instanceof Uint8Array ? trailer : undefined
+  const bytes = isBytes(trailer) ? trailer : undefined
   if (bytes === undefined && isBrokenOff(code, details)) {
     return new GoetheError('GOETHE_UNAVAILABLE', 'The server cancelled the call', {
       cause: failure,
@@ -30,7 +31,7 @@ export function errorOf(failure: unknown): GoetheError {
 
 /** True if the server is too old to know the method. */
 export function isUnknownMethod(failure: unknown): boolean {
-  if (!(failure instanceof Error)) return false
+  if (!isError(failure)) return false
   const { code, details } = failure as Partial<ServiceError>
   return code === grpcStatus.UNIMPLEMENTED
     ? !isFromGateway(code, details)

@@ -3,6 +3,7 @@
  * each costs several times as much as the read itself. If that is not possible, the read uses a call
  * of its own, which also reports errors.
  */
+import { nextTurn } from '@goethe/core/internal'
 import type { ClientDuplexStream, Client as GrpcClient } from '@grpc/grpc-js'
 import type { AbortSignalLike } from '@goethe/core'
 import { type ReadPage, eventLogMethods, type messages } from '@goethe/protocol'
@@ -141,10 +142,8 @@ class PageStream {
     const number = ++this.#asked
     if (this.#unsent.length === 0) {
       // While the server has other reads to answer, those of a whole turn share a message.
-      const defer = this.#waiting.size === 0 ? queueMicrotask : setImmediate
-      defer(() => {
-        this.#send()
-      })
+      const gathered = this.#waiting.size === 0 ? Promise.resolve() : nextTurn()
+      void gathered.then(() => this.#send())
     }
     this.#unsent.push({ $typeName: 'goethe.v1.PageRequest', number: BigInt(number), read, load })
     this.#waiting.set(number, signal === undefined ? request : this.#withSignal(request))

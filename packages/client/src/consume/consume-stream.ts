@@ -2,7 +2,7 @@
  * Connects an instance to its server through one Consume stream at a time, as long as either side
  * has something to send. All commands of one turn of the event loop go in one message.
  */
-import { setImmediate as nextTurn } from 'node:timers/promises'
+import { nextTurn } from '@goethe/core/internal'
 import type { ClientDuplexStream, Client as GrpcClient } from '@grpc/grpc-js'
 import type { GoetheError } from '@goethe/core'
 import { type ConsumeCommand, type ConsumeReport, eventLogMethods } from '@goethe/protocol'
@@ -245,7 +245,7 @@ export class ConsumeStream {
   #sendSoon(): void {
     if (this.#sending) return
     this.#sending = true
-    setImmediate(() => {
+    void nextTurn().then(() => {
       this.#sending = false
       if (this.#context.isEnded()) this.#tellAll()
       else if (this.#stream !== undefined && this.#attached) {

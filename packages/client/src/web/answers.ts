@@ -1,5 +1,6 @@
 /** What the answers of a server mean, and what it means that there is none. */
 import { GoetheError, type GoetheErrorCode, type GoetheErrorDetails } from '@goethe/core'
+import { isError } from '@goethe/core/internal'
 
 /** An error as the server describes it; ids are text. */
 interface Problem {
@@ -26,7 +27,7 @@ export function withOrigin(url: string | undefined, error: GoetheError): GoetheE
 
 /** Creates the error for a request that got no answer. */
 export function noAnswer(url: string, cause: unknown): GoetheError {
-  const reason = cause instanceof Error ? cause.message : String(cause)
+  const reason = isError(cause) ? cause.message : String(cause)
   const error = new GoetheError(
     'GOETHE_UNAVAILABLE',
     `There is no answer from ${url}: ${reason}. The server may be down, or it may not allow this ` +

@@ -1,6 +1,6 @@
 import { type FileHandle, mkdir, open, readdir, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { replaceFile, syncDirectory } from '@goethe/store'
+import { replaceFile, syncDirectory, syncHandle } from '@goethe/store'
 import type { Disk, DiskFile } from './disk.js'
 
 /**
@@ -51,7 +51,7 @@ class NodeFile implements DiskFile {
   }
 
   sync(): Promise<void> {
-    return this.#handle.datasync()
+    return syncHandle(this.#handle, 'datasync')
   }
 
   close(): Promise<void> {

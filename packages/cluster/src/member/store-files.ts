@@ -1,7 +1,7 @@
 /** What a member does with the files of a store, beside its database. */
 import { open, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { syncDirectory } from '@goethe/store'
+import { syncDirectory, syncHandle } from '@goethe/store'
 
 /**
  * Makes everything durable that LevelDB has written to its logs in this directory.
@@ -30,7 +30,7 @@ async function syncLog(path: string): Promise<void> {
     throw error
   })
   try {
-    await handle?.sync()
+    if (handle !== undefined) await syncHandle(handle)
   } finally {
     await handle?.close()
   }

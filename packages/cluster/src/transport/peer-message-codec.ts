@@ -19,6 +19,7 @@
  * are views of the message.
  */
 import { GoetheError, assert, unreachable } from '@goethe/core'
+import { isBytes } from '@goethe/core/internal'
 import { ByteReader } from '../byte-reader.js'
 import { ByteWriter } from '../byte-writer.js'
 import type { StoredEntry } from '../journal/stored-entry.js'
@@ -279,7 +280,7 @@ function readTruth(reader: ByteReader): boolean {
 function storedEntry({ lsn, epoch, payload }: JournalEntry): StoredEntry {
   if (payload === undefined) return { lsn, epoch, operations: noOperations }
   assert(
-    payload instanceof Uint8Array && payload.length > 0,
+    isBytes(payload) && payload.length > 0,
     `the payload of entry ${lsn} must have bytes, because an empty entry marks an epoch`,
   )
   return { lsn, epoch, operations: payload }

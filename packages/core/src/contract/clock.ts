@@ -75,9 +75,9 @@ export function systemClock(): Clock {
       const timer = setTimeout(callback, Math.min(delayMs, timerMsMax))
       // Browsers return a number.
       if (kind === 'background') (timer as { unref?(): void } | undefined)?.unref?.()
-      return () => {
-        clearTimeout(timer)
-      }
+      // A test may turn fake timers on or off meanwhile, and each kind cancels only its own.
+      const clear = clearTimeout
+      return () => clear(timer)
     },
   }
 }

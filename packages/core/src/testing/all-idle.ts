@@ -4,6 +4,7 @@ import { checkNumber, checkOptions, checkSignal } from '../contract/arguments/ar
 import { describeValue } from '../contract/arguments/names.js'
 import { systemClock } from '../contract/clock.js'
 import { ArgumentError, abortedError } from '../contract/errors.js'
+import { isError } from '../contract/support/kinds.js'
 import { type BackgroundWorker, type Participant, participantsOf } from './participants.js'
 import { explainWait, newestEvents } from './wait-reasons.js'
 
@@ -88,7 +89,7 @@ class Wait {
     try {
       await participant.idle(signal)
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause)
+      const reason = isError(cause) ? cause.message : String(cause)
       throw new Error(`${participant.title} cannot become idle: ${reason}`, { cause })
     }
     this.#busy.delete(participant)

@@ -24,7 +24,7 @@ const heartbeat = ': heartbeat\n\n'
 export function toEventStream(
   events: EventBatches,
   { heartbeatMs = 15_000 }: EventStreamOptions = {},
-): ReadableStream<Uint8Array<ArrayBuffer>> {
+): ReadableStream<LogEvent['payload']> {
   const batches = events.batches()
   const encoder = new TextEncoder()
   let next: ReturnType<typeof batches.next> | undefined

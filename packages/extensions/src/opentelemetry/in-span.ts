@@ -1,3 +1,4 @@
+import { isError } from '@goethe/core/internal'
 import { type Link, SpanKind, SpanStatusCode, trace } from '@opentelemetry/api'
 import { isGoetheError } from '@goethe/core'
 
@@ -32,7 +33,7 @@ export function inSpan<Result>(subject: Subject, work: () => Promise<Result>): P
     try {
       return await work()
     } catch (error) {
-      const { name: errorName, message } = error instanceof Error ? error : new Error(String(error))
+      const { name: errorName, message } = isError(error) ? error : new Error(String(error))
       span.setStatus({ code: SpanStatusCode.ERROR, message })
       span.setAttribute('error.type', isGoetheError(error) ? error.code : errorName)
       throw error

@@ -1,4 +1,5 @@
 import type { ConsumerApi, Delivery, LogEvent, NackOptions } from '@goethe/core'
+import { isError } from '@goethe/core/internal'
 import { withMembers } from '../with-members.js'
 import { CheckedEvent } from './checked-event.js'
 import { mappedIterator } from './mapped-reader.js'
@@ -82,7 +83,7 @@ class Attempt {
 
 function newerVersionIn(error: unknown): NewerVersionError | undefined {
   let cause = error
-  for (let depth = 0; depth < causesMax && cause instanceof Error; depth++) {
+  for (let depth = 0; depth < causesMax && isError(cause); depth++) {
     if (cause instanceof NewerVersionError) return cause
     cause = cause.cause
   }

@@ -1,4 +1,5 @@
 /** Finds the fields in which the input and the output of a schema differ, and changes fields of JSON. */
+import { isMap, isSet } from '@goethe/core/internal'
 import { isObject } from './same-output.js'
 
 type Path = readonly string[]
@@ -22,7 +23,7 @@ export function fieldsBeyond(data: unknown, other: unknown, isDeep = false): Fie
     }
     if (!isObject(value) || !(isDeep || isObject(counterpart))) return
     // A transform has made the fields into entries.
-    if (counterpart instanceof Map || counterpart instanceof Set) return
+    if (isMap(counterpart) || isSet(counterpart)) return
     const isList = Array.isArray(value)
     for (const [key, inner] of Object.entries(value)) {
       visit(

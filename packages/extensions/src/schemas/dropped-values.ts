@@ -1,4 +1,5 @@
 /** Finds the given values that no reader of a schema sees, whatever shape a transform gives to the output. */
+import { isDate, isMap, isSet } from '@goethe/core/internal'
 import { isObject } from './same-output.js'
 
 /** A value without members, and the name of its field, such as `data.items[].price`. */
@@ -83,13 +84,13 @@ function leavesOf(data: unknown, names: Set<string>, given?: ReadonlySet<string>
     if (value === undefined) return
     names.add(name)
     if (seen.has(value) && given?.has(name) !== true) return
-    if (value instanceof Date) return visit(value.toJSON(), name, parent)
+    if (isDate(value)) return visit(value.toJSON(), name, parent)
     if (!isObject(value)) return void leaves.push({ name, parent, value })
     seen.add(value)
     const { length } = leaves
-    const isList = Array.isArray(value) || value instanceof Set
+    const isList = Array.isArray(value) || isSet(value)
     const empty = isList ? emptyList : emptyObject
-    if (isList || value instanceof Map) {
+    if (isList || isMap(value)) {
       for (const member of value) visit(member, `${name}[]`, name)
     } else for (const [key, member] of Object.entries(value)) visit(member, `${name}.${key}`, name)
     if (leaves.length === length && name !== 'data') leaves.push({ name, parent, value: empty })

@@ -1,5 +1,6 @@
 import { ArgumentError, type LogEvent } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
+import { isPromise } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { type OldOutput, OutputCheck } from './output-check.js'
 import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'
@@ -144,7 +145,7 @@ export class EventSchema {
   /** Returns the output of the schema for a value. Throws SchemaError if the value does not match. */
   validate(value: unknown, subject: string, schema = this.#schema): unknown {
     const result = schema['~standard'].validate(value)
-    if (result instanceof Promise) {
+    if (isPromise(result)) {
       // zod also answers with a promise if a transform throws. Unhandled, it would end the program.
       result.catch(() => undefined)
       throw new ArgumentError(

@@ -1,3 +1,5 @@
+import { isMap, isSet } from '@goethe/core/internal'
+
 /** Whether two outputs of a schema are equal, as far as a program can see from outside. */
 export function isSameOutput(one: unknown, other: unknown, seen = new Set<unknown>()): boolean {
   if (Object.is(one, other)) return true
@@ -22,7 +24,7 @@ export function isObject(value: unknown): value is Record<string, unknown> {
 }
 
 function contentOf(value: Record<string, unknown>): unknown {
-  if (value instanceof Map || value instanceof Set) return [...value]
+  if (isMap(value) || isSet(value)) return [...value]
   const { toJSON } = value
   return typeof toJSON === 'function' ? toJSON.call(value) : value
 }

@@ -4,6 +4,7 @@
  *
  * A Standard Schema does not describe its fields. So this code changes the input, and looks at what the schema says.
  */
+import { isDate } from '@goethe/core/internal'
 import { absentFields } from './absent-fields.js'
 import { type Field, dataOfJson, fieldsBeyond, valueAt, withFields } from './data-fields.js'
 import { isSameOutput } from './same-output.js'
@@ -57,7 +58,7 @@ export function replacedFields(data: CheckedData): Field[] {
   const fields = fieldsBeyond(dataOfJson(data.json), undefined, true).filter(({ places }) =>
     places.some(({ path }) => {
       const value = valueAt(data.output, path)
-      const isLeaf = typeof value !== 'object' || value instanceof Date
+      const isLeaf = typeof value !== 'object' || isDate(value)
       return isLeaf && !isSameOutput(value, valueAt(again, path))
     }),
   )

@@ -76,7 +76,7 @@ export class Activity {
     const abandoned = [...this.#abandoned]
     let rows: Row[] = []
     try {
-      rows = await connection.query(activitySql, [namePattern, abandoned.join(' ')])
+      rows = await connection.query(activitySql, [namePattern(), abandoned.join(' ')])
     } catch (error) {
       // A server that hides its sessions must not fail each later call.
       if (!endsStatement(error)) throw error

@@ -9,10 +9,17 @@ export type Row = Readonly<Record<string, string | null>>
 
 export type Query = (text: string, values?: unknown[]) => Promise<Row[]>
 
-const processName = crypto.randomUUID().replaceAll('-', '').slice(0, 12)
+let chosenName: string | undefined
+
+/** Cloudflare Workers refuse random values while a module loads. */
+function processName(): string {
+  return (chosenName ??= crypto.randomUUID().replaceAll('-', '').slice(0, 12))
+}
 
 /** Finds the name of a borrowed connection of this process in the text of its statement. */
-export const namePattern: string = String.raw`/\* goethe (${processName}:\d+) \*/`
+export function namePattern(): string {
+  return String.raw`/\* goethe (${processName()}:\d+) \*/`
+}
 
 /** By default, `pg_stat_activity` shows the first 1,023 bytes of a statement. */
 const shownLengthMax = 900
@@ -21,7 +28,7 @@ let count = 0
 
 export class Borrowed {
   /** Each statement carries this name in a comment. Behind a pooler, nothing else tells which session runs it. */
-  readonly name: string = `${processName}:${++count}`
+  readonly name: string = `${processName()}:${++count}`
   /** When the last statement was sent, by `performance.now()`. */
   sentAtMs: number = performance.now()
   /** True if the server may not have finished the last statement. */

@@ -170,7 +170,9 @@ function refused(
 
 /** A host with several addresses fails with one error for each, and without a message. */
 export function messageOf(error: unknown): string {
-  if (error instanceof AggregateError) return error.errors.map(messageOf).join('; ')
+  // Under Jest, the AggregateError of a socket belongs to another realm.
+  const { errors } = Object(error) as Partial<AggregateError>
+  if (Array.isArray(errors)) return errors.map(messageOf).join('; ')
   // Prisma keeps the error of PostgreSQL as a plain object.
   const { message } = (error ?? {}) as { message?: unknown }
   return typeof message === 'string' ? message : String(error)

@@ -4,6 +4,7 @@
  * log then end with GOETHE_CLOSED, and clients continue to read from the new one.
  */
 import { type Commit, type EventLog, GoetheError, isGoetheError } from '@goethe/core'
+import { isError } from '@goethe/core/internal'
 import { hasSuccessor } from './configured-bucket.js'
 import type { DiskGuard } from './disk-guard.js'
 import { warnOfHeldRetention } from './held-retention.js'
@@ -304,7 +305,7 @@ function anotherLog(what: string): GoetheError {
 }
 
 function causeOf({ cause, message }: GoetheError): string {
-  return cause instanceof Error ? cause.message : message
+  return isError(cause) ? cause.message : message
 }
 
 function asGoetheError(error: unknown): GoetheError {

@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream'
-import { setImmediate as nextTurn } from 'node:timers/promises'
+import { nextTurn } from '@goethe/core/internal'
 import type { ReceivedMessage } from './received-message.js'
 
 /**

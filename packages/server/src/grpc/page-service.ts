@@ -1,6 +1,6 @@
 /** ReadPages: answers many short reads through one stream. */
+import { nextTurn } from '@goethe/core/internal'
 import type { ServerDuplexStream } from '@grpc/grpc-js'
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { BlockRange } from '@goethe/core/contract'
 import {
   type ReadPage,

@@ -8,10 +8,9 @@
  * If the connection breaks, the instance keeps its deliveries for a while. When the program comes
  * back, it gets those that it has not received.
  */
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Clock, OwnDelivery } from '@goethe/core'
 import { GoetheError } from '@goethe/core'
-import { reportedError, setSilenceTimer } from '@goethe/core/internal'
+import { nextTurn, reportedError, setSilenceTimer } from '@goethe/core/internal'
 import {
   type ConsumeCommand,
   type ConsumeReport,
@@ -416,7 +415,7 @@ export class StreamedConsumer implements Watched {
 
   /** Sends the report at the end of this turn, and then whatever was added during the write. */
   #flush(): void {
-    this.#sending ??= new Promise((resolve) => setImmediate(resolve)).then(() => this.#sendAll())
+    this.#sending ??= nextTurn().then(() => this.#sendAll())
   }
 
   async #sendAll(): Promise<void> {

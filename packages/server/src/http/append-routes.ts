@@ -1,5 +1,6 @@
 /** Appends events: one event that is the whole body, or several events described in JSON. */
 import { GoetheError, type IdempotencyOptions, type UnscheduleEntry } from '@goethe/core'
+import { isBytes } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import { logOf, sendJson } from './call.js'
@@ -146,7 +147,7 @@ function eventsOf(
   const events =
     raw === true ? body : eventsOfBody(body, headers, spenderOf(context, { call }, body), onlyData)
   if (type === undefined && tags === undefined) return events
-  if (events instanceof Uint8Array) {
+  if (isBytes(events)) {
     return checkedEvent({ type, tags, payload: events }, 'The event')
   }
   throw new GoetheError(

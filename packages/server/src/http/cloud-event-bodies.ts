@@ -8,6 +8,7 @@
  */
 import type { IncomingHttpHeaders } from 'node:http'
 import { GoetheError, type NewEvent, isGoetheError } from '@goethe/core'
+import { isBytes } from '@goethe/core/internal'
 import {
   attributesOfHeaders,
   cloudEventOfJson,
@@ -67,7 +68,7 @@ function eventsOfBatch(text: string, spend: Spend, onlyData: boolean): Found[] {
     }
     const json = encoder.encode(compactJson(element))
     const event = eventOr(json, onlyData, () => eventOfJson(json, place, onlyData))
-    const { tags = [], metadata = {} } = event instanceof Uint8Array ? {} : event
+    const { tags = [], metadata = {} } = isBytes(event) ? {} : event
     spend(itemCosts.value * (tags.length + Object.keys(metadata).length))
     return event
   })

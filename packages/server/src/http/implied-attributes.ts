@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { type NewEvent, type Receipt, isGoetheError } from '@goethe/core'
+import { isBytes } from '@goethe/core/internal'
 
 export type Events = Uint8Array | NewEvent | (Uint8Array | NewEvent)[]
 
@@ -31,5 +32,5 @@ export function announceCloudEvents(headers: IncomingHttpHeaders): boolean {
 }
 
 function payloadOf(event: Uint8Array | NewEvent): Uint8Array {
-  return event instanceof Uint8Array ? event : (event.payload as Uint8Array)
+  return isBytes(event) ? event : (event.payload as Uint8Array)
 }

@@ -1,5 +1,6 @@
 /** The server's own log, with one line for each message. */
 import { isGoetheError } from '@goethe/core'
+import { isError } from '@goethe/core/internal'
 import { type DestinationStream, type Logger, pino } from 'pino'
 import type { Config } from '../config/config.js'
 
@@ -31,11 +32,11 @@ export function createLogger(
 
 /** The useful fields of an error; it includes the stack only for defects of Goethe itself. */
 function errorFields(error: unknown): unknown {
-  if (!(error instanceof Error)) return error
+  if (!isError(error)) return error
   const { message, stack, cause } = error
   return {
     ...(isGoetheError(error) ? { code: error.code, message } : { message, stack }),
-    ...(cause !== undefined && { cause: cause instanceof Error ? cause.message : cause }),
+    ...(cause !== undefined && { cause: isError(cause) ? cause.message : cause }),
   }
 }
 

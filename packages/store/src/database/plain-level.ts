@@ -97,7 +97,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
 
   #stop(error: Error): Error {
     this.#loss = error
-    queueMicrotask(() => {
+    void Promise.resolve().then(() => {
       this.emit('failure', error)
       // Reads can start a compaction too.
       this.close().catch(() => undefined)

@@ -1,3 +1,4 @@
+import { isPromise } from '@goethe/core/internal'
 import {
   AbstractIterator,
   type AbstractIteratorOptions,
@@ -81,7 +82,7 @@ export class SegmentIterator<Level, K, V> extends AbstractIterator<Level, K, V> 
       below.seek(target)
       return below
     }
-    if (this.#below instanceof Promise) this.#below = later(this.#below.then(seek))
+    if (isPromise(this.#below)) this.#below = later(this.#below.then(seek))
     else seek(this.#below)
   }
 

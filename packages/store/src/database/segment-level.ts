@@ -4,9 +4,8 @@
  * LevelDB has only a pointer to each.
  */
 import { mkdir } from 'node:fs/promises'
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
-import { type EventIndex, eventKeysPrefix } from '@goethe/core/internal'
+import { type EventIndex, eventKeysPrefix, nextTurn } from '@goethe/core/internal'
 import { type AbstractIteratorOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level'
 import { isAddingSegments } from './add-segments.js'
 import { BusyLoop } from '../system/busy-loop.js'
@@ -111,7 +110,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       ownsHold,
       onDamage: (error) => this.#noteDamage(error),
       // The log may be in the middle of a write.
-      onDistrust: (error) => queueMicrotask(() => this.emit('failure', error)),
+      onDistrust: (error) => void Promise.resolve().then(() => this.emit('failure', error)),
     }
     this.#isLocked = isLocked
     this.#checkPath = checkPath

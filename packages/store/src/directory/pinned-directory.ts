@@ -10,6 +10,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { clearInterval, setInterval } from 'node:timers'
 import { GoetheError } from '@goethe/core'
+import { isError } from '@goethe/core/internal'
 import { lockDirectory } from '@goethe/directory-lock'
 import { absolutePath } from './absolute-path.js'
 import { LostFiles, replacedError } from './lost-files.js'
@@ -124,7 +125,7 @@ export class PinnedDirectory {
   /** Puts the directory's path in place of its address, in the messages of an error and its causes. */
   explain<Thrown>(error: Thrown): Thrown {
     if (!this.hasDescriptor) return error
-    for (let one: unknown = error; one instanceof Error; one = one.cause) {
+    for (let one: unknown = error; isError(one); one = one.cause) {
       for (const key of ['message', 'stack'] as const) {
         const text = one[key] && this.withPath(one[key])
         if (text !== undefined && text !== one[key]) one[key] = text

@@ -1,11 +1,11 @@
 /** The event index as the log uses it: it finds postings, and reads their bytes straight from the segments. */
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import { BlockError, Serial } from '@goethe/core/contract'
 import {
   type EventIndex,
   type EventSearch,
   EventWalk,
   type FoundEvents,
+  nextTurn,
 } from '@goethe/core/internal'
 import type { BusyLoop } from '../system/busy-loop.js'
 import { hasCode } from '../system/files.js'

@@ -3,9 +3,9 @@
  * entries, copies them to new tables with valid checksums, or ends the process.
  */
 import { open, realpath } from 'node:fs/promises'
-import { setImmediate as nextTurn } from 'node:timers/promises'
+import { nextTurn } from '@goethe/core/internal'
 import { damagedAt, describeKey, missing } from '../damage.js'
-import { closeFile, hasCode, openFile, unlessMissing } from '../system/files.js'
+import { closeFile, hasCode, openFile, syncHandle, unlessMissing } from '../system/files.js'
 import type { ListedTable } from './manifest.js'
 import { Table } from './table.js'
 import type { TableBuffer } from './table-buffer.js'
@@ -67,7 +67,7 @@ async function writeBack(path: string, file: Buffer, offset: number): Promise<vo
   const handle = await open(path, 'r+')
   try {
     await handle.write(file, offset, 1, offset)
-    await handle.datasync()
+    await syncHandle(handle, 'datasync')
   } finally {
     await handle.close()
   }

@@ -3,8 +3,7 @@
  * compares the blocks that LevelDB has used. The system has them in memory then.
  */
 import { closeSync, openSync, readSync } from 'node:fs'
-import { setImmediate as nextTurn } from 'node:timers/promises'
-import { ByteCache } from '@goethe/core/internal'
+import { ByteCache, nextTurn } from '@goethe/core/internal'
 import type { BusyLoop } from '../system/busy-loop.js'
 import { damagedAt } from '../damage.js'
 import { closeFile, hasCode, openFile, readBytes } from '../system/files.js'

@@ -7,6 +7,7 @@ import { chmod, copyFile, mkdir, mkdtemp, readdir, realpath, symlink } from 'nod
 import { tmpdir } from 'node:os'
 import { join, parse } from 'node:path'
 import { GoetheError } from '@goethe/core'
+import { isError } from '@goethe/core/internal'
 import { type DirectoryLock, lockForReading } from '@goethe/directory-lock'
 import type { FileProblem } from '../damage.js'
 import { absolutePath } from '../directory/absolute-path.js'
@@ -100,7 +101,7 @@ export class WorkingCopy {
 
   /** Puts the path of the original into the message of an error. */
   explain(error: unknown): unknown {
-    if (error instanceof Error) error.message = this.#named(error.message)
+    if (isError(error)) error.message = this.#named(error.message)
     return error
   }
 

@@ -6,7 +6,7 @@ import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
 import { dirname, join, sep } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import { checkNotUnfinished, isAnybodys, unfinishedRepair } from '../directory/data-directory.js'
-import { syncDirectory } from '../system/files.js'
+import { syncDirectory, syncHandle } from '../system/files.js'
 import { absolutePath } from '../directory/absolute-path.js'
 import { PinnedDirectory } from '../directory/pinned-directory.js'
 import { checkPlace } from './check-place.js'
@@ -93,7 +93,7 @@ export class NewDirectory {
 async function syncPath(path: string, flags: string): Promise<void> {
   const handle = await open(path, flags)
   try {
-    await handle.sync()
+    await syncHandle(handle)
   } finally {
     await handle.close()
   }

@@ -1,7 +1,7 @@
 /** Reads the operations of the groups in a segment, without their large values. */
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
 import { isGoetheError } from '@goethe/core'
+import { nextTurn } from '@goethe/core/internal'
 import { hasCode } from '../system/files.js'
 import {
   type StoredOperation,

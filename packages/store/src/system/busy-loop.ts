@@ -1,5 +1,4 @@
-import { setImmediate } from 'node:timers'
-import timers from 'node:timers/promises'
+import { nextTurn } from '@goethe/core/internal'
 
 const busyMsMax = 10
 
@@ -24,9 +23,9 @@ export class BusyLoop {
     return isDue ? this.nextTurn() : undefined
   }
 
-  /** Synced appends wait for this. The fake timers of a program's tests replace `setImmediate`, but not `yield`. */
+  /** Synced appends wait for this. */
   nextTurn(): Promise<void> {
-    return (this.#turn ??= (timers.scheduler?.yield?.() ?? timers.setImmediate()).then(() => {
+    return (this.#turn ??= nextTurn().then(() => {
       this.#turn = undefined
     }))
   }
@@ -35,7 +34,7 @@ export class BusyLoop {
   needsTurn(): boolean {
     if (this.#sinceMs !== undefined) return performance.now() - this.#sinceMs > busyMsMax
     this.#sinceMs = performance.now()
-    setImmediate(() => (this.#sinceMs = undefined))
+    void nextTurn().then(() => (this.#sinceMs = undefined))
     return false
   }
 }

@@ -1,9 +1,11 @@
+import { isError } from '@goethe/core/internal'
+
 /**
  * Tells of failed work for which no caller waits. It is a warning and no `error` of the log, because the store
  * goes on, and because a store may have no log above it.
  */
 export function warnOfFailure(work: string, directory: string, error: unknown): void {
-  const reason = error instanceof Error ? error.message : String(error)
+  const reason = isError(error) ? error.message : String(error)
   process.emitWarning(
     `The store in ${directory} could not ${work}, and will try again: ${reason}`,
     {

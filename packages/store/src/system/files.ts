@@ -1,6 +1,16 @@
 /** The operations on files that the store needs, as functions with promises. */
-import { close, fdatasync, ftruncate, open, read, readSync, writev, writevSync } from 'node:fs'
-import { open as openHandle, readFile, rename, statfs } from 'node:fs/promises'
+import {
+  close,
+  fdatasync,
+  fsync,
+  ftruncate,
+  open,
+  read,
+  readSync,
+  writev,
+  writevSync,
+} from 'node:fs'
+import { type FileHandle, open as openHandle, readFile, rename, statfs } from 'node:fs/promises'
 import { setTimeout as delay } from 'node:timers/promises'
 import { promisify } from 'node:util'
 
@@ -18,6 +28,23 @@ export function syncFile(file: number): Promise<void> {
       else reject(error)
     })
   })
+}
+
+/**
+ * Use this instead of the handle's own methods, which the handles of Yarn's Plug'n'Play do not implement. It prefers
+ * those methods, because `close` waits for them.
+ */
+export async function syncHandle(
+  handle: FileHandle,
+  method: 'sync' | 'datasync' = 'sync',
+): Promise<void> {
+  try {
+    await handle[method]()
+  } catch (error) {
+    // After a real failure, a second sync may report success although the data is lost.
+    if ((error as Error).message !== 'Method not implemented.') throw error
+    await promisify(method === 'sync' ? fsync : fdatasync)(handle.fd)
+  }
 }
 
 /** Reads `length` bytes; fewer if the file ends before. */
@@ -149,7 +176,7 @@ export async function syncDirectory(path: string): Promise<void> {
   if (process.platform === 'win32') return
   const handle = await openHandle(path, 'r')
   try {
-    await handle.sync()
+    await syncHandle(handle)
   } catch (error) {
     if (!hasCode(error, 'EINVAL', 'ENOTSUP')) throw error
   } finally {

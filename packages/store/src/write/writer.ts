@@ -10,6 +10,7 @@
  */
 import { GoetheError } from '@goethe/core'
 import { assert, mapped } from '@goethe/core/contract'
+import { nextTurn } from '@goethe/core/internal'
 import {
   BatchGroups,
   type BatchGroupsOptions,
@@ -28,7 +29,6 @@ import type { Segments } from '../segments/segments.js'
 import type { SpareDescriptors } from '../system/spare-descriptors.js'
 import type { Position, StoreState } from '../format/store-state.js'
 import type { BusyLoop } from '../system/busy-loop.js'
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { UnwrittenEntries } from '../leveldb/unwritten-entries.js'
 import type { ValueReader } from '../segments/value-reader.js'
 import type { WalkedGroup } from '../segments/walk.js'

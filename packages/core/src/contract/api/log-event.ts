@@ -18,6 +18,9 @@ const none: readonly string[] = Object.freeze([])
 /** Node.js calls the method of this name when `console.log` prints an object. */
 const inspect = Symbol.for('nodejs.util.inspect.custom')
 
+/** `Uint8Array<ArrayBuffer>`, which `Response` and `Blob` ask for, in a form that TypeScript before 5.7 can read too. */
+export type Bytes = ReturnType<Uint8Array['slice']>
+
 /** An event as `JSON.stringify` writes it. The HTTP API uses the same form. */
 interface EventJson {
   topic: string
@@ -56,7 +59,7 @@ export class LogEvent {
   /** 1, 2, 3 … without gaps in the topic. */
   readonly sequence: number
   readonly topic: string
-  readonly payload: Uint8Array
+  readonly payload: Bytes
   /** The stored form of `type`, `tags` and `metadata`; undefined if the event has none of them. */
   readonly attributes: EventAttributes | undefined
 
@@ -70,7 +73,7 @@ export class LogEvent {
     this.id = id
     this.sequence = sequence
     this.topic = topic
-    this.payload = payload
+    this.payload = payload as Bytes
     this.attributes = attributes
   }
 

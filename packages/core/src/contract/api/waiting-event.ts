@@ -1,6 +1,6 @@
 import type { ConflictingEvents } from './append-api.js'
 import type { EventAttributes } from './event-attributes.js'
-import { LogEvent } from './log-event.js'
+import { type Bytes, LogEvent } from './log-event.js'
 import type { Recurrence } from './schedule-api.js'
 
 interface WaitingFields {
@@ -24,7 +24,7 @@ export class WaitingEvent {
   readonly position: string
   readonly type: string | undefined
   readonly tags: readonly string[]
-  readonly payload: Uint8Array
+  readonly payload: Bytes
   /**
    * The condition under which the log skips the event. A server hides it from callers that may not read the
    * condition's topics.
@@ -50,7 +50,7 @@ export class WaitingEvent {
     this.position = position
     this.type = attributes?.type
     this.tags = attributes?.tags ?? []
-    this.payload = payload
+    this.payload = payload as Bytes
     this.unless = unless
     this.recurrence = recurrence
     this.#event = new LogEvent(0n, 0, topic, payload, attributes)

@@ -17,6 +17,7 @@ import { atMostBeyond } from '../arguments/position.js'
 import { nanoseconds } from '../clock.js'
 import { ArgumentError } from '../errors.js'
 import { queueBytesPerPayload } from '../limits.js'
+import { isDate } from '../support/kinds.js'
 import type { AppendPart } from './append-part.js'
 import { checkConflict } from './conflict-check.js'
 import { checkEvents } from './new-event.js'
@@ -164,10 +165,10 @@ function checkProducer(producer: ProducerSequence | undefined): ProducerSequence
 function checkTime(time: Date | bigint | undefined): bigint | undefined {
   if (time === undefined) return undefined
   if (typeof time === 'bigint' && time >= 0n) return atMostBeyond(time)
-  if (time instanceof Date && time.getTime() >= 0) return atMostBeyond(nanoseconds(time))
+  if (isDate(time) && time.getTime() >= 0) return atMostBeyond(nanoseconds(time))
   throw new ArgumentError(
     `'time' must be a Date or UNIX nanoseconds (bigint), from 1970 on; got ` +
-      (time instanceof Date ? describeDate(time) : describeValue(time)),
+      (isDate(time) ? describeDate(time) : describeValue(time)),
   )
 }
 

@@ -6,6 +6,7 @@ import { checkLabel } from '../arguments/event-label.js'
 import { mayHaveRecords, withRecordsRenamed } from '../format/own-records.js'
 import { appendEventsMax, metadataBytesMax, metadataDepthMax, tagsMax } from '../limits.js'
 import { describeValue } from '../arguments/names.js'
+import { isBytes } from '../support/kinds.js'
 import { PooledEncoder, bytesOfText } from '../text/utf8.js'
 
 /** Appends share it, because blocks and messages get copies of the payloads. */
@@ -19,7 +20,7 @@ interface AppendedEvents {
 
 /** Throws ArgumentError for anything that is not an event or an array of events. */
 export function checkEvents(events: unknown, keepRecords = false): AppendedEvents {
-  if (events instanceof Uint8Array) return { payloads: [events], attributes: undefined }
+  if (isBytes(events)) return { payloads: [events], attributes: undefined }
   const list = Array.isArray(events) ? (events as unknown[]) : [events]
   if (list.length === 0) {
     throw new ArgumentError('An append needs at least one event; got an empty array')
@@ -35,7 +36,7 @@ export function checkEvents(events: unknown, keepRecords = false): AppendedEvent
   let checkedType: string | undefined
   for (let index = 0; index < list.length; index++) {
     const event = list[index]
-    if (event instanceof Uint8Array) payloads[index] = event
+    if (isBytes(event)) payloads[index] = event
     else if (typeof event === 'string') payloads[index] = texts.encode(checkText(event))
     else {
       checkFields(event)
@@ -111,7 +112,7 @@ function checkContent(data: unknown, payload: Payload | undefined): Payload {
 
 function checkPayload(payload: Payload | undefined): Payload {
   if (payload === undefined) return new Uint8Array(0)
-  if (payload instanceof Uint8Array) return payload
+  if (isBytes(payload)) return payload
   if (typeof payload === 'string') return checkText(payload)
   throw new ArgumentError(
     `'payload' must be a Uint8Array or a string; got ${describeValue(payload)}`,

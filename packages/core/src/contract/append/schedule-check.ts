@@ -23,6 +23,7 @@ import {
   scheduleEveryMsMin,
   scheduleTimeMsMax,
 } from '../limits.js'
+import { isDate } from '../support/kinds.js'
 import { mapped } from '../support/mapped.js'
 import type { CheckedSchedule, ScheduleChanges, WaitingName } from './append-part.js'
 import { checkConflict } from './conflict-check.js'
@@ -120,9 +121,9 @@ function checkEntry(ofAppend: string, entry: ScheduleEntry): CheckedSchedule {
 }
 
 function checkAt(at: Date): number {
-  const atMs = at instanceof Date ? at.getTime() : Number.NaN
+  const atMs = isDate(at) ? at.getTime() : Number.NaN
   if (atMs >= 0 && atMs <= scheduleTimeMsMax) return atMs
-  const got = at instanceof Date ? (at.toJSON() ?? 'Invalid Date') : describeValue(at)
+  const got = isDate(at) ? (at.toJSON() ?? 'Invalid Date') : describeValue(at)
   throw new ArgumentError(`'at' must be a Date from 1970 to 2500; got ${got}`)
 }
 

@@ -1,9 +1,10 @@
 import { ArgumentError } from '../errors.js'
+import { isPromise } from '../support/kinds.js'
 import { describeValue } from './names.js'
 
 /** Throws ArgumentError for the promise of a log, which would otherwise fail later and less clearly. */
 export function checkAwaited(log: unknown): void {
-  if (log instanceof Promise) {
+  if (isPromise(log)) {
     throw new ArgumentError('The log must be open; got a promise, so await it first')
   }
 }

@@ -1,5 +1,6 @@
 import type { Position, ReadOptions, ReadTopics, TopicSelector } from '../api/read-api.js'
 import { nanoseconds } from '../clock.js'
+import { isDate } from '../support/kinds.js'
 import { calendarDatesOfDigits } from '../text/date-readings.js'
 import { ArgumentError } from '../errors.js'
 import { describeValue, nameBytes } from './names.js'
@@ -29,7 +30,7 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
   if (position === 'start') return { type: 'start' }
   if (position === 'end') return { type: 'end' }
   if (typeof position === 'bigint') return { type: 'id', id: checkId(position) }
-  if (position instanceof Date) return { type: 'id', id: checkTime(position) }
+  if (isDate(position)) return { type: 'id', id: checkTime(position) }
   if (typeof position === 'number') {
     if (!singleTopic)
       throw new ArgumentError('A sequence needs a single topic; for several, use an id or a Date')
@@ -112,7 +113,7 @@ function mayBeTime(number: number): boolean {
 /** Converts an id or a time to UNIX nanoseconds. Throws ArgumentError for anything else. */
 export function checkIdOrTime(name: string, value: unknown): bigint {
   if (typeof value === 'bigint') return checkId(value)
-  if (value instanceof Date) return checkTime(value)
+  if (isDate(value)) return checkTime(value)
   throw new ArgumentError(`'${name}' must be an id (bigint) or a Date; got ${describeValue(value)}`)
 }
 

@@ -16,6 +16,7 @@ import type {
 } from '../api/typed-log.js'
 import { systemClock } from '../clock.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
+import { isPromise } from '../support/kinds.js'
 import { Basis } from './basis.js'
 import { type Outcome, outcomeInTime } from './callback-outcome.js'
 import { appendDecided, appendOnce, firstReceipt, isKeyConflict } from './decided-append.js'
@@ -146,7 +147,7 @@ class Command<State> {
         const first = hasKey ? await firstReceipt(this.#log, this.#topic, this.#options) : undefined
         if (first !== undefined) return this.#result([], first, attempts - 1)
         const asked = this.#ask()
-        const outcome = asked instanceof Promise ? await asked : asked
+        const outcome = isPromise(asked) ? await asked : asked
         const write = 'value' in outcome ? writeOf(outcome.value) : undefined
         if (write !== undefined) {
           const { events } = write

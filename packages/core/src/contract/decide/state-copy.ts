@@ -1,5 +1,6 @@
 /** Copies a state and estimates its size. `structuredClone` would silently drop the class of an instance. */
 import { ArgumentError } from '../errors.js'
+import { isBytes } from '../support/kinds.js'
 
 type Fields = Record<PropertyKey, unknown>
 
@@ -19,7 +20,7 @@ export function copyState<State>(state: State): { state: State; bytes: number } 
   // The map grows during this loop. A recursion would fail on a long chain.
   for (const [value, copy] of copies) {
     bytes += 64
-    if (copy instanceof Uint8Array) {
+    if (isBytes(copy)) {
       bytes += copy.length
       continue
     }
@@ -45,7 +46,7 @@ function shellOf(value: object): object {
   const name = Object.hasOwn(prototype, 'constructor') ? prototype.constructor.name : ''
   if (name === 'Object') return {}
   if (name === 'Array' && Array.isArray(value)) return []
-  if (name === 'Uint8Array' || (name === 'Buffer' && value instanceof Uint8Array))
+  if (name === 'Uint8Array' || (name === 'Buffer' && isBytes(value)))
     return Uint8Array.prototype.slice.call(value)
   if (Object.prototype.toString.call(value) === `[object ${name}]`) {
     if (name === 'Map') return new Map()

@@ -4,6 +4,7 @@ import type { LogEvent } from '../api/log-event.js'
 import { type CheckedTopics, readsTopic } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
 import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
+import { isPromise } from '../support/kinds.js'
 import { headTopicsMax } from '../tuning.js'
 import { type FoldPlace, firstPlace } from './place.js'
 
@@ -86,7 +87,7 @@ export class Tally<State> {
 }
 
 function checkState<State>(name: string, state: State): State {
-  if (!(state instanceof Promise)) return state
+  if (!isPromise(state)) return state
   // Unhandled, its rejection would end the program.
   state.catch(() => undefined)
   throw new ArgumentError(

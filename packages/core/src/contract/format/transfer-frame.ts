@@ -11,6 +11,7 @@
  *     waiting   topic ':' key, the stored record
  *     end       number of events, number of payload bytes, last id, hash of the stored records
  */
+import { isBytes } from '../support/kinds.js'
 import { crc32 } from './crc32.js'
 import { ArgumentError, GoetheError, assert } from '../errors.js'
 
@@ -55,7 +56,7 @@ export async function* decodeFrames(source: AsyncIterable<Uint8Array>): AsyncGen
   const buffer = new ChunkBuffer()
   let at = 0
   for await (const chunk of source) {
-    if (!(chunk instanceof Uint8Array)) {
+    if (!isBytes(chunk)) {
       throw new ArgumentError('An export must be read from an async iterable of Uint8Array')
     }
     buffer.push(chunk)

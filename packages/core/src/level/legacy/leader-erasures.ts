@@ -1,6 +1,7 @@
 /** A leader of an earlier version stores no pending erasures. Its followers derive them from its writes, in memory. */
 import { Block } from '../../contract/format/block.js'
 import { mayHaveRedactions } from '../../contract/format/redaction-mark.js'
+import { isBytes } from '../../contract/support/kinds.js'
 import type { WrittenOperation } from '../store/database.js'
 import { type EventSpan, pendingErasureEntry } from '../store/erasure-records.js'
 import { trailingId } from '../store/keyspace.js'
@@ -37,7 +38,7 @@ export class LeaderErasures {
     const spans = this.#spans.splice(0)
     // A merge also writes blocks with redacted events, but no record of a topic.
     const hasTopic = operations.some(
-      ({ encodedKey: key }) => key instanceof Uint8Array && this.#store.keyspaces.topics.owns(key),
+      ({ encodedKey: key }) => isBytes(key) && this.#store.keyspaces.topics.owns(key),
     )
     return hasTopic ? pendingErasureEntry(this.#store, lastId, spans) : undefined
   }

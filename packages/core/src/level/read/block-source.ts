@@ -8,6 +8,7 @@ import { type AbortSignalLike, onAbort } from '../../contract/api/abort-signal.j
 import { beyondAllIds } from '../../contract/arguments/position.js'
 import { BlockRange } from '../../contract/format/block-range.js'
 import { abortedError } from '../../contract/errors.js'
+import { isPromise } from '../../contract/support/kinds.js'
 import { readAheadBytes } from '../tuning.js'
 import { type Recent, type TopicFilter, matches } from '../state/recent.js'
 import type { BlockScan } from './topic-scan.js'
@@ -233,7 +234,7 @@ export class BlockSource {
       this.#mayTear = this.#secondId !== undefined
       this.#ordinal = this.#options.recent.nextOrdinal
       const opening = this.#options.scan(this.#nextId, this.#last)
-      const scan = opening instanceof Promise ? await opening : opening
+      const scan = isPromise(opening) ? await opening : opening
       if (this.#ended) {
         await scan.close()
         return []

@@ -6,6 +6,7 @@ import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import { beyondAllIds } from '../../contract/arguments/position.js'
 import type { BlockRange } from '../../contract/format/block-range.js'
 import type { GoetheError } from '../../contract/errors.js'
+import { isPromise } from '../../contract/support/kinds.js'
 import { firstPostingsMax, searchedPostingsMax } from '../tuning.js'
 import type { TopicFilter } from '../state/recent.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
@@ -96,11 +97,11 @@ export class DirectScan implements BlockScan {
       // The search of a topic may have passed the ids of small blocks that a later, merged one has now.
       const unread = match === undefined ? this.#firstUnread() : from
       const finding = this.#find(from)
-      const all = finding instanceof Promise ? await finding : finding
+      const all = isPromise(finding) ? await finding : finding
       const found = all && upTo(this.#endId, all, reverse)
       const reading =
         found && this.#context.blocks.read(store, found.hits, filter, match === undefined)
-      const read = reading instanceof Promise ? await reading : reading
+      const read = isPromise(reading) ? await reading : reading
       if (read === undefined || (match === undefined && !this.#isWhole(found!, read))) {
         this.#other = otherwise(unread, match === undefined ? this.#last : undefined)
         continue

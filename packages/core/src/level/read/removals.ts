@@ -5,6 +5,7 @@
 import { type CheckedTopics, readsTopic } from '../../contract/arguments/position.js'
 import { contentHash } from '../../contract/format/content-hash.js'
 import { decodeTopicRecord } from '../../contract/format/topic-record.js'
+import { isBytes } from '../../contract/support/kinds.js'
 import { removalSelectorsMax, removalTopicsMax } from '../tuning.js'
 import type { RemovalFeed } from '../../contract/read/range-source.js'
 import { ErasedTopics } from '../state/erased-topics.js'
@@ -94,7 +95,7 @@ export class Removals implements RemovalFeed {
   readonly #onWrite = (operations: WrittenOperation[]): void => {
     const { topics } = this.#store.keyspaces
     for (const { type, encodedKey: key, encodedValue: value } of operations) {
-      if (!(key instanceof Uint8Array) || !topics.owns(key)) continue
+      if (!isBytes(key) || !topics.owns(key)) continue
       // In the result of several batches, a pending erasure may have come and gone.
       const isErasure = type === 'del' || operations[0]!.isResult === true
       if (isErasure || decodeTopicRecord(value as Uint8Array).trimmed.id > 0n)

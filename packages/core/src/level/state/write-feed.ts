@@ -4,6 +4,7 @@
  * whose entries a replicated store applies.
  */
 import { Block } from '../../contract/format/block.js'
+import { isBytes } from '../../contract/support/kinds.js'
 import type { WrittenOperation } from '../store/database.js'
 import { decodeTimeIndexEntry } from '../format/time-index-entry.js'
 import { trailingId } from '../store/keyspace.js'
@@ -118,8 +119,8 @@ export class WriteFeed {
     const released: Block[] = []
     let endId = this.lastId
     for (const { type, encodedKey: key, encodedValue: value, isReleased } of operations) {
-      if (!(key instanceof Uint8Array)) continue
-      const put = type === 'put' && value instanceof Uint8Array ? value : undefined
+      if (!isBytes(key)) continue
+      const put = type === 'put' && isBytes(value) ? value : undefined
       if (events.owns(key)) {
         const id = put === undefined ? 0n : trailingId(key)
         if (put === undefined) this.#context.removed.noteBlock(key)
