@@ -8,6 +8,8 @@ export type WarningCode =
   | 'GOETHE_NO_DEAD_LETTER'
   | 'GOETHE_LIMIT_DIFFERS'
   | 'GOETHE_TOO_MANY_VALUES'
+  | 'GOETHE_EVENTS_LOST'
+  | 'GOETHE_HOLD_NOT_STORED'
   // Stores
   | 'GOETHE_UNLOCKED_STORE'
   // Schedules and schemas
