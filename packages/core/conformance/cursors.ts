@@ -290,7 +290,7 @@ export function cursorTests({ group, test }: Suite): void {
         assertEqual(await sums.get('a'), 7)
         const [, second] = await eventsOf(log, topic)
         await cursor.commit(second!, { operations: [{ type: 'del', sublevel: sums, key: 'a' }] })
-        assertEqual(await sums.get('a'), undefined)
+        assertEqual(await sums.keys().all(), [])
       },
     )
 
@@ -321,7 +321,7 @@ export function cursorTests({ group, test }: Suite): void {
       for (const event of [first!, second!]) {
         await assertRejects('GOETHE_ALREADY_COMMITTED', again.commit(event, { operations }))
       }
-      assertEqual(await sums.get('a'), undefined)
+      assertEqual(await sums.keys().all(), [])
     })
 
     test(
@@ -358,7 +358,8 @@ async function count(
   const counts = subject.database.sublevel<string, number>('counts', { valueEncoding: 'json' })
   try {
     for await (const event of cursor.read({ limit })) {
-      const value = ((await counts.get('events')) ?? 0) + 1
+      // In abstract-level 1, `get` rejects for a missing key.
+      const value = ((await counts.values().all())[0] ?? 0) + 1
       const operations: BatchOperation[] = [{ type: 'put', sublevel: counts, key: 'events', value }]
       await cursor.commit(event, { operations })
     }

@@ -30,7 +30,7 @@ export function lifecycleTests({ group, test }: Suite): void {
     })
 
     test('a second log on the same store is GOETHE_LOCKED', { needs: ['embedded'] }, async (s) => {
-      await assertRejects('GOETHE_LOCKED', EventLog.open(s.database))
+      await assertRejects('GOETHE_LOCKED', EventLog.open(s.database, { soleWriter: true }))
       assertEqual((await s.log.append('a', payload('1'))).firstSequence, 1)
       assertEqual(texts(await eventsOf(s.log, 'a')), ['1'])
     })
@@ -41,8 +41,8 @@ export function lifecycleTests({ group, test }: Suite): void {
       async (s) => {
         await s.log.close()
         const outcomes = await Promise.allSettled([
-          EventLog.open(s.database),
-          EventLog.open(s.database),
+          EventLog.open(s.database, { soleWriter: true }),
+          EventLog.open(s.database, { soleWriter: true }),
         ])
         const opened = outcomes.flatMap((outcome) => {
           return outcome.status === 'fulfilled' ? [outcome.value] : []

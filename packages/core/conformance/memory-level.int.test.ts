@@ -1,10 +1,10 @@
 import { MemoryLevel } from 'memory-level'
-import { describe, expect, it } from 'vitest'
-import { EventLog } from '../src/level/event-log.js'
+import { MemoryLevel as MemoryLevel1 } from 'memory-level-1'
+import { describe, it } from 'vitest'
 import { withoutLongCases } from '../tests-support/heavy-cases.js'
 import { storeConformance } from './index.js'
 
-for (const storeEncoding of ['buffer', 'view'] as const) {
+for (const storeEncoding of ['buffer', 'view', 'utf8'] as const) {
   storeConformance({
     name: `memory-level that stores ${storeEncoding}`,
     describe,
@@ -13,9 +13,11 @@ for (const storeEncoding of ['buffer', 'view'] as const) {
   })
 }
 
-it('memory-level that stores utf8 is GOETHE_INVALID_STORE', async () => {
-  const opening = EventLog.open(new MemoryLevel({ storeEncoding: 'utf8' }))
-  await expect(opening).rejects.toMatchObject({ code: 'GOETHE_INVALID_STORE' })
+storeConformance({
+  name: 'memory-level 1',
+  describe,
+  it: withoutLongCases(it),
+  store: () => ({ database: new MemoryLevel1() }),
 })
 
 storeConformance({

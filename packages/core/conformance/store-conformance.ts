@@ -1,4 +1,4 @@
-import { type Database, rootOf } from '../src/level/store/database.js'
+import { type AnyDatabase, rootOf } from '../src/level/store/database.js'
 import { EventLog } from '../src/level/event-log.js'
 import { eventLogConformance } from './event-log-conformance.js'
 import { type OpenOptions, type OpenedLog, type TestFunctions } from './suite.js'
@@ -6,9 +6,9 @@ import { type OpenOptions, type OpenedLog, type TestFunctions } from './suite.js
 /** A database for one test. */
 export interface TestStore {
   /** What the log is opened on: a database, or a sublevel of one. */
-  database: Database
+  database: AnyDatabase
   /** The database again, once it is closed; default: the same object. */
-  reopen?(): Database
+  reopen?(): AnyDatabase
   /** Called in the end: closes what the log does not, and removes what is stored. */
   remove?(): Promise<void>
 }
@@ -31,7 +31,7 @@ export function storeConformance({ store, ...rest }: StoreConformanceOptions): v
 
 async function openOn(store: TestStore, options: OpenOptions): Promise<OpenedLog> {
   const { remove } = store
-  const openAgain = async (database: Database, with_: OpenOptions): Promise<OpenedLog> => ({
+  const openAgain = async (database: AnyDatabase, with_: OpenOptions): Promise<OpenedLog> => ({
     log: await openOrClose(database, with_),
     database,
     reopen: (again) => openAgain(store.reopen?.() ?? database, again),
@@ -41,9 +41,9 @@ async function openOn(store: TestStore, options: OpenOptions): Promise<OpenedLog
 }
 
 /** A store whose log could not be opened is closed, so that it can be removed. */
-async function openOrClose(database: Database, options: OpenOptions): Promise<EventLog> {
+async function openOrClose(database: AnyDatabase, options: OpenOptions): Promise<EventLog> {
   try {
-    return await EventLog.open(database, options)
+    return await EventLog.open(database, { soleWriter: true, ...options })
   } catch (error) {
     if (rootOf(database).root === database) await database.close()
     throw error

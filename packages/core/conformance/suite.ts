@@ -7,7 +7,7 @@ import type { AbstractLevel } from 'abstract-level'
 import type TypedEmitter from 'typed-emitter'
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { SharedEventMap } from '../src/contract/api/shared-events.js'
-import { type Database, rootOf } from '../src/level/store/database.js'
+import { type AnyDatabase, rootOf } from '../src/level/store/database.js'
 import type { EventLog } from '../src/level/event-log.js'
 import type { EventLogOptions } from '../src/level/options.js'
 import { type ManualClock, manualClock } from '../src/testing.js'
@@ -41,7 +41,7 @@ export type OpenOptions = Omit<EventLogOptions, 'clock'> & { clock: ManualClock 
 export interface OpenedLog {
   log: EventLogApi
   /** With the trait 'embedded'. */
-  database?: Database
+  database?: AnyDatabase
   /** With the trait 'reopen': opens what was closed again. */
   reopen?(options: OpenOptions): Promise<OpenedLog>
   /** Called once the log is closed: removes what it stored. */

@@ -1,3 +1,4 @@
+import { adapted } from '../src/level/store/adapted-database.js'
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { TransferProgress } from '../src/contract/api/upkeep-api.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
@@ -329,7 +330,8 @@ export function transferTests(suite: Suite): void {
         await fill(s.log)
         const before = await everything(s.log)
         const chunks: Uint8Array[] = []
-        const hasSnapshots = !suite.has('embedded') || s.database.supports.explicitSnapshots
+        const hasSnapshots =
+          !suite.has('embedded') || adapted(s.database, '').supports.explicitSnapshots
         await s.log.exportTo(async (chunk) => {
           chunks.push(chunk)
           await s.log.append('a', payload('meanwhile'))

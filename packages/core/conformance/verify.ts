@@ -1,3 +1,4 @@
+import { encodingsOf } from '../src/level/store/adapted-database.js'
 import type { VerifyStep } from '../src/contract/api/upkeep-api.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
 import type { Suite, TestDatabase } from './suite.js'
@@ -161,7 +162,7 @@ export function verifyTests({ group, test }: Suite): void {
 }
 
 function bytesOf(database: TestDatabase, keyspace: string) {
-  const encodings = { keyEncoding: 'view', valueEncoding: 'view' } as const
+  const encodings: object = encodingsOf(database, '')
   return database.sublevel<Uint8Array, Uint8Array>(keyspace, encodings)
 }
 

@@ -64,7 +64,7 @@ import { checkConsumerOptions } from '../contract/consumer/consumer-options.js'
 import { Cursor } from './cursor/cursor.js'
 import { type OwnCursorsOptions, listCursors } from './cursor/cursor-list.js'
 import type { OwnCursorOptions } from '../contract/cursor/cursor-options.js'
-import type { Database } from './store/database.js'
+import type { AnyDatabase } from './store/database.js'
 import { exportLog } from './upkeep/transfer/export-log.js'
 import { histogramOf } from './read/histogram.js'
 import { importLog } from './upkeep/transfer/import-log.js'
@@ -130,11 +130,12 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   /**
    * Opens a log on a database, and creates one if the database is empty. Also opens the database if
    * it is not open yet. Reads only a few entries, however large the log is, unless the index
-   * interval changed. Rejects with GOETHE_LOCKED if the store is in use, with GOETHE_INVALID_STORE,
+   * interval changed. Rejects with GOETHE_LOCKED if the store is in use, also by another tab. Rejects
+   * with GOETHE_INVALID_STORE if it cannot be opened or needs the option `soleWriter`, with
    * GOETHE_FORMAT, GOETHE_CORRUPT, and with GOETHE_UNAVAILABLE if the log is opened read-only while
    * its time index is being rebuilt.
    */
-  static async open(database: Database, options?: EventLogOptions): Promise<EventLog> {
+  static async open(database: AnyDatabase, options?: EventLogOptions): Promise<EventLog> {
     const checked = checkLogOptions(options)
     return openLog(database, checked, async (opened) => {
       const log = new EventLog(opened, checked)

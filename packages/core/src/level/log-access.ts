@@ -18,7 +18,8 @@ export class LogAccess {
   #endImport = (): void => undefined
   #isImporting = false
   readonly #edits = new Set<Promise<unknown>>()
-  #isClosed = false
+  /** Creates the error for all calls, once the log is closed. */
+  #closed: (() => GoetheError) | undefined
 
   /**
    * `readOnly` returns the error for writes if the log is read-only; `failure` returns the error of
@@ -39,13 +40,13 @@ export class LogAccess {
     return this.#isImporting || this.imported?.complete === false
   }
 
-  close(): void {
-    this.#isClosed = true
+  close(reason: () => GoetheError = closedError): void {
+    this.#closed ??= reason
     this.#endImport()
   }
 
   assertOpen(): void {
-    if (this.#isClosed) throw closedError()
+    if (this.#closed !== undefined) throw this.#closed()
   }
 
   assertWritable(): void {
@@ -55,7 +56,7 @@ export class LogAccess {
 
   /** The reason why the log takes no writes at the moment, if there is one. */
   refusal(): GoetheError | undefined {
-    if (this.#isClosed) return closedError()
+    if (this.#closed !== undefined) return this.#closed()
     if (this.#readOnly !== undefined) return this.#readOnly()
     if (this.isImporting) return incompleteImportError()
     return this.#failure()

@@ -1,13 +1,15 @@
 /** Starts and stops the parts of a log, in the order in which they need each other. */
-import { closedError } from '../contract/errors.js'
+import { closedError, copyOfError } from '../contract/errors.js'
 import type { LogParts } from './log-parts.js'
 import type { CheckedOptions } from './options.js'
+import type { StoreLoss } from './store/store-watch.js'
 
 export class LogLifecycle {
   readonly #parts: LogParts
   readonly #onClose: () => void
   #hasUpkeep = false
   #closing: Promise<void> | undefined
+  #cleanUp: Promise<void> | undefined
 
   constructor(parts: LogParts, onClose: () => void) {
     this.#parts = parts
@@ -26,6 +28,10 @@ export class LogLifecycle {
       this.#parts.erasures.stop()
       throw error
     }
+    store.onLoss((loss) => {
+      // If this fails, the next opening reports what is wrong with the store.
+      this.#cleanUp = this.#lose(loss).catch(() => undefined)
+    })
     space.start()
     if (readOnly !== undefined) return void committer.close(readOnly)
     time.begin(feed.lastId)
@@ -56,6 +62,18 @@ export class LogLifecycle {
     return (this.#closing ??= this.#close())
   }
 
+  /** Ends all calls. A log whose store was cleared does not close by itself, because that would close the store. */
+  async #lose({ type, error, removeRemains }: StoreLoss): Promise<void> {
+    const { access, committer, store } = this.#parts
+    access.close(() => copyOfError(error))
+    this.#parts.fail(error)
+    // If it need not wait, the rest comes before the application's next use of the database.
+    if (committer.isWriting) await store.written()
+    if (type === 'cleared') return removeRemains?.()
+    store.release()
+    this.close().catch(() => undefined)
+  }
+
   async #close(): Promise<void> {
     const { retention, groups, committer, recent, feed, space, store, labelMerges, blockMerges } =
       this.#parts
@@ -76,6 +94,7 @@ export class LogLifecycle {
     await space.close()
     this.#parts.removals.close()
     feed.close()
+    await this.#cleanUp
     await store.close()
     this.#onClose()
   }

@@ -141,7 +141,7 @@ export class LogParts {
       this.format,
     )
     this.committer = this.#newCommitter(producers, options)
-    store.onFailure((error) => this.#fail(error))
+    store.onFailure((error) => this.fail(error))
     const onError = (error: GoetheError): void => this.#emitError(error)
     const jobs = { clock: options.clock, committer: this.committer, onError }
     this.space = new SpaceRecovery(store, removed, jobs)
@@ -264,7 +264,7 @@ export class LogParts {
   }
 
   /** The store is gone, so no event will come for those who wait. */
-  #fail(error: GoetheError): void {
+  fail(error: GoetheError): void {
     this.committer.fail(error)
     this.groups.close(error).catch(() => undefined)
     this.recent.close(error)

@@ -1,4 +1,4 @@
-import type { Database } from './store/database.js'
+import type { AnyDatabase } from './store/database.js'
 import { GoetheError, isGoetheError } from '../contract/errors.js'
 import { type LogMeta, newMetaOperations, randomLogId, readMeta } from './store/meta.js'
 import { checkStoreReads, newFormat, prepareSegments } from './store/store-format.js'
@@ -18,13 +18,14 @@ export interface OpenedLog {
  * Returns the result of `begin`, and releases the store if `begin` fails.
  */
 export async function openLog<Log>(
-  database: Database,
+  database: AnyDatabase,
   options: CheckedOptions,
   begin: (opened: OpenedLog) => Promise<Log>,
 ): Promise<Log> {
   // A database that the application opened stays open when this fails.
   const wasOpen = database?.status === 'open'
-  const store = await Store.open(database, options.durability)
+  const writer = options.soleWriter ? 'soleWriter' : 'writer'
+  const store = await Store.open(database, options.durability, options.readOnly ? 'reader' : writer)
   try {
     let meta = (await readMeta(store)) ?? (await create(store, options))
     const intervalMs =

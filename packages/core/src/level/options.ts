@@ -56,6 +56,12 @@ export interface EventLogOptions {
    */
   readOnly?: boolean | (() => GoetheError) | undefined
   /**
+   * States that no other process or database object writes to this log while it is open. A second writer would damage
+   * it. Stores that Goethe cannot lock need this option, such as rave-level, many-level and sqlite-level. The log
+   * still locks a directory of LevelDB, and IndexedDB. Default: false.
+   */
+  soleWriter?: boolean | undefined
+  /**
    * Returns an error for each feature of the stored format that the log must not use yet; see `holdFormat`. The
    * log then rejects the calls that need the feature with this error, and does not use optional features.
    * Default: the first write that needs a feature adds it.
@@ -96,6 +102,7 @@ export interface CheckedOptions {
   retentionIntervalMs: number
   /** Returns the error for writes; set only if the log is read-only. */
   readOnly: (() => GoetheError) | undefined
+  soleWriter: boolean
   keepFormat: KeepFormat
   clock: Clock
   retentionNow: () => bigint
@@ -116,6 +123,7 @@ export function checkLogOptions(options: EventLogOptions = {}): CheckedOptions {
     'clockBehindMs',
     'retentionIntervalMs',
     'readOnly',
+    'soleWriter',
     'keepFormat',
     'clock',
     'retentionNow',
@@ -147,6 +155,7 @@ export function checkLogOptions(options: EventLogOptions = {}): CheckedOptions {
     clock,
     keepFormat: options.keepFormat ?? (() => undefined),
     retentionNow: retentionNow ?? (() => clock.now()),
+    soleWriter: checkBoolean('soleWriter', options.soleWriter),
     trustClock: checkBoolean('trustClock', options.trustClock),
     holdScheduled: typeof hold === 'function' ? hold : checkBoolean('holdScheduled', hold),
     scheduleClock: checkScheduleClock(options.scheduleClock, clock),

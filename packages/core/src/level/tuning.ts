@@ -320,3 +320,6 @@ export const expiredValuesPerSweep = 5000
 
 /** Characters of a worker's id that the record of a limit keeps: more than a UUID has. */
 export const workerIdMax = 64
+
+/** How long an opening waits for the log of another tab. After a reload, the browser frees the lock a little late. */
+export const tabLockWaitMs = 3000

@@ -1,4 +1,5 @@
 declare function btoa(binary: string): string
+declare function atob(text: string): string
 
 /**
  * Bytes encoded at a time: a multiple of 3, so that the pieces join without padding, and small
@@ -15,4 +16,16 @@ export function base64(bytes: Uint8Array): string {
     text += btoa(Reflect.apply(String.fromCharCode, undefined, piece) as string)
   }
   return text
+}
+
+/** Returns undefined if the text is not base64. */
+export function bytesOfBase64(text: string): Uint8Array | undefined {
+  try {
+    const binary = atob(text)
+    const bytes = new Uint8Array(binary.length)
+    for (let at = 0; at < bytes.length; at++) bytes[at] = binary.charCodeAt(at)
+    return bytes
+  } catch {
+    return undefined
+  }
 }

@@ -13,7 +13,7 @@ import { type Clock, elapsedMsOf } from '../../contract/clock.js'
 import { type CommitPlan, type Outcome, planCommit } from './commit.js'
 import { Conflicts } from './conflicts.js'
 import { CommitsUnderWay } from './commits-under-way.js'
-import { type GoetheError, copyOfError } from '../../contract/errors.js'
+import { type GoetheError, copyOfError, isGoetheError } from '../../contract/errors.js'
 import type { CheckedConflict } from '../../contract/append/append-part.js'
 import { wasDeletedSince } from '../store/deletion-notes.js'
 import type { Effect, SpanWriter } from '../history/span-writer.js'
@@ -124,6 +124,10 @@ export class Committer {
   /** The write failure that ended this committer. */
   get failure(): GoetheError | undefined {
     return this.#failure
+  }
+
+  get isWriting(): boolean {
+    return this.#underWay.count > 0
   }
 
   submit(work: Work): void {
@@ -341,7 +345,8 @@ export class Committer {
   }
 
   #fail(taken: readonly Work[], cause: unknown): void {
-    const failure = writeFailure(cause)
+    const isClosed = this.#failure?.code === 'GOETHE_CLOSED' && !isGoetheError(cause)
+    const failure = writeFailure(isClosed ? this.#failure : cause)
     for (const work of taken) refuse(work, failure)
     if (this.#failure !== undefined) return
     this.#failure = refusalBehind(failure)

@@ -1,5 +1,5 @@
 /**
- * The interface that the log needs from its database. Every abstract-level store has it:
+ * The interface that the log needs from its database. Every store of abstract-level 3 has it:
  * classic-level, memory-level, browser-level, a sublevel of one, or your own store. The types are
  * structural and declare only the members that the log calls, so that a store fits with any types
  * of keys and values and any copy of abstract-level.
@@ -58,9 +58,15 @@ export interface Database
   ): Promise<void>
 }
 
+/** A store of any version of abstract-level, or a sublevel of one. The log adapts it if it lacks a part of `Database`. */
+export interface AnyDatabase extends Omit<Database, 'supports' | 'snapshot'> {
+  readonly supports: Omit<DatabaseFeatures, 'events'> & { readonly events?: object }
+  snapshot?(): DatabaseSnapshot
+}
+
 /** The features of a database: abstract-level's manifest, and some that Goethe adds. */
 export interface DatabaseFeatures {
-  /** The log needs 'view' or 'buffer', because keys and values are bytes. */
+  /** Without 'view' and 'buffer', the log encodes its keys and values as text. */
   readonly encodings: { readonly view?: boolean; readonly buffer?: boolean }
   /** abstract-level has the `write` event since version 2. */
   readonly events?: { readonly write?: boolean }
@@ -143,13 +149,18 @@ export const replacing = { ...views, replaces: true } as const
 /** Options of one operation in a batch. */
 export interface OperationOptions extends EncodingOptions {
   /** The sublevel of the database that key and value belong to. */
-  sublevel?: Database | undefined
+  sublevel?: AnyDatabase | undefined
   /** Added by Goethe: the key may have a large value already. Only a database with segments uses this. */
   replaces?: boolean | undefined
   /** The entry of a member's journal of which the value is a view. The database may have its bytes already. */
   within?: Uint8Array | undefined
   /** Added by Goethe: the CRC-32 of the value, for a database that keeps it. */
   checksum?: number | undefined
+}
+
+/** True for the operations of the log itself; those of an application may need encodings and prefixes. */
+export function isOfLog(options: OperationOptions | undefined): boolean {
+  return options === undefined || options.checksum !== undefined || options.replaces === true
 }
 
 /** An operation with its complete key. */
@@ -172,14 +183,15 @@ export interface WrittenOperation {
  * Returns the database that contains a sublevel, and the sublevel's prefix; '' if the database is
  * not a sublevel.
  */
-export function rootOf(database: Database): { root: Database; prefix: string } {
-  const { parent, db, prefix } = database as Partial<{
-    parent: Database | null
-    db: Database
+export function rootOf(database: AnyDatabase): { root: AnyDatabase; prefix: string } {
+  const sublevel = database as Partial<{
+    db: AnyDatabase
     prefix: string
+    prefixKey(key: string, format: 'utf8'): string
   }>
-  // Only a sublevel has a parent; others have null. browser-level's `db` is something else.
-  return parent !== null && parent !== undefined && db !== undefined
-    ? { root: db, prefix: prefix ?? '' }
+  const { db, prefix } = sublevel
+  // Other stores have a `db` or a `prefix` too, and abstract-level 1 has no `parent`.
+  return db && prefix && sublevel.prefixKey?.('', 'utf8') === prefix
+    ? { root: db, prefix }
     : { root: database, prefix: '' }
 }

@@ -87,8 +87,10 @@ export class StoreCompaction {
     return this.#database.erase?.(insists ? release : undefined) ?? true
   }
 
-  snapshot(): DatabaseSnapshot | undefined {
-    return this.#database.supports.explicitSnapshots ? this.#database.snapshot() : undefined
+  /** Before abstract-level 3, only an iterator holds a snapshot of LevelDB. */
+  snapshot(): DatabaseSnapshot {
+    const database = this.#database
+    return database.supports.explicitSnapshots ? database.snapshot() : database.iterator(views)
   }
 
   /** Deletes keys from the copy of this replica alone. */

@@ -8,7 +8,7 @@ import {
   type DirectoryLockAttempt,
   lockDirectory,
 } from '@goethe/directory-lock'
-import type { Database } from './database.js'
+import type { AnyDatabase } from './database.js'
 import { lockedError, openError } from './store-errors.js'
 
 /**
@@ -16,13 +16,13 @@ import { lockedError, openError } from './store-errors.js'
  */
 const lockKey = Symbol.for('@goethe/core/directory-lock')
 
-type LockedDatabase = Database & { [lockKey]?: DirectoryLock }
+type LockedDatabase = AnyDatabase & { [lockKey]?: DirectoryLock }
 
 /**
  * Only LevelDB and its relatives declare `createIfMissing`. The `location` of other databases is
  * not a directory.
  */
-function directoryOf(root: Database): string | undefined {
+export function directoryOf(root: AnyDatabase): string | undefined {
   const { location } = root as { location?: unknown }
   return root.supports.createIfMissing === true && typeof location === 'string'
     ? location
@@ -35,10 +35,13 @@ function directoryOf(root: Database): string | undefined {
  * come first. `check` throws if the database must not be opened. Rejects with the error of `check`,
  * GOETHE_LOCKED, GOETHE_INVALID_STORE.
  */
-export async function openLocked(root: Database, check: (root: Database) => void): Promise<void> {
+export async function openLocked(
+  root: AnyDatabase,
+  check?: (root: AnyDatabase) => void,
+): Promise<void> {
   const wasOpen = root.status === 'open'
   try {
-    check(root)
+    check?.(root)
     lock(root)
   } catch (error) {
     // Closing the database before it opens keeps LevelDB from opening it. A database that the

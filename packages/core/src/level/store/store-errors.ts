@@ -1,6 +1,11 @@
 /** Translates the errors of abstract-level into errors of the log. */
 import { type DirectoryLockRefusal, describeLockHolder } from '@goethe/directory-lock'
-import { GoetheError, damageError, isGoetheError } from '../../contract/errors.js'
+import {
+  GoetheError,
+  type GoetheErrorOptions,
+  damageError,
+  isGoetheError,
+} from '../../contract/errors.js'
 
 /** Throws the error for a failed read. */
 export function throwReadError(error: unknown): never {
@@ -10,11 +15,7 @@ export function throwReadError(error: unknown): never {
   }
   // The code of a DOMException is a number.
   if (typeof code === 'string' && code.endsWith('_NOT_OPEN')) {
-    throw new GoetheError(
-      'GOETHE_CLOSED',
-      'The store was closed; keep it open until the log has closed',
-      { cause: error },
-    )
+    throw storeClosedError({ cause: error })
   }
   throw new GoetheError(
     'GOETHE_READ_FAILED',
@@ -23,6 +24,11 @@ export function throwReadError(error: unknown): never {
       cause: error,
     },
   )
+}
+
+export function storeClosedError(options?: GoetheErrorOptions): GoetheError {
+  const message = 'The store was closed; keep it open until the log has closed'
+  return new GoetheError('GOETHE_CLOSED', message, options)
 }
 
 /** Creates the error for a database that could not be opened, with its directory. */

@@ -5,16 +5,18 @@
  */
 import type { Durability } from '../../contract/api/append-api.js'
 import {
+  type AnyDatabase,
   type ByteOperation,
   type Database,
   type DatabaseBatch,
   type DatabaseSnapshot,
   type OperationOptions,
+  isOfLog,
   readViews,
   rootOf,
   views,
 } from './database.js'
-import { ArgumentError, GoetheError } from '../../contract/errors.js'
+import { ArgumentError, type GoetheError } from '../../contract/errors.js'
 import { type EventIndex, eventIndexOf } from './event-index.js'
 import { type KeyRange, type Keyspaces, compareBytes, keyspaces } from './keyspace.js'
 import { orderedWritesMax } from '../tuning.js'
@@ -30,6 +32,10 @@ import {
   ownValue,
 } from './store-scan.js'
 import { OpenReads } from './open-reads.js'
+import { adapted } from './adapted-database.js'
+import { checkLockable, lockInBrowser } from './sole-writer.js'
+import { type StoreLoss, watchStore } from './store-watch.js'
+import type { Unlock } from './tab-lock.js'
 
 /**
  * One entry of a batch. Without `options`, key and value are bytes of the log, and the key is
@@ -38,6 +44,9 @@ import { OpenReads } from './open-reads.js'
 export type StoreOperation =
   | { type: 'put'; key: unknown; value: unknown; options?: OperationOptions }
   | { type: 'del'; key: unknown; options?: OperationOptions }
+
+/** How a log wants to use its store. `soleWriter` is the option of that name. */
+export type StoreRole = 'reader' | 'writer' | 'soleWriter'
 
 const lazyWrite = { sync: false }
 
@@ -58,6 +67,8 @@ export class Store {
   /** True while a write is under way that deletes keys. No other write runs at the same time. */
   isDeleting = false
   readonly openReads = new OpenReads()
+  /** What the application has passed: a database or a sublevel, without an adapter. */
+  readonly #given: AnyDatabase
   readonly #prefix: string
   readonly #writeOptions: { sync: boolean }
   /** Encoding options for the log's operations; undefined if the database uses views by default. */
@@ -65,9 +76,15 @@ export class Store {
   #lastWrite: Promise<void> | undefined
   #withNextWrite: StoreOperation | undefined
   #stopListening: (() => void) | undefined
+  #stopWatching: (() => void) | undefined
+  #unlock: Unlock | undefined
+  #isReleased = false
 
-  private constructor(root: Database, prefix: string, durability: 'os' | 'fsync') {
+  private constructor(given: AnyDatabase, durability: 'os' | 'fsync') {
+    const { root: original, prefix } = rootOf(given)
+    const root = adapted(original, prefix)
     this.root = root
+    this.#given = given
     this.#prefix = prefix
     this.keyspaces = keyspaces(prefix)
     this.eventIndex = eventIndexOf(root, this.keyspaces.events.prefix)
@@ -82,7 +99,11 @@ export class Store {
    * Opens the database if it is not open yet, and claims it (or this sublevel of it). Rejects with
    * GOETHE_LOCKED if a log is already open there, otherwise with GOETHE_INVALID_STORE.
    */
-  static async open(database: Database, durability: 'os' | 'fsync'): Promise<Store> {
+  static async open(
+    database: AnyDatabase,
+    durability: 'os' | 'fsync',
+    role: StoreRole = 'soleWriter',
+  ): Promise<Store> {
     if (typeof database !== 'object' || database === null || !('supports' in database)) {
       throw new ArgumentError(
         `A store must be an abstract-level database, such as new ClassicLevel('./data'); ` +
@@ -90,14 +111,22 @@ export class Store {
       )
     }
     const { root, prefix } = rootOf(database)
-    await openLocked(root, checkFeatures)
+    const wasOpen = root.status === 'open'
+    await openLocked(root, role === 'writer' ? checkLockable : undefined)
     try {
       await database.open()
     } catch (error) {
       throw openError(error, undefined)
     }
-    const store = new Store(root, prefix, durability)
+    const store = new Store(database, durability)
     claim(root, prefix)
+    try {
+      if (role !== 'reader') store.#unlock = await lockInBrowser(root, prefix)
+    } catch (error) {
+      if (wasOpen) store.release()
+      else await store.close()
+      throw error
+    }
     return store
   }
 
@@ -200,7 +229,21 @@ export class Store {
 
   /** Calls back if the database fails by itself, until `release`. */
   onFailure(listener: (error: GoetheError) => void): void {
-    this.#stopListening = this.root.onFailure?.(listener)
+    this.#stopListening = this.root.onFailure?.((error) => {
+      // Such a database may close itself next.
+      this.#stopWatching?.()
+      listener(error)
+    })
+  }
+
+  /** Calls back once if the application closes or clears the database, until `release`. */
+  onLoss(listener: (loss: StoreLoss) => void): void {
+    // The owner of a replica ends its log with a reason of its own.
+    if (this.root.localCopy !== undefined) return
+    this.#stopWatching = watchStore(this.#given, (loss) => {
+      this.#stopWatching?.()
+      listener(loss)
+    })
   }
 
   /** A snapshot of the database, if it supports snapshots. */
@@ -280,8 +323,9 @@ export class Store {
     return this.#prefix === '' && this.root.localCopy === undefined
   }
 
-  /** Closes the database that `EventLog.open` opened; the root of a sublevel stays open. */
+  /** Closes the database that `EventLog.open` opened; the root of a sublevel stays open. Does nothing after `release`. */
   async close(): Promise<void> {
+    if (this.#isReleased) return
     this.release()
     if (this.#prefix !== '') return
     try {
@@ -295,8 +339,12 @@ export class Store {
 
   /** Releases the claim without closing the database. */
   release(): void {
+    if (this.#isReleased) return
+    this.#isReleased = true
     this.#stopListening?.()
-    releaseClaim(this.root, this.#prefix)
+    this.#stopWatching?.()
+    this.#unlock?.()
+    releaseClaim(rootOf(this.#given).root, this.#prefix)
   }
 
   /** Counts a read as open until the promise settles. */
@@ -321,28 +369,8 @@ export class Store {
   }
 }
 
-/** True for the operations of the log itself; those of an application may need encodings and prefixes. */
 function isBytes(operation: StoreOperation): operation is ByteOperation {
-  const { options } = operation
-  return options === undefined || options.checksum !== undefined || options.replaces === true
-}
-
-/** Throws GOETHE_INVALID_STORE if the database lacks a feature that the log needs. */
-function checkFeatures({ supports }: Database): void {
-  if (supports.events !== undefined && supports.events.write !== true) {
-    throw new GoetheError(
-      'GOETHE_INVALID_STORE',
-      'The package of the store is too old: it does not report writes. Install a ' +
-        'newer one: classic-level 3, memory-level 3, browser-level 3 or level 10',
-    )
-  }
-  const { view, buffer } = supports.encodings
-  if (!view && !buffer) {
-    throw new GoetheError(
-      'GOETHE_INVALID_STORE',
-      'The store does not support binary keys; use one that does, such as classic-level',
-    )
-  }
+  return isOfLog(operation.options)
 }
 
 /**

@@ -56,7 +56,7 @@ async function rewrite({ compaction, remove }: FileErasure, range: EmptyRange): 
     await remove(marks.map(unusedKey))
     await compaction.compact(range)
   } finally {
-    await snapshot?.close()
+    await snapshot.close()
   }
 }
 
