@@ -32,6 +32,7 @@ export async function startTemporaryPostgres() {
   run('pg_ctl', '--log', join(folder, 'server.log'), '--options', settings, 'start')
   return {
     address: `postgres://postgres@/postgres?host=${encodeURIComponent(folder)}&port=5432`,
+    socket: join(folder, '.s.PGSQL.5432'),
     stop() {
       run('pg_ctl', '--mode=immediate', 'stop')
       rmSync(folder, { recursive: true })

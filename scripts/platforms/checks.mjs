@@ -1,4 +1,17 @@
 // The steps of `npm run platforms`.
+import { checkJest, checkVitest } from './test-runners.mjs'
+import { checkTypeScript } from './typescript.mjs'
+import { checkWine } from './wine.mjs'
+import { checkWorkerd } from './workerd.mjs'
+import { checkYarn } from './yarn.mjs'
 
 /** @type {import('../smoke/run-checks.mjs').Checks} */
-export const checks = {}
+export const checks = {
+  vitest: ['Testing with Vitest, jsdom and fake timers', checkVitest],
+  'jest-29': ['Testing with Jest 29', (folder) => checkJest(folder, '29.7.0')],
+  'jest-30': ['Testing with Jest 30', (folder) => checkJest(folder, '30.5.2')],
+  typescript: ['Compiling with old and new TypeScript', checkTypeScript],
+  workerd: ['Running in workerd', checkWorkerd],
+  yarn: ["Running with Yarn's Plug'n'Play", checkYarn],
+  wine: ['Running on Node.js for Windows, under Wine', checkWine],
+}

@@ -8,16 +8,20 @@ import { spawn } from 'node:child_process'
  */
 
 /**
- * Starts a Node.js program, waits until its output matches `ready`, and calls `use`. Kills the
+ * Starts a program (by default Node.js), waits until its output matches `ready`, and calls `use`. Kills the
  * program afterwards if it still runs.
  *
  * @template T
  * @param {string[]} args
- * @param {{ cwd: string, env?: NodeJS.ProcessEnv, ready: RegExp }} options
+ * @param {{ program?: string, cwd: string, env?: NodeJS.ProcessEnv, ready: RegExp }} options
  * @param {(server: ServerProcess) => Promise<T>} use
  */
-export async function withServer(args, { cwd, env = process.env, ready }, use) {
-  const child = spawn(process.execPath, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] })
+export async function withServer(
+  args,
+  { program = process.execPath, cwd, env = process.env, ready },
+  use,
+) {
+  const child = spawn(program, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] })
   const ended = new Promise((resolve) => child.once('close', resolve))
   let output = ''
   /** @param {NodeJS.Signals} signal */

@@ -1,0 +1,57 @@
+// Runs the tour on Node.js for Windows, under Wine.
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { installCondaProgram } from '../conda-programs.mjs'
+import { installDebian } from '../install-debian.mjs'
+import { run } from '../run.mjs'
+import { newProject } from './project.mjs'
+import { copyTour, summaryOf, tourPackages } from './tour.mjs'
+
+/** Wine 8 of Debian 12 ignores the option /t of taskkill. */
+const needsNewWine = 'a timeout ends the children of a command'
+
+/** @param {string} folder */
+export async function checkWine(folder) {
+  await installDebian(['wine', 'wine64'])
+  const node = await installCondaProgram('node.exe')
+  // Both native packages come with their binaries for Windows.
+  const project = await newProject(folder, 'wine', tourPackages)
+  copyTour(project)
+  const major = Number(/\d+/.exec(await run('wine', ['--version'])))
+  const env = {
+    ...process.env,
+    LANG: 'C.UTF-8',
+    WINEPREFIX: join(folder, `wine-${major}`),
+    WINEDEBUG: '-all',
+    // Otherwise Wine offers to download .NET and a browser engine.
+    WINEDLLOVERRIDES: 'mscoree=;mshtml=',
+  }
+  const options = { cwd: project, env }
+  const leftOut = major > 8 ? [] : [needsNewWine]
+  try {
+    await wine(['winecfg', '-v', 'win10'], options)
+    const summary = summaryOf(await wine([node, 'tour.mjs', ...leftOut], options))
+    return [
+      `Wine ${major}`,
+      summary,
+      ...leftOut.map((name) => `"${name}" needs a newer Wine`),
+    ].join(', ')
+  } finally {
+    // This ends the processes of this prefix only. It fails if none is left.
+    await run('wineserver', ['--kill'], options).catch(() => undefined)
+  }
+}
+
+/**
+ * Resolves with the output of a program. Under Wine, Node.js can write to a file, but not to a pipe of Linux.
+ *
+ * @param {string[]} words
+ * @param {{ cwd: string, env: NodeJS.ProcessEnv }} options
+ */
+async function wine(words, options) {
+  const output = () => readFileSync(join(options.cwd, 'output.txt'), 'utf8')
+  await run('sh', ['-c', 'wine "$@" > output.txt 2>&1', 'sh', ...words], options).catch((cause) => {
+    throw new Error(`wine ${words.join(' ')} has failed\n${output()}`, { cause })
+  })
+  return output()
+}
