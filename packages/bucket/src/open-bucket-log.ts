@@ -1,6 +1,7 @@
 import { ArgumentError, EventLog, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
 import { checkLogOptions } from '@goethe/core/contract'
 import { type OpenLogOptions, type Position, takesWritesOffline } from '@goethe/store'
+import { emitWarning } from '@goethe/core/internal'
 import type { BucketLevel } from './directory/bucket-level.js'
 import { restBeforeExit } from './before-exit.js'
 import { directorySource } from './directory/directory-source.js'
@@ -77,7 +78,7 @@ export async function openBucketLog(
     const log = await EventLog.open(level, options)
     running.onError = (error) => {
       if (log.listenerCount('error') > 0) log.emit('error', error)
-      else process.emitWarning(error.message, { code: error.code })
+      else emitWarning(error.code, error.message)
     }
     try {
       if (isNew) await running.flush()

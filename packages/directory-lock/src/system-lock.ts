@@ -52,6 +52,7 @@ class NativeLock implements SystemLock {
  */
 const noLock: SystemLock = { take: () => true, release: () => undefined }
 
+const code = 'GOETHE_WEAK_LOCK'
 let hasWarned = false
 
 export function systemLock(): SystemLock {
@@ -61,7 +62,7 @@ export function systemLock(): SystemLock {
   try {
     return new NativeLock(loadAddon())
   } catch (error) {
-    if (!hasWarned) warn(error as Error)
+    if (!hasWarned && !isSilenced()) warn(error as Error)
     hasWarned = true
     return noLock
   }
@@ -78,11 +79,20 @@ function loadAddon(): Addon {
   return process.getBuiltinModule('node:module').createRequire(here)(path) as Addon
 }
 
+/** Core depends on this package, so this cannot call the function of that name in core's warn.ts. */
+function isSilenced(): boolean {
+  const state = Reflect.get(globalThis, Symbol.for('@goethe/core/warnings')) as
+    | { silenced: Set<string[]> }
+    | undefined
+  const lists = [...(state?.silenced ?? []), process.env['GOETHE_SILENCE_WARNINGS']]
+  return lists.some((list) => list?.includes(code))
+}
+
 function warn({ message }: Error): void {
   process.emitWarning(
     'The package fs-native-extensions cannot be loaded, so another process may be able to open a log ' +
       'that is open here once this process has copied its directory. A bundle needs the package ' +
       `installed beside it. The reason: ${message.split('\n', 1)[0]}`,
-    { code: 'GOETHE_WEAK_LOCK' },
+    { code },
   )
 }

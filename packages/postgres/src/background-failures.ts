@@ -1,9 +1,7 @@
 /** Tells the program when work in the background fails. No caller waits for that work, so nobody else would hear of it. */
-import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core/engine'
+import { GoetheError, type GoetheErrorCode, isGoetheError, warn } from '@goethe/core/engine'
 import type { LogContext } from './context.js'
 import { sqlStateOf } from './database/failures.js'
-
-declare const console: Record<'warn', (message: string) => void>
 
 /** These errors stay until an operator acts. */
 const lasting: readonly GoetheErrorCode[] = [
@@ -28,12 +26,13 @@ export async function reportFailure(context: LogContext, error: unknown): Promis
 
 /** Returns a stand-in for the listeners of `error`. It prints one warning for each kind of lasting error. */
 export function unheardErrors(): (error: GoetheError) => void {
-  const warned = new Set<GoetheErrorCode>()
+  const scope = {}
   return ({ code, message }) => {
-    if (!lasting.includes(code) || warned.has(code)) return
-    warned.add(code)
-    console.warn(
+    if (!lasting.includes(code)) return
+    warn(
+      'GOETHE_BACKGROUND_FAILED',
       `The log's work in the background, such as scheduled events and retention, has failed. ${message}`,
+      { scope, subject: code },
     )
   }
 }

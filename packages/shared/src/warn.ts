@@ -1,4 +1,6 @@
+import { emitWarning } from '@goethe/core/internal'
+
 /** Reports a problem that belongs to no call. */
 export function warn(message: string): void {
-  process.emitWarning(message, { code: 'GOETHE_SHARED_LOG' })
+  emitWarning('GOETHE_SHARED_LOG', message)
 }

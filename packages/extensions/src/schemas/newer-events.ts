@@ -1,7 +1,6 @@
 import type { Delivery } from '@goethe/core'
+import { warn } from '@goethe/core/internal'
 import type { NewerVersionError } from './schema-error.js'
-
-declare const console: Record<'warn' | 'error', (...values: unknown[]) => void>
 
 /**
  * An event waits for a quarter of its age. So it soon reaches a new worker during an update, and costs
@@ -17,11 +16,11 @@ const warningPauseMs = 10 * 60_000
 /** Gives back the events that a worker cannot handle because of a newer version, and warns of them. */
 export class NewerEvents {
   readonly #consumer: string
-  readonly #onWarning: (message: string) => void
+  readonly #onWarning: ((message: string) => void) | undefined
   /** The time of the last warning for each declared type. */
   readonly #warnedAtMs = new Map<string, number>()
 
-  constructor(consumer: string, onWarning = (message: string): void => console.warn(message)) {
+  constructor(consumer: string, onWarning?: (message: string) => void) {
     this.#consumer = consumer
     this.#onWarning = onWarning
   }
@@ -43,11 +42,7 @@ export class NewerEvents {
       `event ${event.sequence} of topic '${event.topic}' and similar ones to a newer worker. They wait without using ` +
       "attempts, and with 'orderBy' so do the events behind them. If no update is under way, deploy code that " +
       'declares this version'
-    try {
-      this.#onWarning(message)
-    } catch (error) {
-      // A faulty callback must not cost the event an attempt.
-      console.error(message, error)
-    }
+    // Each pause begins a new scope.
+    warn('GOETHE_NEWER_EVENT', message, { scope: {}, onWarning: this.#onWarning })
   }
 }

@@ -3,13 +3,12 @@
  * as an input. A refusal may therefore come from a transform or from a stricter rule, and causes only a warning.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { warn } from '@goethe/core/internal'
 import { fieldsBeyond, valueAt } from './data-fields.js'
 import { NamedFields } from './named-fields.js'
 import { decodeOutput, encodeOutput } from './output-json.js'
 import { isObject, isSameOutput } from './same-output.js'
 import { SchemaError } from './schema-error.js'
-
-declare const console: { warn(message: string): void }
 
 /** A transform may be slow, as a password's hash is. So it runs once for each form of its output, and for this many forms. */
 const formsMax = 100
@@ -105,9 +104,12 @@ export class OutputCheck {
     const advice = isUpcast
       ? 'Correct the upcasts: they must return the whole output of the present schema'
       : 'The schema has changed since the append, so add an upcast'
-    console.warn(
+    warn(
+      'GOETHE_SCHEMA_MISMATCH',
       `${subject} ${problem} ${names.join(', ')}. ${advice}. To replace this warning with an exact check that ` +
         "throws SchemaError, declare the event with a schema as 'output'.",
+      // `NamedFields` has left out the repetitions.
+      { scope: {} },
     )
   }
 }

@@ -1,4 +1,5 @@
 /** Without `exact`, an append stores the given data with its defaults. Readers run the schema on it. */
+import { warn } from '@goethe/core/internal'
 import { absentFields } from './absent-fields.js'
 import { dataOfJson, fieldsBeyond } from './data-fields.js'
 import { hiddenFields } from './dropped-values.js'
@@ -8,8 +9,6 @@ import { markName } from './output-mark.js'
 import { isSameOutput } from './same-output.js'
 import { replacedFields, withDefaults } from './stored-defaults.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
-
-declare const console: { warn(message: string): void }
 
 export class StoredInput {
   readonly #warns: boolean
@@ -45,7 +44,7 @@ export class StoredInput {
     const { dropped, changed } = hiddenFields(input, output)
     const names = [...this.#dropped.add(type, dropped), ...this.#changed.add(type, changed)]
     if (names.length === 0) return
-    warn(
+    warnOf(
       `The log stores ${names.join(', ')} of an event '${type}', although its schema drops or changes that. ` +
         'Pass { exact: true } to withSchemas to store only the output',
     )
@@ -54,7 +53,7 @@ export class StoredInput {
   #warnOfDigits({ type, output }: CheckedData, input: unknown): void {
     if (this.#typesWithLongNumbers.has(type) || fieldsBeyond(output, input).length === 0) return
     this.#typesWithLongNumbers.add(type)
-    warn(
+    warnOf(
       `The log stores no defaults in a payload of '${type}', whose long numbers would lose digits. Pass them as text`,
     )
   }
@@ -70,13 +69,14 @@ export class StoredInput {
     )
     const names = this.#unstored.add(type, fields)
     if (names.length === 0) return
-    warn(
+    warnOf(
       `The log does not store ${names.join(', ')} of an event '${type}'. If the schema generates that, it ` +
         'changes on each read. Pass { exact: true } to withSchemas to store the output',
     )
   }
 }
 
-function warn(problem: string): void {
-  console.warn(`${problem}. { exact: false } ends this warning.`)
+/** The callers leave out repetitions, for each field of each type. */
+function warnOf(problem: string): void {
+  warn('GOETHE_INEXACT_DATA', `${problem}. { exact: false } ends this warning.`, { scope: {} })
 }

@@ -1,4 +1,5 @@
 /** What a process does about its schema when it opens the log, and again each minute while that schema is outdated. */
+import { warn } from '@goethe/core/engine'
 import type { Query } from '../database/attempt.js'
 import type { Database, ReviewSchema } from '../database/database.js'
 import { messageOf } from '../database/failures.js'
@@ -12,14 +13,11 @@ import {
 import { type SchemaState, inspectSchema, renamedSchema, unusable } from './inspect-schema.js'
 import { runScript } from './run-script.js'
 
-declare const console: Record<'warn', (message: string) => void>
-
 /** How long one attempt waits for the script of another process. */
 const otherUpgradeMs = 5000
 
 /** `mayChange` is the option `createSchema`. */
 export function schemaReview(mayChange: boolean): ReviewSchema {
-  let hasWarned = false
   return async (database) => {
     const { schema } = database
     let state = await database.withConnection((query) => usableState(query, schema, mayChange))
@@ -34,9 +32,9 @@ export function schemaReview(mayChange: boolean): ReviewSchema {
         obstacle = `the upgrade has failed, and will be tried again each minute: ${messageOf(error)}`
       }
     }
-    if (state.version < schemaVersion && !hasWarned) {
-      hasWarned = true
-      console.warn(outdatedWarning(schema, state.version, obstacle))
+    if (state.version < schemaVersion) {
+      const message = outdatedWarning(schema, state.version, obstacle)
+      warn('GOETHE_OLD_SCHEMA', message, { scope: database, subject: schema })
     }
     return { version: state.version, logId: state.logId! }
   }

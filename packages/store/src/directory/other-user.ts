@@ -6,6 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { closeSync, fstatSync, openSync, statSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
+import { emitWarning } from '@goethe/core/internal'
 
 export interface UserCheck {
   /** True if a directory without a log counts as its owner's. Containers often give root such a volume. */
@@ -39,10 +40,10 @@ export function watchUser(directory: string): () => void {
   const user = process.geteuid?.() === 0 ? userOf(path) : undefined
   return () => {
     if (user === undefined || user === 0 || userOf(path) !== 0) return
-    process.emitWarning(
+    emitWarning(
+      'GOETHE_OTHER_USER',
       `The log in ${directory} now has files of root, so the user ${user} may be unable to open it. To give ` +
         `it back, close it and run \`chown -R ${user}\` on the directory`,
-      { code: 'GOETHE_OTHER_USER' },
     )
   }
 }

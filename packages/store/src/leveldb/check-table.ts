@@ -3,7 +3,7 @@
  * entries, copies them to new tables with valid checksums, or ends the process.
  */
 import { open, realpath } from 'node:fs/promises'
-import { nextTurn } from '@goethe/core/internal'
+import { nextTurn, emitWarning } from '@goethe/core/internal'
 import { damagedAt, describeKey, missing } from '../damage.js'
 import { closeFile, hasCode, openFile, syncHandle, unlessMissing } from '../system/files.js'
 import type { ListedTable } from './manifest.js'
@@ -71,8 +71,8 @@ async function writeBack(path: string, file: Buffer, offset: number): Promise<vo
   } finally {
     await handle.close()
   }
-  process.emitWarning(
+  emitWarning(
+    'GOETHE_CORRECTED',
     `Goethe has corrected a flipped bit at offset ${offset} of ${await realpath(path)}; check the disk and the memory`,
-    { code: 'GOETHE_CORRECTED' },
   )
 }

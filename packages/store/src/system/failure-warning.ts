@@ -1,4 +1,4 @@
-import { isError } from '@goethe/core/internal'
+import { isError, emitWarning } from '@goethe/core/internal'
 
 /**
  * Tells of failed work for which no caller waits. It is a warning and no `error` of the log, because the store
@@ -6,10 +6,8 @@ import { isError } from '@goethe/core/internal'
  */
 export function warnOfFailure(work: string, directory: string, error: unknown): void {
   const reason = isError(error) ? error.message : String(error)
-  process.emitWarning(
+  emitWarning(
+    'GOETHE_UPKEEP_FAILED',
     `The store in ${directory} could not ${work}, and will try again: ${reason}`,
-    {
-      code: 'GOETHE_UPKEEP_FAILED',
-    },
   )
 }

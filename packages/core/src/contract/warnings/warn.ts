@@ -2,10 +2,14 @@
  * Every warning goes through this file. A warning is a text that ends with its code in brackets. So the code reaches
  * `onWarning`, log files and the clients of a server, and no protocol needs a field for it.
  */
+import type { GoetheErrorCode } from '../errors.js'
 import type { WarningCode } from './warning-codes.js'
 
 declare const console: Record<'warn' | 'error', (...values: unknown[]) => void>
-declare const process: { env: Record<string, string | undefined> }
+declare const process: {
+  env: Record<string, string | undefined>
+  emitWarning(message: string, options: { code: string }): void
+}
 
 export interface WarnOptions {
   /** The warning comes once for this object, such as a log or a worker. Default: once in the process. */
@@ -24,14 +28,25 @@ export function warn(code: WarningCode, message: string, options?: WarnOptions):
   report(warningText(code, message), options)
 }
 
+/**
+ * Reports trouble with a directory or a bucket as a warning of Node.js, unless it is silenced. Such trouble can end and
+ * return, so the caller decides when it is news.
+ */
+export function emitWarning(code: WarningCode | GoetheErrorCode, message: string): void {
+  if (!isSilenced(code as WarningCode)) process.emitWarning(message, { code })
+}
+
 /** The text of a warning, for a function of `warnOnce`. */
 export function warningText(code: WarningCode, message: string): string {
   return `${message} [${code}]`
 }
 
-/** Returns a function that gives each warning once. It takes the texts of `warningText`, also from a server. */
-export function warnOnce(onWarning?: (text: string) => void): (text: string) => void {
-  const options = { scope: {}, onWarning }
+/** Returns a function that gives each warning once in its scope. It takes the texts of `warningText`, also from a server. */
+export function warnOnce(
+  onWarning?: (text: string) => void,
+  scope: object = {},
+): (text: string) => void {
+  const options = { scope, onWarning }
   return (text) => report(text, options)
 }
 
@@ -49,6 +64,11 @@ export function silenceWarnings(...codes: WarningCode[]): () => void {
 /** A check that costs something asks this first. */
 export function isSilenced(code: WarningCode): boolean {
   return [...sharedState().silenced, silencedByEnvironment()].some((list) => list.includes(code))
+}
+
+/** True once for each subject, and never for a silenced code. It bounds the work of a check that many calls could make. */
+export function isFirstCheck(code: WarningCode, scope: object, subject: string): boolean {
+  return !isSilenced(code) && isFirst(scope, `check of ${code}`, subject)
 }
 
 function report(text: string, { scope, subject = text, onWarning }: WarnOptions = {}): void {
@@ -85,7 +105,7 @@ function silencedByEnvironment(): string[] {
 
 type SubjectsByCode = Map<string | undefined, Set<string>>
 
-/** All copies of core in a program share this, so a later release must keep its shape. */
+/** All copies of core in a program share this, and `directory-lock` reads it. So a later release must keep its shape. */
 interface SharedState {
   readonly silenced: Set<readonly string[]>
   readonly given: WeakMap<object, SubjectsByCode>

@@ -1,6 +1,9 @@
 /** The code of a warning, which stays the same in later releases. docs/reference/warnings.md explains each one. */
 export type WarningCode =
   // Consumers
+  | 'GOETHE_ONE_AT_A_TIME'
+  | 'GOETHE_MISSING_TAG'
+  | 'GOETHE_SKIPS_DEAD_LETTERS'
   | 'GOETHE_STARTS_ANEW'
   | 'GOETHE_STARTED_ANEW'
   | 'GOETHE_WAITS_FOR_WORKERS'
@@ -12,5 +15,24 @@ export type WarningCode =
   | 'GOETHE_HOLD_NOT_STORED'
   // Stores
   | 'GOETHE_UNLOCKED_STORE'
+  // Reads, commands and redactions
+  | 'GOETHE_NO_WILDCARD'
+  | 'GOETHE_UNREAD_TOPIC'
+  | 'GOETHE_COMMAND_ON_RETENTION'
+  | 'GOETHE_SHARED_CACHE'
+  | 'GOETHE_REDACTED_TAGS'
   // Schedules and schemas
   | 'GOETHE_MISLEADING_ZONE'
+  | 'GOETHE_INEXACT_DATA'
+  | 'GOETHE_SCHEMA_MISMATCH'
+  | 'GOETHE_NEWER_EVENT'
+  // PostgreSQL
+  | 'GOETHE_SMALL_POOL'
+  | 'GOETHE_OLD_SCHEMA'
+  | 'GOETHE_BACKGROUND_FAILED'
+  // Directories
+  | 'GOETHE_SHARED_LOG'
+  | 'GOETHE_OTHER_USER'
+  | 'GOETHE_WEAK_LOCK'
+  | 'GOETHE_CORRECTED'
+  | 'GOETHE_UPKEEP_FAILED'
