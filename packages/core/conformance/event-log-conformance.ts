@@ -31,6 +31,7 @@ import { idempotencyTests } from './idempotency.js'
 import { importTimeTests } from './import-time.js'
 import { jsonTests } from './json.js'
 import { lifecycleTests } from './lifecycle.js'
+import { loneJobTests } from './lone-jobs.js'
 import { ownEventTests } from './own-events.js'
 import { producerTests } from './producers.js'
 import { projectionReportTests } from './projection-reports.js'
@@ -77,6 +78,7 @@ const parts = [
   consumerRetryTests,
   consumerIdleTests,
   deadLetterTests,
+  loneJobTests,
   failedWorkTests,
   changedConsumerTests,
   consumerLimitTests,

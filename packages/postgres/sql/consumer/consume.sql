@@ -33,7 +33,8 @@ begin
     take := step.take;
     ids := take.ids;
     has_changed := has_changed or step.has_read or ids <> '{}' or take.cleared > 0;
-    has_more := step.has_more or take.is_full or take.cleared > 0;
+    -- Without keys, a take that is full and empty waits for the caller's own jobs; see lone-jobs.sql.
+    has_more := step.has_more or take.cleared > 0 or (take.is_full and (ids <> '{}' or c.limit_by is not null));
   end if;
   if l.name is not null then
     if ids <> '{}' then c.turn := nextval('goethe.numbers'); end if;

@@ -173,7 +173,7 @@ declare
   differs boolean;
   own goethe.limit_workers;
 begin
-  update goethe.limit_workers set wanted = wanted - started
+  update goethe.limit_workers set wanted = greatest(wanted - started, 0)
     where ctid = (select * from goethe.row_of_worker(l.name, request->>'instance')) returning * into own;
   select max(w.per_ms), bool_or((w.concurrency, w.count, w.per_ms) is distinct from (own.concurrency, own.count, own.per_ms))
     into window_ms, differs from goethe.live_workers(l.name) w;

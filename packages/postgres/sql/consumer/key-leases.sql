@@ -76,6 +76,7 @@ declare
   f goethe.floors := goethe.floors_of(c.number);
   first_turn bigint := greatest(passed + 1, f.open_key_from);
   k goethe.limited_keys;
+  passed_before bigint;
   visit record;
   room record;
   d goethe.deliveries;
@@ -87,10 +88,12 @@ declare
   begun bigint[] := '{}';
   begun_keys text[] := '{}';
 begin
+  if goethe.stays_alone(c, request) then return; end if;
   for visit in select own.ctid as place, own from goethe.limited_keys own
     where cursor = c.number and due_at is null and not is_full and turn >= first_turn order by turn
   loop
     k := visit.own;
+    passed_before := passed;
     passed := k.turn;
     room := goethe.room_of_key(c, f, k.key, c.clock_at);
     d := case when room.places > 0 then goethe.next_of_key(f, k, query) end;
@@ -107,6 +110,10 @@ begin
       end if;
       if fate in ('park', 'drop') then take.cleared := take.cleared + 1;
       else
+        if fate = 'deliver' and goethe.must_run_alone(d, attempts_max) then
+          if not goethe.begin_alone(c, request, d.id, take) then passed := passed_before; exit; end if;
+          wanted := 1;
+        end if;
         if fate = 'deliver' and coalesce(d.attempts < attempts_max, true) then
           begun := begun || d.id;
           begun_keys := begun_keys || k.key;

@@ -111,6 +111,7 @@ declare
   followers bigint[] := '{}';
   is_in_order boolean := take.ids = '{}';
 begin
+  if goethe.stays_alone(c, request) then take.is_full := true; return; end if;
   open retries for select * from goethe.retries_of(f, '') order by ready_at, rank;
   open news for select * from goethe.news_of(f, '') order by rank;
   while (has_retries or has_news) and not take.is_full loop
@@ -127,6 +128,10 @@ begin
     else
       begins := cardinality(take.ids) < wanted;
       if not begins and (d.is_suspect or d.attempts + 1 >= attempts_max) then take.is_full := true; exit; end if;
+      if fate = 'deliver' and goethe.must_run_alone(d, attempts_max) then
+        if not goethe.begin_alone(c, request, d.id, take) then take.is_full := true; exit; end if;
+        count_max := 1;
+      end if;
       if begins and fate = 'deliver' and coalesce(d.attempts < attempts_max, true) then begun := begun || d.id; end if;
       if was_retry then followers := followers || d.id; end if;
       was_retry := d.ready_at > 0;

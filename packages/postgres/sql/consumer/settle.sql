@@ -85,7 +85,8 @@ begin
     if s.action = 'bury' then letters := letters || s; end if;
     if s.action = 'return' and s.delay_ms is null then unused_id := coalesce(unused_id, s.id); end if;
     if s.action = 'return' and s.delay_ms = 0 and leaves then
-      update goethe.deliveries set ready_at = 0 where cursor = c.number and id = s.id returning * into d;
+      update goethe.deliveries set ready_at = 0, is_suspect = is_suspect or s.error is not null
+        where cursor = c.number and id = s.id returning * into d;
       perform goethe.lower_floor_to(d);
     end if;
     has_ended := has_ended or s.action <> 'extend';

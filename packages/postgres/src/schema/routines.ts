@@ -30,6 +30,7 @@ import keyLimits from '../../sql/consumer/key-limits.sql'
 import lanes from '../../sql/consumer/lanes.sql'
 import lease from '../../sql/consumer/lease.sql'
 import log from '../../sql/database/log.sql'
+import loneJobs from '../../sql/consumer/lone-jobs.sql'
 import pending from '../../sql/transaction/pending.sql'
 import paths from '../../sql/read/paths.sql'
 import projections from '../../sql/reports/projections.sql'
@@ -78,6 +79,7 @@ const files = [
   inheritance,
   deadLetters,
   jobLimits,
+  loneJobs,
   keyLimits,
   keyLeases,
   settle,

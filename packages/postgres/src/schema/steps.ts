@@ -16,6 +16,7 @@ import pending2 from '../../sql/steps/2/pending.sql'
 import readAhead2 from '../../sql/steps/2/read-ahead.sql'
 import retention2 from '../../sql/steps/2/retention.sql'
 import tickets2 from '../../sql/steps/2/tickets.sql'
+import loneJobs3 from '../../sql/steps/3/lone-jobs.sql'
 
 export interface Step {
   readonly version: number
@@ -46,7 +47,7 @@ export const steps: readonly Step[] = [
   },
   {
     version: 3,
-    beforeRoutines: [],
+    beforeRoutines: [loneJobs3],
     afterRoutines: [],
   },
 ]

@@ -98,6 +98,6 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
 export function deliveryEndedError(): GoetheError {
   return new GoetheError(
     'GOETHE_DELIVERY_EXPIRED',
-    'The delivery has ended: it was acknowledged or returned, it timed out, or its consumer was closed',
+    'The delivery has ended: it was acknowledged or returned, it timed out, a seek moved its consumer, or its worker was closed',
   )
 }

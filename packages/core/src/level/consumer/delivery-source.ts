@@ -238,11 +238,13 @@ export class DeliverySource {
   }
 
   #replayJob({ replays }: GroupCursor, task: Task): Job {
-    return retryJob(
+    const job = retryJob(
       task,
       replays.attempts(task) + 1,
       replays.dueMs(task) ?? this.#context.elapsedMs(),
     )
+    job.isSuspect = job.attempt > 1 && !replays.isPostponed(task)
+    return job
   }
 
   /** Only the event tells the lanes and the value of a job. */

@@ -9,7 +9,7 @@ import { reservedMsMax } from '../../contract/limits.js'
 import { DeliveryRequests } from './delivery-requests.js'
 import type { DeliverySource } from './delivery-source.js'
 import type { GroupCursor } from './group-cursor.js'
-import { type GroupInstance, type Lease, mayTakeMore } from './group-instance.js'
+import { type GroupInstance, type Lease, hasRoomFor, mayTakeMore } from './group-instance.js'
 import type { Handover } from './handover.js'
 import type { NextDelivery } from './job.js'
 import type { UnsettledEvents } from './unsettled-events.js'
@@ -34,6 +34,8 @@ interface GroupParts {
 export class Dispatcher {
   readonly #group: GroupParts
   readonly #requests = new DeliveryRequests()
+  /** True if the last search has found a job that only another instance can take now. */
+  #lackedRoom = false
 
   constructor(group: GroupParts) {
     this.#group = group
@@ -90,11 +92,12 @@ export class Dispatcher {
       if (request === undefined) return
       const lease = this.#nextFor(request.instance)
       if (lease !== undefined) this.#requests.fulfill(request, lease)
-      else if (!this.#group.wanted.differ || !this.#serveAnother(request.instance)) return
+      else if (!this.#group.wanted.differ && !this.#lackedRoom) return
+      else if (!this.#serveAnother(request.instance)) return
     }
   }
 
-  /** Delivers the next event to another instance, because this one does not want it. */
+  /** Delivers the next event to another instance, because this one does not want it or has no room for it. */
   #serveAnother(refusing: GroupInstance): boolean {
     for (const request of this.#requests.others(refusing)) {
       const lease = this.#nextFor(request.instance)
@@ -123,6 +126,7 @@ export class Dispatcher {
   #findFor(instance: GroupInstance): NextDelivery | undefined {
     const { match, maxAttempts, deadLetter } = instance.options
     const { source, handover, wanted } = this.#group
+    this.#lackedRoom = false
     for (;;) {
       const next = source.next(this.#group.cursor())
       if (next === undefined) return undefined
@@ -132,8 +136,10 @@ export class Dispatcher {
         if (who === 'present') return undefined
         source.jobs.skip(next)
         this.#setAside(next, who === 'nobody', deadLetter)
-      } else if (deadLetter === undefined || next.attempt <= maxAttempts) return next
-      else {
+      } else if (deadLetter === undefined || next.attempt <= maxAttempts) {
+        this.#lackedRoom = !hasRoomFor(next, instance)
+        return this.#lackedRoom ? undefined : next
+      } else {
         source.jobs.skip(next)
         // The process ended during the last attempt. An error here ends the group.
         this.#group

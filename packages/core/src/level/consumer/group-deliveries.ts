@@ -49,7 +49,7 @@ interface GroupParts {
 type Nack = Extract<SettlingAction, { action: 'nack' }>
 
 /** Why an attempt has failed. */
-type Failure = Partial<Pick<Nack, 'error' | 'stack' | 'permanent'>>
+type Failure = Partial<Pick<Nack, 'error' | 'stack' | 'permanent'> & Pick<Job, 'isSuspect'>>
 
 export class GroupDeliveries {
   /** Dead letters that are being written. */
@@ -126,7 +126,9 @@ export class GroupDeliveries {
     if (lease.outcome !== undefined) return lease.outcome
     this.begin(lease)
     const dueMs = this.#context.elapsedMs() + delayMs
-    this.release(lease, retryJob(lease.task, lease.attempt, dueMs, lease.key))
+    const job = retryJob(lease.task, lease.attempt, dueMs, lease.key)
+    job.isSuspect = lease.isSuspect
+    this.release(lease, job)
     this.#group.interrupted.notePostponed(lease, delayMs > 0)
     if (delayMs > 0) this.#cursor.progressOf(lease.task).postpone(lease.task, dueMs)
     await this.#cursor.store()
@@ -162,7 +164,7 @@ export class GroupDeliveries {
     for (const lease of all) if (!failsAtEnd(lease)) this.release(lease)
     // If storing fails, the group has failed and its instances hold nothing any more.
     const failed = all.filter(failsAtEnd)
-    const why = { error: 'The consumer was closed before an ack' }
+    const why = { error: 'The consumer was closed before an ack', isSuspect: true }
     await Promise.allSettled(failed.map((lease) => this.#giveBack(lease, undefined, why)))
   }
 
@@ -186,7 +188,8 @@ export class GroupDeliveries {
       if (lease.stage === 'reserved') this.release(lease)
       // An error while storing has already ended the group.
       else {
-        const why = { error: noAckText(lease.instance.options.ackTimeoutMs) }
+        const { options, isRemote } = lease.instance
+        const why = { error: noAckText(options.ackTimeoutMs), isSuspect: isRemote }
         this.#giveBack(lease, retryDelayOf(lease), why).catch(() => undefined)
       }
       reportLoss(lease, this.lossOf(lease))
@@ -246,7 +249,7 @@ export class GroupDeliveries {
    * are used up. Without a delay, the event returns to its place.
    */
   async #giveBack(lease: Lease, delayMs: number | undefined, failure: Failure): Promise<void> {
-    const { error, stack, permanent: isLast } = failure
+    const { error, stack, permanent: isLast, isSuspect = false } = failure
     const { task, attempt, instance } = lease
     lease.outcome = 'lost'
     this.#unsettled.release(lease)
@@ -257,13 +260,16 @@ export class GroupDeliveries {
       await this.bury(lease, deadLetter, attempt, why, stack)
       return
     }
-    if (delayMs === undefined) this.#unsettled.retry(returnedJob(lease, attempt + 1))
+    let job: Job
+    if (delayMs === undefined) job = returnedJob(lease, attempt + 1)
     else {
       if (delayMs > 0) this.#context.onDelayed(lease.event.id, attempt, why)
       const dueMs = this.#context.elapsedMs() + delayMs
       if (delayMs > 0) this.#cursor.progressOf(task).postpone(task, dueMs)
-      this.#unsettled.retry(retryJob(task, attempt + 1, dueMs, lease.key))
+      job = retryJob(task, attempt + 1, dueMs, lease.key)
     }
+    job.isSuspect = isSuspect
+    this.#unsettled.retry(job)
     // Makes the number of attempts and the delay survive a restart.
     await this.#cursor.store()
   }

@@ -1,6 +1,6 @@
 import { GoetheError } from '../../contract/errors.js'
 import type { InstanceOptions } from '../../contract/consumer/consumer-options.js'
-import type { NextDelivery } from './job.js'
+import type { Job, NextDelivery } from './job.js'
 import { retryDelayMs } from '../../contract/consumer/retry-delay.js'
 
 /** One instance of a consumer, as its group sees it. */
@@ -14,6 +14,8 @@ export interface GroupInstance {
   usesRun: boolean
   /** True if it only finishes its jobs, and must use no more starts of `limitEach`. */
   hasWithdrawn: boolean
+  /** True while it holds a job that must run alone. */
+  hasLoneJob: boolean
   /** Number of unacknowledged deliveries. */
   inFlight: number
   /** Its acknowledgements that are not stored yet, and how many of them go with the next commit. */
@@ -37,6 +39,7 @@ export function newInstance(
     endsWithLog,
     usesRun: false,
     hasWithdrawn: false,
+    hasLoneJob: false,
     inFlight: 0,
     unstoredAcks: 0,
     nextAcks: 0,
@@ -54,6 +57,19 @@ export function namesKeys({ options }: GroupInstance): boolean {
 
 export function mayTakeMore({ inFlight, options, hasWithdrawn }: GroupInstance): boolean {
   return inFlight < options.maxInFlight && !hasWithdrawn
+}
+
+/**
+ * A crash uses an attempt of every job in its worker, and nothing tells which of them has caused it. So the last attempt
+ * of such a job has its worker to itself, and only the guilty job becomes a dead letter.
+ */
+export function mustRunAlone({ isSuspect, attempt }: Job, { options }: GroupInstance): boolean {
+  return isSuspect && attempt === options.maxAttempts
+}
+
+/** Whether the instance may get this job beside those that it holds. */
+export function hasRoomFor(job: Job, instance: GroupInstance): boolean {
+  return instance.inFlight === 0 || !(instance.hasLoneJob || mustRunAlone(job, instance))
 }
 
 /**
@@ -132,8 +148,8 @@ export function expiredError({ event }: Lease, consumer: string): GoetheError {
   return new GoetheError(
     'GOETHE_DELIVERY_EXPIRED',
     `The delivery of sequence ${event.sequence} of topic '${event.topic}' to consumer ` +
-      `'${consumer}' has ended: it was returned, it timed out, or its consumer was closed. ` +
-      'For slow work, call extend() or raise ackTimeoutMs',
+      `'${consumer}' has ended: it was returned, it timed out, a seek moved its consumer, ` +
+      'or its worker was closed. For slow work, call extend() or raise ackTimeoutMs',
     { details: { topic: event.topic, consumer } },
   )
 }

@@ -6,6 +6,8 @@ export interface Job {
   task: Task
   /** The number of the next delivery. */
   readonly attempt: number
+  /** True if its previous attempt may have ended with a crash of the worker. */
+  isSuspect: boolean
   /** When a retry is due, in monotonic time. Undefined for a new event. */
   readonly dueMs: number | undefined
   /** Its place among the jobs of its kind. A retry gets it when it becomes due. */
@@ -26,6 +28,7 @@ export function newJob(task: Task, attempt = 1): Job {
   return {
     task,
     attempt,
+    isSuspect: attempt > 1,
     dueMs: undefined,
     rank: task.sequence,
     key: undefined,
@@ -35,13 +38,21 @@ export function newJob(task: Task, attempt = 1): Job {
 
 /** The job of an event that has failed, was postponed, or is a replayed dead letter. */
 export function retryJob(task: Task, attempt: number, dueMs: number, key?: string): Job {
-  return { task: placeOf(task), attempt, dueMs, rank: undefined, key, event: undefined }
+  return {
+    task: placeOf(task),
+    attempt,
+    isSuspect: false,
+    dueMs,
+    rank: undefined,
+    key,
+    event: undefined,
+  }
 }
 
 /** A job that nobody has begun, or whose worker has stopped, goes back to the place that it had. */
 export function returnedJob(job: Job, attempt = job.attempt): Job {
-  const { task, dueMs, rank, key } = job
-  return { task: placeOf(task), attempt, dueMs, rank, key, event: undefined }
+  const { task, isSuspect, dueMs, rank, key } = job
+  return { task: placeOf(task), attempt, isSuspect, dueMs, rank, key, event: undefined }
 }
 
 /** A task without the payload, because many events may wait. */

@@ -3,7 +3,7 @@
  * they wait for a retry. One timer fires at the earliest of these times.
  */
 import type { Clock } from '../../contract/clock.js'
-import type { GroupInstance, Lease } from './group-instance.js'
+import { type GroupInstance, type Lease, mustRunAlone } from './group-instance.js'
 import { reservedMsMax } from '../../contract/limits.js'
 import { NumberMap } from '../../contract/consumer/number-map.js'
 import { type Job, type NextDelivery, returnedJob } from './job.js'
@@ -56,11 +56,12 @@ export class UnsettledEvents {
 
   /** Reserves the event for an instance, whose program has not received it yet. */
   lease(instance: GroupInstance, next: NextDelivery, deadlineMs: number): Lease {
-    const { event, task, attempt, dueMs, rank, key } = next
+    const { event, task, attempt, isSuspect, dueMs, rank, key } = next
     const lease: Lease = {
       event,
       task,
       attempt,
+      isSuspect,
       dueMs,
       rank,
       key,
@@ -75,6 +76,7 @@ export class UnsettledEvents {
       delivery: undefined,
     }
     instance.inFlight++
+    instance.hasLoneJob = mustRunAlone(next, instance)
     this.#leases.set(task.sequence, lease)
     this.#timer.wakeAt(nextLookMs(lease, deadlineMs - reservedMsMax))
     return lease
@@ -89,6 +91,7 @@ export class UnsettledEvents {
   /** Removes a delivery from its instance. */
   release(lease: Lease): void {
     lease.instance.inFlight--
+    lease.instance.hasLoneJob = false
     this.#leases.delete(lease.task.sequence)
     if (this.#leases.size + this.#retries.size === 0) this.#timer.stop()
     this.#on.released(lease)

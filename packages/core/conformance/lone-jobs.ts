@@ -1,0 +1,87 @@
+/** The last attempt of a job whose worker may have crashed. */
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
+import { assertEqual } from './assert.js'
+import { HeldJobs } from './held-jobs.js'
+import type { Suite } from './suite.js'
+import { iterate, takeFrom } from './support.js'
+
+const twice = { maxAttempts: 2, deadLetter: 'failed' }
+
+export function loneJobTests({ group, test }: Suite): void {
+  group('consumer: jobs that run alone', () => {
+    for (const [kind, options] of [
+      ['without a limit', twice],
+      ['under a limit', { limit: { name: 'places', concurrency: 5 }, ...twice }],
+      ['under limitEach', { limitEach: { by: 'topic', concurrency: 5 }, ...twice }],
+    ] as const) {
+      test(`a last attempt after an interrupted one has its worker to itself, ${kind}`, async ({
+        log,
+      }) => {
+        await interrupt(log, options)
+        await log.append('a', ['3', '4'])
+        const jobs = new HeldJobs(log)
+        jobs.start('a', options, 5)
+        for (const text of ['1', '2']) {
+          const job = await jobs.next()
+          assertEqual([job.text, job.delivery.attempt], [text, 2])
+          await jobs.assertNone()
+          await job.end()
+        }
+        assertEqual(
+          (await jobs.take(2)).map(({ text }) => text),
+          ['3', '4'],
+        )
+      })
+    }
+
+    test('it waits for the running jobs of a worker, and another worker may take it', async ({
+      log,
+    }) => {
+      const jobs = new HeldJobs(log)
+      await interrupt(log, twice, async () => {
+        await log.append('a', '3')
+        jobs.start('a', twice, 5)
+        assertEqual((await jobs.next()).text, '3')
+      })
+      await jobs.assertNone()
+      jobs.start('a', twice, 5)
+      assertEqual(await jobs.finish(2), ['1', '2'])
+    })
+
+    test('earlier attempts run together', async ({ log }) => {
+      const thrice = { ...twice, maxAttempts: 3 }
+      await interrupt(log, thrice)
+      const jobs = new HeldJobs(log)
+      jobs.start('a', thrice, 5)
+      assertEqual(
+        (await jobs.take(2)).map(({ delivery }) => delivery.attempt),
+        [2, 2],
+      )
+    })
+
+    test('last attempts after ordinary failures run together', async ({ log }) => {
+      await log.append('a', ['1', '2'])
+      const jobs = new HeldJobs(log)
+      jobs.start('a', twice, 5)
+      for (const job of await jobs.take(2)) await job.end(({ nack }) => nack())
+      assertEqual(
+        (await jobs.take(2)).map(({ delivery }) => delivery.attempt),
+        [2, 2],
+      )
+    })
+  })
+}
+
+/** A worker begins two jobs, and ends without an answer. */
+async function interrupt(
+  log: EventLogApi,
+  options: ConsumerOptions,
+  meanwhile?: () => Promise<void>,
+): Promise<void> {
+  await log.append('a', ['1', '2'])
+  const worker = log.consumer('a', 'worker', { maxInFlight: 2, ...options })
+  await takeFrom(iterate(worker), 2)
+  await meanwhile?.()
+  await worker.close()
+}
