@@ -31,6 +31,10 @@ export class Catalog {
     }
   }
 
+  get names(): string[] {
+    return [...this.#byName.keys()]
+  }
+
   get(name: string): Definition | undefined {
     return this.#byName.get(name)
   }
@@ -43,9 +47,7 @@ export class Catalog {
     if (found !== undefined) return found
     const given =
       typeof workflow === 'function' ? `the function '${workflow.name}'` : describeValue(workflow)
-    throw new ArgumentError(
-      `The workflow must be one of ${[...this.#byName.keys()].join(', ')}; got ${given}`,
-    )
+    throw new ArgumentError(`The workflow must be one of ${this.names.join(', ')}; got ${given}`)
   }
 
   /** Returns the first event of a run. Throws ArgumentError for wrong arguments. */

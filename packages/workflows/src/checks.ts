@@ -2,7 +2,7 @@
 import { ArgumentError } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
 import { bytesOfText, checkLabel } from '@goethe/core/internal'
-import { erasureTagsMax, idBytesMax, nameBytesMax } from './limits.js'
+import { erasureTagsMax, foreverMs, idBytesMax, nameBytesMax } from './limits.js'
 
 export function checkId(id: string): void {
   checkText('The id of a run', id, idBytesMax)
@@ -28,6 +28,14 @@ export function checkTags(tags: readonly string[]): void {
 export function checkFunction(what: string, value: unknown): void {
   if (typeof value === 'function') return
   throw new ArgumentError(`${what} must be a function; got ${describeValue(value)}`)
+}
+
+/** A delay is often the distance to some time, so a negative one means at once. */
+export function checkDelay(what: string, delayMs: number): number {
+  if (Number.isFinite(delayMs) && delayMs <= foreverMs) return Math.max(Math.ceil(delayMs), 0)
+  throw new ArgumentError(
+    `${what} must be a number of milliseconds, up to 100 years; got ${describeValue(delayMs)}`,
+  )
 }
 
 function checkText(what: string, text: string, bytesMax: number): void {

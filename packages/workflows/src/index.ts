@@ -5,9 +5,12 @@ export type { OperationKind } from './journal/stored-form.js'
 export type { Run, RunDecideOptions, Step, StepOptions, TypedRun, WaitOptions } from './run-api.js'
 export type {
   CancelOptions,
+  CountRunsOptions,
   FollowOptions,
   ListRunsOptions,
+  RunCounts,
   RunDescription,
+  RunOperation,
   RunPage,
   RunStateName,
   RunStatus,
@@ -17,6 +20,7 @@ export type {
   WorkflowRunsOptions,
 } from './runs/runs-api.js'
 export type { SweepResult } from './upkeep/sweep.js'
+export type { Stored } from './values/stored-type.js'
 export type {
   Definitions,
   InputOf,

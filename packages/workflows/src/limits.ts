@@ -16,6 +16,7 @@ export const nameBytesMax = 80
 
 /** An event has at most 64 tags: that of its run, those for the router, and those for `erase`. */
 export const waitQueriesMax = 16
+export const awaitedTypesMax = 6
 export const erasureTagsMax = 40
 
 /** The tags for `erase` that the outcome of a child takes to its parent. They are part of the write that ends the child. */
@@ -44,6 +45,10 @@ export const crashesUntilAlone = 3
 
 /** Runs that one call of `list` loads, however few of them it returns. */
 export const listedRunsMax = 1000
+
+/** A count reads each run, so it stops at this many of a state. It looks at some more, which may not count. */
+export const countedRunsDefault = 1000
+export const placesPerCountedRun = 5
 
 /** How long a finished run stays: long enough to retry on Monday what failed the week before. */
 export const keepMsDefault = 7 * 24 * 60 * 60_000

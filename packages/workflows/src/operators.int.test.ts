@@ -111,5 +111,6 @@ test('a page that imports workflowRuns gets no worker', async () => {
       /workflows\/src\/(execution|worker|upkeep)\/|core\/src\/level\//.test(path),
     ),
   ).toEqual([])
-  expect(bytes).toBeLessThan(24_000)
+  // About a third is the codec of values.
+  expect(bytes).toBeLessThan(48_000)
 })

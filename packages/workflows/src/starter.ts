@@ -1,8 +1,12 @@
 import { ArgumentError, type ConflictingEvents, type ScheduleOptions } from '@goethe/core'
-import { checkOptions } from '@goethe/core/contract'
+import { checkOptions, crc32Of, describeValue } from '@goethe/core/contract'
+import { bytesOfText, warn } from '@goethe/core/internal'
 import type { Catalog } from './catalog.js'
+import { checkDelay, checkId } from './checks.js'
+import { delayed, unlessStarted, withDelayMark } from './journal/delayed-start.js'
 import { type Journal, unlessConflict } from './journal/journal.js'
-import { type Draft, keyOf, runTag } from './journal/stored-form.js'
+import type { RunState } from './journal/run-state.js'
+import { type Draft, entryOf, keyOf } from './journal/stored-form.js'
 import type { StartOptions } from './workflows-api.js'
 
 export type StartArguments = readonly [
@@ -11,6 +15,8 @@ export type StartArguments = readonly [
   input?: unknown,
   options?: StartOptions | undefined,
 ]
+
+export const startOptionNames = ['tags', 'delayMs', 'reuse'] as const
 
 interface Transactional {
   within?(transaction: unknown): {
@@ -28,9 +34,33 @@ export class Starter {
     this.#catalog = catalog
   }
 
-  async start(...run: StartArguments): Promise<boolean> {
-    const { topic, event, unless } = this.starting(...run)
-    return (await unlessConflict(this.#journal.log.append(topic, event, { unless }))) !== undefined
+  /**
+   * Returns the id of the run's first event, or undefined if its id is in use. `causeId` is the event of a trigger. It
+   * reuses the id only of a run that had ended before it, so that a repeated delivery starts nothing.
+   */
+  async start(run: StartArguments, causeId?: bigint): Promise<bigint | undefined> {
+    const [workflow, id, input, options] = run
+    const { log, topic } = this.#journal
+    const { tags, delayMs, reuse } = checkStart(id, options)
+    const earlier = reuse || delayMs > 0 ? await this.#journal.load(id) : undefined
+    const event = this.#catalog.startOf(workflow, id, input, {
+      tags,
+      ...(earlier?.started && { generation: earlier.generation + 1 }),
+      // After a restore, the event starts its run again, which must have the same keys.
+      ...(causeId !== undefined && { uid: uidOfTrigger(topic, causeId) }),
+    })
+    if (earlier?.started === undefined || (reuse && hasEnded(earlier, causeId))) {
+      const after = earlier?.lastPosition
+      const { events, schedule } =
+        delayMs > 0 ? delayed(id, event, { delayMs }, after) : { events: event }
+      const unless = unlessStarted(id, after)
+      const receipt = await unlessConflict(log.append(topic, events, { unless, schedule }))
+      if (receipt !== undefined) return receipt.lastId
+      // The conflict may have been a sweep's copy of the ended run.
+      if (reuse) return this.start(run, causeId)
+    }
+    await this.#warnOfOtherWorkflow(this.#catalog.find(workflow).name, id)
+    return undefined
   }
 
   /** The condition of a scheduled event only drops that event, so a used id fails nothing else. */
@@ -41,10 +71,21 @@ export class Starter {
     delayMs: number
     unless: ConflictingEvents
   } {
-    checkOptions(options, ['tags'])
-    const event = this.#catalog.startOf(workflow, id, input, { tags: options.tags ?? [] })
-    const unless = { match: { types: ['Started'], tags: [runTag(id)] } }
-    return { topic: this.#journal.topic, event, key: keyOf(id, ''), delayMs: 0, unless }
+    const { tags, delayMs, reuse } = checkStart(id, options)
+    if (reuse) {
+      throw new ArgumentError(
+        "starting() and startWithin() cannot reuse an id. Append or schedule an event instead, and start the run from it with the option 'on' of work()",
+      )
+    }
+    const start = this.#catalog.startOf(workflow, id, input, { tags })
+    const event = delayMs > 0 ? withDelayMark(start) : start
+    return {
+      topic: this.#journal.topic,
+      event,
+      key: keyOf(id, ''),
+      delayMs,
+      unless: unlessStarted(id),
+    }
   }
 
   async startWithin(transaction: unknown, ...run: StartArguments): Promise<void> {
@@ -57,4 +98,38 @@ export class Starter {
     const { topic, event, ...options } = this.starting(...run)
     await log.within(transaction).schedule(topic, event, options)
   }
+
+  async #warnOfOtherWorkflow(workflow: string, id: string): Promise<void> {
+    const { match } = unlessStarted(id)
+    const [event] = await this.#journal.read({ match, reverse: true, limit: 1 }).toArray()
+    const start = event && entryOf(event)
+    const owner = start?.type === 'Started' ? start.data?.workflow : undefined
+    if (owner === undefined || owner === workflow) return
+    warn(
+      'GOETHE_RUN_ID_TAKEN',
+      `The workflow '${workflow}' was not started, because the id '${id}' belongs to a run of '${owner}'. Give each workflow its own ids, such as '${workflow}-${id}'`,
+      { scope: this.#journal },
+    )
+  }
+}
+
+function hasEnded({ end }: RunState, before: bigint | undefined): boolean {
+  return end !== undefined && (before === undefined || end.id < before)
+}
+
+function uidOfTrigger(topic: string, causeId: bigint): string {
+  const name = bytesOfText(topic)
+  return causeId.toString(36) + crc32Of(name, 0, name.length).toString(36)
+}
+
+function checkStart(
+  id: string,
+  options: StartOptions = {},
+): { tags: readonly string[]; delayMs: number; reuse: boolean } {
+  checkId(id)
+  checkOptions(options, startOptionNames)
+  const { tags = [], delayMs = 0, reuse } = options
+  if (![undefined, 'ended'].includes(reuse))
+    throw new ArgumentError(`'reuse' must be 'ended'; got ${describeValue(reuse)}`)
+  return { tags, delayMs: checkDelay("'delayMs'", delayMs), reuse: reuse !== undefined }
 }

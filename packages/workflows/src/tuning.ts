@@ -58,3 +58,13 @@ export const rememberedRunsMax = 1000
 
 /** Runs in the query of one redaction. */
 export const runsPerRedaction = 1000
+
+/** The router treats a tag as busy from this many records of waits on, and remembers this many such tags. */
+export const busyTagRecords = 8
+export const busyTagsMax = 1000
+
+/** Events in each list of `describeConsumer`: as many as it can have. */
+export const describedEventsMax = 1000
+
+/** A sweep copies all failed attempts of a run with up to this many events. More might not fit into one write. */
+export const wholeCopyEvents = 200

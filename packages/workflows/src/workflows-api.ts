@@ -26,6 +26,8 @@ export interface WorkflowsOptions extends WorkflowRunsOptions {
   keepMs?: number | undefined
   /** Gets the workers' own errors. Those of steps and runs go to the journal. Default: prints with `console.error`. */
   onError?: ((error: unknown) => void) | undefined
+  /** Gets each run that fails or is stopped, in the worker that has stored this. Default: prints with `console.error`. */
+  onFailure?: ((run: RunStatus) => unknown) | undefined
 }
 
 type FunctionOf<Definition> = Definition extends { readonly run: infer Own } ? Own : Definition
@@ -49,8 +51,15 @@ export type Start<Defined> = {
 }[Name<Defined>]
 
 export interface StartOptions {
-  /** Whom the run is about, such as 'customer:4', for `erase`. Children inherit them. Default: none, or in `on` those of the event. */
+  /** Whom the run is about, such as 'customer:4', for `list` and `erase`. Children inherit them. Default: none, or in `on` those of the event. */
   tags?: readonly string[] | undefined
+  /** Milliseconds by the log's clock until a worker may begin the run. It exists at once, and is 'waiting'. Default: 0. */
+  delayMs?: number | undefined
+  /**
+   * With 'ended', the new run replaces one with this id that has completed, failed or was cancelled. In `on`, that run
+   * must have ended before the event. Default: the id stays in use until a sweep removes its run.
+   */
+  reuse?: 'ended' | undefined
 }
 
 export interface ResultOptions<Workflow = string> extends FollowOptions {
@@ -84,14 +93,14 @@ export interface Workflows<
   starting<Own extends Name<Defined>>(
     workflow: Own,
     id: string,
-    ...rest: InputAndOptions<Defined[Own]>
+    ...rest: InputAndOptions<Defined[Own], Omit<StartOptions, 'reuse'>>
   ): Starting
   /** Starts a run when your transaction commits, on a log in PostgreSQL. A used id does not fail the COMMIT. */
   startWithin<Own extends Name<Defined>>(
     transaction: TransactionOf<Log>,
     workflow: Own,
     id: string,
-    ...rest: InputAndOptions<Defined[Own]>
+    ...rest: InputAndOptions<Defined[Own], Omit<StartOptions, 'reuse'>>
   ): Promise<void>
   /** Calls `start` and then `result`. */
   run<Own extends Name<Defined>>(
@@ -118,8 +127,6 @@ export interface Workflows<
   work(options?: WorkOptions<Log, Defined>): Promise<Worker>
   /** Removes the runs that ended more than `keepMs` ago. Workers do this by themselves. */
   sweep(options?: { keepMs?: number | undefined }): Promise<SweepResult>
-  /** Ends the runs that are about this tag, their children, and the parents that have got their data, and redacts their events. Returns their number. */
-  erase(tag: string): Promise<number>
 }
 
 export interface WorkOptions<Log = BasicLogApi, Defined = Definitions<Run<Log>>> {
@@ -127,6 +134,8 @@ export interface WorkOptions<Log = BasicLogApi, Defined = Definitions<Run<Log>>>
   concurrency?: number | undefined
   /** As for a consumer: limits the runs that all workers execute at once, or wake in a time. Default: none. */
   limit?: ConsumerLimit | undefined
+  /** Of the journals and consumers that share `limit`, the one with the highest priority gets a free place. Default: 0. */
+  priority?: number | undefined
   /** As for a consumer: how long the runs of a dead process may wait for another. Default: 30,000. */
   ackTimeoutMs?: number | undefined
   /** A run that neither finishes a step nor reports progress for this long counts as crashed. Default: 30 minutes. */
@@ -135,6 +144,8 @@ export interface WorkOptions<Log = BasicLogApi, Defined = Definitions<Run<Log>>>
   on?:
     | Readonly<Record<string, (event: StoredEventOf<Log>) => Start<Defined> | undefined>>
     | undefined
+  /** Where a topic of `on` begins when it is first deployed. Default: 'start', with a warning if the topic has events. */
+  from?: 'start' | 'end' | undefined
 }
 
 export interface Worker extends AsyncDisposable {

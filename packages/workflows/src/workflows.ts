@@ -15,8 +15,8 @@ import type { Run } from './run-api.js'
 import { Results } from './runs/results.js'
 import { workflowRuns } from './runs/workflow-runs.js'
 import { Starter } from './starter.js'
-import { erase } from './upkeep/erase.js'
 import { sweep } from './upkeep/sweep.js'
+import { printFailure, reportingFailures } from './worker/failures.js'
 import { startWorker } from './worker/start-worker.js'
 import type { Definitions, Starting, Workflows, WorkflowsOptions } from './workflows-api.js'
 
@@ -34,26 +34,33 @@ export function workflows(
   definitions: Definitions,
   options: WorkflowsOptions = {},
 ): Workflows {
-  checkOptions(options, ['topic', 'watch', 'keepMs', 'onError'])
-  const { topic, onError = printError } = options
+  checkOptions(options, ['topic', 'watch', 'keepMs', 'onError', 'onFailure'])
+  const { topic, onError = printError, onFailure = printFailure } = options
   checkFunction("'onError'", onError)
+  checkFunction("'onFailure'", onFailure)
   const journal = new Journal(log, topic)
   const keepMs = checkKeep(options.keepMs, keepMsDefault)
   const catalog = new Catalog(definitions)
   const watch = checkWatch(options.watch, journal.topic)
-  const settings = { catalog, decisions: new DecisionTurns(), watch, onError }
+  const settings = {
+    catalog,
+    decisions: new DecisionTurns(),
+    watch,
+    onError,
+    onFailure: reportingFailures(onFailure, onError),
+  }
   const starter = new Starter(journal, catalog)
   const results = new Results(journal)
   const runs = workflowRuns(log, { topic })
   return {
     ...runs,
-    start: (...run) => starter.start(...run),
+    start: async (...run) => (await starter.start(run)) !== undefined,
     starting: (...run) => starter.starting(...run) as Omit<Starting, 'event'> as Starting,
     startWithin: (transaction, ...run) => starter.startWithin(transaction, ...run),
     async run(workflow, id, input, { signal, ...startOptions } = {}) {
       checkSignal(signal)
-      const isNew = await starter.start(workflow, id, input, startOptions)
-      return results.of(id, { workflow, signal, isNew })
+      const startId = await starter.start([workflow, id, input, startOptions])
+      return results.of(id, { workflow, signal, startId })
     },
     async result(id, resultOptions = {}) {
       checkOptions(resultOptions, ['workflow', 'signal'])
@@ -70,7 +77,6 @@ export function workflows(
       const ownKeepMs = checkKeep(sweepOptions.keepMs, keepMs)
       return ownKeepMs === Infinity ? { carried: 0, removed: 0 } : sweep(journal, ownKeepMs)
     },
-    erase: (tag) => erase(journal, tag),
   }
 }
 

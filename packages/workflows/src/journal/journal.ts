@@ -23,7 +23,9 @@ import {
   recordTypes,
   runIdOf,
   runTag,
+  startTypes,
   sweptTag,
+  withQuiet,
 } from './stored-form.js'
 
 /** The consumer that gets the prompts. */
@@ -67,7 +69,7 @@ export class Journal {
   async eventsOf(id: string, match: EventQuery): Promise<LogEvent[]> {
     const first = await this.read({ match, limit: shortRunEvents }).toArray()
     if (first.length < shortRunEvents) return first
-    const starts = { types: ['Started'], tags: [runTag(id)] }
+    const starts = { types: startTypes, tags: [runTag(id)] }
     const [start] = await this.read({ match: starts, reverse: true, limit: 1 }).toArray()
     return this.read({ match, from: start?.id }).toArray()
   }
@@ -169,7 +171,19 @@ export async function unlessConflict<Result>(write: Promise<Result>): Promise<Re
   }
 }
 
+/** Resolves to undefined if the caller has no right to this call. */
+export async function ifAllowed<Result>(call: Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await call
+  } catch (error) {
+    if (isGoetheError(error, 'GOETHE_FORBIDDEN')) return undefined
+    throw error
+  }
+}
+
 /** No worker needs the reports of progress. */
+const loadedTypes = [...withQuiet(promptTypes), ...recordTypes]
+
 function promptsAndRecordsOf(id: string): EventQuery {
-  return { types: [...promptTypes, ...recordTypes], tags: [runTag(id)] }
+  return { types: loadedTypes, tags: [runTag(id)] }
 }

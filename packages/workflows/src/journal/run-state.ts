@@ -2,10 +2,12 @@
 import { erasure } from '../errors.js'
 import { Reactions } from './reactions.js'
 import {
+  type Delay,
   type Entry,
   type OperationKind,
   type Outcome,
   type RunData,
+  delayName,
   promptTypes,
   recordTypes,
   subjectsOf,
@@ -94,6 +96,11 @@ export class RunState {
     return this.started?.data?.uid
   }
 
+  /** While a run has this, no worker may begin it. */
+  get delay(): Delay | undefined {
+    return this.started?.data?.delay
+  }
+
   get generation(): number {
     return this.started?.data?.generation ?? 1
   }
@@ -139,7 +146,7 @@ export class RunState {
   #fold(entry: Entry): void {
     switch (entry.type) {
       case 'Started':
-        this.started = entry
+        this.#start(entry)
         break
       case 'Woken':
         if (entry.data) this.#wake(entry.data, entry.id)
@@ -173,6 +180,14 @@ export class RunState {
       case 'Cancelled':
         this.end = entry
     }
+  }
+
+  #start(entry: Entry<'Started'>): void {
+    this.started = entry
+    const { delay } = this
+    if (delay === undefined) return
+    const delayMs = 'at' in delay ? delay.at - Number(entry.id / 1_000_000n) : delay.delayMs
+    this.#wait({ since: entry.id, name: delayName, kind: 'sleep', delayMs }, 0)
   }
 
   #requestCancellation({ isRepeated }: RunData['CancelRequested'] = {}): void {

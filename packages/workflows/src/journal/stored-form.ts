@@ -2,7 +2,7 @@
 import type { EventQueryItem, LogEvent, NewEvent } from '@goethe/core'
 import { bytesOfText, labelBytesMax } from '@goethe/core/internal'
 import type { StoredError } from '../errors.js'
-import { erasureTagsMax } from '../limits.js'
+import { awaitedTypesMax, erasureTagsMax } from '../limits.js'
 import { dataOf, payloadOf } from '../values/payload.js'
 import type { Reaction } from './reactions.js'
 
@@ -17,6 +17,12 @@ export interface Outcome {
   readonly error?: StoredError
 }
 
+/** `at` is in UNIX milliseconds. */
+export type Delay = { readonly delayMs: number } | { readonly at: number }
+
+/** A delayed run has a sleep with this name. */
+export const delayName = 'start'
+
 /** The data of a run's events, by their types. */
 export interface RunData {
   Started: {
@@ -30,6 +36,8 @@ export interface RunData {
     uid?: string | undefined
     /** Counts the runs that have followed each other under this id. Default: 1. */
     generation?: number
+    /** Only in the quiet start of a delayed run. */
+    delay?: Delay
     /** After `continueWith`: the id of the first start, and that of the last event of each repeated wait. */
     continues?: { since: string; received: Readonly<Record<string, string>> }
   }
@@ -92,6 +100,17 @@ export const promptTypes: readonly RunEventType[] = [
   'Retried',
 ]
 
+/** A prompt of a quiet type means the same to its run, but no worker gets it. */
+export function quietType(type: RunEventType): string {
+  return `Quiet${type}`
+}
+
+export function withQuiet(prompts: readonly RunEventType[]): string[] {
+  return [...prompts, ...prompts.map(quietType)]
+}
+
+export const startTypes: readonly string[] = withQuiet(['Started'])
+
 export const endTypes: readonly RunEventType[] = ['Completed', 'Failed', 'Cancelled']
 
 /** These are appended only on the condition that their writer knows the whole run. */
@@ -113,6 +132,8 @@ export type Entry<Type extends RunEventType = RunEventType> = {
     readonly id: bigint
     /** Its id in the journal, which is higher if a sweep has copied it. */
     readonly position: bigint
+    /** Missing unless the entry was read from the journal. */
+    readonly sequence?: number
     readonly tags: readonly string[]
     readonly bytes: number
     /** What the function has done since the record before. */
@@ -154,11 +175,12 @@ export function withReactions(record: Draft, reactions: readonly Reaction[]): Dr
 
 /** It avoids `event.data`, because the application may have a schema for a type of the same name. */
 export function entryOf(event: LogEvent): Entry {
-  const { type, tags, payload, id: position } = event
+  const { tags, payload, id: position, sequence } = event
+  const type = event.type?.replace(/^Quiet/u, '')
   const origin = event.metadata?.['carriedFrom']
   const id = typeof origin === 'string' ? BigInt(origin) : position
   const { data, reactions } = payload.length === 0 ? {} : contentOf(event.json())
-  return { type, data, reactions, id, position, tags, bytes: payload.length } as Entry
+  return { type, data, reactions, id, position, sequence, tags, bytes: payload.length } as Entry
 }
 
 /** The entry that a draft has become. */
@@ -180,13 +202,6 @@ function contentOf(json: unknown): { data?: unknown; reactions?: unknown } {
   return { data: dataOf(rest), reactions }
 }
 
-/** The copy with which a sweep carries an event to the journal's end. */
-export function copyOf(event: LogEvent): NewEvent {
-  const { type, tags, payload } = event
-  const carriedFrom = event.metadata?.['carriedFrom'] ?? String(event.id)
-  return journalEvent({ type, tags, payload, metadata: { carriedFrom } })
-}
-
 export function runTag(id: string): string {
   return `run:${id}`
 }
@@ -198,9 +213,28 @@ export function runIdOf({ tags }: { readonly tags: readonly string[] }): string 
 /** Each sweep begins with an event that has this tag. */
 export const sweptTag = 'journal:swept'
 
-/** The router finds a wait by the first tag of each of its queries. */
+/** A worker with a trigger appends this event when it starts. It has the names of the worker's workflows. */
+export const triggerSet = 'TriggerSet'
+
+export function triggerTag(topic: string): string {
+  return prefixed('trigger:', topic)
+}
+
+/** The router finds a wait by the first tag of each of its queries, and by their types. */
 export function waitTags(match: readonly EventQueryItem[] = []): string[] {
-  return [...new Set(match.map(({ tags }) => waitTag(tags![0]!)))]
+  const types = [...new Set(match.flatMap((item) => item.types ?? anyType))]
+  const awaited = (types.length > awaitedTypesMax ? [anyType] : types).map(awaitsTag)
+  return [...new Set([...awaited, ...match.map(({ tags }) => waitTag(tags![0]!))])]
+}
+
+export const anyType = '*'
+
+export function awaitsTag(type: string): string {
+  return prefixed('awaits:', type)
+}
+
+export function namesAwaitedTypes({ tags }: LogEvent): boolean {
+  return tags.some((tag) => tag.startsWith('awaits:'))
 }
 
 export function waitTag(tag: string): string {

@@ -1,7 +1,8 @@
 /** Turns the state of a run into what callers see. */
 import { dateOf } from '@goethe/core/contract'
 import { type RunState, type Wait, deadlineOf, outcomeOf } from '../journal/run-state.js'
-import type { Entry } from '../journal/stored-form.js'
+import { type Entry, promptTypes } from '../journal/stored-form.js'
+import type { Queue } from './queue.js'
 import type { RunDescription, RunStateName, RunStatus, RunWait, TimelineEntry } from './runs-api.js'
 
 const stateOfEnd = { Completed: 'completed', Failed: 'failed', Cancelled: 'cancelled' } as const
@@ -12,7 +13,7 @@ export function stateOf(run: RunState): RunStateName {
   return hasWork ? 'running' : 'waiting'
 }
 
-export function statusOf(run: RunState): RunStatus {
+export function statusOf(run: RunState, queue?: Queue): RunStatus {
   const { end } = run
   const start = run.started?.data
   const progress = run.progress?.data?.value
@@ -22,21 +23,49 @@ export function statusOf(run: RunState): RunStatus {
     workflow: start?.workflow,
     version: start?.version,
     state: stateOf(run),
-    startedAt: dateOf(run.entries[0]!.id),
-    ...(end && { endedAt: dateOf(end.id) }),
+    ...timesOf(run, queue),
     ...(start?.parent && { parent: start.parent.id }),
     waits: end ? [] : run.pendingWaits.map(waitOf),
     ...(progress !== undefined && { progress }),
     ...(result !== undefined && { result }),
     ...(error && { error }),
-    ...(!end && run.cancellation !== undefined && { isCancelling: true }),
-    ...(run.isErased && { isErased: true }),
+    ...marksOf(run, queue),
   }
 }
 
-export function descriptionOf(run: RunState): RunDescription {
+export function descriptionOf(run: RunState, queue: Queue): RunDescription {
   const { input, tags = [] } = run.started?.data ?? {}
-  return { ...statusOf(run), input, tags, timeline: run.entries.flatMap(timelineEntryOf) }
+  return { ...statusOf(run, queue), input, tags, timeline: run.entries.flatMap(timelineEntryOf) }
+}
+
+function timesOf(
+  run: RunState,
+  queue?: Queue,
+): Pick<RunStatus, 'startedAt' | 'begunAt' | 'endedAt'> {
+  const startedAt = dateOf(run.entries[0]!.id)
+  const workMs = run.entries.reduce((ms, entry) => Math.min(ms, beginningOf(entry)), Infinity)
+  const begunAt =
+    workMs === Infinity ? queue?.takenAt(run) : new Date(Math.max(workMs, startedAt.getTime()))
+  return { startedAt, ...(begunAt && { begunAt }), ...(run.end && { endedAt: dateOf(run.end.id) }) }
+}
+
+/** When a worker began the work behind an entry, in milliseconds. Infinity if others may have written the entry. */
+function beginningOf({ type, data, id }: Entry): number {
+  if (type === 'Cancelled' || promptTypes.includes(type)) return Infinity
+  const durationMs = type === 'Done' || type === 'Retrying' ? data?.durationMs : 0
+  return dateOf(id).getTime() - (durationMs ?? 0)
+}
+
+function marksOf(run: RunState, queue?: Queue): Partial<RunStatus> {
+  const { end, generation } = run
+  const hasRequest = run.cancellation !== undefined
+  return {
+    ...(hasRequest && end === undefined && { isCancelling: true }),
+    ...(hasRequest && end?.type === 'Completed' && { isCancelIgnored: true }),
+    ...(queue?.has(run) && { isQueued: true }),
+    ...(generation > 1 && { generation }),
+    ...(run.isErased && { isErased: true }),
+  }
 }
 
 function waitOf(wait: Wait): RunWait {

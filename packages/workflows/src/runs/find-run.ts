@@ -1,10 +1,11 @@
-import { LogEvent } from '@goethe/core'
+import type { WaitingEvent } from '@goethe/core'
 import { nanoseconds } from '@goethe/core/contract'
 import { checkId } from '../checks.js'
 import { UnknownRunError } from '../errors.js'
-import type { Journal } from '../journal/journal.js'
+import { delayedFrom, hasDelayMark, unlessStarted } from '../journal/delayed-start.js'
+import { type Journal, unlessConflict } from '../journal/journal.js'
 import { RunState } from '../journal/run-state.js'
-import { entryOf } from '../journal/stored-form.js'
+import { entryOfDraft } from '../journal/stored-form.js'
 
 /** Loads a run, or throws UnknownRunError. A run exists as soon as its start is scheduled; its position is then 0. */
 export async function findRun(journal: Journal, id: string): Promise<RunState> {
@@ -12,13 +13,33 @@ export async function findRun(journal: Journal, id: string): Promise<RunState> {
   const run = await journal.load(id, { withProgress: true })
   if (run.started !== undefined) return run
   const scheduled = await journal.scheduledStart(id)
-  if (scheduled !== undefined) {
-    const { topic, payload, attributes, at } = scheduled
-    const entry = entryOf(new LogEvent(nanoseconds(at), 0, topic, payload, attributes))
-    return new RunState(id, [{ ...entry, position: 0n }])
-  }
+  if (scheduled !== undefined) return scheduledRun(id, scheduled)
   // The log may have appended the start between the two reads.
   const again = await journal.load(id, { withProgress: true })
   if (again.exists) return again
   throw new UnknownRunError(id)
+}
+
+/** Appends a scheduled start first, because the events before `Started` do not count. A delayed run keeps its time. */
+export async function findAppendedRun(journal: Journal, id: string): Promise<RunState> {
+  const { log, topic } = journal
+  for (;;) {
+    const run = await findRun(journal, id)
+    if (run.lastPosition > 0n) return run
+    const start = await journal.scheduledStart(id)
+    if (start === undefined) continue
+    if (hasDelayMark(start)) {
+      const { lastPosition } = await journal.load(id)
+      const { events, schedule, unschedule } = delayedFrom(id, start, lastPosition)
+      await unlessConflict(
+        log.append(topic, events, { schedule, unschedule, unless: unlessStarted(id) }),
+      )
+    } else await log.runScheduled(topic, start.position)
+  }
+}
+
+export function scheduledRun(id: string, start: WaitingEvent): RunState {
+  const payload = hasDelayMark(start) ? delayedFrom(id, start).events[0]!.payload : start.text()
+  const entry = entryOfDraft({ type: 'Started', tags: start.tags, payload }, nanoseconds(start.at))
+  return new RunState(id, [{ ...entry, position: 0n }])
 }

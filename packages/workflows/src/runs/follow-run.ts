@@ -4,6 +4,7 @@ import { RunState } from '../journal/run-state.js'
 import { entryOf, runTag } from '../journal/stored-form.js'
 import { stateOf, statusOf } from './description.js'
 import { findRun } from './find-run.js'
+import { Queue } from './queue.js'
 import type { FollowOptions, RunStatus } from './runs-api.js'
 
 export async function* followRun(
@@ -13,7 +14,7 @@ export async function* followRun(
 ): AsyncIterableIterator<RunStatus> {
   checkOptions(options, ['signal'])
   let run = await findRun(journal, id)
-  yield statusOf(run)
+  yield statusOf(run, await Queue.of(journal, [run]))
   if (run.end !== undefined) return
   const [match, from] = [{ tags: [runTag(id)] }, { after: run.lastPosition }]
   for await (const event of journal.read({ match, from, follow: true, signal: options.signal })) {
@@ -23,7 +24,8 @@ export async function* followRun(
     const before = stateOf(run)
     if (entry.type === 'Started') run = new RunState(id, [entry])
     else run.apply(entry)
-    if (entry.type === 'Progress' || stateOf(run) !== before) yield statusOf(run)
+    if (entry.type === 'Progress' || stateOf(run) !== before)
+      yield statusOf(run, await Queue.of(journal, [run]))
     if (run.end !== undefined) return
   }
 }

@@ -6,14 +6,15 @@ import type { Journal } from '../journal/journal.js'
 import { type End, outcomeOf } from '../journal/run-state.js'
 import { endTypes, entryOf, runIdOf } from '../journal/stored-form.js'
 import { localResultMs } from '../tuning.js'
+import { copyOfValue } from '../values/value.js'
 import { findRun } from './find-run.js'
 
 interface Request {
   readonly signal?: AbortSignalLike | undefined
   /** The workflow that the caller expects. */
   readonly workflow?: string | undefined
-  /** True if the caller has just started the run, so that it need not look for an earlier end. */
-  readonly isNew?: boolean
+  /** The id of the start, if the caller has just stored it. It then need not look for an earlier end. */
+  readonly startId?: bigint | undefined
 }
 
 export class Results {
@@ -38,7 +39,7 @@ export class Results {
     try {
       const { value, error } = outcomeOf(await this.#endOf(id, caller, request))
       if (error !== undefined) throw errorOf(error)
-      return value
+      return copyOfValue(value)
     } finally {
       stopListening?.()
       callers.delete(caller)
@@ -51,7 +52,8 @@ export class Results {
     for (const caller of this.#callers.get(id) ?? []) caller.hear(end)
   }
 
-  async #endOf(id: string, caller: Caller, { workflow, isNew }: Request): Promise<End> {
+  async #endOf(id: string, caller: Caller, { workflow, startId }: Request): Promise<End> {
+    caller.knownUpTo = startId ?? 0n
     const look = async (): Promise<End | undefined> => {
       const run = await findRun(this.#journal, id)
       const actual = run.started?.data?.workflow ?? workflow
@@ -64,7 +66,8 @@ export class Results {
       return run.end
     }
     if (this.localWorkers > 0 && this.#reader === undefined) {
-      const end = (isNew ? undefined : await look()) ?? (await caller.end(localResultMs))
+      const end =
+        (startId === undefined ? await look() : undefined) ?? (await caller.end(localResultMs))
       if (end !== undefined) return end
     }
     await (this.#reader ??= this.#startReading())
@@ -99,7 +102,7 @@ export class Results {
 
 /** One call of `result`. */
 class Caller {
-  /** An end up to this id is over: the run was retried since. */
+  /** An end up to this id is over: the run was retried or started anew since. */
   knownUpTo = 0n
   #heard: End | undefined
   #failure: { readonly error: unknown } | undefined

@@ -9,6 +9,8 @@ export type RunStateName = 'running' | 'waiting' | 'completed' | 'failed' | 'can
 export interface WorkflowRuns {
   /** Lists runs, one page at a time. Waiting runs come in the order of their timers, and others newest first. */
   list(options?: ListRunsOptions): Promise<RunPage>
+  /** Counts the runs in each state. It reads them, so each count stops at a bound. */
+  counts(options?: CountRunsOptions): Promise<RunCounts>
   /** Returns a run with its input and its timeline. Rejects with UnknownRunError, as all methods with an id do. */
   describe(id: string): Promise<RunDescription>
   /** Yields the status of a run at once, and after each change of its state or progress. The last one is its end. */
@@ -17,6 +19,8 @@ export interface WorkflowRuns {
   cancel(id: string, options?: CancelOptions): Promise<boolean>
   /** Continues a failed run, and repeats the operation that failed. Returns false unless the run is failed. */
   retry(id: string): Promise<boolean>
+  /** Ends the runs that are about this tag, their children, and the parents that have got their data, and redacts their events. Returns their number. */
+  erase(tag: string): Promise<number>
 }
 
 export interface WorkflowRunsOptions {
@@ -29,10 +33,30 @@ export interface ListRunsOptions {
   state?: RunStateName | undefined
   /** Default: all workflows. */
   workflow?: string | undefined
+  /** One of the `tags` of the start. With it, the runs of every state come newest first. Default: all runs. */
+  tag?: string | undefined
   /** Runs in one page, 1 to 1,000. Default: 50. */
   limit?: number | undefined
   /** `next` of the previous page. Default: none, for the first page. */
   after?: string | undefined
+}
+
+export interface CountRunsOptions {
+  /** Counts only this state, and leaves the others at 0. Default: all states. */
+  state?: RunStateName | undefined
+  /** Default: all workflows. */
+  workflow?: string | undefined
+  /** The count of each state stops here, or after it has looked at five times as many runs. Default: 1,000. */
+  limit?: number | undefined
+}
+
+export interface RunCounts extends Record<RunStateName, number> {
+  /** How many of the running runs have `isQueued`. */
+  queued: number
+  /** Missing unless a count has stopped at its bound. */
+  isPartial?: true
+  /** The states that may have more runs; missing if none. */
+  partial?: RunStateName[]
 }
 
 export interface RunPage {
@@ -57,7 +81,10 @@ export interface RunStatus<Result = unknown> {
   workflow: string | undefined
   version: number | undefined
   state: RunStateName
+  /** When the run was stored, or its delay ended. */
   startedAt: Date
+  /** When a worker began its first operation. The time before that was spent in the queue. */
+  begunAt?: Date
   endedAt?: Date
   /** The id of the run whose child this is. */
   parent?: string
@@ -71,6 +98,12 @@ export interface RunStatus<Result = unknown> {
   error?: StoredError
   /** Present while an unfinished run has a cancellation. */
   isCancelling?: true
+  /** Present if the run has completed although somebody had cancelled it. */
+  isCancelIgnored?: true
+  /** Present until a worker begins the run. On a server, the caller needs the right `consume` or `admin` to see it. */
+  isQueued?: true
+  /** Counts the runs under this id, after `continueWith` or `reuse`. Missing for the first. */
+  generation?: number
   isErased?: true
 }
 
@@ -89,6 +122,14 @@ export interface RunDescription extends RunStatus {
   input: unknown
   tags: readonly string[]
   timeline: TimelineEntry[]
+  /** The operations that a failed run and its children ran after the failure, which a retry does not undo. Missing if none. */
+  afterFailure?: RunOperation[]
+}
+
+export interface RunOperation {
+  /** The id of its run. */
+  run: string
+  name: string
 }
 
 /** One thing that happened to a run. Entries with the same `name` belong to one operation. */

@@ -6,7 +6,7 @@ import { type Change, endedByCancellation, retried } from '../journal/changes.js
 import { type Journal, viewOf } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import { draft } from '../journal/stored-form.js'
-import { findRun } from './find-run.js'
+import { findAppendedRun } from './find-run.js'
 import type { CancelOptions } from './runs-api.js'
 
 export async function cancelRun(
@@ -51,15 +51,5 @@ async function changeRun(
     const change = changeOf(run, before)
     if (change === undefined) return false
     if ((await journal.write(id, viewOf(run, sweepId), change)) !== undefined) return true
-  }
-}
-
-/** Appends a scheduled start first, because the events before `Started` do not count. */
-async function findAppendedRun(journal: Journal, id: string): Promise<RunState> {
-  for (;;) {
-    const run = await findRun(journal, id)
-    if (run.lastPosition > 0n) return run
-    const start = await journal.scheduledStart(id)
-    if (start !== undefined) await journal.log.runScheduled(journal.topic, start.position)
   }
 }

@@ -1,22 +1,25 @@
 import type { BasicLogApi } from '@goethe/core'
 import { checkOptions } from '@goethe/core/contract'
 import { Journal } from '../journal/journal.js'
-import { descriptionOf } from './description.js'
-import { findRun } from './find-run.js'
+import { countRuns } from './count-runs.js'
+import { describeRun } from './describe-run.js'
+import { erase } from './erase.js'
 import { followRun } from './follow-run.js'
 import { listRuns } from './list-runs.js'
 import type { WorkflowRuns, WorkflowRunsOptions } from './runs-api.js'
 import { cancelRun, retryRun } from './steering.js'
 
-/** Lists, describes, cancels and retries the runs of a log. It needs no code of the workflows, and bundles no worker. */
+/** Lists, counts, describes, cancels, retries and erases the runs of a log. It needs no code of the workflows, and bundles no worker. */
 export function workflowRuns(log: BasicLogApi, options: WorkflowRunsOptions = {}): WorkflowRuns {
   checkOptions(options, ['topic'])
   const journal = new Journal(log, options.topic)
   return {
     list: (listOptions) => listRuns(journal, listOptions),
-    describe: async (id) => descriptionOf(await findRun(journal, id)),
+    counts: (countOptions) => countRuns(journal, countOptions),
+    describe: (id) => describeRun(journal, id),
     follow: (id, followOptions) => followRun(journal, id, followOptions),
     cancel: (id, cancelOptions) => cancelRun(journal, id, cancelOptions),
     retry: (id) => retryRun(journal, id),
+    erase: (tag) => erase(journal, tag),
   }
 }

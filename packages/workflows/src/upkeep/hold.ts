@@ -3,6 +3,9 @@ import type { CursorApi } from '@goethe/core'
 import type { Journal } from '../journal/journal.js'
 import { runIdOf } from '../journal/stored-form.js'
 
+export const keeperName = 'keeper'
+const quietKeeperName = 'quiet-keeper'
+
 /** Creates the cursor if it is missing. If somebody has trimmed past it, the runs that this has hit will fail. */
 export async function holdJournal(journal: Journal): Promise<void> {
   const { log, topic } = journal
@@ -18,10 +21,20 @@ export async function releaseBefore(journal: Journal, id: bigint): Promise<void>
   const cursor = keeperOf(journal)
   const position = await cursor.position({ consistency: 'linearizable' })
   if (position === undefined || position.id < id) await cursor.seek(id)
+  const quiet = keeperOf(journal, quietKeeperName)
+  const quietPosition = await quiet.position({ consistency: 'linearizable' })
+  if (quietPosition !== undefined && quietPosition.id < id) await quiet.seek(id)
 }
 
-function keeperOf({ log, topic }: Journal): CursorApi {
-  return log.cursor(topic, 'keeper', { hold: true })
+/** A sweep of release 0.6 would remove quiet copies, which it cannot read. It does not move this second cursor. */
+export async function holdQuietCopies(journal: Journal): Promise<void> {
+  const cursor = keeperOf(journal, quietKeeperName)
+  if ((await cursor.position({ consistency: 'linearizable' })) === undefined)
+    await cursor.seek('start')
+}
+
+function keeperOf({ log, topic }: Journal, name = keeperName): CursorApi {
+  return log.cursor(topic, name, { hold: true })
 }
 
 /** A timer is all that is left of a lost run that waits. Its event makes a worker store the failure. */

@@ -3,36 +3,31 @@
  * A copy is one conditional write, and workers read a run from its last `Started`. So a sweep can run beside workers
  * and other sweeps, and can crash at any point.
  */
-import type { LogEvent } from '@goethe/core'
 import { type Journal, cutOf, unlessConflict } from '../journal/journal.js'
 import { RunState } from '../journal/run-state.js'
 import {
-  copyOf,
   endTypes,
   entryOf,
   journalEvent,
   runIdOf,
   runTag,
+  startTypes,
   sweptTag,
+  triggerSet,
+  withQuiet,
 } from '../journal/stored-form.js'
-import { sweepIntervalMs, sweptIdsMax } from '../tuning.js'
-import { holdJournal, releaseBefore } from './hold.js'
-import { inParallel } from './in-parallel.js'
+import { sweptIdsMax } from '../tuning.js'
+import { type Workers, copiesOf, workersOf } from './copies.js'
+import { holdJournal, holdQuietCopies, releaseBefore } from './hold.js'
+import { inParallel } from '../in-parallel.js'
 
 export interface SweepResult {
   /** Number of runs that it has copied to the end of the journal. */
   carried: number
   /** Number of events that it has removed. */
   removed: number
-}
-
-/** The recurring event that makes one of the workers sweep. */
-export const sweepDue = 'SweepDue'
-
-export async function scheduleSweeps({ log, topic }: Journal, keepMs: number): Promise<void> {
-  if (keepMs === Infinity) return log.unschedule(topic, 'sweep')
-  const everyMs = Math.max(Math.min(keepMs, sweepIntervalMs), 1000)
-  await log.schedule(topic, journalEvent({ type: sweepDue }), { key: 'sweep', everyMs })
+  /** Number of finished runs that it has removed; missing if none. */
+  removedRuns?: number
 }
 
 /** Removes the runs that ended more than `keepMs` ago, by the log's clock. */
@@ -42,54 +37,79 @@ export async function sweep(journal: Journal, keepMs: number): Promise<SweepResu
   // From here on, `retry` refuses the runs that this sweep removes.
   const mark = journalEvent({ type: 'Swept', tags: [sweptTag], data: { keepMs } })
   const before = cutOf((await log.append(topic, mark)).lastId, keepMs)
-  let carried = 0
-  for await (const ids of unfinishedBefore(journal, before)) {
-    await inParallel(ids, async (id) => {
-      if (await carry(journal, id, before)) carried++
-    })
-  }
+  const job = { journal, before, workers: await workersOf(journal), carried: 0, removedRuns: 0 }
+  await carryRuns(job)
+  await carryTriggers(job)
   await releaseBefore(journal, before)
-  return { carried, removed: (await log.trim(topic, { before })).count }
+  const { count: removed } = await log.trim(topic, { before })
+  const { carried, removedRuns } = job
+  return { carried, removed, ...(removed > 0 && removedRuns > 0 && { removedRuns }) }
 }
 
-/** Yields at least the ids of the runs that began before the cut, and did not end before it. */
-async function* unfinishedBefore(journal: Journal, before: bigint): AsyncIterable<Set<string>> {
-  let ids = new Set<string>()
-  const match = { types: ['Started', 'Retried', ...endTypes] }
+interface Job {
+  readonly journal: Journal
+  /** The trim removes the events before this id. */
+  readonly before: bigint
+  readonly workers: Workers
+  carried: number
+  /** The runs that began before the cut, less those that it has found to stay. */
+  removedRuns: number
+}
+
+/** Looks at the runs that began before the cut, unless they ended before it for good. */
+async function carryRuns(job: Job): Promise<void> {
+  const { journal, before } = job
+  const retries = withQuiet(['Retried'])
+  const [begun, retried] = [new Set<string>(), new Set<string>()]
+  const carryAll = async (): Promise<void> => {
+    if (job.workers.wantQuiet && begun.size + retried.size > 0) await holdQuietCopies(journal)
+    await inParallel(new Set([...begun, ...retried]), async (id) => {
+      const fate = await carry(job, id)
+      if (fate === 'copied') job.carried++
+      if (fate === 'copied' || (fate === 'stays' && begun.has(id))) job.removedRuns--
+    })
+    for (const ids of [begun, retried]) ids.clear()
+  }
+  const match = { types: [...startTypes, ...retries, ...endTypes] }
   for await (const event of journal.read({ match, to: before })) {
-    const id = runIdOf(event)
-    if (id === undefined) continue
-    if (event.type === 'Started' || event.type === 'Retried') ids.add(id)
-    else ids.delete(id)
-    if (ids.size < sweptIdsMax) continue
-    yield ids
-    ids = new Set()
+    const id = runIdOf(event) ?? ''
+    if (startTypes.includes(event.type!)) {
+      if (!begun.has(id)) job.removedRuns++
+      begun.add(id)
+    } else if (retries.includes(event.type!)) retried.add(id)
+    else for (const ids of [begun, retried]) ids.delete(id)
+    if (begun.size + retried.size >= sweptIdsMax) await carryAll()
   }
-  for await (const event of journal.read({ match: { types: ['Retried'] }, from: before })) {
-    ids.add(runIdOf(event) ?? '')
+  for await (const event of journal.read({ match: { types: retries }, from: before })) {
+    retried.add(runIdOf(event) ?? '')
   }
-  yield ids
+  await carryAll()
 }
 
-/** Returns false if the run needs no copy. */
-async function carry(journal: Journal, id: string, before: bigint): Promise<boolean> {
+async function carry(
+  { journal, before, workers }: Job,
+  id: string,
+): Promise<'copied' | 'stays' | 'goes'> {
   const match = { tags: [runTag(id)] }
   for (;;) {
-    const events = await journal.read({ match }).toArray()
+    const events = await journal.eventsOf(id, match)
     const run = new RunState(id, events.map(entryOf))
-    if (run.started === undefined || run.started.position >= before) return false
-    if (run.end !== undefined && (run.end.position < before || run.isErased)) return false
-    const copies = neededEvents(run, events).map(copyOf)
+    if (run.started === undefined) return 'goes'
+    if (run.started.position >= before) return 'stays'
+    if (run.end !== undefined && (run.end.position < before || run.isErased)) return 'goes'
+    const copies = copiesOf(run, events, workers)
     const unless = { match, after: run.lastPosition }
-    if (await unlessConflict(journal.log.append(journal.topic, copies, { unless }))) return true
+    if (await unlessConflict(journal.log.append(journal.topic, copies, { unless }))) return 'copied'
   }
 }
 
-/** Old reports and the prompts that have only a name can go, because the copy of `Started` prompts a worker too. */
-function neededEvents({ entries, progress }: RunState, events: readonly LogEvent[]): LogEvent[] {
-  return events.slice(-entries.length).filter((_, index) => {
-    const entry = entries[index]!
-    if (entry.type === 'Progress') return entry === progress
-    return entry.type !== 'Woken' || Object.keys(entry.data ?? {}).length > 1
-  })
+/** The last note of each trigger stays, because its worker may run for longer than `keepMs`. */
+async function carryTriggers({ journal, before }: Job): Promise<void> {
+  const notes = await journal.read({ match: { types: [triggerSet] }, to: before }).toArray()
+  for (const { id, tags, payload } of new Map(notes.map((note) => [note.tags[0], note])).values()) {
+    if (payload.length === 0) continue
+    const copy = journalEvent({ type: triggerSet, tags, payload })
+    const unless = { match: { tags }, after: id }
+    await unlessConflict(journal.log.append(journal.topic, copy, { unless }))
+  }
 }

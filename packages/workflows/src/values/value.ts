@@ -1,6 +1,6 @@
 /** A run gets its values from the journal. So its first execution must get them in the form that a replay sees. */
 import { ArgumentError } from '@goethe/core'
-import { bytesOfText } from '@goethe/core/internal'
+import { bytesOfText, isError } from '@goethe/core/internal'
 import { storedError } from '../errors.js'
 import { valueBytesMax } from '../limits.js'
 import { copyOfBytes, isBytes, kindOf } from './bytes.js'
@@ -65,7 +65,7 @@ class Copier {
         return value.valueOf()
     }
     // The JSON of an error lacks its message, and may have a request with its secrets.
-    if (value instanceof Error || kindOf(value) === 'Error') return storedError(value)
+    if (isError(value)) return storedError(value)
     const { toJSON } = value as { toJSON?: unknown }
     const json: unknown = typeof toJSON === 'function' ? toJSON.call(value, String(key)) : value
     if (json !== value && kindOf(json) !== 'Object') return this.copy(json, '')

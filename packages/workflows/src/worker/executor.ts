@@ -15,10 +15,14 @@ import type { Results } from '../runs/results.js'
 import { rememberedRunsMax, unknownRunDelayMs } from '../tuning.js'
 import { keepingAlive } from './keep-alive.js'
 
+export interface WorkerSettings extends Settings {
+  readonly onFailure: (run: RunState) => void
+}
+
 export class Executor {
   isClosing = false
   readonly #journal: Journal
-  readonly #settings: Settings
+  readonly #settings: WorkerSettings
   readonly #results: Results
   readonly #handlerTimeoutMs: number | undefined
   /** For some recent runs, the ids of the prompts that the last execution has obeyed along with its own. */
@@ -26,7 +30,12 @@ export class Executor {
   readonly #suspects = new Serial()
   readonly #reportedGaps = new Set<string>()
 
-  constructor(journal: Journal, settings: Settings, results: Results, handlerTimeoutMs?: number) {
+  constructor(
+    journal: Journal,
+    settings: WorkerSettings,
+    results: Results,
+    handlerTimeoutMs?: number,
+  ) {
     this.#journal = journal
     this.#settings = settings
     this.#results = results
@@ -40,6 +49,7 @@ export class Executor {
     if (after < promptId && promptId <= upTo) return
     for (;;) {
       const writer = new RunWriter(this.#journal, await this.#journal.load(id), promptId)
+      const wasOpen = writer.state.end === undefined
       try {
         const delayMs = await this.#advance(writer, delivery)
         if (delayMs !== undefined) return await delivery.postpone({ delayMs })
@@ -47,6 +57,7 @@ export class Executor {
         if (error instanceof Superseded) continue
         throw error
       }
+      if (wasOpen && writer.state.end?.type === 'Failed') this.#settings.onFailure(writer.state)
       if (writer.state.end !== undefined) this.#results.report(id, writer.state.end)
       if (this.#obeyed.size >= rememberedRunsMax) this.#obeyed.clear()
       this.#obeyed.set(id, { after: promptId, upTo: writer.view.fence })
@@ -60,6 +71,7 @@ export class Executor {
     if (!state.exists || state.end !== undefined) return undefined
     const end = endWithoutCode(state)
     if (end !== undefined) return void (await writer.write(end))
+    if (state.delay !== undefined) return undefined
     const definition = this.#definitionOf(state)
     if (definition === undefined) return unknownRunDelayMs
     const execute = (): Promise<boolean> => this.#execute(writer, definition, delivery)
@@ -107,9 +119,10 @@ export class Executor {
   }
 }
 
-/** The end of a run whose events do not suffice for a replay. */
+/** The end of a run that needs no replay, or whose events do not suffice for one. */
 function endWithoutCode(run: RunState): Change | undefined {
   if (run.isErased) return endedByCancellation(run, erasure)
+  if (run.delay !== undefined && run.cancellation !== undefined) return endedByCancellation(run)
   if (!run.isLost) return undefined
   return stopped(
     run,

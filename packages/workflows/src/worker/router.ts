@@ -2,18 +2,14 @@
 import type { EventQueryItem, LogEvent } from '@goethe/core'
 import { nextTurn } from '@goethe/core/internal'
 import type { Journal } from '../journal/journal.js'
-import {
-  type Draft,
-  type RunData,
-  draft,
-  entryOf,
-  runIdOf,
-  waitTag,
-} from '../journal/stored-form.js'
+import { type Draft, type RunData, draft, entryOf, runIdOf } from '../journal/stored-form.js'
 import { routedEventsMax, routedTagsMax } from '../tuning.js'
 import type { Member } from './consumer-set.js'
+import { WaitSearch } from './wait-search.js'
 
-type OpenWaits = Map<string, Map<string, RunData['Waiting']>>
+type OpenWait = RunData['Waiting'] & { readonly since: string }
+
+type OpenWaits = Map<string, Map<string, OpenWait>>
 
 /**
  * Returns the router's consumer in a topic. Each topic has its own, so that a change of `watch` loses no position. It
@@ -36,10 +32,12 @@ export async function routerOf(journal: Journal, topic: string, firstId: bigint)
 
 class Router {
   readonly #journal: Journal
+  readonly #search: WaitSearch
   #batch: { readonly events: LogEvent[]; readonly routed: Promise<void> } | undefined
 
   constructor(journal: Journal) {
     this.#journal = journal
+    this.#search = new WaitSearch(journal)
   }
 
   /** Resolves when the prompts for this event are stored. */
@@ -56,25 +54,26 @@ class Router {
     this.#batch = undefined
     const tags = [...new Set(events.flatMap((event) => event.tags))]
     for (let at = 0; at < tags.length; at += routedTagsMax) {
-      const prompts = promptsFor(await this.#waitsFor(tags.slice(at, at + routedTagsMax)), events)
+      const records = await this.#search.recordsFor(tags.slice(at, at + routedTagsMax), events)
+      const prompts = promptsFor(openWaitsIn(records), events)
       if (prompts.length > 0) await this.#journal.log.append(this.#journal.topic, prompts)
     }
   }
+}
 
-  /** A wait and the record that ends it have the same tags. A failed run keeps its waits for a retry. */
-  async #waitsFor(tags: readonly string[]): Promise<OpenWaits> {
-    const match = tags.map((tag) => ({ tags: [waitTag(tag)] }))
-    const runs: OpenWaits = new Map()
-    for (const event of await this.#journal.read({ match }).toArray()) {
-      const id = runIdOf(event)
-      const { type, data } = entryOf(event)
-      if (id === undefined || data === undefined) continue
-      if (type === 'Waiting') runs.set(id, (runs.get(id) ?? new Map()).set(data.name, data))
-      else if (type === 'Done') runs.get(id)?.delete(data.name)
-      else runs.delete(id)
-    }
-    return runs
+/** A wait and the record that ends it have the same tags. A failed run keeps its waits for a retry. */
+function openWaitsIn(records: readonly LogEvent[]): OpenWaits {
+  const runs: OpenWaits = new Map()
+  for (const event of records) {
+    const id = runIdOf(event)
+    const { type, data, id: since } = entryOf(event)
+    if (id === undefined || data === undefined) continue
+    if (type === 'Waiting')
+      runs.set(id, (runs.get(id) ?? new Map()).set(data.name, { since: String(since), ...data }))
+    else if (type === 'Done') runs.get(id)?.delete(data.name)
+    else runs.delete(id)
   }
+  return runs
 }
 
 function promptsFor(runs: OpenWaits, events: readonly LogEvent[]): Draft[] {
@@ -82,8 +81,8 @@ function promptsFor(runs: OpenWaits, events: readonly LogEvent[]): Draft[] {
     events.some((event) => match.some((item) => fits(event, item)) && event.id > BigInt(after))
   // During an update, the prompt may reach a worker that does not watch this topic yet.
   const { topic } = events[0]!
-  const promptFor = (id: string, { name, in: topics = [] }: RunData['Waiting']): Draft =>
-    draft(id, 'Woken', topics.includes(topic) ? { name } : { name, topic })
+  const promptFor = (id: string, { name, since, in: topics = [] }: OpenWait): Draft =>
+    draft(id, 'Woken', topics.includes(topic) ? { name, since } : { name, since, topic })
   return [...runs].flatMap(([id, waits]) =>
     [...waits.values()].filter(isAnswered).map((wait) => promptFor(id, wait)),
   )

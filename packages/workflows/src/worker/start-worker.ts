@@ -1,34 +1,37 @@
 /** Puts a worker together: one consumer executes runs, one for each watched topic routes, and one for each of `on` starts. */
-import { ArgumentError, type EventHandler, type LogEvent } from '@goethe/core'
+import { ArgumentError, type EventHandler } from '@goethe/core'
 import { checkNumber, checkOptions, describeValue, nameBytes } from '@goethe/core/contract'
 import { checkFunction } from '../checks.js'
-import type { Settings } from '../execution/operation.js'
-import { type Journal, executorName, unlessConflict } from '../journal/journal.js'
-import { journalEvent, promptTypes, runIdOf } from '../journal/stored-form.js'
-import { erasureTagsMax } from '../limits.js'
+import { type Journal, executorName } from '../journal/journal.js'
+import { promptTypes, runIdOf } from '../journal/stored-form.js'
 import type { Results } from '../runs/results.js'
-import type { StartArguments, Starter } from '../starter.js'
+import type { Starter } from '../starter.js'
+import { isIdleCopy, sweeperName } from '../upkeep/copies.js'
 import { holdJournal } from '../upkeep/hold.js'
-import { scheduleSweeps, sweep, sweepDue } from '../upkeep/sweep.js'
+import { scheduleSweeps, sweepDue } from '../upkeep/sweep-timer.js'
+import { sweep } from '../upkeep/sweep.js'
 import type { WorkOptions, Worker } from '../workflows-api.js'
 import { ConsumerSet, type Member } from './consumer-set.js'
-import { Executor } from './executor.js'
+import { Executor, type WorkerSettings } from './executor.js'
 import { routerOf } from './router.js'
+import { type Trigger, prepareTrigger } from './triggers.js'
 
 export interface WorkerParts {
   readonly journal: Journal
-  readonly settings: Settings
+  readonly settings: WorkerSettings
   readonly starter: Starter
   readonly results: Results
   readonly keepMs: number
 }
 
-type Trigger = (event: LogEvent) => StartArguments | undefined
-
 export async function startWorker(parts: WorkerParts, options: WorkOptions = {}): Promise<Worker> {
   const { journal, settings, results } = parts
   const { concurrency, triggers } = checkWork(options)
   const firstId = await prepareJournal(parts)
+  const starters = await Promise.all(
+    triggers.map((trigger) => prepareTrigger(parts, trigger, concurrency)),
+  )
+  const lastSweep = hasRate(options) ? await journal.lastSweep() : undefined
   const routers = await Promise.all(
     settings.watch.map((topic) => routerOf(journal, topic, firstId)),
   )
@@ -36,7 +39,8 @@ export async function startWorker(parts: WorkerParts, options: WorkOptions = {})
   const members = [
     executing(parts, executor, { ...options, concurrency }),
     ...routers,
-    ...triggers.map(([topic, trigger]) => starting(parts, topic, trigger, concurrency)),
+    ...starters.map((open) => open()),
+    ...(hasRate(options) ? [sweeping(parts, lastSweep?.id ?? 0n)] : []),
   ]
   const consumers = new ConsumerSet(journal.log, members, settings.onError)
   results.localWorkers++
@@ -58,19 +62,20 @@ export async function startWorker(parts: WorkerParts, options: WorkOptions = {})
 /** Returns the id of the journal's first event. No wait is older. */
 async function prepareJournal({ journal, keepMs }: WorkerParts): Promise<bigint> {
   const { log, topic } = journal
-  await unlessConflict(log.append(topic, journalEvent({ type: 'Created' }), { expect: 'empty' }))
-  await holdJournal(journal)
   await scheduleSweeps(journal, keepMs)
+  await holdJournal(journal)
   return (await log.seek(topic, 'start', { consistency: 'linearizable' }))?.id ?? 0n
 }
 
 function executing(
-  { journal, settings, keepMs }: WorkerParts,
+  parts: WorkerParts,
   executor: Executor,
-  { concurrency, limit, ackTimeoutMs, handlerTimeoutMs }: WorkOptions & { concurrency: number },
+  options: WorkOptions & { concurrency: number },
 ): Member {
+  const { journal, settings } = parts
+  const { concurrency, limit, priority, ackTimeoutMs, handlerTimeoutMs } = options
   const consumer = journal.log.consumer(journal.topic, executorName, {
-    match: { types: [...promptTypes, sweepDue] },
+    match: { types: hasRate(options) ? promptTypes : [...promptTypes, sweepDue] },
     orderBy: 'run',
     // More would keep runs from idle workers, and fewer would make each run wait for the ack before it.
     maxInFlight: 2 * concurrency,
@@ -78,50 +83,64 @@ function executing(
     maxAttempts: 1_000_000,
     deadLetter: `${journal.topic}-dead`,
     limit,
+    priority,
     ackTimeoutMs,
   })
   const handler: EventHandler = async (event, delivery) => {
     const id = runIdOf(event)
-    if (id !== undefined) return executor.handle(id, delivery)
-    if (event.type !== sweepDue || keepMs === Infinity) return
-    // A failed sweep needs no retry, because the next one is scheduled.
-    await sweep(journal, keepMs).catch(settings.onError)
+    if (id !== undefined && !isIdleCopy(event)) return executor.handle(id, delivery)
+    if (event.type !== sweepDue) return
+    await sweepNow(parts)
+    await removeUnusedSweeper(journal).catch(settings.onError)
   }
   return { consumer, handler, options: { concurrency, handlerTimeoutMs } }
 }
 
-function starting(
-  { journal, starter }: WorkerParts,
-  topic: string,
-  trigger: Trigger,
-  concurrency: number,
-): Member {
-  const handler: EventHandler = async (event) => {
-    const run = event.redacted === undefined ? trigger(event) : undefined
-    if (run === undefined) return
-    if (!Array.isArray(run)) {
-      throw new ArgumentError(
-        `The function for '${topic}' in 'on' must return [workflow, id, input] or undefined; got ${describeValue(run)}`,
-      )
-    }
-    // The input usually comes from the event, so `erase` must find the run by the event's tags.
-    const [workflow, id, input, options = {}] = run as StartArguments
-    checkOptions(options, ['tags'])
-    const { tags = event.tags.slice(0, erasureTagsMax) } = options
-    await starter.start(workflow, id, input, { tags })
-  }
-  const consumer = journal.log.consumer(topic, `${journal.topic}-starter`)
-  return { consumer, handler, options: { concurrency } }
+function sweeping(parts: WorkerParts, after: bigint): Member {
+  const { log, topic } = parts.journal
+  const consumer = log.consumer(topic, sweeperName, {
+    match: { types: [sweepDue] },
+    from: { after },
+  })
+  return { consumer, handler: () => sweepNow(parts), options: {} }
 }
 
-function checkWork(options: WorkOptions): { concurrency: number; triggers: [string, Trigger][] } {
-  checkOptions(options, ['concurrency', 'limit', 'ackTimeoutMs', 'handlerTimeoutMs', 'on'])
+/** A failed sweep needs no retry, because the next one is scheduled. */
+async function sweepNow({ journal, settings, keepMs }: WorkerParts): Promise<void> {
+  if (keepMs !== Infinity) await sweep(journal, keepMs).catch(settings.onError)
+}
+
+/** After a release has removed the rate, the sweeper's cursor would look like a stalled consumer. */
+async function removeUnusedSweeper({ log, topic }: Journal): Promise<void> {
+  const cursor = log.cursor(topic, sweeperName)
+  if ((await cursor.position()) === undefined) return
+  const { instances } = await log.describeConsumer(topic, sweeperName, { limit: 0 })
+  if (instances === 0) await cursor.delete()
+}
+
+function hasRate({ limit }: WorkOptions): boolean {
+  return limit?.count !== undefined
+}
+
+function checkWork(options: WorkOptions): { concurrency: number; triggers: Trigger[] } {
+  checkOptions(options, [
+    'concurrency',
+    'limit',
+    'priority',
+    'ackTimeoutMs',
+    'handlerTimeoutMs',
+    'on',
+    'from',
+  ])
   checkNumber('handlerTimeoutMs', options.handlerTimeoutMs, { default: 1, min: 1 })
-  const triggers = Object.entries<Trigger>(options.on ?? {})
-  for (const [topic, trigger] of triggers) {
+  const { on = {}, from } = options
+  if (![undefined, 'start', 'end'].includes(from))
+    throw new ArgumentError(`'from' must be 'start' or 'end'; got ${describeValue(from)}`)
+  const triggers = Object.entries<Trigger['runOf']>(on).map(([topic, runOf]) => {
     nameBytes('topic', topic)
-    checkFunction(`'${topic}' in 'on'`, trigger)
-  }
+    checkFunction(`'${topic}' in 'on'`, runOf)
+    return { topic, runOf, from }
+  })
   const concurrency = checkNumber('concurrency', options.concurrency, {
     default: 16,
     min: 1,

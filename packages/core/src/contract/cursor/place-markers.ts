@@ -1,8 +1,8 @@
 import type { CursorDescription } from '../api/cursor-api.js'
 import { replayConsumer } from '../arguments/dead-letter-options.js'
 
-/** The cursor with `hold` that keeps trims away from a journal of workflows. It stays days behind the journal's end. */
-const journalKeeper = 'keeper'
+/** The cursors with `hold` that keep trims away from a journal of workflows. They stay days behind the journal's end. */
+const journalKeepers = ['keeper', 'quiet-keeper']
 
 /**
  * Whether Goethe keeps this cursor only to mark a place. No worker gets the events after it, so they must not count as
@@ -12,5 +12,5 @@ export function onlyMarksPlace({
   consumer,
   hold,
 }: Pick<CursorDescription, 'consumer' | 'hold'>): boolean {
-  return consumer === replayConsumer || (consumer === journalKeeper && hold)
+  return consumer === replayConsumer || (journalKeepers.includes(consumer) && hold)
 }

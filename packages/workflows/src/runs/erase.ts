@@ -4,9 +4,9 @@ import { UnknownRunError, erasure } from '../errors.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import { aboutTags, draft, runIdOf, runTag, waitTag } from '../journal/stored-form.js'
-import { endRun } from '../runs/steering.js'
+import { endRun } from './steering.js'
 import { runsPerRedaction } from '../tuning.js'
-import { inParallel } from './in-parallel.js'
+import { inParallel } from '../in-parallel.js'
 
 const { message: reason } = erasure
 

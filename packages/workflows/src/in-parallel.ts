@@ -1,4 +1,4 @@
-import { upkeepConcurrency } from '../tuning.js'
+import { upkeepConcurrency } from './tuning.js'
 
 /** Calls a function for each id, a few at a time. It rejects only after all calls that have begun are over. */
 export async function inParallel(

@@ -1,0 +1,45 @@
+/** A delayed run begins with a quiet `Started`, which takes its id and prompts no worker. A timer appends the real one. */
+import type { ConflictingEvents, WaitingEvent } from '@goethe/core'
+import type { Change } from './changes.js'
+import {
+  type Delay,
+  type Draft,
+  delayName,
+  journalEvent,
+  keyOf,
+  quietType,
+  runTag,
+  startTypes,
+} from './stored-form.js'
+
+/** The condition of a start. `after` is the last position of the run that had the id before. */
+export function unlessStarted(id: string, after?: bigint): ConflictingEvents {
+  const types = after === undefined ? startTypes : [...startTypes, 'Retried']
+  return { match: { types, tags: [runTag(id)] }, after }
+}
+
+export function delayed(id: string, start: Draft, delay: Delay, after?: bigint): Change {
+  const payload = JSON.stringify({ delay, ...JSON.parse(start.payload) })
+  const time = 'at' in delay ? { at: new Date(delay.at) } : delay
+  const unless = { match: { types: ['Started', 'CancelRequested'], tags: [runTag(id)] }, after }
+  return {
+    events: [{ ...start, type: quietType('Started'), payload }],
+    schedule: [{ key: keyOf(id, delayName), event: start, unless, ...time }],
+  }
+}
+
+/** Marks the event that `starting` schedules with a delay. */
+export function withDelayMark(start: Draft): Draft {
+  return { metadata: { isDelayed: true }, ...start }
+}
+
+export function hasDelayMark(start: WaitingEvent): boolean {
+  return start.metadata?.['isDelayed'] === true
+}
+
+/** Turns a start with that mark into a delayed run. */
+export function delayedFrom(id: string, start: WaitingEvent, after?: bigint): Change {
+  const event = journalEvent({ type: 'Started', tags: start.tags, payload: start.text() })
+  const change = delayed(id, event, { at: start.at.getTime() }, after)
+  return { unschedule: [{ key: start.key }], ...change }
+}

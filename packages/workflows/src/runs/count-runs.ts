@@ -1,0 +1,79 @@
+/** Counts runs by the same places as a list, so that the two agree. */
+import { checkNumber, checkOptions } from '@goethe/core/contract'
+import type { Journal } from '../journal/journal.js'
+import { runIdOf, runTag, withQuiet } from '../journal/stored-form.js'
+import { countedRunsDefault, placesPerCountedRun } from '../limits.js'
+import { isWanted } from './list-runs.js'
+import { type Place, checkState, placesOf, runsAt, states } from './places.js'
+import { Queue } from './queue.js'
+import type { CountRunsOptions, RunCounts, RunStateName } from './runs-api.js'
+
+interface Search {
+  readonly state: RunStateName
+  readonly workflow: string | undefined
+  readonly limit: number
+}
+
+/** The runs that a count has found, and whether each is queued. */
+type Found = Map<string, boolean>
+
+export async function countRuns(
+  journal: Journal,
+  options: CountRunsOptions = {},
+): Promise<RunCounts> {
+  checkOptions(options, ['state', 'workflow', 'limit'])
+  checkState(options.state)
+  const { workflow } = options
+  const limit = checkNumber('limit', options.limit, { default: countedRunsDefault, min: 1 })
+  const counts = { running: 0, queued: 0, waiting: 0, completed: 0, failed: 0, cancelled: 0 }
+  const partial: RunStateName[] = []
+  for (const state of options.state === undefined ? states : [options.state]) {
+    const found: Found = new Map()
+    if (!(await find(journal, { state, workflow, limit }, found))) partial.push(state)
+    const counted = [...found.values()].slice(0, limit)
+    counts[state] = counted.length
+    if (state === 'running') counts.queued = counted.filter(Boolean).length
+  }
+  return partial.length === 0 ? counts : { ...counts, isPartial: true, partial }
+}
+
+/** Returns false if it has stopped at a bound. */
+async function find(journal: Journal, search: Search, found: Found): Promise<boolean> {
+  const { state, workflow, limit } = search
+  const placesAfter = await placesOf(journal, state)
+  const mustLoad = workflow !== undefined || state === 'running' || state === 'waiting'
+  let after: string | undefined
+  for (let looked = 0; found.size <= limit;) {
+    const page = await placesAfter(after)
+    if (page.length === 0) return true
+    if (looked >= limit * placesPerCountedRun) break
+    const places = page.filter(({ id }) => id !== undefined && !found.has(id))
+    if (mustLoad) {
+      const runs = (await runsAt(journal, places)).filter((run) => isWanted(run, search))
+      const queue = await Queue.of(journal, runs)
+      for (const run of runs) found.set(run.id, queue.has(run))
+    } else {
+      for (const { id } of await finalEnds(journal, places)) found.set(id!, false)
+    }
+    looked += page.length
+    after = page.at(-1)!.position
+  }
+  return false
+}
+
+/** The ends that no retry or start has followed. This spares a count the results of their steps. */
+async function finalEnds(journal: Journal, ends: readonly Place[]): Promise<readonly Place[]> {
+  const types = withQuiet(['Started', 'Retried'])
+  let final = ends
+  // An id may have thousands of later starts. So this reads the newest ones, and drops their ids from the query.
+  for (let open = ends; open.length > 0;) {
+    const match = open.map(({ id }) => ({ types, tags: [runTag(id!)] }))
+    const [to, limit] = [BigInt(open.at(-1)!.position), ends.length + 1]
+    const starts = await journal.read({ match, reverse: true, to, limit }).toArray()
+    const lastStartOf = ({ id }: Place): bigint =>
+      starts.find((start) => runIdOf(start) === id)?.id ?? 0n
+    final = final.filter((end) => lastStartOf(end) < BigInt(end.position))
+    open = starts.length < limit ? [] : open.filter((end) => lastStartOf(end) === 0n)
+  }
+  return final
+}

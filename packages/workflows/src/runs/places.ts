@@ -1,0 +1,114 @@
+/**
+ * The journal has no index of states. So lists and counts read the events or timers that a run in the wanted state must
+ * have, and load their runs. Each run has one such place that counts, so that it appears once.
+ */
+import { ArgumentError, type EventQueryItem } from '@goethe/core'
+import { describeValue } from '@goethe/core/contract'
+import { type Journal, executorName, ifAllowed } from '../journal/journal.js'
+import type { RunState } from '../journal/run-state.js'
+import {
+  aboutTags,
+  keyOf,
+  promptTypes,
+  runIdOf,
+  startTypes,
+  withQuiet,
+} from '../journal/stored-form.js'
+import { runsPerRead } from '../tuning.js'
+import { scheduledRun } from './find-run.js'
+import type { RunStateName } from './runs-api.js'
+
+export interface Place {
+  readonly id: string | undefined
+  /** The next page begins after this. */
+  readonly position: string
+  /** The run of a scheduled start, which has no event yet. */
+  readonly scheduled?: RunState
+  counts(run: RunState): boolean
+}
+
+/** Returns a page. An empty one is the end. */
+export type Places = (after: string | undefined) => Promise<Place[]>
+
+export const states: readonly RunStateName[] = [
+  'running',
+  'waiting',
+  'completed',
+  'failed',
+  'cancelled',
+]
+
+const endOfState = { completed: 'Completed', failed: 'Failed', cancelled: 'Cancelled' }
+
+export function checkState(state: RunStateName | undefined): void {
+  if (state === undefined || states.includes(state)) return
+  throw new ArgumentError(
+    `'state' must be running, waiting, completed, failed or cancelled; got ${describeValue(state)}`,
+  )
+}
+
+export async function placesOf(
+  journal: Journal,
+  state: RunStateName | undefined,
+  tag?: string,
+): Promise<Places> {
+  if (state === undefined || tag !== undefined) {
+    const match = { types: startTypes, tags: tag === undefined ? undefined : aboutTags([tag]) }
+    return events(journal, match, (run) => run.started?.position)
+  }
+  if (state === 'waiting') return timers(journal)
+  if (state !== 'running')
+    return events(journal, { types: [endOfState[state]] }, (run) => run.end?.position)
+  // A running run has a prompt after the executor's cursor. A caller who may not see cursors searches all prompts.
+  const cursor = await ifAllowed(journal.cursorOf(journal.topic, executorName))
+  const match = { types: withQuiet(promptTypes) }
+  return events(journal, match, (run) => run.lastPromptPosition, cursor?.id)
+}
+
+/** Loads the run of each place. A place that does not count for its run gives undefined. */
+export async function runsAt(
+  journal: Journal,
+  places: readonly Place[],
+): Promise<(RunState | undefined)[]> {
+  const loaded = await journal.loadAll(places.flatMap(({ id }) => id ?? []))
+  return places.map((place) => {
+    const run = loaded.get(place.id ?? '')
+    if (run !== undefined && place.counts(run)) return run
+    return run?.started === undefined ? place.scheduled : undefined
+  })
+}
+
+function events(
+  journal: Journal,
+  match: EventQueryItem,
+  positionOf: (run: RunState) => bigint | undefined,
+  to?: bigint,
+): Places {
+  return async (after) => {
+    if (after !== undefined && !/^\d+$/.test(after)) {
+      throw new ArgumentError(
+        `'after' must be 'next' of a page of this list; got ${describeValue(after)}`,
+      )
+    }
+    const from = after === undefined ? undefined : { before: BigInt(after) }
+    const reader = journal.read({ match, reverse: true, from, to, limit: runsPerRead })
+    return (await reader.toArray()).map((event) => ({
+      id: runIdOf(event),
+      position: String(event.id),
+      counts: (run) => run.exists && positionOf(run) === event.id,
+    }))
+  }
+}
+
+function timers({ log, topic }: Journal): Places {
+  return async (after) => {
+    const page = await log.scheduled(topic, { after, limit: runsPerRead })
+    return page.map((timer) => ({
+      id: runIdOf(timer),
+      position: timer.position,
+      ...(timer.type === 'Started' && { scheduled: scheduledRun(runIdOf(timer)!, timer) }),
+      counts: ({ id, pendingWaits: [first] }) =>
+        first !== undefined && keyOf(id, first.name) === timer.key,
+    }))
+  }
+}

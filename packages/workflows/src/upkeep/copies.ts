@@ -1,0 +1,81 @@
+/**
+ * The copy of a prompt must not wake a run that has nothing to do. So it has a mark, for which a worker skips it. But
+ * even a skipped delivery counts against a rate. Under a rate, the copy therefore gets a quiet type, which no worker is
+ * given. Release 0.6 cannot read these types, so its runs and its workers never meet them.
+ */
+import type { ConsumerDescription, LogEvent, NewEvent } from '@goethe/core'
+import type { Journal } from '../journal/journal.js'
+import type { RunState } from '../journal/run-state.js'
+import { type Entry, journalEvent, promptTypes, quietType } from '../journal/stored-form.js'
+import { describeExecutor, isHandled } from '../runs/queue.js'
+import { wholeCopyEvents } from '../tuning.js'
+
+/** Workers with a rate get `SweepDue` through this consumer, so that it does not count either. */
+export const sweeperName = 'sweeper'
+
+export interface Workers {
+  readonly executor: ConsumerDescription
+  /** True unless some worker lacks a rate, or is of release 0.6. */
+  readonly wantQuiet: boolean
+}
+
+export async function workersOf(journal: Journal): Promise<Workers> {
+  const executor = await describeExecutor(journal)
+  const sweeper = await journal.log.describeConsumer(journal.topic, sweeperName, { limit: 0 })
+  return { executor, wantQuiet: executor.instances <= sweeper.instances }
+}
+
+export function isIdleCopy(event: LogEvent): boolean {
+  return event.metadata?.['isIdle'] === true
+}
+
+/** `events` end with those of the run. If a prompt is not handled yet, the copy of `Started` stands in for it. */
+export function copiesOf(run: RunState, events: readonly LogEvent[], workers: Workers): NewEvent[] {
+  const own = events.slice(-run.entries.length)
+  const isOpenPrompt = (event: LogEvent): boolean =>
+    promptTypes.some((type) => type === event.type) &&
+    !isIdleCopy(event) &&
+    !isHandled(workers.executor, event.sequence)
+  const isDelayed = run.delay !== undefined && run.cancellation === undefined
+  const hasWork = run.end === undefined && !isDelayed && (run.isErased || own.some(isOpenPrompt))
+  const isQuiet = isDelayed || (workers.wantQuiet && !run.isFormat1)
+  return run.entries.flatMap((entry, index) => {
+    if (!isNeeded(run, entry)) return []
+    const isIdle = promptTypes.includes(entry.type) && !(hasWork && entry === run.started)
+    return journalEvent({
+      type: isIdle && isQuiet ? quietType(entry.type) : entry.type,
+      tags: entry.tags,
+      payload: shortened(run, entry, own[index]!),
+      metadata: { carriedFrom: String(entry.id), ...(isIdle && { isIdle }) },
+    })
+  })
+}
+
+/** Old reports, old attempts of a large run and the prompts that tell nothing new can go. */
+function isNeeded(run: RunState, entry: Entry): boolean {
+  if (entry.type === 'Progress') return entry === run.progress
+  if (entry.type === 'Retrying') return entry.reactions !== undefined || !isOldAttempt(run, entry)
+  if (entry.type !== 'Woken') return true
+  const { name = '', isDue, child, topic } = entry.data ?? {}
+  const { kind, wait } = run.operations.get(name) ?? {}
+  if (isDue && kind === 'step') return wait?.dueAt === entry.id
+  return (isDue ?? child ?? topic) !== undefined
+}
+
+/** The copy must fit into one write, but the size of a run counts neither errors nor the prompts of its children. */
+function shortened(run: RunState, entry: Entry, event: LogEvent): Uint8Array | string {
+  if (entry.type === 'Woken' && entry.data?.outcome !== undefined) {
+    const { name, child } = entry.data
+    if (run.operations.get(name)?.done !== undefined) return JSON.stringify({ name, child })
+  }
+  if (entry.type !== 'Retrying' || entry.data === undefined) return event.payload
+  const { name, message } = entry.data.error
+  return isOldAttempt(run, entry)
+    ? JSON.stringify({ ...event.json<object>(), error: { name, message } })
+    : event.payload
+}
+
+function isOldAttempt(run: RunState, { id, data }: Entry<'Retrying'>): boolean {
+  const isCurrent = run.operations.get(data?.name ?? '')?.wait?.since === id
+  return !isCurrent && run.entries.length > wholeCopyEvents
+}

@@ -1,0 +1,95 @@
+/** The functions of `on`. Each topic has one consumer, which all workers of the journal share. */
+import { ArgumentError, type ConsumerOptions, type EventHandler, type LogEvent } from '@goethe/core'
+import { checkOptions, describeValue } from '@goethe/core/contract'
+import { warn } from '@goethe/core/internal'
+import type { Settings } from '../execution/operation.js'
+import { type Journal, ifAllowed } from '../journal/journal.js'
+import { journalEvent, triggerSet, triggerTag } from '../journal/stored-form.js'
+import { erasureTagsMax } from '../limits.js'
+import { type StartArguments, type Starter, startOptionNames } from '../starter.js'
+import type { Member } from './consumer-set.js'
+
+export interface Trigger {
+  readonly topic: string
+  readonly runOf: (event: LogEvent) => StartArguments | undefined
+  readonly from: 'start' | 'end' | undefined
+}
+
+interface Parts {
+  readonly journal: Journal
+  readonly settings: Settings
+  readonly starter: Starter
+}
+
+/** Resolves to a function that opens the trigger's consumer. */
+export async function prepareTrigger(
+  parts: Parts,
+  trigger: Trigger,
+  concurrency: number,
+): Promise<() => Member> {
+  const { journal, starter } = parts
+  const { topic } = trigger
+  const name = `${journal.topic}-starter`
+  const isNew = (await journal.cursorOf(topic, name)) === undefined
+  const from = isNew ? await beginningOf(journal, trigger) : trigger.from
+  await warnOfRival(parts, topic)
+  const handler: EventHandler = (event) => startFrom(starter, trigger, event)
+  return () => ({
+    consumer: journal.log.consumer(topic, name, { from }),
+    handler,
+    options: { concurrency },
+  })
+}
+
+/** It finds the end before `work` resolves, so that the trigger misses no later event. */
+async function beginningOf(
+  { log }: Journal,
+  { topic, from }: Trigger,
+): Promise<ConsumerOptions['from']> {
+  if (from === 'start') return from
+  const options = { reverse: true, limit: 1, consistency: 'linearizable' } as const
+  const newest = await ifAllowed(log.read(topic, options).toArray())
+  if (newest === undefined) return from
+  if (from === 'end' || newest.length === 0) return { after: newest[0]?.id ?? 0n }
+  warn(
+    'GOETHE_TRIGGER_OLD_EVENTS',
+    `The function for '${topic}' in 'on' is new, so it now gets all earlier events of this topic. Pass from: 'end' to work() to skip the earlier events of a new trigger, or from: 'start' if you want them`,
+    { scope: log },
+  )
+  return 'start'
+}
+
+/** Releases of one service have a workflow in common. So the journal notes the workflows of each trigger's last worker. */
+async function warnOfRival({ journal, settings }: Parts, topic: string): Promise<void> {
+  const tags = [triggerTag(topic)]
+  const workflows = settings.catalog.names
+  const note = journalEvent({ type: triggerSet, tags, data: { workflows } })
+  const { lastId } = await journal.log.append(journal.topic, note)
+  const [earlier] = await journal
+    .read({ match: { tags }, reverse: true, from: { before: lastId }, limit: 1 })
+    .toArray()
+  if (earlier === undefined || earlier.redacted !== undefined) return
+  const others = earlier.json<{ workflows: string[] }>().workflows
+  if (others.some((other) => workflows.includes(other))) return
+  warn(
+    'GOETHE_TRIGGER_SHARED',
+    `A worker with other workflows (${others.join(', ')}) also has a function for '${topic}' in 'on'. While both run, each event goes to only one of them. Give each service its own journal with the option 'topic' of workflows()`,
+    { scope: journal, onWarning: (text) => settings.onError(new Error(text)) },
+  )
+}
+
+async function startFrom(starter: Starter, trigger: Trigger, event: LogEvent): Promise<void> {
+  const { topic, runOf } = trigger
+  const run = event.redacted === undefined ? runOf(event) : undefined
+  if (run === undefined) return
+  if (!Array.isArray(run)) {
+    throw new ArgumentError(
+      `The function for '${topic}' in 'on' must return [workflow, id, input] or undefined; got ${describeValue(run)}`,
+    )
+  }
+  // The input usually comes from the event, so `erase` must find the run by the event's tags.
+  const [workflow, id, input, options = {}] = run as StartArguments
+  checkOptions(options, startOptionNames)
+  const { tags = event.tags.slice(0, erasureTagsMax) } = options
+  await starter.start([workflow, id, input, { ...options, tags }], event.id)
+}
