@@ -8,6 +8,12 @@ export {
   postgresStore,
 } from './postgres-store.js'
 export { type SqliteDatabase, type SqliteStatement, sqliteStore } from './sqlite-store.js'
-export type { LevelDatabase, LevelOperation, LevelRange, LevelSublevel } from './level-database.js'
+export type {
+  LevelDatabase,
+  LevelOperation,
+  LevelRange,
+  LevelSublevel,
+  OlderLevelDatabase,
+} from './level-database.js'
 export { type LevelStore, levelStore } from './level-store.js'
 export type { LevelTransaction } from './level-transaction.js'

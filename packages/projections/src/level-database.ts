@@ -5,6 +5,15 @@ export interface LevelDatabase {
   sublevel(name: string[], options: { keyEncoding: 'utf8'; valueEncoding: 'utf8' }): LevelSublevel
 }
 
+/** The same part of a database of abstract-level 1, whose `sublevel` takes one name at a time. */
+export interface OlderLevelDatabase {
+  readonly supports: object
+  sublevel(
+    name: string,
+    options: { keyEncoding: 'utf8'; valueEncoding: 'utf8' },
+  ): LevelSublevel & OlderLevelDatabase
+}
+
 /** The part of a sublevel that the store uses. */
 export interface LevelSublevel {
   /** The database that contains it, and the prefix of its keys there. */

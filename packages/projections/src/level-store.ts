@@ -1,7 +1,13 @@
 import { ArgumentError } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
-import type { LevelDatabase, LevelRange, LevelSublevel } from './level-database.js'
+import type {
+  LevelDatabase,
+  LevelRange,
+  LevelSublevel,
+  OlderLevelDatabase,
+} from './level-database.js'
 import { LevelTransaction } from './level-transaction.js'
+import { openSublevel } from './open-sublevel.js'
 import type { ProjectionChange, ProjectionStore } from './projection-store.js'
 import { takingTurns } from './taking-turns.js'
 import { decodeVersions } from './versions.js'
@@ -13,7 +19,7 @@ const stateKey = 'state'
  * Keeps a read model in an abstract-level database, which may be that of the log. Keys are text, and
  * values are anything that JSON can hold. `apply` gets a `LevelTransaction`; queries use this object.
  */
-export function levelStore(database: LevelDatabase, name: string): LevelStore {
+export function levelStore(database: LevelDatabase | OlderLevelDatabase, name: string): LevelStore {
   if (typeof database?.sublevel !== 'function') {
     throw new ArgumentError(
       'The database must be an abstract-level database, such as new ClassicLevel(path); got ' +
@@ -35,10 +41,10 @@ export class LevelStore implements ProjectionStore<LevelTransaction> {
   #hasCleared = false
 
   /** @internal */
-  constructor(database: LevelDatabase, name: string) {
+  constructor(database: LevelDatabase | OlderLevelDatabase, name: string) {
     this.name = name
-    const path = ['goethe-projections', encodeURIComponent(name).replaceAll('!', '%21')]
-    this.#level = database.sublevel(path, { keyEncoding: 'utf8', valueEncoding: 'utf8' })
+    const escaped = encodeURIComponent(name).replaceAll('!', '%21')
+    this.#level = openSublevel(database, ['goethe-projections', escaped])
   }
 
   /** Resolves to undefined if there is no such key. */
