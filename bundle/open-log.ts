@@ -2,7 +2,7 @@ import type { BucketLog, BucketLogOptions } from '@goethe/bucket'
 import { ArgumentError, type EventLog } from '@goethe/core'
 import { checkBoolean } from '@goethe/core/contract'
 import type { SharedLog } from '@goethe/shared'
-import { type OpenLogOptions, openLog as openAlone } from '@goethe/store'
+import { type OpenLogOptions, checkDirectory, openLog as openAlone } from '@goethe/store'
 
 /**
  * Opens the log in a directory, and copies its writes to a bucket. It first downloads what the directory lacks.
@@ -14,7 +14,7 @@ import { type OpenLogOptions, openLog as openAlone } from '@goethe/store'
  * - GOETHE_UNAVAILABLE, GOETHE_UNAUTHENTICATED or GOETHE_FORBIDDEN if the bucket does not answer, or refuses.
  */
 export function openLog(
-  directory: string,
+  directory: string | URL,
   options: BucketLogOptions & { shared?: false | undefined },
 ): Promise<BucketLog>
 /**
@@ -24,12 +24,12 @@ export function openLog(
  * answer.
  */
 export function openLog(
-  directory: string,
+  directory: string | URL,
   options: Omit<OpenLogOptions, 'readOnly'> & { shared: true },
 ): Promise<SharedLog>
 /**
- * Opens the log in a directory, and creates one if the directory is empty. Rejects as `EventLog.open` does,
- * and with:
+ * Opens the log in a directory, and creates one if the directory is empty. `directory` is a path or a file URL.
+ * Rejects as `EventLog.open` does, and with:
  *
  * - GOETHE_LOCKED if the log is already open, in this process or another one. See the option `shared`.
  * - GOETHE_CORRUPT if the store is damaged.
@@ -37,17 +37,14 @@ export function openLog(
  *   it is empty and `create` is false.
  */
 export function openLog(
-  directory: string,
+  directory: string | URL,
   options?: OpenLogOptions & { shared?: false | undefined },
 ): Promise<EventLog>
 export async function openLog(
-  directory: string,
+  location: string | URL,
   { shared, bucket, ...others }: Partial<BucketLogOptions> & { shared?: boolean | undefined } = {},
 ): Promise<EventLog | SharedLog> {
-  if (/^postgres(ql)?:\/\//.test(directory))
-    throw new ArgumentError(
-      "openLog takes a directory. For a database, call openPostgresLog from 'goethe/postgres'",
-    )
+  const directory = checkDirectory(location)
   if (bucket !== undefined) {
     if (checkBoolean('shared', shared))
       throw new ArgumentError("A log with 'bucket' cannot be 'shared'")

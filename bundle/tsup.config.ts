@@ -3,6 +3,7 @@ import { type Options, defineConfig } from 'tsup'
 import manifest from '../package.json' with { type: 'json' }
 import { classNames } from '../scripts/class-names.mjs'
 import { consolePage } from '../scripts/console-page.mjs'
+import { checkedLevelDb } from './checked-leveldb.js'
 import { deferredPackages } from './deferred-packages.js'
 import { additions, forNode, postgres, web } from './entries.mjs'
 
@@ -53,11 +54,14 @@ const portable: Options = {
 export default defineConfig([
   {
     ...node,
+    // tsup would mark classic-level as external before `checkedLevelDb` sees it.
+    ...except(Object.keys(manifest.dependencies).filter((name) => name !== 'classic-level')),
     entry: { ...forNode, main: '../packages/cli/src/main.ts' },
-    esbuildPlugins: [consolePage, deferredPackages],
+    esbuildPlugins: [consolePage, checkedLevelDb, deferredPackages],
   },
   // By itself it loads only what it needs, as it runs every few seconds.
   { ...node, entry: { 'health-check': 'health-check.ts' }, splitting: false },
+  { ...node, entry: { 'leveldb-check': 'leveldb-check.ts' }, splitting: false, banner: {} },
   { ...portable, entry: { ...additions, ...postgres } },
   // These files import nothing, so a page can load them as they are.
   { ...portable, entry: { ...web, 'core-browser': forNode.core }, splitting: false },

@@ -17,6 +17,7 @@ export { type LogDatabaseOptions, logDatabase } from './database/log-database.js
 export { type OpenLogOptions, isDamage, lookAtDirectory, openLog } from './open-log.js'
 export { type SharingLock, isShared, lockSharing, pinForSharing } from './sharing-lock.js'
 export { type UserCheck, otherUserError } from './directory/other-user.js'
+export { checkDirectory } from './directory/directory-argument.js'
 export { absolutePath } from './directory/absolute-path.js'
 export { LostFiles, replacedAtOpening } from './directory/lost-files.js'
 export { PinnedDirectory } from './directory/pinned-directory.js'

@@ -21,6 +21,7 @@ import {
   contentOf,
   hasSegments,
 } from './directory/data-directory.js'
+import { checkDirectory } from './directory/directory-argument.js'
 import { logDatabase } from './database/log-database.js'
 import { replacedAtOpening } from './directory/lost-files.js'
 import { watchUser } from './directory/other-user.js'
@@ -53,7 +54,11 @@ export interface OpenLogOptions extends EventLogOptions {
  * - GOETHE_INVALID_STORE if the store cannot be opened, if the directory has other contents, or if
  *   it is empty and `create` is false.
  */
-export async function openLog(directory: string, options: OpenLogOptions = {}): Promise<EventLog> {
+export async function openLog(
+  location: string | URL,
+  options: OpenLogOptions = {},
+): Promise<EventLog> {
+  const directory = checkDirectory(location)
   if (!options.readOnly || !needsCopy(directory)) return openDirectory(directory, options)
   await prepareDirectory(directory, false)
   try {
