@@ -1,4 +1,6 @@
 // The steps of `npm run platforms`.
+import { checkBrowserLevel } from './browser-level.mjs'
+import { checkMissingLevelDb, checkStores } from './stores.mjs'
 import { checkJest, checkVitest } from './test-runners.mjs'
 import { checkTypeScript } from './typescript.mjs'
 import { checkWine } from './wine.mjs'
@@ -7,6 +9,9 @@ import { checkYarn } from './yarn.mjs'
 
 /** @type {import('../smoke/run-checks.mjs').Checks} */
 export const checks = {
+  stores: ['Running on the stores of other projects', checkStores],
+  'browser-level': ['Building for browsers, and running in two tabs', checkBrowserLevel],
+  'no-leveldb': ['Running without a binary of LevelDB', checkMissingLevelDb],
   vitest: ['Testing with Vitest, jsdom and fake timers', checkVitest],
   'jest-29': ['Testing with Jest 29', (folder) => checkJest(folder, '29.7.0')],
   'jest-30': ['Testing with Jest 30', (folder) => checkJest(folder, '30.5.2')],

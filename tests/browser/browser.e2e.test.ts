@@ -48,6 +48,19 @@ describe.skipIf(!hasChromium)('in a browser', () => {
     expect(await page.evaluate(() => read())).toEqual(['one', 'two'])
   })
 
+  test.each(['with', 'without'])(
+    '%s Web Locks, a second log opens only after the first has closed',
+    async (way) => {
+      if (way === 'without') {
+        await page.addInitScript('delete Navigator.prototype.locks')
+        await open(page)
+      }
+      expect(await page.evaluate(() => openAgain())).toBe('GOETHE_LOCKED')
+      await page.evaluate(() => closeLog())
+      await expect.poll(() => page.evaluate(() => openAgain())).toBe('opened')
+    },
+  )
+
   test('a reader that follows gets the next event that is appended', async () => {
     expect(await page.evaluate(() => firstFollowed('fresh'))).toBe('fresh')
   })

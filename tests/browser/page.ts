@@ -4,6 +4,8 @@ import { BrowserLevel } from 'browser-level'
 
 declare global {
   var append: (texts: string[]) => Promise<{ firstSequence: number; lastSequence: number }>
+  var openAgain: () => Promise<unknown>
+  var closeLog: () => Promise<void>
   var read: () => Promise<string[]>
   var firstFollowed: (text: string) => Promise<string>
 }
@@ -18,6 +20,14 @@ globalThis.append = async (texts) => {
   )
   return { firstSequence, lastSequence }
 }
+
+globalThis.closeLog = () => log.close()
+
+globalThis.openAgain = () =>
+  EventLog.open(new BrowserLevel('events')).then(
+    (again) => again.close().then(() => 'opened'),
+    (error: { code?: string }) => error.code,
+  )
 
 globalThis.read = async () => {
   const events = await log.read('orders').toArray()
