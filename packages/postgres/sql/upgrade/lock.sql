@@ -9,6 +9,19 @@ declare
   next_table regclass;
   give_up_at timestamptz;
 begin
+  -- PostgreSQL cancels an autovacuum for a lock that has waited for `deadlock_timeout`. This lock stops no read and no
+  -- write, so it can wait that long. It also keeps autovacuum away until the upgrade commits.
+  begin
+    perform set_config('lock_timeout', (setting::int + 3000)::text, true) from pg_settings where name = 'deadlock_timeout';
+    foreach next_table in array tables loop
+      execute format('lock table %s in share update exclusive mode', next_table);
+    end loop;
+    perform set_config('lock_timeout', own_timeout, true);
+  exception when lock_not_available or deadlock_detected then
+    raise 'Maintenance, such as VACUUM or REINDEX, keeps the upgrade from locking the table %', next_table
+      using errcode = 'GT022', hint = 'Nothing has changed. Run the upgrade again later.';
+  end;
+
   for attempt in 1 .. 10 loop
     exit when tables = '{}';
 

@@ -1,5 +1,7 @@
 -- What an upgrade has added gets the owner and the grants of its kind: those of the table `stored_events`, of the
 -- sequence `numbers`, or of the procedure `change`. So the application's role goes on without new grants.
+-- An owner may have revoked the rights to change events, so a new table also gets the rights to change `calls`, which
+-- each writer has.
 declare
   added record;
   granted record;
@@ -23,7 +25,12 @@ begin
     if added.is_foreign then execute format('alter %s %s owner to %s', added.kind, added.name, added.owner::regrole); end if;
     continue when added.grants is null;
     if added.kind = 'routine' then execute format('revoke execute on routine %s from public', added.name); end if;
-    for granted in select * from aclexplode(added.grants) where grantee <> added.owner loop
+    for granted in
+      select * from aclexplode(added.grants) where grantee <> added.owner
+      union all
+      select * from aclexplode((select relacl from pg_class where oid = 'goethe.calls'::regclass))
+      where added.kind = 'table' and grantee <> added.owner and privilege_type in ('INSERT', 'UPDATE', 'DELETE')
+    loop
       execute format('grant %s on %s %s to %s %s', granted.privilege_type, added.kind, added.name,
         case when granted.grantee = 0 then 'public' else granted.grantee::regrole::text end,
         case when granted.is_grantable then 'with grant option' end);

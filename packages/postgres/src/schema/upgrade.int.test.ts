@@ -2,6 +2,7 @@ import { execFile, spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { applicationRole } from '../../tests-support/administration.js'
 import { faultyPool } from '../../tests-support/faulty-pool.js'
 import { Pgbouncer, hasPgbouncer } from '../../tests-support/pgbouncer.js'
 import { hasPostgres, postgresPrograms } from '../../tests-support/postgres-server.js'
@@ -12,7 +13,7 @@ import { inspectDatabase, schemaSql, upgradeSchema } from '../index.js'
 import { PostgresLog } from '../postgres-log.js'
 
 describe.skipIf(!hasPostgres)('the upgrade of a schema', () => {
-  const database = useDatabase()
+  const database = useDatabase(['autovacuum_naptime=1'])
   const sql = (text: string) => database.pool.query(text)
   const as = (user: string) =>
     database.newPool({ connectionString: database.server.address.replace('postgres@', `${user}@`) })
@@ -160,6 +161,29 @@ describe.skipIf(!hasPostgres)('the upgrade of a schema', () => {
     expect(
       (await (await database.open({ schema: upgraded }, as('using_it'))).append('a', 'x')).count,
     ).toBe(1)
+  })
+
+  test('a role that may not change events can change the tables that an upgrade adds', async () => {
+    const schema = await firstSchema()
+    const { role, pool } = await applicationRole(database, schema)
+    await sql(`revoke update, delete on ${schema}.stored_events from ${role}`)
+    await upgradeSchema(database.pool, { schema })
+    const { rows } = await pool.query(
+      `select distinct relname from pg_class, unnest('{select,insert,update,delete}'::text[]) wanted
+       where relnamespace = $1::regnamespace and relkind = 'r' and not has_table_privilege(oid, wanted)`,
+      [schema],
+    )
+    expect(rows).toEqual([{ relname: 'stored_events' }])
+  })
+
+  test('an autovacuum gives way to the upgrade', async () => {
+    const schema = await firstSchema()
+    await sql(`
+      alter table ${schema}.marks set (autovacuum_vacuum_cost_delay = 100, autovacuum_vacuum_cost_limit = 1);
+      insert into ${schema}.marks (id) select 0 from generate_series(1, 50000)`)
+    const vacuums = `select from pg_stat_activity where query like 'autovacuum:%${schema}.marks'`
+    await expect.poll(async () => (await sql(vacuums)).rowCount).toBe(1)
+    expect(await upgradeSchema(database.pool, { schema })).toMatchObject({ version: schemaVersion })
   })
 
   test('a process that may not upgrade works, warns once, and names the command when a feature needs more', async () => {
