@@ -29,7 +29,7 @@ export async function describeConsumer(
 ): Promise<ConsumerDescription> {
   const { topics, limit, backlog } = checkDescribeConsumer(selector, consumer, options)
   const request = { topics: topics.name, consumer, limit, backlog: backlog || undefined }
-  const answer = await database.ask('describe_consumer', request)
+  const answer = await database.askCurrent(undefined, 'describe_consumer', request)
   return withJson({
     instances: answer.instances,
     running: answer.running.map(runningOf),

@@ -95,7 +95,7 @@ export class CursorCalls implements CursorTransport {
 
   lag(): Promise<number> {
     const query = queryOf(this.#cursor.match)
-    return this.#context.database.ask('cursor_lag', { ...this.#name, query })
+    return this.#context.database.askCurrent(undefined, 'cursor_lag', { ...this.#name, query })
   }
 
   async position(): Promise<CursorPosition | undefined> {

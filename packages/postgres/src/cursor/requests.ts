@@ -15,10 +15,9 @@ export async function placeOf(
   topic: string,
   position: CheckedPosition,
 ): Promise<Place> {
-  if (position.type === 'end') {
-    await positions.completeEnd()
-    return { id: textOfId(idMax) }
-  }
+  // A pending event gets the time of its COMMIT, which may lie before the position.
+  if (position.type === 'end' || position.type === 'id') await positions.completeEnd()
+  if (position.type === 'end') return { id: textOfId(idMax) }
   // This refuses a time in the wrong unit, also in place of a sequence.
   const { id } = await positions.startOf(topic, position, false)
   return position.type === 'sequence' ? { sequence: position.sequence } : { id: textOfId(id) }

@@ -159,6 +159,7 @@ export class Readers {
       after: backwards ? 0n : id - 1n,
       through: backwards ? id : idMax,
       countMax: 1,
+      isFirst: true,
       backwards,
     })
     return events[0]

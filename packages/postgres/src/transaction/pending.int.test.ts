@@ -20,6 +20,7 @@ import {
 type Log = PostgresLog & { schema: string }
 
 const event = { type: 'Placed', tags: ['order:1'], payload: 'secret' }
+const tomorrow = new Date(Date.now() + 86_400_000)
 const manyAppends = async (events: TransactionLog): Promise<void> => {
   for (let call = 0; call < 32; call++) await events.append('a', 'x'.repeat(1000))
 }
@@ -62,6 +63,13 @@ describe.skipIf(!hasPostgres)('an event whose process has ended right after its 
       async (log) => (await log.read('*', { match: { types: ['Placed'] } }).toArray()).length,
     ],
     ['seek', async (log) => (await log.seek('a', 1))?.sequence],
+    ["seek to 'start'", async (log) => (await log.seek('a', 'start'))?.sequence],
+    ["seek to 'end'", async (log) => (await log.seek('a', 'end'))?.sequence],
+    [
+      'seek to a time',
+      async (log) => (await log.seek('a', tomorrow, { nearest: 'previous' }))?.sequence,
+    ],
+    ['the lag of a cursor', (log) => log.cursor('a', 'reader').lag()],
     ['describe', async (log) => (await log.describe('a')).count],
     ['topics', async (log) => (await log.topics()).length],
     ['histogram', async (log) => (await log.histogram('a'))[0]?.count],
@@ -141,9 +149,12 @@ describe.skipIf(!hasPostgres)('an event whose process has ended right after its 
     expect(rows.map(({ attname }) => attname)).toEqual(['at', 'call', 'number', 'round'])
   })
 
-  test("lies before a cursor that seeks 'end'", async () => {
+  test.each([
+    ['the end', 'end'],
+    ['a later time', tomorrow],
+  ] as const)('lies before a cursor that seeks %s', async (_, position) => {
     const log = await withPending({ holdScheduled: true })
-    await log.cursor('a', 'late').seek('end')
+    await log.cursor('a', 'late').seek(position)
     await log.append('a', 'later')
     expect(await log.cursors()).toMatchObject([{ lag: 1 }])
   })
