@@ -1,10 +1,10 @@
 import type { Pool } from 'pg'
 import { describe, expect, test } from 'vitest'
-import { dumpOf, tablesOf } from '../tests-support/administration.js'
+import { dumpOf, newDatabase, tablesOf } from '../tests-support/administration.js'
 import { exportOf, problemsOf } from '../tests-support/exports.js'
 import { hasPostgres } from '../tests-support/postgres-server.js'
 import { useDatabase } from '../tests-support/test-database.js'
-import type { PostgresLog } from './index.js'
+import { type PostgresLog, schemaSql } from './index.js'
 
 describe.skipIf(!hasPostgres)('after a restore or a move', () => {
   const database = useDatabase()
@@ -69,6 +69,34 @@ describe.skipIf(!hasPostgres)('after a restore or a move', () => {
       expect(sessions.rows[0].last).toBeGreaterThan(rows[0].used)
     },
   )
+
+  test('data that were loaded over the first rows of a new log are refused, and the advice mends it', async () => {
+    const { schema, id } = await usedLog()
+    const dump = await dumpOf(database, schema, ['--data-only'])
+    const connectionString = await newDatabase(database)
+    const pool = database.newPool({ connectionString })
+    await pool.query(schemaSql({ schema }))
+    await expect(dump.restoreDespiteErrors(connectionString)).rejects.toThrow()
+    // The next migration must not hide it.
+    await pool.query(schemaSql({ schema }))
+    await expect(database.open({ schema }, pool)).rejects.toMatchObject({
+      code: 'GOETHE_INVALID_STORE',
+      message: expect.stringContaining('Truncate all its tables'),
+    })
+
+    await pool.query(`truncate ${(await tablesOf(pool, schema)).join()}`)
+    await dump.restore([], connectionString)
+    const log = await database.open({ schema }, pool)
+    expect([log.id, await textsOf(log, 'jobs')]).toEqual([id, ['1', '2']])
+  })
+
+  test('a logical move into a schema that had another id keeps the id of the log', async () => {
+    const { schema, id } = await usedLog()
+    const pool = await replicate(schema)
+    await pool.query(`select setval('${schema}.id_high', 1), setval('${schema}.id_low', 2)`)
+    const log = await database.open({ schema }, pool)
+    expect([log.id, (await log.append('jobs', 'x')).firstSequence]).toEqual([id, 3])
+  })
 
   test('the log knows each of its sequences', async () => {
     const { schema } = await database.open()

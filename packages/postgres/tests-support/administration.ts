@@ -9,6 +9,8 @@ let names = 0
 export interface Dump {
   /** Runs `pg_restore` with these options, into the test's own database unless `address` names another. */
   restore(options?: readonly string[], address?: string): Promise<void>
+  /** Goes on after an error, as `pg_restore` and `psql` do by default, and rejects at the end. */
+  restoreDespiteErrors(address: string): Promise<unknown>
   /** Restores the dump into a new database, and returns a pool of it. */
   copy(): Promise<Pool>
 }
@@ -35,6 +37,7 @@ export async function dumpOf(
     void (await run('pg_restore', '--exit-on-error', `--dbname=${target}`, ...more, file))
   return {
     restore,
+    restoreDespiteErrors: (target) => run('pg_restore', `--dbname=${target}`, file),
     async copy() {
       const connectionString = await newDatabase(database)
       await restore([], connectionString)

@@ -86,6 +86,10 @@ end $$;
 -- storage servers instead.
 create function goethe.describe_log(request jsonb) returns jsonb language plpgsql as $$
 begin
+  if goethe.has_foreign_data() then
+    raise 'The log has the events of a dump, but not its id and its history, because the tables were not empty'
+      using errcode = 'GT023';
+  end if;
   perform goethe.place_on_opening(request);
   return (select jsonb_build_object(
     'id', id,

@@ -44,6 +44,16 @@ begin
       where id is distinct from goethe.kept_id()) changed;
 end $$;
 
+-- Whether somebody has loaded the data of another log over the first rows of this one. The rows of `log`, `marks` and
+-- `spans` are refused as duplicates then, so the first span is still the one that this log has written itself. But the
+-- events arrive, and so do the sequences with the other log's id.
+create function goethe.has_foreign_data() returns boolean language plpgsql as $$
+begin
+  if (goethe.kept_id() <> (select id from goethe.log)) is not true then return false; end if;
+  return exists (select from goethe.spans where number = 1 and incarnation like '% ' || xmin::text)
+    and (exists (select from goethe.topics) or exists (select from goethe.waiting));
+end $$;
+
 -- Adds the rows that an empty log has. They are missing after TRUNCATE, and in a dump without data. The log keeps its id,
 -- because running processes rely on it, and the new span tells everybody that the earlier history is gone.
 create function goethe.add_first_rows(request jsonb) returns jsonb language plpgsql as $$
@@ -58,7 +68,7 @@ begin
         goethe.schema_version(), goethe.oldest_version())
       on conflict do nothing;
   end if;
-  perform goethe.keep_id();
+  if not goethe.has_foreign_data() then perform goethe.keep_id(); end if;
   insert into goethe.marks (id) select 0 where not exists (select from goethe.marks);
   -- A log with events begins its span in `continue_history`. During an import, an open span would let writers in.
   if not exists (select from goethe.spans) and goethe.last_id() = 0 and not goethe.is_importing() then

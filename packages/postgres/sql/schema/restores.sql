@@ -34,6 +34,7 @@ declare
   e record;
 begin
   if goethe.is_importing() then return null; end if;
+  if goethe.has_foreign_data() then return 'log'; end if;
   if goethe.lacks_events() then return 'stored_events'; end if;
   for e in select id, topic, tags[1] as tag from goethe.stored_events order by id desc limit 100 loop
     if not exists (select from goethe.topics t where t.topic = e.topic) then return 'topics'; end if;

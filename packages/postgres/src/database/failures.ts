@@ -36,6 +36,11 @@ const refusals: readonly [start: string, code: GoetheErrorCode, advice: string][
   ['GT012', 'GOETHE_CORRUPT', 'Use a complete, intact backup'],
   ['GT020', 'GOETHE_FORMAT', 'Upgrade Goethe'],
   ['GT021', 'GOETHE_INVALID_STORE', 'Restore all tables of the schema, or empty all of them'],
+  [
+    'GT023',
+    'GOETHE_INVALID_STORE',
+    'A new schema has a few rows. Truncate all its tables, and load the dump again',
+  ],
   ['GT022', 'GOETHE_UNAVAILABLE', 'Nothing has changed; run the upgrade again later'],
   ['22', 'GOETHE_INTERNAL', 'Please report this bug in Goethe'],
   ['54', 'GOETHE_LIMIT', 'Send less in one call'],
