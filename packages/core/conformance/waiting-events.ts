@@ -70,6 +70,28 @@ export function waitingEventTests({ group, test }: Suite): void {
         assertEqual([waiting, oldestWaitingAt], [0, undefined])
       })
 
+      test(`redacted events of ${kind} do not wait`, async ({ log }) => {
+        const events = ['gone', 'gone', 'kept', 'gone', 'kept'].map((tag) => ({ tags: [tag] }))
+        await log.append('a', events)
+        await log.append('other', events)
+        const ended = log.consumer(topics, 'worker', { maxInFlight: 1 })
+        await ended[Symbol.asyncIterator]().next()
+        await ended.close()
+        await log.redact('*', { match: { tags: ['gone'] }, reason: 'Cancelled' })
+        assertEqual(await countsOf(log), { waiting: 2 })
+        const { backlog } = await log.describeConsumer(topics, 'worker', {
+          backlog: true,
+          limit: 2,
+        })
+        assertEqual(
+          backlog!.waiting.map(({ sequence }) => sequence),
+          [3, 5],
+        )
+        await log.redact('a', { match: { tags: ['kept'] }, reason: 'Cancelled' })
+        const { waiting, oldestWaitingAt } = await listed(log)
+        assertEqual([waiting, oldestWaitingAt], [0, undefined])
+      })
+
       test(`a dead letter of ${kind} waits only after its replay`, async ({ log }) => {
         await log.append('a', 'fails')
         const options = { maxAttempts: 1, deadLetter: 'a-failed' }

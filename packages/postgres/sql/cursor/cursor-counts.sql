@@ -48,7 +48,7 @@ end $$;
 
 -- Counts up to 100,000 deliveries of a cursor by their states, and fetches none of their events. Trims and deletions
 -- remove the start of a topic, so its row tells which events are gone. That is looked up for the 1,000 topics with the
--- oldest deliveries.
+-- oldest deliveries. A redacted event is a removed job, and does not wait; the index `redacted_events` has those.
 --
 -- A bitmap scan visits each page once, however retries have scattered the rows. Call no other function here, because
 -- the session would keep its plan without index scans.
@@ -63,16 +63,22 @@ begin
       attempts > 0 as has_attempt, lease is null and due_at is not null as is_delayed,
       lease is not null and due_at > now and started_at is not null as is_running
     from goethe.deliveries where cursor = of_cursor limit 100001),
+  redacted as materialized (
+    select coalesce(jsonb_object_agg(id, true), '{}') as ids from (select id from goethe.stored_events
+      where starts_with(metadata, '{"redacted":{"at":')
+        and id between (select min(id) from listed) and (select max(id) from listed) limit 10000) events),
   removed as materialized (
     select jsonb_object_agg(topic, coalesce(
       (select greatest(t.trimmed_id, t.first_id - 1) from goethe.topics t where t.topic = oldest.topic), last_id)) as ids
     from (select topic, max(id) as last_id from listed group by topic order by min(id) limit 1000) oldest)
   select count(*), count(*) filter (where not is_replay), count(*) filter (where has_attempt or is_delayed),
       count(*) filter (where is_delayed), count(*) filter (where is_delayed and not has_attempt),
-      count(*) filter (where not is_delayed and not is_running),
-      min(id) filter (where not is_delayed and not is_running), (select count(*) > 100000 from listed)
+      count(*) filter (where waits),
+      min(id) filter (where waits), (select count(*) > 100000 from listed)
     into total, own, begun, delayed, postponed, waiting, oldest_id, is_partial
-    from listed where id > coalesce(((select ids from removed)->>topic)::bigint, 0);
+    from listed,
+      lateral (select not (is_delayed or is_running or jsonb_exists((select ids from redacted), id::text)) as waits) state
+    where id > coalesce(((select ids from removed)->>topic)::bigint, 0);
 end $$;
 
 -- Whether these ranges of an index have fewer than `bound` entries together.
@@ -188,10 +194,13 @@ declare
   search jsonb := goethe.search_in(c.topics, query);
   has_inherited boolean := exists (select from goethe.inherited where cursor = c.number);
   through bigint;
+  redacted int;
 begin
   if c.read_id >= mark or (query is null and not has_inherited and not goethe.is_several(c.topics)) then
-    count := unread;
-    oldest_id := (select id from goethe.find(search, c.read_id, mark, 1));
+    redacted := (select count(*) from (select topic from goethe.redacted_between(c.read_id, mark) order by id limit 10000) e
+      where e.topic = c.topics);
+    count := greatest(unread - redacted, 0);
+    oldest_id := (select min(id) from goethe.find(search, c.read_id, mark, redacted + 1) e where not goethe.is_redacted(e));
     is_partial := false;
     return;
   end if;
@@ -199,6 +208,6 @@ begin
   select count(*) filter (where waits and number <= 1000), min(id) filter (where waits), count(*) > 1000 or through < mark
     into count, oldest_id, is_partial
     from (select id, row_number() over () as number,
-        not (has_inherited and goethe.was_finished(c.number, topic, id)) as waits
-      from goethe.find(search, c.read_id, through, 1001)) events;
+        not goethe.is_redacted(e) and not (has_inherited and goethe.was_finished(c.number, topic, id)) as waits
+      from goethe.find(search, c.read_id, through, 1001) e) events;
 end $$;

@@ -207,20 +207,24 @@ declare
   mark bigint := goethe.last_mark();
   through bigint := mark;
   waiting jsonb[];
+  redacted int;
 begin
   if c.number is null then return '{"waiting": [], "isPartial": false, "running": [], "definitions": []}'; end if;
   waiting := array(select goethe.backlog_job(limit_by, event.e, d.is_replay)
     from (select * from goethe.deliveries where cursor = c.number order by id limit 10000) d,
-      lateral (select e from goethe.stored_events e where e.id = d.id offset 0) event
+      lateral (select e from goethe.stored_events e where e.id = d.id and not goethe.is_redacted(e) offset 0) event
     where case when d.lease is null then d.due_at is null else not (d.due_at > cursor_now and d.started_at is not null) end
     order by d.id limit count_max + 1);
   if cardinality(waiting) <= count_max and c.read_id < mark then
     if goethe.query_of_cursor(c) is not null or goethe.is_several(c.topics) then
       through := goethe.reach_of(search, c.read_id, mark);
     end if;
+    redacted := (select count(*) from (select topic from goethe.redacted_between(c.read_id, through) order by id limit 10000) e
+      where goethe.reads(c.topics, e.topic));
     waiting := waiting || array(select goethe.backlog_job(limit_by, e, false)
-      from goethe.find(search, c.read_id, through, count_max + 1 - cardinality(waiting)) e
-      where not goethe.was_finished(c.number, e.topic, e.id));
+      from goethe.find(search, c.read_id, through, count_max + 1 - cardinality(waiting) + redacted) e
+      where not goethe.is_redacted(e) and not goethe.was_finished(c.number, e.topic, e.id)
+      limit count_max + 1 - cardinality(waiting));
   end if;
   return jsonb_build_object('waiting', waiting[1:count_max], 'definitions', definitions,
     'isPartial', cardinality(waiting) > count_max or through < mark

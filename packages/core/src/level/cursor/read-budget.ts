@@ -36,6 +36,10 @@ export class ReadBudget {
     return this.spent >= this.#stepsMax
   }
 
+  get isHalfSpent(): boolean {
+    return this.spent * 2 >= this.#stepsMax
+  }
+
   /** Counts work that needs no read of the store. */
   spend(steps: number, bytes = 0): void {
     this.#steps += steps

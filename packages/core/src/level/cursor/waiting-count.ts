@@ -1,6 +1,7 @@
 /**
  * Counts the events that wait for a worker of a consumer, and lists the oldest. The count reads only the gaps between
- * the acknowledged and the delayed events, so a long run of those costs nothing.
+ * the acknowledged and the delayed events, so a long run of those costs nothing. A redacted event is a removed job, and does
+ * not count.
  */
 import type { CursorDescription } from '../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
@@ -15,9 +16,11 @@ import { isInterruptedQuery } from '../../contract/format/cursor-queries.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { isCopyWithin, isOf, originalOf } from '../../contract/format/dead-letter-origin.js'
 import { finishedTest } from '../../contract/format/inherited-work.js'
+import { isRedacted } from '../../contract/format/redaction-mark.js'
 import { type WorkAhead, isDelayed } from '../../contract/format/work-ahead.js'
 import { waitingCountMax } from '../../contract/limits.js'
 import { type ReadBudget, endsCount } from './read-budget.js'
+import { redactedSequences } from './redacted-sequences.js'
 
 export type Waiting = Pick<CursorDescription, 'waiting' | 'isWaitingPartial' | 'oldestWaitingAt'>
 
@@ -108,7 +111,9 @@ async function sourcesOf(
   const own = await ownEvents(budget, cursor, live, running)
   const replays = (record.replays ?? []).map(({ topic, firstId, ahead }): Source => {
     const waits = (letter: LogEvent): boolean =>
-      isOf(letter, topics.name, consumer) && !running.has(originalOf(letter)!.id)
+      isOf(letter, topics.name, consumer) &&
+      !isRedacted(letter.attributes) &&
+      !running.has(originalOf(letter)!.id)
     const gaps = gapsIn(ahead, 0n)
     return {
       selector: { type: 'topic', topic },
@@ -122,11 +127,12 @@ async function sourcesOf(
 
 /** The events of the consumer's topics. */
 async function ownEvents(
-  { context }: ReadBudget,
+  budget: ReadBudget,
   { topics: { selector }, record }: CountedCursor,
   live: LiveWork | undefined,
   running: ReadonlySet<bigint>,
 ): Promise<Source> {
+  const { context } = budget
   const starts = new QueryStarts()
   const queries = presentQueries(starts.restore(record.queries ?? []))
   const wantsAll = queries.length === 0 || queries.some(({ text }) => text === '')
@@ -137,6 +143,7 @@ async function ownEvents(
   }
   const waits = (event: LogEvent): boolean =>
     !running.has(event.id) &&
+    !isRedacted(event.attributes) &&
     !isCopyWithin(selector, event) &&
     isInherited?.(event) !== true &&
     ((wantsAll && queries.length < 2) || isWanted(event))
@@ -149,9 +156,13 @@ async function ownEvents(
   }
   const { trimmed, lastSequence } = await context.states.load(selector.topic)
   const begun = live?.running.filter(({ topic }) => topic === selector.topic) ?? []
-  const gaps = openSequences(record, begun, trimmed.sequence, lastSequence)
+  const mustRead = !wantsAll || isInherited !== undefined
+  const afterId = record.id > trimmed.id ? record.id : trimmed.id
+  const redacted = mustRead ? [] : await redactedSequences(budget, selector.topic, afterId)
+  const others = [...begun.map(({ sequence }) => sequence), ...redacted]
+  const gaps = openSequences(record, others, trimmed.sequence, lastSequence)
   const firstId = gaps[0]?.from === BigInt(record.sequence + 1) ? record.id + 1n : undefined
-  if (!wantsAll || isInherited !== undefined) return { selector, gaps, match, firstId, waits }
+  if (mustRead) return { selector, gaps, match, firstId, waits }
   const count = gaps.reduce((sum, { from, to }) => sum + Number(to - from) + 1, 0)
   return { selector, gaps, firstId, count, waits: () => true }
 }
@@ -163,17 +174,17 @@ function presentQueries(stored: NonNullable<CursorRecord['queries']>): HashedQue
   return (present.length > 0 ? present : all).map(({ text }) => new HashedQuery(text))
 }
 
-/** The sequences of a topic that are neither trimmed, acknowledged, delayed nor running. */
+/** The sequences of a topic that are neither trimmed, acknowledged, delayed nor among `others`. */
 function openSequences(
   record: CursorRecord,
-  running: readonly LogEvent[],
+  others: readonly number[],
   trimmed: number,
   last: number,
 ): Gap[] {
   const closed = [
     ...record.acknowledged,
     ...(record.postponed?.ranges ?? []),
-    ...running.map(({ sequence }) => ({ from: sequence, to: sequence })),
+    ...others.map((sequence) => ({ from: sequence, to: sequence })),
     { from: last + 1, to: Infinity },
   ]
   closed.sort((one, other) => one.from - other.from)
