@@ -10,6 +10,7 @@ import type {
   ProducerSequence,
 } from '../api/append-api.js'
 import { checkBoolean, checkOptions } from '../arguments/arguments.js'
+import { appendHints } from '../arguments/option-hints.js'
 import { checkLabel } from '../arguments/event-label.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { plainCopy } from '../arguments/plain-copy.js'
@@ -73,7 +74,7 @@ function checkPart(
       time: undefined,
     }
   }
-  checkOptions(conditions, appendOptionNames)
+  checkOptions(conditions, appendOptionNames, appendHints)
   const { expect, unless, producer, time, keepRecords } = conditions
   const part: AppendPart = {
     topic,

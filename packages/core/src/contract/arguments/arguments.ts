@@ -2,14 +2,19 @@ import { ArgumentError } from '../errors.js'
 import { describeValue } from './names.js'
 
 /** Throws ArgumentError for an unknown option, and lists the known ones. */
-export function checkOptions(options: unknown, known: readonly string[]): void {
+export function checkOptions(
+  options: unknown,
+  known: readonly string[],
+  hints?: Readonly<Record<string, string>>,
+): void {
   if (options === undefined) return
   if (typeof options !== 'object' || options === null) {
     throw new ArgumentError(`Options must be an object; got ${describeValue(options)}`)
   }
   for (const name of Object.keys(options)) {
     if (known.includes(name)) continue
-    throw new ArgumentError(`Unknown option '${name}'; the options are ${known.join(', ')}`)
+    const hint = hints && Object.hasOwn(hints, name) ? `. ${hints[name]}` : ''
+    throw new ArgumentError(`Unknown option '${name}'; the options are ${known.join(', ')}${hint}`)
   }
 }
 
