@@ -109,6 +109,13 @@ const callsOfMethods: Record<Method, Calls> = {
     },
   },
   pauseConsumer: { 'with delayed retries': ({ log }) => log.pauseConsumer(mailTopics, 'mailer') },
+  setHold: {
+    async 'with delayed retries'({ log, begin }) {
+      await log.setHold(mailTopics, 'mailer', true)
+      await begin()
+      await log.setHold(mailTopics, 'mailer', false)
+    },
+  },
   resumeConsumer: {
     async 'with delayed retries'({ log, begin }) {
       await log.pauseConsumer(mailTopics, 'mailer')

@@ -68,7 +68,7 @@ import {
   withJson,
   checkErasureOptions,
 } from '@goethe/core/contract'
-import { erasing, startOf } from '@goethe/core/internal'
+import { DeclaredHolds, erasing, startOf } from '@goethe/core/internal'
 import {
   type ArgumentsOf,
   type Method,
@@ -122,6 +122,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   readonly #sender: AppendSender
   readonly #consumers = new Set<RemoteConsumer>()
   readonly #calls = new CallsInFlight()
+  readonly #holds = new DeclaredHolds((...given) => this.#operate('setHold', given))
   #closing: Promise<void> | undefined
 
   /** @internal Use `connect`. */
@@ -228,7 +229,13 @@ export class Client extends TypedEventEmitter implements EventLogApi {
 
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): RemoteCursor {
     if (this.#closing !== undefined) throw closedError()
-    return remoteCursor(topics, consumer, options, (cursor) => grpcCursor(this.#connection, cursor))
+    return remoteCursor(
+      topics,
+      consumer,
+      options,
+      (cursor) => grpcCursor(this.#connection, cursor),
+      this.#holds,
+    )
   }
 
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): RemoteConsumer {
@@ -237,7 +244,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
       this.#consumers.delete(remote)
     })
     this.#consumers.add(remote)
-    return remote
+    return this.#holds.addConsumer(remote, options)
   }
 
   topics(options?: TopicsOptions): Promise<string[]> {
@@ -253,11 +260,11 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   cursors(options?: CursorsOptions): Promise<CursorDescription[]> {
-    return this.#operate('cursors', [options])
+    return this.#holds.after(() => this.#operate('cursors', [options]))
   }
 
   trim(topic: string, options: TrimOptions): Promise<TrimResult> {
-    return this.#operate('trim', [topic, options])
+    return this.#holds.after(() => this.#operate('trim', [topic, options]))
   }
 
   projections(): Promise<ProjectionDescription[]> {
@@ -294,11 +301,15 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   pauseConsumer(topics: ReadTopics, consumer: string): Promise<void> {
-    return this.#operate('pauseConsumer', [topics, consumer])
+    return this.#holds.after(() => this.#operate('pauseConsumer', [topics, consumer]))
   }
 
   resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
-    return this.#operate('resumeConsumer', [topics, consumer])
+    return this.#holds.after(() => this.#operate('resumeConsumer', [topics, consumer]))
+  }
+
+  setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    return this.#holds.after(() => this.#operate('setHold', [topics, consumer, hold]))
   }
 
   redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
@@ -390,6 +401,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   async #close(): Promise<void> {
+    this.#holds.flush()
     await Promise.all([
       this.#sender.close(),
       this.#calls.ended(),

@@ -5,6 +5,7 @@ import {
   type CursorTransport,
   checkOptions,
 } from '@goethe/core/contract'
+import type { DeclaredHolds } from '@goethe/core/internal'
 
 /** The named position of a consumer, on a server; see `CursorApi`. */
 export interface RemoteCursor extends CursorApi {
@@ -18,7 +19,8 @@ export function remoteCursor(
   consumer: string,
   options: CursorOptions | undefined,
   transportOf: (cursor: CheckedCursor) => CursorTransport,
+  holds: DeclaredHolds,
 ): RemoteCursor {
   checkOptions(options, ['match', 'hold'])
-  return new CursorShell(topics, consumer, options, transportOf)
+  return new CursorShell(topics, consumer, options, transportOf, holds)
 }

@@ -50,6 +50,7 @@ import { trimTests } from './trim.js'
 import { verifyTests } from './verify.js'
 import { consumerBacklogTests } from './consumer-backlog.js'
 import { waitingEventTests } from './waiting-events.js'
+import { consumerHoldTests } from './consumer-holds.js'
 
 const parts = [
   appendTests,
@@ -91,6 +92,7 @@ const parts = [
   projectionReportTests,
   catalogTests,
   trimTests,
+  consumerHoldTests,
   redactTests,
   scheduleTests,
   reindexTests,

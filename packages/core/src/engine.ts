@@ -148,3 +148,4 @@ export { type PGliteDatabase, isPGlite, pglitePool } from './contract/pglite/pgl
 // Warnings
 export * from './contract/warnings/warn.js'
 export type * from './contract/warnings/warning-codes.js'
+export * from './contract/cursor/declared-holds.js'

@@ -14,6 +14,7 @@ import type {
   CursorOptions,
   CursorsOptions,
   DeadLetterAction,
+  DeclaredHolds,
   DescribeConsumerOptions,
   ErasureOptions,
   EventLogApi,
@@ -38,10 +39,10 @@ import type {
   Receipt,
   RedactOptions,
   RedactResult,
-  Retention,
   ReplayOptions,
   ReplayResult,
   ReportOptions,
+  Retention,
   RunOutcome,
   ScheduleOptions,
   ScheduledOptions,
@@ -193,7 +194,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async cursors(options?: CursorsOptions): Promise<CursorDescription[]> {
-    return await listCursors(this.#context.database, options)
+    return await this.#holds.after(() => listCursors(this.#context.database, options))
   }
 
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ConsumerApi {
@@ -214,6 +215,10 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
 
   async resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
     await this.#open.consumers.setPaused(topics, consumer, false)
+  }
+
+  async setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    return await this.#holds.after(() => this.#open.consumers.setHold(topics, consumer, hold))
   }
 
   async replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult> {
@@ -262,7 +267,9 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
 
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
     const { context, readers } = this.#parts
-    return await context.lifecycle.finish(() => trim(context, readers.positions, topic, options))
+    return await context.lifecycle.finish(() =>
+      this.#holds.after(() => trim(context, readers.positions, topic, options)),
+    )
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {
@@ -272,7 +279,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   /** Enforces the retention of every topic now. This also confirms a clock that has jumped ahead. */
   async enforceRetention(): Promise<void> {
     const { context, retentions } = this.#parts
-    await context.lifecycle.finish(() => retentions.run('enforce'))
+    await context.lifecycle.finish(() => this.#holds.after(() => retentions.run('enforce')))
   }
 
   async deleteTopic(topic: string): Promise<void> {
@@ -343,6 +350,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
 
   async #close(): Promise<void> {
     const { lifecycle, database } = this.#parts.context
+    this.#holds.flush()
     await lifecycle.close()
     await database.close()
     callListeners(() => this.emit('close'))
@@ -356,5 +364,9 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
 
   get #context(): LogContext {
     return this.#open.context
+  }
+
+  get #holds(): DeclaredHolds {
+    return this.#parts.consumers.holds
   }
 }

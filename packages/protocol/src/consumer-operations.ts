@@ -2,7 +2,12 @@
 import { create } from '@bufbuild/protobuf'
 import type { ConsumerDescription } from '@goethe/core'
 import { withJson } from '@goethe/core/contract'
-import { checkDescribeConsumer, checkPauseConsumer, checkSettle } from '@goethe/core/internal'
+import {
+  checkDescribeConsumer,
+  checkPauseConsumer,
+  checkSetHold,
+  checkSettle,
+} from '@goethe/core/internal'
 import { backlogFromMessage, backlogToMessage } from './consumer-backlog.js'
 import { selectorFromMessage, selectorToMessage } from './convert.js'
 import { limitDescriptionFromMessage, limitDescriptionToMessage } from './limit-description.js'
@@ -26,6 +31,19 @@ export const consumerOperations = {
       return consumerToMessage(await log.describeConsumer(topic, consumer, { limit, backlog }))
     },
     result: (response) => withJson(consumerFromMessage(response)),
+  }),
+
+  setHold: operation('setHold', methods.setHold, {
+    kind: 'write',
+    request(selector, consumer, hold) {
+      const topic = checkSetHold(selector, consumer, hold).name
+      return create(messages.SetHoldRequestSchema, { topic, consumer, hold })
+    },
+    async serve(log, { topic, consumer, hold }) {
+      const exists = await log.setHold(topic, consumer, hold)
+      return create(messages.SetHoldResponseSchema, { exists })
+    },
+    result: ({ exists }) => exists,
   }),
 
   pauseConsumer: operation('pauseConsumer', methods.pauseConsumer, {

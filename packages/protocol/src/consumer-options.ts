@@ -22,6 +22,7 @@ export type OptionName = Exclude<keyof ConsumerOptions, 'match' | 'from' | 'onWa
 const table = {
   orderBy: { kind: 'text', idle: true },
   inheritProgress: { kind: 'flag', idle: true },
+  hold: { kind: 'flag' },
   maxInFlight: { kind: 'positive' },
   ackTimeoutMs: { kind: 'positive' },
   retryDelayMs: { kind: 'natural' },

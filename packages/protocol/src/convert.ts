@@ -310,6 +310,8 @@ export function cursorToMessage(cursor: CursorDescription): CursorDescriptionMes
     ...(waiting !== undefined && { waiting: BigInt(waiting) }),
     isWaitingPartial: cursor.isWaitingPartial ?? false,
     ...(oldestWaitingAt && { oldestWaitingAtMs: BigInt(oldestWaitingAt.getTime()) }),
+    lost: BigInt(cursor.lost ?? 0),
+    ...(cursor.lastLostAt && { lastLostAtMs: BigInt(cursor.lastLostAt.getTime()) }),
   })
 }
 
@@ -334,6 +336,10 @@ export function cursorFromMessage(message: CursorDescriptionMessage): CursorDesc
     ...(paused && { paused }),
     ...(running > 0n && { running: Number(running) }),
     ...(limit && { limit: limitDescriptionFromMessage(limit) }),
+    ...(message.lost > 0n && {
+      lost: Number(message.lost),
+      lastLostAt: new Date(Number(message.lastLostAtMs)),
+    }),
     ...(failed > 0n && { failed: Number(failed) }),
     ...(lastDeadLetterTopic !== '' && {
       lastDeadLetter: { topic: lastDeadLetterTopic, sequence: Number(lastDeadLetterSequence) },

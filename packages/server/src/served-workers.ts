@@ -16,6 +16,8 @@ export interface PolledWorker<Consumer = unknown> {
   readonly name: string | undefined
   /** Returns a consumer of the caller's log. Throws for wrong options and missing rights. */
   open(onWarning?: (message: string) => void): Consumer
+  /** Throws as `open` does, and stores nothing. */
+  check(): void
 }
 
 /** The keys and the tokens for which a program still runs handlers. */

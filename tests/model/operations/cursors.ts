@@ -63,8 +63,19 @@ export class Cursors {
       const exists = world.random.chance(0.9)
       if (!exists) await world.end(world.begin('delete cursor', known.name), cursor.delete())
       const next = exists ? await this.#move(known, cursor, id, usedAt) : 0n
+      if (world.random.chance(0.3)) await this.#renewHold(known, exists, usedAt)
       known.stays.push({ id: next, exists, usedAt, begun: world.now(), ended: Infinity })
     })
+  }
+
+  /** Releases the hold and sets it again. The next use and the trims until then show that this has changed nothing. */
+  async #renewHold(known: KnownCursor, exists: boolean, usedAt: number): Promise<void> {
+    const { world } = this
+    const { topics, name, hold } = known
+    const span = world.begin('release hold', name)
+    const isFound = await world.end(span, world.log.setHold(topics, name, false))
+    this.#judge(known, usedAt, () => checkEqual(promise, span, isFound, exists))
+    if (hold) await world.end(world.begin('set hold', name), world.log.setHold(topics, name, true))
   }
 
   #open({ topics, name, match, hold }: KnownCursor): CursorApi {

@@ -38,6 +38,7 @@ export type Methods = [
       seek: 'seek'
       cursor: 'cursor'
       cursors: 'cursor'
+      setHold: 'cursor'
       consumer: 'consume'
       projections: 'catchUp'
       reportProjection: 'catchUp'

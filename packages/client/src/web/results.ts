@@ -34,12 +34,17 @@ export function topicOfJson({ createdAt, first, last, ...others }: TopicJson): T
   })
 }
 
-export function cursorOfJson({ oldestWaitingAt, ...json }: CursorJson): CursorDescription {
+export function cursorOfJson({
+  oldestWaitingAt,
+  lastLostAt,
+  ...json
+}: CursorJson): CursorDescription {
   return withJson({
     ...json,
     id: BigInt(json.id),
     updatedAt: new Date(json.updatedAt),
     ...(oldestWaitingAt && { oldestWaitingAt: new Date(oldestWaitingAt) }),
+    ...(lastLostAt && { lastLostAt: new Date(lastLostAt) }),
   })
 }
 

@@ -72,9 +72,11 @@ import {
   withJson,
 } from '@goethe/core/contract'
 import {
+  DeclaredHolds,
   checkDescribeConsumer,
-  checkPauseConsumer,
   checkHistory,
+  checkPauseConsumer,
+  checkSetHold,
   checkSettle,
   erasing,
   itemsOf,
@@ -123,6 +125,7 @@ export class WebClient implements WebLogApi {
   readonly #sender: AppendSender
   readonly #consumers = new Set<WebConsumer>()
   readonly #calls = new CallsInFlight()
+  readonly #holds = new DeclaredHolds((...given) => this.#storeHold(...given))
   #closing: Promise<void> | undefined
 
   /** @internal Use `connect`. */
@@ -218,7 +221,13 @@ export class WebClient implements WebLogApi {
 
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): RemoteCursor {
     this.#assertOpen()
-    return remoteCursor(topics, consumer, options, (cursor) => httpCursor(this.#requests, cursor))
+    return remoteCursor(
+      topics,
+      consumer,
+      options,
+      (cursor) => httpCursor(this.#requests, cursor),
+      this.#holds,
+    )
   }
 
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): WebConsumer {
@@ -227,7 +236,7 @@ export class WebClient implements WebLogApi {
       this.#consumers.delete(own)
     })
     this.#consumers.add(own)
-    return own
+    return this.#holds.addConsumer(own, options)
   }
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
@@ -266,7 +275,9 @@ export class WebClient implements WebLogApi {
     this.#assertOpen()
     const { topic, after, limit } = checkCursors(options)
     const query = { topic, limit, afterTopic: after?.topic, afterConsumer: after?.consumer }
-    const { cursors } = await this.#call<{ cursors: CursorJson[] }>({ path: '/cursors', query })
+    const { cursors } = await this.#holds.after(() =>
+      this.#call<{ cursors: CursorJson[] }>({ path: '/cursors', query }),
+    )
     return cursors.map(cursorOfJson)
   }
 
@@ -275,7 +286,9 @@ export class WebClient implements WebLogApi {
     checkOptions(options, ['before'])
     const path = `${pathOf(topic)}/trim`
     const before = positionText(checkPosition(options?.before, true))
-    const { count, throughSequence, heldBy } = await this.#post<TrimResult>(path, { before })
+    const { count, throughSequence, heldBy } = await this.#holds.after(() =>
+      this.#post<TrimResult>(path, { before }),
+    )
     return { count, throughSequence, heldBy }
   }
 
@@ -335,15 +348,18 @@ export class WebClient implements WebLogApi {
 
   async pauseConsumer(topics: ReadTopics, consumer: string): Promise<void> {
     this.#assertOpen()
-    await this.#post(`${cursorPath(checkPauseConsumer(topics, consumer).name, consumer)}/pause`, {})
+    const path = cursorPath(checkPauseConsumer(topics, consumer).name, consumer)
+    await this.#holds.after(() => this.#post(`${path}/pause`, {}))
   }
 
   async resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
     this.#assertOpen()
-    await this.#post(
-      `${cursorPath(checkPauseConsumer(topics, consumer).name, consumer)}/resume`,
-      {},
-    )
+    const path = cursorPath(checkPauseConsumer(topics, consumer).name, consumer)
+    await this.#holds.after(() => this.#post(`${path}/resume`, {}))
+  }
+
+  setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    return this.#holds.after(() => this.#storeHold(topics, consumer, hold))
   }
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
@@ -406,12 +422,19 @@ export class WebClient implements WebLogApi {
   }
 
   async #close(): Promise<void> {
+    this.#holds.flush()
     await Promise.all([
       this.#sender.idle(),
       this.#calls.ended(),
       ...[...this.#consumers].map((consumer) => consumer.end(closedError())),
     ])
     this.#requests.close()
+  }
+
+  async #storeHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    this.#assertOpen()
+    const path = cursorPath(checkSetHold(topics, consumer, hold).name, consumer)
+    return (await this.#post<{ exists: boolean }>(`${path}/hold`, { hold })).exists
   }
 
   #post<Answer>(path: string, body: object, signal?: AppendOptions['signal']): Promise<Answer> {

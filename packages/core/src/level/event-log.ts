@@ -98,6 +98,8 @@ import type {
   ReportOptions,
 } from '../contract/api/projection-api.js'
 import { describeProjections } from './cursor/projection-list.js'
+import { DeclaredHolds } from '../contract/cursor/declared-holds.js'
+import { storeHold } from './cursor/store-hold.js'
 
 const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<LogEventMap>
 
@@ -117,6 +119,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   readonly #parts: LogParts
   readonly #indexIntervalMs: number
   readonly #lifecycle: LogLifecycle
+  readonly #holds = new DeclaredHolds((...given) => this.#storeHold(...given))
 
   private constructor(opened: OpenedLog, options: CheckedOptions) {
     super()
@@ -235,7 +238,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   cursor(topics: ReadTopics, consumer: string, options?: OwnCursorOptions): Cursor {
     this.#assertOpen()
-    return new Cursor(this.#parts.forCursors, topics, consumer, options)
+    return new Cursor(this.#parts.forCursors, this.#holds, topics, consumer, options)
   }
 
   consumer(selector: ReadTopics, consumer: string, options?: ConsumerOptions): Consumer {
@@ -243,7 +246,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const { topics, from, ...settings } = checkConsumerOptions(selector, options)
     nameBytes('consumer', consumer)
     const { groups, forCursors } = this.#parts
-    return new Consumer(topics.name, consumer, settings, forCursors.clock, {
+    const worker = new Consumer(topics.name, consumer, settings, forCursors.clock, {
       handlers: sharedHandlersOf(this) ?? groups.handlers,
       group: () => {
         this.#assertOpen()
@@ -255,6 +258,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
         return groups.watch(topics, consumer, from, settings)
       },
     })
+    return this.#holds.addConsumer(worker, options)
   }
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
@@ -288,7 +292,9 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   async cursors(options: OwnCursorsOptions = {}): Promise<CursorDescription[]> {
     this.#assertOpen()
     const { forCursors, letters, groups } = this.#parts
-    const listed = await listCursors(forCursors, groups, () => letters.count(), options)
+    const listed = await this.#holds.after(() =>
+      listCursors(forCursors, groups, () => letters.count(), options),
+    )
     return listed.map((one) =>
       withJson({ ...one, ...groups.activityOf(`${one.topic}:${one.consumer}`) }),
     )
@@ -321,7 +327,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const result = await access.edit(async () => {
       await existingTopic(states, topic)
       const firstKept = await readers.positions.firstIdAt(topic, before)
-      return await trimTopic(forTrims, topic, firstKept - 1n, 'edit')
+      return await this.#holds.after(() => trimTopic(forTrims, topic, firstKept - 1n, 'edit'))
     })
     if (result.count > 0) this.#emitter.emit('trim', { topic, ...result })
     return this.#confirmed(result)
@@ -367,12 +373,16 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async pauseConsumer(topics: ReadTopics, consumer: string): Promise<void> {
     this.#assertWritable()
-    await storePause(this.#parts, topics, consumer, 'paused')
+    await this.#holds.after(() => storePause(this.#parts, topics, consumer, 'paused'))
   }
 
   async resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
     this.#assertWritable()
-    await storePause(this.#parts, topics, consumer, 'resumed')
+    await this.#holds.after(() => storePause(this.#parts, topics, consumer, 'resumed'))
+  }
+
+  setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    return this.#holds.after(() => this.#storeHold(topics, consumer, hold))
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {
@@ -391,7 +401,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   async enforceRetention(): Promise<void> {
     this.#assertWritable()
     this.#parts.time.confirm()
-    await this.#parts.retention.enforce('edit')
+    await this.#holds.after(() => this.#parts.retention.enforce('edit'))
   }
 
   async deleteTopic(topic: string, options?: OwnDeleteOptions): Promise<void> {
@@ -505,6 +515,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
    * on a sublevel, the application's database stays open. Idempotent.
    */
   close(): Promise<void> {
+    this.#holds.flush()
     return this.#lifecycle.close()
   }
 
@@ -516,6 +527,11 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   async #confirmed<Result extends { count: number }>(result: Result): Promise<Result> {
     if (result.count === 0) await this.#parts.store.confirm()
     return result
+  }
+
+  #storeHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    const { access, forCursors } = this.#parts
+    return access.edit(() => storeHold(forCursors, topics, consumer, hold))
   }
 
   #assertOpen(): void {

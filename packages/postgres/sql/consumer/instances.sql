@@ -129,7 +129,7 @@ begin
 end $$;
 
 -- Gives a consumer its first position { from }, or the progress that it inherits. Then the { instance } joins it,
--- if there is one. Answers { team, moves, warning, narrowedAfter }, or { waits, change } while it cannot inherit yet,
+-- if there is one, and sets its { hold }. Answers { team, moves, warning, narrowedAfter }, or { waits, change } while it cannot inherit yet,
 -- or { isOvertaken } if the caller must ask again.
 create function goethe.join_consumer(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
@@ -186,6 +186,7 @@ begin
     c.last_use := nextval('goethe.numbers');
     c.team := coalesce(c.team, c.last_use);
     c.session := c.team;
+    c := goethe.with_hold(c, (request->>'hold')::boolean);
   end if;
   perform goethe.save_cursor(c);
   if is_new or sources <> '{}' or jsonb_exists(request, 'instance') then perform goethe.note_change(); end if;

@@ -3,6 +3,25 @@
 -- A trim needs only the lock of the log. Each change that makes a cursor hold more takes that lock too. The deliveries
 -- of trimmed events stay until an instance meets them.
 
+-- Sets or releases the { hold } of a cursor, and leaves its position and its owner. Answers whether it exists.
+create function goethe.set_hold(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+declare
+  wanted boolean := request->>'hold';
+  c goethe.cursors := goethe.lock_cursor(request, wanted);
+begin
+  if c.hold <> wanted then
+    perform goethe.save_cursor(goethe.with_hold(c, wanted)), goethe.note_change();
+  end if;
+  return to_jsonb(c.number is not null);
+end $$;
+
+-- Null leaves the hold as it is.
+create function goethe.with_hold(inout c goethe.cursors, wanted boolean) language plpgsql as $$
+begin
+  if wanted and not c.hold then perform goethe.lock_log(); end if;
+  c.hold := coalesce(wanted, c.hold);
+end $$;
+
 -- The first replayed dead letter of a topic that its consumer has not handled. To delete the topic's cursor
 -- 'dead-letter-replay' ends that hold.
 create function goethe.first_replay(of_topic text, out id bigint, out consumer text) language plpgsql stable as $$

@@ -5,11 +5,13 @@ import {
   type CursorApi,
   type CursorOptions,
   CursorShell,
+  DeclaredHolds,
   type ReadTopics,
   RunningHandlers,
   checkConsumerOptions,
   checkOptions,
   checkPauseConsumer,
+  checkSetHold,
   nameBytes,
   unknownConsumerError,
 } from '@goethe/core/engine'
@@ -23,6 +25,7 @@ import { PostgresConsumer } from './postgres-consumer.js'
 import type { Worker } from './worker.js'
 
 export class Consumers implements LocalWorkers {
+  readonly holds = new DeclaredHolds((...given) => this.setHold(...given))
   readonly #context: LogContext
   readonly #readers: Readers
   readonly #appendDue: () => Promise<void>
@@ -45,6 +48,7 @@ export class Consumers implements LocalWorkers {
       consumer,
       options,
       (cursor) => new CursorCalls(this.#context, this.#readers, this, cursor),
+      this.holds,
     )
   }
 
@@ -54,10 +58,11 @@ export class Consumers implements LocalWorkers {
     options: ConsumerOptions | undefined,
   ): ConsumerApi {
     const context = this.contextOf(topics, consumer, options)
-    return new PostgresConsumer(context, this.#handlers, (worker) => {
+    const instance = new PostgresConsumer(context, this.#handlers, (worker) => {
       this.#workers.add(worker)
       void worker.left.then(() => this.#workers.delete(worker))
     })
+    return this.holds.addConsumer(instance, options)
   }
 
   /** Throws ArgumentError for invalid arguments. */
@@ -78,13 +83,25 @@ export class Consumers implements LocalWorkers {
     }
   }
 
+  async setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    const request = { topics: checkSetHold(topics, consumer, hold).name, consumer, hold }
+    const { database, lifecycle } = this.#context
+    return await lifecycle.finish(async () => {
+      await database.requireSchema(3, 'setHold()')
+      // A repetition must not undo the later call of another process.
+      return await database.changeOnce('set_hold', request)
+    })
+  }
+
   async setPaused(topics: ReadTopics, consumer: string, isPaused: boolean): Promise<void> {
     const name = { topics: checkPauseConsumer(topics, consumer).name, consumer }
     const { database, lifecycle, watcher } = this.#context
     // A repeated pause would undo a resumption that has come since.
     const change = (): Promise<boolean> =>
       database.changeOnce('pause_consumer', { ...name, isPaused })
-    const exists = await lifecycle.finish(() => this.around(name, change, isPaused))
+    const exists = await lifecycle.finish(() =>
+      this.holds.after(() => this.around(name, change, isPaused)),
+    )
     if (!exists) throw unknownConsumerError(name.topics, consumer)
     watcher.poke()
   }

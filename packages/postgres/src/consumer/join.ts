@@ -51,6 +51,7 @@ export async function join(
     try {
       context.lifecycle.assertOpen()
       if (settings.limitEach) await database.requireSchema(2, "The option 'limitEach'")
+      if (settings.hold) await database.requireSchema(3, "The option 'hold' of a consumer")
       answer = await database.change('join_consumer', {
         ...(instance === undefined
           ? { ...name, query: queryOf(settings.match) }
@@ -58,6 +59,7 @@ export async function join(
         from: await placeOf(readers.positions, name.topics, settings.from),
         isFromEnd: settings.from.type === 'end' || undefined,
         inherits: settings.inheritProgress || undefined,
+        hold: settings.hold,
       })
     } catch (error) {
       if (!isOutage(error)) throw error

@@ -6,7 +6,12 @@ export interface ConsumerOperations {
   join_consumer: {
     /** Without an instance, the call only gives the consumer its position. */
     request: CursorName &
-      Partial<InstanceRequest> & { from: Place; isFromEnd?: Flag; inherits?: Flag }
+      Partial<InstanceRequest> & {
+        from: Place
+        isFromEnd?: Flag
+        inherits?: Flag
+        hold?: boolean | undefined
+      }
     answer:
       | (Joined & { warning: JoinWarning | null; narrowedAfter: Id | null })
       | { waits: true; change: number }

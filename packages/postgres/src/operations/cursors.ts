@@ -1,4 +1,4 @@
-/** The operations of cursors.sql and cursor-reports.sql. */
+/** The operations of cursors.sql, holds.sql and cursor-reports.sql. */
 import type {
   ConsumerDescription,
   CursorDescription,
@@ -27,6 +27,7 @@ export interface CursorOperations {
       | { passed: CursorPlace }
   }
   delete_cursor: { request: CursorName; answer: void }
+  set_hold: { request: CursorName & { hold: boolean }; answer: boolean }
   pause_consumer: { request: CursorName & { isPaused: boolean }; answer: boolean }
   cursor_position: { request: CursorName; answer: Id | null }
   describe_position: { request: CursorName; answer: (CursorPlace & { updatedAt: Id }) | null }
@@ -40,7 +41,10 @@ export interface CursorOperations {
       prefix?: string | undefined
       among?: readonly TopicSelector[] | undefined
     }
-    answer: (Omit<CursorDescription, 'id' | 'updatedAt' | 'oldestWaitingAt'> & {
+    answer: (Omit<
+      CursorDescription,
+      'id' | 'updatedAt' | 'oldestWaitingAt' | 'lost' | 'lastLostAt'
+    > & {
       id: Id
       updatedAt: Id
       oldestWaitingAt?: Id

@@ -225,7 +225,7 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
 const listing = ['topics', 'cursors', 'projections']
 
 /** `consume` or `admin` is enough; see visible-work.int.test.ts. */
-const withEitherRight = ['reportProjection', 'describeConsumer']
+const withEitherRight = ['reportProjection', 'describeConsumer', 'setHold']
 
 async function* nothing(): AsyncGenerator<Uint8Array> {}
 

@@ -292,6 +292,12 @@ class AuthorizedLog implements ServedLog {
     return this.#log.resumeConsumer(topics, consumer)
   }
 
+  /** Administrators may do this too, because a hold stops their trims. */
+  async setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    this.#checkWork(checkCursorTopics(topics).selector)
+    return this.#log.setHold(topics, consumer, hold)
+  }
+
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     this.#checkSelector('admin', checkSelector(topics))
     return this.#log.redact(topics, options)

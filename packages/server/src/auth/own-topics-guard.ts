@@ -31,6 +31,7 @@ export function guardOwnTopics(log: ServedLog): ServedLog {
       notOwn(options?.deadLetter)
       return log.consumer(noneOwn(topics), consumer, options)
     },
+    setHold: async (topics, consumer, hold) => log.setHold(noneOwn(topics), consumer, hold),
     async setRetention(topic, retention) {
       return log.setRetention(retention === null ? topic : notOwn(topic), retention)
     },

@@ -102,8 +102,8 @@ async function consumeFromDatabase(
   const { topic, consumer } = received.open
   const onWarning = (message: string): void => context.logger.warn({ topic, consumer }, message)
   const options = { onWarning, ...optionsFromMessage(received.open) }
-  // This checks the options and the caller's rights. A consumer does nothing until somebody asks it for events.
-  call.log.consumer(topic, consumer, options)
+  // This checks the options and the caller's rights. Without `hold`, a consumer does nothing until somebody asks it for events.
+  call.log.consumer(topic, consumer, { ...options, hold: undefined })
   const refusal = context.refusal()
   if (refusal !== undefined) throw refusal
   const { send, heartbeats } = beginAnswer(call, stream)

@@ -12,6 +12,7 @@ const descriptions: Record<OptionParameter, string> = {
     "this name: 'customer' for customer:4",
   inheritProgress:
     'Continues from the cursors that this name has with other topics, once their workers have stopped',
+  hold: 'Keeps retention and trims from removing unfinished events, also while no worker runs. Default: unchanged',
   maxInFlight: 'Events without ack or nack that the worker may have. Default: 10000',
   ackTimeoutMs: 'Time without ack, nack or extend after which others get the event. Default: 30000',
   retryDelayMs: 'Base delay of retries. Default: 1000',

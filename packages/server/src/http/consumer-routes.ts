@@ -332,6 +332,7 @@ function workerOf(
     key: JSON.stringify([types, tag, match, from, optionsFromQuery(request.query)]),
     name: instance,
     open: (onWarning) => logOf(request).consumer(topics, name, { ...options, onWarning }),
+    check: () => void logOf(request).consumer(topics, name, { ...options, hold: undefined }),
   }
 }
 

@@ -33,6 +33,7 @@ import {
   cursorSchema,
   cursorSeekBody,
   cursorsQuery,
+  holdBody,
   replayBody,
   replaySchema,
   settleLetterBody,
@@ -56,6 +57,7 @@ export function cursorRoutes(app: FastifyInstance, context: ServerContext): void
   lookRoutes(app)
   moveRoutes(app, context)
   pauseRoutes(app)
+  holdRoute(app)
   failedWorkRoutes(app)
 }
 
@@ -157,6 +159,20 @@ function pauseRoutes(app: FastifyInstance): void {
       },
     )
   }
+}
+
+function holdRoute(app: FastifyInstance): void {
+  const summary = 'Set or release the hold of a consumer, without moving it'
+  const response = answers(object({ exists: { type: 'boolean' } }))
+  app.post<{ Params: ConsumerParams; Body: { hold: boolean } }>(
+    `${path}/hold`,
+    { schema: { summary, tags, params: consumerParams, body: holdBody, response } },
+    async (request, reply) => {
+      const { topic, consumer } = request.params
+      const exists = await logOf(request).setHold(topic, consumer, request.body.hold)
+      return sendJson(reply, toJson({ exists }))
+    },
+  )
 }
 
 function failedWorkRoutes(app: FastifyInstance): void {

@@ -43,6 +43,8 @@ export const commitQuery = {
 
 export const cursorSeekBody = object({ to: position, session, hold }, ['to'])
 
+export const holdBody = object({ hold: { type: 'boolean' } }, ['hold'])
+
 export const cursorBeginBody = object({ from: position, hold, match: matchProperty })
 
 export const replayBody = object({
@@ -100,6 +102,12 @@ export const cursorSchema = object({
     description: 'When the oldest waiting event was appended',
   },
   hold: { type: 'boolean' },
+  lost: {
+    ...count,
+    description:
+      'Events that retention or a trim has removed before the consumer had finished them',
+  },
+  lastLostAt: { type: 'string', format: 'date-time' },
   acknowledgedAhead: count,
   inFlight: count,
   running: count,

@@ -28,7 +28,7 @@ export class StoredPolledWorkers implements PolledWorkers {
   }
 
   async take(polled: PolledWorker, take: Take): Promise<TakenEvents> {
-    polled.open()
+    polled.check()
     const ended = take.beginWait()
     if (ended.aborted) throw abortedError(ended)
     const waiting = new AbortController()
@@ -50,11 +50,11 @@ export class StoredPolledWorkers implements PolledWorkers {
 
   /** No restart loses a lease, so the leases alone keep an order and a limit. */
   attend(polled: PolledWorker): void {
-    polled.open()
+    polled.check()
   }
 
   async cancel(polled: PolledWorker, turn: number, received: string): Promise<void> {
-    polled.open()
+    polled.check()
     const worker = await this.#open(polled, turn, AbortSignal.abort())
     await worker?.step({ demand: nothing, claim: { turn, received: numberIn(received, worker) } })
   }

@@ -16,7 +16,16 @@ test('at most a thousand HTTP workers wait at a server on PostgreSQL', async () 
   const caller = { name: 'me', grants: [] }
   const take = (name: string, waitMs: number): Promise<TakenEvents> =>
     workers.take(
-      { caller, topic: 'jobs', consumer: 'worker', options: {}, key: '', name, open: () => null },
+      {
+        caller,
+        topic: 'jobs',
+        consumer: 'worker',
+        options: {},
+        key: '',
+        name,
+        open: () => null,
+        check: () => undefined,
+      },
       {
         max: 1,
         waitMs,

@@ -159,6 +159,12 @@ export interface EventLogApi {
   pauseConsumer(topics: ReadTopics, consumer: string): Promise<void>
   /** Ends the pause of a consumer. Idempotent. Rejects as `pauseConsumer` does. */
   resumeConsumer(topics: ReadTopics, consumer: string): Promise<void>
+  /**
+   * Sets or releases the hold of a consumer or a cursor; see `ConsumerOptions.hold`. It moves nothing and disturbs no
+   * worker. A consumer that has never run holds all events. Idempotent. Resolves with false if `hold` is false and
+   * there is no such consumer.
+   */
+  setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean>
   /** Lists topic names in byte order, one page at a time. */
   topics(options?: TopicsOptions): Promise<string[]>
   /** Describes a topic. Rejects with GOETHE_TOPIC_NOT_FOUND if nothing was ever appended to it. */
@@ -189,8 +195,8 @@ export interface EventLogApi {
     options?: ReportOptions,
   ): Promise<void>
   /**
-   * Removes a topic's events before an id, a sequence or a time, except events that a cursor with `hold` has not
-   * passed, and replayed dead letters that are not handled yet. A trim that ends among damaged events stops
+   * Removes a topic's events before an id, a sequence or a time, except events that a consumer or cursor with `hold` has not
+   * finished, and replayed dead letters that are not handled yet. A trim that ends among damaged events stops
    * before them, as `throughSequence` shows. Readers continue with the remaining events. Rejects with
    * GOETHE_TOPIC_NOT_FOUND, and as `append` does if the log takes no writes.
    */
@@ -212,7 +218,8 @@ export interface EventLogApi {
   waitForErasure(options?: ErasureOptions): Promise<void>
   /**
    * Replaces a topic's retention; null keeps all events. The log enforces retention periodically,
-   * by default every minute. Rejects as `trim` does, so the topic must exist: its first append creates it.
+   * by default every minute. A topic without events gets the retention with its first event. Rejects as `append` does
+   * if the log takes no writes.
    */
   setRetention(topic: string, retention: Retention | null): Promise<void>
   /**

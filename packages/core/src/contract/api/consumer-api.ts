@@ -25,6 +25,12 @@ export interface ConsumerOptions {
    * taken over completely. Default: false, so that other topics start anew at `from`, with a warning.
    */
   inheritProgress?: boolean | undefined
+  /**
+   * Keeps retention and trims from removing the oldest event that this consumer has not finished, and all later ones.
+   * The log stores the hold when you create the consumer, and keeps it while no worker runs. `false` releases it.
+   * Default: unchanged, so a new consumer has none.
+   */
+  hold?: boolean | undefined
   /** Gets the warnings of the log about this consumer, each of them once. Default: prints them with `console.warn`. */
   onWarning?: ((message: string) => void) | undefined
   /** Maximum number of unacknowledged deliveries of this worker, 1 to 10,000. Default: 256. */

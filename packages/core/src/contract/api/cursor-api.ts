@@ -16,7 +16,8 @@ export interface CursorOptions {
   match?: EventQuery | undefined
   /**
    * Keeps trim and retention from removing events that this cursor has not passed. Once it has
-   * read with `match`, it keeps each topic only from the next event that matches. Default: unchanged.
+   * read with `match`, it keeps each topic only from the next event that matches. The log stores `true` when you
+   * create the cursor, and `false` with its next read, commit or seek. Default: unchanged.
    */
   hold?: boolean | undefined
 }
@@ -127,6 +128,10 @@ export interface CursorDescription extends CursorPosition {
   oldestWaitingAt?: Date
   /** Whether the cursor keeps trim and retention from removing events that it has not passed. */
   hold: boolean
+  /** Number of events that retention or a trim has removed before the consumer had finished them; missing if none. */
+  lost?: number
+  /** When the consumer last lost an event; missing if it never has. */
+  lastLostAt?: Date
   /** Number of acknowledged events after the committed position. Its count has the bounds of `lag`. */
   acknowledgedAhead: number
   /** Number of events that the log has recorded as delivered but not yet handled; missing if none. */

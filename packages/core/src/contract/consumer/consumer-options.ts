@@ -22,6 +22,7 @@ import {
 } from './limit-options.js'
 import { checkKeyName } from './order-keys.js'
 import type { RetryDelays } from './retry-delay.js'
+import { withFirstLossOnly } from './consumer-warnings.js'
 
 export const ackTimeoutMsDefault = 30_000
 
@@ -30,6 +31,7 @@ export const consumerOptionNames: readonly string[] = [
   'orderBy',
   'from',
   'inheritProgress',
+  'hold',
   'onWarning',
   'maxInFlight',
   'ackTimeoutMs',
@@ -57,6 +59,7 @@ export interface InstanceOptions extends RetryDelays {
   limit?: CheckedLimit | undefined
   limitEach?: CheckedLimitEach | undefined
   inheritProgress?: boolean
+  hold?: boolean | undefined
   onWarning?(message: string): void
 }
 
@@ -105,7 +108,8 @@ export function checkConsumerOptions(
       topics.selector.type === 'topic',
     ),
     inheritProgress: checkBoolean('inheritProgress', options.inheritProgress),
-    onWarning: warnOnce(onWarning),
+    hold: options.hold === undefined ? undefined : checkBoolean('hold', options.hold),
+    onWarning: withFirstLossOnly(warnOnce(onWarning)),
     match: checkQuery(options.match),
     orderBy: options.orderBy,
     maxInFlight: checkNumber('maxInFlight', options.maxInFlight, {

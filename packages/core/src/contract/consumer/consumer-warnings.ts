@@ -70,3 +70,21 @@ export function tooManyValuesWarning(consumer: string): string {
       "most that this log remembers. Further values wait. Choose a shorter 'perMs', or a tag with fewer values",
   )
 }
+
+export function lostEventsWarning(consumer: string, topics: string, count: number): string {
+  return warningText(
+    'GOETHE_EVENTS_LOST',
+    `Consumer '${consumer}' of ${describeTopics(topics)} has lost ${count} unfinished ${count === 1 ? 'event' : 'events'} ` +
+      'to retention or a trim so far. To remove only finished events, set { hold: true }, or --hold in a command',
+  )
+}
+
+/** Each further loss has another number and so another text, but a worker warns of losses only once. */
+export function withFirstLossOnly(onWarning: (text: string) => void): (text: string) => void {
+  let hasWarned = false
+  return (text) => {
+    const isLoss = text.endsWith(warningText('GOETHE_EVENTS_LOST', ''))
+    if (!isLoss || !hasWarned) onWarning(text)
+    hasWarned ||= isLoss
+  }
+}

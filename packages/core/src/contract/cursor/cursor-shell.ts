@@ -21,6 +21,7 @@ import { type CheckedTopics, checkPosition } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
 import { checkLimit } from '../read/read-options.js'
 import { type OwnCursorOptions, checkCursor, checkReference } from './cursor-options.js'
+import type { DeclaredHolds } from './declared-holds.js'
 
 /** The checked arguments of `cursor()`. */
 export interface CheckedCursor {
@@ -69,6 +70,7 @@ export class CursorShell implements CursorApi {
   readonly topic: string
   readonly consumer: string
   readonly #transport: CursorTransport
+  readonly #holds: DeclaredHolds | undefined
   #session: number | undefined
   /**
    * Resolves when the next commit can be sent; undefined if it can be sent now. The other changes wait for it too, so that
@@ -82,6 +84,7 @@ export class CursorShell implements CursorApi {
     consumer: string,
     options: OwnCursorOptions | undefined,
     transportOf: (cursor: CheckedCursor) => CursorTransport,
+    holds?: DeclaredHolds,
   ) {
     const { match, hold, session } = options ?? {}
     const { name: topic, selector } = checkCursor(topics, consumer, hold)
@@ -89,6 +92,8 @@ export class CursorShell implements CursorApi {
     this.consumer = consumer
     this.#session = session
     this.#transport = transportOf({ topic, selector, consumer, match: checkQuery(match), hold })
+    this.#holds = holds
+    if (hold) holds?.addCursor(this)
   }
 
   /** The session in which this object owns the cursor; undefined until it takes the cursor over. */
@@ -98,6 +103,7 @@ export class CursorShell implements CursorApi {
 
   /** Takes over the cursor, and resolves with the event after which reading continues. */
   async begin(from?: Position, signal?: AbortSignalLike): Promise<EventReference> {
+    this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
     if (from !== undefined) this.#check(from)
     if (this.#turn && !signal?.aborted) {
@@ -119,10 +125,12 @@ export class CursorShell implements CursorApi {
     checkSignal(signal)
     const follow = checkBoolean('follow', options.follow)
     const limit = checkLimit(options.limit)
+    this.#holds?.leaveTo(this)
     return this.#transport.read(() => this.begin(from, signal), { limit, follow, signal })
   }
 
   async commit(event: EventReference, options?: unknown): Promise<void> {
+    this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
     checkOptions(options, ['operations'])
     if ((options as { operations?: unknown } | undefined)?.operations !== undefined) {
@@ -151,6 +159,7 @@ export class CursorShell implements CursorApi {
   }
 
   async seek(position: Exclude<Position, { cursor: string }>): Promise<void> {
+    this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
     this.#check(position)
     if (this.#turn) await this.#turn
@@ -168,10 +177,13 @@ export class CursorShell implements CursorApi {
   }
 
   async delete(): Promise<void> {
+    this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
     if (this.#turn) await this.#turn
     this.#session = undefined
-    await this.#transport.delete()
+    const remove = (): Promise<void> => this.#transport.delete()
+    // A hold that is on its way would create the cursor again.
+    await (this.#holds?.after(remove) ?? remove())
   }
 
   #check(position: Position): void {

@@ -16,7 +16,10 @@ export async function storePause(
   const change = (record: CursorRecord): CursorRecord => {
     // A worker that has just started may not have stored its position yet.
     const exists =
-      !hasNoPosition(record) || record.paused || groups.instancesOf(`${name}:${consumer}`) > 0
+      !hasNoPosition(record) ||
+      record.paused ||
+      record.hold ||
+      groups.instancesOf(`${name}:${consumer}`) > 0
     if (!exists || record.report !== undefined) throw unknownConsumerError(name, consumer)
     return { ...record, paused: state === 'paused' || undefined }
   }

@@ -181,13 +181,11 @@ export class GroupCursor {
           ...before,
           ...place,
           updatedAt: clock.now(),
-          session: this.#nextSession(before),
-          queries: this.#wanted.atTakeover(before),
+          ...this.#owning(before),
         }))
       : await cursors.change(name, this.#consumer, (before) => ({
           ...before,
-          session: this.#nextSession(before),
-          queries: this.#wanted.atTakeover(before),
+          ...this.#owning(before),
         }))
     this.#session = record.session
     this.isPaused ??= record.paused === true
@@ -311,6 +309,16 @@ export class GroupCursor {
   end(): void {
     this.#isOver = true
     this.#stopTimer?.()
+  }
+
+  /** What a takeover changes. It repeats the option `hold`, because the cursor may be newer than the worker. */
+  #owning(before: CursorRecord): Pick<CursorRecord, 'session' | 'queries' | 'hold'> {
+    const holder = [...this.#instances].findLast(({ options }) => options.hold !== undefined)
+    return {
+      session: this.#nextSession(before),
+      queries: this.#wanted.atTakeover(before),
+      hold: holder?.options.hold ?? before.hold,
+    }
   }
 
   /** A group that has ended must not take the cursor from the next one. */

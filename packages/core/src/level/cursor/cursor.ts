@@ -44,12 +44,14 @@ import { countedEventsMax } from '../../contract/limits.js'
 import type { CursorContext } from './cursor-context.js'
 import { recount } from './delayed-events.js'
 import { ReadBudget } from './read-budget.js'
+import type { DeclaredHolds } from '../../contract/cursor/declared-holds.js'
 
 /** The named position of a consumer; see `CursorApi`. */
 export class Cursor implements CursorApi {
   readonly topic: string
   readonly consumer: string
   readonly #context: CursorContext
+  readonly #holds: DeclaredHolds
   readonly #of: CursorTopics
   readonly #track: Track
   readonly #match: CheckedQuery | undefined
@@ -61,6 +63,7 @@ export class Cursor implements CursorApi {
   /** @internal */
   constructor(
     context: CursorContext,
+    holds: DeclaredHolds,
     topics: ReadTopics,
     consumer: string,
     options?: OwnCursorOptions,
@@ -77,6 +80,8 @@ export class Cursor implements CursorApi {
     this.#context = context
     this.#track = trackOf(context, this.#of)
     this.#hold = options?.hold
+    this.#holds = holds
+    if (this.#hold) holds.addCursor(this)
   }
 
   /** The session in which this object owns the cursor; undefined until it takes the cursor over. */
@@ -90,6 +95,7 @@ export class Cursor implements CursorApi {
    * before the first event.
    */
   async begin(from?: Position): Promise<EventReference> {
+    this.#holds.leaveTo(this)
     this.#context.assertOpen()
     const { id, sequence } = await this.#begin(this.#position(from))
     return { id, sequence }
@@ -103,6 +109,7 @@ export class Cursor implements CursorApi {
     checkOptions(options, ['from', 'limit', 'follow', 'signal'])
     const { from, limit, follow, signal } = options
     const position = this.#position(from)
+    this.#holds.leaveTo(this)
     const begin = async (): Promise<CheckedPosition> => {
       const { id } = await this.#begin(position)
       return { type: 'id', id: id + 1n }
@@ -122,6 +129,7 @@ export class Cursor implements CursorApi {
    * operation cannot be written, and GOETHE_WRITE_FAILED.
    */
   async commit(event: EventReference, options: CursorCommitOptions = {}): Promise<void> {
+    this.#holds.leaveTo(this)
     this.#context.assertOpen()
     checkOptions(options, ['operations'])
     const { id, sequence } = checkReference(event, this.topic)
@@ -155,6 +163,7 @@ export class Cursor implements CursorApi {
    * Current readers of the cursor are fenced; consumers with this name continue from there.
    */
   async seek(position: Exclude<Position, { cursor: string }>): Promise<void> {
+    this.#holds.leaveTo(this)
     this.#context.assertOpen()
     await this.#move(checkPosition(position, this.#isOfOneTopic))
   }
@@ -177,6 +186,7 @@ export class Cursor implements CursorApi {
   }
 
   async delete(): Promise<void> {
+    this.#holds.leaveTo(this)
     this.#context.assertOpen()
     const giveUp = (): void => void (this.#session = undefined)
     await deleteCursor(this.#context, this.topic, this.consumer, giveUp).catch((error: unknown) => {

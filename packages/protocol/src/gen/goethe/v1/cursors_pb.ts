@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/cursors.proto.
  */
 export const file_goethe_v1_cursors: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvY3Vyc29ycy5wcm90bxIJZ29ldGhlLnYxIpgBChFPcGVuQ3Vyc29yUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIhCgRmcm9tGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhEKBGhvbGQYBCABKAhIAIgBARIjCgVtYXRjaBgFIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW1CBwoFX2hvbGQiQwoST3BlbkN1cnNvclJlc3BvbnNlEg8KB3Nlc3Npb24YASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQihQEKEEdldEN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSKwoLY29uc2lzdGVuY3kYAyABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kSIwoFbWF0Y2gYBCADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtInkKEUdldEN1cnNvclJlc3BvbnNlEisKCHBvc2l0aW9uGAEgASgLMhkuZ29ldGhlLnYxLkN1cnNvclBvc2l0aW9uEgsKA2xhZxgCIAEoBBIZCgxtYXRjaGluZ19sYWcYAyABKARIAIgBAUIPCg1fbWF0Y2hpbmdfbGFnIkUKDkN1cnNvclBvc2l0aW9uEgoKAmlkGAEgASgGEhAKCHNlcXVlbmNlGAIgASgEEhUKDXVwZGF0ZWRfYXRfbXMYAyABKAQixwEKE0NvbW1pdEN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSCgoCaWQYAyABKAYSEAoIc2VxdWVuY2UYBCABKAQSFAoHc2Vzc2lvbhgFIAEoBEgAiAEBEhEKBGhvbGQYBiABKAhIAYgBARISCgVwb2ludBgHIAEoCUgCiAEBEhUKDXJlZnVzZV9wYXNzZWQYCCABKAhCCgoIX3Nlc3Npb25CBwoFX2hvbGRCCAoGX3BvaW50IicKFENvbW1pdEN1cnNvclJlc3BvbnNlEg8KB3Nlc3Npb24YASABKAQidwoRU2Vla0N1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSJQoIcG9zaXRpb24YAyABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SEQoEaG9sZBgEIAEoCEgAiAEBQgcKBV9ob2xkIiUKElNlZWtDdXJzb3JSZXNwb25zZRIPCgdzZXNzaW9uGAEgASgEIjYKE0RlbGV0ZUN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiFgoURGVsZXRlQ3Vyc29yUmVzcG9uc2UiNwoUUGF1c2VDb25zdW1lclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiFwoVUGF1c2VDb25zdW1lclJlc3BvbnNlIjgKFVJlc3VtZUNvbnN1bWVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCSIYChZSZXN1bWVDb25zdW1lclJlc3BvbnNlIlgKEkxpc3RDdXJzb3JzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRINCgVsaW1pdBgCIAEoDRIkCgVhZnRlchgDIAEoCzIVLmdvZXRoZS52MS5DdXJzb3JOYW1lIi0KCkN1cnNvck5hbWUSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiRAoTTGlzdEN1cnNvcnNSZXNwb25zZRItCgdjdXJzb3JzGAEgAygLMhwuZ29ldGhlLnYxLkN1cnNvckRlc2NyaXB0aW9uIoIEChFDdXJzb3JEZXNjcmlwdGlvbhINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIrCghwb3NpdGlvbhgDIAEoCzIZLmdvZXRoZS52MS5DdXJzb3JQb3NpdGlvbhILCgNsYWcYBCABKAQSDAoEaG9sZBgFIAEoCBIaChJhY2tub3dsZWRnZWRfYWhlYWQYBiABKAQSEQoJaW5fZmxpZ2h0GAcgASgEEhAKCHJldHJ5aW5nGAggASgEEg4KBmZhaWxlZBgJIAEoBBIeChZsYXN0X2RlYWRfbGV0dGVyX3RvcGljGAogASgJEiEKGWxhc3RfZGVhZF9sZXR0ZXJfc2VxdWVuY2UYCyABKAQSDgoGcGF1c2VkGAwgASgIEg8KB3J1bm5pbmcYDSABKAQSKgoFbGltaXQYDiABKAsyGy5nb2V0aGUudjEuTGltaXREZXNjcmlwdGlvbhIWCg5pc19sYWdfcGFydGlhbBgPIAEoCBIUCgd3YWl0aW5nGBAgASgESACIAQESGgoSaXNfd2FpdGluZ19wYXJ0aWFsGBEgASgIEiEKFG9sZGVzdF93YWl0aW5nX2F0X21zGBIgASgESAGIAQESEQoJcG9zdHBvbmVkGBMgASgEQgoKCF93YWl0aW5nQhcKFV9vbGRlc3Rfd2FpdGluZ19hdF9tcyKrAQoQTGltaXREZXNjcmlwdGlvbhIMCgRuYW1lGAEgASgJEhgKC2NvbmN1cnJlbmN5GAIgASgESACIAQESEgoFY291bnQYAyABKARIAYgBARITCgZwZXJfbXMYBCABKARIAogBARIQCghwcmlvcml0eRgFIAEoEhIPCgdydW5uaW5nGAYgASgEQg4KDF9jb25jdXJyZW5jeUIICgZfY291bnRCCQoHX3Blcl9tc2IGcHJvdG8z", [file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvY3Vyc29ycy5wcm90bxIJZ29ldGhlLnYxIpgBChFPcGVuQ3Vyc29yUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIhCgRmcm9tGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhEKBGhvbGQYBCABKAhIAIgBARIjCgVtYXRjaBgFIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW1CBwoFX2hvbGQiQwoST3BlbkN1cnNvclJlc3BvbnNlEg8KB3Nlc3Npb24YASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQihQEKEEdldEN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSKwoLY29uc2lzdGVuY3kYAyABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kSIwoFbWF0Y2gYBCADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtInkKEUdldEN1cnNvclJlc3BvbnNlEisKCHBvc2l0aW9uGAEgASgLMhkuZ29ldGhlLnYxLkN1cnNvclBvc2l0aW9uEgsKA2xhZxgCIAEoBBIZCgxtYXRjaGluZ19sYWcYAyABKARIAIgBAUIPCg1fbWF0Y2hpbmdfbGFnIkUKDkN1cnNvclBvc2l0aW9uEgoKAmlkGAEgASgGEhAKCHNlcXVlbmNlGAIgASgEEhUKDXVwZGF0ZWRfYXRfbXMYAyABKAQixwEKE0NvbW1pdEN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSCgoCaWQYAyABKAYSEAoIc2VxdWVuY2UYBCABKAQSFAoHc2Vzc2lvbhgFIAEoBEgAiAEBEhEKBGhvbGQYBiABKAhIAYgBARISCgVwb2ludBgHIAEoCUgCiAEBEhUKDXJlZnVzZV9wYXNzZWQYCCABKAhCCgoIX3Nlc3Npb25CBwoFX2hvbGRCCAoGX3BvaW50IicKFENvbW1pdEN1cnNvclJlc3BvbnNlEg8KB3Nlc3Npb24YASABKAQidwoRU2Vla0N1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSJQoIcG9zaXRpb24YAyABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SEQoEaG9sZBgEIAEoCEgAiAEBQgcKBV9ob2xkIiUKElNlZWtDdXJzb3JSZXNwb25zZRIPCgdzZXNzaW9uGAEgASgEIjYKE0RlbGV0ZUN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiFgoURGVsZXRlQ3Vyc29yUmVzcG9uc2UiNwoUUGF1c2VDb25zdW1lclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiFwoVUGF1c2VDb25zdW1lclJlc3BvbnNlIjgKFVJlc3VtZUNvbnN1bWVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCSIYChZSZXN1bWVDb25zdW1lclJlc3BvbnNlIj8KDlNldEhvbGRSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJEgwKBGhvbGQYAyABKAgiIQoPU2V0SG9sZFJlc3BvbnNlEg4KBmV4aXN0cxgBIAEoCCJYChJMaXN0Q3Vyc29yc1JlcXVlc3QSDQoFdG9waWMYASABKAkSDQoFbGltaXQYAiABKA0SJAoFYWZ0ZXIYAyABKAsyFS5nb2V0aGUudjEuQ3Vyc29yTmFtZSItCgpDdXJzb3JOYW1lEg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJIkQKE0xpc3RDdXJzb3JzUmVzcG9uc2USLQoHY3Vyc29ycxgBIAMoCzIcLmdvZXRoZS52MS5DdXJzb3JEZXNjcmlwdGlvbiLCBAoRQ3Vyc29yRGVzY3JpcHRpb24SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSKwoIcG9zaXRpb24YAyABKAsyGS5nb2V0aGUudjEuQ3Vyc29yUG9zaXRpb24SCwoDbGFnGAQgASgEEgwKBGhvbGQYBSABKAgSGgoSYWNrbm93bGVkZ2VkX2FoZWFkGAYgASgEEhEKCWluX2ZsaWdodBgHIAEoBBIQCghyZXRyeWluZxgIIAEoBBIOCgZmYWlsZWQYCSABKAQSHgoWbGFzdF9kZWFkX2xldHRlcl90b3BpYxgKIAEoCRIhChlsYXN0X2RlYWRfbGV0dGVyX3NlcXVlbmNlGAsgASgEEg4KBnBhdXNlZBgMIAEoCBIPCgdydW5uaW5nGA0gASgEEioKBWxpbWl0GA4gASgLMhsuZ29ldGhlLnYxLkxpbWl0RGVzY3JpcHRpb24SFgoOaXNfbGFnX3BhcnRpYWwYDyABKAgSFAoHd2FpdGluZxgQIAEoBEgAiAEBEhoKEmlzX3dhaXRpbmdfcGFydGlhbBgRIAEoCBIhChRvbGRlc3Rfd2FpdGluZ19hdF9tcxgSIAEoBEgBiAEBEhEKCXBvc3Rwb25lZBgTIAEoBBIMCgRsb3N0GBQgASgEEhwKD2xhc3RfbG9zdF9hdF9tcxgVIAEoBEgCiAEBQgoKCF93YWl0aW5nQhcKFV9vbGRlc3Rfd2FpdGluZ19hdF9tc0ISChBfbGFzdF9sb3N0X2F0X21zIqsBChBMaW1pdERlc2NyaXB0aW9uEgwKBG5hbWUYASABKAkSGAoLY29uY3VycmVuY3kYAiABKARIAIgBARISCgVjb3VudBgDIAEoBEgBiAEBEhMKBnBlcl9tcxgEIAEoBEgCiAEBEhAKCHByaW9yaXR5GAUgASgSEg8KB3J1bm5pbmcYBiABKARCDgoMX2NvbmN1cnJlbmN5QggKBl9jb3VudEIJCgdfcGVyX21zYgZwcm90bzM", [file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.OpenCursorRequest
@@ -430,6 +430,56 @@ export const ResumeConsumerResponseSchema: GenMessage<ResumeConsumerResponse> = 
   messageDesc(file_goethe_v1_cursors, 14);
 
 /**
+ * @generated from message goethe.v1.SetHoldRequest
+ */
+export type SetHoldRequest = Message<"goethe.v1.SetHoldRequest"> & {
+  /**
+   * See CursorName.
+   *
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * @generated from field: string consumer = 2;
+   */
+  consumer: string;
+
+  /**
+   * False releases the hold.
+   *
+   * @generated from field: bool hold = 3;
+   */
+  hold: boolean;
+};
+
+/**
+ * Describes the message goethe.v1.SetHoldRequest.
+ * Use `create(SetHoldRequestSchema)` to create a new message.
+ */
+export const SetHoldRequestSchema: GenMessage<SetHoldRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_cursors, 15);
+
+/**
+ * @generated from message goethe.v1.SetHoldResponse
+ */
+export type SetHoldResponse = Message<"goethe.v1.SetHoldResponse"> & {
+  /**
+   * False if `hold` was false and there is no such consumer.
+   *
+   * @generated from field: bool exists = 1;
+   */
+  exists: boolean;
+};
+
+/**
+ * Describes the message goethe.v1.SetHoldResponse.
+ * Use `create(SetHoldResponseSchema)` to create a new message.
+ */
+export const SetHoldResponseSchema: GenMessage<SetHoldResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_cursors, 16);
+
+/**
  * @generated from message goethe.v1.ListCursorsRequest
  */
 export type ListCursorsRequest = Message<"goethe.v1.ListCursorsRequest"> & {
@@ -460,7 +510,7 @@ export type ListCursorsRequest = Message<"goethe.v1.ListCursorsRequest"> & {
  * Use `create(ListCursorsRequestSchema)` to create a new message.
  */
 export const ListCursorsRequestSchema: GenMessage<ListCursorsRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 15);
+  messageDesc(file_goethe_v1_cursors, 17);
 
 /**
  * Identifies a cursor, as all messages about cursors do.
@@ -487,7 +537,7 @@ export type CursorName = Message<"goethe.v1.CursorName"> & {
  * Use `create(CursorNameSchema)` to create a new message.
  */
 export const CursorNameSchema: GenMessage<CursorName> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 16);
+  messageDesc(file_goethe_v1_cursors, 18);
 
 /**
  * @generated from message goethe.v1.ListCursorsResponse
@@ -504,7 +554,7 @@ export type ListCursorsResponse = Message<"goethe.v1.ListCursorsResponse"> & {
  * Use `create(ListCursorsResponseSchema)` to create a new message.
  */
 export const ListCursorsResponseSchema: GenMessage<ListCursorsResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 17);
+  messageDesc(file_goethe_v1_cursors, 19);
 
 /**
  * @generated from message goethe.v1.CursorDescription
@@ -628,6 +678,20 @@ export type CursorDescription = Message<"goethe.v1.CursorDescription"> & {
    * @generated from field: uint64 postponed = 19;
    */
   postponed: bigint;
+
+  /**
+   * Events that retention or a trim has removed before the consumer had finished them.
+   *
+   * @generated from field: uint64 lost = 20;
+   */
+  lost: bigint;
+
+  /**
+   * When the consumer last lost an event, in UNIX milliseconds. Absent if it never has.
+   *
+   * @generated from field: optional uint64 last_lost_at_ms = 21;
+   */
+  lastLostAtMs?: bigint | undefined;
 };
 
 /**
@@ -635,7 +699,7 @@ export type CursorDescription = Message<"goethe.v1.CursorDescription"> & {
  * Use `create(CursorDescriptionSchema)` to create a new message.
  */
 export const CursorDescriptionSchema: GenMessage<CursorDescription> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 18);
+  messageDesc(file_goethe_v1_cursors, 20);
 
 /**
  * The limit that a consumer shares with others. Absent if the consumer has none, or if the caller
@@ -688,5 +752,5 @@ export type LimitDescription = Message<"goethe.v1.LimitDescription"> & {
  * Use `create(LimitDescriptionSchema)` to create a new message.
  */
 export const LimitDescriptionSchema: GenMessage<LimitDescription> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 19);
+  messageDesc(file_goethe_v1_cursors, 21);
 

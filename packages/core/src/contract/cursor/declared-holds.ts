@@ -1,0 +1,79 @@
+/**
+ * `log.consumer` and `log.cursor` return at once, but their option `hold` must protect events although nobody reads yet.
+ * So the log stores the hold in the background, and its calls that depend on holds wait for that.
+ */
+import type { ConsumerOptions } from '../api/consumer-api.js'
+import type { ReadTopics } from '../api/read-api.js'
+import { type CursorTopics, describeTopics } from '../arguments/cursor-topics.js'
+import { describeValue } from '../arguments/names.js'
+import { ArgumentError } from '../errors.js'
+import { warn } from '../warnings/warn.js'
+import { checkCursor } from './cursor-options.js'
+
+/** A consumer or a cursor. `topic` is the name of its topics. */
+interface Holder {
+  readonly topic: string
+  readonly consumer: string
+}
+
+type SetHold = (topics: string, consumer: string, hold: boolean) => Promise<unknown>
+
+export class DeclaredHolds {
+  readonly #setHold: SetHold
+  /** These cursors may still store their holds themselves. */
+  readonly #cursors = new Set<Holder>()
+  readonly #calls = new Set<Promise<unknown>>()
+
+  /** The log must finish a call of `setHold` before it closes. */
+  constructor(setHold: SetHold) {
+    this.#setHold = setHold
+  }
+
+  /** Stores the option `hold` of a new consumer, and returns the consumer. */
+  addConsumer<Consumer extends Holder>(consumer: Consumer, options?: ConsumerOptions): Consumer {
+    if (options?.hold !== undefined) this.#store(consumer, options.hold, options.onWarning)
+    return consumer
+  }
+
+  /** Stores the hold of a new cursor, unless the program uses that cursor at once. */
+  addCursor(cursor: Holder): void {
+    this.#cursors.add(cursor)
+    void Promise.resolve().then(() => this.flush())
+  }
+
+  /** Call this when a cursor begins a write, which has its hold too. */
+  leaveTo(cursor: Holder): void {
+    this.#cursors.delete(cursor)
+  }
+
+  /** Begins to store the holds of all new cursors. */
+  flush(): void {
+    for (const cursor of this.#cursors) this.#store(cursor, true)
+    this.#cursors.clear()
+  }
+
+  /** Makes a call once the holds so far are stored. Usually they are, and the call begins at once. */
+  after<Result>(call: () => Promise<Result>): Promise<Result> {
+    this.flush()
+    return this.#calls.size === 0 ? call() : Promise.all(this.#calls).then(call)
+  }
+
+  #store(holder: Holder, hold: boolean, onWarning?: ConsumerOptions['onWarning']): void {
+    const subject = `'${holder.consumer}' of ${describeTopics(holder.topic)}`
+    const call: Promise<unknown> = this.#setHold(holder.topic, holder.consumer, hold)
+      .catch((error: Error) => {
+        const message =
+          `The log has not stored the option 'hold' for ${subject}: ${error.message}. ` +
+          'Remove the cause, and then start again or call setHold()'
+        warn('GOETHE_HOLD_NOT_STORED', message, { scope: this, subject, onWarning })
+      })
+      .then(() => this.#calls.delete(call))
+    this.#calls.add(call)
+  }
+}
+
+/** Throws ArgumentError for invalid arguments of `setHold`. */
+export function checkSetHold(topics: ReadTopics, consumer: string, hold: boolean): CursorTopics {
+  if (typeof hold === 'boolean') return checkCursor(topics, consumer, hold)
+  throw new ArgumentError(`setHold() needs true or false; got ${describeValue(hold)}`)
+}

@@ -1,0 +1,26 @@
+import type { ReadTopics } from '../../contract/api/read-api.js'
+import { checkSetHold } from '../../contract/cursor/declared-holds.js'
+import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import type { CursorContext } from './cursor-context.js'
+
+/** See `EventLogApi.setHold`. It writes nothing if the cursor is already as it should be. */
+export async function storeHold(
+  { cursors, store }: CursorContext,
+  topics: ReadTopics,
+  consumer: string,
+  hold: boolean,
+): Promise<boolean> {
+  const { name: topic } = checkSetHold(topics, consumer, hold)
+  let isChanged = false
+  const change = (record: CursorRecord): CursorRecord => {
+    isChanged = record.hold !== hold
+    return isChanged ? { ...record, hold } : record
+  }
+  await cursors.inTurn(topic, consumer, undefined, () =>
+    cursors.changeAll([{ topic, consumer }], (records) => records.map(change)),
+  )
+  if (isChanged) return true
+  // A former leader would answer from an outdated state.
+  await store.confirm()
+  return hold || (await cursors.position(topic, consumer)) !== undefined
+}
