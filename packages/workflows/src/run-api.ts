@@ -24,7 +24,7 @@ export interface TypedRun<Type extends string, Stored, Appended> {
   readonly id: string
   /** The version that the workflow had when the run was started. */
   readonly version: number
-  /** Calls `work` at least once, retries it if it throws, and stores one result, which must be plain JSON. */
+  /** Calls `work` at least once, retries it if it throws, and stores one result. */
   step<Value>(
     name: string,
     work: (step: Step) => Value | PromiseLike<Value>,
@@ -61,11 +61,13 @@ export interface TypedRun<Type extends string, Stored, Appended> {
   ): Promise<Awaited<Result>>
   /** The same for the name of a workflow, which tells the compiler nothing about its input and result. */
   child(name: string, workflow: string, input?: unknown): Promise<unknown>
+  /** Return its result from the function. The run then begins again under its id, with this input and no operations. */
+  continueWith(input?: unknown): Promise<never>
 }
 
 /** What the work of a step gets. */
 export interface Step {
-  /** The same for all attempts of this step. Give it to other services as their idempotency key. */
+  /** The same for all attempts of this step, and for no other step of any run. Give it to other services as their idempotency key. */
   readonly key: string
   /** 1 for the first attempt. A crash does not count. */
   readonly attempt: number
@@ -78,10 +80,15 @@ export interface Step {
 export interface StepOptions {
   /** Attempts before the step rejects, 1 to 100. A `PermanentError` ends them at once. Default: 3. */
   maxAttempts?: number | undefined
-  /** The delay before the second attempt, in milliseconds. It doubles for each further one. Default: 1,000. */
-  retryDelayMs?: number | undefined
+  /**
+   * The delay before the second attempt, in milliseconds. It doubles for each further one. Default: 1,000.
+   * A function gets what the attempt has thrown, and returns the next delay, or no number for the default.
+   */
+  retryDelayMs?: number | ((error: any, attempt: number) => number | undefined) | undefined
   /** Upper limit of that delay. Default: one hour, or `retryDelayMs` if that is longer. */
   retryDelayMsMax?: number | undefined
+  /** After this many real milliseconds, the attempt fails with a 'TimeoutError', and its signal aborts. Default: none. */
+  timeoutMs?: number | undefined
   /** Makes a cancellation wait until this step is done, as it does for `append`. Use it for clean-ups. Default: false. */
   shielded?: boolean | undefined
 }
@@ -89,8 +96,11 @@ export interface StepOptions {
 export interface WaitOptions {
   /** Milliseconds by the log's clock. Default: no timeout. */
   timeoutMs?: number | undefined
-  /** Only events after this id count. Pass the id of the previous event to get the next. Default: all events. */
-  after?: bigint | undefined
+  /**
+   * Only events after this id count, or with 'start' those after the start of the run. Default: all events.
+   * Without an id, a repeated wait with the same name and query begins after the event of the one before.
+   */
+  after?: bigint | 'start' | undefined
 }
 
 export type RunDecideOptions<State, Event, Match> = Pick<

@@ -15,8 +15,8 @@ import {
 import { checkOptions } from '@goethe/core/contract'
 import { storedError } from '../errors.js'
 import { type Change, done } from '../journal/changes.js'
-import { storableValue } from '../values/value.js'
 import type { Operation, Scope, Settings } from './operation.js'
+import { valueFor } from './run-value.js'
 import { Superseded } from './run-writer.js'
 
 /** No repetition of the write can help against these. */
@@ -65,6 +65,7 @@ function appending(
     kind,
     // They take no time, and are often the clean-up itself.
     isShielded: true,
+    isWriter: true,
     async advance(scope) {
       try {
         return await write(scope)
@@ -82,7 +83,7 @@ function recordingLog({ name, writer }: Scope): DecisionLog {
   const { log } = writer.journal
   const appendAll = async (entries: readonly AppendEntry[]): Promise<Receipt[]> => {
     const events = [entries[0]!.payloads].flat()
-    const value = storableValue(`The events of decision '${name}'`, events)
+    const value = valueFor(writer.state, `The events of decision '${name}'`, events)
     const about = events.flatMap((event) => tagsOf(log, event))
     if (await writer.write(done(writer.state, { name, kind: 'decide', value }, about), entries))
       return []

@@ -1,12 +1,15 @@
 /** The parent's record and the child's start are one write. So are the child's end and the parent's prompt. */
 import { ArgumentError } from '@goethe/core'
 import { checkId } from '../checks.js'
-import { storedError } from '../errors.js'
-import { type Change, done, merged, retried, waiting } from '../journal/changes.js'
+import { cancellation, storedError } from '../errors.js'
+import { operationsAfterFailure } from '../journal/aftermath.js'
+import { type Change, done, merged, retried, revived, waiting } from '../journal/changes.js'
+import { childIdOf } from '../journal/identity.js'
 import { type RunState, type Wait, outcomeOf } from '../journal/run-state.js'
 import type { Draft } from '../journal/stored-form.js'
 import { storableValue } from '../values/value.js'
 import type { Operation, Scope, Settings } from './operation.js'
+import { valueFor } from './run-value.js'
 
 export function child({ catalog }: Settings, workflow: unknown, given: unknown): Operation {
   const input = storableValue(`The input of '${catalog.find(workflow).name}'`, given)
@@ -17,11 +20,22 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
       const { name, writer } = scope
       const { id, started, operations } = writer.state
       const wait = operations.get(name)?.wait
-      if (wait !== undefined) return endOfChild(scope, wait)
-      const origin = { tags: started!.data!.tags, parent: { id, name } }
+      if (wait !== undefined) {
+        const end = await endOfChild(scope, wait)
+        if (end === undefined || !wait.isEnding) return end
+      }
+      // With the parent's `uid`, a child that a restore makes start again has the same keys.
+      const { tags, format, uid } = started!.data!
+      const origin = { tags, parent: { id, name }, format, uid }
       try {
         return await begin(scope, (childId) =>
-          catalog.startOf(workflow, childId, input, origin, writer.state.subjects),
+          catalog.startOf(
+            workflow,
+            childId,
+            valueFor(writer.state, 'An input', input),
+            origin,
+            writer.state.subjects,
+          ),
         )
       } catch (error) {
         if (!(error instanceof ArgumentError)) throw error
@@ -31,30 +45,44 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
   }
 }
 
-/** A retried parent continues its child. If that was cancelled, or the id belongs to another run, the id gets a counter. */
+/** A retried parent continues its child. If that has cleaned up, or the id belongs to another run, the id gets a counter. */
 async function begin(scope: Scope, startOf: (id: string) => Draft): Promise<Change> {
   const { name, writer } = scope
   const { id } = writer.state
   for (let count = 1; ; count++) {
-    const childId = count === 1 ? `${id}/${name}` : `${id}/${name}~${count}`
+    const childId = childIdOf(writer.state, name, count)
     checkId(childId)
-    const wait = waiting(id, { name, kind: 'child', child: childId })
+    const data = { name, kind: 'child', child: childId } as const
+    const wait = waiting(id, data)
     const earlier = await writer.journal.load(childId)
     if (!earlier.exists) return merged([wait, { events: [startOf(childId)] }])
-    if (await canContinue(scope, earlier)) {
-      return earlier.end?.type === 'Failed' ? merged([wait, retried(earlier)]) : wait
-    }
+    if (!isOwnChild(scope, earlier) || hasCleanedUp(earlier)) continue
+    const { end } = earlier
+    const wasCancelled = earlier.cancellation !== undefined || end?.type === 'Cancelled'
+    if (end === undefined) return wasCancelled ? waiting(id, { ...data, isEnding: true }) : wait
+    if (end.type === 'Completed') return wait
+    // A sweep is about to remove its events. Under its old id, it keeps at least its keys.
+    const isSwept = end.position < ((await writer.journal.lastSweep())?.before ?? 0n)
+    if (isSwept) return merged([wait, { events: [startOf(childId)] }])
+    return merged([wait, wasCancelled ? revived(earlier) : retried(earlier)])
   }
 }
 
-async function canContinue({ name, writer }: Scope, earlier: RunState): Promise<boolean> {
-  const { id, retries } = writer.state
+function isOwnChild({ name, writer: { state } }: Scope, earlier: RunState): boolean {
   const parent = earlier.started?.data?.parent
-  if (retries === 0 || parent?.id !== id || parent.name !== name || earlier.isErased) return false
-  const { end, cancellation } = earlier
-  if (end?.type === 'Completed') return true
-  if (end?.type === 'Cancelled' || cancellation !== undefined) return false
-  return end === undefined || end.position >= ((await writer.journal.lastSweep())?.before ?? 0n)
+  if (state.retries === 0 || earlier.isErased) return false
+  return (
+    parent?.id === state.id &&
+    parent.name === name &&
+    (state.isFormat1 || earlier.uid === state.uid)
+  )
+}
+
+/** A child that has collected the error among those of its items has gone on with its work, rather than undone it. */
+function hasCleanedUp(run: RunState): boolean {
+  const { error } = run.end === undefined ? {} : outcomeOf(run.end)
+  const isWrapped = error?.name !== 'AggregateError' && error?.cause?.name === cancellation.name
+  return (run.end?.type === 'Cancelled' || isWrapped) && operationsAfterFailure(run).length > 0
 }
 
 async function endOfChild({ name, writer }: Scope, wait: Wait): Promise<Change | undefined> {

@@ -1,7 +1,7 @@
 /** Drives one run, until it ends or only waits: it replays the function, advances its operations, and stores their records. */
 import type { AbortSignalLike } from '@goethe/core'
 import { onAbort } from '@goethe/core/contract'
-import type { Definition } from '../catalog.js'
+import type { Catalog, Definition } from '../catalog.js'
 import { cancellation, errorOf, storedError } from '../errors.js'
 import {
   type Change,
@@ -14,11 +14,15 @@ import {
 } from '../journal/changes.js'
 import { entryOfDraft } from '../journal/stored-form.js'
 import { runBytesMax } from '../limits.js'
-import { addedSteps, misfitOfCancellation } from './added-steps.js'
+import { copyOfValue } from '../values/value.js'
+import { continuation } from './continuation.js'
 import type { Settings } from './operation.js'
-import { type Call, type Ending, type OpenOperation, Replay } from './replay.js'
+import { addedSteps, misfitOfCancellation } from './replay/cancellation-misfit.js'
+import { Fit } from './replay/fit.js'
+import type { Begun } from './replay/path.js'
+import { type Call, type Ending, Replay } from './replay/replay.js'
 import { runObject } from './run-object.js'
-import type { RunWriter } from './run-writer.js'
+import { type RunWriter, Superseded } from './run-writer.js'
 import { type Finished, RunningOperations } from './running-operations.js'
 
 /** The worker, as an execution sees it. */
@@ -38,7 +42,9 @@ export class Execution {
   readonly #writer: RunWriter
   readonly #call: Call
   readonly #host: Host
-  readonly #replay = new Replay(() => this.#writer.state)
+  readonly #catalog: Catalog
+  readonly #replay: Replay
+  readonly #fit: Fit
   readonly #running = new RunningOperations()
   /** The operations that need a prompt before they can do more, with the writer's `reloads` at their last try. */
   readonly #triedAt = new Map<string, number>()
@@ -51,11 +57,14 @@ export class Execution {
     this.#writer = writer
     this.#host = host
     // The function may change its input, and a dry run calls it again.
-    this.#call = (open) =>
+    this.#call = (control) =>
       workflow(
-        runObject({ id, version }, writer.journal.log, settings, open),
-        structuredClone(input),
+        runObject({ id, version }, writer.journal.log, settings, control),
+        copyOfValue(input),
       )
+    this.#catalog = settings.catalog
+    this.#replay = new Replay(() => writer.state)
+    this.#fit = new Fit(this.#replay, this.#call)
   }
 
   /** Returns false if it has left work undone, because the worker is closing. Rejects with `Superseded`. */
@@ -74,19 +83,27 @@ export class Execution {
   async #drive(): Promise<boolean> {
     let unsaved: Change[] = []
     for (;;) {
-      await this.#replay.catchUp()
+      await this.#catchUp()
       const { ending } = this.#replay
-      if (ending !== undefined) unsaved.push(this.#endOf(ending))
+      if (ending !== undefined) return this.#end(ending, unsaved)
       if (unsaved.length > 0) await this.#write(unsaved)
-      if (ending !== undefined) return true
       unsaved = []
+      // Nothing begins before the function has got all that is stored, because that may end it.
+      if (this.#replay.next !== undefined) continue
       if (this.#host.signal.aborted) throw this.#host.signal.reason
-      if (this.#mustCancel()) await this.#cancel()
-      else if (!this.#host.isClosing()) this.#launch()
+      if (this.#isCancelling && (await this.#cancel())) continue
+      if (!this.#host.isClosing()) this.#launch()
       else if (this.#running.size === 0) return false
       if (this.#running.size > 0) unsaved = await this.#store(await this.#running.next())
       else if (this.#isParked()) return true
     }
+  }
+
+  async #catchUp(): Promise<void> {
+    await this.#replay.catchUp()
+    const misfit = await this.#fit.misfit(this.#writer.state)
+    if (misfit === undefined) this.#writer.reactions.push(...this.#replay.takeReactions())
+    else this.#replay.refuse(misfit)
   }
 
   #launch(): void {
@@ -96,85 +113,137 @@ export class Execution {
     if (veto !== undefined) return this.#replay.stop(veto(ready.map(({ name }) => name)))
     if (writer.state.bytes > runBytesMax) {
       return this.#replay.stop(
-        `The events of a run can have at most ${runBytesMax} bytes; store large results elsewhere, or divide the work among children`,
+        `The input and the results of a run can have at most ${runBytesMax} bytes; store large results elsewhere, or divide the work among children`,
       )
     }
+    const stop = (message: string): void => this.#replay.stop(message)
     for (const open of ready) {
       this.#triedAt.set(open.name, writer.reloads)
-      this.#running.launch(open, { writer, keepAlive })
+      this.#running.launch(open, { writer, keepAlive, stop, path: this.#replay.path })
     }
   }
 
-  #isReady({ name }: OpenOperation): boolean {
+  #isReady({ name }: Begun): boolean {
     const { state, reloads } = this.#writer
     if (this.#running.has(name) || state.operations.get(name)?.done !== undefined) return false
+    if (this.#isCancelling && !this.#isSpared(name)) return false
     return this.#triedAt.get(name) !== reloads
   }
 
   #isParked(): boolean {
-    const { open, ending } = this.#replay
-    const { state, reloads } = this.#writer
-    const waits = (name: string): boolean =>
-      state.operations.get(name)?.done === undefined && this.#triedAt.get(name) === reloads
-    return ending === undefined && [...open.keys()].every(waits)
+    const { open, ending, next } = this.#replay
+    if (ending !== undefined || next !== undefined) return false
+    if (this.#isCancelling && !this.#unfinished.some(({ name }) => this.#isSpared(name)))
+      return false
+    return ![...open.values()].some((begun) => this.#isReady(begun))
   }
 
-  #mustCancel(): boolean {
-    if (this.#writer.state.cancellation !== 'requested') return false
-    return ![...this.#replay.open.values()].some(
-      ({ name, operation }) => operation.isShielded || this.#addedSteps.has(name),
+  get #unfinished(): Begun[] {
+    const { operations } = this.#writer.state
+    return [...this.#replay.open.values()].filter(({ name }) => !operations.get(name)?.done)
+  }
+
+  get #isCancelling(): boolean {
+    const { state } = this.#writer
+    return state.cancellation === 'requested' || state.cancellation === 'repeated'
+  }
+
+  #isSpared(name: string): boolean {
+    return (
+      this.#replay.path.begun.get(name)?.operation.isShielded === true || this.#addedSteps.has(name)
     )
   }
 
   /**
    * The open operations get the cancellation together, once no step runs. Otherwise it could reach only the loser of
-   * an earlier race, which nobody awaits.
+   * an earlier race, which nobody awaits. Returns false while it must wait.
    */
-  async #cancel(): Promise<void> {
-    if (this.#running.size > 0) return this.#running.abort(errorOf(cancellation))
-    const { state } = this.#writer
-    const open = [...this.#replay.open.values()].filter(
-      ({ name }) => !state.operations.get(name)?.done,
-    )
-    if (open.length === 0) return
+  async #cancel(): Promise<boolean> {
+    const isSpared = (name: string): boolean => this.#isSpared(name)
+    this.#running.abort(errorOf(cancellation), isSpared)
+    const open = this.#unfinished
     const names = open.map(({ name }) => name)
-    this.#addedSteps = await addedSteps(state, this.#replay, this.#call)
-    if (names.some((name) => this.#addedSteps.has(name))) return
-    const misfit = misfitOfCancellation(state, this.#replay, names)
-    if (misfit !== undefined) return this.#replay.stop(misfit)
-    await this.#write(open.map(({ name, operation: { kind } }) => cancelled(state, { name, kind })))
+    if (this.#running.size > 0 || names.some(isSpared)) return false
+    const { state } = this.#writer
+    if (state.cancellation === 'requested') {
+      this.#addedSteps = await addedSteps(state, this.#replay, this.#call)
+      // The abort may have hit one of them.
+      for (const name of this.#addedSteps) this.#triedAt.delete(name)
+      if (names.some(isSpared)) return false
+      const misfit = misfitOfCancellation(state, this.#replay, names)
+      if (misfit !== undefined) this.#replay.stop(misfit)
+    }
+    if (this.#replay.ending === undefined)
+      await this.#write(
+        open.map(({ name, operation: { kind } }) => cancelled(state, { name, kind })),
+      )
+    return true
   }
 
-  /** Returns the change that it has delivered but not written, if any. */
+  /** Returns the changes that are still to be written. */
   async #store(finished: readonly Finished[]): Promise<Change[]> {
-    if (finished.length === 0) await this.#writer.refresh()
-    const changes = finished.flatMap(({ change }) => change ?? [])
-    if (finished.length === 1 && changes.length === 1 && (await this.#deliverEarly(changes[0]!)))
-      return changes
-    if (changes.length > 0) await this.#write(changes)
+    if (finished.length === 0) await this.#lookForPrompts()
     // An operation that has stored a wait must look once more, because its event may have come before that.
     for (const { name, change } of finished) if (change !== undefined) this.#triedAt.delete(name)
-    return []
+    const changes = finished.flatMap(({ change }) => change ?? [])
+    await this.#deliverEarly(changes)
+    return changes
+  }
+
+  /** A running step needs no log. If an outage costs the worker its lease, the host's signal says so. */
+  async #lookForPrompts(): Promise<void> {
+    try {
+      await this.#writer.refresh()
+    } catch (error) {
+      if (error instanceof Superseded) throw error
+    }
   }
 
   /**
-   * The function may see the outcome of a lone step before that is stored, because nothing else can happen until then.
-   * So the last step of a run shares its write with the end.
+   * The function may see outcomes before they are stored, if no other can come first, because no operation begins until
+   * then. So an outcome shares its write with the function's reaction, and the last step of a run with the end.
    */
-  async #deliverEarly({ events, unschedule = [] }: Change): Promise<boolean> {
-    if (this.#running.size > 0 || events.length > 1 || unschedule.length > 0) return false
-    const { type, data } = entryOfDraft(events[0]!, 0n)
-    if (type !== 'Done') return false
-    await this.#replay.deliver(data!)
+  async #deliverEarly(changes: readonly Change[]): Promise<void> {
+    const replay = this.#replay
+    if (
+      [...replay.open.values()].some(
+        ({ name, operation }) => operation.isWriter && this.#running.has(name),
+      )
+    )
+      return
+    for (const {
+      events: [record],
+    } of changes) {
+      if (record?.type !== 'Done') continue
+      if ((replay.ending ?? replay.next ?? replay.awaited) !== undefined) return
+      const { type, data } = entryOfDraft(record, 0n)
+      if (type === 'Done') await replay.deliver(data!)
+    }
+  }
+
+  /** The end depends on the run's waits, tags and unseen errors. So it shares a write only with a plain outcome. */
+  async #end(ending: Ending, unsaved: readonly Change[]): Promise<true> {
+    const { events, unschedule = [] } = merged(unsaved)
+    const isPlain = events.length === 1 && events[0]!.type === 'Done' && unschedule.length === 0
+    const shared = isPlain && (this.#replay.open.size === 0 || 'value' in ending) ? unsaved : []
+    if (shared.length < unsaved.length) await this.#write(unsaved)
+    await this.#writer.write(() => merged([...shared, this.#endOf(ending)]))
+    this.#host.onWrite()
     return true
   }
 
   #endOf(ending: Ending): Change {
     const { state } = this.#writer
     if ('value' in ending) return completed(state, ending.value)
-    if ('stop' in ending) return stopped(state, ending.stop)
+    if ('input' in ending)
+      return continuation(this.#catalog, state, this.#replay.path, ending.input)
+    // A loop that ignores each cancellation ends at the limit of operations.
+    if ('stop' in ending)
+      return state.cancellation === 'repeated'
+        ? endedByCancellation(state)
+        : stopped(state, ending.stop, ending.again)
     const error = storedError(ending.thrown)
-    const isCancellation = state.cancellation === 'delivered' && error.name === cancellation.name
+    const isCancellation = error.name === cancellation.name && state.cancelledOperations.length > 0
     if (isCancellation) return endedByCancellation(state)
     return failed(state, { error, again: this.#replay.culpritsOf(ending.thrown) })
   }

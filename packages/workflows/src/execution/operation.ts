@@ -2,6 +2,7 @@ import type { Catalog } from '../catalog.js'
 import type { Change } from '../journal/changes.js'
 import type { OperationKind } from '../journal/stored-form.js'
 import type { DecisionTurns } from './decision-turns.js'
+import type { Path } from './replay/path.js'
 import type { RunWriter } from './run-writer.js'
 
 /** A call of `run.step`, `run.sleep` or their like. */
@@ -11,19 +12,26 @@ export interface Operation {
   readonly isShielded?: boolean
   /** True if `advance` only looks in the log whether the wait is over. Default: false. */
   readonly isWait?: boolean
+  /** True if `advance` may write its record itself. Default: false. */
+  readonly isWriter?: boolean
+  /** The query of a wait for an event, as text. */
+  readonly query?: string
   /**
    * Does what the operation can do now, and returns its next record. It returns nothing if it must wait for a prompt,
    * or has written its record itself. An error of this call is one of the log, and repeats the execution later.
    */
   advance(scope: Scope): Promise<Change | undefined> | Change | undefined
-  /** Turns the stored value into what the function gets. Default: the stored value. */
-  revive?(value: unknown): unknown
+  /** Turns the stored value into what the function gets. Default: a copy of it. */
+  readonly revive?: (value: unknown) => unknown
 }
 
 export interface Scope {
   /** The name with its counter. */
   readonly name: string
   readonly writer: RunWriter
+  readonly path: Path
+  /** Stops the run, without an error that its function could catch. */
+  readonly stop: (message: string) => void
   readonly signal: AbortSignal
   /** Tells the consumer that the run does not hang. */
   readonly keepAlive: () => void

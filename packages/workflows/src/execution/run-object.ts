@@ -9,12 +9,18 @@ import { sleep, waitFor } from './waits.js'
 /** Opens an operation, and returns the promise of its outcome. `create` throws for wrong arguments. */
 export type Open = (name: string, create: () => Operation) => Promise<never>
 
+/** What the object needs of a replay. */
+export interface Control {
+  readonly open: Open
+  readonly continueWith: (input: unknown) => void
+}
+
 /** The object that the function of a workflow gets. */
 export function runObject(
   { id, version }: Pick<Run, 'id' | 'version'>,
   log: BasicLogApi,
   settings: Settings,
-  open: Open,
+  { open, continueWith }: Control,
 ): Run {
   return {
     id,
@@ -28,5 +34,9 @@ export function runObject(
       open(name, () => waitFor(settings, log, match, options)),
     child: (name: string, workflow: unknown, input?: unknown) =>
       open(name, () => child(settings, workflow, input)),
+    continueWith: (input) => {
+      continueWith(input)
+      return Promise.resolve(undefined as never)
+    },
   }
 }

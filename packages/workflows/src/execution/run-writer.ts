@@ -3,11 +3,20 @@ import type { AppendEntry } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
 import type { Change } from '../journal/changes.js'
 import { type Journal, type View, viewOf } from '../journal/journal.js'
+import type { Reaction } from '../journal/reactions.js'
 import type { RunState } from '../journal/run-state.js'
-import { entryOfDraft, runIdOf } from '../journal/stored-form.js'
+import {
+  type Entry,
+  entryOfDraft,
+  recordTypes,
+  runIdOf,
+  withReactions,
+} from '../journal/stored-form.js'
 
 /** Somebody else has written a record of the run. The execution must begin again, from the journal. */
 export class Superseded extends Error {}
+
+const recordsWithReactions = new Set(['Waiting', 'Retrying', 'Done', 'Failed'])
 
 export class RunWriter {
   readonly journal: Journal
@@ -15,7 +24,10 @@ export class RunWriter {
   view: View
   /** Counts the times that `state` has got prompts which this worker did not write. */
   reloads = 0
+  /** These go into the next record, so they cost no write of their own. */
+  readonly reactions: Reaction[] = []
   readonly #turns = new Serial()
+  #isContinued = false
 
   /** `state` must be loaded after the event with the id `loadedAfter` was stored. */
   constructor(journal: Journal, state: RunState, loadedAfter: bigint) {
@@ -24,14 +36,23 @@ export class RunWriter {
     this.view = viewOf(state, loadedAfter)
   }
 
-  /** Stores a change together with entries for other topics. Returns false if a condition of those has failed. */
-  write(change: Change, others: readonly AppendEntry[] = []): Promise<boolean> {
+  /**
+   * Stores a change together with entries for other topics. Returns false if a condition of those has failed.
+   * A change that depends on prompts is a function, which is called again if one comes first.
+   */
+  write(given: Change | (() => Change), others: readonly AppendEntry[] = []): Promise<boolean> {
     return this.#turns.run(async () => {
       const { id, end } = this.state
-      if (end !== undefined) throw new Superseded()
+      if (end !== undefined || this.#isContinued) throw new Superseded()
       for (;;) {
+        const [change, reactions] = this.#withReactions(
+          typeof given === 'function' ? given() : given,
+        )
         const firstId = await this.journal.write(id, this.view, change, others)
-        if (firstId !== undefined) return this.#apply(change, firstId)
+        if (firstId !== undefined) {
+          this.reactions.splice(0, reactions)
+          return this.#apply(change, firstId)
+        }
         if (!(await this.#reload()) && others.length > 0) return false
       }
     })
@@ -40,15 +61,30 @@ export class RunWriter {
   /** Loads the prompts that have come since the last read or write. */
   async refresh(): Promise<void> {
     await this.#turns.run(async () => {
-      if ((await this.journal.newsOf(this.state.id, this.view.fence)).length > 0)
-        await this.#reload()
+      const news = await this.journal.newsOf(this.state.id, this.view.fence)
+      if (news.length > 0 && !this.#addPrompts(news)) await this.#loadAgain()
     })
+  }
+
+  /** Returns the change, and the number of reactions that it has taken. */
+  #withReactions(change: Change): [Change, number] {
+    const { events } = change
+    const at = events.findIndex(
+      (event) => runIdOf(event) === this.state.id && recordsWithReactions.has(event.type),
+    )
+    if (at < 0 || this.reactions.length === 0) return [change, 0]
+    return [
+      { ...change, events: events.with(at, withReactions(events[at]!, this.reactions)) },
+      this.reactions.length,
+    ]
   }
 
   #apply({ events }: Change, firstId: bigint): true {
     for (const [index, event] of events.entries()) {
-      if (runIdOf(event) === this.state.id)
-        this.state.apply(entryOfDraft(event, firstId + BigInt(index)))
+      if (runIdOf(event) !== this.state.id) continue
+      // The next generation needs an execution of its own, so its prompts must stay beyond the fence.
+      if (event.type === 'Started') return (this.#isContinued = true)
+      this.state.apply(entryOfDraft(event, firstId + BigInt(index)))
     }
     this.view = { ...this.view, fence: firstId + BigInt(events.length - 1) }
     return true
@@ -56,6 +92,20 @@ export class RunWriter {
 
   /** Returns false if the view was up to date. */
   async #reload(): Promise<boolean> {
+    const news = await this.journal.newsOf(this.state.id, this.view.fence)
+    return (news.length > 0 && this.#addPrompts(news)) || this.#loadAgain()
+  }
+
+  /** Returns false if the news are more than prompts for the run as this writer knows it. */
+  #addPrompts(news: readonly Entry[]): boolean {
+    if (news.some(({ type }) => type === 'Started' || recordTypes.includes(type))) return false
+    for (const entry of news) this.state.apply(entry)
+    this.view = { ...this.view, fence: this.state.lastPosition }
+    this.reloads++
+    return true
+  }
+
+  async #loadAgain(): Promise<boolean> {
     const { id, lastRecordId, started } = this.state
     const sweepId = (await this.journal.lastSweep())?.id ?? 0n
     const state = await this.journal.load(id)

@@ -4,7 +4,7 @@ import { nextTurn } from '@goethe/core/internal'
 import type { Change } from '../journal/changes.js'
 import { pollMs } from '../tuning.js'
 import type { Scope } from './operation.js'
-import type { OpenOperation } from './replay.js'
+import type { Begun } from './replay/path.js'
 
 export interface Finished {
   readonly name: string
@@ -27,7 +27,7 @@ export class RunningOperations {
     return this.#controllers.has(name)
   }
 
-  launch({ name, operation }: OpenOperation, shared: Omit<Scope, 'name' | 'signal'>): void {
+  launch({ name, operation }: Begun, shared: Omit<Scope, 'name' | 'signal'>): void {
     const controller = new AbortController()
     this.#controllers.set(name, controller)
     if (operation.isWait) this.#lookingWaits++
@@ -63,8 +63,9 @@ export class RunningOperations {
     return finished
   }
 
-  abort(reason: unknown): void {
-    for (const controller of this.#controllers.values()) controller.abort(reason)
+  abort(reason: unknown, isSpared?: (name: string) => boolean): void {
+    for (const [name, controller] of this.#controllers)
+      if (!isSpared?.(name)) controller.abort(reason)
   }
 
   /** Makes `next` reject. */

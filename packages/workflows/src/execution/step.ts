@@ -3,21 +3,23 @@ import { isPermanent } from '@goethe/core/internal'
 import { checkFunction } from '../checks.js'
 import { storedError } from '../errors.js'
 import { done, retrying } from '../journal/changes.js'
-import { keyOf } from '../journal/stored-form.js'
-import { storableValue } from '../values/value.js'
 import { attemptsMax, foreverMs } from '../limits.js'
 import type { Step, StepOptions } from '../run-api.js'
-import type { Operation, Scope, Settings } from './operation.js'
-import { Progress } from './progress.js'
+import { presentContext, tryWork } from './attempt.js'
+import type { Operation, Settings } from './operation.js'
+import { valueFor } from './run-value.js'
 
-type Work = (step: Step) => unknown
-
-type Attempt = { value: unknown } | { error: unknown; isFinal: boolean }
-
-export function step({ onError }: Settings, work: Work, options: StepOptions = {}): Operation {
-  checkFunction('The work of a step', work)
-  checkOptions(options, ['maxAttempts', 'retryDelayMs', 'retryDelayMsMax', 'shielded'])
-  const { maxAttempts, delayMsAfter } = checkRetries(options)
+export function step(
+  { onError }: Settings,
+  call: (step: Step) => unknown,
+  options: StepOptions = {},
+): Operation {
+  checkFunction('The work of a step', call)
+  checkOptions(options, ['maxAttempts', 'retryDelayMs', 'retryDelayMsMax', 'shielded', 'timeoutMs'])
+  const { maxAttempts, delayMsAfter } = checkRetries(options, onError)
+  const { timeoutMs } = options
+  checkNumber('timeoutMs', timeoutMs, { default: 1, min: 1, max: foreverMs })
+  const inContext = presentContext()
   return {
     kind: 'step',
     isShielded: checkBoolean('shielded', options.shielded),
@@ -27,52 +29,43 @@ export function step({ onError }: Settings, work: Work, options: StepOptions = {
       if (wait !== undefined && wait.dueAt === undefined) return undefined
       const attempt = failures + 1
       const beganMs = performance.now()
-      const result = await tryWork(work, scope, attempt, new Progress(scope, onError))
+      const result = await inContext(() => tryWork({ call, timeoutMs, onError }, scope, attempt))
       const facts = { name, attempt, durationMs: Math.round(performance.now() - beganMs) }
-      if ('value' in result) return done(writer.state, { kind: 'step', ...facts, ...result })
+      if ('value' in result) {
+        try {
+          const value = valueFor(writer.state, `The result of step '${name}'`, result.value)
+          return done(writer.state, { kind: 'step', ...facts, value })
+        } catch (error) {
+          // The work has had its effect, which no `catch` must undo.
+          return void scope.stop(`${storedError(error).message}. A retry repeats the step`)
+        }
+      }
       // The abort is the likely cause, so the attempt does not count.
       if (signal.aborted) return undefined
       const error = storedError(result.error)
-      if (result.isFinal || attempt >= maxAttempts) {
+      if (isPermanent(result) || attempt >= maxAttempts) {
         return done(writer.state, { kind: 'step', ...facts, error })
       }
-      return retrying(writer.state.id, { ...facts, error, delayMs: delayMsAfter(attempt) })
+      return retrying(writer.state.id, {
+        ...facts,
+        error,
+        delayMs: delayMsAfter(result.error, attempt),
+      })
     },
   }
 }
 
-async function tryWork(
-  work: Work,
-  scope: Scope,
-  attempt: number,
-  progress: Progress,
-): Promise<Attempt> {
-  const { name, writer, signal } = scope
-  const key = keyOf(writer.state.id, name)
-  let hasReturned = false
-  try {
-    const value = await work({
-      key,
-      attempt,
-      signal,
-      progress: (report) => progress.report(report),
-    })
-    hasReturned = true
-    return { value: storableValue(`The result of step '${name}'`, value) }
-  } catch (error) {
-    // A refused result would be refused again, and the work has had its effect.
-    return { error, isFinal: hasReturned || isPermanent({ error }) }
-  } finally {
-    await progress.close()
-  }
-}
-
-function checkRetries(options: StepOptions): {
+function checkRetries(
+  options: StepOptions,
+  onError: Settings['onError'],
+): {
   maxAttempts: number
-  delayMsAfter: (attempt: number) => number
+  delayMsAfter: (error: unknown, attempt: number) => number
 } {
+  const { retryDelayMs: given, retryDelayMsMax = foreverMs } = options
+  const [choose, fixedMs] = typeof given === 'function' ? [given] : [undefined, given]
   const delays = { min: 0, max: foreverMs }
-  const firstMs = checkNumber('retryDelayMs', options.retryDelayMs, { default: 1000, ...delays })
+  const firstMs = checkNumber('retryDelayMs', fixedMs, { default: 1000, ...delays })
   const longestMs = checkNumber('retryDelayMsMax', options.retryDelayMsMax, {
     default: Math.max(firstMs, 60 * 60_000),
     ...delays,
@@ -83,6 +76,20 @@ function checkRetries(options: StepOptions): {
       min: 1,
       max: attemptsMax,
     }),
-    delayMsAfter: (attempt) => Math.min(firstMs * 2 ** (attempt - 1), longestMs),
+    delayMsAfter(error, attempt) {
+      try {
+        const chosenMs = choose?.(error, attempt) ?? NaN
+        if (Number.isFinite(chosenMs))
+          return Math.min(Math.max(Math.ceil(chosenMs), 0), retryDelayMsMax)
+      } catch (cause) {
+        onError(
+          new Error(
+            "The function in 'retryDelayMs' has thrown, so its step uses the default delay",
+            { cause },
+          ),
+        )
+      }
+      return Math.min(firstMs * 2 ** (attempt - 1), longestMs)
+    },
   }
 }

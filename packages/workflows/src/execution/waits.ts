@@ -16,6 +16,7 @@ import { storableValue } from '../values/value.js'
 import { foreverMs, waitQueriesMax } from '../limits.js'
 import type { WaitOptions } from '../run-api.js'
 import type { Operation, Scope, Settings } from './operation.js'
+import { beginningOf } from './repeated-waits.js'
 
 export function sleep(given: number): Operation {
   const delayMs = checkDelay('The delay of a sleep', given)
@@ -39,35 +40,62 @@ export function waitFor(
   options: WaitOptions = {},
 ): Operation {
   const wanted = { match: checkWaitQuery(query, watch), in: watch, ...checkWaitOptions(options) }
+  const { after } = options
   return {
     kind: 'waitFor',
+    query: JSON.stringify(wanted.match),
     isWait: true,
     async advance(scope) {
       const { name, writer } = scope
       const wait = writer.state.operations.get(name)?.wait
-      if (wait === undefined) return waiting(writer.state.id, { name, kind: 'waitFor', ...wanted })
-      const event = await firstMatch(scope, wait, watch)
-      if (event === undefined && wait.isRouted) onError(lostEvent(scope))
+      if (wait === undefined)
+        return waiting(writer.state.id, {
+          name,
+          kind: 'waitFor',
+          ...wanted,
+          ...rangeOf(scope, after),
+        })
+      // A prompt that comes during the search counts only for the next one.
+      const { isRouted, dueAt, skip = 0 } = wait
+      const events = await firstMatches(scope, wait, watch)
+      const event = events[skip]
+      if (events.length === 0 && isRouted) onError(lostEvent(scope))
       if (event !== undefined && (await isInTime(scope, wait, event)))
         return { ...received(scope, event), causeId: event.id }
-      if (wait.dueAt === undefined) return undefined
-      return { ...done(writer.state, { name, kind: 'waitFor', value: null }), causeId: wait.dueAt }
+      if (dueAt === undefined) return undefined
+      return { ...done(writer.state, { name, kind: 'waitFor', value: null }), causeId: dueAt }
     },
     revive: (value) => value && eventOfReceived(log, value as ReceivedEvent),
   }
 }
 
-async function firstMatch(
+function rangeOf(
+  { name, path, writer: { state } }: Scope,
+  given: WaitOptions['after'],
+): Pick<Wait, 'after' | 'skip'> {
+  if (typeof given === 'bigint') return { after: String(given) }
+  const { id, data } = state.started!
+  const start = given === 'start' ? BigInt(data?.continues?.since ?? id) : 0n
+  const { after: previous, skip } = beginningOf(state, path, name)
+  const after = previous > start ? previous : start
+  return { ...(after > 0n && { after: String(after) }), ...(skip > 0 && { skip }) }
+}
+
+async function firstMatches(
   { writer }: Scope,
   wait: Wait,
   watch: readonly string[],
-): Promise<LogEvent | undefined> {
+): Promise<LogEvent[]> {
   // During an update, the router and the worker that stored the wait may watch other topics than this one.
   const topics = [...new Set([...(wait.in ?? []), ...watch])]
   const from = { after: BigInt(wait.after ?? 0) }
-  const options = { match: wait.match, from, limit: 1, consistency: 'linearizable' } as const
-  const [event] = await writer.journal.log.read(topics, options).toArray()
-  return event
+  const options = {
+    match: wait.match,
+    from,
+    limit: 1 + (wait.skip ?? 0),
+    consistency: 'linearizable',
+  } as const
+  return writer.journal.log.read(topics, options).toArray()
 }
 
 /** The order of the log decides between an event and the timer, however late the worker looks. */
@@ -106,16 +134,15 @@ function checkWaitQuery(query: EventQuery, watch: readonly string[]): EventQuery
   )
 }
 
-function checkWaitOptions(options: WaitOptions): { delayMs?: number; after?: string } {
+function checkWaitOptions(options: WaitOptions): { delayMs?: number } {
   checkOptions(options, ['timeoutMs', 'after'])
   const { timeoutMs, after } = options
-  if (after !== undefined && (typeof after !== 'bigint' || after < 0n)) {
-    throw new ArgumentError(`'after' must be the id of an event; got ${describeValue(after)}`)
+  if (after !== undefined && after !== 'start' && (typeof after !== 'bigint' || after < 0n)) {
+    throw new ArgumentError(
+      `'after' must be the id of an event, or 'start'; got ${describeValue(after)}`,
+    )
   }
-  return {
-    ...(timeoutMs !== undefined && { delayMs: checkDelay("'timeoutMs'", timeoutMs) }),
-    ...(after !== undefined && { after: String(after) }),
-  }
+  return timeoutMs === undefined ? {} : { delayMs: checkDelay("'timeoutMs'", timeoutMs) }
 }
 
 /** A delay is often the distance to some time, so a negative one means at once. */

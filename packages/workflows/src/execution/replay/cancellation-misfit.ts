@@ -3,7 +3,7 @@
  * would skip its clean-up. But the release may also have removed the run's place, and going on would then do what was
  * cancelled. A dry run tells the two apart: it executes nothing and stores nothing.
  */
-import type { RunState } from '../journal/run-state.js'
+import type { RunState } from '../../journal/run-state.js'
 import { type Call, Replay } from './replay.js'
 
 /** Returns the steps that the function must pass to get back to the run's place, or none if that is not known. */
@@ -17,20 +17,17 @@ export async function addedSteps(
     .filter((name) => !actual.hasReached(name))
   const passed = new Set<string>()
   if (places.length === 0) return passed
-  const dryRun = new Replay(() => state)
+  const dryRun = new Replay(() => state, { isDry: true })
   await dryRun.begin(call)
   for (;;) {
     await dryRun.catchUp()
     if (places.some((name) => dryRun.hasReached(name))) return passed
     // An added wait could delay the cancellation forever.
-    const next = [...dryRun.open.values()].find(({ operation }) => !operation.isWait)
+    const next =
+      dryRun.awaited ?? [...dryRun.open.values()].find(({ operation }) => !operation.isWait)
     if (next === undefined || dryRun.ending !== undefined) return new Set()
-    const {
-      name,
-      operation: { kind },
-    } = next
-    passed.add(name)
-    await dryRun.deliver({ name, kind, value: kind === 'decide' ? [] : undefined })
+    passed.add(next.name)
+    await dryRun.pass(next)
   }
 }
 

@@ -1,0 +1,88 @@
+/** Decides whether a replay may go on after a release or a retry. Its dry runs execute nothing and store nothing. */
+import { RunState } from '../../journal/run-state.js'
+import type { Begun } from './path.js'
+import { delayedWinner, overtakenWinner, shiftedCounter } from './release-misfit.js'
+import { type Call, Replay, type ReplayOptions } from './replay.js'
+import { PathBeforeRetry } from './retry-misfit.js'
+
+export class Fit {
+  readonly #replay: Replay
+  readonly #call: Call
+  #oldPaths: PathBeforeRetry[] | undefined
+  #hasPassedAdded = false
+  #hasLookedAhead = false
+
+  constructor(replay: Replay, call: Call) {
+    this.#replay = replay
+    this.#call = call
+  }
+
+  /** Returns the reason to stop the run, if the path so far would change the meaning of what has happened. */
+  async misfit(state: RunState): Promise<string | undefined> {
+    const ofRetry = state.rewinds.length > 0 ? await this.#afterRetry(state) : undefined
+    return (
+      ofRetry ??
+      (this.#replay.path.hasDeviated && !state.isFormat1 ? this.#afterRelease(state) : undefined)
+    )
+  }
+
+  async #afterRelease(state: RunState): Promise<string | undefined> {
+    const replay = this.#replay
+    if (replay.awaited === undefined || replay.ending !== undefined)
+      return (
+        shiftedCounter(state, replay.path) ??
+        overtakenWinner(state, replay) ??
+        delayedWinner(replay)
+      )
+    if (this.#hasPassedAdded) return undefined
+    this.#hasPassedAdded = true
+    // The step that looks added may be the first effect of a reversed race, so the answer must come before it runs.
+    const ahead = await this.#dryRun(state, ({ awaited }) => awaited)
+    const shift = shiftedCounter(state, ahead.path)
+    if (shift !== undefined || overtakenWinner(state, ahead) === undefined) return shift
+    // That dry run may have gone astray for lack of a result.
+    return overtakenWinner(
+      state,
+      await this.#dryRun(state, () => undefined, { awaitsAdded: false }),
+    )
+  }
+
+  async #afterRetry(state: RunState): Promise<string | undefined> {
+    const replay = this.#replay
+    this.#oldPaths ??= await this.#replayOldPaths(state)
+    const paths = [replay.path]
+    if (!this.#hasLookedAhead && this.#oldPaths.some((old) => old.isInDoubt(replay.path))) {
+      this.#hasLookedAhead = true
+      paths.push((await this.#dryRun(state, ({ open }) => open.values().next().value)).path)
+    }
+    return this.#oldPaths
+      .flatMap((old) => [...paths.map((path) => old.shiftedName(path)), old.reversedRace(replay)])
+      .find((message) => message !== undefined)
+  }
+
+  async #replayOldPaths({ id, entries, rewinds }: RunState): Promise<PathBeforeRetry[]> {
+    const paths: PathBeforeRetry[] = []
+    for (const { index, undone } of rewinds) {
+      const before = new RunState(id, entries.slice(0, index))
+      const replay = await this.#dryRun(before, ({ awaited }) => awaited, { hasSites: true })
+      paths.push(new PathBeforeRetry(replay, undone))
+    }
+    return paths
+  }
+
+  /** Whenever the stored outcomes are used up, `choose` names an operation to pass without its result. */
+  async #dryRun(
+    state: RunState,
+    choose: (replay: Replay) => Begun | undefined,
+    options?: ReplayOptions,
+  ): Promise<Replay> {
+    const replay = new Replay(() => state, { isDry: true, ...options })
+    await replay.begin(this.#call)
+    for (;;) {
+      await replay.catchUp()
+      const next = replay.ending === undefined ? choose(replay) : undefined
+      if (next === undefined) return replay
+      await replay.pass(next)
+    }
+  }
+}

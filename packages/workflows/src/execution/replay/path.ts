@@ -1,0 +1,103 @@
+/** The way that one call of a workflow's function has taken: the outcomes that it got, and what it began after each. */
+import type { Done } from '../../journal/run-state.js'
+import type { Operation } from '../operation.js'
+import type { CallSite } from './call-site.js'
+
+/** The function has got one outcome, and has run until it needed the next. The first turn is its call. */
+export interface Turn {
+  readonly index: number
+  readonly cause: Begun | undefined
+  readonly outcome: Omit<Done, 'id'> | undefined
+  readonly began: Begun[]
+  /** What the journal says that the function began in this turn, if it knows. */
+  readonly recorded: readonly string[] | undefined
+}
+
+/** An operation that the function has begun. */
+export interface Begun {
+  /** The name with its counter. */
+  readonly name: string
+  readonly given: string
+  readonly operation: Operation
+  readonly turn: Turn
+  /** Only a retried run needs it. */
+  readonly site: CallSite | undefined
+  /** True if a release has added it at a place that the run had passed. */
+  isAdded: boolean
+  /** The turn in which the function got its outcome. */
+  ended: Turn | undefined
+}
+
+export class Path {
+  readonly turns: Turn[] = []
+  readonly begun = new Map<string, Begun>()
+  /** The operations that the journal expects but the function has not begun, each with the turn that lacks it. */
+  readonly missing = new Map<string, Turn>()
+  /** True if some turn differs from the journal. */
+  hasDeviated = false
+  readonly #counts = new Map<string, number>()
+
+  get turn(): Turn {
+    return this.turns.at(-1)!
+  }
+
+  beginTurn(facts: Pick<Turn, 'cause' | 'outcome' | 'recorded'>): void {
+    this.turns.push({ index: this.turns.length, began: [], ...facts })
+    if (facts.cause !== undefined) facts.cause.ended = this.turn
+  }
+
+  endTurn(): void {
+    const { began, recorded } = this.turn
+    if (recorded === undefined) return
+    if (began.length === recorded.length && began.every(({ name }, at) => name === recorded[at]))
+      return
+    this.hasDeviated = true
+    for (const name of recorded) if (!this.begun.has(name)) this.missing.set(name, this.turn)
+  }
+
+  add(given: string, operation: Operation, site: CallSite | undefined): Begun {
+    let count = this.#counts.get(given) ?? 1
+    let name = given
+    while (this.begun.has(name)) name = `${given}~${++count}`
+    this.#counts.set(given, count)
+    const begun = {
+      name,
+      given,
+      operation,
+      turn: this.turn,
+      site,
+      isAdded: false,
+      ended: undefined,
+    }
+    this.begun.set(name, begun)
+    this.missing.delete(name)
+    this.turn.began.push(begun)
+    return begun
+  }
+
+  isRepeated(given: string): boolean {
+    return (this.#counts.get(given) ?? 1) > 1
+  }
+}
+
+/** The nearest of the operations that have led to this one, among those that pass the test. */
+export function nearestCause(begun: Begun, test: (cause: Begun) => boolean): Begun | undefined {
+  let { cause } = begun.turn
+  while (cause !== undefined && !test(cause)) cause = cause.turn.cause
+  return cause
+}
+
+/** The turn in which an operation would have begun without the added operations before it. */
+export function placeOf(begun: Begun): Turn {
+  let { turn } = begun
+  while (turn.cause?.isAdded) turn = turn.cause.turn
+  return turn
+}
+
+export function hadEnded(begun: Begun | undefined, by: Turn): boolean {
+  return begun?.ended !== undefined && begun.ended.index <= by.index
+}
+
+export function withoutCounter(name: string): string {
+  return name.replace(/~\d+$/u, '')
+}

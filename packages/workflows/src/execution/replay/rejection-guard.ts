@@ -1,0 +1,49 @@
+/**
+ * An error that a replay hands to the function also rejects the promises of its helpers, which it may await later or
+ * never. Node.js would end the process for that. So this marks the promises that settle in one turn as handled.
+ * A listener for 'unhandledRejection' would not do: the application's own listeners would still get the error.
+ */
+
+/**
+ * Guards the promises that settle until the queue of microtasks is empty, or until the caller stops it. A rejected
+ * promise that the function has both made and dropped in this turn stays unhandled, unless its error passes `isOurs`.
+ */
+export function guardRejections(isOurs: (error: unknown) => boolean): () => void {
+  const settled: Promise<unknown>[] = []
+  const dropped = new Set<Promise<unknown>>()
+  let stopHooks = watchPromises({
+    init(promise, parent) {
+      dropped.add(promise)
+      dropped.delete(parent)
+    },
+    settled: (promise) => void settled.push(promise),
+  })
+  const stop = (): void => {
+    stopHooks?.()
+    stopHooks = undefined
+    for (const promise of settled.splice(0)) {
+      // A subclass may begin work in its own `then`.
+      void Promise.prototype.then.call(promise, undefined, (error: unknown) => {
+        if (dropped.has(promise) && !isOurs(error)) throw error
+      })
+    }
+  }
+  // Such a tick comes after the last microtask, but before Node.js looks for unhandled rejections.
+  if (stopHooks !== undefined)
+    void Promise.resolve().then(() => process.getBuiltinModule('node:process').nextTick(stop))
+  return stop
+}
+
+interface Hooks {
+  init(promise: Promise<unknown>, parent: Promise<unknown>): void
+  settled(promise: Promise<unknown>): void
+}
+
+/** Returns undefined if the runtime lacks the hooks of V8. */
+function watchPromises(hooks: Hooks): (() => void) | undefined {
+  try {
+    return process.getBuiltinModule('node:v8').promiseHooks.createHook(hooks) as () => void
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,255 @@
+/**
+ * One call of a workflow's function. It hands the function one outcome at a time, in the order of the journal, and lets
+ * it react before the next. So the function takes the same path in each replay, also through `Promise.race`.
+ */
+import { isError, nextTurn } from '@goethe/core/internal'
+import { checkName } from '../../checks.js'
+import { type StoredError, errorOf, stoppage, storedError } from '../../errors.js'
+import type { Reaction } from '../../journal/reactions.js'
+import type { RunState } from '../../journal/run-state.js'
+import type { RunData } from '../../journal/stored-form.js'
+import { operationsMax } from '../../limits.js'
+import { copyOfValue, storableValue } from '../../values/value.js'
+import type { Operation } from '../operation.js'
+import type { Control } from '../run-object.js'
+import { valueFor } from '../run-value.js'
+import { callSite } from './call-site.js'
+import { awaitedStep, earliestOutcome, markAdded } from './order.js'
+import { type Begun, Path } from './path.js'
+import { guardRejections } from './rejection-guard.js'
+
+/** How the call has ended: it has returned, it wants to continue, it has thrown, or it cannot go on. */
+export type Ending =
+  | { value: unknown }
+  | { input: unknown }
+  | { thrown: unknown }
+  | { stop: StoredError; again?: readonly string[] }
+
+/** Calls the function of a workflow with a run that opens its operations here. */
+export type Call = (control: Control) => unknown
+
+export interface ReplayOptions {
+  /** True if nobody executes its operations. None of its errors counts then. Default: false. */
+  readonly isDry?: boolean
+  /** If false, no outcome waits for an added step. Default: true. */
+  readonly awaitsAdded?: boolean
+  /** Notes the call site of each operation. Default: only if a retry has changed the run's path. */
+  readonly hasSites?: boolean
+}
+
+export class Replay {
+  readonly path = new Path()
+  /** The operations whose outcomes the function has not got yet. */
+  readonly open = new Map<string, Begun>()
+  ending: Ending | undefined
+  readonly #state: () => RunState
+  readonly #options: Required<ReplayOptions>
+  readonly #promises = new Map<
+    string,
+    { resolve(value: unknown): void; reject(error: unknown): void }
+  >()
+  /** The errors that the function has got, each with the operation that a retry would repeat for it. */
+  readonly #errors = new Map<unknown, string | undefined>()
+  /** The operations that have failed since the function last opened one. */
+  #lastFailures: string[] = []
+  #isReacting = false
+  #stopGuard: (() => void) | undefined
+  /** It counts when the function returns, so that `finally` runs first. */
+  #continuation: { input: unknown } | undefined
+  #takenTurns = 0
+
+  constructor(state: () => RunState, options: ReplayOptions = {}) {
+    const { isDry = false, awaitsAdded = true, hasSites = state().rewinds.length > 0 } = options
+    this.#state = state
+    this.#options = { isDry, awaitsAdded, hasSites }
+  }
+
+  /** The added step for which other outcomes wait. */
+  get awaited(): Begun | undefined {
+    return this.#options.awaitsAdded
+      ? awaitedStep(this.#state(), this.path, this.open.values())
+      : undefined
+  }
+
+  /** The stored outcome that the function gets next. */
+  get next(): RunData['Done'] | undefined {
+    const { awaited, open } = this
+    const mayEnd = (begun: Begun): boolean =>
+      begun === awaited || (begun.isAdded && begun.operation.isWait === true)
+    return earliestOutcome(
+      this.#state(),
+      awaited ? [...open.values()].filter(mayEnd) : open.values(),
+    )
+  }
+
+  /** If the run only waits, its promise never settles. So no `catch` or `finally` sees a pause. */
+  async begin(call: Call): Promise<void> {
+    const control: Control = {
+      open: this.#open.bind(this),
+      continueWith: (input) => void (this.#continuation = { input }),
+    }
+    const callAndEnd = async (): Promise<void> => this.#return(await call(control))
+    await this.#react(undefined, () => {
+      callAndEnd().catch((thrown: unknown) => (this.ending ??= { thrown }))
+    })
+  }
+
+  /** Delivers the stored outcomes, until the function has ended or needs one that the journal lacks. */
+  async catchUp(): Promise<void> {
+    for (let { next } = this; next && !this.ending; next = this.next) await this.deliver(next)
+    if (this.open.size > 0) return
+    this.stop(
+      'The function awaits something that is no operation of its run; move that into a step',
+    )
+  }
+
+  async deliver(outcome: RunData['Done']): Promise<void> {
+    const { name, value, error, isCancelled } = outcome
+    const { revive = copyOfValue } = this.open.get(name)!.operation
+    const promise = this.#promises.get(name)!
+    this.open.delete(name)
+    if (error === undefined) return this.#react(outcome, () => promise.resolve(revive(value)))
+    const thrown = errorOf(error)
+    this.#errors.set(thrown, isCancelled ? undefined : name)
+    if (!isCancelled) this.#lastFailures.push(name)
+    return this.#react(outcome, () => promise.reject(thrown))
+  }
+
+  /** Lets a dry run go on without the result of an operation. */
+  pass({ name, operation: { kind } }: Begun): Promise<void> {
+    return this.deliver({ name, kind, value: kind === 'decide' ? [] : undefined })
+  }
+
+  /** What the journal lacks of the turns since the last call. The turn that ends the function begins nothing. */
+  takeReactions(): Reaction[] {
+    const { isFormat1, reactions } = this.#state()
+    const turns = this.path.turns.slice(this.#takenTurns, this.ending ? -1 : undefined)
+    this.#takenTurns += turns.length
+    return turns.flatMap((turn) => {
+      const to = turn.cause?.name ?? ''
+      const known = new Set(reactions.to(to))
+      const news = turn.began.filter(
+        ({ name, isAdded }) => !known.has(name) && (isAdded || !isFormat1),
+      )
+      if (news.length === 0 && (isFormat1 || turn.recorded !== undefined)) return []
+      const added = news.flatMap(({ name, isAdded }) => (isAdded ? name : []))
+      return { to, began: news.map(({ name }) => name), ...(added.length > 0 && { added }) }
+    })
+  }
+
+  hasReached(name: string): boolean {
+    return this.path.begun.has(name)
+  }
+
+  stop(message: string): void {
+    this.ending ??= { stop: stoppage(message) }
+  }
+
+  /** Stops the run even if the function has ended, because that end rests on a wrong path. */
+  refuse(message: string): void {
+    const { ending } = this
+    const again = ending !== undefined && 'thrown' in ending ? this.culpritsOf(ending.thrown) : []
+    this.ending = { stop: stoppage(message), again }
+  }
+
+  /** The operations that a retry must repeat: those behind the function's error, and failures that it has not seen. */
+  culpritsOf(thrown: unknown): string[] {
+    const causes = withCauses(thrown).flatMap((error) => this.#errors.get(error) ?? [])
+    const unseen = [...this.open.keys()].filter((name) => {
+      const done = this.#state().operations.get(name)?.done
+      return done?.error !== undefined && !done.isCancelled
+    })
+    return [...new Set([...causes, ...this.#lastFailures, ...unseen])]
+  }
+
+  #return(result: unknown): void {
+    try {
+      this.ending ??= this.#continuation
+        ? { input: storableValue('The input of continueWith()', this.#continuation.input) }
+        : { value: valueFor(this.#state(), 'The result of a workflow', result) }
+    } catch (error) {
+      this.stop(storedError(error).message)
+    }
+  }
+
+  async #react(outcome: RunData['Done'] | undefined, resume: () => void): Promise<void> {
+    const { path } = this
+    // A helper may throw an error again after its clean-up, so all later turns need the guard too.
+    if (this.#errors.size > 0 || this.#options.isDry) {
+      // In a new task, all microtasks belong to this function.
+      await nextTurn()
+      this.#guard()
+    }
+    const { isFormat1, reactions } = this.#state()
+    const name = outcome?.name ?? ''
+    path.beginTurn({
+      cause: path.begun.get(name),
+      outcome,
+      recorded: isFormat1 ? undefined : reactions.to(name),
+    })
+    this.#isReacting = true
+    resume()
+    await nextTurn()
+    this.#isReacting = false
+    this.#stopGuard?.()
+    this.#stopGuard = undefined
+    path.endTurn()
+    markAdded(this.#state(), path, this.open)
+  }
+
+  #guard(): void {
+    this.#stopGuard ??= guardRejections(
+      (thrown) =>
+        this.#options.isDry || withCauses(thrown).some((error) => this.#errors.has(error)),
+    )
+  }
+
+  #open(given: string, create: () => Operation): Promise<never> {
+    const site = this.#options.hasSites ? callSite() : undefined
+    const outcome = new Promise<unknown>((resolve, reject) => {
+      const begun = this.path.add(given, this.#create(given, create), site)
+      const problem = this.#problemWith(begun.name, begun.operation)
+      if (problem !== undefined) return this.stop(problem)
+      this.#lastFailures = []
+      this.open.set(begun.name, begun)
+      this.#promises.set(begun.name, { resolve, reject })
+    })
+    // The function may await it later, or never if it has lost a race.
+    outcome.catch(() => undefined)
+    return outcome as Promise<never>
+  }
+
+  #create(given: string, create: () => Operation): Operation {
+    try {
+      checkName(given)
+      return create()
+    } catch (error) {
+      this.#errors.set(error, undefined)
+      if (this.#isReacting) this.#guard()
+      throw error
+    }
+  }
+
+  #problemWith(name: string, { kind }: Operation): string | undefined {
+    if (!this.#isReacting) {
+      return `The function began '${name}' inside a step, or after it had awaited something that is no operation of its run`
+    }
+    if (this.path.begun.size > operationsMax) {
+      return `A run can have at most ${operationsMax} operations; divide the work among children, or return run.continueWith(input)`
+    }
+    const stored = this.#state().operations.get(name)?.kind ?? kind
+    if (stored === kind) return undefined
+    return `The code no longer fits this run: '${name}' was stored by ${stored}(), but is now used by ${kind}(). Give it a new name, and retry the run`
+  }
+}
+
+/** An error, its causes, and the parts of each AggregateError among them. */
+function withCauses(thrown: unknown): unknown[] {
+  const all = new Set([thrown])
+  for (const error of all) {
+    if (!isError(error)) continue
+    const { cause, errors } = error as Partial<AggregateError>
+    for (const part of [cause, errors].flat()) all.add(part)
+  }
+  return [...all]
+}

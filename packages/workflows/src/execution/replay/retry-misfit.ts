@@ -1,0 +1,105 @@
+/**
+ * A retry undoes errors, but keeps what the function did after them. The function now takes another path, on which
+ * these names may mean other calls. This compares the new path with a replay of the old one.
+ */
+import { agree } from './call-site.js'
+import { type Begun, type Path, hadEnded, nearestCause } from './path.js'
+import type { Replay } from './replay.js'
+
+export class PathBeforeRetry {
+  readonly #old: Path
+  readonly #undone: ReadonlySet<string>
+  /** The operations that began after the first undone error. Each may have an outcome, or have used its key. */
+  readonly #later = new Map<string, Begun>()
+  /** Those of them that a loop began for its further items, after it had caught an undone error. */
+  readonly #ofLaterItems = new Set<string>()
+
+  constructor({ path, ending }: Replay, undone: ReadonlySet<string>) {
+    this.#old = path
+    this.#undone = undone
+    const first = path.turns.findIndex(({ cause }) => cause !== undefined && undone.has(cause.name))
+    // The operations of the last turn never ran.
+    const turns = first < 0 ? [] : path.turns.slice(first, ending === undefined ? undefined : -1)
+    for (const begun of turns.flatMap(({ began }) => began)) {
+      this.#later.set(begun.name, begun)
+      const isOfLaterItem =
+        this.#ofLaterItems.has(begun.turn.cause!.name) ||
+        nearestCause(begun, (cause) => undone.has(cause.name) && isSameCode(cause, begun)) !==
+          undefined
+      if (isOfLaterItem) this.#ofLaterItems.add(begun.name)
+    }
+  }
+
+  /** True if only the rest of the path can show whether a counter has shifted. */
+  isInDoubt(path: Path): boolean {
+    return [...this.#ofLaterItems].some((name) => path.begun.has(name))
+  }
+
+  /** Returns a message if the path gives a name of the old one to another call. */
+  shiftedName(path: Path): string | undefined {
+    const reused = new Map<string, Begun>()
+    for (const now of path.begun.values()) {
+      const was = this.#later.get(now.name)
+      if (was !== undefined && !this.#isSameCall(path, was, now)) return shiftOf(now)
+      if (this.#ofLaterItems.has(now.name) && !reused.has(now.given)) reused.set(now.given, now)
+      // The loop has more calls than before, and they may belong to the item that had failed.
+      const earlier = this.#old.begun.has(now.name) ? undefined : reused.get(now.given)
+      if (earlier !== undefined && isSameCode(earlier, now)) return shiftOf(earlier)
+    }
+    return undefined
+  }
+
+  /** Returns a message if the function goes on from an outcome that it had ignored, while the winner is being repeated. */
+  reversedRace({ path, ending }: Replay): string | undefined {
+    for (const turn of path.turns) {
+      const was = this.#old.begun.get(turn.cause?.name ?? '')?.ended
+      if (was === undefined || was.began.length > 0 || was === this.#old.turn) continue
+      if (this.#undone.has(turn.cause!.name)) continue
+      const isNew = turn.began.some(({ name }) => !this.#old.begun.has(name))
+      if (!isNew && (ending === undefined || turn !== path.turn)) continue
+      const winner = [...path.begun.values()].find(
+        (other) =>
+          other.turn.index < turn.index &&
+          !hadEnded(other, turn) &&
+          hadEnded(this.#old.begun.get(other.name), was),
+      )
+      if (winner !== undefined)
+        return `The retry cannot go on: '${turn.cause!.name}' would now win a race that it had lost to '${winner.name}'. Start a new run for the remaining work`
+    }
+    return undefined
+  }
+
+  #isSameCall(path: Path, was: Begun, now: Begun): boolean {
+    const old = this.#old
+    if (!isSameCode(was, now)) return false
+    if (was.turn.cause?.name === now.turn.cause?.name)
+      return agree(was.site?.awaits, now.site?.awaits)
+    if (!old.isRepeated(was.given) && !path.isRepeated(now.given) && !catchesOtherItem(was, now))
+      return true
+    // A counter is right only if the operation has kept its place among those that both paths have.
+    const oldCause = nearestCause(was, ({ name }) => path.begun.has(name))
+    const newCause = nearestCause(now, ({ name }) => old.begun.has(name))
+    return (
+      !catchesOtherItem(was, now) &&
+      (oldCause === undefined || hadEnded(path.begun.get(oldCause.name), now.turn)) &&
+      (newCause === undefined || hadEnded(old.begun.get(newCause.name), was.turn))
+    )
+  }
+}
+
+/** True if both follow an error of the same code, as in a `catch` within a loop. */
+function catchesOtherItem({ turn: was }: Begun, { turn: now }: Begun): boolean {
+  return (
+    was.outcome?.error !== undefined &&
+    now.outcome?.error !== undefined &&
+    isSameCode(was.cause!, now.cause!)
+  )
+}
+
+function isSameCode(one: Begun, other: Begun): boolean {
+  return agree(one.site?.calls, other.site?.calls)
+}
+
+function shiftOf({ name, given }: Begun): string {
+  return `The retry cannot go on: the run used the name '${name}' after its error, and another call could now get that outcome or key. Start a new run for the remaining work. To allow such retries, give each call its own name, such as \`${given}-\${item.id}\``
+}
