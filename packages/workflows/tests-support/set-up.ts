@@ -50,6 +50,7 @@ export async function setUp(open: OpenLog): Promise<Bench> {
     workflows(log, definitions, {
       watch: ['payments'],
       onError: (error) => errors.push(error),
+      onFailure: () => undefined,
       ...options,
     })
   return {

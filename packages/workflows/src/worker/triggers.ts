@@ -1,5 +1,5 @@
 /** The functions of `on`. Each topic has one consumer, which all workers of the journal share. */
-import { ArgumentError, type ConsumerOptions, type EventHandler, type LogEvent } from '@goethe/core'
+import { ArgumentError, type EventHandler, type LogEvent } from '@goethe/core'
 import { checkOptions, describeValue } from '@goethe/core/contract'
 import { warn } from '@goethe/core/internal'
 import type { Settings } from '../execution/operation.js'
@@ -30,33 +30,31 @@ export async function prepareTrigger(
   const { journal, starter } = parts
   const { topic } = trigger
   const name = `${journal.topic}-starter`
-  const isNew = (await journal.cursorOf(topic, name)) === undefined
-  const from = isNew ? await beginningOf(journal, trigger) : trigger.from
+  await beginIfNew(journal, trigger, name)
   await warnOfRival(parts, topic)
   const handler: EventHandler = (event) => startFrom(starter, trigger, event)
   return () => ({
-    consumer: journal.log.consumer(topic, name, { from }),
+    consumer: journal.log.consumer(topic, name),
     handler,
     options: { concurrency },
   })
 }
 
-/** It finds the end before `work` resolves, so that the trigger misses no later event. */
-async function beginningOf(
-  { log }: Journal,
-  { topic, from }: Trigger,
-): Promise<ConsumerOptions['from']> {
-  if (from === 'start') return from
+/** Workers may do this at the same time. Each finds the end while no cursor exists, so that none skips a later event. */
+async function beginIfNew(journal: Journal, { topic, from }: Trigger, name: string): Promise<void> {
+  if (from === 'start') return
+  const { log } = journal
   const options = { reverse: true, limit: 1, consistency: 'linearizable' } as const
   const newest = await ifAllowed(log.read(topic, options).toArray())
-  if (newest === undefined) return from
-  if (from === 'end' || newest.length === 0) return { after: newest[0]?.id ?? 0n }
+  if ((await journal.cursorOf(topic, name)) !== undefined) return
+  if (from === 'end' || newest?.length === 0)
+    return log.cursor(topic, name).seek(newest ? { after: newest[0]?.id ?? 0n } : 'end')
+  if (newest === undefined) return
   warn(
     'GOETHE_TRIGGER_OLD_EVENTS',
     `The function for '${topic}' in 'on' is new, so it now gets all earlier events of this topic. Pass from: 'end' to work() to skip the earlier events of a new trigger, or from: 'start' if you want them`,
     { scope: log },
   )
-  return 'start'
 }
 
 /** Releases of one service have a workflow in common. So the journal notes the workflows of each trigger's last worker. */

@@ -1,6 +1,7 @@
 import type { OpenLog } from '../logs.js'
 import { testJobs } from './jobs.js'
 import { testOperations } from './operations.js'
+import { testQueues } from './queues.js'
 import { testReleases } from './releases.js'
 import { testRivals } from './rivals.js'
 import { testSteering } from './steering.js'
@@ -11,6 +12,7 @@ export function testWorkflows(open: OpenLog): void {
   testOperations(open)
   testSteering(open)
   testJobs(open)
+  testQueues(open)
   testReleases(open)
   testRivals(open)
   testUpkeep(open)

@@ -218,7 +218,7 @@ export function testReleases(open: OpenLog): void {
   })
 
   test('an old worker cancels a run in its wait, although a new one has added a step', async () => {
-    const { define, deploy } = await setUp(open)
+    const { log, define, deploy } = await setUp(open)
     const order = (run: Run): Promise<unknown> => awaitPayment(run, 1)
     const flows = define({ order })
     await flows.start('order', 'r')
@@ -226,7 +226,7 @@ export function testReleases(open: OpenLog): void {
       order,
       (run: Run) => run.step('added', () => 1).then(() => order(run)),
     ]) {
-      await flows.sweep({ keepMs: 0 })
+      await log.append('workflows', { type: 'Woken', tags: ['run:r'], data: { name: '' } })
       const { worker } = await deploy({ order: release })
       await worker.idle()
       await worker.close()
