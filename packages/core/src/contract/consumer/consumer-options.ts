@@ -6,6 +6,7 @@ import type {
   PostponeOptions,
 } from '../api/consumer-api.js'
 import { checkBoolean, checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
+import { consumerHints } from '../arguments/option-hints.js'
 import { type CursorTopics, checkCursorTopics } from '../arguments/cursor-topics.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
 import type { ReadTopics } from '../api/read-api.js'
@@ -82,7 +83,7 @@ export function checkConsumerOptions(
   options: ConsumerOptions = {},
 ): CheckedConsumer {
   const topics = checkCursorTopics(selector)
-  checkOptions(options, consumerOptionNames)
+  checkOptions(options, consumerOptionNames, consumerHints)
   checkSignal(options.signal)
   if (options.orderBy !== undefined) checkKeyName('orderBy', options.orderBy, 'keep no order')
   const { deadLetter, maxAttempts, onWarning } = options

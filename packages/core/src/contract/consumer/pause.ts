@@ -13,6 +13,7 @@ export function checkPauseConsumer(selector: ReadTopics, consumer: string): Curs
 /** A mistyped name must not look like a pause. `topics` is the name of the consumer's topics. */
 export function unknownConsumerError(topics: string, consumer: string): ArgumentError {
   return new ArgumentError(
-    `There is no consumer '${consumer}' of ${describeTopics(topics)}; check the name and the topics`,
+    `There is no consumer '${consumer}' of ${describeTopics(topics)}; check the name and the topics. ` +
+      'If no worker has run yet, setHold(topics, name, true) creates the consumer',
   )
 }
