@@ -3,6 +3,7 @@ import { AppendValidator } from './append/append-validator.js'
 import { type Clock, elapsedMsOf } from '../contract/clock.js'
 import { BlockMerges } from './upkeep/merges/block-merges.js'
 import { ByteCache } from './byte-cache.js'
+import { LiveEnd, type LogReach } from '../contract/read/live-end.js'
 import { Committer } from './append/committer.js'
 import { ConsumerGroups } from './consumer/consumer-groups.js'
 import type { CursorContext } from './cursor/cursor-context.js'
@@ -160,7 +161,7 @@ export class LogParts {
     }
     this.access = new LogAccess(options.readOnly, meta.import, () => this.committer.failure)
     this.cursors = new CursorStore(store, this.format, this.committer, this.access)
-    this.readers = this.#newReaders()
+    this.readers = this.#newReaders(options)
     this.groups = this.#newGroups()
     store.root.whenReplaced?.((reason) => {
       // Clients of a server retry this code, so their live readers continue on the next writer.
@@ -310,8 +311,18 @@ export class LogParts {
     })
   }
 
-  #newReaders(): Readers {
+  #newReaders({ clock, scheduleClock }: CheckedOptions): Readers {
+    const findReach = async (): Promise<LogReach> => {
+      const time = scheduleClock.earliest()
+      await this.committer.settled()
+      const isCurrent = await this.store.confirm().then(
+        () => true,
+        () => false,
+      )
+      return { lastId: this.feed.lastId, time: isCurrent ? time : undefined }
+    }
     return new Readers({
+      liveEnd: (to) => new LiveEnd(to, clock, findReach),
       store: this.store,
       states: this.states,
       recent: this.recent,

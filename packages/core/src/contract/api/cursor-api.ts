@@ -115,7 +115,7 @@ export interface CursorDescription extends CursorPosition {
    */
   isLagPartial?: true
   /**
-   * Number of events that wait for a worker: the consumer will get them, and they are neither `running` nor
+   * Number of events that wait for a worker: the consumer will get them, and they are neither redacted, `running` nor
    * `retrying`. Missing only if the server or the schema in PostgreSQL is that of release 0.5 or earlier.
    */
   waiting?: number

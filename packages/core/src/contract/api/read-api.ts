@@ -89,8 +89,8 @@ export interface ReadOptions extends ConsistencyOptions {
   /** `{ before: id }` reads backwards from the event before that one. Default: 'start', or 'end' when `reverse`. */
   from?: Position | { readonly before: bigint } | undefined
   /**
-   * Exclusive end: read the events whose id or time is below it (in reverse: above it). Default: no
-   * end.
+   * Exclusive end: read the events whose id or time is below it (in reverse: above it). With `follow`, the read
+   * ends about a second after that time, also if no further event comes. Default: no end.
    */
   to?: bigint | Date | undefined
   /** Newest first. Default: false, or true with `from: { before: id }`. */

@@ -116,6 +116,11 @@ export class Committer {
     return this.#queue.outside
   }
 
+  /** Resolves when the commits that have got their ids have ended. */
+  async settled(): Promise<void> {
+    await this.#written
+  }
+
   /** Ends this committer as a failed write does. */
   fail(cause: GoetheError): void {
     this.#fail([], cause)

@@ -9,6 +9,7 @@ import { beyondAllIds } from '../../contract/arguments/position.js'
 import { BlockRange } from '../../contract/format/block-range.js'
 import { abortedError } from '../../contract/errors.js'
 import { isPromise } from '../../contract/support/kinds.js'
+import type { LiveEnd } from '../../contract/read/live-end.js'
 import { readAheadBytes } from '../tuning.js'
 import { type Recent, type TopicFilter, matches } from '../state/recent.js'
 import type { BlockScan } from './topic-scan.js'
@@ -27,6 +28,8 @@ interface BlockSourceOptions {
   firstSequence?: number | undefined
   filter: TopicFilter
   follow: boolean
+  /** Only for a live read with `to`. */
+  end: LiveEnd | undefined
   recent: Recent
   reverse: boolean
   erased: ErasedTopics
@@ -116,6 +119,7 @@ export class BlockSource {
       }
       // Commits that arrived during the scan come first; only then does the reader wait.
       if (!wasLive || !this.#live) continue
+      if (this.#options.end?.isReached(this.#options.lastId())) return undefined
       this.#options.onCaughtUp()
       await this.#wait()
     }
@@ -286,16 +290,18 @@ export class BlockSource {
   }
 
   async #wait(): Promise<void> {
-    const { recent, filter, signal } = this.#options
-    const { promise, cancel } = recent.wait(filter)
+    const { recent, filter, signal, end, lastId } = this.#options
+    const { promise, cancel, wake } = recent.wait(filter)
     this.#cancel = () => {
       cancel(abortedError(signal ?? {}))
     }
+    const stopWatching = end?.watch(lastId(), wake)
     try {
       this.#ordinal = await promise
     } catch (error) {
       if (!this.#ended || signal?.aborted) throw error
     } finally {
+      stopWatching?.()
       this.#cancel = undefined
     }
   }

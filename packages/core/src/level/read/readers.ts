@@ -12,6 +12,7 @@ import {
   beyondAllIds,
 } from '../../contract/arguments/position.js'
 import { checkLimit, checkRead } from '../../contract/read/read-options.js'
+import type { LiveEnd } from '../../contract/read/live-end.js'
 import { Reader } from '../../contract/read/reader.js'
 import type { RangeSource, RemovalFeed } from '../../contract/read/range-source.js'
 import type { Recent } from '../state/recent.js'
@@ -33,6 +34,7 @@ interface ReadersContext extends PositionsContext {
   removals: RemovalFeed
   labels: LabelIndex
   results: ResultCache
+  liveEnd(to: bigint): LiveEnd
   assertOpen(): void
 }
 
@@ -51,6 +53,7 @@ interface ForwardOptions extends Pick<ReadOptions, 'limit' | 'follow' | 'signal'
 interface SourceOptions extends Pick<ForwardOptions, 'match' | 'signal' | 'onCaughtUp' | 'store'> {
   reverse: boolean
   follow: boolean
+  end?: LiveEnd | undefined
   /** The most events that the reader needs. Without a query, the source then reads fewer blocks. */
   limit?: number
   /** The reader needs the blocks as they are stored, not copies of the events that match. */
@@ -78,7 +81,8 @@ export class Readers {
     const { store, assertOpen } = this.#context
     const { match, limit, to } = bounds
     const openLocal = (): Promise<BlockSource> => {
-      const source = { reverse, follow, signal, match, limit, usesCache: !reverse && !follow }
+      const end = follow && to !== undefined ? this.#context.liveEnd(to) : undefined
+      const source = { reverse, follow, end, signal, match, limit, usesCache: !reverse && !follow }
       // A read from the end must find that end without waiting.
       const doubt = this.positions.checkUnit(from) ?? checkIdUnit(store, to)
       return (
@@ -213,6 +217,7 @@ export class Readers {
       firstId: start.firstId,
       firstSequence: start.firstSequence,
       follow,
+      end: options.end,
       reverse,
       erased,
       scanning: this.#scanning,
@@ -264,6 +269,7 @@ export class Readers {
       firstId: reverse && from.type === 'end' ? beyondAllIds : first,
       filter: selector.matches,
       follow,
+      end: options.end,
       reverse,
       erased,
       scanning: this.#scanning,

@@ -104,16 +104,20 @@ export class Recent {
 
   /**
    * Waits for events of these topics, and resolves with the ordinal of the first commit that has
-   * any. Rejects when the log closes or the wait is cancelled.
+   * any. Rejects when the log closes or the wait is cancelled. `wake` ends the wait without events.
    */
-  wait(filter: TopicFilter): { promise: Promise<number>; cancel(error: GoetheError): void } {
+  wait(filter: TopicFilter): {
+    promise: Promise<number>
+    cancel(error: GoetheError): void
+    wake(): void
+  } {
     let waiter!: Waiter
     const promise = new Promise<number>((resolve, reject) => {
       waiter = { resolve, reject }
     })
     if (this.#closed !== undefined) {
       waiter.reject(this.#closed)
-      return { promise, cancel: () => undefined }
+      return { promise, cancel: () => undefined, wake: () => undefined }
     }
     if (typeof filter !== 'string') this.#filterWaiters.set(waiter, filter)
     else {
@@ -121,13 +125,20 @@ export class Recent {
       if (waiters === undefined) this.#topicWaiters.set(filter, new Set([waiter]))
       else waiters.add(waiter)
     }
-    const cancel = (error: GoetheError): void => {
+    const leave = (): void => {
       if (typeof filter !== 'string') this.#filterWaiters.delete(waiter)
       else this.#topicWaiters.get(filter)?.delete(waiter)
+    }
+    const cancel = (error: GoetheError): void => {
+      leave()
       waiter.reject(error)
     }
+    const wake = (): void => {
+      leave()
+      waiter.resolve(this.nextOrdinal)
+    }
     this.#onWait?.(promise)
-    return { promise, cancel }
+    return { promise, cancel, wake }
   }
 
   /** Ends all waits with this error, and all later ones. */

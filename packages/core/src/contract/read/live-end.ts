@@ -1,0 +1,84 @@
+/**
+ * Ends a live read with `to` whose topics get no event beyond that end.
+ *
+ * Ids ascend in the whole log, so a later event of any topic proves that the read is complete. In a quiet log, the clock
+ * decides. A program that imports events with past times may still add some. So a read whose end had passed at its
+ * start goes on for as long as the log grows.
+ */
+import { type Clock, elapsedMsOf } from '../clock.js'
+
+/** How far a log has come. */
+export interface LogReach {
+  /** The last id that readers see. */
+  readonly lastId: bigint
+  /** Readers see all events that the log has stamped before this time. Undefined if the log cannot tell. */
+  readonly time: bigint | undefined
+}
+
+/** The time from the end to the first check, and between checks. It covers a write that another machine has begun. */
+const checkMs = 1000
+/** A longer wait would miss for too long that the wall clock was set. */
+const waitMsMax = 60_000
+
+export class LiveEnd {
+  readonly #to: bigint
+  readonly #clock: Clock
+  readonly #elapsedMs: () => number
+  readonly #findReach: () => Promise<LogReach>
+  readonly #wasPast: boolean
+  #checkAtMs: number
+  #lastId: bigint | undefined
+  #isReached = false
+
+  constructor(to: bigint, clock: Clock, findReach: () => Promise<LogReach>) {
+    this.#to = to
+    this.#clock = clock
+    this.#elapsedMs = elapsedMsOf(clock)
+    this.#findReach = findReach
+    this.#wasPast = to <= clock.now()
+    this.#checkAtMs = this.#nextCheckMs()
+  }
+
+  /** True if no event before the end can follow those that readers see now, the last of which has this id. */
+  isReached(lastId: bigint): boolean {
+    return this.#isReached || lastId >= this.#to - 1n
+  }
+
+  /** Checks the log while the reader waits behind `lastId`, and calls back at the end. Returns a function that stops. */
+  watch(lastId: bigint, onReached: () => void): () => void {
+    this.#lastId ??= lastId
+    let isStopped = false
+    let stopTimer: (() => void) | undefined
+    const plan = (): void => {
+      const delayMs = Math.ceil(this.#checkAtMs - this.#elapsedMs())
+      if (delayMs > 0) stopTimer = this.#clock.setTimer(() => void check(), delayMs)
+      else void check()
+    }
+    const check = async (): Promise<void> => {
+      this.#checkAtMs = this.#nextCheckMs()
+      const isEarly = this.#clock.now() < this.#to
+      // A live read outlasts an outage, and its own wait reports a log that has failed.
+      const reach = isEarly ? undefined : await this.#findReach().catch(() => undefined)
+      if (isStopped) return
+      if (reach !== undefined) this.#note(reach)
+      if (this.#isReached) onReached()
+      else plan()
+    }
+    plan()
+    return () => {
+      isStopped = true
+      stopTimer?.()
+    }
+  }
+
+  #note({ lastId, time = 0n }: LogReach): void {
+    const mayBeImporting = this.#wasPast && lastId !== this.#lastId
+    this.#isReached = this.isReached(lastId) || (time >= this.#to && !mayBeImporting)
+    this.#lastId = lastId
+  }
+
+  #nextCheckMs(): number {
+    const leftMs = Math.max(Number(this.#to - this.#clock.now()) / 1e6, 0)
+    return this.#elapsedMs() + Math.min(leftMs, waitMsMax) + checkMs
+  }
+}
