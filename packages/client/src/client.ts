@@ -68,7 +68,14 @@ import {
   withJson,
   checkErasureOptions,
 } from '@goethe/core/contract'
-import { DeclaredHolds, erasing, startOf } from '@goethe/core/internal'
+import {
+  DeclaredHolds,
+  erasing,
+  startOf,
+  KnownRetentions,
+  shareRetentions,
+  warnOfWildcard,
+} from '@goethe/core/internal'
 import {
   type ArgumentsOf,
   type Method,
@@ -120,6 +127,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   readonly cluster: ClusterCalls
   readonly #connection: Connection
   readonly #sender: AppendSender
+  readonly #retentions = shareRetentions(this, new KnownRetentions())
   readonly #consumers = new Set<RemoteConsumer>()
   readonly #calls = new CallsInFlight()
   readonly #holds = new DeclaredHolds((...given) => this.#operate('setHold', given))
@@ -210,6 +218,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   ): EventReader<EventOf<Shape>> {
     if (this.#closing !== undefined) throw closedError()
     const { selector, bounds, reverse, follow, consistency } = checkRead(topics, options)
+    warnOfWildcard(this, topics)
     // The caller may change its list before the read begins.
     if (selector.type === 'list') topics = selector.topics
     const { signal } = options
@@ -229,6 +238,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
 
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): RemoteCursor {
     if (this.#closing !== undefined) throw closedError()
+    warnOfWildcard(this, topics)
     return remoteCursor(
       topics,
       consumer,
@@ -244,7 +254,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
       this.#consumers.delete(remote)
     })
     this.#consumers.add(remote)
-    return this.#holds.addConsumer(remote, options)
+    return this.#holds.addConsumer(RemoteConsumer.checked(this, remote), options)
   }
 
   topics(options?: TopicsOptions): Promise<string[]> {
@@ -330,8 +340,9 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     }
   }
 
-  setRetention(topic: string, retention: Retention | null): Promise<void> {
-    return this.#operate('setRetention', [topic, retention])
+  async setRetention(topic: string, retention: Retention | null): Promise<void> {
+    await this.#operate('setRetention', [topic, retention])
+    this.#retentions.note(topic, retention)
   }
 
   deleteTopic(topic: string): Promise<void> {
@@ -435,7 +446,8 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     this.#assertOpen()
     const operation = operations[name]
     try {
-      return await sendOperation(operation, operation.request(...args), send)
+      const request = operation.request(...args)
+      return await sendOperation(operation, request, send, undefined, { log: this, args })
     } catch (error) {
       throw isUnknownMethod(error) ? unknownToServer(operation.subject ?? `'${name}'`) : error
     }

@@ -51,6 +51,7 @@ import { verifyTests } from './verify.js'
 import { consumerBacklogTests } from './consumer-backlog.js'
 import { waitingEventTests } from './waiting-events.js'
 import { consumerHoldTests } from './consumer-holds.js'
+import { warningTests } from './warnings.js'
 
 const parts = [
   appendTests,
@@ -82,6 +83,7 @@ const parts = [
   loneJobTests,
   failedWorkTests,
   changedConsumerTests,
+  warningTests,
   consumerLimitTests,
   consumerLimitEachTests,
   consumerTurnTests,

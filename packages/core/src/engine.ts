@@ -146,6 +146,9 @@ export * from './contract/transfer/transfer-rules.js'
 export { type PGliteDatabase, isPGlite, pglitePool } from './contract/pglite/pglite-pool.js'
 
 // Warnings
+export * from './contract/read/wildcard-warning.js'
+export * from './contract/removal/known-retentions.js'
+export * from './contract/removal/redacted-tags.js'
 export * from './contract/warnings/warn.js'
 export type * from './contract/warnings/warning-codes.js'
 export * from './contract/cursor/declared-holds.js'

@@ -62,3 +62,11 @@ export { EventIterator } from './contract/read/event-iterator.js'
 export { BackgroundJob } from './level/upkeep/background-job.js'
 export { type PGliteDatabase, isPGlite, pglitePool } from './contract/pglite/pglite-pool.js'
 export { emitWarning, isSilenced, warn, warnOnce, warningText } from './contract/warnings/warn.js'
+export { underlyingLog } from './contract/decide/decision-warnings.js'
+export { warnOfWildcard } from './contract/read/wildcard-warning.js'
+export {
+  KnownRetentions,
+  retentionsOf,
+  shareRetentions,
+} from './contract/removal/known-retentions.js'
+export { warnOfRedaction } from './contract/removal/redacted-tags.js'

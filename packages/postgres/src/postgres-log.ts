@@ -57,7 +57,15 @@ import type {
   VerifyStep,
   WaitingEvent,
 } from '@goethe/core/engine'
-import { callListeners, optionsToSchedule, erasing, withJson } from '@goethe/core/engine'
+import {
+  callListeners,
+  optionsToSchedule,
+  erasing,
+  withJson,
+  ConsumerShell,
+  shareRetentions,
+  warnOfWildcard,
+} from '@goethe/core/engine'
 import { checkAll, checkOne } from './append/append-check.js'
 import { replayDeadLetters, settleDeadLetter } from './consumer/dead-letters.js'
 import { describeConsumer } from './consumer/description.js'
@@ -108,6 +116,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
       else if (name === 'error') warn(values[0] as GoetheError)
     }
     this.#parts = new LogParts(database, facts, options, emit)
+    shareRetentions(this, this.#parts.retentions.known)
   }
 
   /** @internal */
@@ -178,6 +187,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
     topics: ReadTopics,
     options: ReadOptions = {},
   ): EventReader<EventOf<Shape>> {
+    warnOfWildcard(this, topics)
     return this.#open.readers.read(topics, options) as EventReader<EventOf<Shape>>
   }
 
@@ -190,6 +200,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   }
 
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): CursorApi {
+    warnOfWildcard(this, topics)
     return this.#open.consumers.cursor(topics, consumer, options)
   }
 
@@ -198,7 +209,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   }
 
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ConsumerApi {
-    return this.#open.consumers.consumer(topics, consumer, options)
+    return ConsumerShell.checked(this, this.#open.consumers.consumer(topics, consumer, options))
   }
 
   async describeConsumer(
@@ -274,6 +285,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {
     await this.#open.retentions.set(topic, retention)
+    this.#parts.retentions.known.note(topic, retention)
   }
 
   /** Enforces the retention of every topic now. This also confirms a clock that has jumped ahead. */

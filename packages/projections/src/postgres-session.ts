@@ -11,6 +11,8 @@ export interface PostgresPool<Client extends PostgresClient> {
   // Pools of `pg` also accept a callback. Without this line, TypeScript would not find their client.
   connect(callback: any): unknown
   readonly idleCount?: number
+  on?(event: 'error', listener: () => void): unknown
+  listenerCount?(event: 'error'): number
 }
 
 /** The part of a client from a pool of `pg` that the store uses. */

@@ -36,13 +36,17 @@ describe.skipIf(!hasPostgres)('a read model in PostgreSQL', () => {
     beforeEach(async () => {
       log = await EventLog.open(new MemoryLevel())
       pool = new Pool({ connectionString: postgres.address })
-      // As every program with a pool needs it; the pool replaces lost connections by itself.
-      pool.on('error', () => undefined)
       await pool.query('CREATE TABLE totals (item TEXT PRIMARY KEY, count INTEGER NOT NULL)')
       return async () => {
         await pool.query('DROP TABLE IF EXISTS totals, goethe_projections')
         await Promise.all([pool.end(), log.close()])
       }
+    })
+
+    test('the error of an idle connection does not end the process', () => {
+      for (const name of ['one', 'other']) postgresStore(pool, name)
+      expect(() => pool.emit('error', new Error('Connection terminated'))).not.toThrow()
+      expect(pool.listenerCount('error')).toBe(1)
     })
 
     function project(options: Partial<ProjectionOptions<PoolClient>> = {}) {

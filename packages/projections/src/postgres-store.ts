@@ -73,6 +73,8 @@ class PostgresStore<Client extends PostgresClient> implements ProjectionStore<Cl
 
   constructor(pool: PostgresPool<Client>, name: string, idleTimeoutMs: number) {
     this.#idleTimeoutMs = idleTimeoutMs
+    // A pool without a listener for errors ends the process when the server closes an idle connection.
+    if (pool.listenerCount?.('error') === 0) pool.on?.('error', () => undefined)
     this.#pool = pool
     this.name = name
   }

@@ -58,8 +58,16 @@ export interface Operation<Name extends OperationName, Request = unknown, Respon
   serve(log: Pick<OperatedLog, Name>, request: Request): Promise<Response>
   /** At the caller: converts the response. */
   result(response: Response, request: Request): ResultOf<Name>
+  /** At the caller: gives the warnings of the response. */
+  warn?(response: Response, call: OperationCall<Name>): void
   /** At the caller: throws a clearer error if the server runs an earlier version. */
   explain?(error: unknown, who?: string): void
+}
+
+/** The log that a program has called, and the arguments. */
+interface OperationCall<Name extends OperationName> {
+  readonly log: object
+  readonly args: ArgumentsOf<Name>
 }
 
 /** Sends one request, and resolves with its response. */
@@ -80,13 +88,16 @@ export function operation<Name extends OperationName, Request, Response>(
 
 /** Has a server execute an operation. `who` names that server in errors. */
 export async function sendOperation<Name extends OperationName, Request, Response>(
-  { method, result, explain }: Operation<Name, Request, Response>,
+  { method, result, warn, explain }: Operation<Name, Request, Response>,
   request: Request,
   send: Send,
   who?: string,
+  call?: OperationCall<Name>,
 ): Promise<ResultOf<Name>> {
   try {
-    return result(await send(method, request), request)
+    const response = await send(method, request)
+    if (call !== undefined) warn?.(response, call)
+    return result(response, request)
   } catch (error) {
     explain?.(error, who)
     throw error

@@ -20,7 +20,7 @@ import {
   nameBytes,
   withJson,
 } from '@goethe/core/contract'
-import { checkHistory } from '@goethe/core/internal'
+import { checkHistory, warnOfRedaction } from '@goethe/core/internal'
 import {
   bucketFromMessage,
   bucketToMessage,
@@ -270,18 +270,21 @@ const table = {
       })
     },
     async serve(log, { topics, match, reason, settings }) {
+      const warnings: string[] = []
       const { count } = await log.redact(
         notEmpty(selectorFromMessage(topics), "The field 'topics'"),
         {
           match: notEmpty(queryFromMessage(match), "The field 'match'"),
           reason: settings?.reason || reason,
-          keepTags: settings?.keepTags,
+          keepTags: settings?.keepTags.length ? settings.keepTags : undefined,
           dryRun: settings?.dryRun,
+          onWarning: (text) => void warnings.push(text),
         },
       )
-      return create(messages.RedactEventsResponseSchema, { count: BigInt(count) })
+      return create(messages.RedactEventsResponseSchema, { count: BigInt(count), warnings })
     },
     result: ({ count }) => ({ count: Number(count) }),
+    warn: ({ warnings }, { log, args: [, options] }) => warnOfRedaction(log, options, warnings),
     explain: throwRedactError,
   }),
 

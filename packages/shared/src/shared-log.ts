@@ -7,7 +7,7 @@ import {
   type RedactOptions,
   type TopicSelector,
 } from '@goethe/core'
-import { erasing } from '@goethe/core/internal'
+import { erasing, retentionsOf, shareRetentions } from '@goethe/core/internal'
 import { KeepAlive } from './keep-alive.js'
 import { type SharedLogOptions, inheritedOptions, unmetOptions } from './options.js'
 import type { Participant } from './participant.js'
@@ -66,6 +66,10 @@ export class ForwardingLog implements SharedLog {
     this.#participant = participant
     this.#options = participant.options
     participant.beforeStepDown = () => this.#connect()
+    shareRetentions(this, {
+      has: (topic) =>
+        retentionsOf(participant.owner?.log ?? this.#client ?? {})?.has(topic) === true,
+    })
   }
 
   /** Closes the participant if it rejects. */

@@ -80,6 +80,10 @@ import {
   checkSettle,
   erasing,
   itemsOf,
+  KnownRetentions,
+  shareRetentions,
+  warnOfRedaction,
+  warnOfWildcard,
 } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError, deleting } from '../connection/error-kinds.js'
@@ -123,6 +127,7 @@ export type WebLogApi = BasicLogApi
 export class WebClient implements WebLogApi {
   readonly #requests: Requests
   readonly #sender: AppendSender
+  readonly #retentions = shareRetentions(this, new KnownRetentions())
   readonly #consumers = new Set<WebConsumer>()
   readonly #calls = new CallsInFlight()
   readonly #holds = new DeclaredHolds((...given) => this.#storeHold(...given))
@@ -198,6 +203,7 @@ export class WebClient implements WebLogApi {
   ): EventReader<EventOf<Shape>> {
     this.#assertOpen()
     const { bounds, follow, ...checked } = checkRead(topics, options)
+    warnOfWildcard(this, topics)
     const { match, to, limit } = bounds
     const request = { ...checked, match, to, limit, signal: options.signal }
     return new WebReader<EventOf<Shape>>(
@@ -221,6 +227,7 @@ export class WebClient implements WebLogApi {
 
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): RemoteCursor {
     this.#assertOpen()
+    warnOfWildcard(this, topics)
     return remoteCursor(
       topics,
       consumer,
@@ -236,7 +243,7 @@ export class WebClient implements WebLogApi {
       this.#consumers.delete(own)
     })
     this.#consumers.add(own)
-    return this.#holds.addConsumer(own, options)
+    return this.#holds.addConsumer(WebConsumer.checked(this, own), options)
   }
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
@@ -365,14 +372,16 @@ export class WebClient implements WebLogApi {
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     this.#assertOpen()
     const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
-    const call = this.#post<RedactResult>('/redact', {
+    const call = this.#post<RedactResult & { warnings?: string[] }>('/redact', {
       topics,
       match: itemsOf(query),
       reason,
       ...(keepTags.length > 0 && { keepTags }),
       ...(dryRun && { dryRun }),
     })
-    return dryRun ? call : erasing(this, topics, call)
+    const { count, warnings = [] } = await (dryRun ? call : erasing(this, topics, call))
+    warnOfRedaction(this, options, warnings)
+    return { count }
   }
 
   async waitForErasure(options?: ErasureOptions): Promise<void> {
@@ -392,6 +401,7 @@ export class WebClient implements WebLogApi {
         ? { method: 'DELETE', path }
         : { method: 'PUT', path, body: JSON.stringify(kept) },
     )
+    this.#retentions.note(topic, kept)
   }
 
   async deleteTopic(topic: string): Promise<void> {

@@ -100,6 +100,8 @@ import type {
 import { describeProjections } from './cursor/projection-list.js'
 import { DeclaredHolds } from '../contract/cursor/declared-holds.js'
 import { storeHold } from './cursor/store-hold.js'
+import { warnOfWildcard } from '../contract/read/wildcard-warning.js'
+import { shareRetentions } from '../contract/removal/known-retentions.js'
 
 const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<LogEventMap>
 
@@ -127,6 +129,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     this.#indexIntervalMs = opened.meta.index.intervalMs
     this.#emitter = guardedEmitter(this)
     this.#parts = new LogParts(opened, options, this.#emitter)
+    shareRetentions(this, this.#parts.retention)
     this.#lifecycle = new LogLifecycle(this.#parts, () => this.#emitter.emit('close'))
   }
 
@@ -224,6 +227,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     options: ReadOptions = {},
   ): Reader<EventOf<Shape>> {
     this.#assertOpen()
+    warnOfWildcard(this, topics)
     return this.#parts.readers.read(topics, options) as Reader<EventOf<Shape>>
   }
 
@@ -238,6 +242,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   cursor(topics: ReadTopics, consumer: string, options?: OwnCursorOptions): Cursor {
     this.#assertOpen()
+    warnOfWildcard(this, topics)
     return new Cursor(this.#parts.forCursors, this.#holds, topics, consumer, options)
   }
 
@@ -258,7 +263,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
         return groups.watch(topics, consumer, from, settings)
       },
     })
-    return this.#holds.addConsumer(worker, options)
+    return this.#holds.addConsumer(Consumer.checked(this, worker), options)
   }
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {

@@ -1,6 +1,5 @@
 /** The cursors and consumers of one process. */
 import {
-  type ConsumerApi,
   type ConsumerOptions,
   type CursorApi,
   type CursorOptions,
@@ -56,7 +55,7 @@ export class Consumers implements LocalWorkers {
     topics: ReadTopics,
     consumer: string,
     options: ConsumerOptions | undefined,
-  ): ConsumerApi {
+  ): PostgresConsumer {
     const context = this.contextOf(topics, consumer, options)
     const instance = new PostgresConsumer(context, this.#handlers, (worker) => {
       this.#workers.add(worker)

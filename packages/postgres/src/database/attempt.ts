@@ -3,6 +3,7 @@ import { systemClock } from '@goethe/core/engine'
 import { type Activity, activityOf } from './activity.js'
 import { Borrowed, type Query } from './borrowed.js'
 import type { PostgresPool } from './pool.js'
+import { demandOf } from './pool-demand.js'
 
 export type { Query, Row } from './borrowed.js'
 
@@ -81,6 +82,9 @@ class Running<Result> {
   /** It may run more than once, and the first connection that comes does the work. */
   async #run(): Promise<void> {
     this.#requests++
+    const demand = demandOf(this.#pool)
+    demand.check()
+    demand.ownCount++
     let connection: Borrowed | undefined
     try {
       const given = await this.#pool.connect()
@@ -96,6 +100,8 @@ class Running<Result> {
       connection.giveBack()
     } catch (error) {
       if (connection === this.#connection) this.#fail(error, undefined)
+    } finally {
+      demand.ownCount--
     }
   }
 

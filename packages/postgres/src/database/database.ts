@@ -15,6 +15,7 @@ import { Retries } from './retries.js'
 import { inSchema } from './schema-name.js'
 import { Snapshot } from './snapshot.js'
 import { outdatedSchema, schemaVersion } from './versions.js'
+import { type PoolDemand, demandOf } from './pool-demand.js'
 
 export interface DatabaseOptions {
   readonly schema: string
@@ -32,6 +33,7 @@ export class Database {
   /** Measures the waits for the database, whichever clock the log has. */
   readonly realClock: Clock = systemClock()
   readonly placing: Placing = new Placing(() => this.change('mark_left_events'))
+  readonly demand: PoolDemand
   readonly #pool: OpenedPool
   readonly #givenClock: Clock | undefined
   readonly #process: string = crypto.randomUUID()
@@ -50,6 +52,7 @@ export class Database {
   ) {
     this.#review = review
     this.#pool = pool
+    this.demand = demandOf(pool.pool)
     this.#retries = new Retries(pool.pool, deadlineMs)
     this.schema = schema
     this.deadlineMs = deadlineMs

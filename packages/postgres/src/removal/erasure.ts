@@ -2,6 +2,7 @@
 import {
   type CheckedRedaction,
   type RedactOptions,
+  type RedactedTags,
   type TopicSelector,
   checkRedact,
   checkSelector,
@@ -32,7 +33,7 @@ export class Erasure {
     this.#isCaller = isCaller
   }
 
-  async step(progress: ErasureProgress): Promise<ErasureState> {
+  async step(progress: ErasureProgress, tags?: RedactedTags): Promise<ErasureState> {
     const { stage, beganAt, throughId, afterId } = progress
     const [database, isCaller] = [this.#database, this.#isCaller]
     const request = { name: this.#name, stage, afterId }
@@ -42,7 +43,7 @@ export class Erasure {
       return database.change('pass_waiting', { isCaller, ...request })
     }
     if (stage === 'events') return database.change('delete_events', { isCaller, ...request })
-    const walk = walkOf(this.#task, BigInt(throughId), BigInt(beganAt))
+    const walk = walkOf(this.#task, BigInt(throughId), BigInt(beganAt), tags)
     const { events, isLast, afterId: nextId } = await erasurePage(database, walk, afterId)
     if (isLast && events.length === 0) return database.change('end_erasure', request)
     return database.change('redact_events', { events, nextId, ...request })
@@ -50,10 +51,14 @@ export class Erasure {
 }
 
 /** Counts what a redaction would change now. */
-export async function countRedactions(database: Database, task: ErasureTask): Promise<number> {
+export async function countRedactions(
+  database: Database,
+  task: ErasureTask,
+  tags: RedactedTags,
+): Promise<number> {
   await database.catchUp()
   let count = await removeWaiting(database, waitingOf(task), { dryRun: true })
-  const walk = walkOf(task, idMax, 0n)
+  const walk = walkOf(task, idMax, 0n, tags)
   for (let afterId = '0'; ;) {
     const page = await erasurePage(database, walk, afterId)
     count += page.events.length
@@ -75,16 +80,17 @@ function waitingOf(task: ErasureTask): Search {
   return searchOf(checkSelector(selectorOf(task)), redactionOf(task)?.query, false)
 }
 
-function walkOf(task: ErasureTask, throughId: bigint, now: bigint): Walk {
+function walkOf(task: ErasureTask, throughId: bigint, now: bigint, tags?: RedactedTags): Walk {
   const topics = selectorOf(task)
   const redaction = redactionOf(task)
   if (redaction === undefined) {
     const origin = topics as string
     return { source: { origin }, redact: redactorOfLetters(origin, throughId, now) }
   }
+  const redact = redactorOfMatches(topics, redaction, throughId, now)
   return {
     // Dead letters have the type and the tags of their events, and may be in any topic.
     source: { search: searchOf(checkSelector('*'), redaction.query, false), topics: task.topics },
-    redact: redactorOfMatches(topics, redaction, throughId, now),
+    redact: tags?.watch(redact) ?? redact,
   }
 }

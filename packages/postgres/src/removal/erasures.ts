@@ -13,6 +13,8 @@ import {
   nameBytes,
   topicNotFoundError,
   unlessAborted,
+  RedactedTags,
+  warnOfRedaction,
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import { erasureIdleMs } from '../limits.js'
@@ -38,8 +40,12 @@ export class Erasures {
       topics: selector.type === 'topic' ? { topic: selector.topic } : { prefix: selector.prefix },
       options: JSON.stringify({ match: itemsOf(query), reason, keepTags }),
     }
-    if (dryRun) return { count: await countRedactions(this.#context.database, task) }
-    return { count: (await this.#erase(task))!.count }
+    const tags = new RedactedTags(query)
+    const count = dryRun
+      ? await countRedactions(this.#context.database, task, tags)
+      : (await this.#erase(task, tags))!.count
+    warnOfRedaction(this, options, tags.warnings)
+    return { count }
   }
 
   async deleteTopic(topic: string): Promise<void> {
@@ -69,8 +75,8 @@ export class Erasures {
   }
 
   /** Resolves to undefined for the deletion of a topic that does not exist. */
-  async #erase(task: ErasureTask): Promise<ErasureResult | undefined> {
-    const running = this.#eraseWholly(task)
+  async #erase(task: ErasureTask, tags?: RedactedTags): Promise<ErasureResult | undefined> {
+    const running = this.#eraseWholly(task, tags)
     this.#running.add(running)
     try {
       return await running
@@ -79,7 +85,7 @@ export class Erasures {
     }
   }
 
-  async #eraseWholly(task: ErasureTask): Promise<ErasureResult | undefined> {
+  async #eraseWholly(task: ErasureTask, tags?: RedactedTags): Promise<ErasureResult | undefined> {
     const { database } = this.#context
     let total: ErasureResult | undefined
     // If another process takes some of the steps, it leaves out the newest events. A second erasure covers them.
@@ -88,7 +94,7 @@ export class Erasures {
       let state = await database.changeOnce('begin_erasure', { name, ...task })
       if (state === null) break
       const erasure = new Erasure(database, name, task, true)
-      while (state.stage !== 'done') state = await this.#noted(erasure.step(state))
+      while (state.stage !== 'done') state = await this.#noted(erasure.step(state, tags))
       total = { ...state, count: (total?.count ?? 0) + state.count + erasure.waitingCount }
     }
     return total

@@ -5,6 +5,7 @@ import {
   deletionNoteMs,
   nameBytes,
   topicNotFoundError,
+  KnownRetentions,
 } from '@goethe/core/engine'
 import { reportFailure } from '../background-failures.js'
 import type { LogContext } from '../context.js'
@@ -17,6 +18,7 @@ const dayNs = 24n * 3600n * 1_000_000_000n
 export class Retentions {
   /** The jump of the clock because of which the last run of this process has kept events; otherwise 0. */
   heldMs = 0
+  readonly known: KnownRetentions = new KnownRetentions()
   readonly #context: LogContext
   readonly #clock: RetentionClock
   #cancelTimer: (() => void) | undefined
@@ -65,6 +67,7 @@ export class Retentions {
     let isHeld = false
     for await (const { topic, retention, firstId, isTooLarge } of dueTopics(this.#context, run)) {
       if (lifecycle.isClosed) return
+      this.known.note(topic, retention)
       if (firstId === null) continue
       const { ageMs } = retention
       const throughId = ageMs === undefined ? 0n : time.idOfAge(ageMs)

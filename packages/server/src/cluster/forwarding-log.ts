@@ -122,7 +122,8 @@ export class ForwardingLog extends ReopenableLog {
     const request = operation.request(...args)
     return this.#forwarder.whenLed((target) => {
       if (target === undefined) return super.operate(name, args)
-      return sendOperation(operation, request, this.#forwarder.to(target), leaderOf(target))
+      const send = this.#forwarder.to(target)
+      return sendOperation(operation, request, send, leaderOf(target), { log: this, args })
     })
   }
 

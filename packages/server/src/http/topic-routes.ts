@@ -207,12 +207,20 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
         summary: 'Replace the content of events by a mark that says when and why',
         tags,
         body: redactBody,
-        response: answers(object({ count: { type: 'integer' } })),
+        response: answers(
+          object({
+            count: { type: 'integer' },
+            warnings: { type: 'array', items: { type: 'string' } },
+          }),
+        ),
       },
     },
     async (request, reply) => {
       const { topics, ...options } = request.body
-      return sendJson(reply, toJson(await logOf(request).redact(topics, options)))
+      let warnings: string[] | undefined
+      const onWarning = (text: string): void => void (warnings ??= []).push(text)
+      const { count } = await logOf(request).redact(topics, { ...options, onWarning })
+      return sendJson(reply, toJson({ count, warnings }))
     },
   )
   app.get<{ Querystring: { at?: string; includes?: string; topic?: string[]; prefix?: string } }>(

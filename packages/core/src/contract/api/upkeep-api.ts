@@ -42,11 +42,14 @@ export interface RedactOptions {
   reason: string
   /**
    * Names of the tags that stay: 'course' keeps 'course' and 'course:1'. Default: none, so that queries
-   * and conditions on tags no longer find the events.
+   * and conditions on tags no longer find the events. Without this option, the log warns if that concerns tags
+   * that `match` does not name.
    */
   keepTags?: readonly string[] | undefined
   /** Only counts the events. Default: false. */
   dryRun?: boolean | undefined
+  /** Gets the warnings about this redaction, also in a dry run. Default: prints them with `console.warn`. */
+  onWarning?: ((message: string) => void) | undefined
 }
 
 export interface ErasureOptions {

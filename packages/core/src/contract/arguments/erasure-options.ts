@@ -17,9 +17,12 @@ export interface CheckedRedaction {
 
 /** Throws ArgumentError for wrong options. */
 export function checkRedact(topics: TopicSelector, options: RedactOptions): CheckedRedaction {
-  checkOptions(options, ['match', 'reason', 'keepTags', 'dryRun'])
+  checkOptions(options, ['match', 'reason', 'keepTags', 'dryRun', 'onWarning'])
   checkSelector(topics)
-  const { match, reason, keepTags = [], dryRun } = options ?? {}
+  const { match, reason, keepTags = [], dryRun, onWarning } = options ?? {}
+  if (onWarning !== undefined && typeof onWarning !== 'function') {
+    throw new ArgumentError(`'onWarning' must be a function; got ${describeValue(onWarning)}`)
+  }
   const query = checkQuery(match)
   if (query === undefined) {
     throw new ArgumentError(

@@ -8,7 +8,7 @@ import type {
   RunOptions,
 } from '../api/consumer-api.js'
 import type { Clock } from '../clock.js'
-import { type ConsumerSettings, checkClose } from './consumer-options.js'
+import { checkClose } from './consumer-options.js'
 import { BaseDelivery } from './base-delivery.js'
 import { permanentErrorWarning } from './consumer-warnings.js'
 import { HeldDeliveries } from './held-deliveries.js'
@@ -19,7 +19,9 @@ import type { RunningHandlers } from './running-handlers.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import { checkBoolean, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { GoetheError, abortedError } from '../errors.js'
+import type { DescribingLog } from '../read/wildcard-warning.js'
 import { runAckTimeoutMsMin } from '../limits.js'
+import { type CheckedSettings, WorkerChecks } from './worker-checks.js'
 
 /** Keeps `run` from starting a handler beside one for the same event or the same order. */
 export interface HandlerOrder {
@@ -38,6 +40,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   readonly #placesMax: number | undefined
   readonly #onPermanent: () => void
   readonly #held: HeldDeliveries
+  readonly #checks: WorkerChecks | undefined
   #loop: HandlerLoop | undefined
   /** Set once the consumer closes with a timeout. */
   #closing: Promise<void> | undefined
@@ -48,10 +51,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     clock: Clock,
     ackTimeoutMs: number,
     order?: HandlerOrder,
-    settings?: Pick<
-      ConsumerSettings,
-      'deadLetter' | 'onWarning' | 'limit' | 'limitEach' | 'maxInFlight'
-    >,
+    settings?: CheckedSettings,
   ) {
     this.#order = order
     this.topic = topic
@@ -64,9 +64,17 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
         settings?.onWarning(permanentErrorWarning(consumer, topic))
     }
     this.#held = new HeldDeliveries(this.#onPermanent)
+    this.#checks = settings && new WorkerChecks(topic, consumer, settings, order?.orderBy)
+  }
+
+  /** A log passes each new worker through this, so that the worker can warn of mistakes in its topics. */
+  static checked<Worker extends ConsumerShell>(log: DescribingLog, worker: Worker): Worker {
+    worker.#checks?.noteLog(log)
+    return worker
   }
 
   [Symbol.asyncIterator](): AsyncIterableIterator<Delivered> {
+    this.#checks?.checkStart()
     const iterator: AsyncIterableIterator<Delivered> = {
       next: () => this.#closing?.then(done) ?? this.nextDelivery().then(this.#hold),
       return: async () => {
@@ -88,9 +96,11 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
       end: () => this.closeNow(),
       placesMax: this.#placesMax,
       onPermanent: this.#onPermanent,
+      onDelivery: (delivery: Delivery) => this.#checks?.checkDelivery(delivery),
       turnOf: (event: LogEvent) => order?.handlers.enter(name, event, order.orderBy),
     }
     this.#loop = new HandlerLoop(source, handler, options)
+    this.#checks?.checkRun(options)
     await this.#loop.run()
   }
 
@@ -185,6 +195,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   /** Passes a delivery to the program's own loop, unless the consumer has begun to close meanwhile. */
   readonly #hold = (next: Next<Delivered>): Next<Delivered> | Promise<Next<Delivered>> => {
     if (!(next.value instanceof BaseDelivery)) return next
+    this.#checks?.checkDelivery(next.value)
     if (this.#closing === undefined) this.#held.add(next.value)
     else next.value.giveUp(consumerClosedError())
     return this.#closing?.then(done) ?? next

@@ -35,6 +35,8 @@ interface HandledConsumer {
   turnOf?(event: LogEvent): HandlerTurn | undefined
   /** Called for each failure that no retry can help. */
   onPermanent?(): void
+  /** Called before the handler. */
+  onDelivery?(delivery: Delivery): void
 }
 
 declare const console: { error(...values: unknown[]): void }
@@ -209,6 +211,7 @@ export class HandlerLoop {
   }
 
   async #handle(delivery: Delivery): Promise<void> {
+    this.#consumer.onDelivery?.(delivery)
     const turn = this.#consumer.turnOf?.(delivery.event)
     const own = new HandledDelivery(delivery, this.#owner, turn)
     try {

@@ -17,18 +17,22 @@ import { GoetheError } from '../errors.js'
 import { overtakenReadsMax } from '../tuning.js'
 import type { Reader } from '../read/reader.js'
 import type { RemovalFeed } from '../read/range-source.js'
+import { Sample } from './cache-samples.js'
 import { eachEvent } from './each-event.js'
 import { KeptStates, isErasedAfter } from './kept-states.js'
 import { type OwnOptions, ownOptions } from './own-options.js'
 import { type FoldPlace, placeOf, positionOf } from './place.js'
 import { copyState } from './state-copy.js'
 import { type Start, Tally } from './tally.js'
+import type { Definition } from './trial-fold.js'
 import { keyOfQuery } from './turn-keys.js'
 import { type Version, changeBetween, hasRedactions, versionOf } from './version.js'
 
 export class Basis<State> {
   readonly options: OwnOptions<State>
   readonly topics: ReadTopics
+  readonly selector: CheckedTopics
+  readonly definition: Definition<State>
   /** See `keyOfQuery`. */
   readonly key: string
   /** True if the state has everything that was acknowledged before the call began. */
@@ -36,14 +40,13 @@ export class Basis<State> {
   snapshotDropped: FoldResult<State>['snapshotDropped']
   readonly #log: FoldLog
   readonly #topic: string
-  readonly #definition: Pick<FoldOptions<State>, 'initial' | 'evolve'>
   readonly #readsMax: number
-  readonly #selector: CheckedTopics
   readonly #firstReader: EventReader
   /** An embedded log tells of removals without a call. */
   readonly #feed: RemovalFeed | undefined
   /** The feed's mark before the first read, or before the last version. */
   #mark = 0
+  #wantsSample = false
   #tally!: Tally<State>
   #snapshotHead: Pick<FoldPlace, 'headCount' | 'headId'> | undefined
 
@@ -56,10 +59,10 @@ export class Basis<State> {
     this.topics = this.options.in ?? topic
     this.#log = log
     this.#topic = topic
-    this.#definition = options
+    this.definition = options
     this.#readsMax = readsMax
     this.#feed = feedOf(this.#firstReader)
-    this.#selector = this.topics === topic ? { type: 'topic', topic } : checkReadTopics(this.topics)
+    this.selector = this.topics === topic ? { type: 'topic', topic } : checkReadTopics(this.topics)
     this.key = keyOfQuery(this.topics, options.match)
   }
 
@@ -97,12 +100,15 @@ export class Basis<State> {
     const { cache, snapshot, clock } = this.options
     const place = snapshot && placeOf(snapshot.position, this.#query)
     const states = cache === undefined ? undefined : KeptStates.of(this.#log, this.#feed, clock)
-    const key = states?.keyOf(this.#log, this.#definition, `${cache}\u0000${this.#query}`) ?? ''
+    const key = states?.keyOf(this.#log, this.definition, `${cache}\u0000${this.#query}`) ?? ''
     const erasure = states?.lastErasure
     this.#snapshotHead = place && { headCount: place.headCount, headId: place.headId }
-    const kept = states?.get<State>(key)
+    const sample = states?.samples.compare(key, cache!, this.definition)
+    const isSafe = states?.samples.isSafe(cache!) === true
+    this.#wantsSample = isSafe && states.samples.wants(cache!)
+    const kept = isSafe ? states.get<State>(key) : undefined
     const start = kept ?? (place && { state: copyState(snapshot.state).state, place })
-    if (start !== undefined) this.#begin(start)
+    if (start !== undefined) this.#begin(start, sample)
     if (start?.place.version === undefined || !(await this.#advance(consistency))) {
       states?.delete(key)
       await this.#foldAll()
@@ -114,13 +120,15 @@ export class Basis<State> {
     if (this.#tally.place.version !== undefined) this.isCurrent = false
     // An erasure may have come after the last version.
     const isLate =
-      this.#feed?.hasSince(this.#mark, this.#selector) ?? isErasedAfter(erasure, this.#selector)
+      this.#feed?.hasSince(this.#mark, this.selector) ?? isErasedAfter(erasure, this.selector)
     states?.set(
       key,
-      this.#selector,
+      this.selector,
       this.#tally,
-      this.#tally.place.version !== undefined && !isLate,
+      this.#tally.place.version !== undefined && !isLate && isSafe,
     )
+    // The kept state lacks later events, so its sample must lack them too.
+    this.#tally.sample = undefined
   }
 
   /** Adds the events after the last one, as far as the nearest member has them. Resolves to false if none came. */
@@ -235,7 +243,7 @@ export class Basis<State> {
     await eachEvent(this.#readOn('linearizable'), this.#tally)
     if (!feed.isSettled) await feed.settle()
     this.isCurrent = true
-    return !feed.hasSince(this.#mark, this.#selector)
+    return !feed.hasSince(this.#mark, this.selector)
   }
 
   /**
@@ -248,7 +256,7 @@ export class Basis<State> {
     if (!(await this.#extend('linearizable'))) return false
     // The head does not show a trim of a topic of which the state has no event.
     return (this.isCurrent =
-      this.#selector.type === 'topic' ||
+      this.selector.type === 'topic' ||
       changeBetween(before, await this.#version(before)) === 'none')
   }
 
@@ -275,7 +283,7 @@ export class Basis<State> {
     // The append or `confirm` notices a deletion of the own topic. For a query, the log looks for a gap itself.
     if (isShort && this.topics === this.#topic && (feedOf(reader) || reader.mayBeTorn === false))
       return this.#tally.isConsecutive || checkQuery(this.options.match) !== undefined
-    return feed?.isSettled === true && !feed.hasSince(this.#mark, this.#selector)
+    return feed?.isSettled === true && !feed.hasSince(this.#mark, this.selector)
   }
 
   async #hasHead(reader: EventReader): Promise<boolean> {
@@ -311,8 +319,10 @@ export class Basis<State> {
     return versionOf(this.#log, this.topics, before, this.options.signal)
   }
 
-  #begin(start?: Start<State>): Tally<State> {
-    return (this.#tally = new Tally(this.#topic, this.#selector, this.#definition, start))
+  #begin(start?: Start<State>, sample?: Sample<State>): Tally<State> {
+    this.#tally = new Tally(this.#topic, this.selector, this.definition, start)
+    if (this.#wantsSample) this.#tally.sample = sample ?? new Sample(this.definition)
+    return this.#tally
   }
 
   #readOn(consistency: Consistency): EventReader {
@@ -327,7 +337,7 @@ export class Basis<State> {
 
   /** A place also depends on the own topic, if that is among those of the query. */
   get #query(): string {
-    return `${readsTopic(this.#selector, this.#topic) ? this.#topic : ''}\u0000${this.key}`
+    return `${readsTopic(this.selector, this.#topic) ? this.#topic : ''}\u0000${this.key}`
   }
 }
 

@@ -21,6 +21,7 @@ import { Basis } from './basis.js'
 import { type Outcome, outcomeInTime } from './callback-outcome.js'
 import { appendDecided, appendOnce, firstReceipt, isKeyConflict } from './decided-append.js'
 import { type DecisionLimits, checkDecide, writeOf } from './decision-arguments.js'
+import { warnOfRetention, warnOfUnreadTopic } from './decision-warnings.js'
 import type { OwnOptions } from './own-options.js'
 import { keyOfContendedItem } from './turn-keys.js'
 import { Turns } from './turns.js'
@@ -138,6 +139,7 @@ class Command<State> {
   async run(): Promise<DecideResult<State>> {
     const basis = this.#basis
     const hasKey = this.#options.idempotencyKey !== undefined
+    warnOfRetention(this.#log, this.#topic, basis)
     const turn = this.#turns.take(this.#key, this.#options.signal)
     if (turn !== undefined) await turn
     try {
@@ -195,6 +197,7 @@ class Command<State> {
     receipt: Receipt | undefined,
     attempts: number,
   ): DecideResult<State> {
+    warnOfUnreadTopic(this.#log, this.#topic, this.#basis, events)
     const result: DecideResult<State> = { state: this.#basis.state, events, receipt, attempts }
     if (this.#options.idempotencyKey !== undefined) result.repeated = receipt?.repeated === true
     if (this.#resumes) result.position = this.#basis.position

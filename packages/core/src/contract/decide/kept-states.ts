@@ -11,6 +11,7 @@ import { type Clock, systemClock } from '../clock.js'
 import { keptSweepMs } from '../limits.js'
 import { keptBytesMax, keptStatesMax, rereadEventsMax } from '../tuning.js'
 import type { RemovalFeed } from '../read/range-source.js'
+import { CacheSamples, type Sample } from './cache-samples.js'
 import { statesOfLog } from './own-erasure.js'
 import { copyState } from './state-copy.js'
 import type { Start } from './tally.js'
@@ -32,6 +33,7 @@ interface Erasure {
 
 export class KeptStates {
   lastErasure: Erasure = { topics: checkSelector('*') }
+  readonly samples: CacheSamples = new CacheSamples()
   /** In the order of their last use. */
   readonly #states = new Map<string, Kept>()
   readonly #views = new WeakMap<object, number>()
@@ -78,7 +80,7 @@ export class KeptStates {
   }
 
   /** Throws ArgumentError for a state that cannot be copied, also if it does not keep it. */
-  set(key: string, topics: CheckedTopics, start: Start<unknown>, isRight: boolean): void {
+  set<State>(key: string, topics: CheckedTopics, start: Start<State>, isRight: boolean): void {
     this.delete(key)
     const { version } = start.place
     if (!this.#isEmbedded && version) this.#noteRedactions(topics, redactionsOf(version))
@@ -87,6 +89,7 @@ export class KeptStates {
     if (!isRight || bytes > keptBytesMax) return
     const kept = { state, place: { ...start.place }, topics, bytes, sweepsLeft: Infinity }
     this.#states.set(key, kept)
+    if (start.sample !== undefined) this.samples.set(key, start.sample as Sample)
     this.#bytes += bytes
     if (!this.#isEmbedded) this.#expire(kept)
     while (this.#bytes > keptBytesMax || this.#states.size > keptStatesMax)
@@ -96,6 +99,7 @@ export class KeptStates {
   delete(key: string): void {
     this.#bytes -= this.#states.get(key)?.bytes ?? 0
     this.#states.delete(key)
+    this.samples.delete(key)
   }
 
   /** Whether a query without a kept state needed a second read, and still has too many events for that. */
@@ -134,6 +138,7 @@ export class KeptStates {
 
   clear(): void {
     this.#states.clear()
+    this.samples.clear()
     this.#bytes = 0
     this.#stopTimer?.()
     this.#stopTimer = undefined

@@ -6,12 +6,14 @@ import { ArgumentError } from '../errors.js'
 import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
 import { isPromise } from '../support/kinds.js'
 import { headTopicsMax } from '../tuning.js'
+import type { Sample } from './cache-samples.js'
 import { type FoldPlace, firstPlace } from './place.js'
 
 /** A state and its place. The tally that gets them changes both. */
 export interface Start<State> {
   readonly state: State
   readonly place: FoldPlace
+  readonly sample?: Sample<State> | undefined
 }
 
 export class Tally<State> {
@@ -19,6 +21,7 @@ export class Tally<State> {
   /** The last event that was added. */
   last: LogEvent | undefined
   redactedCount = 0
+  sample: Sample<State> | undefined
   /** True while the added events are of one topic, without a gap. */
   isConsecutive = true
   readonly #topic: string
@@ -63,7 +66,9 @@ export class Tally<State> {
     this.last = event
     if (this.#failure !== undefined || this.#isCopy(event)) return
     try {
+      const before = this.#state
       this.#state = checkState('evolve', this.#options.evolve(this.#state, event))
+      this.sample?.add(event, this.#state !== before)
     } catch (error) {
       this.#failure = { error }
     }

@@ -24,6 +24,7 @@ import { redactStored } from './redact-block.js'
 import { redactorOfLetters, redactorOfMatches } from '../../../contract/removal/redactors.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
 import { eraseFormerWaiting, redactWaiting } from './waiting-events.js'
+import { RedactedTags, warnOfRedaction } from '../../../contract/removal/redacted-tags.js'
 
 export interface RedactContext extends TrimContext {
   /** Reads the matching events after an id, also dead letters. It reports damage only after the intact ones. */
@@ -52,13 +53,15 @@ export async function redactEvents(
   const throughId = context.lastId()
   // The events with the query's own tags may have been trimmed.
   const erasedTags = new Set(query?.items.flatMap(({ tags }) => tags.map(({ text }) => text)))
+  const others = new RedactedTags(query)
   const redact = notingTags(
-    redactorOfMatches(topics, checked, throughId, context.now()),
+    others.watch(redactorOfMatches(topics, checked, throughId, context.now())),
     erasedTags,
   )
   const everywhere = (afterId: bigint): Reader => context.read(checkSelector('*'), query, afterId)
   if (dryRun) {
     for await (const event of everywhere(0n)) if (redact(event) !== undefined) count++
+    warnOfRedaction(context.store, options, others.warnings)
     return { count }
   }
   // Damage must not keep the content of the other events.
@@ -77,6 +80,7 @@ export async function redactEvents(
   await context.eraseStarts(erasedTags).catch(noteDamage)
   await eraseTrimmedRemains(context, (topic) => selects(topics, topic))
   if (context.format.has('schedules')) await eraseFormerWaiting(context, topics)
+  warnOfRedaction(context.store, options, others.warnings)
   if (damage !== undefined) throw damage
   return { count }
 }

@@ -1,0 +1,162 @@
+/** Mistakes that every log warns of, each beside a correct program that gets no warning. */
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ConsumerOptions, RunOptions } from '../src/contract/api/consumer-api.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
+import type { ReadTopics } from '../src/contract/api/read-api.js'
+import { decide } from '../src/contract/decide/decide.js'
+import { fold } from '../src/contract/decide/fold.js'
+import { assert, assertEqual } from './assert.js'
+import type { Suite } from './suite.js'
+
+declare const console: { warn(message: string): void }
+
+export function warningTests(suite: Suite): void {
+  suite.group('warnings of mistakes', () => {
+    workerTests(suite)
+    commandTests(suite)
+    redactionTests(suite)
+  })
+}
+
+function workerTests({ test }: Suite): void {
+  test('a limit of several jobs needs the concurrency of run', async ({ log }) => {
+    const limit = { name: 'api', concurrency: 4 }
+    assertEqual(await work(log, 'a', { limit }), ['GOETHE_ONE_AT_A_TIME'])
+    assertEqual(await work(log, 'a', { limit }, { concurrency: 1 }), [])
+    assertEqual(await work(log, 'b', { limit: { name: 'rate', count: 5, perMs: 1 } }), [])
+  })
+
+  test('one of the first 100 events must have the tag of orderBy or limitEach', async ({ log }) => {
+    const events = Array.from({ length: 100 }, (_, at) => ({ tags: at < 99 ? [] : ['customer:4'] }))
+    for (const topic of ['a', 'b', 'c']) await log.append(topic, events)
+    const run = { concurrency: 50 }
+    const limitEach = { by: 'tenant', concurrency: 50 }
+    assertEqual(await work(log, 'a', { orderBy: 'customerId' }, run), ['GOETHE_MISSING_TAG'])
+    assertEqual(await work(log, 'b', { limitEach }, run), ['GOETHE_MISSING_TAG'])
+    assertEqual(await work(log, 'c', { orderBy: 'customer' }, run), [])
+  })
+
+  test("a topic that ends with '*' must exist", async ({ log }) => {
+    await log.append('five*', 'hotel')
+    assertEqual(await work(log, 'five*'), [])
+    const codes = await printedBy(async (printed) => {
+      const worker = log.consumer(['five*', 'order-*'], 'other')
+      const running = worker.run(() => undefined)
+      assert((await printed).includes("{ prefix: 'order-' }"), 'the warning lacks the remedy')
+      await worker.close()
+      await running
+    })
+    assertEqual(codes, ['GOETHE_NO_WILDCARD'])
+  })
+
+  test('a list of topics must not have their dead-letter topic', async ({ log }) => {
+    for (const topic of ['a', 'b']) await log.append(topic, 'job')
+    await log.consumer('a', 'payer', { maxAttempts: 1, deadLetter: 'failed' }).close()
+    assertEqual(await work(log, ['a', 'failed']), ['GOETHE_SKIPS_DEAD_LETTERS'])
+    await log.cursor(['a', 'failed'], 'worker').delete()
+    assertEqual(await work(log, ['b', 'failed']), [])
+  })
+}
+
+function commandTests({ test }: Suite): void {
+  const tags = ['course:1']
+  const count = { match: { tags }, initial: () => 0, evolve: (sum: number) => sum + 1 }
+  const bookTwice = (log: EventLogApi, options: object = {}): Promise<string[]> =>
+    printedBy(async () => {
+      for (const _ of [1, 2])
+        await decide(log, 'bookings', { ...count, ...options }, () => ({ type: 'Booked', tags }))
+    })
+
+  test('a command must read the topic of the events that change its state', async ({ log }) => {
+    const evolve = (sum: number, { type }: LogEvent): number => sum + Number(type === 'Opened')
+    assertEqual(await bookTwice(log, { in: ['courses', 'bookings'] }), [])
+    assertEqual(await bookTwice(log, { in: ['courses'], evolve }), [])
+    assertEqual(await bookTwice(log, { in: ['courses'] }), ['GOETHE_UNREAD_TOPIC'])
+  })
+
+  test('a command must not read a topic with a retention', async ({ log }) => {
+    for (const topic of ['bookings', 'mails']) {
+      await log.append(topic, 'first')
+      await log.setRetention(topic, { count: 100 })
+    }
+    await log.setRetention('bookings', null)
+    assertEqual(await bookTwice(log, { in: '*' }), [])
+    await log.setRetention('bookings', { count: 100 })
+    assertEqual(await bookTwice(log), ['GOETHE_COMMAND_ON_RETENTION'])
+  })
+
+  test('functions that capture different values get their own states', async ({ log }) => {
+    await log.append('visits', ['home', 'shop', 'home'])
+    const states: number[] = []
+    const visit = (...pages: string[]): Promise<string[]> =>
+      printedBy(async () => {
+        for (const page of pages) {
+          const evolve = (sum: number, event: LogEvent): number =>
+            sum + Number(event.text() === page)
+          states.push(
+            (await fold(log, 'visits', { cache: 'page', initial: () => 0, evolve })).state,
+          )
+        }
+      })
+    assertEqual(await visit('home', 'home'), [])
+    assertEqual(await visit('shop', 'home', 'cart'), ['GOETHE_SHARED_CACHE'])
+    assertEqual(states, [2, 2, 1, 2, 0])
+  })
+}
+
+function redactionTests({ test }: Suite): void {
+  test('a redaction without keepTags names the other tags, but not their values', async ({
+    log,
+  }) => {
+    await log.append('bookings', [
+      { tags: ['student:1', 'course:faust', 'lotte'] },
+      { tags: ['student:2', 'course:faust'] },
+      { tags: ['student:3', 'student:4'] },
+    ])
+    const redact = (student: number, options?: object): Promise<string[]> =>
+      printedBy(async () => {
+        const match = { tags: [`student:${student}`] }
+        assertEqual(await log.redact('*', { match, reason: 'asked', ...options }), { count: 1 })
+      })
+    let text = ''
+    assertEqual(await redact(1, { dryRun: true, onWarning: (one: string) => (text += one) }), [])
+    assert(text.includes("'course'") && !/faust|lotte/.test(text), `the warning is '${text}'`)
+    assertEqual([await redact(2, { keepTags: [] }), await redact(3)], [[], []])
+    assertEqual(await redact(1), ['GOETHE_REDACTED_TAGS'])
+  })
+}
+
+/** Handles all events, and returns the codes of the warnings. */
+async function work(
+  log: EventLogApi,
+  topics: ReadTopics,
+  options?: ConsumerOptions,
+  run?: RunOptions,
+): Promise<string[]> {
+  const codes: string[] = []
+  const onWarning = (text: string): void => void codes.push(codeOf(text))
+  const worker = log.consumer(topics, 'worker', { onWarning, ...options })
+  const running = worker.run(() => undefined, run)
+  await worker.idle()
+  await worker.close()
+  await running
+  return codes
+}
+
+/** Returns the codes that a program prints. The program gets a promise of the first text. */
+async function printedBy(program: (first: Promise<string>) => Promise<void>): Promise<string[]> {
+  const codes: string[] = []
+  const { warn } = console
+  const first = new Promise<string>((resolve) => {
+    console.warn = (text) => {
+      codes.push(codeOf(text))
+      resolve(text)
+    }
+  })
+  await program(first).finally(() => (console.warn = warn))
+  return codes
+}
+
+function codeOf(text: string): string {
+  return text.slice(text.lastIndexOf('[') + 1, -1)
+}

@@ -1,0 +1,109 @@
+/** Warns of valid options that do not have the effect for which a program sets them. */
+import type { Delivery, RunOptions } from '../api/consumer-api.js'
+import type { LogEvent } from '../api/log-event.js'
+import { checkCursorTopics, describeTopics, topicsOfCursor } from '../arguments/cursor-topics.js'
+import { type CheckedTopics, isTopicList, readsTopic } from '../arguments/position.js'
+import { type DescribingLog, warnOfWildcard } from '../read/wildcard-warning.js'
+import { warningText } from '../warnings/warn.js'
+import type { WarningCode } from '../warnings/warning-codes.js'
+import type { ConsumerSettings } from './consumer-options.js'
+import { orderKeysOf } from './order-keys.js'
+
+export type CheckedSettings = Pick<
+  ConsumerSettings,
+  'deadLetter' | 'onWarning' | 'limit' | 'limitEach' | 'maxInFlight'
+>
+
+/** Some events may rightly lack a tag. If this many do before any has it, its name is probably wrong. */
+const untaggedEventsMax = 100
+
+/** For each log, the topics from which its workers fill each dead-letter topic. */
+const letterSources = new WeakMap<object, Map<string, CheckedTopics>>()
+const letterTopicsMax = 100
+
+export class WorkerChecks {
+  readonly #topics: string
+  readonly #consumer: string
+  readonly #settings: CheckedSettings
+  #log: DescribingLog | undefined
+  /** The tag of `orderBy` or `limitEach`, until an event has had it. */
+  #unseenTag: string | undefined
+  #untaggedCount = 0
+  #lastId = 0n
+  /** Set until the first event comes. By then, a program has usually made all its workers. */
+  #letterSources: Map<string, CheckedTopics> | undefined
+
+  constructor(topics: string, consumer: string, settings: CheckedSettings, orderBy?: string) {
+    this.#topics = topics
+    this.#consumer = consumer
+    this.#settings = settings
+    this.#unseenTag = orderBy ?? settings.limitEach?.by
+  }
+
+  noteLog(log: DescribingLog): void {
+    const { deadLetter } = this.#settings
+    this.#log = log
+    const sources = (this.#letterSources = letterSources.get(log) ?? new Map())
+    letterSources.set(log, sources)
+    if (deadLetter !== undefined && sources.size < letterTopicsMax)
+      sources.set(deadLetter, checkCursorTopics(this.#topics).selector)
+  }
+
+  checkStart(): void {
+    if (this.#log) warnOfWildcard(this.#log, topicsOfCursor(this.#topics), this.#settings.onWarning)
+  }
+
+  checkRun(options: RunOptions | undefined): void {
+    this.checkStart()
+    const { limit, limitEach, maxInFlight } = this.#settings
+    const allowed = limit?.concurrency ?? limitEach?.concurrency ?? 1
+    if (options?.concurrency !== undefined || Math.min(allowed, maxInFlight) === 1) return
+    this.#warn(
+      'GOETHE_ONE_AT_A_TIME',
+      `has a limit of ${allowed} jobs at once, but this worker runs only one. ` +
+        `Pass { concurrency: ${allowed} } to run(), or { concurrency: 1 } if you mean that`,
+    )
+  }
+
+  checkDelivery({ event }: Delivery): void {
+    if (this.#letterSources !== undefined) this.#checkList(this.#letterSources)
+    if (this.#unseenTag !== undefined) this.#checkTag(this.#unseenTag, event)
+  }
+
+  #checkList(sources: Map<string, CheckedTopics>): void {
+    this.#letterSources = undefined
+    const topics = topicsOfCursor(this.#topics)
+    if (!isTopicList(topics)) return
+    for (const letters of topics) {
+      const source = sources.get(letters)
+      if (!topics.some((topic) => source && topic !== letters && readsTopic(source, topic)))
+        continue
+      this.#warn(
+        'GOETHE_SKIPS_DEAD_LETTERS',
+        `skips the dead letters of its own topics. To get them, give '${letters}' a consumer of its own`,
+      )
+    }
+  }
+
+  #checkTag(tag: string, event: LogEvent): void {
+    if (orderKeysOf(event, tag).length > 0) return (this.#unseenTag = undefined)
+    // Retries and recurring events repeat one event, and a redacted one has lost its tags.
+    if (event.id <= this.#lastId || event.metadata?.occurrence || event.redacted) return
+    this.#lastId = event.id
+    if (++this.#untaggedCount < untaggedEventsMax) return
+    this.#unseenTag = undefined
+    const harm = this.#settings.limitEach
+      ? "'limitEach' puts them all under one limit"
+      : "'orderBy' keeps no order"
+    this.#warn(
+      'GOETHE_MISSING_TAG',
+      `has got ${untaggedEventsMax} events, and none has a tag such as '${tag}:7'. So ${harm}. ` +
+        'Correct the name, or add that tag to the events',
+    )
+  }
+
+  #warn(code: WarningCode, problem: string): void {
+    const message = `Consumer '${this.#consumer}' of ${describeTopics(this.#topics)} ${problem}`
+    this.#settings.onWarning(warningText(code, message))
+  }
+}

@@ -1,0 +1,81 @@
+/** The limits of the checks. conformance/warnings.ts has the usual cases. */
+import { MemoryLevel } from 'memory-level'
+import { beforeEach, expect, test, vi } from 'vitest'
+import { EventLog } from '../../level/event-log.js'
+import type { LogEvent } from '../api/log-event.js'
+import { decide } from './decide.js'
+import { fold } from './fold.js'
+
+let log: EventLog
+let warnings: string[]
+
+beforeEach(async () => {
+  warnings = []
+  const warn = vi.spyOn(console, 'warn').mockImplementation((text: string) => warnings.push(text))
+  log = await EventLog.open(new MemoryLevel())
+  return () => log.close().finally(() => warn.mockRestore())
+})
+
+const only = (code: string) => [expect.stringContaining(code)]
+const initial = () => 0
+
+test('a command without a query may count another topic, unless it waits for its own type', async () => {
+  const book = (evolve: (sum: number, event: LogEvent) => number) =>
+    decide(log, 'bookings', { in: 'courses', initial, evolve }, () => ({ type: 'Booked' }))
+  await book((sum) => sum + 1)
+  expect(warnings).toEqual([])
+  await book((sum, { type }) => sum + Number(type === 'Booked'))
+  expect(warnings).toEqual(only('GOETHE_UNREAD_TOPIC'))
+})
+
+test('one command warns once for all its topics, and its state stays as it was', async () => {
+  const options = {
+    in: 'courses',
+    match: { types: ['Booked'] },
+    initial: () => new Set<string>(),
+    evolve: (seen: Set<string>, { topic }: LogEvent) => seen.add(topic),
+  }
+  for (const topic of ['a', 'b'])
+    expect((await decide(log, topic, options, () => ({ type: 'Booked' }))).state.size).toBe(0)
+  expect(warnings).toEqual(only('GOETHE_UNREAD_TOPIC'))
+})
+
+test('a captured value shows also if only late events concern it', async () => {
+  await log.append('visits', [...Array<string>(500).fill('other'), 'home', 'home', 'shop'])
+  const visits = async (page: string) => {
+    const evolve = (sum: number, event: LogEvent) => sum + Number(event.text() === page)
+    return (await fold(log, 'visits', { cache: 'page', initial, evolve })).state
+  }
+  expect([await visits('home'), await visits('shop')]).toEqual([2, 1])
+  expect(warnings).toEqual(only('GOETHE_SHARED_CACHE'))
+})
+
+test('new functions with unsteady results keep their cache, and the comparisons end', async () => {
+  await log.append('visits', 'home')
+  let calls = 0
+  const load = () => fold(log, 'visits', { cache: 'page', initial, evolve: () => ++calls })
+  for (let round = 0; round < 11; round++) await load()
+  calls = 0
+  expect([(await load()).state, calls, warnings]).toEqual([1, 0, []])
+})
+
+test('a comparison gets no event that has been redacted', async () => {
+  await log.append('visits', { payload: 'secret', tags: ['user:1'] })
+  let seen = ''
+  const load = () =>
+    fold(log, 'visits', {
+      cache: 'page',
+      initial,
+      evolve: (_, event) => (seen += event.text()).length,
+    })
+  await load()
+  await log.redact('*', { match: { tags: ['user:1'] }, reason: 'asked' })
+  seen = ''
+  for (const _ of [1, 2]) await load()
+  expect(seen).toBe('')
+})
+
+test("a fold of 'order-*' warns once, as each read does", async () => {
+  for (const _ of [1, 2]) await fold(log, 'order-*', { initial, evolve: initial })
+  await vi.waitFor(() => expect(warnings).toEqual(only('GOETHE_NO_WILDCARD')))
+})
