@@ -68,7 +68,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   }
 
   /** A log passes each new worker through this, so that the worker can warn of mistakes in its topics. */
-  static checked<Worker extends ConsumerShell>(log: DescribingLog, worker: Worker): Worker {
+  static checked<Worker extends ConsumerShell<any>>(log: DescribingLog, worker: Worker): Worker {
     worker.#checks?.noteLog(log)
     return worker
   }
