@@ -27,6 +27,26 @@ export function consumerPauseTests({ group, test }: Suite): void {
         const { text, delivery } = await jobs.next()
         assertEqual([text, delivery.attempt], ['a2', 1])
       })
+
+      test(`a pause and a seek empty the queue of ${kind}, keep its hold, and lose no job`, async ({
+        log,
+      }) => {
+        const { lastId } = await log.append('a', ['retries', 'runs', 'waits'])
+        const jobs = new HeldJobs(log)
+        jobs.start(topics, { hold: true, maxInFlight: 1 })
+        await (await jobs.next()).end(({ nack }) => nack({ delayMs: 3_600_000 }))
+        const running = await jobs.next()
+        await log.pauseConsumer(topics, 'worker')
+        const later = await log.append('a', 'later')
+        await running.end()
+        await log.cursor(topics, 'worker').seek({ after: lastId })
+        const { count, heldBy } = await log.trim('a', { before: later.lastId + 1n })
+        assertEqual([count, heldBy], [3, 'worker'])
+        const { waiting, retrying, lost } = (await log.cursors())[0]!
+        assertEqual([waiting, retrying, lost], [1, undefined, undefined])
+        await log.resumeConsumer(topics, 'worker')
+        assertEqual(await jobs.finish(1), ['later'])
+      })
     }
 
     test('descriptions show it, and both calls are idempotent', async ({ log }) => {

@@ -32,6 +32,7 @@ import { importTimeTests } from './import-time.js'
 import { jsonTests } from './json.js'
 import { lifecycleTests } from './lifecycle.js'
 import { loneJobTests } from './lone-jobs.js'
+import { optionHintTests } from './option-hints.js'
 import { ownEventTests } from './own-events.js'
 import { producerTests } from './producers.js'
 import { projectionReportTests } from './projection-reports.js'
@@ -99,6 +100,7 @@ const parts = [
   scheduleTests,
   reindexTests,
   errorTests,
+  optionHintTests,
   boundaryTests,
   callerTests,
   jsonTests,

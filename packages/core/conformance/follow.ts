@@ -99,6 +99,45 @@ export function followTests({ group, test }: Suite): void {
       assertEqual(texts(await bounded), ['1', '2'])
     })
 
+    for (const topics of ['bids', { prefix: 'bid' }]) {
+      test(
+        `an end time ends it in a quiet log: ${JSON.stringify(topics)}`,
+        { needs: ['clock'] },
+        async ({ log, clock }) => {
+          await appendTexts(log, 'bids', '100')
+          const events = iterate(log.read(topics, { follow, to: clock.now() + 3_000_000_000n }))
+          await nextOf(events)
+          const late = nextOf(events)
+          clock.advance(2999)
+          await appendTexts(log, 'bids', '110')
+          assertEqual((await late).text(), '110')
+          const end = events.next()
+          clock.advance(1001)
+          assertEqual((await end).done, true)
+        },
+      )
+    }
+
+    test('an end time ends it at once if another topic has a later event', async ({ log }) => {
+      await log.append('bids', payload('100'), { time: 1000n })
+      await log.append('mails', payload('later'), { time: 3000n })
+      assertEqual(texts(await log.read('bids', { follow, to: 2000n }).toArray()), ['100'])
+    })
+
+    test(
+      'an end time that has passed ends it when the log is quiet',
+      { needs: ['clock'] },
+      async ({ log, clock }) => {
+        await appendTexts(log, 'bids', '100')
+        clock.advance(5000)
+        const events = iterate(log.read('bids', { follow, to: clock.now() }))
+        await nextOf(events)
+        const end = events.next()
+        clock.advance(1000)
+        assertEqual((await end).done, true)
+      },
+    )
+
     test('the hand-over from store to live has no gap and nothing twice', async ({ log }) => {
       const total = 3000
       for (const round of range(1, 10)) await log.append('orders', numbered(`${round}-`, 100))

@@ -10,16 +10,19 @@ import {
   type CheckedTopics,
   type LogEvent,
   type RangeSource,
+  LiveEnd,
   abortedError,
   isGoetheError,
   onAbort,
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
+import { idMax } from '../database/ids.js'
 import { pageEventsMax } from '../limits.js'
 import type { Search } from '../operations/fields.js'
 import { PageRange } from './page-range.js'
 import { PagesAhead } from './pages-ahead.js'
 import type { Page, Pages } from './pages.js'
+import { findReach } from './reach.js'
 
 export interface SourceContext extends LogContext {
   readonly pages: Pages
@@ -48,6 +51,8 @@ export class PageSource implements RangeSource<PageRange> {
   readonly #context: SourceContext
   readonly #options: SourceOptions
   readonly #pages: Pick<Pages, 'fetch'>
+  /** Only for a live read with `to`. */
+  readonly #end: LiveEnd | undefined
   #after: bigint
   #through: bigint
   #awaitedSequence: number | undefined
@@ -56,6 +61,8 @@ export class PageSource implements RangeSource<PageRange> {
   #hasPage = false
   #erasures = 0
   #isAtEnd = false
+  /** True once a live read only has to fetch the events that are stored. */
+  #isComplete = false
   #isClosed = false
   /** Ends the wait in progress. */
   #interrupt: (() => void) | undefined
@@ -65,6 +72,8 @@ export class PageSource implements RangeSource<PageRange> {
     this.#options = options
     const { database, pages } = context
     this.#pages = options.search.prefix ? new PagesAhead(database, pages) : pages
+    if (options.follow && options.through < idMax)
+      this.#end = new LiveEnd(options.through + 1n, context.clock, () => findReach(database))
     this.#after = options.after
     this.#through = options.through
     this.#awaitedSequence = options.awaitedSequence
@@ -88,7 +97,7 @@ export class PageSource implements RangeSource<PageRange> {
     for (;;) {
       if (!this.#mayGoOn()) return undefined
       if (this.#isAtEnd) {
-        if (!follow || this.#after >= this.#through) return undefined
+        if (!follow || this.#isComplete || this.#after >= this.#through) return undefined
         await this.#waitForEvents()
         continue
       }
@@ -170,12 +179,18 @@ export class PageSource implements RangeSource<PageRange> {
     const wait = this.#context.watcher.wait({
       events: { topics: this.#options.topics, after: this.#after },
     })
+    const stopWatching = this.#end?.watch(this.#after, () => {
+      this.#isComplete = true
+      this.#isAtEnd = false
+      wait.cancel()
+    })
     try {
       const news = await this.#unlessInterrupted(wait.news)
       if (news === undefined) return
       this.#after = news.after
       this.#isAtEnd = false
     } finally {
+      stopWatching?.()
       wait.cancel()
     }
   }
