@@ -70,3 +70,4 @@ export {
   shareRetentions,
 } from './contract/removal/known-retentions.js'
 export { warnOfRedaction } from './contract/removal/redacted-tags.js'
+export { readableJson } from './contract/text/readable-json.js'

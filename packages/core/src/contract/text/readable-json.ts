@@ -1,0 +1,17 @@
+import { base64 } from './base64.js'
+
+/** JSON for people. A bigint becomes its digits, a Map its pairs, a Set a list, and bytes base64. Undefined has no text. */
+export function readableJson(value: unknown, indent?: number): string | undefined {
+  return JSON.stringify(value, readablePart, indent)
+}
+
+function readablePart(this: Record<string, unknown>, key: string, part: unknown): unknown {
+  // `part` is the result of `toJSON`, which makes a list of numbers of a Buffer.
+  const own = this[key]
+  if (own instanceof ArrayBuffer) return base64(new Uint8Array(own))
+  if (ArrayBuffer.isView(own))
+    return base64(new Uint8Array(own.buffer, own.byteOffset, own.byteLength))
+  if (own instanceof Map || own instanceof Set) return [...own]
+  const isLost = typeof part === 'bigint' || (typeof part === 'number' && !Number.isFinite(part))
+  return isLost ? String(part) : part
+}
