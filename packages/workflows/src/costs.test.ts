@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { inMemory } from '../tests-support/logs.js'
 import { replacing } from '../tests-support/rival.js'
 import { awaitPayment, day, paid, setUp } from '../tests-support/set-up.js'
-import { type Run, workflows } from './index.js'
+import { type Run, type Workflow, workflows } from './index.js'
 
 /** Counts the writes, and the reads with their events. */
 function counting(
@@ -92,6 +92,54 @@ test('the cost of a wake-up does not depend on the number of waiting runs', asyn
   const alone = await costWith(1)
   expect(alone).toMatchObject({ state: 'completed' })
   expect(await costWith(60)).toEqual(alone)
+})
+
+async function eventsReadBy(main: Workflow, input: number): Promise<number> {
+  const [log, counts] = counting((await setUp(inMemory)).log)
+  const flows = workflows(log, { main, item: () => 1 })
+  await using worker = await flows.work()
+  await flows.start('main', 'r', input)
+  await worker.idle()
+  const { events } = counts
+  expect(await flows.describe('r')).toMatchObject({ state: 'completed' })
+  return events
+}
+
+test('900 children in a window of 10 read at most 12 times the events that 100 read', async () => {
+  async function fanOut(run: Run, length: number): Promise<void> {
+    const items = Array.from({ length }).keys()
+    const lane = async (): Promise<void> => {
+      for (const item of items) await run.child(`item-${item}`, 'item')
+    }
+    await Promise.all(Array.from({ length: 10 }, lane))
+  }
+  expect(await eventsReadBy(fanOut, 900)).toBeLessThanOrEqual(
+    12 * (await eventsReadBy(fanOut, 100)),
+  )
+}, 120_000)
+
+async function poll(run: Run, left: number): Promise<void> {
+  await run.step('poll', () => left)
+  if (left > 1) return run.continueWith(left - 1)
+}
+
+test('each poll through continueWith reads the same few events', async () => {
+  expect(await eventsReadBy(poll, 300)).toBeLessThanOrEqual(3 * 300)
+})
+
+test('a description reads no more after many continuations than after few', async () => {
+  const [log, counts] = counting((await setUp(inMemory)).log)
+  const flows = workflows(log, { poll })
+  await using worker = await flows.work()
+  const costs: number[] = []
+  for (const polls of [20, 80]) {
+    await flows.run('poll', `r${polls}`, polls)
+    await worker.idle()
+    counts.events = 0
+    await flows.describe(`r${polls}`)
+    costs.push(counts.events)
+  }
+  expect(costs[1]).toBe(costs[0])
 })
 
 test('runs that decide on one query take turns instead of conflicting', async () => {

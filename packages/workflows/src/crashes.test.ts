@@ -109,6 +109,48 @@ test('a run that crashes its process takes no other run with it', async () => {
   ])
 })
 
+test('a run that a dead process had begun cleans up, although it looked queued when it was cancelled', async () => {
+  const gate = new Gate()
+  let cleanUps = 0
+  const job = (run: Run): Promise<unknown> =>
+    run.step('book', gate.work).finally((): unknown => run.step('release', () => cleanUps++))
+  const machine = await boot()
+  const first = workflows(machine.log, { job })
+  await first.start('job', 'r')
+  await first.work()
+  await gate.entered
+  const image = machine.image()
+  await image.entries
+  await machine.log.close()
+  const { flows } = await restartUntilIdle(
+    () => ({ job }),
+    (own) => own.cancel('r'),
+    image,
+  )
+  expect([(await flows.describe('r')).state, cleanUps]).toEqual(['cancelled', 1])
+})
+
+test('a failed look for a cancellation ends no step', async () => {
+  const { log } = await setUp(inMemory)
+  const gate = new Gate()
+  let isAway = false
+  const flaky = replacing(log, {
+    read(topics, options) {
+      if (!isAway) return log.read(topics, options)
+      isAway = false
+      gate.open('done')
+      throw new GoetheError('GOETHE_UNAVAILABLE', 'The database is away')
+    },
+  })
+  const flows = workflows(flaky, {
+    job: (run) => run.step('long', (step) => ((isAway = gate.calls === 0), gate.work(step))),
+  })
+  await using worker = await flows.work()
+  await flows.start('job', 'r')
+  await worker.idle()
+  expect([(await flows.describe('r')).result, gate.calls]).toEqual(['done', 1])
+})
+
 test('a write whose answer is lost is not repeated', async () => {
   const { log, typesIn } = await setUp(inMemory)
   let writes = 0

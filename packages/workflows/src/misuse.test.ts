@@ -9,15 +9,11 @@ const foreign = (): Promise<void> => new Promise(() => undefined)
 
 describe('a run fails with a clear error', () => {
   test.each<[string, Workflow, string]>([
-    [
-      'for a result that is no JSON',
-      () => new Date(),
-      'The result of a workflow must be plain JSON',
-    ],
+    ['for a result with a promise', () => [foreign()], 'The result of a workflow cannot be stored'],
     [
       'for such a result of a step',
-      (run) => run.step('now', () => new Date()),
-      "The result of step 'now' must be",
+      (run) => run.step('now', () => [foreign()]),
+      "The result of step 'now' cannot be stored",
     ],
     [
       'for a large result',
@@ -85,14 +81,15 @@ describe('a run fails with a clear error', () => {
   })
 })
 
-test('a refused result does not repeat its step', async () => {
+test('a refused result stops its run, and neither repeats its step nor reaches a catch', async () => {
   let calls = 0
   const { flows, pass } = await (
     await setUp(inMemory)
-  ).deploy({ now: (run) => run.step('a', () => new Date(calls++)) })
+  ).deploy({ now: (run) => run.step('a', () => [calls++, foreign()]).catch(String) })
   await flows.start('now', 'r')
   await pass(60_000)
   expect(calls).toBe(1)
+  await expect(flows.result('r')).rejects.toMatchObject({ name: 'Stopped' })
 })
 
 test('a change of a result does not reach the journal', async () => {
@@ -114,9 +111,11 @@ test('a counter skips the names that the function has used itself', async () => 
     await setUp(inMemory)
   ).deploy({
     keys: (run) =>
-      Promise.all(['a~2', 'a', 'a', 'a~3'].map((name) => run.step(name, ({ key }) => key))),
+      Promise.all(
+        ['a~2', 'a', 'a', 'a~3'].map((name) => run.step(name, ({ key }) => key.split('#')[1])),
+      ),
   })
-  expect(await flows.run('keys', 'r')).toEqual(['r#a~2', 'r#a', 'r#a~3', 'r#a~3~2'])
+  expect(await flows.run('keys', 'r')).toEqual(['a~2', 'a', 'a~3', 'a~3~2'])
 })
 
 test('the longest tags can be waited for and erased', async () => {
@@ -140,8 +139,8 @@ test('wrong arguments are refused before anything is stored', async () => {
   expect(() => define({}, { keepMs: -1 })).toThrow("'keepMs' must be")
   const flows = define({ a: () => fail('never') })
   await expect(flows.start('a', 17 as never)).rejects.toThrow('The id of a run must be a string')
-  await expect(flows.start('a', 'r', { at: new Date() })).rejects.toThrow(
-    "The input of 'a' must be plain JSON",
+  await expect(flows.start('a', 'r', { at: foreign() })).rejects.toThrow(
+    "The input of 'a' cannot be stored",
   )
   await expect(flows.start('a', 'r', 1, { tags: 'a' as never })).rejects.toThrow(
     "'tags' must be an array",

@@ -12,6 +12,7 @@ import type {
   NewEventOf,
   StoredEventOf,
 } from '@goethe/core'
+import type { IfChanged, Stored as StoredValue } from './values/stored-type.js'
 
 /** The first argument of a workflow. On a log with schemas, write `Run<typeof log>` to get typed events. */
 export type Run<Log = BasicLogApi> = TypedRun<EventTypeOf<Log>, StoredEventOf<Log>, NewEventOf<Log>>
@@ -24,6 +25,12 @@ export interface TypedRun<Type extends string, Stored, Appended> {
   readonly id: string
   /** The version that the workflow had when the run was started. */
   readonly version: number
+  /** A step whose result the journal changes, such as an instance of a class. The function gets the stored form. */
+  step<Value>(
+    name: IfChanged<Value, string>,
+    work: (step: Step) => Value | PromiseLike<Value>,
+    options?: StepOptions,
+  ): Promise<StoredValue<Value>>
   /** Calls `work` at least once, retries it if it throws, and stores one result. */
   step<Value>(
     name: string,

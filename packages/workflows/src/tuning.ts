@@ -14,11 +14,14 @@ export const turnDelayMs = 5000
 /** Below this many events, one read loads a run. From here on, it pays to look for its last start, and to keep its state. */
 export const shortRunEvents = 32
 
-/** The events of the long runs whose states a worker keeps between wake-ups, in bytes of JSON. */
-export const keptBytesMax = 8_000_000
+/** The states of long runs that a worker keeps between their wake-ups, in bytes. */
+export const keptBytesMax = 16_000_000
 
 /** How long it keeps such a state. An erasure by another process does not reach its memory before that. */
 export const keptMs = 60_000
+
+/** How long `cancel` gives a worker to tell the log that it has begun a run. */
+export const startReportMs = 500
 
 /** Repeated waits whose last events `continueWith` passes on. */
 export const continuedWaitsMax = 100

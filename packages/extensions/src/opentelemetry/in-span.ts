@@ -1,5 +1,5 @@
 import { isError } from '@goethe/core/internal'
-import { type Link, SpanKind, SpanStatusCode, trace } from '@opentelemetry/api'
+import { type Link, SpanKind, type SpanOptions, SpanStatusCode, trace } from '@opentelemetry/api'
 import { isGoetheError } from '@goethe/core'
 
 /** What a span is about. The attributes follow OpenTelemetry's conventions for messaging. */
@@ -29,6 +29,28 @@ export function inSpan<Result>(subject: Subject, work: () => Promise<Result>): P
   }
   // The name has the type, because there may be a topic for each order, and tools group by names.
   const name = [operation, onlyOne(types)].filter(Boolean).join(' ')
+  return inActiveSpan(name, options, work)
+}
+
+/** The span of one attempt of a workflow's step. Its name has the workflow, because that of a step may have an id. */
+export function inStepSpan<Result>(
+  step: { workflow: string; run: string; name: string; attempt: number },
+  work: () => Promise<Result>,
+): Promise<Result> {
+  const attributes = {
+    'goethe.workflow': step.workflow,
+    'goethe.run': step.run,
+    'goethe.step': step.name,
+    'goethe.attempt': step.attempt,
+  }
+  return inActiveSpan(`step ${step.workflow}`, { attributes }, work)
+}
+
+function inActiveSpan<Result>(
+  name: string,
+  options: SpanOptions,
+  work: () => Promise<Result>,
+): Promise<Result> {
   return trace.getTracer('@goethe/opentelemetry').startActiveSpan(name, options, async (span) => {
     try {
       return await work()

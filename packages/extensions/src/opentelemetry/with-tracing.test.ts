@@ -11,6 +11,7 @@ import { EventLog, type LogEvent } from '@goethe/core'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { MemoryLevel } from 'memory-level'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { type Run, workflows } from '../../../workflows/src/index.js'
 import { withEventSpan } from './with-event-span.js'
 import { withTracing } from './with-tracing.js'
 
@@ -44,6 +45,23 @@ function traceparentOf(span: ReadableSpan | undefined): string {
   const { traceId, spanId } = span!.spanContext()
   return `00-${traceId}-${spanId}-01`
 }
+
+test("a workflow's step has a span, which is the parent of its appends", async () => {
+  const order = (run: Run): Promise<unknown> =>
+    run.step('place', () => log.append('orders', placed))
+  const flows = workflows(log, { order })
+  await using _worker = await flows.work()
+  await flows.run('order', 'r')
+  const [step, append] = ['step order', 'append OrderPlaced'].map((name) =>
+    spans().find((span) => span.name === name)!,
+  )
+  expect(step!.attributes).toMatchObject({
+    'goethe.run': 'r',
+    'goethe.step': 'place',
+    'goethe.attempt': 1,
+  })
+  expect(append!.parentSpanContext?.spanId).toBe(step!.spanContext().spanId)
+})
 
 describe('an append', () => {
   test('gives its context to the events that it schedules', async () => {

@@ -2,16 +2,20 @@ import type { AppendEntry, BasicLogApi, NewEvent, Payload } from '@goethe/core'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
 import { type Appends, replacedAppends } from '../with-appends.js'
 import { withMembers } from '../with-members.js'
-import { inSpan } from './in-span.js'
+import { inSpan, inStepSpan } from './in-span.js'
 import { withTraceContext } from './trace-context.js'
 
 /**
  * Returns the log with a span for each append. Its events, also scheduled ones, carry the trace context of
  * the span in their metadata, to which `withEventSpan` links. So do those of `within(transaction)`. All other methods
- * are those of the log.
+ * are those of the log. Workflows on this log get a span for each attempt of a step.
  */
 export function withTracing<Log extends BasicLogApi>(log: Log): Log {
-  return withMembers<BasicLogApi>(log, replacedAppends(log, tracedAppends)) as Log
+  const members = {
+    [Symbol.for('goethe.inStepSpan')]: inStepSpan,
+    ...replacedAppends(log, tracedAppends),
+  }
+  return withMembers<BasicLogApi>(log, members) as Log
 }
 
 function tracedAppends(log: Appends): Appends {

@@ -8,12 +8,13 @@ import {
 } from '@goethe/core'
 import { checkOptions, checkQuery, describeValue } from '@goethe/core/contract'
 import { itemsOf } from '@goethe/core/internal'
+import { checkDelay } from '../checks.js'
 import { storedError } from '../errors.js'
 import { type Change, done, waiting } from '../journal/changes.js'
 import { type ReceivedEvent, eventOfReceived } from '../journal/received-event.js'
 import type { Wait } from '../journal/run-state.js'
 import { storableValue } from '../values/value.js'
-import { foreverMs, waitQueriesMax } from '../limits.js'
+import { waitQueriesMax } from '../limits.js'
 import type { WaitOptions } from '../run-api.js'
 import type { Operation, Scope, Settings } from './operation.js'
 import { beginningOf } from './repeated-waits.js'
@@ -143,12 +144,4 @@ function checkWaitOptions(options: WaitOptions): { delayMs?: number } {
     )
   }
   return timeoutMs === undefined ? {} : { delayMs: checkDelay("'timeoutMs'", timeoutMs) }
-}
-
-/** A delay is often the distance to some time, so a negative one means at once. */
-function checkDelay(what: string, delayMs: number): number {
-  if (Number.isFinite(delayMs) && delayMs <= foreverMs) return Math.max(Math.ceil(delayMs), 0)
-  throw new ArgumentError(
-    `${what} must be a number of milliseconds, up to 100 years; got ${describeValue(delayMs)}`,
-  )
 }

@@ -96,6 +96,18 @@ export function endedByCancellation(run: RunState, error = cancellation): Change
   return ended(run, draft(run.id, 'Cancelled', { error }, openWaitTags(run)), { error }, run.waits)
 }
 
+export function endedInQueue(run: RunState): Change {
+  const error = cancellation
+  return ended(run, draft(run.id, 'Cancelled', { error, wasQueued: true }), { error }, [])
+}
+
+/** Undoes that end, but not the request. See `revived` for the form. */
+export function reopened({ id }: RunState): Change {
+  return {
+    events: [draft(id, 'Failed', { error: cancellation, again: [] }), draft(id, 'Retried', {})],
+  }
+}
+
 /** The function has thrown. A retry repeats the failed operations, and continues the children that this cancels. */
 export function failed(run: RunState, { error, again }: RunData['Failed']): Change {
   const children = run.waits.filter(({ child }) => child !== undefined)

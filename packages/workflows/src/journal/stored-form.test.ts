@@ -35,7 +35,7 @@ const orderFor = (price: number) => async (run: Run, order: number) => [
   await awaitPayment(run, order),
 ]
 
-test('a run is stored in version 1', async () => {
+test('a run is stored in version 2', async () => {
   const { log, deploy } = await setUp(inMemory)
   const { flows, worker } = await deploy({ order: orderFor(12) })
   await flows.start('order', 'r', 7, { tags: ['customer:4'] })
@@ -46,7 +46,16 @@ test('a run is stored in version 1', async () => {
     tags,
     data: type === 'Done' ? { ...(data as object), durationMs: 3 } : data,
   }))
-  expect(stored).toEqual(version1)
+  const [start, price, wait] = version1 as (NewEvent & { data: object })[]
+  const reactions = [
+    { to: '', began: ['price'] },
+    { to: 'price', began: ['paid'] },
+  ]
+  expect(stored).toEqual([
+    { ...start, data: { ...start!.data, format: 2, uid: expect.any(String) } },
+    { ...price, data: { ...price!.data, reactions } },
+    { ...wait, tags: ['run:r', 'awaits:Paid', 'wait:order:7'] },
+  ])
   expect(await log.scheduled('workflows', { key: 'r#paid' })).toMatchObject([
     { type: 'Woken', tags: ['run:r'], data: { name: 'paid', isDue: true } },
   ])
@@ -61,17 +70,30 @@ test('a run of version 1 goes on', async () => {
   expect(await flows.result('r')).toEqual([12, 'cash'])
 })
 
+test('a run of version 1 and its children keep their keys, and get plain JSON', async () => {
+  const { log, deploy } = await setUp(inMemory)
+  await log.append('workflows', version1[0]!)
+  const ship = (run: Run): Promise<unknown> => run.step('ship', ({ key }) => [key, new Date(0)])
+  const { flows } = await deploy({
+    ship,
+    order: async (run) => [await ship(run), await run.child('part', ship)],
+  })
+  expect(await flows.result('r')).toEqual(
+    ['r#ship', 'r/part#ship'].map((key) => [key, '1970-01-01T00:00:00.000Z']),
+  )
+})
+
 test('a worker leaves a run of a later version alone', async () => {
-  const { log, deploy, errors, typesIn } = await setUp(inMemory)
+  const { log, deploy, errors } = await setUp(inMemory)
   await log.append('workflows', {
     ...version1[0],
-    data: { format: 2, workflow: 'order', version: 1, tags: [] },
+    data: { format: 3, workflow: 'order', version: 1, tags: [] },
   })
   await (await deploy({ order: orderFor(12) })).pass(minute)
   expect(errors.splice(0).map(String)).toEqual([
-    expect.stringContaining('lacks format 2 of the journal'),
+    expect.stringContaining('lacks format 3 of the journal'),
   ])
-  expect(await typesIn('workflows')).toEqual(['Started'])
+  expect(await log.read('workflows', { match: { tags: ['run:r'] } }).toArray()).toHaveLength(1)
 })
 
 test('the reference has a row for each prompt and record', () => {

@@ -87,7 +87,8 @@ export interface RunData {
   Completed: { value?: unknown }
   /** A retry forgets the operations of `again`. */
   Failed: { error: StoredError; again: readonly string[] }
-  Cancelled: { error: StoredError }
+  /** `cancel` sets `wasQueued` if it has ended the run because no worker seemed to have begun it. */
+  Cancelled: { error: StoredError; wasQueued?: true }
 }
 
 export type RunEventType = keyof RunData

@@ -7,6 +7,7 @@ import { type Journal, viewOf } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import { draft } from '../journal/stored-form.js'
 import { findAppendedRun } from './find-run.js'
+import { endIfQueued } from './queued-cancellation.js'
 import type { CancelOptions } from './runs-api.js'
 
 export async function cancelRun(
@@ -18,9 +19,12 @@ export async function cancelRun(
   if (checkBoolean('force', options.force)) return endRun(journal, id, cancellation)
   const run = await findAppendedRun(journal, id)
   if (run.end !== undefined) return false
-  if (run.cancellation === undefined) {
-    await journal.log.append(journal.topic, draft(id, 'CancelRequested', {}))
+  // A second request counts only after the function has got the first. So a double click spoils no clean-up.
+  if (run.cancellation === undefined || run.cancellation === 'delivered') {
+    const request = draft(id, 'CancelRequested', run.cancellation ? { isRepeated: true } : {})
+    await journal.log.append(journal.topic, request)
   }
+  if (run.lastRecordId === run.started?.id) await endIfQueued(journal, id)
   return true
 }
 

@@ -1,11 +1,12 @@
 import type { BasicLogApi, Delivery } from '@goethe/core'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
 import { replacing } from '../../tests-support/rival.js'
-import { day, setUp } from '../../tests-support/set-up.js'
+import { Gate, day, setUp } from '../../tests-support/set-up.js'
 import { Catalog } from '../catalog.js'
 import { DecisionTurns } from '../execution/decision-turns.js'
 import { Journal } from '../journal/journal.js'
+import { draft } from '../journal/stored-form.js'
 import { Results } from '../runs/results.js'
 import type { Definitions } from '../workflows-api.js'
 import { Executor } from './executor.js'
@@ -39,6 +40,28 @@ test('two workers that take turns on one prompt do not count as further crashes'
     await executorOf(new Journal(log), definitions).handle('r', await firstDelivery(log, attempt))
   }
   expect(await flows.describe('r')).toMatchObject({ state: 'waiting' })
+})
+
+test('a run that waits for its turn after crashes gives its place back', async () => {
+  const gate = new Gate()
+  const definitions: Definitions = { job: (run) => run.step('long', gate.work) }
+  const { log, define } = await setUp(inMemory)
+  for (const id of ['a', 'b']) {
+    await define(definitions).start('job', id)
+    await log.append(
+      'workflows',
+      [2, 3].map((attempt) => draft(id, 'Resumed', { attempt })),
+    )
+  }
+  const executor = executorOf(new Journal(log), definitions)
+  const postpone = vi.fn<Delivery['postpone']>()
+  const delivery = Object.assign(await firstDelivery(log, 4), { postpone })
+  const first = executor.handle('a', delivery)
+  await gate.entered
+  await executor.handle('b', delivery)
+  expect([postpone.mock.calls.length, gate.calls]).toEqual([1, 1])
+  gate.open('done')
+  await first
 })
 
 function executorOf(journal: Journal, definitions: Definitions): Executor {

@@ -1,34 +1,37 @@
 /** Handles the prompts of the journal. The consumer gives it one prompt of a run at a time. */
 import type { Delivery } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
 import type { Definition } from '../catalog.js'
 import { erasure, stoppage } from '../errors.js'
 import { Execution, type Host } from '../execution/execution.js'
 import type { Settings } from '../execution/operation.js'
 import { RunWriter, Superseded } from '../execution/run-writer.js'
-import { type Change, endedByCancellation, stopped } from '../journal/changes.js'
+import { type Change, endedByCancellation, reopened, stopped } from '../journal/changes.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
-import { draft, format } from '../journal/stored-form.js'
+import { draft, format, recordTypes, runTag } from '../journal/stored-form.js'
 import { crashesMax, crashesUntilAlone } from '../limits.js'
 import type { Results } from '../runs/results.js'
-import { rememberedRunsMax, unknownRunDelayMs } from '../tuning.js'
+import { rememberedRunsMax, turnDelayMs, unknownRunDelayMs } from '../tuning.js'
 import { keepingAlive } from './keep-alive.js'
+import { KeptRuns } from './kept-runs.js'
 
 export interface WorkerSettings extends Settings {
   readonly onFailure: (run: RunState) => void
 }
 
 export class Executor {
-  isClosing = false
   readonly #journal: Journal
   readonly #settings: WorkerSettings
   readonly #results: Results
   readonly #handlerTimeoutMs: number | undefined
   /** For some recent runs, the ids of the prompts that the last execution has obeyed along with its own. */
   readonly #obeyed = new Map<string, { readonly after: bigint; readonly upTo: bigint }>()
-  readonly #suspects = new Serial()
+  readonly #kept: KeptRuns
+  readonly #executing = new Set<RunWriter>()
   readonly #reportedGaps = new Set<string>()
+  /** True while it executes a run that has crashed several times. */
+  #hasSuspect = false
+  #isClosing = false
 
   constructor(
     journal: Journal,
@@ -37,6 +40,7 @@ export class Executor {
     handlerTimeoutMs?: number,
   ) {
     this.#journal = journal
+    this.#kept = new KeptRuns(journal)
     this.#settings = settings
     this.#results = results
     this.#handlerTimeoutMs = handlerTimeoutMs
@@ -47,9 +51,13 @@ export class Executor {
     const { after = 0n, upTo = 0n } = this.#obeyed.get(id) ?? {}
     // A prompt that comes again is not skipped, because a restore may have undone its work.
     if (after < promptId && promptId <= upTo) return
+    let mayHaveBegun = delivery.attempt > 1
     for (;;) {
-      const writer = new RunWriter(this.#journal, await this.#journal.load(id), promptId)
-      const wasOpen = writer.state.end === undefined
+      const { state, history } = await this.#kept.load(id)
+      const writer = new RunWriter(this.#journal, state, promptId)
+      if (mayHaveBegun && (await this.#reopen(state))) continue
+      const wasOpen = state.end === undefined
+      mayHaveBegun ||= state.cancellation === undefined
       try {
         const delayMs = await this.#advance(writer, delivery)
         if (delayMs !== undefined) return await delivery.postpone({ delayMs })
@@ -59,10 +67,40 @@ export class Executor {
       }
       if (wasOpen && writer.state.end?.type === 'Failed') this.#settings.onFailure(writer.state)
       if (writer.state.end !== undefined) this.#results.report(id, writer.state.end)
+      if (!this.#isClosing) this.#kept.keep({ state: writer.state, history })
       if (this.#obeyed.size >= rememberedRunsMax) this.#obeyed.clear()
       this.#obeyed.set(id, { after: promptId, upTo: writer.view.fence })
       return
     }
+  }
+
+  /**
+   * Begins no further operation. A run in its first step may go back to the queue without a trace, so it gets an empty
+   * report of progress, which tells `cancel` that it must clean up.
+   */
+  close(): void {
+    this.#isClosing = true
+    this.#kept.clear()
+    const { log, topic } = this.#journal
+    const unrecorded = [...this.#executing].filter(
+      ({ state }) => state.lastRecordId === state.started?.id,
+    )
+    const reports = unrecorded.map(async ({ state: { id, lastRecordId: after } }) => {
+      const unless = { match: { types: ['Progress', ...recordTypes], tags: [runTag(id)] }, after }
+      return log.append(topic, draft(id, 'Progress', { name: '', value: undefined }), { unless })
+    })
+    // A log that does not answer must not delay the worker's timeout.
+    void Promise.allSettled(reports)
+  }
+
+  /** If `cancel` has taken a begun run for a queued one, the run must still clean up. Returns true in that case. */
+  async #reopen(run: RunState): Promise<boolean> {
+    const { id, end, started } = run
+    if (end?.type !== 'Cancelled' || !end.data?.wasQueued || started === undefined) return false
+    const { id: sweepId = 0n, before = 0n } = (await this.#journal.lastSweep()) ?? {}
+    if (end.position < before) return false
+    await this.#journal.write(id, { fence: run.lastPosition, loadedAfter: sweepId }, reopened(run))
+    return true
   }
 
   /** Returns a delay if the prompt must come again. */
@@ -74,9 +112,16 @@ export class Executor {
     if (state.delay !== undefined) return undefined
     const definition = this.#definitionOf(state)
     if (definition === undefined) return unknownRunDelayMs
-    const execute = (): Promise<boolean> => this.#execute(writer, definition, delivery)
     const isSuspect = delivery.attempt > 1 && state.crashes.length + 1 >= crashesUntilAlone
-    return (await (isSuspect ? this.#suspects.run(execute) : execute())) ? undefined : 0
+    if (isSuspect && this.#hasSuspect) return turnDelayMs
+    if (isSuspect) this.#hasSuspect = true
+    this.#executing.add(writer)
+    try {
+      return (await this.#execute(writer, definition, delivery)) ? undefined : 0
+    } finally {
+      this.#executing.delete(writer)
+      if (isSuspect) this.#hasSuspect = false
+    }
   }
 
   /** A crash leaves no record. But the prompt comes again with a higher attempt, and the journal counts that. */
@@ -92,7 +137,7 @@ export class Executor {
     if (crashes > crashesMax) return writer.write(stopped(writer.state, stoppage(crashMessage([]))))
     const host: Host = {
       signal,
-      isClosing: () => this.isClosing,
+      isClosing: () => this.#isClosing,
       veto: crashes === crashesMax ? crashMessage : undefined,
       ...keepingAlive(delivery, writer, this.#handlerTimeoutMs),
     }

@@ -48,7 +48,7 @@ export async function startWorker(parts: WorkerParts, options: WorkOptions = {})
   const close: Worker['close'] = async (closeOptions = {}) => {
     checkOptions(closeOptions, ['timeoutMs'])
     checkNumber('timeoutMs', closeOptions.timeoutMs, { default: 0, min: 0 })
-    executor.isClosing = true
+    executor.close()
     await consumers.close(closeOptions.timeoutMs)
   }
   return {

@@ -1,4 +1,6 @@
 import type { OpenLog } from '../logs.js'
+import { testCancellations } from './cancellations.js'
+import { testContinuations } from './continuations.js'
 import { testJobs } from './jobs.js'
 import { testOperations } from './operations.js'
 import { testQueues } from './queues.js'
@@ -11,6 +13,8 @@ import { testUpkeep } from './upkeep.js'
 export function testWorkflows(open: OpenLog): void {
   testOperations(open)
   testSteering(open)
+  testCancellations(open)
+  testContinuations(open)
   testJobs(open)
   testQueues(open)
   testReleases(open)

@@ -19,10 +19,10 @@ export function testOperations(open: OpenLog): void {
     const { flows, pass } = await (await setUp(open)).deploy({ remind })
     await flows.start('remind', 'r', 'Lotte')
     await pass(3 * day - 1)
-    expect(calls).toEqual(['r#mail'])
+    expect(calls).toEqual([expect.stringMatching(/^r#mail#.{12}$/u)])
     await pass(1)
     expect(await flows.result('r')).toBe('Hello Lotte!')
-    expect(calls).toEqual(['r#mail', 'r#mail~2', 'finally'])
+    expect(calls).toEqual([calls[0], calls[0]!.replace('mail', 'mail~2'), 'finally'])
   })
 
   test('a step is retried after growing delays, and then rejects with its last error', async () => {

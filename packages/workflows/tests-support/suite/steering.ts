@@ -172,7 +172,7 @@ export function testSteering(open: OpenLog): void {
     expect(await flows.retry('r')).toBe(false)
   })
 
-  test('after a retry, a sleep keeps its time, a wait its event, and a cancelled child starts anew', async () => {
+  test('after a retry, a sleep keeps its time, a wait its event, and a cancelled child goes on', async () => {
     const { log, deploy } = await setUp(open)
     let isBroken = true
     const { flows, pass } = await deploy({

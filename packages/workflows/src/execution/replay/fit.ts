@@ -1,7 +1,13 @@
 /** Decides whether a replay may go on after a release or a retry. Its dry runs execute nothing and store nothing. */
 import { RunState } from '../../journal/run-state.js'
 import type { Begun } from './path.js'
-import { delayedWinner, overtakenWinner, shiftedCounter } from './release-misfit.js'
+import {
+  delayedWinner,
+  lostCancellation,
+  overtakenWinner,
+  removedWinner,
+  shiftedCounter,
+} from './release-misfit.js'
 import { type Call, Replay, type ReplayOptions } from './replay.js'
 import { PathBeforeRetry } from './retry-misfit.js'
 
@@ -32,14 +38,16 @@ export class Fit {
       return (
         shiftedCounter(state, replay.path) ??
         overtakenWinner(state, replay) ??
-        delayedWinner(replay)
+        removedWinner(state, replay) ??
+        delayedWinner(replay) ??
+        lostCancellation(state, replay)
       )
     if (this.#hasPassedAdded) return undefined
     this.#hasPassedAdded = true
     // The step that looks added may be the first effect of a reversed race, so the answer must come before it runs.
     const ahead = await this.#dryRun(state, ({ awaited }) => awaited)
-    const shift = shiftedCounter(state, ahead.path)
-    if (shift !== undefined || overtakenWinner(state, ahead) === undefined) return shift
+    const misfit = shiftedCounter(state, ahead.path) ?? lostCancellation(state, ahead)
+    if (misfit !== undefined || overtakenWinner(state, ahead) === undefined) return misfit
     // That dry run may have gone astray for lack of a result.
     return overtakenWinner(
       state,

@@ -47,7 +47,9 @@ function hasPassed(
   // Several added steps look like new work after a removed one. So they count only where the order matters.
   const missing = missingBehind(state, path, begun)
   const hasRival = [...open.values()].some(({ isAdded, turn }) => !isAdded && turn !== begun.turn)
-  return missing.some((name) => hasRival || name !== withoutCounter(name))
+  return missing.some(
+    (name) => hasRival || state.cancellation !== undefined || name !== withoutCounter(name),
+  )
 }
 
 /** Format 1 has no reactions. But if the next record belongs to no begun operation, this one has taken its place. */

@@ -56,6 +56,24 @@ export function overtakenWinner(state: RunState, { path, ending }: Replay): stri
   return undefined
 }
 
+/** Returns a message if the run had gone on from a removed wait, and now does something else after the rival of that wait. */
+export function removedWinner(
+  { operations, reactions }: RunState,
+  { path }: Replay,
+): string | undefined {
+  for (const [name, turn] of path.missing) {
+    const { kind, done } = operations.get(name) ?? {}
+    if (done === undefined || (kind !== 'sleep' && kind !== 'waitFor')) continue
+    if (!reactions.to(name)?.some((next) => !path.begun.has(next))) continue
+    for (const { name: rival, isAdded, ended } of turn.began) {
+      if (isAdded || !ended?.began.length || ended.recorded?.length) continue
+      if ((operations.get(rival)?.done?.id ?? Infinity) > done.id)
+        return `The code no longer fits this run: it went on after '${name}', and '${rival}' would now win that race. ${remedy}`
+    }
+  }
+  return undefined
+}
+
 /** Returns a message if an added wait keeps one branch from its place, and the function goes on from another. */
 export function delayedWinner({ path, ending }: Replay): string | undefined {
   const gaps = new Set(path.missing.values())
@@ -76,6 +94,19 @@ export function delayedWinner({ path, ending }: Replay): string | undefined {
     }
   }
   return undefined
+}
+
+/** Returns a message if the function no longer gets to an operation that has told it of the run's cancellation. */
+export function lostCancellation(state: RunState, { path, ending }: Replay): string | undefined {
+  if (state.cancellation === undefined || (ending !== undefined && 'thrown' in ending))
+    return undefined
+  const lost = state.cancelledOperations.find(
+    (name) => !path.begun.has(name) && state.reactions.to(name)?.length !== 0,
+  )
+  return (
+    lost &&
+    `The code no longer fits this run: it was cancelled at '${lost}', and would now go on as if it was not. ${remedy}`
+  )
 }
 
 function follows(reactions: Reactions, { name }: Begun, earlier: string): boolean {

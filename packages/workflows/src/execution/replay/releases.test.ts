@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest'
+import { inMemory } from '../../../tests-support/logs.js'
+import { day, fail, minute, setUp } from '../../../tests-support/set-up.js'
+import type { Run } from '../../index.js'
+
+type Act = (name: string, item?: string) => Promise<unknown>
+type Program = (run: Run, act: Act, isNew: boolean) => Promise<unknown>
+
+/** Runs the old code for a while, and then the new one. Returns how the run ends, and all its effects. */
+async function released(
+  program: Program,
+  { oldMs = day, format = 2, cancels = false } = {},
+): Promise<string[]> {
+  const { log, define, deploy } = await setUp(inMemory)
+  const effects: string[] = []
+  await log.append('workflows', {
+    type: 'Started',
+    tags: ['run:r'],
+    data: { format, workflow: 'job', version: 1, tags: [] },
+  })
+  for (const isNew of [false, true]) {
+    const { flows, worker, pass } = await deploy({
+      async job(run) {
+        await program(run, (name, item = name) => run.step(name, () => effects.push(item)), isNew)
+        for (const name of ['rest', 'replay']) await run.sleep(name, 3 * day)
+      },
+    })
+    for (const ms of isNew ? [day, 3 * day, 3 * day, 3 * day] : [minute, oldMs]) await pass(ms)
+    if (cancels && !isNew) await flows.cancel('r').then(() => worker.idle())
+    await worker.close()
+  }
+  const { state, error } = await define({}).describe('r')
+  return [error?.name ?? state, ...effects]
+}
+
+const racing =
+  (approval: Program): Program =>
+  async (run, act, isNew) => {
+    const approved = run.sleep('approved', minute).then(() => approval(run, act, isNew))
+    await act(
+      await Promise.race([
+        approved.then(() => 'ship'),
+        run.sleep('deadline', day).then(() => 'refund'),
+      ]),
+    )
+  }
+
+test.each([
+  { format: 2, oldMs: day },
+  { format: 2, oldMs: 0 },
+  { format: 1, oldMs: day },
+  { format: 1, oldMs: 0 },
+])('added steps leave a race decided: %j', async (options) => {
+  const program = racing(async (_run, act, isNew) => isNew && (await act('audit')) && act('report'))
+  expect(await released(program, options)).toEqual(['completed', 'ship', 'audit', 'report'])
+})
+
+test('a run stops if an added wait would reverse its race', async () => {
+  expect(
+    await released(racing(async (run, _act, isNew) => isNew && run.sleep('cool', day))),
+  ).toEqual(['Stopped', 'ship'])
+})
+
+test('a run stops if a removed step would reverse its race', async () => {
+  const program = racing(
+    async (run, _act, isNew) =>
+      isNew || run.step('audit', () => fail('busy'), { retryDelayMs: 30 * day }),
+  )
+  expect(await released(program)).toEqual(['Stopped', 'refund'])
+})
+
+test('a run stops if the wait that has won its race is removed', async () => {
+  const program: Program = async (run, act, isNew) => {
+    const deadline = isNew ? [] : [run.sleep('deadline', minute).then(() => 'refund')]
+    await act(await Promise.race([run.sleep('approved', 2 * day).then(() => 'ship'), ...deadline]))
+  }
+  expect(await released(program)).toEqual(['Stopped', 'refund'])
+})
+
+test('a run stops if an added step would take the counter of another', async () => {
+  const program: Program = async (_run, act, isNew) => {
+    if (isNew) await act('mail', 'welcome')
+    await act('charge')
+    await act('mail', 'receipt')
+  }
+  expect(await released(program)).toEqual(['Stopped', 'charge', 'receipt'])
+})
+
+test('a run stops if the operation that has got its cancellation is removed', async () => {
+  const program: Program = (run, act, isNew) =>
+    Promise.resolve(isNew || run.sleep('cool', 9 * day)).then(
+      () => act('ship'),
+      () => act('refund'),
+    )
+  expect(await released(program, { cancels: true })).toEqual(['Stopped', 'refund'])
+})
+
+test('parallel lanes keep their counters when a release adds one step and removes another', async () => {
+  const program: Program = (_run, act, isNew) =>
+    Promise.all(
+      ['a', 'b'].map(async (item) => {
+        for (const name of isNew ? ['charge', 'audit', 'ship'] : ['charge', 'ship', 'log'])
+          await act(name, `${name} ${item}`)
+      }),
+    )
+  expect(await released(program)).toEqual([
+    'completed',
+    ...['charge', 'ship', 'log', 'audit'].flatMap((name) => [`${name} a`, `${name} b`]),
+  ])
+})

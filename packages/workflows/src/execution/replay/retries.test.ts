@@ -1,0 +1,158 @@
+import { expect, test } from 'vitest'
+import { inMemory } from '../../../tests-support/logs.js'
+import { day, fail, minute, setUp } from '../../../tests-support/set-up.js'
+import type { Run } from '../../index.js'
+
+type Act = (name: string, item: string) => Promise<void>
+type Program = (act: Act, run: Run) => Promise<unknown>
+
+/** The first charge of 'a' fails. Returns how the retry ends, and its effects. */
+async function retried(program: Program): Promise<[string, string[]]> {
+  let effects: string[] | undefined
+  const { flows } = await (
+    await setUp(inMemory)
+  ).deploy({
+    job: (run) =>
+      program(async (name, item) => {
+        const work = (): unknown =>
+          effects?.push(`${name} ${item}`) ??
+          (name.startsWith('charge') && item === 'a' && fail('Declined'))
+        await run.step(name, work, { maxAttempts: 1 })
+      }, run),
+  })
+  await expect(flows.run('job', 'r')).rejects.toThrow('Declined')
+  effects = []
+  await flows.retry('r')
+  return [
+    await flows.result('r').then(
+      () => 'completed',
+      (error: Error) => error.name,
+    ),
+    effects,
+  ]
+}
+
+/** Goes through the batches one after another, and fails at the end if an item has failed. */
+async function each(batches: string[], work: (item: string) => Promise<unknown>): Promise<void> {
+  const errors: unknown[] = []
+  for (const batch of batches)
+    await Promise.all(
+      batch.split('').map((item) => work(item).catch((error) => errors.push(error))),
+    )
+  if (errors.length > 0) throw new AggregateError(errors, 'Declined')
+}
+
+test.each<[string, Program, string[]]>([
+  [
+    'a loop with one step',
+    (act) => each(['a', 'b', 'c'], (item) => act('charge', item)),
+    ['charge a'],
+  ],
+  [
+    'batches with one step',
+    (act) => each(['ab', 'cd'], (item) => act('charge', item)),
+    ['charge a'],
+  ],
+  [
+    'parallel lanes',
+    (act) => each(['abc'], (item) => act('charge', item).then(() => act('ship', item))),
+    ['charge a', 'ship a'],
+  ],
+  [
+    'a loop with own names',
+    (act) =>
+      each(['a', 'b'], (item) => act(`charge-${item}`, item).then(() => act(`ship-${item}`, item))),
+    ['charge-a a', 'ship-a a'],
+  ],
+  [
+    'a loop with a finally',
+    async (act) => {
+      for (const item of 'bac') {
+        try {
+          await act('charge', item)
+        } finally {
+          await act('unlock', item)
+        }
+      }
+    },
+    ['charge a', 'charge c', 'unlock c'],
+  ],
+])('a retry completes %s', async (_title, program, effects) => {
+  expect(await retried(program)).toEqual(['completed', effects])
+})
+
+test.each<[string, Program]>([
+  [
+    'a loop with two steps',
+    (act) => each(['a', 'b', 'c'], (item) => act('charge', item).then(() => act('ship', item))),
+  ],
+  [
+    'a loop that repeats only its second name',
+    (act) =>
+      each(['a', 'b'], (item) =>
+        act(`charge-${item}`, item)
+          .then(() => act('ship', item))
+          .then(() => act(`mail-${item}`, item)),
+      ),
+  ],
+  [
+    'nested loops',
+    (act) =>
+      each(['a', 'b'], async (item) => {
+        for (const part of ['', '2']) await act('charge', item + part)
+      }),
+  ],
+  [
+    'a function whose catch uses the name of its next step',
+    async (act) => {
+      try {
+        await act('charge', 'a')
+      } catch (error) {
+        await act('mail', 'sorry')
+        throw error
+      }
+      await act('mail', 'thanks')
+    },
+  ],
+])('a retry stops %s before an outcome goes to another call', async (_title, program) => {
+  expect(await retried(program)).toEqual(['Stopped', [expect.stringMatching(/^charge.* a$/u)]])
+})
+
+test.each([
+  ['continues a cancelled child', false, 1],
+  ['starts a child anew after its clean-up', true, 2],
+])("a parent's retry %s", async (_title, cleansUp, payments) => {
+  const keys: string[] = []
+  let isBroken = true
+  async function salary(run: Run): Promise<void> {
+    await run.step('pay', ({ key }) => keys.push(key))
+    try {
+      await run.sleep('booked', day)
+    } catch (error) {
+      if (cleansUp) await run.sleep('slowly', minute).then(() => run.step('refund', () => 1))
+      throw error
+    }
+  }
+  const { flows, pass } = await (
+    await setUp(inMemory)
+  ).deploy({
+    salary,
+    team: (run) => run.child('lotte', salary),
+    payroll: (run) =>
+      Promise.all([
+        run.child('team', 'team'),
+        run.sleep('check', minute).then(() => isBroken && fail('broken')),
+      ]),
+  })
+  await flows.start('payroll', 'r')
+  await pass(minute)
+  isBroken = false
+  await flows.retry('r')
+  await pass(minute)
+  await pass(day)
+  expect([(await flows.describe('r')).state, keys.length, new Set(keys).size]).toEqual([
+    'completed',
+    payments,
+    payments,
+  ])
+})

@@ -1,0 +1,71 @@
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { expect, test } from 'vitest'
+import { inMemory } from '../../tests-support/logs.js'
+import { Gate, fail, minute, setUp } from '../../tests-support/set-up.js'
+
+test('an attempt fails after its timeout, although its work ignores the signal', async () => {
+  const gate = new Gate()
+  const { flows } = await (
+    await setUp(inMemory)
+  ).deploy({ job: (run) => run.step('call', gate.work, { timeoutMs: 1, retryDelayMs: 0 }) })
+  await expect(flows.run('job', 'r')).rejects.toMatchObject({ name: 'TimeoutError' })
+  expect([gate.calls, (await gate.entered).signal.aborted]).toEqual([3, true])
+})
+
+test('a function chooses the delay from the original error, or leaves it to the default', async () => {
+  const refusal = Object.assign(new Error('429'), { headers: { waits: [minute] } })
+  const { flows, pass } = await (
+    await setUp(inMemory)
+  ).deploy({
+    job: (run) =>
+      run.step('call', () => Promise.reject(refusal), {
+        retryDelayMs: (error: typeof refusal, attempt) => error.headers.waits[attempt - 1],
+      }),
+  })
+  await flows.start('job', 'r')
+  await pass(minute)
+  const delays = (await flows.historyOf('r')).flatMap(({ time, until }) =>
+    until ? +until - +time : [],
+  )
+  expect(delays).toEqual([minute, 2000])
+})
+
+test('a step runs in the context of its caller', async () => {
+  const tenant = new AsyncLocalStorage<string>()
+  const { flows } = await (
+    await setUp(inMemory)
+  ).deploy({
+    job: (run) =>
+      Promise.all(
+        ['a', 'b'].map((name) => tenant.run(name, () => run.step(name, () => tenant.getStore()))),
+      ),
+  })
+  expect(await flows.run('job', 'r')).toEqual(['a', 'b'])
+  tenant.disable()
+})
+
+test('two runs with one id have different keys', async () => {
+  const { flows, worker } = await (
+    await setUp(inMemory)
+  ).deploy({ job: (run) => run.step('pay', ({ key }) => key) })
+  const first = await flows.run('job', 'r')
+  await worker.idle()
+  await flows.sweep({ keepMs: 0 })
+  expect(await flows.run('job', 'r')).not.toBe(first)
+})
+
+test("failed attempts do not count for a run's size, and the result of a child counts once", async () => {
+  const { flows } = await (
+    await setUp(inMemory)
+  ).deploy({
+    file: () => 'x'.repeat(249_000),
+    async job(run) {
+      for (let file = 0; file < 16; file++) await run.child('file', 'file')
+      return run.step('call', ({ attempt }) => attempt === 10 || fail('x'.repeat(4000)), {
+        maxAttempts: 10,
+        retryDelayMs: 0,
+      })
+    },
+  })
+  expect(await flows.run('job', 'r')).toBe(true)
+})
