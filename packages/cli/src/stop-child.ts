@@ -1,4 +1,5 @@
-import type { ChildProcess } from 'node:child_process'
+import { type ChildProcess, execFile } from 'node:child_process'
+import { win32 } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 /** No event tells when the last process of a group has ended. */
@@ -13,6 +14,7 @@ export async function stopChild(
   hasGroup: boolean,
   killAfterMs: number,
 ): Promise<void> {
+  if (process.platform === 'win32') return killTree(child)
   const send = (signal: NodeJS.Signals | 0): boolean => {
     if (child.pid === undefined) return false
     try {
@@ -27,4 +29,20 @@ export async function stopChild(
     if (performance.now() >= killAtMs) return void send('SIGKILL')
     await sleep(pollMs)
   }
+}
+
+/** Windows has neither signals nor process groups, so this ends the child and its descendants at once. */
+async function killTree(child: ChildProcess): Promise<void> {
+  // Windows soon gives the id of an ended process to another one.
+  if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return
+  // For a bare name, Windows would search the working directory first.
+  const taskkill = win32.join(
+    process.env['SystemRoot'] ?? 'C:\\Windows',
+    'System32',
+    'taskkill.exe',
+  )
+  const words = ['/pid', String(child.pid), '/t', '/f']
+  await new Promise((resolve) => execFile(taskkill, words, { windowsHide: true }, resolve))
+  // If taskkill has failed, at least the shell ends.
+  child.kill('SIGKILL')
 }

@@ -162,8 +162,8 @@ gives their events back without counting an attempt. If a second signal or a cra
 commands get SIGTERM.`,
       `goethe also stops a command after --timeout, and when the worker has lost the event, for example
 because somebody has moved the consumer. The command and its children get SIGTERM, and SIGKILL after
---kill-after. With --tty and on Windows, goethe stops only the command's shell, and sends no signal
-after a crash; Ctrl-C reaches the commands directly.`,
+--kill-after. Windows ends them at once. Elsewhere, --tty stops only the command's shell. With --tty
+and on Windows, goethe sends no signal after a crash, and Ctrl-C reaches the commands directly.`,
       `Once connected, goethe waits through an outage of the server. With --drain, and while it stops, it
 gives up with an error.`,
       'Durations: 500ms, 30s, 5m, 1h30m, 7d.',
