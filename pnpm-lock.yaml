@@ -844,6 +844,9 @@ importers:
       '@goethe/store':
         specifier: workspace:^
         version: link:../store
+      '@goethe/workflows':
+        specifier: workspace:^
+        version: link:../workflows
       '@grpc/grpc-js':
         specifier: ^1.14.7
         version: 1.14.7

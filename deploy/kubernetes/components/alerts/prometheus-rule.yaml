@@ -195,3 +195,11 @@ spec:
           annotations:
             summary: The bucket of {{ $labels.job }} has no complete copy of the log.
             action: Look at the log of the server, and check the bandwidth to the bucket.
+        - alert: GoetheWorkflowFails
+          expr: max by (namespace, job, journal) (goethe_workflow_last_failure_seconds) > time() - 3600
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: A run of a workflow in {{ $labels.job }} has failed during the last hour.
+            action: Run `goethe workflows --state failed`. Remove the cause, and retry the runs.

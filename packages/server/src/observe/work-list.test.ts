@@ -1,4 +1,9 @@
-import type { CursorDescription, CursorsOptions, ProjectionDescription } from '@goethe/core'
+import type {
+  BasicLogApi,
+  CursorDescription,
+  CursorsOptions,
+  ProjectionDescription,
+} from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { expect, test } from 'vitest'
 import { WorkList, listWaitMs, namedCursorsMax, pausePerListMs, slowListMs } from './work-list.js'
@@ -19,7 +24,7 @@ function setUp(cursors: Partial<CursorDescription>[] = []) {
       return []
     },
   }
-  return { clock, log, list: new WorkList(() => log, clock) }
+  return { clock, log, list: new WorkList(() => log as unknown as BasicLogApi, clock) }
 }
 
 test('the cursors of one caller do not hide the failures of another', async () => {

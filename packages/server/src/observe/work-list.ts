@@ -1,15 +1,16 @@
 /**
- * The consumers and projections for the metrics. Callers decide how many there are and how far they lag, so a scrape
+ * The consumers, projections and workflows for the metrics. Callers decide how many there are and how far they lag, so a scrape
  * waits only a limited time for the list, and a slow list is made less often.
  */
 import {
+  type BasicLogApi,
   type Clock,
   type CursorDescription,
-  type EventLogApi,
   type ProjectionDescription,
   isGoetheError,
 } from '@goethe/core'
 import { dateOf, elapsedMsOf, replayConsumer } from '@goethe/core/contract'
+import { type JournalFailures, failuresOfJournals } from './workflow-metrics.js'
 
 export interface CursorCounts extends Pick<
   CursorDescription,
@@ -24,11 +25,10 @@ export interface Work {
   /** The sums of the cursors beyond `namedCursorsMax`; undefined if there are none. */
   readonly furtherCursors?: CursorCounts | undefined
   readonly projections: readonly ProjectionDescription[]
+  readonly journals?: readonly JournalFailures[] | undefined
   /** When the list was made. A later scrape that gets it must not take its jobs for older than they were. */
   readonly listedAt?: Date
 }
-
-type ListingLog = Pick<EventLogApi, 'cursors' | 'projections'>
 
 /** Cursors with series of their own. Each series costs Prometheus memory. */
 export const namedCursorsMax = 1000
@@ -43,7 +43,7 @@ export const pausePerListMs = 9
 const noWork: Work = { cursors: [], projections: [] }
 
 export class WorkList {
-  readonly #logOf: () => ListingLog
+  readonly #logOf: () => BasicLogApi
   readonly #clock: Clock
   readonly #elapsedMs: () => number
   #last = noWork
@@ -51,7 +51,7 @@ export class WorkList {
   /** Scrapers that ask at the same time share the reads. */
   #listing: Promise<Work> | undefined
 
-  constructor(logOf: () => ListingLog, clock: Clock) {
+  constructor(logOf: () => BasicLogApi, clock: Clock) {
     this.#logOf = logOf
     this.#clock = clock
     this.#elapsedMs = elapsedMsOf(clock)
@@ -72,7 +72,8 @@ export class WorkList {
     try {
       const log = this.#logOf()
       const listedAt = dateOf(this.#clock.now())
-      this.#last = { listedAt, ...(await allCursors(log)), projections: await log.projections() }
+      const work = { listedAt, ...(await allCursors(log)), projections: await log.projections() }
+      this.#last = { journals: await failuresOfJournals(log, work.cursors), ...work }
     } catch (error) {
       if (!isGoetheError(error)) throw error
       // The other metrics tell why the log cannot be read.
@@ -85,7 +86,7 @@ export class WorkList {
 }
 
 /** Reads all pages: otherwise the many cursors of one caller would hide the failures of the others. */
-async function allCursors(log: ListingLog): Promise<Omit<Work, 'projections'>> {
+async function allCursors(log: BasicLogApi): Promise<Omit<Work, 'projections'>> {
   const cursors: CursorDescription[] = []
   let further: CursorCounts | undefined
   for (let after: CursorDescription | undefined; ;) {

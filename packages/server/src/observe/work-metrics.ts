@@ -8,6 +8,7 @@ import { type CheckedTopics, checkCursorTopics, checkReadTopics } from '@goethe/
 import { Gauge, Registry } from 'prom-client'
 import { addLimitMetrics } from './limit-metrics.js'
 import type { CursorCounts, Work } from './work-list.js'
+import { addWorkflowMetrics } from './workflow-metrics.js'
 
 interface Measure<Item> {
   readonly name: string
@@ -96,7 +97,7 @@ const ofProjections: Measure<ProjectionDescription>[] = [
 
 /** Returns the metrics as text. `sees` tells whether the caller may list the work on these topics. */
 export function workMetrics(
-  { cursors, furtherCursors, projections, listedAt = new Date() }: Work,
+  { cursors, furtherCursors, projections, journals = [], listedAt = new Date() }: Work,
   sees: (topics: CheckedTopics) => boolean,
 ): Promise<string> {
   const registry = new Registry()
@@ -150,6 +151,7 @@ export function workMetrics(
     projections,
     projections.map(({ name }, at) => labelsOf(labels[at]!, name)),
   )
+  addWorkflowMetrics(registry, journals, (topic) => labelOf({ type: 'topic', topic }))
   return registry.metrics()
 }
 

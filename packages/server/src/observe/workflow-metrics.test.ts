@@ -1,0 +1,35 @@
+import { manualClock } from '@goethe/core/testing'
+import { workflowRuns, workflows } from '@goethe/workflows'
+import { expect, test } from 'vitest'
+import { memoryLog } from '../../../client/tests-support/test-server.js'
+import { WorkList } from './work-list.js'
+import { workMetrics } from './work-metrics.js'
+
+test('failed runs count until their retry, and only callers with the right see their journal', async () => {
+  const clock = manualClock()
+  await using log = await memoryLog({ clock })
+  for (const topic of ['orders', 'mails']) {
+    const broken = (): Promise<never> => Promise.reject(new Error('broken'))
+    const flows = workflows(log, { broken }, { topic, onFailure: () => undefined })
+    await using worker = await flows.work()
+    await flows.start('broken', 'r')
+    await worker.idle()
+    clock.advance(1000)
+  }
+  await log.append('other', { type: 'Failed', tags: ['run:1'], payload: 'no JSON' })
+  await log.cursor('other', 'keeper', { hold: true }).seek('start')
+  const list = new WorkList(() => log, clock)
+  const scrape = async (sees: boolean): Promise<unknown> =>
+    (await workMetrics(await list.get(), () => sees)).match(/^goethe_workflow.*/gmu)
+  expect(await scrape(false)).toEqual([
+    'goethe_workflow_failed_runs{journal=""} 2',
+    'goethe_workflow_last_failure_seconds{journal=""} 1767225601',
+  ])
+  await workflowRuns(log, { topic: 'mails' }).retry('r')
+  expect(await scrape(true)).toEqual([
+    'goethe_workflow_failed_runs{journal="mails"} 0',
+    'goethe_workflow_failed_runs{journal="orders"} 1',
+    'goethe_workflow_last_failure_seconds{journal="mails"} 0',
+    'goethe_workflow_last_failure_seconds{journal="orders"} 1767225600',
+  ])
+})
