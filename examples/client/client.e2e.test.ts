@@ -9,6 +9,9 @@ import { fileURLToPath } from 'node:url'
 import { type Server, readConfig, startServer } from 'goethe'
 import { beforeEach, expect, test } from 'vitest'
 import { freePort } from '../../packages/cluster/tests-support/free-ports.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 const main = fileURLToPath(new URL('main.mjs', import.meta.url))
 let data: string
@@ -60,13 +63,13 @@ function serve(port: number): Promise<Server> {
 /** The example in a process of its own, as a user starts it. */
 class Program {
   readonly lines: string[] = []
-  readonly #child: ChildProcessByStdio<null, Readable, null>
+  readonly #child: ChildProcessByStdio<null, Readable, Readable>
   readonly #closed: Promise<unknown[]>
   readonly #reader
 
   constructor(port: number) {
     const args = [main, '--server', `goethe://127.0.0.1:${port}`, '--every', '10']
-    this.#child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
+    this.#child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] })
     this.#closed = once(this.#child, 'close')
     this.#reader = createInterface({ input: this.#child.stdout })
     this.#reader.on('line', (line) => this.lines.push(line))

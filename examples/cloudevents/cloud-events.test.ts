@@ -5,6 +5,9 @@ import { CloudEvent } from 'cloudevents'
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, test } from 'vitest'
 import { fromEvent, toPayload, topicOf } from './cloud-events.mjs'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 describe('CloudEvents', () => {
   test('a CloudEvent comes out as it went in', async () => {

@@ -12,6 +12,9 @@ import { createApi } from './api.js'
 import { withEvents } from './events.js'
 import { startStandingOrders } from './standing-orders.js'
 import { startWebhooks } from './webhooks.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 /** Opens the same log each time. */
 type Open = (options: { clock: ManualClock; holdScheduled: boolean }) => Promise<typeof log>

@@ -9,6 +9,9 @@ import {
   PostgresServer,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 test.for(['a directory', 'PostgreSQL'])(
   'the program starts on %s, answers, and stops at SIGTERM',
@@ -25,7 +28,7 @@ test.for(['a directory', 'PostgreSQL'])(
         GOETHE_SERVER: '',
         WEBHOOK_URL: '',
       },
-      stdio: ['ignore', 'pipe', 'inherit'],
+      stdio: ['ignore', 'pipe', 'pipe'],
     })
     const ended = once(child, 'exit')
     onTestFinished(async () => {

@@ -11,6 +11,9 @@ import type { Pool } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as withDrizzle from './with-drizzle.js'
 import * as withKysely from './with-kysely.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 let database: PGlite
 let log: PostgresLog

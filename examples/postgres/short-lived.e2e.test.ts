@@ -7,6 +7,9 @@ import {
   PostgresServer,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 /** Runs a program that does not close its log, and returns what it prints. */
 async function run(code: string, server: PostgresServer): Promise<string> {

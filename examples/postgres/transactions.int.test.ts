@@ -19,6 +19,9 @@ import * as withDrizzle from './with-drizzle.js'
 import * as withKnex from './with-knex.js'
 import * as withKysely from './with-kysely.js'
 import * as withPg from './with-pg.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 interface Library {
   placeOrder(order: string, item: string): Promise<unknown>

@@ -8,6 +8,9 @@ import { Hono } from 'hono'
 import { MemoryLevel } from 'memory-level'
 import { expect, test } from 'vitest'
 import { withExpress, withFastify, withHono } from './event-stream.mjs'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 type Fetch = (request: Request) => Response | Promise<Response>
 

@@ -9,6 +9,9 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { type Query, postgres, sqlite } from './databases.js'
 import { decrypt, encrypt, erase } from './personal-data.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 let log: EventLog
 let query: Query

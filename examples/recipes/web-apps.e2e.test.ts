@@ -12,6 +12,9 @@ import {
   PostgresServer,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 const variants = ['express-app.mjs', 'fastify-app.mjs'].flatMap((program) => [
   [program, 'open-log.mjs'] as const,
@@ -31,7 +34,7 @@ describe.each(variants)('%s with %s', (program, opener) => {
     app = spawn(process.execPath, [copyWith(program, opener)], {
       cwd: directory,
       env: { ...process.env, PORT: '0', DATABASE_URL: postgres?.address },
-      stdio: ['ignore', 'pipe', 'inherit'],
+      stdio: ['ignore', 'pipe', 'pipe'],
     })
     const [line] = (await once(app.stdout!, 'data')) as [Buffer]
     port = (JSON.parse(String(line)) as { port: number }).port

@@ -11,6 +11,9 @@ import {
   PostgresServer,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 const main = fileURLToPath(new URL('start.mjs', import.meta.url))
 const customer = 'lotte@example.com'
@@ -85,7 +88,7 @@ class Program {
     this.#child = spawn(process.execPath, [main], {
       cwd: folder,
       env: { ...process.env, PORT: '0', ...environment },
-      stdio: ['ignore', 'pipe', 'inherit'],
+      stdio: ['ignore', 'pipe', 'pipe'],
     })
     this.#closed = once(this.#child, 'close')
     this.#reader = createInterface({ input: this.#child.stdout })

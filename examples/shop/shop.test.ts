@@ -8,6 +8,9 @@ import { levelTable } from './level-table.js'
 import { startMailer } from './mailer.js'
 import { listOrders } from './order-list.js'
 import { addCopies, cancel, pay, place } from './shop.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 const lotte = 'lotte@example.com'
 const order = { id: '17', customer: lotte, item: 'faust', copies: 2 }
@@ -83,7 +86,7 @@ test('mails its customers when they order and when they pay', async () => {
   expect(mails).toEqual([`${lotte}: Please pay 2500 cents`, `${lotte}: Thank you`])
 })
 
-test('sets a mail aside that fails five times, and sends the others', async () => {
+test('sets a mail aside that fails 100 times, and sends the others', async () => {
   await place(log, { ...order, customer: 'nobody@example.com', copies: 1 })
   await place(log, { ...order, id: '18' })
   const sent: string[] = []
@@ -92,7 +95,7 @@ test('sets a mail aside that fails five times, and sends the others', async () =
     if (to !== lotte) throw new Error('Unknown address')
     sent.push(to)
   })
-  for (let attempt = 1; attempt <= 5; attempt++) {
+  for (let attempt = 1; attempt <= 100; attempt++) {
     await consumer.idle()
     clock.advance(60_000) // The mailer waits for up to a minute before each retry.
   }
@@ -102,5 +105,5 @@ test('sets a mail aside that fails five times, and sends the others', async () =
   expect(sent).toEqual([lotte])
   const [failed] = await log.read('mails-failed').toArray()
   expect(failed?.tags).toContain('order:17')
-  expect(failed?.metadata).toMatchObject({ deadLetter: { consumer: 'mailer', attempts: 5 } })
+  expect(failed?.metadata).toMatchObject({ deadLetter: { consumer: 'mailer', attempts: 100 } })
 })

@@ -11,6 +11,9 @@ import {
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
 import { type RunningServer, runServer } from './running-server.js'
+import { failOnWarnings } from './fail-on-warnings.js'
+
+failOnWarnings()
 
 const root = new URL('../../', import.meta.url)
 const goethe = fileURLToPath(new URL('bundle/dist/main.js', root))

@@ -12,9 +12,9 @@ const send = async (name) => {
 
 //#region
 // Workers with the same name share the work. Each event goes to one of them, at least once.
-const mailer = log.consumer('mails', 'mailer', { maxAttempts: 2, deadLetter: 'mails-failed' })
+const mailer = log.consumer('mails', 'mailer', { maxAttempts: 100, deadLetter: 'mails-failed' })
 await mailer.run(
-  // If this throws, the event comes again. After two attempts, it becomes a dead letter.
+  // If this throws, the event comes again. After 100 attempts in about an hour, it becomes a dead letter.
   async (event) => send(event.json()),
   { onError: (error, { attempt }) => console.log(attempt, String(error)) },
 )

@@ -6,7 +6,8 @@ await log.append('mails', '"nobody"')
 const onError = () => undefined
 
 //#region
-const sender = log.consumer(['mails', 'texts'], 'sender', { maxAttempts: 5, deadLetter: 'unsent' })
+const retries = { maxAttempts: 100, deadLetter: 'unsent' }
+const sender = log.consumer(['mails', 'texts'], 'sender', retries)
 const running = sender.run(() => Promise.reject(new PermanentError('no such address')), { onError })
 await sender.idle()
 console.log((await log.describeConsumer(['mails', 'texts'], 'sender')).instances) //=> 1

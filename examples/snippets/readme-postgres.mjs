@@ -2,10 +2,8 @@
 //#region
 import { openPostgresLog } from 'goethe/postgres'
 import { workflows } from 'goethe/workflows'
-import { Pool } from 'pg'
 
-const pool = new Pool({ connectionString: process.env.DATABASE_URL })
-const log = await openPostgresLog(pool)
+const log = await openPostgresLog(process.env.DATABASE_URL)
 
 // A workflow. After a crash, any process continues it from its last finished step.
 async function book(run, guest) {
@@ -20,5 +18,4 @@ await flows.start('book', 'booking-1', 'Lotte')
 console.log(await flows.result('booking-1')) //=> Lotte has 12A
 await worker.close()
 await log.close()
-await pool.end()
 //#endregion

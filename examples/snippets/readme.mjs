@@ -4,9 +4,11 @@ import { z } from 'zod'
 
 // An event. All types below follow from its schema.
 const schema = z.object({ seat: z.string(), guest: z.string() })
-const log = withSchemas(await openLog('./my-log'), {
-  Booked: { schema, tags: ({ seat }) => [`seat:${seat}`] },
-})
+const log = withSchemas(
+  await openLog('./my-log'),
+  { Booked: { schema, tags: ({ seat }) => [`seat:${seat}`] } },
+  { exact: true }, // stores only what the schema returns
+)
 
 // A command. One guest gets the seat, however many try at once.
 const seat = { match: { tags: ['seat:12A'] }, initial: () => 'free', evolve: () => 'taken' }

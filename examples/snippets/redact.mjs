@@ -8,6 +8,7 @@ await log.append('orders', { type: 'OrderPlaced', tags: ['order:17', 'customer:4
 //#region
 const { count } = await log.redact('*', {
   match: { tags: ['customer:4'] },
+  keepTags: ['order'],
   reason: 'The customer asked for it',
 })
 console.log(count) //=> 1

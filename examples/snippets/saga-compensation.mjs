@@ -23,8 +23,8 @@ function reserve(id) {
   return log.append('bookings', { type: 'Reserved', tags }, { schedule: [timeout] })
 }
 
-// The step that calls another service.
-const retries = { maxAttempts: 5, deadLetter: 'payments-failed' }
+// The step that calls another service. Its attempts cover about ten minutes.
+const retries = { maxAttempts: 20, deadLetter: 'payments-failed' }
 const payer = log.consumer('bookings', 'payer', { match: { types: ['Reserved'] }, ...retries })
 async function pay(event) {
   await charge(event)

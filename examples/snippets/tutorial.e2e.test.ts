@@ -10,6 +10,9 @@ import {
   PostgresServer,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
+import { failOnWarnings } from './fail-on-warnings.js'
+
+failOnWarnings()
 
 const page = readFileSync(new URL('../../docs/1-start/tutorial.md', import.meta.url), 'utf8')
 const command = join(import.meta.dirname, '../../bundle/goethe.mjs')
@@ -69,7 +72,7 @@ async function start(program: string, cwd: string, env: object) {
   const service = spawn(process.execPath, [program], {
     cwd,
     env: { PORT: '0', ...env },
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
   })
   const ended = once(service, 'exit')
   const end = (signal: NodeJS.Signals) => {

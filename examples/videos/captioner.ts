@@ -16,7 +16,7 @@ export function startCaptioner(
   const consumer = log.consumer(queueOf(plan), 'captioner', {
     limit,
     priority: plan === 'paid' ? 1 : 0,
-    maxAttempts: 3,
+    maxAttempts: 50, // They cover about half an hour.
     delayFirstRetry: true,
     deadLetter: 'captions-failed',
   })

@@ -7,6 +7,9 @@ import { fileURLToPath } from 'node:url'
 import { openLog } from 'goethe'
 import { workflows } from 'goethe/workflows'
 import { expect, onTestFinished, test } from 'vitest'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 test('SIGTERM ends the program during a long step, which loses no attempt', async () => {
   const cwd = await mkdtemp(join(tmpdir(), 'videos-'))
@@ -14,7 +17,7 @@ test('SIGTERM ends the program during a long step, which loses no attempt', asyn
   const child = spawn(process.execPath, [fileURLToPath(new URL('start.mjs', import.meta.url))], {
     cwd,
     env: { ...process.env, PORT: '0', GOETHE_SERVER: '', STOP_TIMEOUT_MS: '1' },
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
   })
   const ended = once(child, 'exit')
   onTestFinished(async () => {

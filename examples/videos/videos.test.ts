@@ -10,6 +10,9 @@ import { limit, startCaptioner } from './captioner.js'
 import { withEvents } from './events.js'
 import type { Services } from './services.js'
 import { type VideoFlows, captionsTimeoutMs, videoFlows } from './video.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+
+failOnWarnings()
 
 let clock: ManualClock
 let log: EventLog

@@ -3,7 +3,7 @@ import type { Library } from './events.js'
 export function startMailer(log: Library, send: (text: string) => unknown) {
   const consumer = log.consumer('loans', 'mailer', {
     match: { types: ['Overdue'] },
-    maxAttempts: 5,
+    maxAttempts: 100,
     deadLetter: 'mails-failed',
   })
   const running = consumer.run(({ data }) => send(`${data.member}, please return ${data.book}`))

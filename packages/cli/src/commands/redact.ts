@@ -18,6 +18,7 @@ import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'
 import { type WaitOptions, awaitErasure, isUnknownToServer, waitOption } from '../erasure-wait.js'
+import { escapeControls } from '../output/payload.js'
 
 interface Options extends LogCommandOptions, MatchOptions, WaitOptions {
   keepTag?: string[]
@@ -48,6 +49,7 @@ export function redactCommand(shell: Shell): Command {
         match: wantedOf(options),
         reason: options.reason,
         keepTags: options.keepTag,
+        onWarning: (message: string) => void notes.line(`goethe: ${escapeControls(message)}`),
       }
       const json = isJson(options, output)
       await withLog(shell, options, { create: false }, async (log) => {
