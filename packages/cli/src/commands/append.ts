@@ -24,6 +24,7 @@ import { exitCode } from '../output/exit-code.js'
 import { parseExpectation } from '../arguments/expectation.js'
 import { Failure } from '../output/failure.js'
 import { inputHelp, withInputOptions } from '../arguments/input-options.js'
+import { warnOfLostQuotes } from '../arguments/lost-quotes.js'
 import { type LogCommandOptions, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
@@ -208,6 +209,7 @@ function appendTogether(
   const conditions = { expect, idempotencyKey, unless: conflictOf(options) }
   return async (log) => {
     const payloads = await payloadsOf(shell, log, texts, options)
+    for (const typed of payloads.slice(0, texts.length)) warnOfLostQuotes(shell, typed)
     const events = payloads.map((payload) => eventToAppend(payload, attributes))
     const receipt = await log.append(topic, events, conditions)
     const topics = new Set([topic])
@@ -259,6 +261,8 @@ function appendInput(
       for await (const records of recordsOf(input, written, (note) => notes.line(note))) {
         for (const record of records) {
           seen++
+          // `echo` of cmd.exe keeps single quotes too.
+          if (seen === 1 && path === '-') warnOfLostQuotes(shell, record.payload)
           if (seen > skip) await appender.add(parser.parse(record))
         }
         // Appends what has arrived, because the next line may take long to come.

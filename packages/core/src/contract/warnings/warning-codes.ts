@@ -41,3 +41,5 @@ export type WarningCode =
   | 'GOETHE_WEAK_LOCK'
   | 'GOETHE_CORRECTED'
   | 'GOETHE_UPKEEP_FAILED'
+  // The command line
+  | 'GOETHE_LOST_QUOTES'
