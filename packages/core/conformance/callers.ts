@@ -11,7 +11,6 @@ const refusedCalls: [name: string, call: (log: EventLogApi) => Promise<unknown>]
   ['appendAll', (log) => log.appendAll([{ topic: 'a', payloads: one, expect: 7 }])],
   ['describe', (log) => log.describe('none')],
   ['trim', (log) => log.trim('none', { before: 1 })],
-  ['setRetention', (log) => log.setRetention('none', { count: 1 })],
   ['deleteTopic', (log) => log.deleteTopic('none')],
   ['a commit of a cursor', (log) => log.cursor('a', 'm').commit({ id: 1n, sequence: 9 })],
 ]

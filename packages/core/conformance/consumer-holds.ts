@@ -120,6 +120,20 @@ export function consumerHoldTests({ group, test }: Suite): void {
       assertEqual((await log.cursors())[0]!.hold, false)
     })
 
+    test('a read from a position moves a hold with its query', async ({ log }) => {
+      const job = { type: 'Job', payload: 'job' }
+      await log.append('a', [job, 'other', job])
+      const cursor = log.cursor('a', 'reader', { hold: true, match: { types: ['Job'] } })
+      await cursor.read({ from: 2, limit: 1 }).toArray()
+      assertEqual(await leftByTrim(log), ['job'])
+    })
+
+    test('a cursor whose read wants no event holds too', async ({ log }) => {
+      await log.append('a', 'a1')
+      await log.cursor('a', 'reader', { hold: true }).read({ limit: 0 }).toArray()
+      assertEqual(await leftByTrim(log), ['a1'])
+    })
+
     test('a release creates no cursor, and only booleans count', async ({ log }) => {
       assertEqual(await log.setHold('a', 'wroker', false), false)
       await log.cursor('a', 'reader', { hold: true }).delete()

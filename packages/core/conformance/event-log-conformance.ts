@@ -53,6 +53,8 @@ import { consumerBacklogTests } from './consumer-backlog.js'
 import { waitingEventTests } from './waiting-events.js'
 import { consumerHoldTests } from './consumer-holds.js'
 import { warningTests } from './warnings.js'
+import { earlyRetentionTests } from './early-retention.js'
+import { lostEventTests } from './lost-events.js'
 
 const parts = [
   appendTests,
@@ -96,6 +98,8 @@ const parts = [
   catalogTests,
   trimTests,
   consumerHoldTests,
+  earlyRetentionTests,
+  lostEventTests,
   redactTests,
   scheduleTests,
   reindexTests,

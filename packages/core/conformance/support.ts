@@ -134,3 +134,13 @@ export async function assertSound(log: EventLogApi): Promise<void> {
     if (own.length > 0) assertEqual(last.id, own.at(-1)!.id, `describe('${topic}').last.id`)
   }
 }
+
+/** Imports a full export of one log into another. */
+export async function copyLog(from: EventLogApi, to: EventLogApi): Promise<void> {
+  const chunks: Uint8Array[] = []
+  await from.exportTo((chunk) => void chunks.push(chunk.slice()))
+  async function* source(): AsyncGenerator<Uint8Array> {
+    yield* chunks
+  }
+  await to.importFrom(source())
+}

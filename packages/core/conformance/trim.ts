@@ -220,10 +220,6 @@ export function trimTests({ group, test }: Suite): void {
       assertEqual((await log.describe(topic)).retention, null)
     })
 
-    test('a topic that does not exist is GOETHE_TOPIC_NOT_FOUND', async ({ log }) => {
-      await assertRejects('GOETHE_TOPIC_NOT_FOUND', log.setRetention(topic, { count: 1 }))
-    })
-
     test('count keeps the newest events', { needs }, async ({ log, inProcess }) => {
       await log.append(topic, numbered('o', 10))
       await log.append('other', numbered('x', 10))

@@ -77,7 +77,9 @@ export class Removals {
     const own = retention === null ? [] : [retention]
     this.#retentions.set(topic, [...(this.#retentions.get(topic) ?? []), ...own])
     const set = world.begin('setRetention', { topic, retention })
-    const refusal = await this.#change(topic, set, world.log.setRetention(topic, retention))
+    const call = world.log.setRetention(topic, retention)
+    // Only an earlier schema in PostgreSQL needs the topic.
+    const refusal = await this.#change(topic, set, call, () => true)
     this.#retentions.set(topic, own)
     const { upkeep } = world
     if (refusal !== undefined || upkeep === undefined) return
@@ -123,8 +125,10 @@ export class Removals {
     // A client that repeats the call takes a missing topic for the work of its first attempt.
     const mayBeRepeated = (): boolean =>
       round.hasFault && way.log !== way.embedded && !way.repeatsCalls
+    // The call also deletes a retention that waits for its topic.
+    const mayLackTopic = (): boolean => mayBeRepeated() || this.#retentions.has(topic)
     const call = world.log.deleteTopic(topic)
-    deletion.isDone = (await this.#change(topic, span, call, mayBeRepeated)) === undefined
+    deletion.isDone = (await this.#change(topic, span, call, mayLackTopic)) === undefined
   }
 
   async redact(): Promise<void> {

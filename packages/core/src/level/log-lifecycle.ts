@@ -21,6 +21,7 @@ export class LogLifecycle {
     try {
       await feed.findEnd()
       await this.#parts.history.load()
+      await this.#parts.earlyRetentions.load()
       await labels.load(format.has('attributes'))
       await this.#parts.erasures.load()
     } catch (error) {

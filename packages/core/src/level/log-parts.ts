@@ -50,6 +50,7 @@ import { Erasures } from './upkeep/space/erasures.js'
 import { ProjectionReports } from './cursor/projection-reports.js'
 import { inheritProgress } from './consumer/inheritance.js'
 import { LetterCounts } from './consumer/letter-counts.js'
+import { EarlyRetentions } from './store/early-retentions.js'
 
 export class LogParts {
   readonly store: Store
@@ -58,6 +59,7 @@ export class LogParts {
   readonly removals: Removals
   readonly access: LogAccess
   readonly states: TopicStates
+  readonly earlyRetentions: EarlyRetentions
   readonly recent: Recent
   readonly feed: WriteFeed
   readonly ages = new LabelAges()
@@ -116,6 +118,7 @@ export class LogParts {
       intervalNs: this.#intervalNs,
       lastId: () => this.feed.lastId,
     })
+    this.earlyRetentions = new EarlyRetentions(store)
     this.descriptions = new TopicDescriptions(store, this.states)
     this.trimmedTopics = new TrimmedTopics(store, () => this.feed.trimmedId)
     this.recent = new Recent(options.recentBytesMax, store.root.localCopy?.keepAlive)
@@ -128,6 +131,7 @@ export class LogParts {
       producers,
       recent,
       removed,
+      earlyRetentions: this.earlyRetentions,
       erased: this.#erased,
       format,
       history: this.history,
@@ -213,6 +217,8 @@ export class LogParts {
       format: this.format,
       rewrites: this.#rewrites,
       intervalNs: this.#intervalNs,
+      earlyRetentions: this.earlyRetentions,
+      cursors: this.cursors,
       packs: this.packs,
       throttle: this.throttle,
       erasures: this.erasures,
@@ -278,6 +284,7 @@ export class LogParts {
       store: this.store,
       format: this.format,
       spans: this.#spans,
+      earlyRetentions: this.earlyRetentions,
       ages: this.ages,
       memory: this.feed.memory,
       findConflict: (conflict) => this.readers.firstConflict(conflict),

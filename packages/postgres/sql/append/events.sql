@@ -66,7 +66,10 @@ language plpgsql as $$
 declare
   before record := goethe.topic_end(to_topic, first_id);
 begin
-  if before.sequence = 0 then insert into goethe.topics (topic, first_id) values (to_topic, first_id); end if;
+  if before.sequence = 0 then
+    insert into goethe.topics (topic, first_id, retention)
+      values (to_topic, first_id, (select r.retention from goethe.early_retentions r where r.topic = to_topic));
+  end if;
   with stored as (
     insert into goethe.stored_events
       (id, sequence, topic_bytes, topic, type, tags, metadata, payload, origin_topics, origin_ids)

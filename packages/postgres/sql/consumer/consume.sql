@@ -109,6 +109,7 @@ begin
     facts := step.facts;
   end if;
   perform goethe.save_cursor(c);
+  if (request->>'wanted')::int > 0 then facts := facts || goethe.report_losses(c, request, this_call); end if;
   if this_call % 8 = 0 or jsonb_exists(request, 'leaves') then perform goethe.raise_floors(c); end if;
   return goethe.describe_leases(c, ids) || jsonb_build_object(
     'mark', mark::text, 'wakes', c.wakes, 'change', goethe.last_change(), 'moves', c.moves, 'isPaused', c.is_paused,

@@ -88,6 +88,7 @@ $$;
 create function goethe.describe_cursor(c goethe.cursors, mark bigint, now bigint) returns jsonb language plpgsql stable as $$
 declare
   place record := goethe.position_of(c);
+  loss goethe.losses := (select l from goethe.losses l where l.cursor = c.number);
   settled bigint := (select count(*) from goethe.settled_ahead(c));
   open record := goethe.count_deliveries(c.number, goethe.time_at(c, now));
   after record := goethe.count_within_bounds(c.topics, c.read_id, mark);
@@ -97,7 +98,7 @@ declare
 begin
   return jsonb_strip_nulls(jsonb_build_object(
     'topic', c.topics, 'consumer', c.consumer, 'id', place.id::text, 'sequence', place.sequence,
-    'updatedAt', c.updated_at::text, 'hold', c.hold,
+    'updatedAt', c.updated_at::text, 'hold', c.hold, 'lost', loss.count, 'lastLostAt', loss.at::text,
     'lag', open.total + after.count - settled, 'isLagPartial', nullif(open.is_partial or after.is_partial, false),
     'waiting', open.waiting + unread.count, 'isWaitingPartial', nullif(open.is_partial or unread.is_partial, false),
     'oldestWaitingAt', least(open.oldest_id, unread.oldest_id)::text,
@@ -123,9 +124,10 @@ declare
   now bigint := goethe.now(request);
   c goethe.cursors;
   failed jsonb := '{}';
-  -- Release 0.5 would pass these fields on to its callers without converting them.
-  unknown text[] := case when jsonb_exists(request, 'knows') then '{}'
-    else '{waiting,isWaitingPartial,oldestWaitingAt,postponed}' end;
+  -- Earlier releases would pass these fields on to their callers without converting them.
+  unknown text[] := case when goethe.knows_enough(request, 3) then '{}'
+    when goethe.knows_enough(request, 2) then '{lost,lastLostAt}'
+    else '{waiting,isWaitingPartial,oldestWaitingAt,postponed,lost,lastLostAt}' end;
   described jsonb[] := '{}';
 begin
   for c in

@@ -24,6 +24,7 @@ begin
   delete from goethe.marks where id < mark;
   delete from goethe.marks where id = mark and number < (select max(number) from goethe.marks where id = mark);
   delete from goethe.changes where number < change;
+  delete from goethe.losses l where not exists (select from goethe.cursors c where c.number = l.cursor);
   perform goethe.tidy_remote_workers((request->>'answerMs')::int * interval '1 millisecond');
   perform goethe.tidy_limits(goethe.now(request));
   perform goethe.tidy_key_starts(goethe.now(request));

@@ -43,6 +43,7 @@ declare
 begin
   if not jsonb_exists(request, 'options') then
     if not exists (select from goethe.topics where topic = of_topic) and not goethe.is_topic_pending(of_topic)
+      and not exists (select from goethe.early_retentions where topic = of_topic)
       and not exists (select from goethe.waiting where topic = of_topic) then
       -- A projection may have reported an error after an earlier deletion.
       perform goethe.clear_projection_messages(request->'topics');
@@ -106,6 +107,7 @@ begin
   if job.is_whole then
     delete from goethe.topics where topic = of_topic;
     if found then perform goethe.note_deletion(of_topic, now); end if;
+    delete from goethe.early_retentions where topic = of_topic;
     delete from goethe.producers where topic = of_topic;
     perform goethe.delete_cursors(of_topic);
     if is_caller then perform goethe.delete_waiting(of_topic); end if;

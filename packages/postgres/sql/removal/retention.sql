@@ -9,7 +9,7 @@
 -- never be too late. Appends do not touch it, so each run first notes which topics have got events since the last one.
 -- A topic whose first event a holding cursor has yet to read waits for that cursor instead of a time.
 
--- Stores { retention } for { topic }, and answers whether there is such a topic.
+-- Stores { retention } for { topic }, and answers true. For a topic without events, earlier releases expect false.
 create function goethe.set_retention(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 begin
   -- The first tick needs an earlier time to compare with.
@@ -17,7 +17,15 @@ begin
   perform goethe.lock_log();
   update goethe.topics set retention = nullif(request->'retention', 'null'), held_by = '', due_at = 0
     where topic = request->>'topic';
-  return to_jsonb(found);
+  if found then
+    delete from goethe.early_retentions where topic = request->>'topic';
+  elsif not goethe.knows_enough(request, 3) then
+    return 'false';
+  else
+    delete from goethe.early_retentions where topic = request->>'topic';
+    insert into goethe.early_retentions select request->>'topic', request->'retention' where request->'retention' <> 'null';
+  end if;
+  return 'true';
 end $$;
 
 create function goethe.read_retention_clock(request jsonb) returns jsonb language sql stable as $$

@@ -70,6 +70,19 @@ begin
   end loop;
 end $$;
 
+-- The `next_step` for a request of `trim`, without regard to holds.
+create function goethe.requested_step(t goethe.topics, request jsonb, out end_id bigint, out is_last boolean)
+language plpgsql stable as $$
+declare
+  retention jsonb := request->'retention';
+  log_end bigint := goethe.last_id();
+  head record := goethe.topic_end(t.topic, log_end);
+begin
+  select * into end_id, is_last from goethe.next_step(t, coalesce((request->>'lastId')::bigint, log_end),
+    (request->>'throughId')::bigint, head.sequence - (retention->>'count')::bigint,
+    head.bytes - t.trimmed_bytes - (retention->>'bytes')::bigint);
+end $$;
+
 -- One step of a trim of { topic } through { throughId }. With { retention }, it also removes what exceeds that count
 -- and those bytes, and it removes nothing if the topic has got another retention. A later step passes the { lastId }
 -- of the first, so that appends cannot prolong the trim. Answers null if there is no such topic.
@@ -79,21 +92,25 @@ declare
   scanned jsonb := goethe.scan_holds(request->>'topic');
   t goethe.topics;
   last_id bigint;
-  head record;
+  unfinished jsonb := '{}';
+  searched_id bigint;
   step record;
   hold record;
   held_by text;
   removed int := 0;
   now bigint;
 begin
+  if exists (select from goethe.unprotected_consumers(request->>'topic')) then
+    select * into t from goethe.topics where topic = request->>'topic';
+    if found then searched_id := coalesce((goethe.requested_step(t, request)).end_id, 0); end if;
+    unfinished := goethe.unfinished_events(t.topic, t.trimmed_id, searched_id);
+  end if;
   perform goethe.lock_log();
   select * into t from goethe.topics where topic = request->>'topic';
   if not found then return null; end if;
   now := goethe.now(request);
   last_id := coalesce((request->>'lastId')::bigint, goethe.last_id());
-  head := goethe.topic_end(t.topic, goethe.last_id());
-  step := goethe.next_step(t, last_id, (request->>'throughId')::bigint,
-    head.sequence - (retention->>'count')::bigint, head.bytes - t.trimmed_bytes - (retention->>'bytes')::bigint);
+  step := goethe.requested_step(t, request);
   if retention is not null and retention is distinct from t.retention then
     step.is_last := true;
   elsif step.end_id is not null then
@@ -102,6 +119,12 @@ begin
       held_by := hold.consumer;
       step.end_id := hold.through_id;
       step.is_last := true;
+    end if;
+    perform goethe.add_losses(unfinished, t.trimmed_id, step.end_id, now);
+    -- Appends or another trim may have moved the end of the step since the search.
+    if step.end_id > searched_id then
+      unfinished := goethe.unfinished_events(t.topic, greatest(searched_id, t.trimmed_id), step.end_id);
+      perform goethe.add_losses(unfinished, t.trimmed_id, step.end_id, now);
     end if;
     removed := goethe.remove_events(t, step.end_id, now);
   end if;

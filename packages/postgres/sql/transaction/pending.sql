@@ -75,7 +75,10 @@ begin
   -- A part begins at its time, or else right behind the part before it.
   placed as (
     select *, earlier_count + greatest(last_id + 1, max(at - earlier_count) over (order by turn)) as first_id from counted),
-  begun as (insert into goethe.topics (topic, first_id) select topic, first_id from placed where sequence_before = 0),
+  begun as (
+    insert into goethe.topics (topic, first_id, retention)
+    select topic, first_id, (select r.retention from goethe.early_retentions r where r.topic = placed.topic)
+    from placed where sequence_before = 0),
   stored as (
     insert into goethe.stored_events
       (id, sequence, topic_bytes, topic, type, tags, metadata, payload, origin_topics, origin_ids)

@@ -21,13 +21,15 @@ begin
   return jsonb_build_object('lastId', goethe.last_id()::text, 'mark', goethe.last_mark()::text,
     'spans', array(select goethe.describe_span(s) from goethe.spans s where number >= coalesce(first_span, 0) order by number),
     'redaction', (select redaction::text from goethe.removals order by removals.redaction desc limit 1),
+    'hasRetentions', exists (select from goethe.early_retentions),
     'features', array_remove(array[
       'attributes',
       (select 'idempotency' from goethe.tags where tag > chr(1) and tag < chr(2) limit 1),
       (select 'schedules' from goethe.waiting limit 1),
       (select 'recurrences' from goethe.waiting where recurrence is not null limit 1),
       (select 'lists' from goethe.cursors where starts_with(topics, '*::') limit 1),
-      (select 'fields' from goethe.cursors where sources <> '{}' or kept_end is not null or is_paused limit 1)], null));
+      (select 'fields' from goethe.cursors where sources <> '{}' or kept_end is not null or is_paused
+        or number in (select cursor from goethe.losses) limit 1)], null));
 end $$;
 
 -- The name for the topics that all these names have; null if they have none in common.
@@ -86,6 +88,8 @@ begin
   return json_build_object('topics', c.topics, 'consumer', c.consumer, 'readId', c.read_id::text,
     'readSequence', c.read_sequence, 'updatedAt', c.updated_at::text, 'session', abs(c.last_use), 'hold', c.hold,
     'isPaused', c.is_paused, 'query', c.query,
+    'loss', (select json_build_object('count', l.count, 'at', l.at::text, 'isReported', l.count = c.reported_losses)
+      from goethe.losses l where l.cursor = c.number),
     'deliveries', goethe.export_deliveries(c, false), 'replays', goethe.export_deliveries(c, true),
     'lastFinished', goethe.count_between(c.topics,
       (select coalesce(max(id), c.read_id) from goethe.open_deliveries(c.number, null) where not is_replay), c.read_id),
@@ -117,6 +121,9 @@ begin
   when 'events' then
     open exported for select goethe.line_of(e) || E'\n' || encode(payload, 'base64') from goethe.stored_events e
       where id > after_id order by id;
+  when 'retentions' then
+    open exported for select json_build_array(topic, retention) from goethe.early_retentions r
+      where not exists (select from goethe.topics t where t.topic = r.topic) order by topic;
   when 'reports' then
     open exported for select json_build_object('names', names, 'search', search, 'version', version, 'state', state,
         'lastId', last_id::text, 'updatedAt', updated_at::text, 'hasHeartbeats', has_heartbeats,

@@ -130,7 +130,7 @@ begin
   perform goethe.lock_import(request);
   foreach name in array
     '{deliveries, lanes, limited_keys, key_starts, instances, inherited, cursors, producers, waiting, projections,
-      floors, swept_removals}'::text[]
+      floors, early_retentions, losses, swept_removals}'::text[]
   loop
     execute format('delete from goethe.%I where ctid = any (array(select ctid from goethe.%I limit $1))', name, name)
       using count_max;
@@ -274,7 +274,7 @@ begin
   return jsonb_build_object('count', result.count, 'bytes', result.bytes);
 end $$;
 
--- Inserts rows of { producers }, { waiting } and { projections }. A payload is in base64.
+-- Inserts rows of { producers }, { waiting }, { projections } and early { retentions }. A payload is in base64.
 create function goethe.import_records(request jsonb) returns jsonb language plpgsql as $$
 declare
   now bigint := goethe.now(request);
@@ -291,6 +291,8 @@ begin
     from jsonb_populate_recordset(null::goethe.waiting, request->'waiting');
   if found then perform goethe.lower_due_floor(0); end if;
   insert into goethe.projections select * from jsonb_populate_recordset(null::goethe.projections, request->'projections');
+  insert into goethe.early_retentions
+    select * from jsonb_populate_recordset(null::goethe.early_retentions, request->'retentions') where retention is not null;
   return null;
 end $$;
 
@@ -317,10 +319,13 @@ begin
       c.read_sequence := place.sequence;
     end if;
     insert into goethe.cursors
-      (topics, consumer, read_id, read_sequence, updated_at, hold, start_id, last_use, sources, kept_end, is_paused)
+      (topics, consumer, read_id, read_sequence, updated_at, hold, start_id, last_use, sources, kept_end, is_paused,
+        reported_losses)
       values (c.topics, c.consumer, c.read_id, c.read_sequence, c.updated_at, c.hold, c.start_id, c.last_use, c.sources,
-        c.kept_end, c.is_paused)
+        c.kept_end, c.is_paused, coalesce(c.reported_losses, 0))
       returning number into c.number;
+    insert into goethe.losses select c.number, (given->'loss'->>'count')::bigint, (given->'loss'->>'at')::bigint
+      where jsonb_exists(given, 'loss');
     insert into goethe.inherited (cursor, within, outside, after_id, through_id)
       select c.number, array[f.topics], f.outside, (goethe.place_before(f.topics, f.first)).id, f.through_id
       from jsonb_to_recordset(given->'finished') as f (topics text, outside text[], first jsonb, through_id bigint);

@@ -1,5 +1,6 @@
 /** The start of a consumer; see `join_consumer` in instances.sql. */
 import {
+  lostEventsWarning,
   narrowerHeirWarning,
   startedTooLateWarning,
   startsAnewWarning,
@@ -76,6 +77,7 @@ export async function join(
     }
     if (answer.warning !== null) onWarning(warnings[answer.warning](name.consumer, name.topics))
     reportNarrowing(context, answer.narrowedAfter)
+    reportLoss(context, answer.lost)
     watcher.poke()
     return answer
   }
@@ -85,4 +87,8 @@ export async function join(
 export function reportNarrowing({ name, emit }: ConsumerContext, after: string | null): void {
   if (after === null) return
   emit('consumerNarrowed', { topic: name.topics, consumer: name.consumer, after: BigInt(after) })
+}
+
+export function reportLoss({ name, settings }: ConsumerContext, lost: number | undefined): void {
+  if (lost !== undefined) settings.onWarning(lostEventsWarning(name.consumer, name.topics, lost))
 }

@@ -14,7 +14,7 @@ import type { ConsumeAnswer, Demand, Standing, WorkerRequest } from '../operatio
 import type { RequestOf } from '../operations/index.js'
 import type { ConsumerContext } from './consumer-context.js'
 import type { Stop } from './cursor-news.js'
-import { instanceOf, reportNarrowing } from './join.js'
+import { instanceOf, reportLoss, reportNarrowing } from './join.js'
 import {
   type Lease,
   type Settlement,
@@ -81,6 +81,7 @@ export class WorkerCalls {
     if (answer.hasChanged) context.watcher.poke()
     reportNarrowing(context, answer.narrowedAfter)
     reportDifferences(context, answer)
+    reportLoss(context, answer.lost)
     for (const [index, settlement] of sent.entries()) {
       const refusal = answer.refused[index]
       if (refusal === 'redacted') await this.#buryAgain(settlement)

@@ -48,15 +48,26 @@ export async function listCursors(
   const listed = all.filter(({ consumer }) => consumer === (wanted ?? consumer))
   return listed
     .map(withoutFalseQueue)
-    .map(({ topic: topics, consumer, id, sequence, updatedAt, oldestWaitingAt, ...counts }) =>
-      withJson({
+    .map(
+      ({
         topic: topics,
         consumer,
-        id: BigInt(id),
+        id,
         sequence,
-        updatedAt: dateOf(BigInt(updatedAt)),
-        ...counts,
-        ...(oldestWaitingAt && { oldestWaitingAt: dateOf(BigInt(oldestWaitingAt)) }),
-      }),
+        updatedAt,
+        oldestWaitingAt,
+        lastLostAt,
+        ...counts
+      }) =>
+        withJson({
+          topic: topics,
+          consumer,
+          id: BigInt(id),
+          sequence,
+          updatedAt: dateOf(BigInt(updatedAt)),
+          ...counts,
+          ...(oldestWaitingAt && { oldestWaitingAt: dateOf(BigInt(oldestWaitingAt)) }),
+          ...(lastLostAt && { lastLostAt: dateOf(BigInt(lastLostAt)) }),
+        }),
     )
 }

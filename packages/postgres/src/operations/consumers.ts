@@ -13,7 +13,7 @@ export interface ConsumerOperations {
         hold?: boolean | undefined
       }
     answer:
-      | (Joined & { warning: JoinWarning | null; narrowedAfter: Id | null })
+      | (Joined & { warning: JoinWarning | null; narrowedAfter: Id | null; lost?: number })
       | { waits: true; change: number }
       | { isOvertaken: true }
   }
@@ -147,6 +147,8 @@ export interface ConsumeAnswer extends Standing, LeasedEvents {
   readonly fenced?: 'taken' | 'deleted'
   readonly refused: Readonly<Record<number, 'ended' | 'redacted'>>
   readonly hasChanged: boolean
+  /** See losses.sql. */
+  readonly lost?: number
   readonly limitDiffers?: boolean
   readonly limitEachDiffers?: boolean | null
   readonly narrowedAfter: Id | null

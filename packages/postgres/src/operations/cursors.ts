@@ -41,13 +41,11 @@ export interface CursorOperations {
       prefix?: string | undefined
       among?: readonly TopicSelector[] | undefined
     }
-    answer: (Omit<
-      CursorDescription,
-      'id' | 'updatedAt' | 'oldestWaitingAt' | 'lost' | 'lastLostAt'
-    > & {
+    answer: (Omit<CursorDescription, 'id' | 'updatedAt' | 'oldestWaitingAt' | 'lastLostAt'> & {
       id: Id
       updatedAt: Id
       oldestWaitingAt?: Id
+      lastLostAt?: Id
     })[]
   }
   describe_consumer: {

@@ -31,7 +31,7 @@ export interface ImportOperations {
     answer: { count: number; bytes: number }
   }
   import_records: {
-    request: Owned & { producers?: Rows; waiting?: Rows; projections?: Rows }
+    request: Owned & { producers?: Rows; waiting?: Rows; projections?: Rows; retentions?: Rows }
     answer: void
   }
   import_cursors: { request: OwnedRows; answer: void }

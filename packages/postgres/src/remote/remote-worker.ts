@@ -13,7 +13,7 @@ import {
   onAbort,
 } from '@goethe/core/engine'
 import type { ConsumerContext } from '../consumer/consumer-context.js'
-import { reportNarrowing } from '../consumer/join.js'
+import { reportLoss, reportNarrowing } from '../consumer/join.js'
 import {
   type Lease,
   type Settlement,
@@ -269,6 +269,7 @@ export class RemoteWorker {
     if (answer.hasChanged) watcher.poke()
     reportNarrowing(context, answer.narrowedAfter ?? null)
     reportDifferences(context, answer)
+    reportLoss(context, answer.lost)
     for (const [number, burial] of actions.burials)
       if (answer.applied.includes(number)) reportBurial(context, burial)
     return answer

@@ -37,7 +37,7 @@ export class Retentions {
   async set(topic: string, retention: Retention | null): Promise<void> {
     const request = { topic, retention: checkRetention(retention) }
     nameBytes('topic', topic)
-    // A repetition must not undo the later call of another process.
+    // A repetition must not undo the later call of another process. Up to version 2, the schema needs the topic.
     if (!(await this.#context.database.changeOnce('set_retention', request)))
       throw topicNotFoundError(topic)
   }

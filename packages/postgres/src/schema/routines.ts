@@ -31,6 +31,7 @@ import lanes from '../../sql/consumer/lanes.sql'
 import lease from '../../sql/consumer/lease.sql'
 import log from '../../sql/database/log.sql'
 import loneJobs from '../../sql/consumer/lone-jobs.sql'
+import losses from '../../sql/removal/losses.sql'
 import pending from '../../sql/transaction/pending.sql'
 import paths from '../../sql/read/paths.sql'
 import projections from '../../sql/reports/projections.sql'
@@ -97,6 +98,7 @@ const files = [
   sideBySide,
   transactions,
   removals,
+  losses,
   trim,
   retention,
   erasure,

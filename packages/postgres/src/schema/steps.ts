@@ -18,6 +18,7 @@ import retention2 from '../../sql/steps/2/retention.sql'
 import tickets2 from '../../sql/steps/2/tickets.sql'
 import loneJobs3 from '../../sql/steps/3/lone-jobs.sql'
 import logId3 from '../../sql/steps/3/log-id.sql'
+import retention3 from '../../sql/steps/3/retention.sql'
 
 export interface Step {
   readonly version: number
@@ -48,7 +49,7 @@ export const steps: readonly Step[] = [
   },
   {
     version: 3,
-    beforeRoutines: [loneJobs3],
+    beforeRoutines: [retention3, loneJobs3],
     afterRoutines: [logId3],
   },
 ]

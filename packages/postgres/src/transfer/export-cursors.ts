@@ -38,6 +38,7 @@ interface ExportedCursor extends ExportedNotes {
   readonly session: number
   readonly hold: boolean
   readonly isPaused: boolean
+  readonly loss?: { count: number; at: string; isReported: boolean } | null
   readonly query: readonly ItemRow[] | null
   readonly deliveries: readonly Delivery[]
   readonly replays: readonly Delivery[]
@@ -71,6 +72,7 @@ function recordOf(row: ExportedCursor): CursorRecord {
     replays: replaysOf(row),
     inherited: inheritedOf(row),
     ...(row.isPaused && { paused: true }),
+    ...(row.loss && { loss: { ...row.loss, at: BigInt(row.loss.at) } }),
   }
   return isOverSeveral(topics) ? withSpans(record, row) : withSequences(record, row)
 }

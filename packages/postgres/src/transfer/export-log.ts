@@ -103,6 +103,7 @@ class Exporter {
     await this.#redactions(start.redaction ?? '0')
     for await (const page of this.#pages('deletions')) await writer.deletions(page.map(deletionOf))
     await this.#events(lastId)
+    if (start.hasRetentions) await this.#earlyRetentions()
     await this.#cursors()
     for await (const row of this.#rows('producers')) await this.#record(exportedProducer(row))
     for await (const row of this.#rows('waiting')) await this.#record(exportedWaiting(row))
@@ -135,6 +136,11 @@ class Exporter {
       const record = { createdId: BigInt(row.firstId), retention, trimmed }
       await this.#writer.topic(topic, record, heldId === null ? undefined : BigInt(heldId))
     }
+  }
+
+  async #earlyRetentions(): Promise<void> {
+    for await (const [topic, retention] of this.#rows<[string, Retention]>('retentions'))
+      await this.#writer.earlyRetention(topic, retention)
   }
 
   /** `last` is the number of the log's last redaction. */

@@ -65,6 +65,8 @@ export function rowOfCursor(name: CursorName, record: CursorRecord): object {
   return {
     ...name,
     hold,
+    loss: record.loss && { count: record.loss.count, at: textOfId(record.loss.at) },
+    reported_losses: record.loss?.isReported ? record.loss.count : 0,
     is_paused: record.paused === true,
     read_id: textOfId(ahead?.spans.at(-1)?.to ?? id),
     read_sequence: sequence,

@@ -91,6 +91,8 @@ class Importer {
           await this.#steps.add('import_deletions', 'rows', row, topic.length)
         }
         return
+      case 'retention':
+        return await this.#steps.add('import_records', 'retentions', part, part.topic.length)
       case 'cursor':
         return await this.#cursor(part)
       case 'producer':

@@ -93,6 +93,10 @@ const questions: Record<string, ReturnType<typeof needs>> = {
   resumeConsumer: needs('consume', (topic) => [
     create(m.ResumeConsumerRequestSchema, { topic, consumer: 'reader' }),
   ]),
+  setHold: needs('consume', (topic) => [
+    create(m.SetHoldRequestSchema, { topic, consumer: 'reader' }),
+    create(m.SetHoldRequestSchema, { topic: `*::${topic}:${topic}x`, consumer: 'reader' }),
+  ]),
   describeConsumer: needs('consume', (topic) => [
     create(m.DescribeConsumerRequestSchema, { topic, consumer: 'reader' }),
   ]),
@@ -375,7 +379,7 @@ onEachStore(({ startLimitedServer }) => {
         const [message] = about(`orders-${name}`)
         // Administrators see cursors too, because these can keep events from being trimmed.
         expect(await isAllowed(name, message, tokenWithout(right))).toBe(
-          ['describeConsumer', 'listCursors', 'reportProjection'].includes(name),
+          ['describeConsumer', 'listCursors', 'reportProjection', 'setHold'].includes(name),
         )
         expect(await isAllowed(name, message, tokenWithNothing)).toBe(false)
         expect(await isAllowed(name, message, tokenWithOnly(right))).toBe(true)

@@ -124,6 +124,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'POST /v1/topics/{topic}/cursors/{consumer}/resume': needs('consume', (topic) => [
     ['POST', `/v1/topics/${topic}/cursors/reader/resume`],
   ]),
+  'POST /v1/topics/{topic}/cursors/{consumer}/hold': needs('consume', (topic) => [
+    ['POST', `/v1/topics/${topic}/cursors/reader/hold`, { hold: false }],
+  ]),
   'GET /v1/topics/{topic}/cursors/{consumer}/work': needs('consume', (topic) => [
     ['GET', `/v1/topics/${topic}/cursors/reader/work`],
   ]),
@@ -402,6 +405,7 @@ onEachStore(({ isPostgres, startLimitedServer }) => {
       // Administrators see cursors too, because these can keep events from being trimmed.
       const isForAdmins =
         route.endsWith('/work') ||
+        route.endsWith('/hold') ||
         route === 'GET /v1/cursors' ||
         route === 'POST /v1/projections/report'
       expect(await isAllowed(question, tokenWithout(right))).toBe(isForAdmins)

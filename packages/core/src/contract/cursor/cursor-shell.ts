@@ -125,7 +125,7 @@ export class CursorShell implements CursorApi {
     checkSignal(signal)
     const follow = checkBoolean('follow', options.follow)
     const limit = checkLimit(options.limit)
-    this.#holds?.leaveTo(this)
+    if (limit !== 0) this.#holds?.leaveTo(this)
     return this.#transport.read(() => this.begin(from, signal), { limit, follow, signal })
   }
 

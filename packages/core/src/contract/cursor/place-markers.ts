@@ -14,3 +14,6 @@ export function onlyMarksPlace({
 }: Pick<CursorDescription, 'consumer' | 'hold'>): boolean {
   return consumer === replayConsumer || (journalKeepers.includes(consumer) && hold)
 }
+
+/** The consumers of a journal. A sweep copies the open runs before it trims, so they lose nothing by that. */
+export const journalConsumers: readonly string[] = ['executor', 'sweeper']

@@ -33,6 +33,15 @@ const fields: readonly TaggedField[] = [
     read: (reader) => ({ inherited: readInheritedWork(reader) }),
   },
   { tag: 3, name: 'paused', write: () => undefined, read: () => ({ paused: true }) },
+  {
+    tag: 4,
+    name: 'loss',
+    write: (writer, { loss }) =>
+      writer.number(loss!.count).id(loss!.at).number(Number(loss!.isReported)),
+    read: (reader) => ({
+      loss: { count: reader.number(), at: reader.id(), isReported: reader.number() === 1 },
+    }),
+  },
 ]
 
 /** Stands where other records have the id of their position, which never gets so high. */

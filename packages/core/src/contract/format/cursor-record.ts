@@ -48,10 +48,21 @@ export interface CursorRecord {
   inherited?: InheritedWork | undefined
   /** True while the consumer gets no events; see `pauseConsumer`. */
   paused?: true | undefined
+  /** Undefined unless trims have removed events that the consumer had not finished. */
+  loss?: CursorLoss | undefined
   /** Only in a record over all topics that stands for a projection, and for no cursor. */
   report?: StoredReport | undefined
   /** Only in a head, whose lists are empty: `store/cursor-entries.ts` reads them from the deltas. */
   deltas?: DeltaChain | undefined
+}
+
+interface CursorLoss {
+  /** All lost events so far. */
+  readonly count: number
+  /** The time of the last loss, in UNIX nanoseconds. */
+  readonly at: bigint
+  /** True once a worker has heard of the last loss. */
+  readonly isReported: boolean
 }
 
 /** What the head of a record says about its deltas (see cursor-deltas.ts). */

@@ -54,3 +54,17 @@ export function decodeTopicRecord(bytes: Uint8Array): TopicRecord {
   }
   return { createdId, trimmed, retention }
 }
+
+/** Encodes the retention of a topic without events, as a record whose other fields are 0. */
+export function encodeRetention(retention: Retention): Uint8Array {
+  return encodeTopicRecord({ createdId: 0n, retention, trimmed: nothingTrimmed })
+}
+
+/** Throws RecordError if the bytes are damaged. */
+export function decodeRetention(bytes: Uint8Array): Retention | null {
+  return decodeTopicRecord(bytes).retention
+}
+
+export function isSameRetention(one: Retention | null, other: Retention | null): boolean {
+  return one?.ageMs === other?.ageMs && one?.bytes === other?.bytes && one?.count === other?.count
+}

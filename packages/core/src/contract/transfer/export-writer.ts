@@ -6,8 +6,9 @@ import { type ExportHeader, writeHeader } from '../format/export-header.js'
 import type { RecordType } from '../format/marked-ranges.js'
 import { RecordWriter } from '../format/record.js'
 import type { Span } from '../format/span-record.js'
-import { type TopicRecord, encodeTopicRecord } from '../format/topic-record.js'
+import { type TopicRecord, encodeRetention, encodeTopicRecord } from '../format/topic-record.js'
 import { type FrameType, encodeFrame } from '../format/transfer-frame.js'
+import type { Retention } from '../api/topic-api.js'
 
 /** An export has the notes of deleted topics, so that a projection still notices a deletion after a restore. */
 export interface Deletion {
@@ -55,6 +56,17 @@ export class ExportWriter {
     const frame = commitRecord(0n, [])
     for (const { topic, lastId, atId } of deletions) frame.text(topic).id(lastId).id(atId)
     return this.#write('commit', frame)
+  }
+
+  /**
+   * The retention of a topic without events. It follows the fields of an empty commit with the id 1. Write it after the
+   * events, because earlier versions then take it for a commit that they already have.
+   */
+  earlyRetention(topic: string, retention: Retention): Promise<void> {
+    return this.#writeRecord(
+      'commit',
+      commitRecord(1n, []).text(topic).bytes(encodeRetention(retention)),
+    )
   }
 
   commit(id: bigint, blocks: readonly Block[]): Promise<void> {

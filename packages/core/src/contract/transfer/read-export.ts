@@ -7,10 +7,11 @@ import { type ExportHeader, readHeader, readVersion } from '../format/export-hea
 import { type LogFeature, featuresOfExport } from '../format/features.js'
 import type { RecordType } from '../format/marked-ranges.js'
 import { RecordError, RecordReader } from '../format/record.js'
-import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
+import { type TopicRecord, decodeRetention, decodeTopicRecord } from '../format/topic-record.js'
 import { type FrameType, decodeFrames } from '../format/transfer-frame.js'
 import { importedBlocksMax } from '../limits.js'
 import type { Deletion } from './export-writer.js'
+import type { Retention } from '../api/topic-api.js'
 
 export interface ExportedTopic {
   readonly record: TopicRecord
@@ -24,6 +25,7 @@ export type ExportPart =
   | ({ type: 'topic'; topic: string } & ExportedTopic)
   | { type: 'commit'; id: bigint; blocks: readonly Block[] }
   | { type: 'deletions'; deletions: readonly Deletion[] }
+  | { type: 'retention'; topic: string; retention: Retention | null }
   | { type: RecordType; topic: string; name: string; bytes: Uint8Array }
   | { type: 'end'; lastId: bigint }
 
@@ -96,6 +98,8 @@ function commitOf(reader: RecordReader): ExportPart {
       deletions.push({ topic: reader.text(), lastId: reader.id(), atId: reader.id() })
     return { type: 'deletions', deletions }
   }
+  if (id === 1n && count === 0 && !reader.ended)
+    return { type: 'retention', topic: reader.text(), retention: decodeRetention(reader.bytes()) }
   if (count > importedBlocksMax) {
     throw corrupt(
       `A commit of the export has ${count} blocks, but can have at most ${importedBlocksMax}; use an intact backup`,

@@ -44,6 +44,8 @@ import { type OpenBlock, type Placed, TopicDraft, type TopicHead } from './topic
 import { encodeTopicRecord, nothingTrimmed } from '../../contract/format/topic-record.js'
 import type { TopicState } from '../state/topic-state.js'
 import type { KeyUse } from './used-keys.js'
+import { earlyRetentionKey } from '../store/early-retentions.js'
+import type { Retention } from '../../contract/api/topic-api.js'
 
 export type Outcome = Receipt[] | GoetheError
 
@@ -66,6 +68,8 @@ interface CommitContext {
   lastId: bigint
   /** The state of every topic that a part names. */
   stateOf(topic: string): TopicState
+  /** The retentions that wait for the first events of their topics. */
+  earlyRetentions?: ReadonlyMap<string, Retention | null>
   /** The reason to refuse a part because of a stored event. */
   conflictWith(part: AppendPart): GoetheError | undefined
   /** The stored append with an idempotency key. */
@@ -372,7 +376,10 @@ class Planner {
     for (const { state, exists, index } of this.#topics) {
       index.flush(operations, this.#context.memory)
       if (exists) continue
-      const record = { createdId: index.firstId, retention: null, trimmed: nothingTrimmed }
+      const retention = this.#context.earlyRetentions?.get(state.topic) ?? null
+      if (retention !== null)
+        operations.push({ type: 'del', key: earlyRetentionKey(keyspaces, state.topic) })
+      const record = { createdId: index.firstId, retention, trimmed: nothingTrimmed }
       const key = keyspaces.topics.key(state.topic)
       operations.push({ type: 'put', key, value: encodeTopicRecord(record) })
     }

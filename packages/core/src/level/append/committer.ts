@@ -32,6 +32,7 @@ import { Work, type WorkOptions } from './work.js'
 import { outOfOrder, refusalBehind, writeFailure } from './write-failure.js'
 import { limitedReads } from './limited-reads.js'
 import { UsedKeys } from './used-keys.js'
+import type { EarlyRetentions } from '../store/early-retentions.js'
 
 /** The result of a commit, for events and metrics. */
 export interface Commit {
@@ -48,6 +49,7 @@ interface CommitterOptions {
   format: StoreFormat
   spans: SpanWriter
   states: TopicStates
+  earlyRetentions: EarlyRetentions
   producers: ProducerStates
   memory: BlockMemory
   ages: LabelAges
@@ -287,6 +289,7 @@ export class Committer {
       now,
       lastId,
       stateOf: (topic) => states.peek(topic)!,
+      earlyRetentions: this.#options.earlyRetentions.byTopic,
       conflictWith: (part) => this.#conflicts.refusal(part),
       useOf: (key) => this.#keys.useOf(key),
       headUnderWay: (topic) => underWay.head(topic),

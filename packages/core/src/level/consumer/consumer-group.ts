@@ -140,6 +140,7 @@ export class ConsumerGroup {
     this.#stopListening = context.cursors.listen(topics.name, consumer, (news) => {
       if (typeof news === 'object') this.#replay(news)
       else if (news === 'moved') this.#restart()
+      else if (news === 'lost') void this.#cursor.reportLoss()
       else if (news === 'paused' || news === 'resumed') this.#setPaused(news === 'paused')
       // A consumer that inherits the progress may delete the cursor before this group has claimed it. The group then
       // waits for that consumer's workers.

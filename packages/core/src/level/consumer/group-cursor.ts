@@ -26,6 +26,7 @@ import type { Progress, Task, TaskProgress } from './progress.js'
 import { ReplayProgress } from './replay-progress.js'
 import { TopicProgress } from './topic-progress.js'
 import type { WantedEvents } from './wanted-events.js'
+import { lostEventsWarning } from '../../contract/consumer/consumer-warnings.js'
 
 export interface GroupCursorContext {
   clock: Clock
@@ -169,9 +170,7 @@ export class GroupCursor {
       from,
       asks: [...this.#instances].some(({ options }) => options.inheritProgress),
       queries: Array.from(this.#instances, ({ options }) => options.match),
-      warn: (message) => {
-        for (const { options } of this.#instances) options.onWarning?.(message)
-      },
+      warn: (message) => this.#warn(message),
       claim: () => void (this.#isClaimed = true),
     })
     const stored = await cursors.read(name, this.#consumer)
@@ -197,6 +196,7 @@ export class GroupCursor {
     this.#wanted.restore(record, this.#progress.aheadId)
     // After a crash, the next group can report that it gives up a query only if the cursor has it.
     if (!this.#wanted.isStoredIn(record)) await this.store()
+    if (record.loss?.isReported === false) await this.reportLoss()
     return record
   }
 
@@ -292,13 +292,32 @@ export class GroupCursor {
 
   /** Stores the number of workers and nothing else, so that the history of the log stays as it is. */
   async storeWorkers(count: number): Promise<void> {
-    // The takeover compares the number again.
+    await this.#amend((record) => ({ ...record, workers: count === 0 ? undefined : count }))
+  }
+
+  /** Warns the workers of lost events, and stores that, so that no later start warns of them again. */
+  async reportLoss(): Promise<void> {
+    await this.#amend((record) => {
+      const { loss } = record
+      if (loss === undefined || [...this.#instances].length === 0) return record
+      this.#warn(lostEventsWarning(this.#consumer, this.#topics.name, loss.count))
+      return { ...record, loss: { ...loss, isReported: true } }
+    })
+  }
+
+  end(): void {
+    this.#isOver = true
+    this.#stopTimer?.()
+  }
+
+  /** Changes the record apart from its progress. Before the takeover it does nothing, because that makes up for it. */
+  async #amend(change: (record: CursorRecord) => CursorRecord): Promise<void> {
     if (!this.isOwned) return
     const { name } = this.#topics
     try {
       await this.#context.cursors.change(name, this.#consumer, (record) => {
         checkSession(record, this.#session, name, this.#consumer)
-        return { ...record, workers: count === 0 ? undefined : count }
+        return change(record)
       })
     } catch (error) {
       // The cursor store notifies the group when another reader moves or takes the cursor.
@@ -306,9 +325,8 @@ export class GroupCursor {
     }
   }
 
-  end(): void {
-    this.#isOver = true
-    this.#stopTimer?.()
+  #warn(message: string): void {
+    for (const { options } of this.#instances) options.onWarning?.(message)
   }
 
   /** What a takeover changes. It repeats the option `hold`, because the cursor may be newer than the worker. */

@@ -118,6 +118,7 @@ export async function listCursors(
       sequence: record.sequence,
       updatedAt: dateOf(record.updatedAt),
       hold: record.hold,
+      ...(record.loss && { lost: record.loss.count, lastLostAt: dateOf(record.loss.at) }),
       acknowledgedAhead: track.acknowledgedAhead(record),
       ...(inFlight > 0 && { inFlight }),
       ...(retrying > 0 && { retrying }),

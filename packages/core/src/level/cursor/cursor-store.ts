@@ -58,7 +58,7 @@ export interface GivenLetter extends EventReference {
 }
 
 /** What others do to a cursor: `seek` moves it, for example. */
-type CursorNews = 'moved' | 'taken' | 'deleted' | 'paused' | 'resumed' | GivenBack
+type CursorNews = 'moved' | 'taken' | 'deleted' | 'paused' | 'resumed' | 'lost' | GivenBack
 type CursorListener = (news: CursorNews) => void
 
 /** Changes a cursor: gets the record and returns the next one, or throws. */
@@ -249,6 +249,24 @@ export class CursorStore {
       effect: () => 'change',
     })
     this.#holds++
+  }
+
+  /**
+   * Changes a record within the plan of `Committer.change`, which must write the returned operations. It leaves a
+   * damaged cursor as it is.
+   */
+  async changeWithin(
+    topic: string,
+    consumer: string,
+    change: CursorChange,
+  ): Promise<StoreOperation[]> {
+    const state = await this.#load(topic, consumer).catch((error: unknown) => {
+      if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+    })
+    if (state === undefined) return []
+    const before = state.record
+    state.record = change(before)
+    return state.record === before ? [] : this.#put(state)
   }
 
   /** Makes the caller the owner of the cursor and fences the previous owner. */

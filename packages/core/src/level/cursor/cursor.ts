@@ -109,7 +109,7 @@ export class Cursor implements CursorApi {
     checkOptions(options, ['from', 'limit', 'follow', 'signal'])
     const { from, limit, follow, signal } = options
     const position = this.#position(from)
-    this.#holds.leaveTo(this)
+    if (limit !== 0) this.#holds.leaveTo(this)
     const begin = async (): Promise<CheckedPosition> => {
       const { id } = await this.#begin(position)
       return { type: 'id', id: id + 1n }

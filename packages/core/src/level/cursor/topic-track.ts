@@ -90,7 +90,7 @@ export class TopicTrack implements Track {
 }
 
 /** Counts the sequences in the ranges that are greater than `after`, and at most `last`. */
-function countBetween(
+export function countBetween(
   ranges: readonly { from: number; to: number }[],
   after: number,
   last = Infinity,

@@ -10,17 +10,14 @@ import { anyOf } from '../../contract/arguments/event-match.js'
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import type { CheckedPosition, CheckedTopics } from '../../contract/arguments/position.js'
 import { dateOf } from '../../contract/clock.js'
-import { HashedQuery, hashedLabels } from '../../contract/cursor/hashed-query.js'
-import { QueryStarts } from '../../contract/cursor/query-starts.js'
-import { isInterruptedQuery } from '../../contract/format/cursor-queries.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
-import { isCopyWithin, isOf, originalOf } from '../../contract/format/dead-letter-origin.js'
-import { finishedTest } from '../../contract/format/inherited-work.js'
+import { isOf, originalOf } from '../../contract/format/dead-letter-origin.js'
 import { isRedacted } from '../../contract/format/redaction-mark.js'
 import { type WorkAhead, isDelayed } from '../../contract/format/work-ahead.js'
 import { waitingCountMax } from '../../contract/limits.js'
 import { type ReadBudget, endsCount } from './read-budget.js'
 import { redactedSequences } from './redacted-sequences.js'
+import { interestOf } from './interest.js'
 
 export type Waiting = Pick<CursorDescription, 'waiting' | 'isWaitingPartial' | 'oldestWaitingAt'>
 
@@ -133,21 +130,9 @@ async function ownEvents(
   running: ReadonlySet<bigint>,
 ): Promise<Source> {
   const { context } = budget
-  const starts = new QueryStarts()
-  const queries = presentQueries(starts.restore(record.queries ?? []))
-  const wantsAll = queries.length === 0 || queries.some(({ text }) => text === '')
-  const isInherited = finishedTest(record.inherited)
-  const isWanted = (event: LogEvent): boolean => {
-    const labels = hashedLabels(event)
-    return queries.some((query) => starts.applies(query, event.id) && query.matches(labels))
-  }
-  const waits = (event: LogEvent): boolean =>
-    !running.has(event.id) &&
-    !isRedacted(event.attributes) &&
-    !isCopyWithin(selector, event) &&
-    isInherited?.(event) !== true &&
-    ((wantsAll && queries.length < 2) || isWanted(event))
-  const match = wantsAll ? undefined : (live?.query ?? anyOf(queries.map(({ wider }) => wider)))
+  const { queries, getsAll, gets } = interestOf(selector, record)
+  const waits = (event: LogEvent): boolean => !running.has(event.id) && gets(event)
+  const match = queries && (live?.query ?? anyOf(queries.map(({ wider }) => wider)))
   if (selector.type !== 'topic') {
     const { id, ahead } = record
     const unread = { from: (ahead?.spans.at(-1)?.to ?? id) + 1n, to: context.lastId() }
@@ -156,7 +141,7 @@ async function ownEvents(
   }
   const { trimmed, lastSequence } = await context.states.load(selector.topic)
   const begun = live?.running.filter(({ topic }) => topic === selector.topic) ?? []
-  const mustRead = !wantsAll || isInherited !== undefined
+  const mustRead = !getsAll
   const afterId = record.id > trimmed.id ? record.id : trimmed.id
   const redacted = mustRead ? [] : await redactedSequences(budget, selector.topic, afterId)
   const others = [...begun.map(({ sequence }) => sequence), ...redacted]
@@ -165,13 +150,6 @@ async function ownEvents(
   if (mustRead) return { selector, gaps, match, firstId, waits }
   const count = gaps.reduce((sum, { from, to }) => sum + Number(to - from) + 1, 0)
   return { selector, gaps, firstId, count, waits: () => true }
-}
-
-/** A query that waits no longer is retired, and gets no new events. The query of a plain cursor never waits. */
-function presentQueries(stored: NonNullable<CursorRecord['queries']>): HashedQuery[] {
-  const all = stored.filter((query) => !isInterruptedQuery(query))
-  const present = all.filter(({ waitMs }) => waitMs > 0)
-  return (present.length > 0 ? present : all).map(({ text }) => new HashedQuery(text))
 }
 
 /** The sequences of a topic that are neither trimmed, acknowledged, delayed nor among `others`. */

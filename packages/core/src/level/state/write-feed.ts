@@ -23,10 +23,12 @@ import type { TopicState, TopicStates } from './topic-state.js'
 import { LeaderErasures } from '../legacy/leader-erasures.js'
 import { type PendingErasure, readPendingErasure } from '../store/erasure-records.js'
 import type { ErasedTopics } from './erased-topics.js'
+import type { EarlyRetentions } from '../store/early-retentions.js'
 
 interface WriteFeedContext {
   readonly store: Store
   readonly states: TopicStates
+  readonly earlyRetentions: EarlyRetentions
   readonly producers: ProducerStates
   readonly recent: Recent
   readonly removed: RemovedEvents
@@ -142,6 +144,7 @@ export class WriteFeed {
       } else if (labels.owns(key)) this.#context.labels.noteWrite(key, put)
       else if (meta.owns(key)) {
         this.#context.history.noteWrite(key, put)
+        this.#context.earlyRetentions.noteWrite(key, put)
         if (put !== undefined) this.#meta(key, put)
       }
     }

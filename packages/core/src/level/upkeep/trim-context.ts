@@ -6,11 +6,15 @@ import type { HoldContext } from './trim-holds.js'
 import type { Packs } from './merges/packs.js'
 import type { TrimThrottle } from './trim-throttle.js'
 import type { Erasures } from './space/erasures.js'
+import type { EarlyRetentions } from '../store/early-retentions.js'
+import type { CursorStore } from '../cursor/cursor-store.js'
 
 export interface TrimContext extends HoldContext {
   committer: Committer
   format: StoreFormat
   rewrites: Rewrites
+  cursors: CursorStore
+  earlyRetentions: EarlyRetentions
   erasures: Erasures
   packs: Packs
   throttle: TrimThrottle

@@ -41,26 +41,34 @@ export async function firstHold(
   topic: string,
   throughId: bigint,
 ): Promise<Hold | undefined> {
-  const { store } = context
-  const { cursors } = store.keyspaces
   let first = await firstReplayHold(context, topic)
   const withQueries: QueryHold[] = []
-  // All cursors over several topics have keys with the same prefix.
-  for (const prefix of [cursors.topicPrefix(topic), cursors.topicPrefix(allTopics)]) {
-    for await (const [key, value] of store.scan(within(prefix))) {
-      const { topic: of, name } = cursors.names(key)
-      if (!selects(topicsOfCursor(of), topic)) continue
-      const record = reading('cursors', key, topic, () => decodeCursor(of, value))
-      if (!record.hold) continue
-      const hold = { consumer: name, id: record.id }
-      const queries = record.queries?.map(({ text }) => new HashedQuery(text))
-      if (queries === undefined) first = earlier(first, hold)
-      else withQueries.push(...queries.map((query) => ({ ...hold, query })))
-    }
+  for await (const { topics, consumer, key, value } of cursorsOf(context.store, topic)) {
+    const record = reading('cursors', key, topic, () => decodeCursor(topics, value))
+    if (!record.hold) continue
+    const hold = { consumer, id: record.id }
+    const queries = record.queries?.map(({ text }) => new HashedQuery(text))
+    if (queries === undefined) first = earlier(first, hold)
+    else withQueries.push(...queries.map((query) => ({ ...hold, query })))
   }
   if (withQueries.length === 0) return first
   const endId = first !== undefined && first.id < throughId ? first.id : throughId
   return earlier(first, await firstWanted(context, topic, withQueries, endId))
+}
+
+/** The entries of the cursors that read a topic, alone or with others. */
+export async function* cursorsOf(
+  store: Store,
+  topic: string,
+): AsyncGenerator<{ topics: string; consumer: string; key: Uint8Array; value: Uint8Array }> {
+  const { cursors } = store.keyspaces
+  // All cursors over several topics have keys with the same prefix.
+  for (const prefix of [cursors.topicPrefix(topic), cursors.topicPrefix(allTopics)]) {
+    for await (const [key, value] of store.scan(within(prefix))) {
+      const { topic: topics, name: consumer } = cursors.names(key)
+      if (selects(topicsOfCursor(topics), topic)) yield { topics, consumer, key, value }
+    }
+  }
 }
 
 /** Whether a topic still has an event up to an id. The ids of a topic have gaps, so a hold before that id may keep none. */

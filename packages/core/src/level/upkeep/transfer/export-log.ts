@@ -46,6 +46,7 @@ import type { StoreFormat } from '../../store/store-format.js'
 import { type Deletion, ExportWriter } from '../../../contract/transfer/export-writer.js'
 import { divergedExportError } from '../../../contract/transfer/transfer-rules.js'
 import { deletionNotesFrom, deletionOf } from '../../store/deletion-notes.js'
+import { EarlyRetentions } from '../../store/early-retentions.js'
 
 const deletionsPerFrame = 1000
 
@@ -172,6 +173,8 @@ class Exporter {
     await this.#deletions()
     await this.#commits(lastId)
     await this.#checkComplete()
+    for await (const [topic, retention] of EarlyRetentions.in(this.#store, this.#snapshot))
+      await this.#writer.earlyRetention(topic, retention)
     for await (const record of this.#records()) await this.#record(record)
     await this.#checkTables()
     await this.#writer.end(lastId)

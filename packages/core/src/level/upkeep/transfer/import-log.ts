@@ -112,6 +112,7 @@ class Importer {
     if (part.type === 'commit') await this.#commit(into, part.id, part.blocks)
     if (part.type === 'deletions')
       for (const deletion of part.deletions) batch.add(noteOf(this.#context.store, deletion), 64)
+    if (part.type === 'retention') records.earlyRetention(part.topic, part.retention)
     if (part.type === 'cursor') await records.cursor(part.topic, part.name, part.bytes)
     if (part.type === 'producer') await records.producer(part.topic, part.name, part.bytes)
     if (part.type === 'waiting')

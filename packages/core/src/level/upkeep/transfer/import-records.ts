@@ -24,6 +24,7 @@ import type { TopicStates } from '../../state/topic-state.js'
 import { deleteTopic, trimThrough } from '../trim/trim.js'
 import type { TrimContext } from '../trim-context.js'
 import { isReportKey, reportsSpan } from '../../store/projection-keys.js'
+import type { Retention } from '../../../contract/api/topic-api.js'
 
 export interface RecordsContext {
   store: Store
@@ -39,6 +40,8 @@ export class RecordsImport {
   readonly #leftOut: ReadonlySet<string>
   readonly #cursors: StoredBeside
   readonly #producers: StoredBeside
+  /** The topics with an early retention in this log that the export has not named so far. */
+  readonly #ownRetentions: Set<string>
   /** Payload bytes of topics so far; the log's own state does not have them during the import. */
   readonly topicBytes = new Map<string, number>()
   readonly waiting: WaitingImport
@@ -52,6 +55,7 @@ export class RecordsImport {
     this.#context = context
     this.#batch = batch
     this.#plan = plan
+    this.#ownRetentions = new Set(context.trim.earlyRetentions.byTopic.keys())
     this.#leftOut = new Set(marked.filter(isRecordMark).map(({ topic }) => topic))
     const { cursors, producers } = context.store.keyspaces
     this.#cursors = this.#storedIn('cursor', cursors)
@@ -87,6 +91,12 @@ export class RecordsImport {
     await this.#batch.writeIfFull()
   }
 
+  earlyRetention(topic: string, retention: Retention | null): void {
+    this.#ownRetentions.delete(topic)
+    for (const operation of this.#context.trim.earlyRetentions.operations(topic, retention))
+      this.#batch.add(operation, topic.length + 64)
+  }
+
   async cursor(topic: string, consumer: string, bytes: Uint8Array): Promise<void> {
     const key = this.#context.store.keyspaces.cursors.nameKey(topic, consumer)
     const record = reading('cursors', key, topic, () => decodeCursor(topic, bytes))
@@ -102,6 +112,7 @@ export class RecordsImport {
 
   /** Removes all records that the export lacks. Call it after the export's last record. */
   async end(): Promise<void> {
+    for (const topic of this.#ownRetentions) this.earlyRetention(topic, null)
     await this.#cursors.finish(this.#remove)
     await this.#removeDeltas()
     await this.#producers.finish(this.#remove)

@@ -2,10 +2,13 @@
  * Compares the topics of an export with those of a log, before the import changes anything. An import only adds events
  * at the end of a log. So it refuses an export with events that the log has lost, or that its retention has removed.
  */
-import type { Retention } from '../../../contract/api/topic-api.js'
 import type { ExportHeader } from '../../../contract/format/export-header.js'
 import type { MarkedRange } from '../../../contract/format/marked-ranges.js'
-import { type TopicRecord, decodeTopicRecord } from '../../../contract/format/topic-record.js'
+import {
+  type TopicRecord,
+  decodeTopicRecord,
+  isSameRetention,
+} from '../../../contract/format/topic-record.js'
 import { reading } from '../../store/stored-entry.js'
 import type { TrimContext } from '../trim-context.js'
 import type { ExportedTopic } from '../../../contract/transfer/read-export.js'
@@ -58,7 +61,8 @@ export async function planTopics(
     }
     const isTrimmed = trimmed.id > known.trimmed.id
     if (isTrimmed) plan.trims.push([topic, trimmed.id])
-    if (isTrimmed || !isSame(retention, known.retention)) plan.records.set(topic, theirs.record)
+    if (isTrimmed || !isSameRetention(retention, known.retention))
+      plan.records.set(topic, theirs.record)
   }
   for (const [topic, { record }] of missing) {
     if (record.createdId > context.lastId()) plan.records.set(topic, record)
@@ -110,8 +114,4 @@ function keepsLonger({ record, heldId }: ExportedTopic, own: TopicRecord): boole
   return (['ageMs', 'bytes', 'count'] as const).some(
     (limit) => (record.retention?.[limit] ?? Infinity) > (own.retention?.[limit] ?? Infinity),
   )
-}
-
-function isSame(one: Retention | null, other: Retention | null): boolean {
-  return one?.ageMs === other?.ageMs && one?.bytes === other?.bytes && one?.count === other?.count
 }

@@ -187,6 +187,7 @@ export class RetentionSchedule {
   }
 
   async #find(): Promise<void> {
+    for (const topic of this.#context.earlyRetentions.byTopic.keys()) this.#topics.add(topic)
     const { topics } = this.#context.store.keyspaces
     for await (const [key, value] of this.#context.store.scan(topics.range())) {
       const topic = topics.text(key)

@@ -1,14 +1,10 @@
-/** Stores the retention of a topic. */
 import type { Retention } from '../../../contract/api/topic-api.js'
-import { assert } from '../../../contract/errors.js'
-import { existingTopic } from '../../read/topic-catalog.js'
-import { encodeTopicRecord } from '../../../contract/format/topic-record.js'
-import { compareBytes } from '../../store/keyspace.js'
+import { encodeTopicRecord, isSameRetention } from '../../../contract/format/topic-record.js'
 import type { TrimContext } from '../trim-context.js'
 
-/** Stores the retention of a topic. Rejects with GOETHE_TOPIC_NOT_FOUND. */
+/** Stores the retention of a topic, which need not have events yet. */
 export async function storeRetention(
-  { store, states, committer }: TrimContext,
+  { store, states, committer, earlyRetentions, lastId }: TrimContext,
   topic: string,
   retention: Retention | null,
 ): Promise<void> {
@@ -17,12 +13,14 @@ export async function storeRetention(
   let isNew = false
   await committer.change(
     async () => {
-      const { record } = await existingTopic(states, topic)
-      assert(record !== undefined, 'an existing topic has a record')
+      const { record } = await states.load(topic)
+      const before = record === undefined ? earlyRetentions.byTopic.get(topic) : record.retention
+      isNew = !isSameRetention(retention, before ?? null)
+      if (record === undefined) return earlyRetentions.operations(topic, retention)
       const value = encodeTopicRecord({ ...record, retention })
-      isNew = compareBytes(value, encodeTopicRecord(record)) !== 0
-      return [{ type: 'put', key, value }]
+      return [{ type: 'put', key, value }, ...earlyRetentions.operations(topic, null)]
     },
-    () => (isNew ? 'edit' : undefined),
+    // A program that has started on an empty log must not keep a backup out of it.
+    () => (isNew && lastId() > 0n ? 'edit' : undefined),
   )
 }

@@ -33,6 +33,7 @@ import {
   waitingRemains,
 } from '../erasure/waiting-events.js'
 import type { TrimContext } from '../trim-context.js'
+import { TrimLosses } from './trim-losses.js'
 
 /** Removes the events with an id up to `throughId`, but none that a consumer holds. */
 export async function trimTopic(
@@ -42,6 +43,7 @@ export async function trimTopic(
   effect: Effect | undefined,
 ): Promise<TrimResult> {
   await existingTopic(context.states, topic)
+  const losses = new TrimLosses(context, topic)
   let count = 0
   let heldBy: string | undefined
   for (let isDone = false; !isDone;) {
@@ -51,11 +53,12 @@ export async function trimTopic(
     const through = heldBy === undefined ? throughId : hold!.id
     const mayTrim = (): boolean => context.holds() === holds
     while (mayTrim() && !isDone) {
-      const step = await trimStep(context, topic, through, effect, mayTrim)
+      const step = await trimStep(context, topic, through, effect, mayTrim, losses)
       count += step.count
       isDone = step.isDone
     }
   }
+  losses.tellWorkers()
   if (heldBy !== undefined && !(await hasEventThrough(context, topic, throughId)))
     heldBy = undefined
   await removeExpiredProducers(context, topic)
@@ -101,7 +104,7 @@ export async function deleteTopic(
     // A topic that never had an event may still have old copies of scheduled events in the files.
     const isMissing = (await context.states.load(topic)).record === undefined
     if (isMissing && mayWait()) await eraseFormerWaiting(context, topic)
-    await existingTopic(context.states, topic)
+    if (!context.earlyRetentions.byTopic.has(topic)) await existingTopic(context.states, topic)
   }
   let done = false
   while (!done) {
@@ -169,11 +172,13 @@ function trimStep(
   throughId: bigint,
   effect: Effect | undefined,
   mayTrim = (): boolean => true,
+  losses?: TrimLosses,
 ): Promise<TrimStep> {
   const { store, states, committer, rewrites } = context
   return rewrites.run(async () => {
     const plan = await planTrim(context, await states.load(topic), throughId)
     if (plan === undefined) return { count: 0, isDone: true }
+    const lost = (await losses?.count(plan.trimmed)) ?? []
     let step: TrimStep = { count: 0, isDone: false }
     await committer.change(
       async () => {
@@ -182,7 +187,12 @@ function trimStep(
         context.onRemove(plan.changed, plan.trimmed.id)
         step = { count: plan.trimmed.sequence - record.trimmed.sequence, isDone: plan.isLast }
         const value = encodeTopicRecord({ ...record, trimmed: plan.trimmed })
-        return [...plan.operations, { type: 'put', key: store.keyspaces.topics.key(topic), value }]
+        const notes = (await losses?.operations(lost)) ?? []
+        return [
+          ...plan.operations,
+          ...notes,
+          { type: 'put', key: store.keyspaces.topics.key(topic), value },
+        ]
       },
       () => effect,
     )
@@ -224,7 +234,7 @@ async function removeExpiredProducers(context: TrimContext, topic: string): Prom
 
 /** Deletes the remaining entries of a topic whose events are all removed, and obliges the log to erase these. */
 async function remains(
-  { store, erasures, lastId }: TrimContext,
+  { store, erasures, earlyRetentions, lastId }: TrimContext,
   state: TopicState,
 ): Promise<StoreOperation[]> {
   const { cursors, producers, topics } = store.keyspaces
@@ -246,6 +256,7 @@ async function remains(
   }
   return [
     ...operations,
+    ...earlyRetentions.operations(state.topic, null),
     ...(await letterTopicNotes(store, state.topic)),
     ...(await noteDeletion(store, state, lastId())),
     ...erasures.oblige([{ topic: state.topic, firstId: 0n, lastId: lastId() }]),

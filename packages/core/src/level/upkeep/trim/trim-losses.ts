@@ -1,0 +1,128 @@
+/**
+ * Counts the events that a trim takes from consumers that have not finished them. Afterwards nothing could tell which of
+ * them a query has wanted. Each step counts while appends go on, and adds the counts to the cursors in its own batch.
+ */
+import type { LogEvent } from '../../../contract/api/log-event.js'
+import { checkCursorTopics } from '../../../contract/arguments/cursor-topics.js'
+import { isGoetheError } from '../../../contract/errors.js'
+import { decodeCursor } from '../../../contract/format/cursor-entry.js'
+import type { CursorRecord } from '../../../contract/format/cursor-record.js'
+import type { Trimmed } from '../../../contract/format/topic-record.js'
+import { countBetween } from '../../cursor/topic-track.js'
+import { interestOf } from '../../cursor/interest.js'
+import { loadCursor } from '../../store/cursor-entries.js'
+import type { StoreOperation } from '../../store/store.js'
+import { decoded } from '../../store/stored-entry.js'
+import type { TrimContext } from '../trim-context.js'
+import { cursorsOf } from '../trim-holds.js'
+import { within } from '../../store/keyspace.js'
+import { redactionsPrefix } from '../../store/erasure-records.js'
+import { journalConsumers } from '../../../contract/cursor/place-markers.js'
+
+/** What one step takes from one consumer. */
+interface StepLoss {
+  /** The name of the consumer's topics. */
+  readonly topics: string
+  readonly consumer: string
+  count: number
+}
+
+type EventTest = (event: LogEvent) => boolean
+
+export class TrimLosses {
+  readonly #context: TrimContext
+  readonly #topic: string
+  /** The consumers that have lost events in any step, by their names. */
+  readonly #losers = new Map<string, StepLoss>()
+
+  constructor(context: TrimContext, topic: string) {
+    this.#context = context
+    this.#topic = topic
+  }
+
+  /** Counts for a step that ends at this event. Only queries, redactions and consumers of several topics need a read of the events. */
+  async count(end: Trimmed): Promise<StepLoss[]> {
+    const { store, states } = this.#context
+    const { trimmed } = await states.load(this.#topic)
+    const losses: StepLoss[] = []
+    const tests = new Map<StepLoss, EventTest>()
+    for await (const { topics, consumer, key, value } of cursorsOf(store, this.#topic)) {
+      const head = decoded(() => decodeCursor(topics, value))
+      if (head instanceof Error || head.hold || head.id >= end.id || !hasHadWorkers(head)) continue
+      if (journalConsumers.includes(consumer) && (await this.#isJournal())) continue
+      const stored = await loadCursor(store, key, value)
+      if (stored === undefined || stored instanceof Error) continue
+      const { record } = stored
+      const loss = { topics, consumer, count: 0 }
+      losses.push(loss)
+      const { getsAll, gets } = interestOf(checkCursorTopics(topics).selector, record)
+      if (getsAll && !(await store.first(within(redactionsPrefix(store, this.#topic))))) {
+        const after = Math.max(record.sequence, trimmed.sequence)
+        loss.count = end.sequence - after - countBetween(record.acknowledged, after, end.sequence)
+      } else {
+        const isOpen = openTest(record)
+        tests.set(loss, (event) => isOpen(event) && gets(event))
+      }
+    }
+    if (tests.size > 0) await this.#read(trimmed.id, end.id, tests)
+    return losses.filter(({ count }) => count > 0)
+  }
+
+  /** Adds the counts of a step to the cursors. Call it last in the plan of the step's commit. */
+  async operations(losses: readonly StepLoss[]): Promise<StoreOperation[]> {
+    const { cursors, now } = this.#context
+    const operations: StoreOperation[] = []
+    for (const loss of cursors.allowsFields ? losses : []) {
+      const add = (record: CursorRecord): CursorRecord => {
+        // The cursor may have been deleted since the count.
+        if (!hasHadWorkers(record)) return record
+        const count = (record.loss?.count ?? 0) + loss.count
+        return { ...record, loss: { count, at: now(), isReported: false } }
+      }
+      operations.push(...(await cursors.changeWithin(loss.topics, loss.consumer, add)))
+      this.#losers.set(`${loss.topics}:${loss.consumer}`, loss)
+    }
+    return operations
+  }
+
+  /** Call this after the last step, so that a warning has the number of the whole trim. */
+  tellWorkers(): void {
+    for (const { topics, consumer } of this.#losers.values())
+      this.#context.cursors.tell(topics, consumer, 'lost')
+  }
+
+  async #isJournal(): Promise<boolean> {
+    return (await this.#context.cursors.read(this.#topic, 'keeper'))?.hold === true
+  }
+
+  async #read(afterId: bigint, endId: bigint, tests: Map<StepLoss, EventTest>): Promise<void> {
+    try {
+      for await (const event of this.#context.readUpToDamage(this.#topic, undefined, afterId)) {
+        if (event.id > endId) return
+        for (const [loss, isLost] of tests) if (isLost(event)) loss.count++
+      }
+    } catch (error) {
+      // Damage must not prevent the trim that removes it.
+      if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+    }
+  }
+}
+
+/** Only workers store queries that wait. The log does not know which events the reader of a plain cursor wants. */
+function hasHadWorkers({ queries = [] }: CursorRecord): boolean {
+  return queries.some(({ waitMs }) => waitMs > 0)
+}
+
+/** Tells whether an event is neither passed nor acknowledged. It must get the events in their order. */
+function openTest({ id: passedId, acknowledged, ahead }: CursorRecord): EventTest {
+  let at = 0
+  return ({ id, sequence }) => {
+    if (id <= passedId) return false
+    if (ahead === undefined) {
+      while ((acknowledged[at]?.to ?? Infinity) < sequence) at++
+      return sequence < (acknowledged[at]?.from ?? Infinity)
+    }
+    while ((ahead.spans[at]?.to ?? Infinity) < id) at++
+    return at === ahead.spans.length || ahead.spans[at]!.attempts !== undefined
+  }
+}

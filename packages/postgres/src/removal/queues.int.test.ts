@@ -1,0 +1,91 @@
+import { Readable } from 'node:stream'
+import type { EventLogApi } from '@goethe/core'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { hasReleasedEngine, released } from '../../tests-support/released-engine.js'
+import { useDatabase } from '../../tests-support/test-database.js'
+import { openPostgresLog, schemaSql } from '../index.js'
+
+describe.skipIf(!hasPostgres)('a queue with a retention', () => {
+  const database = useDatabase()
+  beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => undefined))
+  afterEach(() => void vi.restoreAllMocks())
+
+  async function finishOne(log: EventLogApi, topic: string): Promise<void> {
+    for await (const { ack } of log.consumer(topic, 'mailer')) return await ack()
+  }
+
+  test('a transaction that commits side by side gives a new topic its retention', async () => {
+    const log = await database.open()
+    await log.setRetention('mails', { count: 1 })
+    const client = await database.pool.connect()
+    await client.query('begin')
+    await log.within(client, { visible: 'afterCommit' }).append('mails', 'first')
+    await client.query('commit')
+    client.release()
+    expect((await log.describe('mails')).retention).toEqual({ count: 1 })
+  })
+
+  test('a trim counts once what another one removes while it waits for the lock', async () => {
+    const log = await database.open()
+    const { lastId } = await log.append('mails', Array(1500).fill('mail'))
+    await finishOne(log, 'mails')
+    const other = await database.pool.connect()
+    await other.query('begin')
+    await other.query(`select ${log.schema}.trim($1)`, [
+      { topic: 'mails', throughId: String(lastId - 1000n) },
+    ])
+    const trimmed = log.trim('mails', { before: lastId + 1n })
+    const waits = `select from pg_locks where not granted and classid = '${log.schema}.log'::regclass`
+    while ((await other.query(waits)).rowCount === 0);
+    await other.query('commit')
+    other.release()
+    expect((await trimmed).count).toBe(1000)
+    expect(await log.cursors()).toMatchObject([{ lost: 1499 }])
+  })
+
+  test.skipIf(!hasReleasedEngine)(
+    'a hold asks for the upgrade, and the last release then obeys it',
+    async () => {
+      const options = { schema: database.newSchema(), createSchema: false }
+      await database.pool.query(released.schemaSql({ schema: options.schema }))
+      await using earlier = await released.openPostgresLog(database.pool, options)
+      await using log = await openPostgresLog(database.pool, options)
+      await earlier.append('texts', ['a', 'b', 'c'])
+      await finishOne(earlier, 'texts')
+      const onWarning = vi.fn()
+      const refused = log.consumer('mails', 'mailer', { hold: true, onWarning })
+      await expect(refused.run(() => undefined)).rejects.toThrow('version 3')
+      await log.cursors()
+      expect(onWarning).toHaveBeenCalledWith(expect.stringContaining('GOETHE_HOLD_NOT_STORED'))
+
+      await database.pool.query(schemaSql({ schema: options.schema }))
+      await log.setHold('mails', 'mailer', true)
+      for (const topic of ['mails', 'texts']) await log.setRetention(topic, { count: 1 })
+      await earlier.append('mails', ['a', 'b', 'c'])
+      await finishOne(earlier, 'mails')
+      await earlier.enforceRetention()
+      expect((await log.describe('mails')).count).toBe(2)
+      expect((await log.cursors()).map(({ lost }) => lost)).toEqual([undefined, 1])
+      expect((await earlier.cursors())[1]).not.toHaveProperty('lastLostAt')
+    },
+  )
+
+  test.skipIf(!hasReleasedEngine)(
+    'the last release imports an export with losses and early retentions',
+    async () => {
+      const log = await database.open()
+      await log.setRetention('texts', { count: 1 })
+      await log.append('mails', ['a', 'b', 'c'])
+      await finishOne(log, 'mails')
+      await log.trim('mails', { before: 3 })
+      const chunks: Uint8Array[] = []
+      await log.exportTo((chunk) => void chunks.push(chunk))
+      await using earlier = await released.openPostgresLog(database.pool, {
+        schema: database.newSchema(),
+      })
+      await earlier.importFrom(Readable.from(chunks))
+      expect(await earlier.cursors()).toMatchObject([{ topic: 'mails', lag: 1 }])
+    },
+  )
+})
