@@ -42,12 +42,26 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
     collect: (run: Run) =>
       run.waitFor('paid', { types: ['Paid'], tags: [run.id] }, { timeoutMs: 86_400_000 }),
     deliver: (run: Run) => run.child('bill', 'collect'),
+    async book(run: Run) {
+      const cause = Object.assign(new Error('Card declined'), { status: 402 })
+      const pay = (): Promise<never> => Promise.reject(new Error('No payment', { cause }))
+      try {
+        await run.step('pay', pay, { maxAttempts: 1 })
+      } finally {
+        if (run.id === 'held') await run.step('release', () => true)
+      }
+    },
+    insist: (run: Run) => run.sleep('rest', 86_400_000).catch(() => new Set([2n])),
     sell: (run: Run) => run.child('paper', 'print'),
   }
 
   /** Starts these runs, and lets a worker do all that is due. */
   async function work(runs: Record<string, keyof typeof definitions> = {}, topic?: string) {
-    const flows = workflows(log, definitions, { topic, watch: ['payments'] })
+    const flows = workflows(log, definitions, {
+      topic,
+      watch: ['payments'],
+      onFailure: () => undefined,
+    })
     const worker = await flows.work()
     for (const [id, workflow] of Object.entries(runs))
       await flows.start(workflow, id, { seat: '12A' })
@@ -198,6 +212,50 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
     await button('Retry').click()
     await page.getByRole('dialog').getByText('does not continue its parent pandora').waitFor()
     expect(await page.getByRole('dialog').textContent()).toContain('retry the parent instead')
+  })
+
+  test('shows counts, queued runs, an ignored cancellation, and that no worker exists', async () => {
+    await work({ stubborn: 'insist', again: 'print' }, 'queue')
+    const flows = workflows(log, definitions, { topic: 'queue' })
+    await flows.cancel('stubborn')
+    await work({}, 'queue')
+    await flows.retry('again')
+    await flows.start('print', 'new', undefined, { tags: ['shop:1'] })
+    await flows.start('print', 'later', undefined, { delayMs: 86_400_000 })
+    await logIn('admin', 'workflows?topic=queue')
+    await page.getByText('has no running worker').waitFor()
+    for (const text of [
+      /^new print Queued/,
+      /^later print Delayed/,
+      /^again print No worker/,
+      /^stubborn insist Completed despite cancellation .*\["2"\]/,
+    ])
+      await row(text).waitFor()
+    await page.getByText('Running 2 (1 queued)').waitFor()
+    await assertNoBarriers()
+    await page.getByLabel('Tag').fill('shop:1')
+    await page.keyboard.press('Enter')
+    await expect.poll(listed).toEqual(['new'])
+  })
+
+  test('shows the cause and the clean-up of a failure, and retries all failed runs of a workflow', async () => {
+    await work({ held: 'book', first: 'book', second: 'book', other: 'print' }, 'seats')
+    await logIn('admin', 'workflows/held?topic=seats')
+    await page.getByText('caused by Error: Card declined (status 402)', { exact: true }).waitFor()
+    await page.getByText('After the failure, the run ran release.').waitFor()
+    await assertNoBarriers()
+    await link('All runs').click()
+    await link('Failed').click()
+    await button('Retry all of book').click()
+    await page.getByText('After the failure, 1 run ran release.').waitFor()
+    await assertNoBarriers()
+    await button('Retry 2 runs').click()
+    await page.getByText('Failed 2', { exact: true }).waitFor()
+    await button('Retry all of book').click()
+    await page.getByLabel('Retry such runs too').check()
+    await button('Retry 1 run').click()
+    await page.getByText('Failed 1', { exact: true }).waitFor()
+    await expect.poll(listed).toEqual(['other'])
   })
 
   test('says which right is missing', async () => {

@@ -53,7 +53,7 @@ export const commandTable: Readonly<Record<string, readonly ListedCommand[]>> = 
     },
     {
       synopsis: 'workflows [options] [run]',
-      description: 'List the runs of workflows, or show, cancel or retry one.',
+      description: 'List, count, show, cancel or retry the runs of workflows.',
       load: async () => (await import('./commands/workflows.js')).workflowsCommand,
     },
   ],

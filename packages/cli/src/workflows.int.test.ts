@@ -17,6 +17,8 @@ interface Place {
   open(): Promise<BasicLogApi & AsyncDisposable>
 }
 
+const noWorker = 'No run can go on, because the journal has no worker\n'
+
 let place: Place
 let hasPaper: boolean
 
@@ -37,7 +39,11 @@ const definitions = {
 /** Starts these runs, and lets a worker do all that is due. */
 async function work(runs: { print?: string[]; collect?: number[] } = {}, topic?: string) {
   await using log = await place.open()
-  const flows = workflows(log, definitions, { topic, watch: ['payments'] })
+  const flows = workflows(log, definitions, {
+    topic,
+    watch: ['payments'],
+    onFailure: () => undefined,
+  })
   await using worker = await flows.work()
   for (const text of runs.print ?? []) await flows.start('print', text, text)
   for (const order of runs.collect ?? []) await flows.start('collect', `order-${order}`, order)
@@ -80,6 +86,37 @@ function commonTests(): void {
     expect(await results('order-1')).toMatchObject([{ state: 'cancelled' }])
   })
 
+  test('redact erases the runs of its tag, or says that they remain', async () => {
+    {
+      await using log = await place.open()
+      const flows = workflows(log, definitions, { topic: 'mails' })
+      await flows.start('print', 'other', 'albert', { tags: ['person:5'] })
+      const tags = ['person:4']
+      await flows.start('print', 'now', 'lotte', { tags })
+      const schedule = [flows.starting('print', 'later', 'lotte', { tags, delayMs: 86_400_000 })]
+      await log.append('people', { tags, data: 'lotte' }, { schedule })
+    }
+    const environment = {
+      ...place.environment,
+      ...(place.environment['GOETHE_TOKEN'] && { GOETHE_TOKEN: 'worker' }),
+    }
+    const redact = (line: string) =>
+      runGoethe(`redact ${line} --tag person:4 --reason asked --yes --json`.split(' '), {
+        environment,
+      })
+    expect(jsonLines((await redact('* --dry-run')).stdout)).toEqual([
+      { wouldRedact: 1, wouldEraseRuns: 2 },
+    ])
+    for (const line of ['people', '* --keep-runs', '* --type Joined'])
+      expect((await redact(line)).stderr).toMatch(/'mails' still has .*GOETHE_RUNS_NOT_ERASED/)
+    const { stdout, stderr } = await redact('*')
+    expect(jsonLines(stdout)).toEqual([{ count: 0, erasedRuns: 2 }])
+    expect(stderr).not.toContain('GOETHE_')
+    await using log = await place.open()
+    const left = [...(await log.read('*').toArray()), ...(await log.scheduled('*'))]
+    expect(left.flatMap((event) => event.text().match(/lotte|albert/g) ?? [])).toEqual(['albert'])
+  })
+
   test('a log without workflows has no runs', async () => {
     await (await place.open()).close()
     expect(await goethe('--text')).toEqual({ code: 0, stdout: '', stderr: 'no runs\n' })
@@ -113,6 +150,60 @@ describe('in a directory', () => {
     expect(stdout).not.toContain('\u001b')
   })
 
+  test('shows queued runs, counts, and that no worker exists', async () => {
+    await work({ print: ['faust'], collect: [1] })
+    {
+      await using log = await place.open()
+      const input = new Map([[1n, Buffer.from('a')]])
+      await workflows(log, { echo: (_run, _input: unknown) => 0 }).start('echo', 'new', input, {
+        tags: ['shop:1'],
+      })
+    }
+    await results('faust --retry')
+    expect(await results('--state queued')).toMatchObject([{ id: 'new' }])
+    expect(await results('new')).toMatchObject([{ input: [['1', 'YQ==']] }])
+    expect((await goethe('--tag shop:1 --text')).stdout).toMatch(/^RUN.*\nnew +echo +queued .*\n$/)
+    expect(await results('--counts')).toMatchObject([{ running: 2, queued: 1, workers: 0 }])
+    expect(await goethe('--counts --text')).toMatchObject({
+      stdout: expect.stringMatching(/^running +2, of which 1 queued\nwaiting +1\n/),
+      stderr: noWorker,
+    })
+  })
+
+  test('shows causes, clean-ups and ignored cancellations, and retries all failed runs of a workflow', async () => {
+    const cause = Object.assign(new Error('Refused'), { status: 402 })
+    async function book(run: Run) {
+      const pay = () => Promise.reject(new Error('No money', { cause }))
+      try {
+        await run.step('pay', pay, { maxAttempts: 1 })
+      } finally {
+        await run.step('release', () => true)
+      }
+    }
+    const trip = (run: Run) => run.child('seat', book)
+    const stubborn = (run: Run) => run.sleep('rest', 86_400_000).catch(() => 'done')
+    {
+      await using log = await place.open()
+      const flows = workflows(log, { book, trip, stubborn }, { onFailure: () => undefined })
+      await using worker = await flows.work()
+      for (const name of ['book', 'trip', 'stubborn'] as const) await flows.start(name, name)
+      await flows.start('book', 'second')
+      await worker.idle()
+      await flows.cancel('stubborn')
+      await worker.idle()
+    }
+    expect((await goethe('trip --text')).stdout).toMatch(
+      /No money\n +caused by Error: Refused \(status 402\)\nafter failure +release in trip\/seat\n/,
+    )
+    expect((await goethe('stubborn --text')).stdout).toContain('completed, despite cancellation')
+    expect(await goethe('--retry --workflow book')).toMatchObject({ code: 2 })
+    expect(await goethe('--retry --workflow book --yes --text')).toMatchObject({
+      stdout: '2 runs will be continued by a worker\n',
+      stderr: expect.stringMatching(/leaves out 1 child run.*book ran after its failure: release/s),
+    })
+    expect(await results('--state failed')).toMatchObject([{ id: 'trip' }, { id: 'trip/seat' }])
+  })
+
   test('the timeline names the event that has ended a wait', async () => {
     await work({ collect: [1] })
     {
@@ -133,7 +224,7 @@ describe('in a directory', () => {
     expect(await ids('--limit 2')).toEqual(['order-3', 'order-2'])
     expect(await ids('--topic others')).toEqual(['order-4'])
     expect((await goethe('--limit 3 --text')).stderr).toContain('There are more runs')
-    expect((await goethe('--limit 4 --text')).stderr).toBe('')
+    expect((await goethe('--limit 4 --text')).stderr).toBe(noWorker)
   })
 
   test('a list goes on after an empty page', async () => {
@@ -165,6 +256,9 @@ describe('in a directory', () => {
       'order-1 --cancel --retry',
       'order-1 --state waiting',
       '--cancel --yes',
+      '--retry --yes',
+      '--retry --workflow collect --state waiting',
+      'order-1 --counts',
       '--state asleep',
     ])
       expect({ line, ...(await goethe(line)) }).toMatchObject({ line, code: 2 })

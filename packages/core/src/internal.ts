@@ -71,3 +71,4 @@ export {
 } from './contract/removal/known-retentions.js'
 export { warnOfRedaction } from './contract/removal/redacted-tags.js'
 export { readableJson } from './contract/text/readable-json.js'
+export { journalOfWarning, prefixedTag, runsAbout } from './contract/removal/remaining-runs.js'

@@ -64,6 +64,7 @@ import {
   withJson,
   ConsumerShell,
   shareRetentions,
+  warnOfRemainingRuns,
   warnOfWildcard,
 } from '@goethe/core/engine'
 import { checkAll, checkOne } from './append/append-check.js'
@@ -306,7 +307,9 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     const { context, erasures } = this.#parts
     const call = context.lifecycle.finish(() => erasures.redact(topics, options))
-    return await (options?.dryRun ? call : erasing(this, topics, call))
+    const result = await (options?.dryRun ? call : erasing(this, topics, call))
+    await warnOfRemainingRuns(this, options)
+    return result
   }
 
   /**

@@ -80,7 +80,7 @@ test('a worker without admin executes runs, and reports that it cannot sweep', a
   const flows = workflows(
     own,
     { awaitPayment, ship: (run) => run.append('ship', 'parcels', 'text') },
-    { watch: ['payments'], onError: (error) => errors.push(error) },
+    { watch: ['payments'], onError: (error) => errors.push(error), onFailure: () => undefined },
   )
   await using worker = await flows.work()
   await log.append('payments', paid(1, 'cash'))
@@ -90,6 +90,23 @@ test('a worker without admin executes runs, and reports that it cannot sweep', a
   clock.advance(day)
   await worker.idle()
   expect(errors).toMatchObject([{ code: 'GOETHE_FORBIDDEN' }])
+})
+
+test('a redaction warns of remaining runs only in the journals that its caller may see', async () => {
+  const log = await withRuns()
+  const warningsFor = async (rights: Record<string, Right[]>): Promise<string[]> => {
+    const texts: string[] = []
+    const options = { match: { tags: ['order:1'] }, reason: 'asked' }
+    await withRights(log, rights).redact('payments', {
+      onWarning: (text) => void texts.push(text),
+      ...options,
+    })
+    return texts
+  }
+  expect(await warningsFor({ payments: ['admin'] })).toEqual([])
+  expect(await warningsFor({ '*': ['admin'] })).toEqual([expect.stringContaining("'workflows'")])
+  expect(await workflowRuns(log).erase('order:1')).toBe(1)
+  expect(await warningsFor({ '*': ['admin'] })).toEqual([])
 })
 
 test('a page that imports workflowRuns gets no worker', async () => {

@@ -19,9 +19,11 @@ import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'
 import { type WaitOptions, awaitErasure, isUnknownToServer, waitOption } from '../erasure-wait.js'
 import { escapeControls } from '../output/payload.js'
+import { planErasure } from '../workflows/erase-runs.js'
 
 interface Options extends LogCommandOptions, MatchOptions, WaitOptions {
   keepTag?: string[]
+  keepRuns?: true
   reason: string
   dryRun?: true
   yes?: true
@@ -40,6 +42,7 @@ export function redactCommand(shell: Shell): Command {
       'keep the tags of this name, such as course for course:1; repeatable',
       (name, names: string[] | undefined) => [...(names ?? []), name],
     )
+    .option('--keep-runs', 'do not erase the runs of workflows that are about the tag')
     .addOption(waitOption())
     .option('--dry-run', 'only print how many events would be redacted')
     .option('-y, --yes', 'do not ask for confirmation')
@@ -54,21 +57,18 @@ export function redactCommand(shell: Shell): Command {
       const json = isJson(options, output)
       await withLog(shell, options, { create: false }, async (log) => {
         const count = await ifAllowed(countOf(shell, log, topics, redaction))
+        const runs = options.keepRuns ? undefined : await planErasure(log, topics, redaction.match)
         if (options.dryRun) {
           if (count === undefined) throw new Failure('You have no right to read these events')
-          if (json) return output.json({ wouldRedact: count })
-          return output.line(`${plural(count, 'event')} would be redacted`)
+          if (json) return output.json({ wouldRedact: count, wouldEraseRuns: runs?.count })
+          return output.line(`${plural(count, 'event')} would be redacted${runsText(runs?.count)}`)
         }
-        if (count !== 0) {
-          const what = count === undefined ? 'the matching events' : plural(count, 'event')
-          const tags = options.keepTag === undefined ? 'tags' : 'other tags'
-          await notes.line(`This removes the payload, ${tags} and metadata of ${what}.`)
-          await confirm(shell, `Redact ${what} for good?`, options)
-        }
+        if (count !== 0 || runs !== undefined) await ask(shell, options, count, runs?.count)
+        const erasedRuns = await runs?.erase()
         const result = await log.redact(topics, redaction)
         await awaitErasure(shell, log, options)
-        if (json) return output.json(result)
-        await output.line(`${plural(result.count, 'event')} redacted`)
+        if (json) return output.json({ ...result, erasedRuns })
+        await output.line(`${plural(result.count, 'event')} redacted${runsText(erasedRuns)}`)
       })
     })
   return withManual(command, {
@@ -78,6 +78,9 @@ says when and why it was redacted. It loses all tags that --keep-tag does not na
 these tags no longer find it. Its dead letters are redacted too. The command ends when the old bytes
 have left the files of all members. Backups from before still have the old content.
 PostgreSQL keeps the old bytes in its files, but no query finds them.
+
+With one --tag and no --type, the command also ends and erases the runs of workflows that are about
+this tag, if the topics include their journal. It warns of the runs that it leaves.
 
 The command first prints how many events it will redact. Then it asks for confirmation, unless you
 pass --yes. Without a terminal, --yes is required (otherwise, the exit code is ${exitCode.wrongUsage}).`,
@@ -89,6 +92,22 @@ pass --yes. Without a terminal, --yes is required (otherwise, the exit code is $
       ],
     ],
   })
+}
+
+async function ask(shell: Shell, options: Options, count?: number, runs?: number): Promise<void> {
+  const what = count === undefined ? 'the matching events' : plural(count, 'event')
+  const tags = options.keepTag === undefined ? 'tags' : 'other tags'
+  await shell.notes.line(`This removes the payload, ${tags} and metadata of ${what}.`)
+  if (runs !== undefined) {
+    await shell.notes.line(
+      `It also ends and erases ${plural(runs, 'run')} of workflows, and the children and parents that have the same data.`,
+    )
+  }
+  await confirm(shell, `Redact ${what} for good?`, options)
+}
+
+function runsText(count: number | undefined): string {
+  return count === undefined ? '' : `, and ${plural(count, 'run')} of workflows erased`
 }
 
 function wantedOf(options: Options): EventQueryItem {

@@ -1,53 +1,56 @@
-import type { EventLogApi } from '@goethe/core'
-import type { RunStateName, RunStatus, WorkflowRuns } from '@goethe/workflows'
+import type { ConsumerDescription, EventLogApi } from '@goethe/core'
+import type { WorkflowRuns } from '@goethe/workflows'
 import { type Command, Option } from 'commander'
 import { checkNamedTopic } from '../arguments/named-topic.js'
 import { parseCount } from '../arguments/quantity.js'
 import { confirm } from '../confirm.js'
-import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
+import { ifAllowed } from '../if-allowed.js'
+import { isJson, logCommand } from '../log-command.js'
 import { withLog } from '../open-log.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import { escapeControls } from '../output/payload.js'
-import { runLines, runListLines } from '../run-view.js'
 import type { Shell } from '../shell.js'
+import { type ListOptions, count, list, retryAll, rowsDefault } from '../workflows/run-lists.js'
+import { aftermathText, jsonOfRun, runLines } from '../workflows/run-view.js'
 
-interface Options extends LogCommandOptions {
+interface Options extends ListOptions {
   topic?: string
-  state?: RunStateName
-  workflow?: string
-  limit?: number
+  counts?: true
   stacks?: true
   cancel?: true
   force?: true
   retry?: true
-  yes?: true
 }
 
-const states: readonly RunStateName[] = ['running', 'waiting', 'completed', 'failed', 'cancelled']
-
-/** The rows of a table without --limit. A table is in memory as a whole, and a log may have millions. */
-const rowsDefault = 100
-const pageMax = 1000
+const states = ['queued', 'running', 'waiting', 'completed', 'failed', 'cancelled']
 
 export function workflowsCommand(shell: Shell): Command {
-  const description = 'List the runs of workflows, or show, cancel or retry one.'
+  const description = 'List, count, show, cancel or retry the runs of workflows.'
   const command = logCommand('workflows', description)
     .argument('[run]', 'the id of a run')
     .option('--topic <topic>', 'the journal that has the runs; default: workflows')
     .addOption(new Option('--state <state>', 'list only the runs in this state').choices(states))
-    .option('--workflow <name>', 'list only the runs of this workflow')
+    .option('--workflow <name>', 'list, count or retry only the runs of this workflow')
+    .option('--tag <tag>', 'list or retry only the runs that were started with this tag')
+    .addOption(
+      new Option('--counts', 'count the runs in each state, and the workers').conflicts([
+        'state',
+        'tag',
+        'retry',
+      ]),
+    )
     .option(
       '-n, --limit <number>',
-      `list at most this many; default for a table: ${rowsDefault}`,
+      `list, count or retry at most this many; default for a table: ${rowsDefault}`,
       parseCount,
     )
     .option('--stacks', 'print the stack of each error in the timeline')
     .option('--cancel', 'cancel the run, whose function can then clean up')
     .option('--force', 'with --cancel: end the run at once, without a worker and without clean-up')
     .addOption(
-      new Option('--retry', 'continue the failed run at the operation that failed').conflicts(
+      new Option('--retry', 'continue the failed run, or all failed runs of --workflow').conflicts(
         'cancel',
       ),
     )
@@ -59,16 +62,19 @@ export function workflowsCommand(shell: Shell): Command {
   return withManual(command, {
     details: [
       `Waiting runs are listed in the order of their timers, and others newest first. A run is running while
-it has work to do, also if no worker has taken it yet. A step appears in the timeline when its first
+it has work to do, and queued until a worker begins it. A step appears in the timeline when its first
 attempt has ended. An unknown id gives the exit code ${exitCode.notFound}.`,
-      `--cancel and --retry store a request, which a worker of the application then carries out. --cancel asks
-for confirmation, unless you pass --yes. A retry does not undo what the run has done to clean up.`,
-      'On a server, you need the right to read the journal, and for --cancel and --retry to append to it.',
+      `--cancel and --retry store a request, which a worker of the application then carries out. --cancel and a
+retry of many runs ask for confirmation, unless you pass --yes. A retry repeats the operation that failed,
+and does not undo those that ran after it. A retry of many runs leaves children to their parents.`,
+      `On a server, you need the right to read the journal, and for --cancel and --retry to append to it.
+To see queued runs and workers, you need the right consume.`,
     ],
     examples: [
       ['goethe workflows --state failed', 'list the failed runs with their errors'],
       ['goethe workflows order-17', 'show the steps, attempts, waits and errors of a run'],
       ['goethe workflows order-17 --retry', 'continue it after you have removed the cause'],
+      ['goethe workflows --workflow fulfil --retry', 'retry all failed runs of a workflow'],
     ],
   })
 }
@@ -77,11 +83,15 @@ function checkUsage(id: string | undefined, options: Options): void {
   const given = (...names: (keyof Options)[]) => names.find((name) => options[name] !== undefined)
   const refuse = (message: string) => new Failure(message, { exitCode: exitCode.wrongUsage })
   const [forRun, forList] = [
-    given('cancel', 'retry', 'stacks'),
-    given('state', 'workflow', 'limit'),
+    given('cancel', 'stacks'),
+    given('state', 'workflow', 'tag', 'limit', 'counts'),
   ]
   if (id === undefined && forRun) throw refuse(`--${forRun} needs the id of a run`)
   if (id !== undefined && forList) throw refuse(`--${forList} is for lists, so leave out the id`)
+  if (options.retry && (id ?? options.workflow) === undefined)
+    throw refuse('--retry needs the id of a run, or --workflow')
+  if (options.retry && (options.state ?? 'failed') !== 'failed')
+    throw refuse('Only failed runs can be retried')
   if (options.force && !options.cancel) throw refuse('--force needs --cancel')
 }
 
@@ -92,12 +102,18 @@ async function perform(
   options: Options,
 ): Promise<void> {
   const { UnknownRunError, workflowRuns } = await import('@goethe/workflows')
-  const { topic } = options
+  const { topic = 'workflows' } = options
   const runs = workflowRuns(log, { topic })
-  if (topic !== undefined) await checkNamedTopic(log, topic)
-  if (id === undefined) return list(shell, runs, options)
+  if (options.topic !== undefined) await checkNamedTopic(log, topic)
+  const describing = log.describeConsumer(topic, 'executor', { limit: 0 })
+  // Without this right, the list of queued runs would seem to be empty.
+  const work = await (options.state === 'queued' ? describing : ifAllowed(describing))
   try {
-    await (options.cancel ? cancel : options.retry ? retry : show)(shell, runs, id, options)
+    if (id !== undefined)
+      await (options.cancel ? cancel : options.retry ? retry : show)(shell, runs, id, options)
+    else if (options.counts) await count(shell, runs, options, work?.instances)
+    else await (options.retry ? retryAll : list)(shell, runs, options)
+    if (work && !isJson(options, shell.output)) await noteStandstill(shell, runs, work)
   } catch (cause) {
     if (!(cause instanceof UnknownRunError)) throw cause
     throw new Failure(escapeControls(cause.message), {
@@ -108,34 +124,20 @@ async function perform(
   }
 }
 
-async function list(shell: Shell, runs: WorkflowRuns, options: Options): Promise<void> {
-  const { output, notes } = shell
-  if (isJson(options, output)) {
-    for await (const run of listed(shell, runs, options)) await output.json(run)
-    return
-  }
-  const { state, limit = rowsDefault } = options
-  const rows: RunStatus[] = []
-  for await (const run of listed(shell, runs, { ...options, limit: limit + 1 })) rows.push(run)
-  if (rows.length === 0) return notes.line(state === undefined ? 'no runs' : `no ${state} runs`)
-  await output.lines(runListLines(rows.slice(0, limit), output.colors))
-  if (rows.length > limit) await notes.line('There are more runs; --limit or --json lists them')
-}
-
-async function* listed(
-  { signal }: Shell,
+/** Says why open runs do not go on. Programs get the number of workers from --counts. */
+async function noteStandstill(
+  { notes }: Shell,
   runs: WorkflowRuns,
-  { state, workflow, limit = Infinity }: Options,
-): AsyncGenerator<RunStatus> {
-  let after: string | undefined
-  let left = limit
-  do {
-    signal.throwIfAborted()
-    const page = await runs.list({ state, workflow, after, limit: Math.min(left, pageMax) })
-    yield* page.runs
-    left -= page.runs.length
-    after = page.next
-  } while (left > 0 && after !== undefined)
+  { instances, paused }: ConsumerDescription,
+): Promise<void> {
+  if (instances > 0 && !paused) return
+  for (const state of ['running', 'waiting'] as const) {
+    if ((await runs.counts({ state, limit: 1 }))[state] === 0) continue
+    const reason = paused
+      ? "the journal's consumer 'executor' is paused"
+      : 'the journal has no worker'
+    return notes.line(`No run can go on, because ${reason}`)
+  }
 }
 
 async function show(
@@ -145,7 +147,7 @@ async function show(
   options: Options,
 ): Promise<void> {
   const run = await runs.describe(id)
-  if (isJson(options, output)) return output.json(run)
+  if (isJson(options, output)) return output.json(jsonOfRun(run))
   await output.lines(runLines(run, output.colors, options))
 }
 
@@ -161,7 +163,8 @@ async function cancel(
     const question = force ? `End run ${name} without clean-up?` : `Cancel run ${name}?`
     await confirm(shell, question, options)
     if (await runs.cancel(id, { force })) {
-      const text = force ? 'is cancelled' : 'will be cancelled by a worker'
+      const { state } = await runs.describe(id)
+      const text = state === 'cancelled' ? 'is cancelled' : 'will be cancelled by a worker'
       return report(shell, options, { id, cancelled: true }, `${name} ${text}`)
     }
   }
@@ -177,6 +180,9 @@ async function retry(
   options: Options,
 ): Promise<void> {
   const name = escapeControls(id)
+  const cleanUps = escapeControls(aftermathText(await runs.describe(id)))
+  if (cleanUps !== '')
+    await shell.notes.line(`The retry does not undo what ran after the failure: ${cleanUps}`)
   if (await runs.retry(id))
     return report(shell, options, { id, retried: true }, `${name} will be continued by a worker`)
   const { state } = await runs.describe(id)

@@ -28,7 +28,7 @@ export function retryingOf({ retrying = 0, postponed = 0 }: Cursor): number {
 export function purposeOf({ consumer, hold }: Cursor): string | undefined {
   if (consumer === replayConsumer)
     return 'This cursor only notes which dead letters were retried or discarded.'
-  if (consumer === 'keeper' && hold)
+  if (['keeper', 'quiet-keeper'].includes(consumer) && hold)
     return 'This cursor only keeps trims away from the runs of workflows.'
   return undefined
 }

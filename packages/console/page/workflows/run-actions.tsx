@@ -1,13 +1,14 @@
-import type { RunStatus, WorkflowRuns } from '@goethe/workflows'
+import type { RunDescription, WorkflowRuns } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
 import { may } from '../server/rights.js'
+import { Aftermath } from './failure.js'
 import { runsOf } from './journals.js'
 
 interface RunActionsProps {
   readonly topic: string
-  readonly run: RunStatus
+  readonly run: RunDescription
   readonly onChange: () => void
 }
 
@@ -22,7 +23,8 @@ interface ActionDialogProps {
 }
 
 interface RetryDialogProps extends ActionDialogProps {
-  readonly parent: string | undefined
+  readonly topic: string
+  readonly run: RunDescription
 }
 
 /** Offers Cancel for an unfinished run, and Retry for a failed one. */
@@ -62,7 +64,7 @@ export function RunActions({ topic, run, onChange }: RunActionsProps): JSX.Eleme
         </button>
       )}
       {asked === 'Cancel' && <CancelDialog {...props} />}
-      {asked === 'Retry' && <RetryDialog {...props} parent={run.parent} />}
+      {asked === 'Retry' && <RetryDialog {...props} topic={topic} run={run} />}
     </div>
   )
 }
@@ -96,7 +98,8 @@ function CancelDialog({ id, change, onClose }: ActionDialogProps): JSX.Element {
   )
 }
 
-function RetryDialog({ id, parent, change, onClose }: RetryDialogProps): JSX.Element {
+function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX.Element {
+  const { parent } = run
   return (
     <Dialog
       title="Retry the run?"
@@ -106,8 +109,9 @@ function RetryDialog({ id, parent, change, onClose }: RetryDialogProps): JSX.Ele
     >
       <p>
         A worker continues <b class="name">{id}</b> at the operation that failed. All other results
-        stay, and a clean-up that has happened is not undone.
+        stay.
       </p>
+      <Aftermath topic={topic} run={run} />
       {parent !== undefined && (
         <p>
           This does not continue its parent <b class="name">{parent}</b>. If the parent has failed

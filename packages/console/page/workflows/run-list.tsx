@@ -1,44 +1,59 @@
-import type { RunStateName, RunStatus } from '@goethe/workflows'
+import { readableJson } from '@goethe/core/internal'
+import type { RunStatus } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { Moment } from '../parts/moment.js'
 import { Empty, Problem } from '../parts/notice.js'
 import { changeQuery, linkTo, route } from '../parts/route.js'
 import { useAnswer } from '../parts/use-answer.js'
+import { may } from '../server/rights.js'
 import { journals, linkToRun, runsOf } from './journals.js'
-import { StateBadge, capitalized, elapsedText, errorText, waitText } from './run-parts.js'
+import { RetryAll } from './retry-all.js'
+import { StateBadge, elapsedText, errorText, shownStateOf, waitText } from './run-parts.js'
+import { StateTabs, states, useCounts } from './state-tabs.js'
+import { type Standstill, WorkerNotice, useStandstill } from './worker-notice.js'
 
 const refreshMs = 3000
-const states: readonly RunStateName[] = ['running', 'waiting', 'failed', 'completed', 'cancelled']
 
 export function RunList({ topic }: { topic: string }): JSX.Element {
   const { query } = route.use()
-  const { workflow, after } = query
+  const { workflow, tag, after } = query
   const state = states.find((one) => one === query['state'])
   const linkWith = (changes: typeof query | Record<string, undefined>): string =>
     linkTo(['workflows'], { ...query, after: undefined, ...changes })
-  const { result, problem } = useAnswer(JSON.stringify([topic, state, workflow, after]), {
-    load: async () => (await runsOf(topic)).list({ state, workflow, after }),
-    // A search may load a thousand runs, so it does not repeat itself.
-    everyMs: workflow === undefined ? refreshMs : undefined,
-  })
+  const counts = useCounts(topic, workflow)
+  const standstill = useStandstill(topic)
+  const { result, problem, reload } = useAnswer(
+    JSON.stringify([topic, state, workflow, tag, after]),
+    {
+      load: async () => (await runsOf(topic)).list({ state, workflow, tag, after }),
+      // A search may load a thousand runs, so it does not repeat itself.
+      everyMs: workflow === undefined ? refreshMs : undefined,
+    },
+  )
   return (
     <main>
       <header class="title">
         <h1>Workflows</h1>
-        <Searches topic={topic} workflow={workflow} />
+        <Searches topic={topic} workflow={workflow} tag={tag} />
       </header>
-      <nav class="tabs" aria-label="States">
-        {[undefined, ...states].map((one) => (
-          <a
-            key={one}
-            href={linkWith({ state: one ?? '' })}
-            aria-current={one === state ? 'page' : undefined}
-          >
-            {capitalized(one ?? 'all')}
-          </a>
-        ))}
-      </nav>
-      <Problem text={problem} />
+      {standstill && result?.runs[0] && <WorkerNotice topic={topic} reason={standstill} />}
+      <StateTabs
+        chosen={state}
+        counts={tag ? undefined : counts.result}
+        linkOf={(one) => linkWith({ state: one ?? '' })}
+      />
+      <Problem text={problem ?? counts.problem} />
+      {state === 'failed' && result && may('append', topic) && (
+        <RetryAll
+          topic={topic}
+          tag={tag}
+          runs={result.runs}
+          onChange={() => {
+            reload()
+            counts.reload()
+          }}
+        />
+      )}
       {result?.runs.length === 0 && (
         <Empty>
           {result.next === undefined
@@ -47,7 +62,7 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
         </Empty>
       )}
       {result !== undefined && result.runs.length > 0 && (
-        <RunTable topic={topic} runs={result.runs} />
+        <RunTable topic={topic} runs={result.runs} standstill={standstill} />
       )}
       <p class="actions">
         {after !== undefined && <a href={linkWith({})}>First runs</a>}
@@ -60,7 +75,9 @@ export function RunList({ topic }: { topic: string }): JSX.Element {
 function Searches({
   topic,
   workflow,
+  tag,
 }: {
+  tag: string | undefined
   topic: string
   workflow: string | undefined
 }): JSX.Element {
@@ -85,6 +102,16 @@ function Searches({
           changeQuery({ workflow: currentTarget.value, after: undefined })
         }}
       />
+      <input
+        type="search"
+        aria-label="Tag"
+        placeholder="Tag"
+        key={`tag ${tag}`}
+        defaultValue={tag ?? ''}
+        onChange={({ currentTarget }) => {
+          changeQuery({ tag: currentTarget.value, after: undefined })
+        }}
+      />
       {topics.length > 1 && (
         <select
           aria-label="Journal"
@@ -102,7 +129,15 @@ function Searches({
   )
 }
 
-function RunTable({ topic, runs }: { topic: string; runs: readonly RunStatus[] }): JSX.Element {
+function RunTable({
+  topic,
+  runs,
+  standstill,
+}: {
+  topic: string
+  standstill: Standstill | undefined
+  runs: readonly RunStatus[]
+}): JSX.Element {
   return (
     <table class="runs">
       <caption class="hidden">Runs</caption>
@@ -130,7 +165,7 @@ function RunTable({ topic, runs }: { topic: string; runs: readonly RunStatus[] }
             </th>
             <td class="name">{run.workflow}</td>
             <td>
-              <StateBadge state={run.isCancelling ? 'cancelling' : run.state} />
+              <StateBadge state={shownStateOf(run, standstill)} />
             </td>
             <td class="minor">
               <Moment time={run.startedAt.toISOString()} />
@@ -151,5 +186,5 @@ function RunTable({ topic, runs }: { topic: string; runs: readonly RunStatus[] }
 function summaryOf({ error, waits, endedAt, result, progress }: RunStatus): string | undefined {
   if (error !== undefined) return errorText(error)
   if (waits.length > 0) return waits.map((wait) => `${wait.name}: ${waitText(wait)}`).join('; ')
-  return JSON.stringify(endedAt === undefined ? progress : result)?.slice(0, 300)
+  return readableJson(endedAt === undefined ? progress : result)?.slice(0, 300)
 }

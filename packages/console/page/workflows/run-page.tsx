@@ -1,3 +1,4 @@
+import { readableJson } from '@goethe/core/internal'
 import type { RunDescription } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { Fact } from '../parts/fact.js'
@@ -5,11 +6,12 @@ import { Problem } from '../parts/notice.js'
 import { linkTo } from '../parts/route.js'
 import { timeText } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
+import { Aftermath, ErrorChain } from './failure.js'
 import { linkToRun, runsOf } from './journals.js'
 import { RunActions } from './run-actions.js'
-import { StateBadge, elapsedText, errorText } from './run-parts.js'
+import { StateBadge, elapsedText, shownStateOf } from './run-parts.js'
 import { RunTimeline } from './run-timeline.js'
-import { WorkerNotice } from './worker-notice.js'
+import { WorkerNotice, useStandstill } from './worker-notice.js'
 
 const refreshMs = 2000
 
@@ -36,14 +38,15 @@ export function RunPage({ topic, id }: { topic: string; id: string }): JSX.Eleme
 }
 
 function RunDetails({ topic, run }: { topic: string; run: RunDescription }): JSX.Element {
-  const { workflow, version, startedAt, endedAt, parent, tags, error } = run
+  const { workflow, version, startedAt, begunAt, endedAt, parent, tags, error } = run
+  const standstill = useStandstill(topic)
   // The clock of the browser may be behind that of the log.
   const until = endedAt?.getTime() ?? Math.max(Date.now(), run.timeline.at(-1)?.time.getTime() ?? 0)
   return (
     <>
       <dl class="facts">
         <Fact name="State">
-          <StateBadge state={run.isCancelling ? 'cancelling' : run.state} />
+          <StateBadge state={shownStateOf(run, standstill)} />
         </Fact>
         <Fact name="Workflow">
           {workflow && (
@@ -53,13 +56,20 @@ function RunDetails({ topic, run }: { topic: string; run: RunDescription }): JSX
           )}
         </Fact>
         <Fact name="Started">{timeText(startedAt)}</Fact>
+        <Fact name="Queued for">{begunAt && elapsedText(+begunAt - +startedAt)}</Fact>
         <Fact name="Ended">{endedAt && timeText(endedAt)}</Fact>
         <Fact name={endedAt ? 'Took' : 'Age'}>{elapsedText(until - startedAt.getTime())}</Fact>
         <Fact name="Parent">{parent && <a href={linkToRun(topic, parent)}>{parent}</a>}</Fact>
         <Fact name="Tags">{tags.join(' ')}</Fact>
       </dl>
-      {error && <p class={run.state === 'failed' ? 'warning name' : 'name'}>{errorText(error)}</p>}
-      {!endedAt && <WorkerNotice topic={topic} />}
+      {error && <ErrorChain error={error} isFailure={run.state === 'failed'} />}
+      <Aftermath topic={topic} run={run} />
+      {run.isCancelIgnored && (
+        <p class="notice">
+          The function has returned although the run was cancelled. Its work may be incomplete.
+        </p>
+      )}
+      {!endedAt && standstill && <WorkerNotice topic={topic} reason={standstill} />}
       <RunTimeline topic={topic} run={run} until={until} />
       <div class="values">
         <Value title="Input" value={run.input} />
@@ -82,7 +92,7 @@ function Value({ title, value }: { title: string; value: unknown }): JSX.Element
   return value === undefined ? null : (
     <section>
       <h2>{title}</h2>
-      <pre tabIndex={0}>{JSON.stringify(value, undefined, 2)}</pre>
+      <pre tabIndex={0}>{readableJson(value, 2)}</pre>
     </section>
   )
 }

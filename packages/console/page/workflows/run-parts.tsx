@@ -1,14 +1,26 @@
 /** What the list of runs and the page of a run both show. */
-import type { RunStateName, RunWait, StoredError } from '@goethe/workflows'
+import type { RunStateName, RunStatus, RunWait, StoredError } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { agoText } from '../parts/time.js'
 import type { RowState } from './timeline-rows.js'
+import type { Standstill } from './worker-notice.js'
 
-type State = RunStateName | RowState | 'cancelling'
+type State =
+  | RunStateName
+  | RowState
+  | 'cancelling'
+  | 'queued'
+  | 'delayed'
+  | 'no worker'
+  | 'completed despite cancellation'
 
 const tones: Record<State, string> = {
   running: 'running',
   completed: 'active',
+  queued: 'caution',
+  delayed: 'caution',
+  'no worker': 'caution',
+  'completed despite cancellation': 'caution',
   waiting: 'caution',
   retrying: 'caution',
   cancelling: 'caution',
@@ -22,12 +34,28 @@ export function StateBadge({ state }: { state: State }): JSX.Element {
   return <span class={`badge state ${tones[state]}`}>{capitalized(state)}</span>
 }
 
+/** 'Running' must not claim work that nobody does. */
+export function shownStateOf(run: RunStatus, standstill: Standstill | undefined): State {
+  if (run.isCancelling) return 'cancelling'
+  if (run.isCancelIgnored) return 'completed despite cancellation'
+  if (run.isQueued) return run.state === 'waiting' ? 'delayed' : 'queued'
+  return run.state === 'running' && standstill === 'has no running worker' ? 'no worker' : run.state
+}
+
 export function capitalized(word: string): string {
   return word[0]!.toUpperCase() + word.slice(1)
 }
 
-export function errorText({ name, message }: StoredError): string {
-  return `${name}: ${message}`
+/** An error and its causes, each with its fields. */
+export function errorLines(error: StoredError, prefix = ''): string[] {
+  const { name, message, stack: _, cause, ...fields } = error
+  const facts = Object.entries(fields).map(([field, value]) => `${field} ${String(value)}`)
+  const line = `${prefix}${name}: ${message}${facts.length > 0 ? ` (${facts.join(', ')})` : ''}`
+  return [line, ...(cause ? errorLines(cause, 'caused by ') : [])]
+}
+
+export function errorText(error: StoredError): string {
+  return errorLines(error).join(', ')
 }
 
 /** The events that a `waitFor` wants, such as 'Paid order:17'. */

@@ -1,3 +1,4 @@
+import { readableJson } from '@goethe/core/internal'
 import type { RunDescription, TimelineEntry } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
@@ -5,7 +6,7 @@ import { OpeningRow } from '../parts/opening-row.js'
 import { linkTo } from '../parts/route.js'
 import { timeText } from '../parts/time.js'
 import { linkToRun } from './journals.js'
-import { StateBadge, elapsedText, errorText, queryText, waitText } from './run-parts.js'
+import { StateBadge, elapsedText, errorLines, errorText, queryText, waitText } from './run-parts.js'
 import { type OperationRow, type Span, rowsOf } from './timeline-rows.js'
 
 const columns = 4
@@ -48,17 +49,24 @@ export function RunTimeline({ topic, run, until }: RunTimelineProps): JSX.Elemen
             <Operation key={at} topic={topic} row={row} whole={whole} />
           ),
         )}
-        {run.state === 'running' && (
+        {(run.state === 'running' || run.isQueued) && (
           <tr>
             <td colSpan={columns} class="quiet">
-              A step is running, or the run waits for a worker. A step appears here when its first
-              attempt has ended.
+              {run.isQueued
+                ? queuedText(run)
+                : 'A step is running, or the run waits for a worker. A step appears here when its first attempt has ended.'}
             </td>
           </tr>
         )}
       </tbody>
     </table>
   )
+}
+
+function queuedText({ waits: [delay] }: RunDescription): string {
+  return delay?.until
+    ? `The run begins at ${timeText(delay.until)}.`
+    : 'No worker has begun the run yet.'
 }
 
 type Period = Pick<Span, 'from' | 'to'>
@@ -166,10 +174,12 @@ function EntryDetails({ topic, entry }: { topic: string; entry: TimelineEntry })
         )}
         {error && (
           <pre class="stack" tabIndex={0}>
-            {error.stack?.includes(error.message) ? error.stack : errorText(error)}
+            {[...errorLines(error), ...(error.stack?.match(/^\s+at .*|^\S*@.*/gmu) ?? [])].join(
+              '\n',
+            )}
           </pre>
         )}
-        {value !== undefined && <pre tabIndex={0}>{JSON.stringify(value, undefined, 2)}</pre>}
+        {value !== undefined && <pre tabIndex={0}>{readableJson(value, 2)}</pre>}
       </dd>
     </>
   )

@@ -6,16 +6,28 @@ import { may } from '../server/rights.js'
 
 const refreshMs = 5000
 
-/** Warns that no run of a journal can go on. It needs the right to see the journal's consumers. */
-export function WorkerNotice({ topic }: { topic: string }): JSX.Element | null {
+/** Why no run of a journal can go on. */
+export type Standstill = 'is paused' | 'has no running worker'
+
+/** It needs the right to see the journal's consumers. */
+export function useStandstill(topic: string): Standstill | undefined {
   const cursor = { topic, consumer: 'executor' }
   const path = may('consume', topic) || may('admin', topic) ? workPath(cursor, 0) : undefined
   const { result } = useAnswer<ConsumerWork>(path, { everyMs: refreshMs })
-  if (result === undefined || (result.instances > 0 && !result.paused)) return null
+  if (result?.paused) return 'is paused'
+  return result?.instances === 0 ? 'has no running worker' : undefined
+}
+
+export function WorkerNotice({
+  topic,
+  reason,
+}: {
+  topic: string
+  reason: Standstill
+}): JSX.Element {
   return (
     <p class="notice" role="status">
-      This run cannot go on, because <ConsumerLink cursor={cursor} />{' '}
-      {result.paused ? 'is paused' : 'has no running worker'}.
+      No run can go on, because <ConsumerLink cursor={{ topic, consumer: 'executor' }} /> {reason}.
     </p>
   )
 }

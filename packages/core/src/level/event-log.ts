@@ -102,6 +102,7 @@ import { DeclaredHolds } from '../contract/cursor/declared-holds.js'
 import { storeHold } from './cursor/store-hold.js'
 import { warnOfWildcard } from '../contract/read/wildcard-warning.js'
 import { shareRetentions } from '../contract/removal/known-retentions.js'
+import { warnOfRemainingRuns } from '../contract/removal/remaining-runs.js'
 
 const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<LogEventMap>
 
@@ -340,7 +341,9 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     const { access, forRedactions } = this.#parts
-    return this.#confirmed(await access.edit(() => redactEvents(forRedactions, topics, options)))
+    const result = await access.edit(() => redactEvents(forRedactions, topics, options))
+    await warnOfRemainingRuns(this, options)
+    return this.#confirmed(result)
   }
 
   async waitForErasure(options?: OwnErasureOptions): Promise<void> {

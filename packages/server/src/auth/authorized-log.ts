@@ -62,7 +62,7 @@ import {
   nameBytes,
   optionsToSchedule,
 } from '@goethe/core/contract'
-import { checkRunScheduled } from '@goethe/core/internal'
+import { checkRunScheduled, journalOfWarning } from '@goethe/core/internal'
 import type { Grant, Identity, Right } from '../identity.js'
 import type {
   BlockReader,
@@ -300,7 +300,15 @@ class AuthorizedLog implements ServedLog {
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     this.#checkSelector('admin', checkSelector(topics))
-    return this.#log.redact(topics, options)
+    const report = options?.onWarning
+    if (typeof report !== 'function') return this.#log.redact(topics, options)
+    const onWarning = (text: string): void => {
+      const journal = journalOfWarning(text)
+      const may = (right: Right): boolean =>
+        journal === undefined || allows(this.#grants, right, journal)
+      if (may('read') || may('admin')) report(text)
+    }
+    return this.#log.redact(topics, { ...options, onWarning })
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {

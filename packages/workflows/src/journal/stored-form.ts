@@ -1,6 +1,6 @@
 /** The events of the journal. docs/internals/workflow-journal.md describes them for other programs. */
 import type { EventQueryItem, LogEvent, NewEvent } from '@goethe/core'
-import { bytesOfText, labelBytesMax } from '@goethe/core/internal'
+import { bytesOfText, prefixedTag } from '@goethe/core/internal'
 import type { StoredError } from '../errors.js'
 import { awaitedTypesMax, erasureTagsMax } from '../limits.js'
 import { dataOf, payloadOf } from '../values/payload.js'
@@ -218,7 +218,7 @@ export const sweptTag = 'journal:swept'
 export const triggerSet = 'TriggerSet'
 
 export function triggerTag(topic: string): string {
-  return prefixed('trigger:', topic)
+  return prefixedTag('trigger:', topic)
 }
 
 /** The router finds a wait by the first tag of each of its queries, and by their types. */
@@ -231,7 +231,7 @@ export function waitTags(match: readonly EventQueryItem[] = []): string[] {
 export const anyType = '*'
 
 export function awaitsTag(type: string): string {
-  return prefixed('awaits:', type)
+  return prefixedTag('awaits:', type)
 }
 
 export function namesAwaitedTypes({ tags }: LogEvent): boolean {
@@ -239,12 +239,12 @@ export function namesAwaitedTypes({ tags }: LogEvent): boolean {
 }
 
 export function waitTag(tag: string): string {
-  return prefixed('wait:', tag)
+  return prefixedTag('wait:', tag)
 }
 
 /** `erase` finds a run by these. The prefix hides them from commands that read all topics by a tag. */
 export function aboutTags(tags: readonly string[]): string[] {
-  return [...new Set(tags.map((tag) => prefixed('about:', tag)))].slice(0, erasureTagsMax)
+  return [...new Set(tags.map((tag) => prefixedTag('about:', tag)))].slice(0, erasureTagsMax)
 }
 
 /** The application's tags by which `erase` finds this entry. Those that were cut stay so. */
@@ -255,13 +255,4 @@ export function subjectsOf({ tags }: Entry): string[] {
 /** The key of an operation's timer. The empty name stands for the scheduled start of the run. */
 export function keyOf(id: string, name: string): string {
   return `${id}#${name}`
-}
-
-/** Cuts a tag that the prefix would make too long. */
-function prefixed(prefix: string, tag: string): string {
-  let text = prefix + tag
-  while (text.length * 3 > labelBytesMax && bytesOfText(text).length > labelBytesMax) {
-    text = text.replace(/.$/su, '')
-  }
-  return text
 }

@@ -42,6 +42,28 @@ type DataKey<Key, Member> = unknown extends Member ? Key : [Member] extends [Cod
  */
 export type IfChanged<Value, Argument> = unknown extends Value
   ? Argument
-  : [Stored<Value>] extends [Value]
-    ? never
-    : Argument
+  : true extends HasCode<Value>
+    ? Argument
+    : never
+
+/** It looks five levels deep, because a type may contain itself. */
+type HasCode<Value, Depth extends 0[] = []> = unknown extends Value
+  ? false
+  : Depth['length'] extends 5
+    ? false
+    : Value extends Kept
+      ? false
+      : Value extends Code
+        ? true
+        : HasCode<MemberOf<Value>, [...Depth, 0]>
+
+/** A symbol as a key usually is a brand, which exists only for the compiler. */
+type MemberOf<Value> = Value extends
+  | readonly (infer Item)[]
+  | ReadonlyMap<unknown, infer Item>
+  | ReadonlySet<infer Item>
+  ? Item
+  : { [Key in keyof Value]: unknown extends Value[Key] ? never : Value[Key] }[Exclude<
+      keyof Value,
+      symbol
+    >]

@@ -1,22 +1,48 @@
 /** The runs of workflows, as text for people. */
+import { readableJson } from '@goethe/core/internal'
 import type {
+  RunCounts,
+  RunStateName,
   RunDescription,
   RunStatus,
   RunWait,
   StoredError,
   TimelineEntry,
 } from '@goethe/workflows'
-import { formatTime } from './arguments/time.js'
-import { formatDuration } from './output/duration-text.js'
-import type { Colors } from './output/output.js'
-import { escapeControls } from './output/payload.js'
-import { fieldLines, tableLines } from './output/table.js'
+import { formatTime } from '../arguments/time.js'
+import { formatDuration } from '../output/duration-text.js'
+import type { Colors } from '../output/output.js'
+import { escapeControls } from '../output/payload.js'
+import { fieldLines, tableLines } from '../output/table.js'
 
 /** Characters of a value in a table. --json prints all of it. */
 const previewLength = 80
 
 export function runListLines(runs: readonly RunStatus[], colors: Colors): string[] {
   return tableLines(runs, runColumns, colors)
+}
+
+export function countLines(counts: RunCounts, workers: number | undefined): string[] {
+  const textOf = (state: RunStateName, count = counts[state]): string =>
+    `${count}${counts.partial?.includes(state) ? '+' : ''}`
+  const queued =
+    workers === undefined ? '' : `, of which ${textOf('running', counts.queued)} queued`
+  const others = ['waiting', 'completed', 'failed', 'cancelled'] as const
+  return fieldLines([
+    ['running', textOf('running') + queued],
+    ...others.map((state) => [state, textOf(state)] as const),
+    ['workers', String(workers ?? 'unknown without the right consume')],
+  ])
+}
+
+/** The values of a run may have maps, sets and bytes, which JSON would lose. */
+export function jsonOfRun(run: RunStatus): unknown {
+  return JSON.parse(readableJson(run)!)
+}
+
+/** The operations that ran after the run's failure. */
+export function aftermathText({ id, afterFailure = [] }: RunDescription): string {
+  return afterFailure.map(({ run, name }) => (run === id ? name : `${name} in ${run}`)).join(', ')
 }
 
 /** The facts of a run, and its timeline. */
@@ -33,12 +59,14 @@ export function runLines(
     ['parent', run.parent],
     ['tags', run.tags.join(' ')],
     ['started', formatTime(run.startedAt)],
+    ['begun', run.begunAt && formatTime(run.begunAt)],
     ['ended', endedAt && `${formatTime(endedAt)}, after ${tookText(run)}`],
     ...run.waits.map((wait) => ['waits', `${wait.name}: ${waitText(wait)}`] as const),
-    ['input', JSON.stringify(run.input)],
-    ['progress', JSON.stringify(run.progress)],
-    ['result', JSON.stringify(run.result)],
-    ['error', error && errorText(error)],
+    ['input', readableJson(run.input)],
+    ['progress', readableJson(run.progress)],
+    ['result', readableJson(run.result)],
+    ...(error ? errorLines(error) : []).map((line, at) => [at === 0 ? 'error' : '', line] as const),
+    ['after failure', aftermathText(run)],
   ]
   const known = fields.flatMap(([name, text]) =>
     text ? [[name, escapeControls(text)] as const] : [],
@@ -74,8 +102,20 @@ const timelineColumns = [
   { title: 'DETAILS', cell: (entry: TimelineEntry) => escapeControls(detailsOf(entry)) },
 ]
 
-function stateText({ state, isCancelling, isErased }: RunStatus): string {
-  return `${state}${isCancelling ? ', cancelling' : ''}${isErased ? ', erased' : ''}`
+function stateText({
+  state,
+  isQueued,
+  isCancelling,
+  isCancelIgnored,
+  isErased,
+}: RunStatus): string {
+  const name = isQueued ? (state === 'waiting' ? 'delayed' : 'queued') : state
+  const marks = [
+    isCancelling && 'cancelling',
+    isCancelIgnored && 'despite cancellation',
+    isErased && 'erased',
+  ]
+  return [name, ...marks].filter(Boolean).join(', ')
 }
 
 function tookText({ startedAt, endedAt }: RunStatus): string {
@@ -85,7 +125,7 @@ function tookText({ startedAt, endedAt }: RunStatus): string {
 function summaryOf({ error, waits, endedAt, result, progress }: RunStatus): string {
   if (error !== undefined) return errorText(error)
   if (waits.length > 0) return waits.map((wait) => `${wait.name}: ${waitText(wait)}`).join('; ')
-  return JSON.stringify(endedAt === undefined ? progress : result) ?? ''
+  return readableJson(endedAt === undefined ? progress : result) ?? ''
 }
 
 const eventTexts: Record<TimelineEntry['type'], string> = {
@@ -111,7 +151,7 @@ function detailsOf(entry: TimelineEntry): string {
   const { type, kind, value, error } = entry
   if (type === 'Waiting') return waitText(entry)
   if (error !== undefined) return errorText(error) + (entry.until ? `; ${waitText(entry)}` : '')
-  if (kind !== 'waitFor') return preview(JSON.stringify(value) ?? '')
+  if (kind !== 'waitFor') return preview(readableJson(value) ?? '')
   const event = value as { topic: string; sequence: number; type?: string } | null
   return event ? `${event.topic} #${event.sequence} ${event.type ?? ''}` : ''
 }
@@ -126,8 +166,16 @@ function waitText({ kind, until, match, child }: Partial<RunWait>): string {
   return parts.filter(Boolean).join(', ')
 }
 
-function errorText({ name, message }: StoredError): string {
-  return `${name}: ${message}`
+/** An error and its causes, each with its fields. */
+function errorLines(error: StoredError, prefix = ''): string[] {
+  const { name, message, stack: _, cause, ...fields } = error
+  const facts = Object.entries(fields).map(([field, value]) => `${field} ${String(value)}`)
+  const line = `${prefix}${name}: ${message}${facts.length > 0 ? ` (${facts.join(', ')})` : ''}`
+  return [line, ...(cause ? errorLines(cause, 'caused by ') : [])]
+}
+
+function errorText(error: StoredError): string {
+  return errorLines(error).join(', ')
 }
 
 function stackLines({ error }: TimelineEntry): string[] {

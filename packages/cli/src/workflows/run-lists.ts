@@ -1,0 +1,131 @@
+/** What `goethe workflows` does with many runs. */
+import type { RunStateName, RunStatus, WorkflowRuns } from '@goethe/workflows'
+import { confirm } from '../confirm.js'
+import { type LogCommandOptions, isJson } from '../log-command.js'
+import { escapeControls } from '../output/payload.js'
+import { plural } from '../output/quantity-text.js'
+import type { Shell } from '../shell.js'
+import { aftermathText, countLines, jsonOfRun, runListLines } from './run-view.js'
+
+export interface ListOptions extends LogCommandOptions {
+  state?: RunStateName | 'queued'
+  workflow?: string
+  tag?: string
+  limit?: number
+  yes?: true
+}
+
+/** The rows of a table without --limit. A table is in memory as a whole, and a log may have millions. */
+export const rowsDefault = 100
+const pageMax = 1000
+
+/** The runs whose clean-ups the question before a retry names. */
+const namedRunsMax = 10
+
+export async function list(shell: Shell, runs: WorkflowRuns, options: ListOptions): Promise<void> {
+  const { output, notes } = shell
+  if (isJson(options, output)) {
+    for await (const run of listed(shell, runs, options)) await output.json(jsonOfRun(run))
+    return
+  }
+  const { state, limit = rowsDefault } = options
+  const rows: RunStatus[] = []
+  for await (const run of listed(shell, runs, { ...options, limit: limit + 1 })) rows.push(run)
+  if (rows.length === 0) return notes.line(state === undefined ? 'no runs' : `no ${state} runs`)
+  await output.lines(runListLines(rows.slice(0, limit), output.colors))
+  if (rows.length > limit) await notes.line('There are more runs; --limit or --json lists them')
+}
+
+/** `workers` is undefined if the caller may not see them. */
+export async function count(
+  { output, notes }: Shell,
+  runs: WorkflowRuns,
+  options: ListOptions,
+  workers: number | undefined,
+): Promise<void> {
+  const counts = await runs.counts({ workflow: options.workflow, limit: options.limit })
+  if (isJson(options, output)) return output.json({ ...counts, workers })
+  await output.lines(countLines(counts, workers))
+  if (counts.isPartial) await notes.line('A count with + has stopped early; --limit counts further')
+}
+
+/** It lists the runs first, so that one which fails again is not retried twice. */
+export async function retryAll(
+  shell: Shell,
+  runs: WorkflowRuns,
+  options: ListOptions,
+): Promise<void> {
+  const { output, notes, signal } = shell
+  const { ids, children } = await failedRuns(shell, runs, options)
+  if (children > 0)
+    await notes.line(
+      `This leaves out ${plural(children, 'child run')}. Retry their parents, which retries both.`,
+    )
+  if (ids.length > 0) {
+    await noteCleanUps(shell, runs, ids)
+    await confirm(shell, `Retry ${plural(ids.length, 'failed run')}?`, options)
+  }
+  let retried = 0
+  for (const id of ids) {
+    signal.throwIfAborted()
+    if (await runs.retry(id).catch(unlessRemoved)) retried++
+  }
+  if (isJson(options, output)) return output.json({ retried })
+  await output.line(`${plural(retried, 'run')} will be continued by a worker`)
+}
+
+/** The oldest failure comes first. The retry of a child alone would do work that its parent has given up. */
+async function failedRuns(
+  shell: Shell,
+  runs: WorkflowRuns,
+  options: ListOptions,
+): Promise<{ ids: string[]; children: number }> {
+  const ids: string[] = []
+  let children = 0
+  for await (const run of listed(shell, runs, { ...options, state: 'failed' })) {
+    if (run.parent !== undefined) children++
+    else if (!run.isErased) ids.push(run.id)
+  }
+  return { ids: ids.reverse(), children }
+}
+
+async function noteCleanUps(
+  { notes, signal }: Shell,
+  runs: WorkflowRuns,
+  ids: string[],
+): Promise<void> {
+  let cleaned = 0
+  for (const id of ids) {
+    signal.throwIfAborted()
+    const run = await runs.describe(id).catch(unlessRemoved)
+    if (run?.afterFailure !== undefined && ++cleaned <= namedRunsMax)
+      await notes.line(escapeControls(`${id} ran after its failure: ${aftermathText(run)}`))
+  }
+  if (cleaned > 0)
+    await notes.line(
+      `${plural(cleaned, 'run')} ran operations after the failure. A retry does not undo them.`,
+    )
+}
+
+/** A sweep may remove a run after the list has found it. */
+function unlessRemoved(error: Error): undefined {
+  if (error.name !== 'UnknownRunError') throw error
+}
+
+async function* listed(
+  { signal }: Shell,
+  runs: WorkflowRuns,
+  { state, workflow, tag, limit = Infinity }: ListOptions,
+): AsyncGenerator<RunStatus> {
+  const search = { state: state === 'queued' ? 'running' : state, workflow, tag } as const
+  let after: string | undefined
+  let left = limit
+  do {
+    signal.throwIfAborted()
+    const page = await runs.list({ ...search, after, limit: Math.min(left, pageMax) })
+    const wanted = page.runs.filter(({ isQueued }) => state !== 'queued' || isQueued)
+    yield* wanted
+    left -= wanted.length
+    after = page.next
+  } while (left > 0 && after !== undefined)
+}

@@ -1,0 +1,149 @@
+import type { RunStatus } from '@goethe/workflows'
+import type { JSX } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { Dialog } from '../parts/dialog.js'
+import { Problem } from '../parts/notice.js'
+import { countText, plural } from '../parts/quantity.js'
+import { useAnswer } from '../parts/use-answer.js'
+import { runsOf } from './journals.js'
+
+interface RetryAllProps {
+  readonly topic: string
+  readonly tag: string | undefined
+  /** The failed runs that the page shows. */
+  readonly runs: readonly RunStatus[]
+  readonly onChange: () => void
+}
+
+interface DialogProps {
+  readonly topic: string
+  readonly workflow: string
+  readonly tag: string | undefined
+  readonly onClose: () => void
+}
+
+interface FailedRuns {
+  /** The oldest failure comes first. */
+  readonly runs: { id: string; hasCleanedUp: boolean }[]
+  /** The operations that these runs ran after their failures, without counters. */
+  readonly cleanUps: Set<string>
+  children: number
+}
+
+const namedOperationsMax = 10
+
+/** A button for each workflow among the runs. */
+export function RetryAll({ topic, tag, runs, onChange }: RetryAllProps): JSX.Element {
+  const [asked, setAsked] = useState<string>()
+  const workflows = new Set(
+    runs.flatMap(({ workflow, parent }) => (parent ? [] : (workflow ?? []))),
+  )
+  const close = (): void => {
+    setAsked(undefined)
+    onChange()
+  }
+  return (
+    <div class="actions">
+      {[...workflows].map((workflow) => (
+        <button
+          key={workflow}
+          type="button"
+          onClick={() => {
+            setAsked(workflow)
+          }}
+        >
+          Retry all of {workflow}
+        </button>
+      ))}
+      {asked !== undefined && (
+        <RetryAllDialog topic={topic} workflow={asked} tag={tag} onClose={close} />
+      )}
+    </div>
+  )
+}
+
+/** It lists the runs first, so that one which fails again is not retried twice. */
+function RetryAllDialog(props: DialogProps): JSX.Element {
+  const { topic, workflow, onClose } = props
+  const [withCleaned, setWithCleaned] = useState(false)
+  const [done, setDone] = useState(0)
+  const { result, problem } = useAnswer(workflow, {
+    load: (_, { signal }) => failedRuns(props, signal),
+  })
+  const { runs = [], cleanUps = [], children = 0 } = result ?? {}
+  const cleaned = runs.filter(({ hasCleanedUp }) => hasCleanedUp)
+  const chosen = runs.filter(({ hasCleanedUp }) => withCleaned || !hasCleanedUp)
+  const isOpen = useRef(true)
+  useEffect(() => () => (isOpen.current = false), [])
+  async function retry(): Promise<void> {
+    const journal = await runsOf(topic)
+    for (let at = done; at < chosen.length && isOpen.current; setDone(++at))
+      await journal.retry(chosen[at]!.id).catch(unlessRemoved)
+  }
+  return (
+    <Dialog
+      title={`Retry the failed runs of ${workflow}?`}
+      action={result ? `Retry ${plural(chosen.length, 'run')}` : 'Searching…'}
+      isReady={chosen.length > 0}
+      onAction={retry}
+      onClose={onClose}
+    >
+      <p>A worker continues each run at the operation that failed. All other results stay.</p>
+      {cleaned.length > 0 && (
+        <>
+          <p class="notice">
+            After the failure, {plural(cleaned.length, 'run')} ran{' '}
+            <b class="name">{[...cleanUps].slice(0, namedOperationsMax).join(', ')}</b>. A retry
+            does not undo that.
+          </p>
+          <label class="choice">
+            <input
+              type="checkbox"
+              checked={withCleaned}
+              disabled={done > 0}
+              onChange={({ currentTarget }) => {
+                setWithCleaned(currentTarget.checked)
+              }}
+            />
+            Retry such runs too
+          </label>
+        </>
+      )}
+      {children > 0 && (
+        <p>
+          This leaves out {plural(children, 'child run')}. Retry their parents, which retries both.
+        </p>
+      )}
+      {done > 0 && <p role="status">{countText(done)} retried so far.</p>}
+      <Problem text={problem} />
+    </Dialog>
+  )
+}
+
+async function failedRuns(
+  { topic, workflow, tag }: DialogProps,
+  signal?: AbortSignal,
+): Promise<FailedRuns> {
+  const journal = await runsOf(topic)
+  const found: FailedRuns = { runs: [], cleanUps: new Set(), children: 0 }
+  let after: string | undefined
+  do {
+    const page = await journal.list({ state: 'failed', workflow, tag, after })
+    const described = page.runs.map(({ id }) => journal.describe(id).catch(unlessRemoved))
+    for (const run of await Promise.all(described)) {
+      if (run?.parent !== undefined) found.children++
+      else if (run !== undefined && !run.isErased) {
+        found.runs.unshift({ id: run.id, hasCleanedUp: run.afterFailure !== undefined })
+        for (const { name } of run.afterFailure ?? [])
+          found.cleanUps.add(name.replace(/~\d+$/u, ''))
+      }
+    }
+    after = page.next
+  } while (after !== undefined && !signal?.aborted)
+  return found
+}
+
+/** A sweep may remove a run after the list has found it. */
+function unlessRemoved(error: Error): undefined {
+  if (error.name !== 'UnknownRunError') throw error
+}

@@ -1,0 +1,73 @@
+/**
+ * A run of a workflow has copies of the data that it is about, under prefixed tags that a redaction does not match.
+ * Only `erase` can remove them safely, because it ends the run first. So a redaction says that runs remain.
+ */
+import type { EventLogApi } from '../api/api.js'
+import type { EventQueryItem, TopicSelector } from '../api/read-api.js'
+import type { RedactOptions } from '../api/upkeep-api.js'
+import { isGoetheError } from '../errors.js'
+import { labelBytesMax } from '../limits.js'
+import { bytesOfText } from '../text/utf8.js'
+import { isSilenced, warn } from '../warnings/warn.js'
+
+const code = 'GOETHE_RUNS_NOT_ERASED'
+
+/** `erase` itself redacts by these tags. */
+const journalTag = /^(?:run|about|wait):/u
+
+/** Enough to name the journals, however many runs a tag has. */
+const sampleMax = 100
+
+/** The text lacks the tag, which may be personal data. */
+export async function warnOfRemainingRuns(
+  log: Pick<EventLogApi, 'read'>,
+  { match, dryRun, onWarning }: RedactOptions,
+): Promise<void> {
+  const items = [match].flat().filter(({ tags = [] }) => tags.some((tag) => !journalTag.test(tag)))
+  if (dryRun || items.length === 0 || isSilenced(code)) return
+  const runs = await runsAbout(log, '*', items, sampleMax).catch((error: unknown) => {
+    // The redaction is done, even if the log has closed since.
+    if (!isGoetheError(error)) throw error
+  })
+  for (const journal of runs?.keys() ?? []) {
+    warn(
+      code,
+      `The journal '${journal}' still has runs of workflows about the redacted tag, with their inputs and results. Call erase(tag) of these workflows, or run goethe redact '*' --tag TAG`,
+      { scope: {}, onWarning },
+    )
+  }
+}
+
+/** The journal that such a warning names; undefined for other warnings. */
+export function journalOfWarning(text: string): string | undefined {
+  return /^The journal '(.*)' still has runs/su.exec(text)?.[1]
+}
+
+/** The ids of the runs that have all tags of one of the items, by their journals. */
+export async function runsAbout(
+  log: Pick<EventLogApi, 'read'>,
+  topics: TopicSelector,
+  items: readonly EventQueryItem[],
+  limit?: number,
+): Promise<Map<string, Set<string>>> {
+  const runs = new Map<string, Set<string>>()
+  for (const prefix of ['about:', 'wait:']) {
+    const match = items.map(({ tags = [] }) => ({
+      tags: tags.map((tag) => prefixedTag(prefix, tag)),
+    }))
+    for await (const { topic, tags } of log.read(topics, { match, limit })) {
+      const id = tags.find((tag) => tag.startsWith('run:'))?.slice('run:'.length)
+      if (id !== undefined) runs.set(topic, (runs.get(topic) ?? new Set<string>()).add(id))
+    }
+  }
+  return runs
+}
+
+/** Cuts a tag that the prefix would make too long. */
+export function prefixedTag(prefix: string, tag: string): string {
+  let text = prefix + tag
+  while (text.length * 3 > labelBytesMax && bytesOfText(text).length > labelBytesMax) {
+    text = text.replace(/.$/su, '')
+  }
+  return text
+}
