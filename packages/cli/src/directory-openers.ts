@@ -11,7 +11,10 @@ import type * as Store from '@goethe/server/store'
 import { otherUserFailure } from './other-user.js'
 import type { Shell } from './shell.js'
 
-export const openStore: typeof Store.openStore = async (directory, options) => {
+export async function openStore(
+  directory: string,
+  options?: Parameters<typeof Store.openStore>[1],
+): ReturnType<typeof Store.openStore> {
   await refuseOtherUser(directory)
   return (await import('@goethe/server/store')).openStore(directory, options)
 }
