@@ -1,4 +1,3 @@
-import { adapted } from '../src/level/store/adapted-database.js'
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { TransferProgress } from '../src/contract/api/upkeep-api.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
@@ -330,12 +329,10 @@ export function transferTests(suite: Suite): void {
         await fill(s.log)
         const before = await everything(s.log)
         const chunks: Uint8Array[] = []
-        const hasSnapshots =
-          !suite.has('embedded') || adapted(s.database, '').supports.explicitSnapshots
         await s.log.exportTo(async (chunk) => {
           chunks.push(chunk)
           await s.log.append('a', payload('meanwhile'))
-          if (hasSnapshots) await s.log.trim('b', { before: 100 })
+          await s.log.trim('b', { before: 100 })
         })
         const restored = await s.another()
         await restored.log.importFrom(chunksOf(chunks))

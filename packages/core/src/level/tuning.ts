@@ -323,3 +323,6 @@ export const workerIdMax = 64
 
 /** How long an opening waits for the log of another tab. After a reload, the browser frees the lock a little late. */
 export const tabLockWaitMs = 3000
+
+/** The replaced and deleted entries that an export keeps in memory, on a store without snapshots. Beyond that, it fails. */
+export const undoBytesMax = 256 * 1024 * 1024

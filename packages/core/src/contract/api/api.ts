@@ -243,8 +243,8 @@ export interface EventLogApi {
   verify(options?: VerifyOptions): AsyncIterableIterator<VerifyStep>
   /**
    * Writes the log as one checksummed stream. With `after`, the export leaves out the events up to
-   * that id but still has the complete state of topics, consumers and producers. If the store has
-   * snapshots, the export shows the log at one moment, whatever is appended meanwhile. Rejects with
+   * that id but still has the complete state of topics, consumers and producers. The export shows
+   * the log at one moment, unless the log is read-only on a store without snapshots. Rejects with
    * GOETHE_CORRUPT, GOETHE_DIVERGED, GOETHE_IMPORT_INCOMPLETE, GOETHE_ABORTED, and with the errors of the sink.
    */
   exportTo(sink: ByteSink, options?: ExportOptions): Promise<TransferResult>

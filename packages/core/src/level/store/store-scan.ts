@@ -18,6 +18,9 @@ import type { OpenReads, ReadGeneration } from './open-reads.js'
 
 export type StoreEntry = [key: Uint8Array, value: Uint8Array]
 
+/** The database, or a snapshot that reads in its place. */
+export type ReadSource = Pick<Database, 'supports' | 'get' | 'getMany' | 'iterator'>
+
 export interface ScanOptions {
   reverse?: boolean
   limit?: number
@@ -42,7 +45,7 @@ export class StoreScan {
 
   /** `countRead` is called for each read. */
   constructor(
-    root: Database,
+    root: ReadSource,
     range: KeyRange,
     options: ScanOptions,
     reads: OpenReads,
@@ -121,7 +124,7 @@ export function ownValue<Value extends Uint8Array | undefined>(value: Value): Va
   return value?.length ? (new Uint8Array(value) as Value) : value
 }
 
-export function openIterator(root: Database, options: DatabaseRangeOptions): DatabaseIterator {
+export function openIterator(root: ReadSource, options: DatabaseRangeOptions): DatabaseIterator {
   try {
     return root.iterator(options)
   } catch (error) {

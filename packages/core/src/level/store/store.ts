@@ -25,6 +25,7 @@ import { claim, releaseClaim } from './store-claim.js'
 import { openLocked } from './store-directory.js'
 import { openError, throwReadError } from './store-errors.js'
 import {
+  type ReadSource,
   type ScanOptions,
   type StoreEntry,
   StoreScan,
@@ -36,6 +37,7 @@ import { adapted } from './adapted-database.js'
 import { checkLockable, lockInBrowser } from './sole-writer.js'
 import { type StoreLoss, watchStore } from './store-watch.js'
 import type { Unlock } from './tab-lock.js'
+import { UndoSnapshot } from './undo-snapshot.js'
 
 /**
  * One entry of a batch. Without `options`, key and value are bytes of the log, and the key is
@@ -79,12 +81,15 @@ export class Store {
   #stopWatching: (() => void) | undefined
   #unlock: Unlock | undefined
   #isReleased = false
+  readonly #role: StoreRole
+  readonly #undoSnapshots = new Set<UndoSnapshot>()
 
-  private constructor(given: AnyDatabase, durability: 'os' | 'fsync') {
+  private constructor(given: AnyDatabase, durability: 'os' | 'fsync', role: StoreRole) {
     const { root: original, prefix } = rootOf(given)
     const root = adapted(original, prefix)
     this.root = root
     this.#given = given
+    this.#role = role
     this.#prefix = prefix
     this.keyspaces = keyspaces(prefix)
     this.eventIndex = eventIndexOf(root, this.keyspaces.events.prefix)
@@ -118,7 +123,7 @@ export class Store {
     } catch (error) {
       throw openError(error, undefined)
     }
-    const store = new Store(database, durability)
+    const store = new Store(database, durability, role)
     claim(root, prefix)
     try {
       if (role !== 'reader') store.#unlock = await lockInBrowser(root, prefix)
@@ -149,7 +154,9 @@ export class Store {
     if (now !== undefined) return now[0]
     this.reads++
     const options = snapshot === undefined ? readViews : { snapshot, ...readViews }
-    return this.#counted(this.root.get(key, options)) as Promise<Uint8Array | undefined>
+    return this.#counted(this.#sourceOf(snapshot).get(key, options)) as Promise<
+      Uint8Array | undefined
+    >
   }
 
   async getMany(
@@ -161,7 +168,7 @@ export class Store {
     if (now !== undefined) return now
     this.reads++
     const options = snapshot === undefined ? readViews : { snapshot, ...readViews }
-    const values = this.#counted(this.root.getMany(keys, options)) as Promise<
+    const values = this.#counted(this.#sourceOf(snapshot).getMany(keys, options)) as Promise<
       (Uint8Array | undefined)[]
     >
     return this.durability === 'memory' ? (await values).map(ownValue) : values
@@ -173,7 +180,7 @@ export class Store {
     options: { reverse?: boolean; snapshot?: DatabaseSnapshot | undefined } = {},
   ): Promise<StoreEntry | undefined> {
     this.reads++
-    const iterator = openIterator(this.root, {
+    const iterator = openIterator(this.#sourceOf(options.snapshot), {
       reverse: options.reverse ?? false,
       limit: 1,
       ...range,
@@ -192,7 +199,7 @@ export class Store {
 
   /** Reads a range in order, `readAheadBytes` at a time. */
   scan(range: KeyRange, options: ScanOptions = {}): StoreScan {
-    return new StoreScan(this.root, range, options, this.openReads, () => {
+    return new StoreScan(this.#sourceOf(options.snapshot), range, options, this.openReads, () => {
       this.reads++
     })
   }
@@ -256,6 +263,17 @@ export class Store {
     }
   }
 
+  /** Like `snapshot`, but also on a database without snapshots, if this store makes all writes, one at a time. */
+  exportSnapshot(): DatabaseSnapshot | undefined {
+    const native = this.snapshot()
+    if (native !== undefined || this.#role === 'reader' || this.writesMax > 1) return native
+    const snapshot = new UndoSnapshot(this.root, this.written(), () => {
+      this.#undoSnapshots.delete(snapshot)
+    })
+    this.#undoSnapshots.add(snapshot)
+    return this.openReads.watch(snapshot)
+  }
+
   /**
    * Writes all operations or none, with the log's durability. A `lazy` write does not wait for the
    * disk.
@@ -271,7 +289,11 @@ export class Store {
       throw error
     }
     this.#withNextWrite = undefined
-    this.#lastWrite = batch.write(lazy ? lazyWrite : this.#writeOptions)
+    const options = lazy ? lazyWrite : this.#writeOptions
+    this.#lastWrite =
+      this.#undoSnapshots.size === 0
+        ? batch.write(options)
+        : this.#saveAndWrite(operations, batch, options)
     this.isDeleting = operations.some(({ type }) => type === 'del')
     try {
       await this.#lastWrite
@@ -345,6 +367,20 @@ export class Store {
     this.#stopWatching?.()
     this.#unlock?.()
     releaseClaim(rootOf(this.#given).root, this.#prefix)
+  }
+
+  #sourceOf(snapshot: DatabaseSnapshot | undefined): ReadSource {
+    return snapshot instanceof UndoSnapshot ? snapshot : this.root
+  }
+
+  async #saveAndWrite(
+    operations: readonly StoreOperation[],
+    batch: DatabaseBatch,
+    options: { sync: boolean },
+  ): Promise<void> {
+    const keys = operations.filter(isBytes).map(({ key }) => key)
+    await Promise.all(Array.from(this.#undoSnapshots, (snapshot) => snapshot.save(keys)))
+    await batch.write(options)
   }
 
   /** Counts a read as open until the promise settles. */

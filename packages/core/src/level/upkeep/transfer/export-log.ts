@@ -131,7 +131,7 @@ class Exporter {
     this.#after = after
     this.#writer = new ExportWriter(output)
     this.#options = options
-    this.#snapshot = store.snapshot()
+    this.#snapshot = store.exportSnapshot()
     this.#knownId = log.lastId()
     this.#features = log.format.features
     this.#marks = new ExportMarks({
