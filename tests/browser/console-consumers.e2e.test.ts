@@ -34,7 +34,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
 
     /** Lets a consumer give up so many events of a topic. */
     async function fail(topic: string, consumer: string, count: number): Promise<void> {
-      await log.append(
+      const { lastSequence } = await log.append(
         topic,
         Array.from({ length: count }, (_, at) => `job ${at + 1}`),
       )
@@ -43,7 +43,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
         deadLetter: 'failed',
       })) {
         await nack({ error: `${topic} refused ${event.sequence}` })
-        if (event.sequence === count) break
+        if (event.sequence === lastSequence) break
       }
     }
 
@@ -55,6 +55,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await fail('mails', 'sender', 30)
       // The same name has newer dead letters in the same topic.
       await fail('texts', 'sender', 2)
+      await log.schedule('texts', 'Good morning', { key: 'greeting', ...later })
       await fail('hooks', 'caller', 1)
       await log.append('polls', Array<string>(31).fill('poll'))
       for (const consumer of ['patient', 'mixed']) {
@@ -200,6 +201,8 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       expect(await page.locator('main button').count()).toBe(0)
       await open('consumers/fair?of=hooks&show=busiest')
       await page.getByText("you need the right read for the consumer's topics").waitFor()
+      await link('Scheduled –').click()
+      await page.getByText('To see these jobs, you need the right read').waitFor()
       await open('consumers/sender?of=mails')
       await page.getByRole('alert').waitFor()
       await open('database')
@@ -221,6 +224,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
         '': '.attention a.badge',
         'consumers?search=s': '.consumers',
         'consumers/sender?of=texts': '.jobs',
+        'consumers/sender?of=texts&show=scheduled': '.scheduled',
         'consumers/fair?of=hooks&show=busiest': '.busiest',
         ...(database && { database: '.checks' }),
       }
@@ -242,7 +246,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
         await page.getByRole('dialog').getByRole('button', { name: confirmation }).click()
       }
       await act('Retry all', 'Retry')
-      await texts('.counts b').toEqual(['0', '0', '0', '30'])
+      await texts('.counts b').toEqual(['0', '0', '0', '30', '0'])
       await page.getByText('no worker is running').waitFor()
       await act('Pause')
       await page.getByText('The consumer is paused').waitFor()
@@ -250,6 +254,38 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       expect([other!.failed, other!.paused]).toEqual([2, undefined])
       await act('Resume')
       await page.getByText('no worker is running').waitFor()
+    })
+
+    test('Discard all leaves the dead letters of others, and those that come after the click', async () => {
+      await fail('faxes', 'sender', 30)
+      await fail('cards', 'sender', 1)
+      await logIn('admin', 'consumers/sender?of=faxes')
+      await button('Discard all').click()
+      const dialog = page.getByRole('dialog', { name: 'Discard 30 failed jobs?' })
+      await dialog.waitFor()
+      await fail('faxes', 'sender', 1)
+      await texts('.counts .failed b').toEqual(['31'])
+      await dialog.getByRole('button', { name: 'Discard' }).click()
+      await jobs().toEqual(['faxes #31'])
+      const failed = async (topic: string) => (await log.cursors({ topic }))[0]!.failed
+      expect(await Promise.all(['faxes', 'cards', 'texts'].map(failed))).toEqual([1, 1, 2])
+    })
+
+    test('the page of a consumer lists the scheduled jobs of its topics, and runs one', async () => {
+      await log.schedule('tweets', 'Soon', { key: 'teaser', delayMs: later.delayMs / 2 })
+      await log.schedule('bills', 'For others', { key: 'bill', ...later })
+      await log.cursor(['texts', 'tweets'], 'poster').seek('end')
+      await log.cursor({ prefix: 'tw' }, 'counter').seek('end')
+      const keys = () => texts('.scheduled td:nth-child(3)')
+      await logIn('admin', 'consumers/counter?of=*:tw&show=scheduled')
+      await keys().toEqual(['teaser'])
+      await open('consumers/poster?of=*::texts:tweets')
+      await link(/^Scheduled 2 next: in /).click()
+      await keys().toEqual(['teaser', 'greeting'])
+      await button('Run now').first().click()
+      await page.getByRole('dialog').getByRole('button', { name: 'Run' }).click()
+      await texts('.counts b').toEqual(['0', '0', '0', '1', '1'])
+      expect(await log.scheduled('tweets')).toEqual([])
     })
 
     if (store !== 'PostgreSQL') return

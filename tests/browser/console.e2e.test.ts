@@ -143,7 +143,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await open('consumers?consumer=mails%3Amailer')
     await page.getByRole('cell', { name: 'The address does not exist' }).waitFor()
     const shown = () => page.locator('.counts b').allTextContents()
-    await expect.poll(shown, { timeout: waitMs }).toEqual(['1', '0', '0', '0'])
+    await expect.poll(shown, { timeout: waitMs }).toEqual(['1', '0', '0', '0', '0'])
     await page.getByRole('link', { name: 'mails-failed' }).click()
     await button('Retry all').click()
     await page.getByText('handle them again').waitFor()

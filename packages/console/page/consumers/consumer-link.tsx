@@ -3,7 +3,7 @@ import { linkTo } from '../parts/route.js'
 import { type CursorName, topicsOf } from '../server/cursors.js'
 
 /** What the page of a consumer can list. */
-export const views = ['failed', 'delayed', 'running', 'waiting', 'busiest'] as const
+export const views = ['failed', 'delayed', 'running', 'waiting', 'scheduled', 'busiest'] as const
 
 export type View = (typeof views)[number]
 

@@ -12,11 +12,13 @@ import { BusiestValues } from './busiest-values.js'
 import { ConsumerActions } from './consumer-actions.js'
 import { ConsumerFacts, PositionFacts, WhyJobsWait } from './consumer-facts.js'
 import { TopicsLink, type View, views } from './consumer-link.js'
+import { DiscardAll } from './discard-all.js'
 import { FailedJobs } from './failed-jobs.js'
 import { JobCounts } from './job-counts.js'
 import { DelayedJobs, RunningJobs, WaitingJobs } from './open-jobs.js'
 import { QueueChart } from './queue-chart.js'
 import { RetryAll } from './retry-all.js'
+import { ScheduledJobs, useSchedule } from './scheduled-jobs.js'
 import { retryingOf, troublesOf } from './trouble.js'
 
 const refreshMs = 2000
@@ -50,6 +52,7 @@ export function ConsumerPage({ name }: { name: CursorName }): JSX.Element {
         {cursor && (
           <div class="actions">
             <RetryAll cursor={cursor} onRetried={reload} />
+            <DiscardAll cursor={cursor} onDiscarded={reload} />
             <ConsumerActions cursor={cursor} onChange={reload} />
           </div>
         )}
@@ -78,18 +81,20 @@ function Jobs({ cursor, onChange }: { cursor: Cursor; onChange: () => void }): J
     everyMs: refreshMs,
   })
   const work = useLast(result)
+  const schedule = useSchedule(cursor, refreshMs)
   const longer = lengths.find((one) => one > length)
   const list = { length, onMore: longer && (() => setLength(longer)) }
   return (
     <>
       <WhyJobsWait cursor={cursor} work={work} />
       <ConsumerFacts cursor={cursor} work={work} />
-      <JobCounts cursor={cursor} work={work} view={view} />
+      <JobCounts cursor={cursor} work={work} schedule={schedule.result} view={view} />
       <Problem text={problem} />
       {view === 'failed' && <FailedJobs cursor={cursor} onSettled={onChange} />}
       {work && view === 'delayed' && <DelayedJobs cursor={cursor} work={work} {...list} />}
       {work && view === 'running' && <RunningJobs cursor={cursor} work={work} {...list} />}
       {work && view === 'waiting' && <WaitingJobs cursor={cursor} work={work} {...list} />}
+      {view === 'scheduled' && <ScheduledJobs cursor={cursor} schedule={schedule} />}
       {work && view === 'busiest' && (
         <BusiestValues cursor={cursor} limit={work.backlog?.limitEach} />
       )}

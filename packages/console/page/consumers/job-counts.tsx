@@ -1,24 +1,27 @@
 import type { JSX } from 'preact'
 import { countText } from '../parts/quantity.js'
-import { ageText } from '../parts/time.js'
+import { ageText, agoText } from '../parts/time.js'
 import type { Cursor } from '../server/answers.js'
 import type { ConsumerWork } from '../server/consumer-work.js'
 import { valueText } from './busiest-values.js'
 import { type View, linkToConsumer } from './consumer-link.js'
+import type { Schedule } from './scheduled-jobs.js'
 import { waitingText } from './trouble-badges.js'
 import { retryingOf } from './trouble.js'
 
 interface JobCountsProps {
   readonly cursor: Cursor
   readonly work: ConsumerWork | undefined
+  readonly schedule: Schedule | undefined
   readonly view: View
 }
 
 /** The number of jobs in each state. Each one is the link to its list. */
-export function JobCounts({ cursor, work, view }: JobCountsProps): JSX.Element {
+export function JobCounts({ cursor, work, schedule, view }: JobCountsProps): JSX.Element {
   const { failed = 0, retrying: delayed = 0, postponed = 0, oldestWaitingAt } = cursor
   const retrying = retryingOf(cursor)
   const [longest] = work?.running ?? []
+  const [next] = schedule?.events ?? []
   const limitEach = work?.backlog?.limitEach
   const [busiest] = limitEach?.busiest ?? []
   const kinds = [
@@ -61,6 +64,12 @@ export function JobCounts({ cursor, work, view }: JobCountsProps): JSX.Element {
         'Waiting',
         waitingText(cursor),
         oldestWaitingAt && `oldest: ${ageText(oldestWaitingAt)}`,
+      )}
+      {card(
+        'scheduled',
+        'Scheduled',
+        schedule ? `${countText(schedule.events.length)}${schedule.isPartial ? '+' : ''}` : '–',
+        next && `next: ${agoText(next.at)}`,
       )}
       {limitEach &&
         card(

@@ -1,17 +1,11 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
-import { Dialog } from '../parts/dialog.js'
 import { Empty, Problem } from '../parts/notice.js'
 import { changeQuery, linkTo, route } from '../parts/route.js'
-import { agoText, timeText, zone } from '../parts/time.js'
+import { zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { pathOf } from '../server/path.js'
-import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
-import { Labels } from '../topics/labels.js'
-import { previewsOf } from '../topics/previews.js'
-import { RunDialog } from './run-dialog.js'
-import { type ScheduledEvent, conditionText, recurrenceText } from './scheduled-event.js'
+import { ScheduledEvents } from './scheduled-events.js'
 import { readScheduled } from './scheduled-page.js'
 
 const refreshMs = 2000
@@ -30,9 +24,6 @@ export function ScheduledList(): JSX.Element {
     },
   )
   const events = result?.events ?? []
-  const [running, setRunning] = useState<ScheduledEvent>()
-  const [outcome, setOutcome] = useState<string>()
-  const [removing, setRemoving] = useState<ScheduledEvent>()
   return (
     <main>
       <header class="title">
@@ -43,7 +34,7 @@ export function ScheduledList(): JSX.Element {
         </div>
       </header>
       <Problem text={problem} />
-      <p role="status">{outcome}</p>
+      <ScheduledEvents events={events} onChange={reload} />
       {!isAllowed && <Empty>Enter the name of a topic that you may read.</Empty>}
       {result !== undefined && events.length === 0 && (
         <Empty>
@@ -51,9 +42,6 @@ export function ScheduledList(): JSX.Element {
             ? `There are no ${after === undefined ? '' : 'later '}scheduled events.`
             : `The search has found no such key${result.next === undefined ? '' : ' so far'}.`}
         </Empty>
-      )}
-      {events.length > 0 && (
-        <ScheduledTable events={events} onRun={setRunning} onRemove={setRemoving} />
       )}
       <p class="actions">
         {after !== undefined && <a href={linkTo(['scheduled'], { topic, key })}>First events</a>}
@@ -63,37 +51,6 @@ export function ScheduledList(): JSX.Element {
           </a>
         )}
       </p>
-      {running && (
-        <RunDialog
-          event={running}
-          onRun={(text) => {
-            setOutcome(text)
-            reload()
-          }}
-          onClose={() => {
-            setRunning(undefined)
-          }}
-        />
-      )}
-      {removing && (
-        <Dialog
-          title="Remove the scheduled event?"
-          action="Remove"
-          onAction={async () => {
-            const parts = ['v1', 'topics', removing.topic, 'scheduled', removing.key]
-            await call(pathOf(parts), { method: 'DELETE' })
-            reload()
-          }}
-          onClose={() => {
-            setRemoving(undefined)
-          }}
-        >
-          <p>
-            The log will not append <b>{removing.key}</b> to <b>{removing.topic}</b>.
-            {removing.recurrence && ' This ends all its occurrences.'}
-          </p>
-        </Dialog>
-      )}
     </main>
   )
 }
@@ -111,80 +68,5 @@ function Search({ name, label, hint }: { name: string; label: string; hint: stri
         changeQuery({ [name]: event.currentTarget.value, after: undefined })
       }}
     />
-  )
-}
-
-interface TableProps {
-  readonly events: readonly ScheduledEvent[]
-  readonly onRun: (event: ScheduledEvent) => void
-  readonly onRemove: (event: ScheduledEvent) => void
-}
-
-function ScheduledTable({ events, onRun, onRemove }: TableProps): JSX.Element {
-  const previews = previewsOf(events)
-  return (
-    <table class="scheduled">
-      <caption class="hidden">Scheduled events</caption>
-      <thead>
-        <tr>
-          <th scope="col">Due</th>
-          <th scope="col">Topic</th>
-          <th scope="col">Key</th>
-          <th scope="col">Type and tags</th>
-          <th scope="col">Unless</th>
-          <th scope="col">Payload</th>
-          <th scope="col">
-            <span class="hidden">Actions</span>
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {events.map((event, at) => (
-          <tr key={event.position}>
-            <td class="time">
-              {timeText(event.at)}
-              <br />
-              {agoText(event.at)}
-            </td>
-            <td class="name">
-              <a href={linkTo(['scheduled'], { topic: event.topic })}>{event.topic}</a>
-            </td>
-            <td class="name">
-              {event.key}
-              <div class="quiet">{recurrenceText(event)}</div>
-            </td>
-            <td class="labels">
-              <Labels event={event} topic={may('read', '*') ? undefined : event.topic} />
-            </td>
-            <td class="name">{conditionText(event)}</td>
-            <td class="preview">
-              <div>{previews[at]}</div>
-            </td>
-            <td class="buttons">
-              {may('append', event.topic) && (
-                <>
-                  <button
-                    type="button"
-                    onClick={() => {
-                      onRun(event)
-                    }}
-                  >
-                    Run now
-                  </button>
-                  <button
-                    type="button"
-                    onClick={() => {
-                      onRemove(event)
-                    }}
-                  >
-                    Remove
-                  </button>
-                </>
-              )}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
   )
 }

@@ -10,10 +10,12 @@ export interface ScheduledPage {
 }
 
 interface ScheduledQuery {
-  readonly topic: string | undefined
+  readonly topic?: string | undefined
+  /** Instead of a topic. */
+  readonly prefix?: string | undefined
   /** A key, or a part of one. */
-  readonly key: string | undefined
-  readonly after: string | undefined
+  readonly key?: string | undefined
+  readonly after?: string | undefined
 }
 
 const pageSize = 50
@@ -22,11 +24,12 @@ const searchPageSize = 1000
 const searchPagesMax = 20
 
 export async function readScheduled(
-  { topic, key, after }: ScheduledQuery,
+  { topic, prefix, key, after }: ScheduledQuery,
   options: RequestOptions,
 ): Promise<ScheduledPage> {
   const read = async (query: Parameters<typeof pathOf>[1]): Promise<ScheduledPage['events']> =>
-    (await call<ScheduledPage>(pathOf(['v1', 'scheduled'], { topic, ...query }), options)).events
+    (await call<ScheduledPage>(pathOf(['v1', 'scheduled'], { topic, prefix, ...query }), options))
+      .events
   if (key === undefined) {
     const events = await read({ after, limit: pageSize })
     const isFull = events.length === pageSize || isLarge(events)

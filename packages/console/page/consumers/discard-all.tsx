@@ -1,0 +1,93 @@
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { Dialog } from '../parts/dialog.js'
+import { countText, plural } from '../parts/quantity.js'
+import type { Cursor } from '../server/answers.js'
+import { mayInAll } from '../server/cursors.js'
+import { pathOf } from '../server/path.js'
+import { call } from '../server/request.js'
+import { may } from '../server/rights.js'
+import { topicsText } from './consumer-link.js'
+import { findLetters } from './own-letters.js'
+
+interface DiscardProps {
+  readonly cursor: Cursor
+  readonly onDiscarded: () => void
+}
+
+/** The button that discards the dead letters of a consumer, and leaves those of all others. */
+export function DiscardAll({ cursor, onDiscarded }: DiscardProps): JSX.Element {
+  const last = cursor.lastDeadLetter
+  // A job that fails after the click must stay, because the operator has not seen it.
+  const [asked, setAsked] = useState<Cursor>()
+  return (
+    <>
+      {last && may('admin', last.topic) && mayInAll('admin', cursor) && (
+        <button type="button" onClick={() => setAsked(cursor)}>
+          Discard all
+        </button>
+      )}
+      {asked && (
+        <DiscardDialog
+          cursor={asked}
+          onDiscarded={onDiscarded}
+          onClose={() => setAsked(undefined)}
+        />
+      )}
+    </>
+  )
+}
+
+function DiscardDialog({
+  cursor,
+  onDiscarded,
+  onClose,
+}: DiscardProps & { onClose: () => void }): JSX.Element {
+  const [count, setCount] = useState<number>()
+  const [closing] = useState(() => new AbortController())
+  useEffect(() => () => closing.abort(), [closing])
+  return (
+    <Dialog
+      title={`Discard ${plural(cursor.failed ?? 0, 'failed job')}?`}
+      action="Discard"
+      dismissal={count === undefined ? 'Cancel' : 'Stop'}
+      isDangerous
+      onAction={() => discardLetters(cursor, closing.signal, setCount).finally(onDiscarded)}
+      onClose={onClose}
+    >
+      <p>
+        <b>{cursor.consumer}</b> of {topicsText(cursor)} never gets these jobs back. Their copies
+        stay in {cursor.lastDeadLetter!.topic}, and the dead letters of other consumers do not
+        change.
+      </p>
+      <p role="status">{count !== undefined && `${countText(count)} discarded so far`}</p>
+    </Dialog>
+  )
+}
+
+async function discardLetters(
+  cursor: Cursor,
+  signal: AbortSignal,
+  onCount: (count: number) => void,
+): Promise<void> {
+  const { topic, sequence: last } = cursor.lastDeadLetter!
+  const path = pathOf(['v1', 'topics', topic, 'settle'])
+  // The search may meet dead letters that are settled already, so their number must not end it.
+  const owner = { ...cursor, failed: Infinity }
+  let sequence: number | undefined = last
+  for (let count = 0; sequence !== undefined && count < cursor.failed!;) {
+    const { letters, next } = await findLetters(owner, { topic, sequence }, { signal })
+    const answers = await Promise.all(
+      letters.map(({ event: { id } }) =>
+        call<{ settled: boolean }>(path, {
+          method: 'POST',
+          body: { id, action: 'discard' },
+          signal,
+        }),
+      ),
+    )
+    count += answers.filter(({ settled }) => settled).length
+    onCount(count)
+    sequence = next
+  }
+}
