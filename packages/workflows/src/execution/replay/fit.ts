@@ -15,7 +15,8 @@ export class Fit {
   readonly #replay: Replay
   readonly #call: Call
   #oldPaths: PathBeforeRetry[] | undefined
-  #hasPassedAdded = false
+  /** The added step before which it has last looked ahead. */
+  #checkedStep: Begun | undefined
   #hasLookedAhead = false
 
   constructor(replay: Replay, call: Call) {
@@ -42,8 +43,11 @@ export class Fit {
         delayedWinner(replay) ??
         lostCancellation(state, replay)
       )
-    if (this.#hasPassedAdded) return undefined
-    this.#hasPassedAdded = true
+    const isHarmless =
+      this.#checkedStep !== undefined && !replay.isHoldingBack && state.cancellation === undefined
+    if (isHarmless || this.#checkedStep === replay.awaited)
+      return shiftedCounter(state, replay.path)
+    this.#checkedStep = replay.awaited
     // The step that looks added may be the first effect of a reversed race, so the answer must come before it runs.
     const ahead = await this.#dryRun(state, ({ awaited }) => awaited)
     const misfit = shiftedCounter(state, ahead.path) ?? lostCancellation(state, ahead)
@@ -90,7 +94,9 @@ export class Fit {
       await replay.catchUp()
       const next = replay.ending === undefined ? choose(replay) : undefined
       if (next === undefined) return replay
-      await replay.pass(next)
+      // The actual replay may have got an outcome that is not stored yet.
+      const outcome = this.#replay.path.begun.get(next.name)?.ended?.outcome
+      await (outcome === undefined ? replay.pass(next) : replay.deliver(outcome))
     }
   }
 }

@@ -15,11 +15,11 @@ export function earliestOutcome(state: RunState, open: Iterable<Begun>): Done | 
 }
 
 /** Marks the added operations of the turn that has just ended. */
-export function markAdded(state: RunState, path: Path, open: ReadonlyMap<string, Begun>): void {
+export function markAdded(state: RunState, path: Path): void {
   const { reactions, operations } = state
   for (const begun of path.turn.began) {
     const isKnown = operations.has(begun.name) || reactions.causeOf(begun.name) !== undefined
-    begun.isAdded = isKnown ? reactions.isAdded(begun.name) : hasPassed(state, path, begun, open)
+    begun.isAdded = isKnown ? reactions.isAdded(begun.name) : hasPassed(state, path, begun)
     if (begun.isAdded) path.hasDeviated = true
   }
 }
@@ -33,22 +33,26 @@ export function awaitedStep(state: RunState, path: Path, open: Iterable<Begun>):
   )
 }
 
-/** True if the run had passed the place of this unknown operation. */
-function hasPassed(
+/** New work after a removed step looks added too. It keeps the journal's order, unless a race or a counter is at stake. */
+export function isOrderAtStake(
   state: RunState,
   path: Path,
-  begun: Begun,
-  open: ReadonlyMap<string, Begun>,
+  open: Iterable<Begun>,
+  awaited: Begun,
 ): boolean {
+  return (
+    [...open].some(({ isAdded }) => !isAdded) ||
+    missingBehind(state, path, awaited).some((name) => name !== withoutCounter(name))
+  )
+}
+
+/** True if the run had passed the place of this unknown operation. */
+function hasPassed(state: RunState, path: Path, begun: Begun): boolean {
   const { cause, recorded } = begun.turn
   if (state.isFormat1) return followsAtOnce(state, path, begun)
-  if (recorded !== undefined) return true
-  if (!cause?.isAdded || cause.operation.isWait) return false
-  // Several added steps look like new work after a removed one. So they count only where the order matters.
-  const missing = missingBehind(state, path, begun)
-  const hasRival = [...open.values()].some(({ isAdded, turn }) => !isAdded && turn !== begun.turn)
-  return missing.some(
-    (name) => hasRival || state.cancellation !== undefined || name !== withoutCounter(name),
+  return (
+    recorded !== undefined ||
+    (cause?.isAdded === true && missingBehind(state, path, begun).length > 0)
   )
 }
 

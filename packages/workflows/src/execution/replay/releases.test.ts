@@ -55,6 +55,22 @@ test.each([
   expect(await released(program, options)).toEqual(['completed', 'ship', 'audit', 'report'])
 })
 
+test('steps that are added before a race and within it leave it decided', async () => {
+  const program: Program = async (run, act, isNew) => {
+    if (isNew) await act('check').then(() => act('note'))
+    const approved = Promise.resolve(isNew && act('audit')).then(() =>
+      run.sleep('approved', minute),
+    )
+    await act(
+      await Promise.race([
+        approved.then(() => 'ship'),
+        run.sleep('deadline', day).then(() => 'refund'),
+      ]),
+    )
+  }
+  expect(await released(program)).toEqual(['completed', 'ship', 'check', 'note', 'audit'])
+})
+
 test('a run stops if an added wait would reverse its race', async () => {
   expect(
     await released(racing(async (run, _act, isNew) => isNew && run.sleep('cool', day))),

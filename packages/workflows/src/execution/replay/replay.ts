@@ -14,8 +14,8 @@ import type { Operation } from '../operation.js'
 import type { Control } from '../run-object.js'
 import { valueFor } from '../run-value.js'
 import { callSite } from './call-site.js'
-import { awaitedStep, earliestOutcome, markAdded } from './order.js'
-import { type Begun, Path } from './path.js'
+import { awaitedStep, earliestOutcome, isOrderAtStake, markAdded } from './order.js'
+import { type Begun, Path, withoutCounter } from './path.js'
 import { guardRejections } from './rejection-guard.js'
 
 /** How the call has ended: it has returned, it wants to continue, it has thrown, or it cannot go on. */
@@ -64,11 +64,17 @@ export class Replay {
     this.#options = { isDry, awaitsAdded, hasSites }
   }
 
-  /** The added step for which other outcomes wait. */
+  /** The added step that keeps the function from the run's place. */
   get awaited(): Begun | undefined {
     return this.#options.awaitsAdded
       ? awaitedStep(this.#state(), this.path, this.open.values())
       : undefined
+  }
+
+  /** True if that step has a rival, or decides a counter. */
+  get isHoldingBack(): boolean {
+    const { awaited, path, open } = this
+    return awaited !== undefined && isOrderAtStake(this.#state(), path, open.values(), awaited)
   }
 
   /** The stored outcome that the function gets next. */
@@ -78,7 +84,7 @@ export class Replay {
       begun === awaited || (begun.isAdded && begun.operation.isWait === true)
     return earliestOutcome(
       this.#state(),
-      awaited ? [...open.values()].filter(mayEnd) : open.values(),
+      this.isHoldingBack ? [...open.values()].filter(mayEnd) : open.values(),
     )
   }
 
@@ -115,9 +121,17 @@ export class Replay {
     return this.#react(outcome, () => promise.reject(thrown))
   }
 
-  /** Lets a dry run go on without the result of an operation. */
-  pass({ name, operation: { kind } }: Begun): Promise<void> {
-    return this.deliver({ name, kind, value: kind === 'decide' ? [] : undefined })
+  /** Lets a dry run go on without executing an operation. The result of its namesake is likely to have the right shape. */
+  pass({ name, given, operation: { kind } }: Begun): Promise<void> {
+    const namesake = this.#state().outcomes.find(
+      (other) =>
+        withoutCounter(other.name) === given && other.kind === kind && other.error === undefined,
+    )
+    return this.deliver({
+      name,
+      kind,
+      value: namesake?.value ?? (kind === 'decide' ? [] : undefined),
+    })
   }
 
   /** What the journal lacks of the turns since the last call. The turn that ends the function begins nothing. */
@@ -194,7 +208,7 @@ export class Replay {
     this.#stopGuard?.()
     this.#stopGuard = undefined
     path.endTurn()
-    markAdded(this.#state(), path, this.open)
+    markAdded(this.#state(), path)
   }
 
   #guard(): void {

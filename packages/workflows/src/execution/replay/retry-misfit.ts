@@ -11,8 +11,11 @@ export class PathBeforeRetry {
   readonly #undone: ReadonlySet<string>
   /** The operations that began after the first undone error. Each may have an outcome, or have used its key. */
   readonly #later = new Map<string, Begun>()
-  /** Those of them that a loop began for its further items, after it had caught an undone error. */
+  /** Those of them that a loop may have begun for its further items, after it had caught an undone error. */
   readonly #ofLaterItems = new Set<string>()
+
+  /** Those of them that repeat the very call that had failed. */
+  readonly #repetitions = new Set<string>()
 
   constructor({ path, ending }: Replay, undone: ReadonlySet<string>) {
     this.#old = path
@@ -20,13 +23,19 @@ export class PathBeforeRetry {
     const first = path.turns.findIndex(({ cause }) => cause !== undefined && undone.has(cause.name))
     // The operations of the last turn never ran.
     const turns = first < 0 ? [] : path.turns.slice(first, ending === undefined ? undefined : -1)
+    const hasCollected =
+      ending !== undefined && 'thrown' in ending && 'errors' in Object(ending.thrown)
     for (const begun of turns.flatMap(({ began }) => began)) {
       this.#later.set(begun.name, begun)
-      const isOfLaterItem =
-        this.#ofLaterItems.has(begun.turn.cause!.name) ||
-        nearestCause(begun, (cause) => undone.has(cause.name) && isSameCode(cause, begun)) !==
-          undefined
-      if (isOfLaterItem) this.#ofLaterItems.add(begun.name)
+      if (nearestCause(begun, (cause) => undone.has(cause.name) && isSameCode(cause, begun)))
+        this.#repetitions.add(begun.name)
+      const before = begun.turn.cause!.name
+      if (
+        this.#repetitions.has(begun.name) ||
+        this.#ofLaterItems.has(before) ||
+        (hasCollected && undone.has(before))
+      )
+        this.#ofLaterItems.add(begun.name)
     }
   }
 
@@ -74,6 +83,14 @@ export class PathBeforeRetry {
     if (!isSameCode(was, now)) return false
     if (was.turn.cause?.name === now.turn.cause?.name)
       return agree(was.site?.awaits, now.site?.awaits)
+    // The loop has not got to the item to which the operation belonged.
+    const head = nearestCause(was, ({ name }) => this.#repetitions.has(name))
+    if (
+      head !== undefined &&
+      !hadEnded(path.begun.get(head.name), now.turn) &&
+      !this.#repetitions.has(was.name)
+    )
+      return false
     if (!old.isRepeated(was.given) && !path.isRepeated(now.given) && !catchesOtherItem(was, now))
       return true
     // A counter is right only if the operation has kept its place among those that both paths have.
