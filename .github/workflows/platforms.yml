@@ -12,9 +12,9 @@ permissions:
 jobs:
   platforms:
     runs-on: ubuntu-latest
-    # The steps install Debian packages, such as Wine and PostgreSQL.
+    # The steps install Debian packages, such as PostgreSQL. One part needs the Wine of Debian 13.
     container:
-      image: node:20-bookworm
+      image: node:20-trixie
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4

@@ -12,8 +12,11 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
+  platforms:
+    uses: ./.github/workflows/platforms.yml
+
   packages:
-    needs: test
+    needs: [test, platforms]
     runs-on: ubuntu-latest
     permissions:
       contents: read
@@ -27,7 +30,7 @@ jobs:
       - run: npm run release
 
   image:
-    needs: test
+    needs: [test, platforms]
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4

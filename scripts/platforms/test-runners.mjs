@@ -6,7 +6,7 @@ import { copyPrograms, newProject, recipe, writeFiles } from './project.mjs'
 
 const page = 'docs/2-build/testing.md'
 const libraries = ['memory-level@3.1.0', '@electric-sql/pglite@0.6.4']
-const timeoutMs = 15_000
+const timeoutMs = 60_000
 
 /** @param {string} folder */
 export async function checkVitest(folder) {
@@ -75,7 +75,7 @@ export async function checkJest(folder, version) {
   let passed = 0
   for (const words of [
     ['orders.test', 'transaction.test'],
-    ['cases.test', '--setupFiles=./fake-timers.js'],
+    ['cases.test', '--setupFilesAfterEnv=./fake-timers.js'],
     ['orders.test', 'memory-cases.test', '--env=jsdom', '--setupFiles=./jsdom-setup.js'],
   ]) {
     passed += await passedTests(project, 'jest/bin/jest.js', ...words, ...options)

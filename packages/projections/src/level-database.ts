@@ -2,6 +2,7 @@
 
 /** The part of an abstract-level database that the store uses. */
 export interface LevelDatabase {
+  readonly status?: string
   sublevel(name: string[], options: { keyEncoding: 'utf8'; valueEncoding: 'utf8' }): LevelSublevel
 }
 
@@ -19,6 +20,7 @@ export interface LevelSublevel {
   /** The database that contains it, and the prefix of its keys there. */
   readonly db: object
   readonly prefix: string
+  open?(): Promise<void>
   get(key: string): Promise<string | undefined>
   getMany(keys: string[]): Promise<(string | undefined)[]>
   iterator(range: LevelRange): AsyncIterable<[string, string]>

@@ -7,7 +7,12 @@ export function openSublevel(
   database: LevelDatabase | OlderLevelDatabase,
   [outer, inner]: [string, string],
 ): LevelSublevel {
-  if (!isOlder(database)) return database.sublevel([outer, inner], text)
+  if (!isOlder(database)) {
+    const sublevel = database.sublevel([outer, inner], text)
+    // By itself it opens with `queueMicrotask`, which Jest's fake timers stop. Its calls report a failure.
+    if (database.status === 'open') sublevel.open?.().catch(() => undefined)
+    return sublevel
+  }
   const level = database.sublevel(outer, text).sublevel(inner, text)
   const get = (key: string): Promise<string | undefined> =>
     level.get(key).catch((error: { code?: unknown }) => {
