@@ -6,9 +6,9 @@ import { MemoryLevel } from 'memory-level'
 const log = await EventLog.open(new MemoryLevel())
 await log.append('videos', 'faust.mov')
 const encode = (_file, { signal }) => sleep(3_600_000, undefined, { signal })
+const worker = log.consumer('videos', 'encoder', { maxAttempts: 1, deadLetter: 'videos-failed' })
 
 //#region
-const worker = log.consumer('videos', 'encoder', { maxAttempts: 1, deadLetter: 'videos-failed' })
 const running = worker.run((event, { signal }) => encode(event.text(), { signal }), {
   handlerTimeoutMs: 100,
   onError: (error) => console.log(error.code), //=> GOETHE_DELIVERY_EXPIRED

@@ -34,6 +34,7 @@ const pages = [
   'docs/2-build/testing.md',
   'docs/2-build/modelling.md',
   'docs/1-start/coming-from.md',
+  'docs/1-start/from-bullmq.md',
   'docs/4-deploy/deploying.md',
   'docs/5-operate/backup.md',
   'docs/2-build/events.md',
