@@ -25,9 +25,12 @@ export function markAdded(state: RunState, path: Path): void {
 }
 
 /** The added step for which the other outcomes wait, if any. An added wait could delay them forever. */
-export function awaitedStep(state: RunState, path: Path, open: Iterable<Begun>): Begun | undefined {
-  if (!path.hasDeviated) return undefined
-  return [...open].find(
+export function awaitedStep(
+  state: RunState,
+  path: Path,
+  open: readonly Begun[],
+): Begun | undefined {
+  return open.find(
     (begun) =>
       begun.isAdded && !begun.operation.isWait && missingBehind(state, path, begun).length > 0,
   )

@@ -31,7 +31,7 @@ export type Call = (control: Control) => unknown
 export interface ReplayOptions {
   /** True if nobody executes its operations. None of its errors counts then. Default: false. */
   readonly isDry?: boolean
-  /** If false, no outcome waits for an added step. Default: true. */
+  /** If false, no outcome waits for an added step that is unfinished. Default: true. */
   readonly awaitsAdded?: boolean
   /** Notes the call site of each operation. Default: only if a retry has changed the run's path. */
   readonly hasSites?: boolean
@@ -66,9 +66,11 @@ export class Replay {
 
   /** The added step that keeps the function from the run's place. */
   get awaited(): Begun | undefined {
-    return this.#options.awaitsAdded
-      ? awaitedStep(this.#state(), this.path, this.open.values())
-      : undefined
+    if (!this.path.hasDeviated) return undefined
+    const state = this.#state()
+    const mayHold = ({ name }: Begun): boolean =>
+      this.#options.awaitsAdded || state.operations.get(name)?.done !== undefined
+    return awaitedStep(state, this.path, [...this.open.values()].filter(mayHold))
   }
 
   /** True if that step has a rival, or decides a counter. */
