@@ -3,6 +3,7 @@ import { GoetheError, type LogEvent } from '@goethe/core'
 import type { LogHistory } from './log-history.js'
 import type { CheckedProjection } from './projection-options.js'
 import type { Progress } from './versions.js'
+import type { ProjectionHold } from './hold.js'
 
 interface ContinuityContext extends Pick<
   CheckedProjection<unknown>,
@@ -10,6 +11,7 @@ interface ContinuityContext extends Pick<
 > {
   readonly name: string
   readonly history: LogHistory
+  readonly hold?: Pick<ProjectionHold, 'excusesTrims' | 'checked'>
   readonly isOfOneTopic: boolean
   storedProgress(): Promise<Progress | undefined>
 }
@@ -60,6 +62,7 @@ export class Continuity {
     const next = events.filter(({ id }) => id > progress.lastId)
     if (next.length === 0 && events.length > 0) return
     const gap = await this.#gapBefore(progress, next)
+    this.#context.hold?.checked()
     if (gap === undefined) return
     // Another instance may have applied the events in time.
     const stored = await storedProgress()
@@ -78,9 +81,11 @@ export class Continuity {
     if (isCounted && next.every(({ sequence }, at) => sequence === last.sequence + 1 + at))
       return undefined
     const sinceId = beganWhole === true && lastId > 0n ? lastId : BigInt(since ?? 0)
+    // Without a query, a hold lets no event go that is not applied, so a trim means that somebody has released it.
+    const allowsTrims = skipTrimmed || (match !== undefined && this.#context.hold?.excusesTrims)
     const [fate, trimmed] = await Promise.all([
       this.checkLog(progress),
-      skipTrimmed ? undefined : history.trimmedAfter(lastId > sinceId ? lastId : sinceId),
+      allowsTrims ? undefined : history.trimmedAfter(lastId > sinceId ? lastId : sinceId),
     ])
     if (skipTrimmed) return undefined
     if (trimmed !== undefined) return { topic: trimmed, isCertain: match === undefined }
@@ -113,7 +118,8 @@ function gapError(name: string, { topic, isCertain }: Gap): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_NOT_FOUND',
     `Projection '${name}' ${isCertain ? 'has' : 'may have'} missed events that were removed from topic ` +
-      `'${topic}'. Set 'skipTrimmed' to accept that, or give it a higher 'version' to build it from the rest`,
+      `'${topic}'. Set 'skipTrimmed' to accept that, or give it a higher 'version' to build it from the rest. ` +
+      "The option 'hold' prevents such trims",
     { details: { topic } },
   )
 }

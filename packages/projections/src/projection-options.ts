@@ -38,6 +38,12 @@ export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQ
    */
   skipTrimmed?: boolean | undefined
   /**
+   * Keeps retention and trims from removing events that the projection has not applied, also while it does not run. The
+   * log stores that in the cursor `projection-NAME`, which needs the right `consume`. To end it, pass `false`, which
+   * deletes the cursor. Default: the projection leaves that cursor as it is.
+   */
+  hold?: boolean | undefined
+  /**
    * The version of the read model, 1 or higher. If it is higher than the stored one, the read model is rebuilt
    * from all events. Default: 1.
    */
@@ -105,6 +111,7 @@ export function checkProjection<Transaction>(
     'apply',
     'applyRedacted',
     'skipTrimmed',
+    'hold',
     'version',
     'create',
     'publish',
@@ -135,6 +142,7 @@ export function checkProjection<Transaction>(
   if (create !== undefined) checkFunction('create', create, store)
   if (publish !== undefined) checkFunction('publish', publish, store)
   checkFunction('onError', onError)
+  checkBoolean('hold', rest.hold)
   return {
     ...rest,
     store,

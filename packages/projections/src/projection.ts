@@ -48,6 +48,7 @@ import {
   isReplaced,
   isSamePosition,
 } from './versions.js'
+import { ProjectionHold } from './hold.js'
 
 export interface ProjectionRunOptions {
   /** Ends the call with GOETHE_ABORTED, after the transaction in progress. */
@@ -81,6 +82,7 @@ export class Projection<
   readonly #history: LogHistory
   readonly #continuity: Continuity
   readonly #reporter: Reporter
+  readonly #hold: ProjectionHold
   readonly #standby: Standby<Transaction>
   /** Number of calls of `run` that have not ended. */
   #runs = 0
@@ -144,6 +146,7 @@ export class Projection<
     }
     this.#source = source
     this.#reporter = new Reporter(log, source.topics, { ...checked, name: checked.store.name })
+    this.#hold = new ProjectionHold(log, source, checked)
     this.#model = new ReadModel(this.#options, source)
     this.#history = new LogHistory(log, source.topics)
     this.#standby = new Standby({
@@ -157,6 +160,7 @@ export class Projection<
       ...this.#options,
       name: this.#options.store.name,
       history: this.#history,
+      hold: this.#hold,
       isOfOneTopic: this.#selector.type === 'topic',
       storedProgress: () => this.#model.progress(),
     })
@@ -214,6 +218,7 @@ export class Projection<
         throw error
       } finally {
         if (this.#runs === 0) this.#reporter.flush()
+        if (this.#runs === 0) await this.#hold.flush()
       }
     })
   }
@@ -238,7 +243,7 @@ export class Projection<
   async close(): Promise<void> {
     this.#closing.abort()
     await Promise.allSettled(this.#calls)
-    await this.#reporter.close()
+    await Promise.all([this.#reporter.close(), this.#hold.close()])
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -259,6 +264,7 @@ export class Projection<
         if (signal.aborted || isGoetheError(error, 'GOETHE_CLOSED')) throw error
         await this.#checkNoReplica(error)
         standsBy ||= ReplacedError.is(error)
+        if (standsBy) this.#hold.replaced()
         this.#report(error, attempts, 'retrying')
         await attempts.waitAfter(error, signal)
       }
@@ -276,6 +282,7 @@ export class Projection<
         if (!ReplacedError.is(error) && !isOfNewerEvent(error)) throw error
         const endId = id ?? (await this.#history.endId())
         if (ReplacedError.is(error)) {
+          this.#hold.replaced()
           if (await this.#standby.awaitReplacement(endId, signal)) return
         } else if (await this.#standby.awaitOthers(endId, signal)) return
         else throw error
@@ -323,6 +330,7 @@ export class Projection<
       if (shownId !== undefined) standing = await this.#model.publish(checked, shownId)
       if (standing.shownId !== undefined || !isSamePosition(standing.progress, checked)) continue
       this.#reporter.applied(standing.progress.lastId)
+      this.#hold.applied(standing.progress.lastId)
       return standing
     }
   }
@@ -350,6 +358,7 @@ export class Projection<
   ): Promise<Standing> {
     let standing = before
     let logId: string | undefined
+    await this.#hold.beforeRead(before.progress.lastId)
     for await (const read of this.#batches({
       ...options,
       from: { after: before.progress.lastId },
@@ -366,6 +375,7 @@ export class Projection<
         standing = await attempts.with(events, () => this.#model.apply(batch, checked))
         const { lastId } = standing.progress
         this.#reporter.applied(lastId)
+        this.#hold.applied(lastId)
         left = left.filter(({ id }) => id > lastId)
         // Another instance has moved the position, so the rest must continue that one.
         if (lastId !== last.id && left.length > 0)

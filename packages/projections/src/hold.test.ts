@@ -1,0 +1,107 @@
+import { EventLog } from '@goethe/core'
+import { type ManualClock, manualClock } from '@goethe/core/testing'
+import { MemoryLevel } from 'memory-level'
+import { beforeEach, expect, test, vi } from 'vitest'
+import { levelTally } from '../tests-support/level-tally.js'
+import type { Tally } from '../tests-support/tally.js'
+import { Projection, type ProjectionOptions } from './index.js'
+
+let log: EventLog
+let tally: Tally
+let clock: ManualClock
+
+beforeEach(async () => {
+  log = await EventLog.open(new MemoryLevel())
+  tally = levelTally(new MemoryLevel())
+  clock = manualClock()
+  await log.append('orders', ['a', 'b'])
+  return () => Promise.all([log.close(), tally[Symbol.asyncDispose]()])
+})
+
+function holding(options: Partial<ProjectionOptions<unknown>> = {}): Projection<unknown> {
+  return new Projection(log, 'orders', { ...tally.projection(1), clock, hold: true, ...options })
+}
+
+async function leftByTrim(): Promise<string[]> {
+  await log.trim('orders', { before: 100 })
+  return (await log.read('orders').toArray()).map((event) => event.text())
+}
+
+test('a trim removes only what the projection has applied, also before and after it runs', async () => {
+  await using projection = holding()
+  expect(await log.trim('orders', { before: 3 })).toMatchObject({
+    count: 0,
+    heldBy: 'projection-tally',
+  })
+  await projection.catchUp()
+  await log.append('orders', 'c')
+  expect(await leftByTrim()).toEqual(['c'])
+})
+
+test('a running projection moves its hold after a pause, and when it closes', async () => {
+  await using projection = holding()
+  const running = projection.run()
+  await projection.catchUp()
+  expect(await leftByTrim()).toEqual(['a', 'b'])
+  clock.advance(1000)
+  await expect.poll(leftByTrim, { timeout: 20_000 }).toEqual([])
+  await projection.catchUp({ upTo: await log.append('orders', 'c') })
+  await projection.close()
+  await running
+  expect(await leftByTrim()).toEqual([])
+})
+
+test('a call that applies nothing does not move the hold', async () => {
+  await using projection = holding()
+  await projection.catchUp()
+  const cursor = vi.spyOn(log, 'cursor')
+  await projection.catchUp()
+  expect(cursor).not.toHaveBeenCalled()
+})
+
+test('with a query, it lets other events go, and reports no gap for them', async () => {
+  const onError = vi.fn<(error: unknown) => void>()
+  const paid = { type: 'Paid', payload: 'paid' }
+  await using projection = holding({ match: { types: ['Paid'] }, onError })
+  await log.append('orders', paid)
+  await projection.catchUp()
+  await log.append('orders', ['other', paid, 'later'])
+  expect(await leftByTrim()).toEqual(['paid', 'later'])
+  await projection.catchUp()
+  expect(await tally.read()).toEqual(['3 paid', '5 paid'])
+  expect(onError).not.toHaveBeenCalled()
+})
+
+test('a gap from a time without the hold is still reported', async () => {
+  const onError = vi.fn<(error: unknown) => void>()
+  const options = { match: { types: ['Paid'] }, onError }
+  await using before = holding({ ...options, hold: undefined })
+  await before.catchUp()
+  await log.append('orders', { type: 'Paid' })
+  await leftByTrim()
+  await using after = holding(options)
+  await after.catchUp()
+  expect(String(onError.mock.calls[0]?.[0])).toContain('may have missed')
+})
+
+test('the earlier version leaves the events that a new one has yet to apply', async () => {
+  await using first = holding()
+  await first.catchUp()
+  await using failing = holding({ version: 2, apply: () => Promise.reject(new Error('Not yet')) })
+  await expect(failing.catchUp()).rejects.toThrow('Not yet')
+  await first.catchUp({ upTo: await log.append('orders', 'c') })
+  expect(await leftByTrim()).toEqual(['a', 'b', 'c'])
+  await using second = holding({ version: 2 })
+  await second.catchUp()
+  expect(await leftByTrim()).toEqual([])
+})
+
+test('the hold stays without the option, and false deletes its cursor', async () => {
+  await holding().close()
+  await using without = holding({ hold: undefined })
+  await without.catchUp()
+  expect(await leftByTrim()).toEqual(['a', 'b'])
+  await using released = holding({ hold: false })
+  await released.catchUp()
+  expect(await log.cursors()).toEqual([])
+})

@@ -1,0 +1,128 @@
+/**
+ * The option `hold`. A projection has its position in another database, so a holding cursor follows that position. The
+ * cursor moves only after a transaction, and so a crash leaves it holding too much instead of too little.
+ */
+import { type BasicLogApi, isGoetheError } from '@goethe/core'
+import { Serial } from '@goethe/core/contract'
+import { warn } from '@goethe/core/internal'
+import type { CheckedProjection } from './projection-options.js'
+import { type Source, activeProgress, decodeVersions } from './versions.js'
+
+/** The cursor moves at most this often while the projection runs, because each move is a write. */
+const pauseMs = 1000
+
+/** A restart of the server or a change of the leader must cause no warning. */
+const quietFailuresMax = 10
+
+interface HoldOptions extends Pick<CheckedProjection<unknown>, 'hold' | 'version' | 'clock'> {
+  readonly store: Pick<CheckedProjection<unknown>['store'], 'name' | 'readState'>
+}
+
+export class ProjectionHold {
+  readonly #log: BasicLogApi
+  readonly #source: Source
+  readonly #options: HoldOptions
+  readonly #name: string
+  readonly #moves = new Serial()
+  /** Where this instance has put the cursor. `isOwn` is false if another version has needed events too. */
+  #place: { readonly id: bigint; readonly isOwn: boolean } | undefined
+  #isReleased = false
+  #excusesTrims = false
+  #isClosed = false
+  #failures = 0
+  /** Defined while a move is due. */
+  #cancelTimer: (() => void) | undefined
+
+  constructor(log: BasicLogApi, source: Source, options: HoldOptions) {
+    this.#log = log
+    this.#source = source
+    this.#options = options
+    this.#name = `projection-${options.store.name.replaceAll(':', '%3A')}`
+    // A new cursor holds all events, also before the projection runs.
+    if (options.hold) log.cursor(source.topics, this.#name, { hold: true })
+  }
+
+  /** Call this before a read of the events after this id. Rejects if the log cannot do what the option says. */
+  async beforeRead(lastId: bigint): Promise<void> {
+    const { hold } = this.#options
+    if (hold && this.#place === undefined) {
+      const position = await this.#log.cursor(this.#source.topics, this.#name).position()
+      this.#excusesTrims = position !== undefined && position.id <= lastId
+    }
+    if (hold && lastId < (this.#place?.id ?? Infinity)) await this.#moves.run(() => this.#move())
+    if (hold !== false || this.#isReleased) return
+    await this.#log.cursor(this.#source.topics, this.#name).delete()
+    this.#isReleased = true
+  }
+
+  /** True if the hold is older than the trims since the last check, which then have removed no event that matches. */
+  get excusesTrims(): boolean {
+    return this.#excusesTrims
+  }
+
+  /** The projection has looked for trims since `beforeRead`. */
+  checked(): void {
+    this.#excusesTrims = this.#place !== undefined
+  }
+
+  /** The read model has the events up to this id. */
+  applied(lastId: bigint): void {
+    if (this.#options.hold && !(this.#place?.isOwn && this.#place.id === lastId)) this.#plan()
+  }
+
+  /** Another version moves the cursor from now on. */
+  replaced(): void {
+    this.#place = undefined
+  }
+
+  /** Makes a due move now. It never rejects, because a cursor that stays behind loses nothing. */
+  async flush(): Promise<void> {
+    if (this.#cancelTimer === undefined) return this.#moves.settled()
+    this.#cancelTimer()
+    this.#cancelTimer = undefined
+    try {
+      await this.#moves.run(() => this.#move())
+      this.#failures = 0
+    } catch (error) {
+      if (isGoetheError(error, 'GOETHE_CLOSED')) return
+      this.#plan()
+      if (++this.#failures <= quietFailuresMax) return
+      const message =
+        `Projection '${this.#options.store.name}' cannot move its hold, so the log keeps the events that it has ` +
+        `applied: ${String(error)}. Remove the cause; the projection keeps trying`
+      warn('GOETHE_HOLD_NOT_STORED', message, { scope: this, subject: '' })
+    }
+  }
+
+  close(): Promise<void> {
+    this.#isClosed = true
+    return this.flush()
+  }
+
+  #plan(): void {
+    if (this.#isClosed) return
+    this.#cancelTimer ??= this.#options.clock.setTimer(
+      () => void this.flush(),
+      pauseMs,
+      'background',
+    )
+  }
+
+  /** All versions share the cursor. While a new one is built, the slower one counts, and neither query does. */
+  async #move(): Promise<void> {
+    const versions = decodeVersions(await this.#options.store.readState())
+    if (activeProgress(versions, this.#options.version) === undefined) return
+    const { current, next = current } = versions!
+    const id = next.lastId < current.lastId ? next.lastId : current.lastId
+    const isOwn = next === current
+    const { topics, match } = this.#source
+    const cursor = this.#log.cursor(topics, this.#name, {
+      hold: true,
+      match: isOwn ? match : undefined,
+    })
+    // Unlike a seek, a read also stores the query.
+    if (isOwn && match !== undefined) await cursor.read({ from: { after: id }, limit: 1 }).toArray()
+    else await cursor.seek({ after: id })
+    this.#place = { id, isOwn }
+  }
+}
