@@ -288,6 +288,23 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       expect(await log.scheduled('tweets')).toEqual([])
     })
 
+    test('a topic leads to its holder, which shows its losses after a release', async () => {
+      await log.append('faxes', ['sent', 'one', 'two'])
+      for await (const { ack } of log.consumer('faxes', 'faxer', { hold: true })) {
+        await ack()
+        break
+      }
+      await logIn('admin', 'topics/faxes')
+      await link('faxer').click()
+      await button('Release events').click()
+      await button('Release').click()
+      await button('Hold events').waitFor()
+      await log.trim('faxes', { before: 4 })
+      await open('')
+      await link('2 jobs lost').click()
+      await page.getByText('2 unfinished jobs, the last').waitFor()
+    })
+
     if (store !== 'PostgreSQL') return
 
     test('the page Database replaces Cluster, has no password, and tells of an outage', async () => {

@@ -18,6 +18,25 @@ beforeEach(async () => {
   return remove
 })
 
+test('an operator sees who holds a topic, releases it, and sees what is lost', async () => {
+  await goethe(['consume', 'a', '--consumer', 'billing', '--hold', '--drain'])
+  await goethe(['append', 'a'], { input: 'unfinished' })
+  const { stderr } = await goethe(['retention', 'a', '--count', '1'])
+  expect(stderr).toMatch(/consumer billing of topic 'a'.*goethe hold .* --release/)
+  expect((await goethe(['hold', 'a', 'biling', '--release'])).code).toBe(3)
+  await goethe(['hold', 'a', 'billing', '--release'])
+  await goethe(['trim', 'a', '--before', 'seq:9', '--yes'])
+  expect(jsonLines((await goethe(['cursors'])).stdout)).toMatchObject([{ hold: false, lost: 1 }])
+  await goethe(['append', 'a'], { input: 'next' })
+  const next = await goethe(['consume', 'a', '--consumer', 'billing', '--drain'])
+  expect(next.stderr).toContain('has lost 1 unfinished event to')
+})
+
+test('a retention for a topic without events says so, because the name may be wrong', async () => {
+  const { code, stderr } = await goethe(['retention', 'b', '--count', '5'])
+  expect([code, stderr]).toEqual([0, expect.stringContaining('There is no topic b yet')])
+})
+
 describe('a command announces what it removes', () => {
   test('trim, also with --yes', async () => {
     const { code, stderr } = await goethe(['trim', 'a', '--before', '2026-01-03', '--yes'])

@@ -42,6 +42,11 @@ export const commandTable: Readonly<Record<string, readonly ListedCommand[]>> = 
       load: async () => (await import('./commands/pause.js')).resumeCommand,
     },
     {
+      synopsis: 'hold [options] <topics> <consumer>',
+      description: 'Keep the unfinished events of a consumer, or release them.',
+      load: async () => (await import('./commands/hold.js')).holdCommand,
+    },
+    {
       synopsis: 'dead-letters [options] <topic>',
       description: 'List dead letters, or retry or discard them.',
       load: async () => (await import('./commands/dead-letters.js')).deadLettersCommand,

@@ -140,6 +140,14 @@ groups:
         annotations:
           summary: An event has waited for consumer {{ $labels.consumer }} of {{ $labels.job }} for over an hour, or the consumer is too far behind to tell.
           action: Run `goethe cursors`. Start, resume or add workers, or delete a consumer that nobody needs.
+      - alert: GoetheJobsAreLost
+        expr: time() - max by (namespace, job, topics, consumer) (goethe_consumer_last_loss_seconds) < 3600
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: Retention or a trim has removed events that consumer {{ $labels.consumer }} of {{ $labels.job }} had not finished.
+          action: Run `goethe cursors`. Protect the consumer with `goethe hold`, or delete it if nobody needs it.
       - alert: GoetheFilesAreDamaged
         expr: goethe_log_damaged_segments > 0
         for: 5m

@@ -32,6 +32,7 @@ interface Options extends LogCommandOptions, MatchOptions, LimitOptions, Command
   tty?: true
   from?: Exclude<ConsumerOptions['from'], undefined>
   inheritProgress?: true
+  hold?: true
   parallel: number
   stopTimeout?: number
   ackTimeout: number
@@ -122,6 +123,7 @@ export function consumeCommand(shell: Shell): Command {
       'start position of a new consumer (default: start)',
       positionParser(),
     )
+    .option('--hold', 'keep trim and retention from removing events that it has not processed')
     .option('--inherit-progress', 'continue from the other topics that this consumer had before')
     .option('-n, --limit <number>', 'stop after this many events', parseCount)
     .option('--drain', 'stop when no events are left instead of waiting for new ones')
@@ -214,6 +216,7 @@ async function consume(
       orderBy,
       from: options.from,
       inheritProgress: options.inheritProgress,
+      hold: options.hold,
       onWarning: (message) => void shell.notes.line(`goethe: ${escapeControls(message)}`),
       maxInFlight: options.maxInFlight ?? (exec === undefined ? printedInFlight : parallel),
       // A command that runs must keep its event through a short outage, as a handler of `run` does.

@@ -74,7 +74,8 @@ again only after goethe dead-letters --replay. A count with a + has stopped at a
       `POSITION is the last committed event, and LAG the number of events after it that are not processed
 yet, including those that the consumer's query leaves out. AHEAD is the number of acknowledged events
 after it. HOLDS says whether trim and retention keep the events that the consumer has not processed.
-The columns PAUSED and LIMIT appear if a consumer is paused or has a limit.`,
+The columns PAUSED and LIMIT appear if a consumer is paused or has a limit. LOST appears if trim or
+retention has removed events that a consumer had not processed; goethe hold prevents that.`,
       `goethe seek moves a consumer, and goethe delete TOPIC --consumer NAME deletes it. goethe projections
 lists the projections.`,
     ],
@@ -179,6 +180,11 @@ const columns = [
 ]
 
 const optionalColumns = [
+  {
+    title: 'LOST',
+    cell: ({ lost }: CursorDescription) => (lost ? formatCount(lost) : ''),
+    right: true,
+  },
   { title: 'PAUSED', cell: ({ paused }: CursorDescription) => (paused ? 'yes' : '') },
   { title: 'LIMIT', cell: ({ limit }: CursorDescription) => (limit ? limitText(limit) : '') },
 ]

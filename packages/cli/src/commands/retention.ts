@@ -1,4 +1,4 @@
-import type { EventLogApi, Retention } from '@goethe/core'
+import { type EventLogApi, type Retention, isGoetheError } from '@goethe/core'
 import { type Command, Option } from 'commander'
 import { canAsk, confirm } from '../confirm.js'
 import { parseAge } from '../arguments/duration.js'
@@ -12,6 +12,7 @@ import { plural } from '../output/quantity-text.js'
 import { removalByRetention, removalText } from '../removal.js'
 import { retentionText } from '../output/retention-text.js'
 import type { Shell } from '../shell.js'
+import { noteHolders } from '../holders.js'
 
 interface Options extends LogCommandOptions {
   age?: number
@@ -46,6 +47,7 @@ export function retentionCommand(shell: Shell): Command {
         if (wanted) await announce(shell, log, topic, wanted, options)
         if (wanted !== undefined) await log.setRetention(topic, wanted)
         const retention = wanted === undefined ? (await log.describe(topic)).retention : wanted
+        if (retention !== null) await noteHolders(shell, log, topic)
         if (isJson(options, output)) return output.json({ topic, retention })
         await output.line(`${escapeControls(topic)} ${retentionText(retention)}`)
       })
@@ -79,8 +81,17 @@ async function announce(
   retention: Retention,
   options: Options,
 ): Promise<void> {
-  const removal = await ifAllowed(removalByRetention(log, topic, retention))
+  const removal = await ifAllowed(removalByRetention(log, topic, retention)).catch(
+    (error: unknown) => {
+      if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return 'no topic' as const
+      throw error
+    },
+  )
   const name = escapeControls(topic)
+  if (removal === 'no topic')
+    return shell.notes.line(
+      `There is no topic ${name} yet. It gets the retention with its first event.`,
+    )
   if (removal === undefined) {
     await shell.notes.line(
       `The number of events to remove is unknown: you have no right to read ${name}.`,

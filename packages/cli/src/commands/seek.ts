@@ -107,7 +107,7 @@ async function moveConsumer(
   options: Options,
 ): Promise<void> {
   const { output, notes } = shell
-  const cursor = log.cursor(topic, consumer, { hold: options.hold })
+  const cursor = log.cursor(topic, consumer)
   // Sequences do not tell a position in several topics.
   const isSeveral = isOverSeveral(topic)
   // A caller who may consume a topic does not always have the right to read it.
@@ -116,7 +116,9 @@ async function moveConsumer(
   if (target !== undefined && from !== undefined) {
     await notes.line(moveText(consumer, from.sequence, target.sequence))
   }
-  await cursor.seek(position as Exclude<Position, { cursor: string }>)
+  await log
+    .cursor(topic, consumer, { hold: options.hold })
+    .seek(position as Exclude<Position, { cursor: string }>)
   if (target !== undefined) return print(shell, target.next, options)
   const { id = 0n, sequence = 0 } = (await cursor.position()) ?? {}
   if (isJson(options, output))

@@ -10,6 +10,7 @@ import { trimPositionParser } from '../arguments/position.js'
 import { plural } from '../output/quantity-text.js'
 import { removalBefore, removalText } from '../removal.js'
 import type { Shell } from '../shell.js'
+import { noteHolders } from '../holders.js'
 
 interface Options extends LogCommandOptions {
   before: bigint | number
@@ -54,6 +55,7 @@ export function trimCommand(shell: Shell): Command {
           )
         }
         const result = await log.trim(topic, { before })
+        if (result.heldBy !== undefined) await noteHolders(shell, log, topic)
         if (json) return output.json({ topic, ...result })
         const held = result.heldBy
         await output.line(

@@ -48,6 +48,10 @@ export function ConsumerFacts({ cursor, work }: FactsProps): JSX.Element {
           'none'
         )}
       </Fact>
+      <Fact name="Lost to retention or trims">
+        {cursor.lastLostAt &&
+          `${plural(cursor.lost!, 'unfinished job')}, the last ${agoText(cursor.lastLostAt)}`}
+      </Fact>
       <Fact name="Shared limit">
         {limit && (
           <>

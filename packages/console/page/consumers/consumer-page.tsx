@@ -20,6 +20,7 @@ import { QueueChart } from './queue-chart.js'
 import { RetryAll } from './retry-all.js'
 import { ScheduledJobs, useSchedule } from './scheduled-jobs.js'
 import { retryingOf, troublesOf } from './trouble.js'
+import { HoldAction } from './hold-action.js'
 
 const refreshMs = 2000
 
@@ -54,6 +55,7 @@ export function ConsumerPage({ name }: { name: CursorName }): JSX.Element {
             <RetryAll cursor={cursor} onRetried={reload} />
             <DiscardAll cursor={cursor} onDiscarded={reload} />
             <ConsumerActions cursor={cursor} onChange={reload} />
+            <HoldAction cursor={cursor} onChange={reload} />
           </div>
         )}
       </header>

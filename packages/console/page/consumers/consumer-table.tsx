@@ -34,6 +34,7 @@ const states: Record<Trouble, { text: string; look: string }> = {
   failed: { text: 'Failures', look: 'failed' },
   stalled: { text: 'Stalled', look: 'failed' },
   retrying: { text: 'Retrying', look: 'caution' },
+  lost: { text: 'Lost jobs', look: 'failed' },
   paused: { text: 'Paused', look: 'caution' },
 }
 

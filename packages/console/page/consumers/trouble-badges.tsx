@@ -6,6 +6,7 @@ import { type View, linkToConsumer } from './consumer-link.js'
 import { type Trouble, retryingOf, troublesOf } from './trouble.js'
 
 const badges: Record<Trouble, { look: string; view: View; text(cursor: Cursor): string }> = {
+  lost: { look: 'failed', view: 'waiting', text: ({ lost }) => `${plural(lost!, 'job')} lost` },
   failed: { look: 'failed', view: 'failed', text: ({ failed }) => plural(failed!, 'dead letter') },
   stalled: {
     look: 'failed',

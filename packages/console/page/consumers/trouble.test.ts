@@ -14,6 +14,8 @@ const old = { waiting: 3, oldestWaitingAt: ago(10) }
 test.each<[string, Partial<Cursor>, string[]]>([
   ['postponed jobs are no trouble', { retrying: 2, postponed: 2 }, []],
   ['one failing job among postponed ones is trouble', { retrying: 2, postponed: 1 }, ['retrying']],
+  ['a recent loss is trouble', { lost: 9, lastLostAt: ago(60) }, ['lost']],
+  ['an old loss is no trouble', { lost: 9, lastLostAt: ago(8 * 24 * 60) }, []],
   ['old jobs without progress have stalled', old, ['stalled']],
   ['a queue that moves has not stalled', { ...old, updatedAt: ago(1) }, []],
   ['a queue behind a running job has not stalled', { ...old, running: 1 }, []],

@@ -3,14 +3,18 @@ import type { Cursor } from '../server/answers.js'
 import { replayConsumer } from '../server/dead-letter.js'
 
 /** The worst comes first. */
-const troubles = ['failed', 'stalled', 'retrying', 'paused'] as const
+const troubles = ['lost', 'failed', 'stalled', 'retrying', 'paused'] as const
 
 export type Trouble = (typeof troubles)[number]
 
 const stalledAfterMs = 300_000
 
+/** Nobody can undo a loss, so it stops being a trouble after a while. The page of the consumer still shows it. */
+const lossShownMs = 7 * 24 * 3_600_000
+
 export function troublesOf(cursor: Cursor, now = Date.now()): Trouble[] {
   const has = {
+    lost: cursor.lastLostAt !== undefined && now - Date.parse(cursor.lastLostAt) < lossShownMs,
     failed: (cursor.failed ?? 0) > 0,
     stalled: isStalled(cursor, now),
     retrying: retryingOf(cursor) > 0,

@@ -63,6 +63,8 @@ export interface Cursor {
   readonly isWaitingPartial?: true
   readonly oldestWaitingAt?: string
   readonly hold: boolean
+  readonly lost?: number
+  readonly lastLostAt?: string
   readonly acknowledgedAhead: number
   readonly paused?: true
   readonly limit?: Limit

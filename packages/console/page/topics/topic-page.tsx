@@ -14,6 +14,7 @@ import { DeadLetters } from './dead-letters.js'
 import { filterOf } from './event-filter.js'
 import { EventView } from './event-view.js'
 import { TopicActions } from './topic-actions.js'
+import { Holders } from './holders.js'
 
 /** How often the numbers of the topic are read again. */
 const refreshMs = 5000
@@ -53,6 +54,7 @@ export function TopicPage({ topic }: { topic: string }): JSX.Element {
           <Fact name="First event">{first ? timeText(first.time) : 'none'}</Fact>
           <Fact name="Last event">{first && last ? timeText(last.time) : 'none'}</Fact>
           <Fact name="Keeps">{retentionText(result.retention)}</Fact>
+          <Holders topic={topic} />
         </dl>
       )}
       {first && last && (

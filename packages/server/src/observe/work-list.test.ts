@@ -84,6 +84,15 @@ test('waiting events have their number and the age of the oldest, unless the log
   ])
 })
 
+test('losses show with their number and their time', async () => {
+  const { list } = setUp([
+    { topic: 'a', consumer: 'mailer', lag: 0, lost: 900, lastLostAt: new Date(5000) },
+  ])
+  const text = await workMetrics(await list.get(), () => true)
+  expect(text).toContain('goethe_consumer_lost_events{topics="a",consumer="mailer"} 900')
+  expect(text).toContain('goethe_consumer_last_loss_seconds{topics="a",consumer="mailer"} 5')
+})
+
 test('each scrape gets a new list, until one is slow', async () => {
   const { clock, log, list } = setUp()
   await list.get()

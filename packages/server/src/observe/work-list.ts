@@ -14,7 +14,15 @@ import { type JournalFailures, failuresOfJournals } from './workflow-metrics.js'
 
 export interface CursorCounts extends Pick<
   CursorDescription,
-  'lag' | 'running' | 'retrying' | 'failed' | 'waiting' | 'isWaitingPartial' | 'oldestWaitingAt'
+  | 'lag'
+  | 'running'
+  | 'retrying'
+  | 'failed'
+  | 'waiting'
+  | 'isWaitingPartial'
+  | 'oldestWaitingAt'
+  | 'lost'
+  | 'lastLostAt'
 > {
   /** A sum has the number of paused consumers. */
   paused?: true | number
@@ -104,8 +112,9 @@ async function allCursors(log: BasicLogApi): Promise<Omit<Work, 'projections'>> 
 }
 
 function sumOf(one: CursorCounts, other: CursorCounts): CursorCounts {
-  const sum = (name: 'lag' | 'running' | 'retrying' | 'failed' | 'waiting' | 'paused'): number =>
-    Number(one[name] ?? 0) + Number(other[name] ?? 0)
+  const sum = (
+    name: 'lag' | 'running' | 'retrying' | 'failed' | 'waiting' | 'paused' | 'lost',
+  ): number => Number(one[name] ?? 0) + Number(other[name] ?? 0)
   const times = [one.oldestWaitingAt, other.oldestWaitingAt].filter((time) => time !== undefined)
   return {
     lag: sum('lag'),
@@ -113,6 +122,8 @@ function sumOf(one: CursorCounts, other: CursorCounts): CursorCounts {
     retrying: sum('retrying'),
     failed: sum('failed'),
     paused: sum('paused'),
+    lost: sum('lost'),
+    lastLostAt: new Date(Math.max(Number(one.lastLostAt ?? 0), Number(other.lastLostAt ?? 0))),
     ...((one.waiting ?? other.waiting) !== undefined && { waiting: sum('waiting') }),
     ...((one.isWaitingPartial ?? other.isWaitingPartial) && { isWaitingPartial: true }),
     ...(times.length > 0 && { oldestWaitingAt: new Date(Math.min(...times.map(Number))) }),

@@ -61,6 +61,17 @@ const ofConsumers: Measure<CursorCounts>[] = [
     help: 'Events of a consumer whose handlers run.',
     of: ({ running = 0 }) => running,
   },
+  {
+    name: 'lost_events',
+    help: 'Events that retention or a trim has removed before the consumer had finished them.',
+    of: ({ lost = 0 }) => lost,
+  },
+  {
+    name: 'last_loss_seconds',
+    help: 'The time at which a consumer last lost an event, in UNIX seconds; 0 if it never has.',
+    of: ({ lastLostAt }) => (lastLostAt?.getTime() ?? 0) / 1000,
+    join: Math.max,
+  },
   { name: 'paused', help: '1 for a paused consumer.', of: ({ paused = 0 }) => Number(paused) },
 ]
 

@@ -1,0 +1,47 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { Dialog } from '../parts/dialog.js'
+import type { Cursor } from '../server/answers.js'
+import { pathOf } from '../server/path.js'
+import { call } from '../server/request.js'
+import { topicsText } from './consumer-link.js'
+import { purposeOf } from './trouble.js'
+
+interface HoldActionProps {
+  readonly cursor: Cursor
+  readonly onChange: () => void
+}
+
+/** The button that sets or releases the hold of a consumer. Whoever may see a consumer has the right for that. */
+export function HoldAction({ cursor, onChange }: HoldActionProps): JSX.Element | null {
+  const { topic, consumer } = cursor
+  const [hold, setHold] = useState<boolean>()
+  if (purposeOf(cursor) !== undefined) return null
+  const store = async (): Promise<void> => {
+    const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'hold'])
+    await call(path, { method: 'POST', body: { hold } })
+    onChange()
+  }
+  const action = hold ? 'Hold' : 'Release'
+  return (
+    <>
+      <button type="button" onClick={() => setHold(!cursor.hold)}>
+        {cursor.hold ? 'Release events' : 'Hold events'}
+      </button>
+      {hold !== undefined && (
+        <Dialog
+          title={`${action} the events of ${consumer} of ${topicsText(cursor)}?`}
+          action={action}
+          onAction={store}
+          onClose={() => setHold(undefined)}
+        >
+          <p>
+            {hold
+              ? 'Retention and trims then keep its oldest unfinished job, and all later events.'
+              : 'Retention and trims can then remove its unfinished jobs. A program with the option hold sets the hold again at its next start.'}
+          </p>
+        </Dialog>
+      )}
+    </>
+  )
+}
