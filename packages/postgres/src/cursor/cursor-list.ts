@@ -43,7 +43,7 @@ export async function listCursors(
     prefix,
     among,
   }
-  const all = await database.ask('list_cursors', request)
+  const all = await database.askCurrent(undefined, 'list_cursors', request)
   // Version 1 of the schema ignores the name.
   const listed = all.filter(({ consumer }) => consumer === (wanted ?? consumer))
   return listed
