@@ -11,8 +11,11 @@ const send = async (name) => {
 }
 
 //#region
+// The log keeps the last 1,000 mails. With `hold`, it also keeps all that the consumer has not finished.
+await log.setRetention('mails', { count: 1000 })
 // Workers with the same name share the work. Each event goes to one of them, at least once.
-const mailer = log.consumer('mails', 'mailer', { maxAttempts: 100, deadLetter: 'mails-failed' })
+const retries = { maxAttempts: 100, deadLetter: 'mails-failed' }
+const mailer = log.consumer('mails', 'mailer', { hold: true, ...retries })
 await mailer.run(
   // If this throws, the event comes again. After 100 attempts in about an hour, it becomes a dead letter.
   async (event) => send(event.json()),

@@ -7,7 +7,7 @@ const onError = () => undefined
 
 //#region
 const retries = { maxAttempts: 100, deadLetter: 'unsent' }
-const sender = log.consumer(['mails', 'texts'], 'sender', retries)
+const sender = log.consumer(['mails', 'texts'], 'sender', { hold: true, ...retries })
 const running = sender.run(() => Promise.reject(new PermanentError('no such address')), { onError })
 await sender.idle()
 console.log((await log.describeConsumer(['mails', 'texts'], 'sender')).instances) //=> 1

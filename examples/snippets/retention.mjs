@@ -13,9 +13,8 @@ console.log(count, 'events removed') //=> 2 events removed
 // … or let the log do it: here, all events older than 30 days or beyond the newest million.
 await log.setRetention('sales', { ageMs: 30 * 24 * 3_600_000, count: 1_000_000 })
 
-// With `hold`, the log keeps events until the cursor has passed them.
-const cursor = log.cursor('sales', 'accounting', { hold: true })
-for await (const event of cursor.read({ limit: 1 })) await cursor.commit(event)
+// With `hold`, the log keeps the events that this consumer has not finished.
+log.consumer('sales', 'accounting', { hold: true })
 const { heldBy } = await log.trim('sales', { before: new Date() })
 console.log(heldBy) //=> accounting
 //#endregion

@@ -3,7 +3,7 @@ import { openLog } from 'goethe'
 import { connect } from 'goethe/client'
 import { createApi } from './api.js'
 import { startCaptioner } from './captioner.js'
-import { Video, withEvents } from './events.js'
+import { Video, queueOf, withEvents } from './events.js'
 import { simulatedServices as services } from './services.js'
 import { videoFlows } from './video.js'
 
@@ -15,6 +15,7 @@ const log = withEvents(
 const flows = videoFlows(log, services)
 const api = createApi(flows)
 const worker = await flows.work({ concurrency: 4 })
+for (const plan of Video.shape.plan.options) await log.setRetention(queueOf(plan), { count: 1000 })
 const captioners = Video.shape.plan.options.map((plan) =>
   startCaptioner(log, flows, services, plan),
 )

@@ -63,6 +63,8 @@ export type Promised = (typeof guarantees | typeof contracts | typeof ofBuckets)
 
 /** The other promises of docs/reference/guarantees.md: the same check, or the test that has the faults for it. */
 export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
+  'A hold keeps unfinished events': 'Removals do what they say',
+  'Lost events are reported': 'packages/core/conformance/lost-events.ts',
   'A takeover loses nothing': 'Acknowledged events are stored',
   'A process stays with its log': 'packages/shared/src/replaced-directory.int.test.ts',
   'Commands of root lock nobody out': 'packages/cli/src/other-user.int.test.ts',

@@ -15,6 +15,7 @@ interface ConsumerSettings {
   readonly orderBy: string | undefined
   /** False for a log that puts a replayed dead letter at the end of its lanes, as earlier releases do. */
   readonly placesReplays: boolean
+  readonly hold?: true | undefined
 }
 
 interface NotedDelivery {
@@ -65,6 +66,18 @@ export class Work {
       const promise = promiseFor(event, 'Unhandled work never counts as done')
       check(promise, isDone, name, 'has not handled', event, { letter })
     }
+  }
+
+  /** Whether the consumer's hold keeps a call from removing the event. */
+  mustHold(event: StoredEvent, call: Span): boolean {
+    const { hold, topics, narrow } = this.consumer
+    const first = this.deliveries[0]?.span ?? never
+    if (!hold || !isBefore(first, call)) return false
+    if (this.history.mayBeDeleted(topics, { ...call, begun: 0 })) return false
+    if (!event.isOf(this.#wanted(narrow), this.history.erasureOf(event).begun < Infinity))
+      return false
+    const mayBeDone = this.#deliveriesOf(event).some(({ ack }) => mayBeBefore(ack, call))
+    return !mayBeDone && this.#lettersOf(event).length === 0
   }
 
   /** True if the event may have come back as a dead letter, which begins with its first attempt again. */

@@ -7,7 +7,7 @@ import {
   type ReadTopics,
   isGoetheError,
 } from '@goethe/core'
-import { isBefore } from '../history/span.js'
+import { type Span, isBefore } from '../history/span.js'
 import { check, checkEqual } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
 import type { Attempt } from '../history/attempts.js'
@@ -15,6 +15,8 @@ import { Work } from '../history/work.js'
 import { type World, orCode } from '../world.js'
 import { Jobs } from './jobs.js'
 import { type Decision, TroubledJobs } from './troubled-jobs.js'
+import { hasSetHold } from './cursors.js'
+import { type StoredEvent, selects } from '../history/stored-event.js'
 
 /** The delivery or its instance has ended. */
 const tooLate = ['GOETHE_DELIVERY_EXPIRED', 'GOETHE_FENCED', 'GOETHE_CLOSED'] as const
@@ -43,12 +45,21 @@ export class Consumers {
         wide: differ ? { types: types.slice(0, 2) } : query,
         orderBy: random.pick([undefined, undefined, 'topic', 'course']),
         placesReplays: this.jobs !== undefined && !world.without.includes('schema2'),
+        hold: (hasSetHold(world) && random.chance(0.3)) || undefined,
       })
     })
   }
 
   get #log(): EventLogApi {
     return this.world.way.forConsumers ?? this.world.log
+  }
+
+  mayHold(topic: string): boolean {
+    return this.#works.some(({ consumer }) => consumer.hold && selects(consumer.topics, topic))
+  }
+
+  mustHold(event: StoredEvent, call: Span): boolean {
+    return this.#works.some((work) => work.mustHold(event, call))
   }
 
   /** Starts an instance. It ends after some deliveries, or with the round. */
@@ -65,6 +76,9 @@ export class Consumers {
       retryDelayMs: random.pick([0, 5, 1000]),
       ...(random.chance(0.8) && { maxAttempts: random.int(1, 2), deadLetter: deadLetterTopic }),
       ...this.jobs?.options(work),
+      // Later workers may leave the option out, as a later release may.
+      ...(work.consumer.hold &&
+        (work.deliveries.length === 0 || random.chance(0.5)) && { hold: true }),
     }
     const stop = this.#instance(work, options, async (delivery, consumer) => {
       await world.pause(0.3)

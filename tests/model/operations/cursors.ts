@@ -56,14 +56,19 @@ export class Cursors {
     await this.world.alone(known, async () => {
       const { world } = this
       const usedAt = world.now()
+      // Without `setHold`, a new cursor with a hold must write at once.
+      const id = await this.#look(
+        known,
+        this.#open({ ...known, hold: known.hold && hasSetHold(world) }),
+      )
       const cursor = this.#open(known)
-      const id = await this.#look(known, cursor)
       const last = known.stays.at(-1)
       if (last?.ended === Infinity) last.ended = world.now()
       const exists = world.random.chance(0.9)
       if (!exists) await world.end(world.begin('delete cursor', known.name), cursor.delete())
       const next = exists ? await this.#move(known, cursor, id, usedAt) : 0n
-      if (world.random.chance(0.3)) await this.#renewHold(known, exists, usedAt)
+      if (hasSetHold(world) && world.random.chance(0.3))
+        await this.#renewHold(known, exists, usedAt)
       known.stays.push({ id: next, exists, usedAt, begun: world.now(), ended: Infinity })
     })
   }
@@ -167,4 +172,9 @@ export class Cursors {
       hasSequences ? sequence : id,
     ])
   }
+}
+
+/** An earlier release lacks it, and so does an earlier schema in PostgreSQL. */
+export function hasSetHold({ without }: World): boolean {
+  return !without.includes('setHold') && !without.includes('schema2')
 }

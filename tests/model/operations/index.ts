@@ -23,8 +23,11 @@ export type OperationName = keyof ReturnType<typeof featuresOf>['operations']
 
 export function featuresOf(world: World) {
   const cursors = new Cursors(world)
-  const removals = new Removals(world, cursors)
   const consumers = new Consumers(world)
+  const removals = new Removals(world, {
+    mayHold: (topic) => cursors.mayHold(topic) || consumers.mayHold(topic),
+    mustHold: (event, call) => cursors.mustHold(event, call) || consumers.mustHold(event, call),
+  })
   const projections = new Projections(world)
   const backups = new Backups(world)
   const usesCommand = (): boolean => !world.without.includes('command') && world.random.chance(0.4)

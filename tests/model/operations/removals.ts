@@ -19,11 +19,11 @@ export class Removals {
 
   constructor(
     private readonly world: World,
-    private readonly cursors: Cursors,
+    private readonly holders: Pick<Cursors, 'mayHold' | 'mustHold'>,
   ) {}
 
   async trim(): Promise<void> {
-    const { world, cursors } = this
+    const { world, holders } = this
     const { random, choose, history, round } = world
     const letters = history.of(deadLetterTopic)
     const topic = letters.length > 0 && random.chance(0.3) ? deadLetterTopic : choose.topic()
@@ -37,7 +37,7 @@ export class Removals {
     const isCovered = (event: StoredEvent) => event.topic === topic && compare(event, before) < 0
     history.removals.push({
       span,
-      mayReach: (event) => isCovered(event) && !cursors.mustHold(event, span),
+      mayReach: (event) => isCovered(event) && !holders.mustHold(event, span),
       mustReach: ({ sequence }) => {
         // A trim that ends among damaged events leaves them all.
         const mayStop = result?.heldBy !== undefined || round.isDamaged
@@ -56,14 +56,14 @@ export class Removals {
         !round.hasFault &&
         gone.every(({ removed }) => removed.begun === span.begun && removed.ended === span.ended)
       check(promise, isAlone ? count === gone.length : count <= gone.length, answer, 'for', gone)
-      const mayBeHeld = topic === deadLetterTopic || cursors.mayHold(topic)
+      const mayBeHeld = topic === deadLetterTopic || holders.mayHold(topic)
       check(promise, heldBy === undefined || mayBeHeld, answer, 'but no cursor holds')
     })
   }
 
   /** Changes the retention of a topic, and enforces that of all. */
   async retain(): Promise<void> {
-    const { world, cursors } = this
+    const { world, holders } = this
     const { random, history } = world
     const topic = world.choose.topic()
     const count = random.int(1, 12)
@@ -90,7 +90,7 @@ export class Removals {
     history.removals.push({
       span,
       mayReach: (event) =>
-        !cursors.mustHold(event, span) &&
+        !holders.mustHold(event, span) &&
         (retentions.get(event.topic) ?? []).some((one) => {
           const kept = newer(event).filter(({ stored }) => mayBeBefore(stored, span))
           return mayExceed(one, event, kept, world.latestTime)
@@ -99,7 +99,7 @@ export class Removals {
         // A log that closes leaves the rest for later.
         !world.round.isInterrupted &&
         event.topic === topic &&
-        !cursors.mayHold(topic) &&
+        !holders.mayHold(topic) &&
         !history.mayBeDeleted(topic, { ...span, begun: set.begun }) &&
         newer(event).filter(({ stored }) => isBefore(stored, span)).length >=
           (retention?.count ?? Infinity),

@@ -29,6 +29,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a directory counts the events of a retired query as waiting',
     ...inDirectory,
+    file: 'packages/core/src/level/cursor/interest.ts',
     before: 'waitMs > 0)',
     after: 'waitMs >= 0)',
   },

@@ -53,7 +53,7 @@ describe.skipIf(!hasPostgres)('a queue with a retention', () => {
       await using log = await openPostgresLog(database.pool, options)
       await earlier.append('texts', ['a', 'b', 'c'])
       await finishOne(earlier, 'texts')
-      const onWarning = vi.fn()
+      const onWarning = vi.fn<(text: string) => void>()
       const refused = log.consumer('mails', 'mailer', { hold: true, onWarning })
       await expect(refused.run(() => undefined)).rejects.toThrow('version 3')
       await log.cursors()
