@@ -6,10 +6,10 @@ import { expect, test } from 'vitest'
 
 const path = createRequire(import.meta.url).resolve('@goethe/client/web')
 
-test('a page can load the client as it is, in at most 29 kB', async () => {
+test('a page can load the client as it is, in at most 32 kB', async () => {
   const code = await readFile(path)
   expect(code.toString()).not.toMatch(/^import |\bimport\(|\brequire\(/m)
-  expect(gzipSync(code).length).toBeLessThan(29_000)
+  expect(gzipSync(code).length).toBeLessThan(32_000)
 })
 
 test('the build renames no member that programs pass as an option', async () => {

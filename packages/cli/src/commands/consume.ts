@@ -24,6 +24,7 @@ import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match
 import { parseCount } from '../arguments/quantity.js'
 import { ProcessGroups } from '../process-groups.js'
 import type { Shell } from '../shell.js'
+import { warnOfExpandedVariable } from '../arguments/expanded-variables.js'
 
 interface Options extends LogCommandOptions, MatchOptions, LimitOptions, CommandOptions {
   consumer: string
@@ -175,8 +176,8 @@ gives up with an error.`,
       ['goethe consume orders --consumer billing', 'print new events and mark them as processed'],
       [`goethe consume mails -c mailer --exec 'sendmail -t' --parallel 4`, 'run a worker'],
       [
-        'goethe consume mails -c mailer -x ./send --max-attempts 5 --dead-letter mails-failed',
-        'move events that fail five times to another topic',
+        'goethe consume mails -c mailer -x ./send --max-attempts 100 --dead-letter mails-failed',
+        'retry for about an hour, and then move the event to another topic',
       ],
       [
         "goethe consume 'order-*' -c billing --type OrderPaid --order-by customer -P 8 -x ./bill",
@@ -229,6 +230,7 @@ async function consume(
       priority: options.priority,
       signal,
     })
+  if (exec !== undefined) warnOfExpandedVariable(shell, exec)
   const isDetached = exec !== undefined && !options.tty && process.platform !== 'win32'
   const groups = isDetached ? new ProcessGroups() : undefined
   await runDeliveries(open, {

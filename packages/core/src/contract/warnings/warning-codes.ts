@@ -43,3 +43,4 @@ export type WarningCode =
   | 'GOETHE_UPKEEP_FAILED'
   // The command line
   | 'GOETHE_LOST_QUOTES'
+  | 'GOETHE_UNSAFE_COMMAND'
