@@ -50,7 +50,7 @@ end $$;
 -- remove the start of a topic, so its row tells which events are gone. That is looked up for the 1,000 topics with the
 -- oldest deliveries. A redacted event is a removed job, and does not wait; the index `redacted_events` has those.
 --
--- A bitmap scan visits each page once, however retries have scattered the rows. Call no other function here, because
+-- A bitmap scan visits each page once, however retries have scattered the rows. Call no function with a query here, because
 -- the session would keep its plan without index scans.
 create function goethe.count_deliveries(of_cursor bigint, now bigint,
   out total bigint, out own bigint, out begun bigint, out delayed bigint, out postponed bigint, out waiting bigint,
@@ -65,7 +65,7 @@ begin
     from goethe.deliveries where cursor = of_cursor limit 100001),
   redacted as materialized (
     select coalesce(jsonb_object_agg(id, true), '{}') as ids from (select id from goethe.stored_events
-      where starts_with(metadata, '{"redacted":{"at":')
+      where goethe.marks_redaction(metadata)
         and id between (select min(id) from listed) and (select max(id) from listed) limit 10000) events),
   removed as materialized (
     select jsonb_object_agg(topic, coalesce(
