@@ -98,7 +98,13 @@ async function runSeeds(): Promise<void> {
       const seed = seeds[next++]!
       const way = (values.way as WayName | undefined) ?? wayOf(seed)
       child ??= fork(fileURLToPath(import.meta.url), [], {
-        env: { ...process.env, TMPDIR: folder },
+        env: {
+          ...process.env,
+          TMPDIR: folder,
+          // Random programs make these mistakes, and the log must keep its promises all the same.
+          GOETHE_SILENCE_WARNINGS:
+            'GOETHE_UNREAD_TOPIC,GOETHE_COMMAND_ON_RETENTION,GOETHE_REDACTED_TAGS',
+        },
         // Logs warn of each replaced directory, of each bit that they correct, and of jobs on a failed disk.
         execArgv: [
           ...process.execArgv,

@@ -26,7 +26,7 @@ const needsOwnLog = /a time of its own|a position between events|before a time|G
 
 const cases = collected.tests.filter(
   ({ title }) =>
-    /^a follower > (append|expect|producer|unless|condition|decide|fold|attrib|cursor|trim|delete|redact|projections|a list of topics|failed and delayed|schedule > (the same recurrence|an unless on|runs a waiting))/.test(
+    /^a follower > (append|expect|producer|unless|condition|decide|fold|attrib|cursor|trim|delete|redact|warnings of mistakes > a redaction|projections|a list of topics|failed and delayed|schedule > (the same recurrence|an unless on|runs a waiting))/.test(
       title,
     ) && !needsOwnLog.test(title),
 )
