@@ -1,0 +1,45 @@
+/** The world outside the log. No crash or restore makes it forget what it has paid. */
+import type { Findings } from './findings.js'
+
+export class Bank {
+  readonly #findings: Findings
+  readonly #itemsByKey = new Map<string, string>()
+  readonly #payments = new Map<string, { key: string; runId: string }>()
+  readonly #cleanedUp = new Set<string>()
+
+  constructor(findings: Findings) {
+    this.#findings = findings
+  }
+
+  /** Pays unless it knows the key. Its receipt is the item that was paid with this key. */
+  pay(key: string, item: string, runId: string): string {
+    const known = this.#itemsByKey.get(key)
+    if (known === undefined) {
+      const earlier = this.#payments.get(item)
+      if (earlier && !this.mayRepeat(earlier.runId, runId)) {
+        const kind = earlier.runId === runId ? 'doubled' : 'doubled by a new child'
+        this.#findings.add(kind, `${item} was paid with the keys ${earlier.key} and ${key}`)
+      }
+      this.#itemsByKey.set(key, item)
+      this.#payments.set(item, { key, runId })
+    } else if (known !== item) {
+      this.#findings.add('misdirected', `${item} came with the key ${key} of ${known}`)
+    }
+    return known ?? item
+  }
+
+  hasPaid(item: string): boolean {
+    return this.#payments.has(item)
+  }
+
+  noteCleanUp(runId: string): void {
+    this.#cleanedUp.add(runId)
+  }
+
+  /** A cancelled child that has cleaned up starts anew, and so do its own children. */
+  mayRepeat(earlierRunId: string, runId: string): boolean {
+    const isWithin = (id: string, ancestor: string): boolean =>
+      ['/', '@'].some((joint) => (id + joint).startsWith(ancestor + joint))
+    return [...this.#cleanedUp].some((id) => isWithin(earlierRunId, id) && !isWithin(runId, id))
+  }
+}

@@ -1,0 +1,47 @@
+/** One life of the application's processes, on one log in memory. */
+import { allIdle } from '@goethe/core/testing'
+import type { Run, Worker, Workflows, workflows } from '@goethe/workflows'
+import type { Machine } from '../../packages/workflows/tests-support/memory-image.js'
+import { type Host, type Input, perform } from './application.js'
+
+export type Library = typeof workflows
+
+export class Deployment {
+  readonly machine: Machine
+  /** One for each library. The first starts the runs. */
+  readonly flows: Workflows[]
+  readonly #host: Host
+  readonly #workers: Worker[] = []
+
+  constructor(machine: Machine, libraries: readonly Library[], host: Omit<Host, 'isDead'>) {
+    this.machine = machine
+    this.#host = { isDead: false, ...host }
+    const definitions = { perform: (run: Run, input: Input) => perform(this.#host, run, input) }
+    const onError = (error: unknown): void => {
+      if (this.#host.isDead || String(error).includes('leaves such runs to other workers')) return
+      host.judge.findings.add('error', String((error as Error).stack))
+    }
+    this.flows = libraries.map((define) =>
+      define(machine.log, definitions, { watch: ['signals'], onError }),
+    )
+  }
+
+  async work(): Promise<void> {
+    for (const flows of this.flows)
+      this.#workers.push(await flows.work({ ackTimeoutMs: 3_600_000 }))
+  }
+
+  idle(): Promise<void> {
+    return allIdle(this.machine.log, this.#workers, { timeoutMs: 60_000 })
+  }
+
+  /** Closes the workers in an orderly way, except for the first `kept` ones. */
+  async closeWorkers(kept = 0): Promise<void> {
+    await Promise.all(this.#workers.splice(kept).map((worker) => worker.close()))
+  }
+
+  kill(): Promise<void> {
+    this.#host.isDead = true
+    return this.machine.log.close()
+  }
+}

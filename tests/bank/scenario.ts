@@ -1,0 +1,258 @@
+/** One seed: a generated workflow, and what operators, releases and crashes do to it at random moments. */
+import type { RunStatus, Workflows } from '@goethe/workflows'
+import type { Random } from '../../packages/core/tests-support/random.js'
+import {
+  type Image,
+  type Machine,
+  boot,
+} from '../../packages/workflows/tests-support/memory-image.js'
+import { passTurns } from './application.js'
+import { Deployment, type Library } from './deployment.js'
+import type { Findings } from './findings.js'
+import { Judge } from './judge.js'
+import { type Style, type Task, generate, linesOf, neededItems, tasksIn } from './tasks.js'
+
+type Action =
+  | 'time'
+  | 'signal'
+  | 'mend'
+  | 'retry'
+  | 'cancel'
+  | 'release'
+  | 'sweep'
+  | 'crash'
+  | 'backup'
+  | 'restore'
+
+export interface Way {
+  /** Each has a worker, and any of them cancels, retries and sweeps. The first starts the runs. */
+  readonly libraries: readonly Library[]
+  readonly hasNewOptions: boolean
+}
+
+const id = 'run'
+
+export class Scenario {
+  readonly #random: Random
+  readonly #way: Way
+  readonly #findings: Findings
+  readonly #judge: Judge
+  readonly #style: Style
+  readonly #task: Task
+  readonly #declined: Set<string>
+  readonly #awaited: string[]
+  #deployment!: Deployment
+  #backup!: Image
+  #release = 0
+  /** More would rightly stop a run that gets no further between them. */
+  #crashesLeft = 2
+
+  constructor(random: Random, way: Way, findings: Findings) {
+    this.#random = random
+    this.#way = way
+    this.#findings = findings
+    this.#judge = new Judge(findings)
+    this.#style = {
+      repeatsNames: random.pick(['nowhere', 'nowhere', 'inLoops', 'inLoops', 'everywhere']),
+      hasReleases: random.chance(0.4),
+      hasNewOptions: way.hasNewOptions,
+    }
+    this.#task = generate(random, this.#style)
+    const items = (fits: (task: Task) => boolean): string[] =>
+      tasksIn(this.#task).flatMap((task) => (fits(task) ? task.item : []))
+    this.#declined = new Set(items((task) => task.kind === 'pay' && task.trouble === 'declined'))
+    this.#awaited = items(({ kind }) => kind === 'wait' || kind === 'instalments')
+    findings.trace.push(JSON.stringify(this.#style), ...linesOf(this.#task))
+  }
+
+  /** Returns how the last run has ended. */
+  async play(): Promise<string> {
+    await this.#deploy(await boot())
+    try {
+      const end = await this.#round(1)
+      const reusesId = this.#way.hasNewOptions && this.#random.chance(0.1)
+      return reusesId && this.#findings.faults.size === 0 ? await this.#round(2) : end
+    } finally {
+      if (this.#findings.faults.size > 0) await this.#traceJournal()
+      await this.#deployment.kill()
+    }
+  }
+
+  get #flows(): Workflows {
+    return this.#deployment.flows[0]!
+  }
+
+  async #round(round: number): Promise<string> {
+    const random = this.#random
+    this.#judge.forgetJournal()
+    // Release 0.6 does not see a run during its delay.
+    const isAlone = this.#way.libraries.length === 1
+    const options = {
+      ...(round > 1 && { reuse: 'ended' as const }),
+      ...(this.#way.hasNewOptions && random.chance(0.1) && isAlone && { delayMs: 1000 }),
+    }
+    await this.#flows.start('perform', id, { round, task: this.#task }, options)
+    this.#backup = this.#deployment.machine.image()
+    const actions = this.#chooseActions()
+    for (let left = random.int(4, 16); left > 0; left--) {
+      if (random.chance(0.25)) await this.#deployment.idle()
+      else await passTurns(random.int(0, 25))
+      await this.#act(random.pick(actions))
+    }
+    const status = await this.#finish()
+    await this.#checkNotes()
+    return this.#checkEnd(round, status)
+  }
+
+  /** A seed with few kinds of actions gets further with each of them. */
+  #chooseActions(): Action[] {
+    const { hasReleases, repeatsNames } = this.#style
+    const actions: Action[] = ['time', 'signal', 'mend', 'retry']
+    if (hasReleases) actions.push('release')
+    if (this.#random.chance(0.3)) actions.push('cancel', 'cancel')
+    if (this.#random.chance(0.3)) actions.push('sweep')
+    if (this.#random.chance(0.2)) actions.push('crash')
+    // After a restore, nothing can know which item had a counted name.
+    if (repeatsNames === 'nowhere' && this.#random.chance(0.3)) actions.push('backup', 'restore')
+    return actions
+  }
+
+  async #act(action: Action): Promise<unknown> {
+    const random = this.#random
+    const { machine } = this.#deployment
+    const flows = random.pick(this.#deployment.flows)
+    this.#findings.trace.push(flows === this.#flows ? action : `${action} (last release)`)
+    switch (action) {
+      case 'time':
+        return machine.clock.advance(random.pick([1000, 5000, 20_000]))
+      case 'signal':
+        return this.#signal(this.#awaited.filter(() => random.chance(0.4)))
+      case 'mend':
+        return this.#declined.delete(random.pick([...this.#declined]))
+      case 'retry':
+        return flows.retry(id)
+      case 'cancel':
+        return this.#judge.cancel(id, () => flows.cancel(id), flows === this.#flows)
+      case 'release':
+        await this.#deployment.closeWorkers()
+        this.#release = (this.#release + 1) % 3
+        return this.#deploy(machine)
+      case 'sweep':
+        return this.#sweep(flows)
+      case 'backup':
+        return (this.#backup = machine.image())
+      case 'crash':
+      case 'restore':
+        if (this.#crashesLeft-- <= 0) return undefined
+        if (action === 'restore') this.#judge.forgetJournal()
+        return this.#restart(action === 'crash' ? machine.image() : this.#backup)
+    }
+  }
+
+  async #deploy(machine: Machine): Promise<void> {
+    const host = { judge: this.#judge, release: this.#release, declined: this.#declined }
+    this.#deployment = new Deployment(machine, this.#way.libraries, host)
+    await this.#deployment.work()
+  }
+
+  async #restart(image: Image): Promise<void> {
+    const time = this.#deployment.machine.clock.now() + 1_000_000n
+    await Promise.all([image.entries, this.#deployment.kill()])
+    await this.#deploy(await boot(image, time))
+  }
+
+  /** Each item gets two events in the end, one for each call. */
+  async #signal(items: readonly string[]): Promise<void> {
+    if (items.length === 0) return
+    const { log } = this.#deployment.machine
+    const sent = (await log.read('signals').toArray()).map(({ data }) => data)
+    const events = items.flatMap((item) => {
+      const data = [`${item} #1`, `${item} #2`].find((text) => !sent.includes(text))
+      return data === undefined ? [] : { tags: [item], data }
+    })
+    if (events.length > 0) await log.append('signals', events)
+  }
+
+  /** The sweep copies what it can, but keeps the main run for a retry. */
+  async #sweep(flows: Workflows): Promise<void> {
+    const { clock } = this.#deployment.machine
+    clock.advance(10)
+    const nowMs = Number(clock.now() / 1_000_000n)
+    const { runs } = await this.#flows.list({ limit: 1000 })
+    const ages = runs.map(({ endedAt }) => nowMs - (endedAt?.getTime() ?? nowMs))
+    await flows.sweep({ keepMs: Math.max(0, ...ages) + 1 })
+  }
+
+  /** Removes every obstacle, and retries the run as long as that can help. */
+  async #finish(): Promise<RunStatus> {
+    this.#findings.trace.push('mend and signal all')
+    await this.#deployment.closeWorkers(1)
+    this.#declined.clear()
+    await this.#signal(this.#awaited)
+    await this.#signal(this.#awaited)
+    for (let [turn, retries] = [0, 0]; ; turn++) {
+      await this.#deployment.idle()
+      const { runs } = await this.#flows.list({ limit: 1000 })
+      const status = runs.find((run) => run.id === id)!
+      const open = runs.find(({ endedAt }) => endedAt === undefined)
+      if (status.state === 'failed' && retries++ < 4) await this.#act('retry')
+      else if (open === undefined) return status
+      else if (turn < 100) this.#deployment.machine.clock.advance(20_000)
+      else {
+        this.#findings.add('stuck', `${open.id} is still ${open.state}`)
+        return status
+      }
+    }
+  }
+
+  async #checkNotes(): Promise<void> {
+    const writers = new Map<string, string>()
+    for (const { data } of await this.#deployment.machine.log.read('notes').toArray()) {
+      const [item, runId] = data as [string, string]
+      const earlier = writers.get(item)
+      if (earlier !== undefined && !this.#judge.bank.mayRepeat(earlier, runId)) {
+        const fault = earlier === runId ? 'doubled' : 'doubled by a new child'
+        this.#findings.add(fault, `${item} was appended by ${earlier} and by ${runId}`)
+      }
+      writers.set(item, runId)
+    }
+  }
+
+  async #checkEnd(round: number, status: RunStatus): Promise<string> {
+    const findings = this.#findings
+    const { state, error, result } = status
+    const isRequested = this.#judge.requestsFor(id) > 0
+    if (state === 'completed') {
+      const [mixUp] = (result as { mixUps: string[] }).mixUps
+      if (mixUp !== undefined) findings.add('misdirected', mixUp)
+      const { bank } = this.#judge
+      const unpaid = neededItems(this.#task).find((item) => !bank.hasPaid(`${round}:${item}`))
+      if (unpaid !== undefined) findings.add('unpaid', `the run has completed without ${unpaid}`)
+      if (isRequested && !/cancel/i.test(JSON.stringify(status)))
+        findings.add('unreported cancellation', 'the run looks like an ordinary success')
+    }
+    if (state !== 'failed') return state
+    const { runs } = await this.#flows.failed({ limit: 1000 })
+    const stop = runs.find((run) => run.error?.name === 'Stopped')?.error
+    if (stop === undefined) {
+      const match = { types: ['CancelRequested'], tags: [`run:${id}`] }
+      const requests = await this.#deployment.machine.log.read('workflows', { match }).toArray()
+      if (requests.length === 0) findings.add('stuck', `retries still fail: ${error!.message}`)
+      return state
+    }
+    const { repeatsNames, hasReleases } = this.#style
+    if (repeatsNames === 'nowhere' && !hasReleases) findings.add('needless stop', stop.message)
+    return 'stopped'
+  }
+
+  async #traceJournal(): Promise<void> {
+    const hidden = ['stack', 'input', 'durationMs']
+    for (const event of await this.#deployment.machine.log.read('workflows').toArray()) {
+      if (event.payload.length === 0) continue
+      const data = JSON.stringify(event.json(), (key, value: unknown) =>
+        hidden.includes(key) ? undefined : value,
+      )
+      this.#findings.trace.push(`${event.tags[0]} ${event.type} ${data}`)
+    }
+  }
+}

@@ -1,0 +1,177 @@
+/** Random workflows as data. They have the shapes that people write, including careless ones. */
+import type { Random } from '../../packages/core/tests-support/random.js'
+
+export interface Payment {
+  kind: 'pay'
+  /** The bank declines the item until somebody mends it, or the answer to the first attempt gets lost or never comes. */
+  trouble?: 'declined' | 'lost' | 'hangs' | undefined
+  /** Turns of the event loop that the call takes. */
+  turns: number
+  /** True if the function reads a field of the result, as most do. It then throws in a dry run. */
+  readsResult?: boolean
+  /** The releases whose code has this step. Default: all. */
+  releases?: number[]
+}
+
+type Shape =
+  | Payment
+  | { kind: 'note' | 'wait' | 'instalments' }
+  | { kind: 'sleep'; delayMs: number }
+  | { kind: Combination; parts: Task[] }
+
+/** `item` says what a task is meant for, and is unique. `name` names its operation, and may repeat. */
+export type Task = Shape & { item: string; name: string }
+
+const loops = ['loop', 'skipErrors', 'collectErrors'] as const
+const fans = ['all', 'allSettled', 'lanes'] as const
+const others = ['awaitLate', 'race', 'child', 'cleanUp'] as const
+
+/** Only a run or a child can have 'stages', which `continueWith` joins. */
+type Combination = (typeof loops | typeof fans | typeof others)[number] | 'stages'
+
+export interface Style {
+  /** Where the items use the same names for their operations. */
+  readonly repeatsNames: 'nowhere' | 'inLoops' | 'everywhere'
+  readonly hasReleases: boolean
+  /** False for the code of an application on release 0.6. */
+  readonly hasNewOptions: boolean
+}
+
+export function generate(random: Random, style: Style): Task {
+  return new Generator(random, style).workflow(0)
+}
+
+export function tasksIn(task: Task): Task[] {
+  return [task, ...('parts' in task ? task.parts.flatMap(tasksIn) : [])]
+}
+
+/** The items without whose payment the task cannot succeed. */
+export function neededItems(task: Task): string[] {
+  if (task.kind === 'pay') return task.releases ? [] : [task.item]
+  const mayOmit = ['skipErrors', 'allSettled', 'race'].includes(task.kind)
+  return 'parts' in task && !mayOmit ? task.parts.flatMap(neededItems) : []
+}
+
+export function linesOf(task: Task): string[] {
+  const { kind, item, name, parts, ...rest } = { parts: [], ...task }
+  const details = Object.keys(rest).length > 0 ? ` ${JSON.stringify(rest)}` : ''
+  const inner = parts.flatMap(linesOf).map((line) => `  ${line}`)
+  return [`${kind} '${name}' for ${item}${details}`, ...inner]
+}
+
+class Generator {
+  readonly #random: Random
+  readonly #style: Style
+  #count = 0
+
+  constructor(random: Random, style: Style) {
+    this.#random = random
+    this.#style = style
+  }
+
+  workflow(depth: number): Task {
+    if (!this.#style.hasNewOptions || this.#random.chance(0.85)) return this.#body(depth)
+    return this.#repeated('stages', this.#body(depth + 1), true)
+  }
+
+  #body(depth: number): Task {
+    const first = this.#random.chance([1, 0.6, 0.2][depth] ?? 0)
+    const parts = [first ? this.#combination(depth + 1) : this.#payment()]
+    if (this.#random.chance(0.7)) parts.push(this.#leaf())
+    if (this.#random.chance(0.15)) parts.unshift(this.#leaf())
+    if (this.#style.hasReleases && this.#random.chance(0.5)) {
+      const releases = this.#random.pick([[0], [1], [1, 2], [1, 2], [2]])
+      const changed = this.#task({ kind: 'pay', turns: 1, releases })
+      parts.splice(this.#random.int(0, parts.length), 0, changed)
+    }
+    // The run must last until a release meets it.
+    if (this.#style.hasReleases && depth === 0)
+      parts.push(this.#task({ kind: 'sleep', delayMs: 40_000 }))
+    return parts.length === 1 ? parts[0]! : this.#task({ kind: 'loop', parts })
+  }
+
+  #combination(depth: number): Task {
+    const { repeatsNames, hasReleases } = this.#style
+    // These shapes are the likeliest to go wrong in this style.
+    const risky = hasReleases ? 'race' : repeatsNames === 'nowhere' ? 'child' : 'collectErrors'
+    const kinds = [...loops, ...fans, ...others, 'child', 'lanes'] as const
+    const kind = this.#random.chance(0.25) ? risky : this.#random.pick(kinds)
+    switch (kind) {
+      case 'child':
+        return this.#task({ kind, parts: [this.workflow(depth)] })
+      case 'cleanUp':
+        return this.#task({ kind, parts: [this.#body(depth)] })
+      case 'awaitLate':
+      case 'race': {
+        const rival = this.#random.chance(0.5) ? this.#leaf() : this.#body(depth)
+        return this.#task({ kind, parts: [this.#body(depth), rival] })
+      }
+      case 'loop':
+      case 'skipErrors':
+      case 'collectErrors':
+        return this.#repeated(kind, this.#body(depth), repeatsNames !== 'nowhere')
+      case 'all':
+      case 'allSettled':
+        return this.#repeated(kind, this.#body(depth), repeatsNames === 'everywhere')
+      case 'lanes': {
+        const parts = [this.#body(depth + 1), this.#task({ kind: 'note' })]
+        const body = this.#task({ kind: 'loop', parts })
+        return this.#repeated(kind, body, repeatsNames === 'everywhere')
+      }
+    }
+  }
+
+  /** The same code for several items, each with its own luck at the bank. */
+  #repeated(kind: Combination, body: Task, keepsNames: boolean): Task {
+    const random = this.#random
+    const numbered = new Set(tasksIn(body).filter(() => !keepsNames || random.chance(0.15)))
+    // Some items need no gift, no reminder or no second parcel.
+    const hasConditions = random.chance(0.3)
+    const applies = (task: Task): boolean =>
+      !hasConditions || task.kind !== 'loop' || random.chance(0.75)
+    const copy = (task: Task, index: number): Task => ({
+      ...task,
+      ...(task.kind === 'pay' && !task.releases && this.#luck()),
+      ...('parts' in task && {
+        parts: task.parts.filter(() => applies(task)).map((part) => copy(part, index)),
+      }),
+      item: `${task.item}.${index}`,
+      name: numbered.has(task) ? `${task.name}.${index}` : task.name,
+    })
+    const isSmall = tasksIn(body).length < 6
+    const length = isSmall ? this.#random.int(2, kind === 'lanes' ? 8 : 3) : 2
+    return this.#task({ kind, parts: Array.from({ length }, (_, index) => copy(body, index)) })
+  }
+
+  #leaf(): Task {
+    const kind = this.#random.pick(['pay', 'pay', 'note', 'sleep', 'wait'] as const)
+    if (kind === 'pay') return this.#payment()
+    if (kind === 'sleep') return this.#task({ kind, delayMs: this.#random.pick([1000, 20_000]) })
+    const repeats = kind === 'wait' && this.#style.hasNewOptions && this.#random.chance(0.3)
+    return this.#task({ kind: repeats ? 'instalments' : kind })
+  }
+
+  #payment(): Task {
+    return this.#task({ kind: 'pay', readsResult: this.#random.chance(0.5), ...this.#luck() })
+  }
+
+  #luck(): Pick<Payment, 'trouble' | 'turns'> {
+    const silence = this.#style.hasNewOptions ? 'hangs' : 'lost'
+    const trouble = this.#random.pick([
+      'declined',
+      'declined',
+      'declined',
+      'lost',
+      silence,
+    ] as const)
+    return {
+      trouble: this.#random.chance(0.3) ? trouble : undefined,
+      turns: this.#random.pick([0, 1, 3, 10, 30]),
+    }
+  }
+
+  #task(shape: Shape): Task {
+    const number = this.#count++
+    return { ...shape, item: `item${number}`, name: `${shape.kind}${number}` }
+  }
+}
