@@ -28,6 +28,7 @@ const pages = [
   'docs/2-build/jobs.md',
   'docs/2-build/sagas.md',
   'docs/2-build/workflows.md',
+  'docs/5-operate/workflows.md',
   'docs/2-build/read-models.md',
   'docs/4-deploy/second-release.md',
   'docs/2-build/schemas.md',

@@ -17,7 +17,7 @@ const log = await EventLog.open(new MemoryLevel(), { clock })
 const flows = workflows(log, { welcome })
 const worker = await flows.work()
 
-await flows.start('welcome', 'user-4', 'Lotte')
+await flows.start('welcome', 'welcome-4', 'Lotte')
 await worker.idle()
 console.log(mails) //=> [ 'Welcome, Lotte' ]
 

@@ -8,21 +8,38 @@ let hasPaper = false
 function print() {
   if (!hasPaper) throw new PermanentError('No paper')
 }
-const flows = workflows(log, { fulfil: (run) => run.step('ticket', print) })
+const invoice = (run) => run.step('print', print)
+async function fulfil(run) {
+  try {
+    await run.step('ticket', print)
+  } catch (error) {
+    await run.append('release', 'seats', { type: 'Released' })
+    throw error
+  }
+}
+const flows = workflows(log, { fulfil, invoice }, { onFailure() {} })
 const worker = await flows.work()
-await flows.start('fulfil', 'order-17')
+await flows.start('fulfil', 'fulfil-17')
+await flows.start('invoice', 'invoice-16')
 await worker.idle()
 hasPaper = true
 
 //#region
 const runs = workflowRuns(log)
-const page = await runs.list({ state: 'failed' })
-for (const { id, error } of page.runs) {
-  console.log(id, error.message) //=> order-17 No paper
-  await runs.retry(id)
-}
+let after
+do {
+  const page = await runs.list({ state: 'failed', after })
+  for (const { id, parent } of page.runs) {
+    if (parent) continue // the retry of a parent continues its children
+    const { afterFailure } = await runs.describe(id)
+    if (!afterFailure) await runs.retry(id)
+    else console.log(afterFailure) //=> [ { run: 'fulfil-17', name: 'release' } ]
+  }
+  after = page.next
+} while (after)
 //#endregion
 
-await flows.result('order-17')
+await flows.result('invoice-16')
+console.log((await runs.describe('fulfil-17')).state) //=> failed
 await worker.close()
 await log.close()

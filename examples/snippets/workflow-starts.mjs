@@ -10,7 +10,7 @@ const flows = workflows(log, { welcome: () => 1, report: () => 2, fulfil: () => 
 
 //#region
 // In the write of an append, or in `schedule` of a decision.
-const start = flows.starting('fulfil', 'order-17', { order: 17, seat: '12A' })
+const start = flows.starting('fulfil', 'fulfil-17', { order: 17, seat: '12A' })
 await log.append('orders', { type: 'Placed' }, { schedule: [start] })
 
 // From events, including those of a cron pattern.
@@ -18,9 +18,10 @@ await log.schedule('nights', { type: 'Night' }, { key: 'report', cron: '0 2 * * 
 const worker = await flows.work({
   on: {
     users: ({ type, id, data }) =>
-      type === 'Joined' ? ['welcome', `user-${id}`, data] : undefined,
-    nights: ({ id }) => ['report', `report-${id}`],
+      type === 'Joined' ? ['welcome', `welcome-${id}`, data] : undefined,
+    nights: () => ['report', 'report', undefined, { reuse: 'ended' }], // never two at once
   },
+  from: 'end', // no welcome for those who joined before the first deployment
 })
 //#endregion
 

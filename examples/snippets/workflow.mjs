@@ -22,7 +22,9 @@ async function fulfil(run, { order, seat }) {
     const payment = { types: ['Paid'], tags: [`order:${order}`] }
     const paid = await run.waitFor('paid', payment, { timeoutMs: 900_000 })
     if (!paid) throw new Error('Not paid in time')
-    return await run.step('ticket', ({ key, signal }) => printer.print(seat, { key, signal }))
+    const print = ({ key, signal }) => printer.print(seat, { key, signal })
+    // Twelve attempts outlast an outage of half an hour.
+    return await run.step('ticket', print, { maxAttempts: 12, timeoutMs: 30_000 })
   } catch (error) {
     await run.append('release', 'seats', { type: 'Released', tags }) // also after a cancellation
     throw error
@@ -32,9 +34,9 @@ async function fulfil(run, { order, seat }) {
 const flows = workflows(log, { fulfil }, { watch: ['payments'] })
 const worker = await flows.work()
 
-await flows.start('fulfil', 'order-17', { order: 17, seat: '12A' })
+await flows.start('fulfil', 'fulfil-17', { order: 17, seat: '12A' })
 await log.append('payments', { type: 'Paid', tags: ['order:17'] })
-console.log(await flows.result('order-17')) //=> Ticket for 12A
+console.log(await flows.result('fulfil-17')) //=> Ticket for 12A
 //#endregion
 
 await worker.close()

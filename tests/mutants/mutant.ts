@@ -21,10 +21,6 @@ export const otherPromises: readonly string[] = [
   'The length of a queue is right',
   'Readers get the declared shape',
   'Input is not taken for something else',
-  'A workflow appends once',
-  'A replay takes the same path',
-  'No run stalls in silence',
-  'An erased run keeps no data',
   'An upgrade keeps the log working',
 ]
 
