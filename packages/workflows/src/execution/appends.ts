@@ -13,10 +13,11 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import { checkOptions } from '@goethe/core/contract'
+import { underlyingLog } from '@goethe/core/internal'
 import { storedError } from '../errors.js'
 import { type Change, done } from '../journal/changes.js'
 import type { Operation, Scope, Settings } from './operation.js'
-import { valueFor } from './run-value.js'
+import { valueFor } from '../journal/run-value.js'
 import { Superseded } from './run-writer.js'
 
 /** No repetition of the write can help against these. */
@@ -79,7 +80,7 @@ function appending(
 }
 
 /** A log for `decide` that adds the record to the decision's write. It has no receipts, because nobody reads them. */
-function recordingLog({ name, writer }: Scope): DecisionLog {
+function recordingLog({ name, writer }: Scope): DecisionLog & { [underlyingLog]: BasicLogApi } {
   const { log } = writer.journal
   const appendAll = async (entries: readonly AppendEntry[]): Promise<Receipt[]> => {
     const events = [entries[0]!.payloads].flat()
@@ -90,6 +91,7 @@ function recordingLog({ name, writer }: Scope): DecisionLog {
     throw new GoetheError('GOETHE_CONFLICT', `A newer event prevents decision '${name}'`)
   }
   return {
+    [underlyingLog]: log,
     read: (topics, options) => log.read(topics, options),
     history: (options) => log.history(options),
     appendAll,

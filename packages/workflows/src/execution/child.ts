@@ -9,7 +9,7 @@ import { type RunState, type Wait, outcomeOf } from '../journal/run-state.js'
 import type { Draft } from '../journal/stored-form.js'
 import { storableValue } from '../values/value.js'
 import type { Operation, Scope, Settings } from './operation.js'
-import { valueFor } from './run-value.js'
+import { valueFor } from '../journal/run-value.js'
 
 export function child({ catalog }: Settings, workflow: unknown, given: unknown): Operation {
   const input = storableValue(`The input of '${catalog.find(workflow).name}'`, given)
@@ -60,7 +60,7 @@ async function begin(scope: Scope, startOf: (id: string) => Draft): Promise<Chan
     const { end } = earlier
     const wasCancelled = earlier.cancellation !== undefined || end?.type === 'Cancelled'
     if (end === undefined) return wasCancelled ? waiting(id, { ...data, isEnding: true }) : wait
-    if (end.type === 'Completed') return wait
+    if (end.type === 'Completed' && !hasGivenUp(earlier)) return wait
     // A sweep is about to remove its events. Under its old id, it keeps at least its keys.
     const isSwept = end.position < ((await writer.journal.lastSweep())?.before ?? 0n)
     if (isSwept) return merged([wait, { events: [startOf(childId)] }])
@@ -76,6 +76,11 @@ function isOwnChild({ name, writer: { state } }: Scope, earlier: RunState): bool
     parent.name === name &&
     (state.isFormat1 || earlier.uid === state.uid)
   )
+}
+
+/** True if the run has done nothing after its cancellation. It may have returned all the same, as from `allSettled`. */
+function hasGivenUp(run: RunState): boolean {
+  return run.cancelledOperations.length > 0 && operationsAfterFailure(run).length === 0
 }
 
 /** A child that has collected the error among those of its items has gone on with its work, rather than undone it. */

@@ -16,7 +16,7 @@ import { entryOfDraft } from '../journal/stored-form.js'
 import { runBytesMax } from '../limits.js'
 import { copyOfValue } from '../values/value.js'
 import { continuation } from './continuation.js'
-import type { Settings } from './operation.js'
+import type { Operation, Settings } from './operation.js'
 import { addedSteps, misfitOfCancellation } from './replay/cancellation-misfit.js'
 import { Fit } from './replay/fit.js'
 import type { Begun } from './replay/path.js'
@@ -40,10 +40,10 @@ export interface Host {
 
 export class Execution {
   readonly #writer: RunWriter
-  readonly #call: Call
+  readonly #call: Call<Operation>
   readonly #host: Host
   readonly #catalog: Catalog
-  readonly #replay: Replay
+  readonly #replay: Replay<Operation>
   readonly #fit: Fit
   readonly #running = new RunningOperations()
   /** The operations that need a prompt before they can do more, with the writer's `reloads` at their last try. */
@@ -63,7 +63,7 @@ export class Execution {
         copyOfValue(input),
       )
     this.#catalog = settings.catalog
-    this.#replay = new Replay(() => writer.state)
+    this.#replay = new Replay(this.#call, () => writer.state)
     this.#fit = new Fit(this.#replay, this.#call)
   }
 
@@ -72,7 +72,7 @@ export class Execution {
     const { signal } = this.#host
     const stopListening = onAbort(signal, () => this.#running.fail(signal.reason))
     try {
-      await this.#replay.begin(this.#call)
+      await this.#replay.begin()
       return await this.#drive()
     } finally {
       stopListening()
@@ -227,6 +227,8 @@ export class Execution {
     const isPlain = events.length === 1 && events[0]!.type === 'Done' && unschedule.length === 0
     const shared = isPlain && (this.#replay.open.size === 0 || 'value' in ending) ? unsaved : []
     if (shared.length < unsaved.length) await this.#write(unsaved)
+    // Nobody replays a completed run.
+    if ('value' in ending) this.#writer.reactions.length = 0
     await this.#writer.write(() => merged([...shared, this.#endOf(ending)]))
     this.#host.onWrite()
     return true

@@ -1,28 +1,16 @@
 import type { Catalog } from '../catalog.js'
 import type { Change } from '../journal/changes.js'
-import type { OperationKind } from '../journal/stored-form.js'
 import type { DecisionTurns } from './decision-turns.js'
-import type { Path } from './replay/path.js'
+import type { Path, Traits } from './replay/path.js'
 import type { RunWriter } from './run-writer.js'
 
 /** A call of `run.step`, `run.sleep` or their like. */
-export interface Operation {
-  readonly kind: OperationKind
-  /** If true, a cancellation waits until this operation is done. Default: false. */
-  readonly isShielded?: boolean
-  /** True if `advance` only looks in the log whether the wait is over. Default: false. */
-  readonly isWait?: boolean
-  /** True if `advance` may write its record itself. Default: false. */
-  readonly isWriter?: boolean
-  /** The query of a wait for an event, as text. */
-  readonly query?: string
+export interface Operation extends Traits {
   /**
    * Does what the operation can do now, and returns its next record. It returns nothing if it must wait for a prompt,
    * or has written its record itself. An error of this call is one of the log, and repeats the execution later.
    */
   advance(scope: Scope): Promise<Change | undefined> | Change | undefined
-  /** Turns the stored value into what the function gets. Default: a copy of it. */
-  readonly revive?: (value: unknown) => unknown
 }
 
 export interface Scope {

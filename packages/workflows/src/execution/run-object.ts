@@ -3,24 +3,16 @@ import type { Run, WaitOptions } from '../run-api.js'
 import { append, decide } from './appends.js'
 import { child } from './child.js'
 import type { Operation, Settings } from './operation.js'
+import type { Control } from './replay/replay.js'
 import { step } from './step.js'
 import { sleep, waitFor } from './waits.js'
-
-/** Opens an operation, and returns the promise of its outcome. `create` throws for wrong arguments. */
-export type Open = (name: string, create: () => Operation) => Promise<never>
-
-/** What the object needs of a replay. */
-export interface Control {
-  readonly open: Open
-  readonly continueWith: (input: unknown) => void
-}
 
 /** The object that the function of a workflow gets. */
 export function runObject(
   { id, version }: Pick<Run, 'id' | 'version'>,
   log: BasicLogApi,
   settings: Settings,
-  { open, continueWith }: Control,
+  { open, continueWith }: Control<Operation>,
 ): Run {
   return {
     id,

@@ -3,7 +3,7 @@ import { systemClock } from '@goethe/core'
 import { nextTurn } from '@goethe/core/internal'
 import type { Change } from '../journal/changes.js'
 import { pollMs } from '../tuning.js'
-import type { Scope } from './operation.js'
+import type { Operation, Scope } from './operation.js'
 import type { Begun } from './replay/path.js'
 
 export interface Finished {
@@ -27,7 +27,7 @@ export class RunningOperations {
     return this.#controllers.has(name)
   }
 
-  launch({ name, operation }: Begun, shared: Omit<Scope, 'name' | 'signal'>): void {
+  launch({ name, operation }: Begun<Operation>, shared: Omit<Scope, 'name' | 'signal'>): void {
     const controller = new AbortController()
     this.#controllers.set(name, controller)
     if (operation.isWait) this.#lookingWaits++

@@ -7,7 +7,7 @@ import { attemptsMax, foreverMs } from '../limits.js'
 import type { Step, StepOptions } from '../run-api.js'
 import { presentContext, tryWork } from './attempt.js'
 import type { Operation, Settings } from './operation.js'
-import { valueFor } from './run-value.js'
+import { valueFor } from '../journal/run-value.js'
 
 export function step(
   { onError }: Settings,
@@ -37,7 +37,8 @@ export function step(
           return done(writer.state, { kind: 'step', ...facts, value })
         } catch (error) {
           // The work has had its effect, which no `catch` must undo.
-          return void scope.stop(`${storedError(error).message}. A retry repeats the step`)
+          scope.stop(`${storedError(error).message}. A retry repeats the step`)
+          return undefined
         }
       }
       // The abort is the likely cause, so the attempt does not count.

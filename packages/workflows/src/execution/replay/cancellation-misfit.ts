@@ -17,8 +17,8 @@ export async function addedSteps(
     .filter((name) => !actual.hasReached(name))
   const passed = new Set<string>()
   if (places.length === 0) return passed
-  const dryRun = new Replay(() => state, { isDry: true })
-  await dryRun.begin(call)
+  const dryRun = new Replay(call, () => state, { isDry: true })
+  await dryRun.begin()
   for (;;) {
     await dryRun.catchUp()
     if (places.some((name) => dryRun.hasReached(name))) return passed

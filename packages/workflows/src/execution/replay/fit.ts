@@ -88,8 +88,8 @@ export class Fit {
     choose: (replay: Replay) => Begun | undefined,
     options?: ReplayOptions,
   ): Promise<Replay> {
-    const replay = new Replay(() => state, { isDry: true, ...options })
-    await replay.begin(this.#call)
+    const replay = new Replay(this.#call, () => state, { isDry: true, ...options })
+    await replay.begin()
     for (;;) {
       await replay.catchUp()
       const next = replay.ending === undefined ? choose(replay) : undefined

@@ -1,7 +1,22 @@
 /** The way that one call of a workflow's function has taken: the outcomes that it got, and what it began after each. */
 import type { Done } from '../../journal/run-state.js'
-import type { Operation } from '../operation.js'
+import type { OperationKind } from '../../journal/stored-form.js'
 import type { CallSite } from './call-site.js'
+
+/** What can be known of an operation without executing it. */
+export interface Traits {
+  readonly kind: OperationKind
+  /** If true, a cancellation waits until this operation is done. Default: false. */
+  readonly isShielded?: boolean
+  /** True if it only looks in the log whether its wait is over. Default: false. */
+  readonly isWait?: boolean
+  /** True if it may write its record itself. Default: false. */
+  readonly isWriter?: boolean
+  /** The query of a wait for an event, as text. */
+  readonly query?: string
+  /** Turns the stored value into what the function gets. Default: a copy of it. */
+  readonly revive?: (value: unknown) => unknown
+}
 
 /** The function has got one outcome, and has run until it needed the next. The first turn is its call. */
 export interface Turn {
@@ -14,7 +29,7 @@ export interface Turn {
 }
 
 /** An operation that the function has begun. */
-export interface Begun {
+export interface Begun<Operation = Traits> {
   /** The name with its counter. */
   readonly name: string
   readonly given: string
@@ -55,7 +70,11 @@ export class Path {
     for (const name of recorded) if (!this.begun.has(name)) this.missing.set(name, this.turn)
   }
 
-  add(given: string, operation: Operation, site: CallSite | undefined): Begun {
+  add<Operation extends Traits>(
+    given: string,
+    operation: Operation,
+    site: CallSite | undefined,
+  ): Begun<Operation> {
     let count = this.#counts.get(given) ?? 1
     let name = given
     while (this.begun.has(name)) name = `${given}~${++count}`

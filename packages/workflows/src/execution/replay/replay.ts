@@ -7,15 +7,13 @@ import { checkName } from '../../checks.js'
 import { type StoredError, errorOf, stoppage, storedError } from '../../errors.js'
 import type { Reaction } from '../../journal/reactions.js'
 import type { RunState } from '../../journal/run-state.js'
+import { valueFor } from '../../journal/run-value.js'
 import type { RunData } from '../../journal/stored-form.js'
 import { operationsMax } from '../../limits.js'
 import { copyOfValue, storableValue } from '../../values/value.js'
-import type { Operation } from '../operation.js'
-import type { Control } from '../run-object.js'
-import { valueFor } from '../run-value.js'
 import { callSite } from './call-site.js'
 import { awaitedStep, earliestOutcome, isOrderAtStake, markAdded } from './order.js'
-import { type Begun, Path, withoutCounter } from './path.js'
+import { type Begun, Path, type Traits, withoutCounter } from './path.js'
 import { guardRejections } from './rejection-guard.js'
 
 /** How the call has ended: it has returned, it wants to continue, it has thrown, or it cannot go on. */
@@ -25,8 +23,15 @@ export type Ending =
   | { thrown: unknown }
   | { stop: StoredError; again?: readonly string[] }
 
+/** What the object `run` needs of a replay. */
+export interface Control<Operation> {
+  /** Opens an operation, and returns the promise of its outcome. `create` throws for wrong arguments. */
+  readonly open: (name: string, create: () => Operation) => Promise<never>
+  readonly continueWith: (input: unknown) => void
+}
+
 /** Calls the function of a workflow with a run that opens its operations here. */
-export type Call = (control: Control) => unknown
+export type Call<Operation = Traits> = (control: Control<Operation>) => unknown
 
 export interface ReplayOptions {
   /** True if nobody executes its operations. None of its errors counts then. Default: false. */
@@ -37,11 +42,12 @@ export interface ReplayOptions {
   readonly hasSites?: boolean
 }
 
-export class Replay {
+export class Replay<Operation extends Traits = Traits> {
   readonly path = new Path()
   /** The operations whose outcomes the function has not got yet. */
-  readonly open = new Map<string, Begun>()
+  readonly open = new Map<string, Begun<Operation>>()
   ending: Ending | undefined
+  readonly #call: Call<Operation>
   readonly #state: () => RunState
   readonly #options: Required<ReplayOptions>
   readonly #promises = new Map<
@@ -58,8 +64,9 @@ export class Replay {
   #continuation: { input: unknown } | undefined
   #takenTurns = 0
 
-  constructor(state: () => RunState, options: ReplayOptions = {}) {
+  constructor(call: Call<Operation>, state: () => RunState, options: ReplayOptions = {}) {
     const { isDry = false, awaitsAdded = true, hasSites = state().rewinds.length > 0 } = options
+    this.#call = call
     this.#state = state
     this.#options = { isDry, awaitsAdded, hasSites }
   }
@@ -91,12 +98,12 @@ export class Replay {
   }
 
   /** If the run only waits, its promise never settles. So no `catch` or `finally` sees a pause. */
-  async begin(call: Call): Promise<void> {
-    const control: Control = {
+  async begin(): Promise<void> {
+    const control: Control<Operation> = {
       open: this.#open.bind(this),
       continueWith: (input) => void (this.#continuation = { input }),
     }
-    const callAndEnd = async (): Promise<void> => this.#return(await call(control))
+    const callAndEnd = async (): Promise<void> => this.#return(await this.#call(control))
     await this.#react(undefined, () => {
       callAndEnd().catch((thrown: unknown) => (this.ending ??= { thrown }))
     })

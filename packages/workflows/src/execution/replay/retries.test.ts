@@ -156,3 +156,23 @@ test.each([
     payments,
   ])
 })
+
+test("a parent's retry continues a child that has only returned after its cancellation", async () => {
+  let isBroken = true
+  const { flows, pass } = await (
+    await setUp(inMemory)
+  ).deploy({
+    part: (run) => Promise.allSettled([run.sleep('rest', day)]),
+    whole: (run) =>
+      Promise.all([
+        run.child('part', 'part'),
+        run.sleep('check', minute).then(() => isBroken && fail('broken')),
+      ]),
+  })
+  await flows.start('whole', 'r')
+  await pass(minute)
+  isBroken = false
+  await flows.retry('r')
+  await pass(day)
+  expect(await flows.result('r')).toMatchObject([[{ status: 'fulfilled' }], false])
+})

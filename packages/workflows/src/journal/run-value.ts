@@ -1,4 +1,4 @@
-import type { RunState } from '../journal/run-state.js'
+import type { RunState } from './run-state.js'
 import { storableValue } from '../values/value.js'
 
 /** As `storableValue`. A run of format 1 gets plain JSON, because older workers may replay it and must see the same. */
