@@ -24,11 +24,11 @@ export function delayed(id: string, start: Draft, delay: Delay, after?: bigint):
   const unless = { match: { types: ['Started', 'CancelRequested'], tags: [runTag(id)] }, after }
   return {
     events: [{ ...start, type: quietType('Started'), payload }],
-    schedule: [{ key: keyOf(id, delayName), event: start, unless, ...time }],
+    schedule: [{ key: keyOf(id, delayName), event: withDelayMark(start), unless, ...time }],
   }
 }
 
-/** Marks the event that `starting` schedules with a delay. */
+/** Marks a scheduled start that nobody may append before its time. */
 export function withDelayMark(start: Draft): Draft {
   return { metadata: { isDelayed: true }, ...start }
 }
@@ -37,9 +37,9 @@ export function hasDelayMark(start: WaitingEvent): boolean {
   return start.metadata?.['isDelayed'] === true
 }
 
-/** Turns a start with that mark into a delayed run. */
+/** Turns a start with that mark into a delayed run. It comes from `starting`, or a sweep of release 0.6 has left only this. */
 export function delayedFrom(id: string, start: WaitingEvent, after?: bigint): Change {
   const event = journalEvent({ type: 'Started', tags: start.tags, payload: start.text() })
   const change = delayed(id, event, { at: start.at.getTime() }, after)
-  return { unschedule: [{ key: start.key }], ...change }
+  return { unschedule: [{ key: keyOf(id, '') }], ...change }
 }

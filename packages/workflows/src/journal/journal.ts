@@ -17,6 +17,7 @@ import type { Change } from './changes.js'
 import { RunState } from './run-state.js'
 import {
   type Entry,
+  delayName,
   entryOf,
   keyOf,
   promptTypes,
@@ -90,10 +91,14 @@ export class Journal {
     return new Map([...entries].map(([id, own]) => [id, new RunState(id, own)]))
   }
 
-  /** The start that `starting` or `startWithin` has scheduled, until the log appends it. */
+  /** The start that `starting` or `startWithin` has scheduled, or that of a delayed run, until the log appends it. */
   async scheduledStart(id: string): Promise<WaitingEvent | undefined> {
-    const options = { key: keyOf(id, ''), consistency: 'linearizable' } as const
-    return (await this.log.scheduled(this.topic, options))[0]
+    for (const name of ['', delayName]) {
+      const options = { key: keyOf(id, name), consistency: 'linearizable' } as const
+      const [event] = await this.log.scheduled(this.topic, options)
+      if (event?.type === 'Started') return event
+    }
+    return undefined
   }
 
   /** The cursor of one of the workers' consumers, in the journal or in a watched topic. */

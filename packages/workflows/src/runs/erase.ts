@@ -2,8 +2,7 @@
 import { checkLabel } from '@goethe/core/internal'
 import { UnknownRunError, erasure } from '../errors.js'
 import type { Journal } from '../journal/journal.js'
-import type { RunState } from '../journal/run-state.js'
-import { aboutTags, draft, runIdOf, runTag, waitTag } from '../journal/stored-form.js'
+import { aboutTags, draft, entryOf, runIdOf, runTag, waitTag } from '../journal/stored-form.js'
 import { endRun } from './steering.js'
 import { runsPerRedaction } from '../tuning.js'
 import { inParallel } from '../in-parallel.js'
@@ -48,7 +47,7 @@ async function eraseRuns(job: Job, ids: Set<string>): Promise<void> {
     await endRun(journal, id, erasure).catch((error: unknown) => {
       if (!(error instanceof UnknownRunError)) throw error
     })
-    for (const child of informedChildren(await journal.load(id), tag)) {
+    for (const child of await informedChildren(journal, id, tag)) {
       if (!erased.has(child)) children.add(child)
     }
   })
@@ -57,8 +56,13 @@ async function eraseRuns(job: Job, ids: Set<string>): Promise<void> {
 }
 
 /** If a run has the tag only from the outcome of a child, the children that it started before that know nothing of it. */
-function informedChildren({ entries }: RunState, tag: string): string[] {
+async function informedChildren(journal: Journal, id: string, tag: string): Promise<string[]> {
   const tags = new Set([...aboutTags([tag]), waitTag(tag)])
+  // The earlier generations of the run have had children too.
+  const tagged = [...tags].map((own) => ({ tags: [runTag(id), own] }))
+  const match = [{ types: ['Waiting'], tags: [runTag(id)] }, ...tagged]
+  const entries = (await journal.read({ match }).toArray()).map(entryOf)
+  entries.sort((one, other) => Number(one.id - other.id))
   const first = entries.findIndex((entry) => entry.tags.some((own) => tags.has(own)))
   return entries
     .slice(entries[first]?.type === 'Woken' ? first : 0)

@@ -68,11 +68,9 @@ function shortened(run: RunState, entry: Entry, event: LogEvent): Uint8Array | s
     const { name, child } = entry.data
     if (run.operations.get(name)?.done !== undefined) return JSON.stringify({ name, child })
   }
-  if (entry.type !== 'Retrying' || entry.data === undefined) return event.payload
-  const { name, message } = entry.data.error
-  return isOldAttempt(run, entry)
-    ? JSON.stringify({ ...event.json<object>(), error: { name, message } })
-    : event.payload
+  const error = entry.type === 'Retrying' || entry.type === 'Done' ? entry.data?.error : undefined
+  if (error === undefined || run.entries.length <= wholeCopyEvents) return event.payload
+  return JSON.stringify({ ...event.json<object>(), error: { ...error, stack: undefined } })
 }
 
 function isOldAttempt(run: RunState, { id, data }: Entry<'Retrying'>): boolean {

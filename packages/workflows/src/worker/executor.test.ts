@@ -66,7 +66,13 @@ test('a run that waits for its turn after crashes gives its place back', async (
 
 function executorOf(journal: Journal, definitions: Definitions): Executor {
   const catalog = new Catalog(definitions)
-  const settings = { catalog, decisions: new DecisionTurns(), watch: [], onError: String }
+  const settings = {
+    catalog,
+    decisions: new DecisionTurns(),
+    watch: [],
+    onError: String,
+    onFailure: String,
+  }
   return new Executor(journal, settings, new Results(journal))
 }
 

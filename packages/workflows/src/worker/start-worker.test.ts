@@ -172,3 +172,15 @@ test('no cursor has waiting events after a release has removed the rate', async 
   await (await deploy({ awaitPayment })).pass(day)
   expect((await log.cursors()).filter(({ waiting }) => waiting)).toEqual([])
 })
+
+test('a delayed run can be found and cancelled after a trim has left only its timer', async () => {
+  const { log, define, deploy } = await setUp(inMemory)
+  for (const id of ['kept', 'cancelled'])
+    await define({ echo }).start('echo', id, 7, { delayMs: day })
+  await log.trim('workflows', { before: new Date('2027-01-01') })
+  const { flows, pass } = await deploy({ echo })
+  expect(await flows.describe('kept')).toMatchObject({ state: 'waiting', input: 7 })
+  expect(await flows.cancel('cancelled')).toBe(true)
+  await pass(day)
+  expect(await flows.counts()).toMatchObject({ completed: 1, cancelled: 1 })
+})

@@ -216,6 +216,20 @@ export function testUpkeep(open: OpenLog): void {
     expect(await everythingIn(log)).not.toContain('lotte')
   })
 
+  test('erase reaches the child of an earlier generation', async () => {
+    const { log, deploy } = await setUp(open)
+    const parent = async (run: Run, name?: string): Promise<unknown> => {
+      if (name === undefined) return undefined
+      await run.child('copy', echo, name)
+      await run.append('note', 'notes', { tags: [`customer:${name}`] })
+      return run.continueWith(undefined)
+    }
+    const { flows } = await deploy({ echo, parent })
+    await flows.run('parent', 'r', 'lotte')
+    expect(await flows.erase('customer:lotte')).toBe(2)
+    expect(await everythingIn(log)).not.toContain('lotte')
+  })
+
   test('erase finds a child whose parent is gone', async () => {
     const { log, deploy } = await setUp(open)
     const rest = (run: Run): Promise<unknown> =>
