@@ -74,7 +74,7 @@ describe.each(files)('%s', (name) => {
         env: {
           ...process.env,
           ...(server && { GOETHE_SERVER: server.address }),
-          ...postgres?.environment,
+          ...(postgres && { DATABASE_URL: postgres.address, ...postgres.environment }),
         },
       })
       expect(stderr).toBe('')
