@@ -108,7 +108,7 @@ export class Starter {
     warn(
       'GOETHE_RUN_ID_TAKEN',
       `The workflow '${workflow}' was not started, because the id '${id}' belongs to a run of '${owner}'. Give each workflow its own ids, such as '${workflow}-${id}'`,
-      { scope: this.#journal },
+      { scope: this.#journal, subject: JSON.stringify([workflow, owner]) },
     )
   }
 }
