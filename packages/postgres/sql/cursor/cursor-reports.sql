@@ -209,7 +209,9 @@ declare
   mark bigint := goethe.last_mark();
   through bigint := mark;
   waiting jsonb[];
-  redacted int;
+  after bigint := c.read_id;
+  skipped int := 0;
+  page record;
 begin
   if c.number is null then return '{"waiting": [], "isPartial": false, "running": [], "definitions": []}'; end if;
   waiting := array(select goethe.backlog_job(limit_by, event.e, d.is_replay)
@@ -221,12 +223,18 @@ begin
     if goethe.query_of_cursor(c) is not null or goethe.is_several(c.topics) then
       through := goethe.reach_of(search, c.read_id, mark);
     end if;
-    redacted := (select count(*) from (select topic from goethe.redacted_between(c.read_id, through) order by id limit 10000) e
-      where goethe.reads(c.topics, e.topic));
-    waiting := waiting || array(select goethe.backlog_job(limit_by, e, false)
-      from goethe.find(search, c.read_id, through, count_max + 1 - cardinality(waiting) + redacted) e
-      where not goethe.is_redacted(e) and not goethe.was_finished(c.number, e.topic, e.id)
-      limit count_max + 1 - cardinality(waiting));
+    -- Redacted events do not wait, so the search goes on behind a page that has some.
+    loop
+      select array_agg(goethe.backlog_job(limit_by, e, false))
+          filter (where not goethe.is_redacted(e) and not goethe.was_finished(c.number, e.topic, e.id)) as jobs,
+        count(*) filter (where goethe.is_redacted(e)) as redacted, max(e.id) as last_id
+      into page from goethe.find(search, after, through, count_max + 1 - cardinality(waiting) + skipped) e;
+      waiting := waiting || page.jobs;
+      skipped := skipped + page.redacted;
+      after := page.last_id;
+      exit when page.redacted = 0 or cardinality(waiting) > count_max;
+      if skipped >= 10000 then through := after; exit; end if;
+    end loop;
   end if;
   return jsonb_build_object('waiting', waiting[1:count_max], 'definitions', definitions,
     'isPartial', cardinality(waiting) > count_max or through < mark
