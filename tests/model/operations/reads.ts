@@ -46,14 +46,17 @@ export function read(
   take = (reader: EventReader): Promise<LogEvent[]> => collect(world, reader),
 ): Promise<LogEvent[]> {
   const { topics, ...options } = question
-  const { from, reverse } = options
+  const { from, to, reverse } = options
   // The same question in other words, for about half of the ids.
   const goesBack =
     reverse && typeof from === 'bigint' && from % 2n === 0n && !world.without.includes('before')
   const asked = goesBack ? { ...options, from: { before: from + 1n }, reverse: undefined } : options
+  // A live read must end with the same answer if any topic has an event at or beyond its end.
+  const isPassed = typeof to === 'bigint' && world.history.present.some(({ id }) => id >= to)
+  const follow = isPassed && !reverse && from === undefined
   return world.ask(
     ['read', question],
-    () => take(world.log.read(topics, asked)),
+    () => take(world.log.read(topics, { follow, ...asked })),
     (events, span) => judgeRead('A query equals a filter', world.history, question, events, span),
   )
 }

@@ -2,10 +2,28 @@
 import type { Mutant } from '../mutant.js'
 
 const alone = { promise: 'A crashing job fails alone', title: 'jobs that run alone' }
-const inDirectory = { ...alone, file: 'packages/core/src/level/consumer/group-instance.ts', tests: ['packages/core/conformance/memory-level.int.test.ts'] }
-const inPostgres = { ...alone, file: 'packages/postgres/sql/consumer/lone-jobs.sql', tests: ['packages/postgres/src/conformance.int.test.ts'] }
+const inDirectory = {
+  ...alone,
+  file: 'packages/core/src/level/consumer/group-instance.ts',
+  tests: ['packages/core/conformance/memory-level.int.test.ts'],
+}
+const inPostgres = {
+  ...alone,
+  file: 'packages/postgres/sql/consumer/lone-jobs.sql',
+  tests: ['packages/postgres/src/conformance.int.test.ts'],
+}
 
 export const mutants: Mutant[] = [
-  { name: 'a directory starts a job beside one that must run alone', ...inDirectory, before: 'instance.hasLoneJob || ', after: '' },
-  { name: 'PostgreSQL gives a busy worker a job that must run alone', ...inPostgres, before: "if found or take.ids <> '{}'", after: "if take.ids <> '{}'" },
+  {
+    name: 'a directory starts a job beside one that must run alone',
+    ...inDirectory,
+    before: 'instance.hasLoneJob || ',
+    after: '',
+  },
+  {
+    name: 'PostgreSQL gives a busy worker a job that must run alone',
+    ...inPostgres,
+    before: "if found or take.ids <> '{}'",
+    after: "if take.ids <> '{}'",
+  },
 ]
