@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 /** What commands may take from the packages that open directories. None of it creates a file in a log unchecked. */
 const harmless = new Set([
   ...['diskSpace', 'hasSegments', 'isShared', 'otherUserError', 'replaceFile', 'syncDirectory'],
+  'syncHandle',
   ...[
     'bucketWarnings',
     'checkBucket',
