@@ -387,8 +387,9 @@ export const mutants: readonly Mutant[] = [
     name: 'a result that cannot be stored reaches a catch',
     promise: 'Work that has succeeded does not fail',
     file: `${source}/execution/step.ts`,
-    before: 'void scope.stop(`${storedError(error).message}. A retry repeats the step`)',
-    after: "done(writer.state, { kind: 'step', ...facts, error: storedError(error) })",
+    before: 'scope.stop(`${storedError(error).message}. A retry repeats the step`)',
+    after:
+      "if (error) return done(writer.state, { kind: 'step', ...facts, error: storedError(error) })",
     tests: [`${source}/misuse.test.ts`],
     title: 'a refused result',
   },
