@@ -19,6 +19,7 @@ export const otherPromises: readonly string[] = [
   'Rights are checked',
   'Costs follow the work',
   'The length of a queue is right',
+  'A crashing job fails alone',
   'Readers get the declared shape',
   'Input is not taken for something else',
   'An upgrade keeps the log working',
