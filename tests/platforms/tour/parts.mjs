@@ -138,7 +138,7 @@ export const parts = {
       agent: false,
     }).end('Faust')
     assert.ok((await once(post, 'response'))[0].statusCode < 300)
-    const log = await connect(address)
+    const log = connect(address)
     await log.append('a', 'Egmont')
     await log.close()
     const copy = `"${process.execPath}" -e "process.stdin.pipe(process.stdout)"`
