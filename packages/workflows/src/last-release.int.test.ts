@@ -152,6 +152,17 @@ function testBesideLastRelease(open: (clock: Clock) => Promise<BasicLogApi>): vo
     expect([await shop.new.result('a'), await shop.new.result('b')]).toEqual(['done', 'late'])
   })
 
+  test('0.6 still sees a run that a new sweep has copied while no worker ran', async () => {
+    const shop = await Shop.open(open)
+    await shop.new.start('order', 'a', 'sent')
+    await shop.turns('old', 'new')
+    for (const release of ['new', 'old'] as const) await shop[release].sweep({ keepMs: 0 })
+    expect(await shop.old.start('order', 'a')).toBe(false)
+    await shop.log.append('payments', paid(1))
+    await shop.turns('old', 'new')
+    expect(await shop.old.result('a')).toBe('sent')
+  })
+
   test('0.6 sweeps and reads the newer of two runs with one id', async () => {
     const shop = await Shop.open(open)
     await shop.old.start('parcel', 'a', 'first')

@@ -9,18 +9,20 @@ import type { RunState } from '../journal/run-state.js'
 import { type Entry, journalEvent, promptTypes, quietType } from '../journal/stored-form.js'
 import { describeExecutor, isHandled } from '../runs/queue.js'
 import { wholeCopyEvents } from '../tuning.js'
+import { hasOnlyNewWorkers } from './sweep-timer.js'
 
 /** Workers with a rate get `SweepDue` through this consumer, so that it does not count either. */
 export const sweeperName = 'sweeper'
 
 export interface Workers {
   readonly executor: ConsumerDescription
-  /** True unless some worker lacks a rate, or is of release 0.6. */
+  /** True unless some worker lacks a rate, or is of release 0.6. While none runs, all earlier workers must have been newer. */
   readonly wantQuiet: boolean
 }
 
 export async function workersOf(journal: Journal): Promise<Workers> {
   const executor = await describeExecutor(journal)
+  if (executor.instances === 0) return { executor, wantQuiet: await hasOnlyNewWorkers(journal) }
   const sweeper = await journal.log.describeConsumer(journal.topic, sweeperName, { limit: 0 })
   return { executor, wantQuiet: executor.instances <= sweeper.instances }
 }
