@@ -44,6 +44,8 @@ export class Scenario {
   #deployment!: Deployment
   #backup!: Image
   #release = 0
+  /** True after a retry at which the bank still declined an item. */
+  #mayFailAgain = false
   /** More would rightly stop a run that gets no further between them. */
   #crashesLeft = 2
 
@@ -130,7 +132,8 @@ export class Scenario {
       case 'mend':
         return this.#declined.delete(random.pick([...this.#declined]))
       case 'retry':
-        return flows.retry(id)
+        if ((await flows.retry(id)) && this.#declined.size > 0) this.#mayFailAgain = true
+        return undefined
       case 'cancel':
         return this.#judge.cancel(id, () => flows.cancel(id), flows === this.#flows)
       case 'release':
@@ -241,7 +244,10 @@ export class Scenario {
       return state
     }
     const { repeatsNames, hasReleases } = this.#style
-    if (repeatsNames === 'nowhere' && !hasReleases) findings.add('needless stop', stop.message)
+    // If a name follows the error of another item than before, a worker cannot know that it means the same call.
+    const isInDoubt = this.#mayFailAgain && stop.message.includes('after its error')
+    if (repeatsNames === 'nowhere' && !hasReleases && !isInDoubt)
+      findings.add('needless stop', stop.message)
     return 'stopped'
   }
 

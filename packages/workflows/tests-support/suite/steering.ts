@@ -108,6 +108,7 @@ export function testSteering(open: OpenLog): void {
     await aborted(step)
     gate.open('too late to stop')
     await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
+    expect((await flows.historyOf('r')).map(({ value }) => value)).toContain('too late to stop')
     expect(await typesIn('parcels')).toEqual([])
   })
 

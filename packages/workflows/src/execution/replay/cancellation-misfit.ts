@@ -26,9 +26,12 @@ export async function addedSteps(
     const next =
       dryRun.awaited ?? [...dryRun.open.values()].find(({ operation }) => !operation.isWait)
     if (next === undefined || dryRun.ending !== undefined) return new Set()
+    // A retry takes a run back before its open waits. The steps on the way to them are ordinary work.
+    if (state.rewinds.length > 0 && !next.isAdded) break
     passed.add(next.name)
     await dryRun.pass(next)
   }
+  return new Set()
 }
 
 /** Returns a message if these open operations are not the place where the run was cancelled. */

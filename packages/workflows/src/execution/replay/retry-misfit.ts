@@ -61,21 +61,27 @@ export class PathBeforeRetry {
   /** Returns a message if the function goes on from an outcome that it had ignored, while the winner is being repeated. */
   reversedRace({ path, ending }: Replay): string | undefined {
     for (const turn of path.turns) {
-      const was = this.#old.begun.get(turn.cause?.name ?? '')?.ended
-      if (was === undefined || was.began.length > 0 || was === this.#old.turn) continue
+      const loser = this.#old.begun.get(turn.cause?.name ?? '')
+      if (loser === undefined || loser.ended?.began.length || loser.ended === this.#old.turn)
+        continue
       if (this.#undone.has(turn.cause!.name)) continue
       const isNew = turn.began.some(({ name }) => !this.#old.begun.has(name))
       if (!isNew && (ending === undefined || turn !== path.turn)) continue
       const winner = [...path.begun.values()].find(
         (other) =>
-          other.turn.index < turn.index &&
-          !hadEnded(other, turn) &&
-          hadEnded(this.#old.begun.get(other.name), was),
+          other.turn.index < turn.index && !hadEnded(other, turn) && this.#wasAhead(other, loser),
       )
       if (winner !== undefined)
         return `The retry cannot go on: '${turn.cause!.name}' would now win a race that it had lost to '${winner.name}'. Start a new run for the remaining work`
     }
     return undefined
+  }
+
+  #wasAhead({ name, isAdded }: Begun, loser: Begun): boolean {
+    const was = this.#old.begun.get(name)
+    if (loser.ended !== undefined) return hadEnded(was, loser.ended)
+    // A release has added it just after an undone error. Only the old path knows that, so no outcome waits for it.
+    return was?.ended !== undefined && was.isAdded && !isAdded && !loser.isAdded
   }
 
   #isSameCall(path: Path, was: Begun, now: Begun): boolean {
