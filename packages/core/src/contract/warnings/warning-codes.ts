@@ -35,6 +35,7 @@ export type WarningCode =
   | 'GOETHE_SMALL_POOL'
   | 'GOETHE_OLD_SCHEMA'
   | 'GOETHE_BACKGROUND_FAILED'
+  | 'GOETHE_QUEUE_REPAIRED'
   // Directories
   | 'GOETHE_SHARED_LOG'
   | 'GOETHE_OTHER_USER'
