@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { type Definitions, type Run, workflows } from '../../src/index.js'
+import { draft } from '../../src/journal/stored-form.js'
 import type { OpenLog } from '../logs.js'
 import { replacing } from '../rival.js'
 import { awaitPayment, day, fail, minute, paid, setUp } from '../set-up.js'
@@ -122,7 +123,7 @@ export function testReleases(open: OpenLog): void {
   })
 
   test('a cancellation passes an added step that is shielded, and the run cleans up', async () => {
-    const { deploy, typesIn } = await setUp(open)
+    const { log, deploy, typesIn } = await setUp(open)
     const order = (run: Run): Promise<unknown> => releaseAfter(run, awaitPayment(run, 1))
     const { flows, worker } = await deploy({ order })
     await flows.start('order', 'r')
@@ -137,7 +138,7 @@ export function testReleases(open: OpenLog): void {
   })
 
   test('a cancellation lets added steps run, also through their retries, and the run cleans up', async () => {
-    const { deploy, typesIn } = await setUp(open)
+    const { log, deploy, typesIn } = await setUp(open)
     const order = (run: Run): Promise<unknown> => releaseAfter(run, awaitPayment(run, 1))
     const first = await deploy({ order })
     for (const id of ['cancelled first', 'woken first']) await first.flows.start('order', id)
@@ -153,7 +154,7 @@ export function testReleases(open: OpenLog): void {
       },
     })
     await flows.cancel('cancelled first')
-    await flows.sweep({ keepMs: 0 })
+    await log.append('workflows', draft('woken first', 'Woken', { name: 'other' }))
     await worker.idle()
     await flows.cancel('woken first')
     await pass(minute)
