@@ -38,6 +38,10 @@ export function stoppage(message: string): StoredError {
   return { name: 'Stopped', message }
 }
 
+export function isStoppage(error: StoredError | undefined): boolean {
+  return error?.name === 'Stopped'
+}
+
 const commonFields = new Set(['name', 'message', 'code', 'stack', 'cause'])
 
 /** The names under which clients keep credentials, or the request that has them. */

@@ -1,12 +1,12 @@
 /** The parent's record and the child's start are one write. So are the child's end and the parent's prompt. */
 import { ArgumentError } from '@goethe/core'
 import { checkId } from '../checks.js'
-import { cancellation, storedError } from '../errors.js'
+import { cancellation, isStoppage, storedError } from '../errors.js'
 import { operationsAfterFailure } from '../journal/aftermath.js'
 import { type Change, done, merged, retried, revived, waiting } from '../journal/changes.js'
 import { childIdOf } from '../journal/identity.js'
 import { type RunState, type Wait, outcomeOf } from '../journal/run-state.js'
-import type { Draft } from '../journal/stored-form.js'
+import type { Draft, Outcome } from '../journal/stored-form.js'
 import { storableValue } from '../values/value.js'
 import type { Operation, Scope, Settings } from './operation.js'
 import { valueFor } from '../journal/run-value.js'
@@ -22,7 +22,8 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
       const wait = operations.get(name)?.wait
       if (wait !== undefined) {
         const end = await endOfChild(scope, wait)
-        if (end === undefined || !wait.isEnding) return end
+        if (end === undefined) return undefined
+        if (!wait.isEnding && !isStopToRetry(writer.state, end)) return passOn(scope, wait, end)
       }
       // With the parent's `uid`, a child that a restore makes start again has the same keys.
       const { tags, format, uid } = started!.data!
@@ -90,13 +91,36 @@ function hasCleanedUp(run: RunState): boolean {
   return (run.end?.type === 'Cancelled' || isWrapped) && operationsAfterFailure(run).length > 0
 }
 
-async function endOfChild({ name, writer }: Scope, wait: Wait): Promise<Change | undefined> {
-  let { outcome } = wait
+interface ChildEnd {
+  readonly outcome: Outcome
+  /** The id of the event that tells of it. */
+  readonly id: bigint
+}
+
+async function endOfChild({ writer }: Scope, wait: Wait): Promise<ChildEnd | undefined> {
+  if (wait.outcome !== undefined) return { outcome: wait.outcome, id: wait.outcomeAt! }
+  if (writer.state.retries === 0) return undefined
   // A child from before the retry may have ended before this wait was stored.
-  if (outcome === undefined && writer.state.retries > 0) {
-    const { end } = await writer.journal.load(wait.child!)
-    outcome = end && outcomeOf(end)
-  }
-  if (outcome === undefined) return undefined
-  return { ...done(writer.state, { name, kind: 'child', ...outcome }), causeId: wait.outcomeAt }
+  const { end } = await writer.journal.load(wait.child!)
+  return end && { outcome: outcomeOf(end), id: end.id }
+}
+
+/** True if somebody has retried the parent since the child was stopped. */
+function isStopToRetry({ entries }: RunState, end: ChildEnd): boolean {
+  return (
+    isStoppage(end.outcome.error) &&
+    entries.some(({ type, id }) => type === 'Retried' && id > end.id)
+  )
+}
+
+/** The work of a stopped child may have succeeded, so no `catch` of its parent must undo it. */
+function passOn(
+  { name, writer: { state }, stop }: Scope,
+  wait: Wait,
+  { outcome }: ChildEnd,
+): Change | undefined {
+  if (state.isFormat1 || !isStoppage(outcome.error))
+    return { ...done(state, { name, kind: 'child', ...outcome }), causeId: wait.outcomeAt }
+  stop(`The child '${wait.child}' was stopped: ${outcome.error!.message}`)
+  return undefined
 }

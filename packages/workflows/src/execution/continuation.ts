@@ -2,13 +2,11 @@
 import type { Catalog } from '../catalog.js'
 import { type Change, continued, endedByCancellation } from '../journal/changes.js'
 import type { RunState } from '../journal/run-state.js'
-import { receivedEvents } from './repeated-waits.js'
-import type { Path } from './replay/path.js'
 
 export function continuation(
   catalog: Catalog,
   state: RunState,
-  path: Path,
+  received: Record<string, string>,
   input: unknown,
 ): Change {
   // Otherwise a function that ignores the error would go on forever.
@@ -22,7 +20,7 @@ export function continuation(
     // A random one would change the keys if a restore made the run continue once more.
     uid: state.uid ?? id.toString(36),
     generation: state.generation + 1,
-    continues: { since: continues?.since ?? String(id), received: receivedEvents(state, path) },
+    continues: { since: continues?.since ?? String(id), received },
   }
   // If the subjects do not all fit, the input is most likely to come from the latest.
   return continued(

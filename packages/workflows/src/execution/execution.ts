@@ -1,7 +1,7 @@
 /** Drives one run, until it ends or only waits: it replays the function, advances its operations, and stores their records. */
 import type { AbortSignalLike } from '@goethe/core'
 import { onAbort } from '@goethe/core/contract'
-import type { Catalog, Definition } from '../catalog.js'
+import type { Definition } from '../catalog.js'
 import { cancellation, errorOf, storedError } from '../errors.js'
 import {
   type Change,
@@ -17,6 +17,7 @@ import { runBytesMax } from '../limits.js'
 import { copyOfValue } from '../values/value.js'
 import { continuation } from './continuation.js'
 import type { Operation, Settings } from './operation.js'
+import { receivedEvents } from './repeated-waits.js'
 import { addedSteps, misfitOfCancellation } from './replay/cancellation-misfit.js'
 import { Fit } from './replay/fit.js'
 import type { Begun } from './replay/path.js'
@@ -24,6 +25,7 @@ import { type Call, type Ending, Replay } from './replay/replay.js'
 import { runObject } from './run-object.js'
 import { type RunWriter, Superseded } from './run-writer.js'
 import { type Finished, RunningOperations } from './running-operations.js'
+import { warnOfUnawaited } from './unawaited.js'
 
 /** The worker, as an execution sees it. */
 export interface Host {
@@ -42,7 +44,7 @@ export class Execution {
   readonly #writer: RunWriter
   readonly #call: Call<Operation>
   readonly #host: Host
-  readonly #catalog: Catalog
+  readonly #settings: Settings
   readonly #replay: Replay<Operation>
   readonly #fit: Fit
   readonly #running = new RunningOperations()
@@ -62,7 +64,7 @@ export class Execution {
         runObject({ id, version }, writer.journal.log, settings, control),
         copyOfValue(input),
       )
-    this.#catalog = settings.catalog
+    this.#settings = settings
     this.#replay = new Replay(this.#call, () => writer.state)
     this.#fit = new Fit(this.#replay, this.#call)
   }
@@ -119,7 +121,7 @@ export class Execution {
     const stop = (message: string): void => this.#replay.stop(message)
     for (const open of ready) {
       this.#triedAt.set(open.name, writer.reloads)
-      this.#running.launch(open, { writer, keepAlive, stop, path: this.#replay.path })
+      this.#running.launch(open, { writer, keepAlive, stop, replay: this.#replay })
     }
   }
 
@@ -185,9 +187,9 @@ export class Execution {
     if (finished.length === 0) await this.#lookForPrompts()
     // An operation that has stored a wait must look once more, because its event may have come before that.
     for (const { name, change } of finished) if (change !== undefined) this.#triedAt.delete(name)
-    const changes = finished.flatMap(({ change }) => change ?? [])
-    await this.#deliverEarly(changes)
-    return changes
+    const postponed = await this.#deliverEarly(finished)
+    this.#running.putBack(postponed)
+    return finished.filter((one) => !postponed.includes(one)).flatMap(({ change }) => change ?? [])
   }
 
   /** A running step needs no log. If an outage costs the worker its lease, the host's signal says so. */
@@ -202,23 +204,33 @@ export class Execution {
   /**
    * The function may see outcomes before they are stored, if no other can come first, because no operation begins until
    * then. So an outcome shares its write with the function's reaction, and the last step of a run with the end.
+   * Returns the outcomes that must wait, because a new wait may find an event that came before them.
    */
-  async #deliverEarly(changes: readonly Change[]): Promise<void> {
+  async #deliverEarly(finished: readonly Finished[]): Promise<Finished[]> {
     const replay = this.#replay
     if (
       [...replay.open.values()].some(
         ({ name, operation }) => operation.isWriter && this.#running.has(name),
       )
     )
-      return
-    for (const {
-      events: [record],
-    } of changes) {
-      if (record?.type !== 'Done') continue
-      if ((replay.ending ?? replay.next ?? replay.awaited) !== undefined) return
-      const { type, data } = entryOfDraft(record, 0n)
+      return []
+    const outcomes = finished.filter(({ change }) => change?.events[0]?.type === 'Done')
+    for (const [index, { change }] of outcomes.entries()) {
+      if ((replay.ending ?? replay.next ?? replay.awaited) !== undefined) break
+      if (this.#isAboutToSearch) return outcomes.slice(index)
+      const { type, data } = entryOfDraft(change!.events[0]!, 0n)
       if (type === 'Done') await replay.deliver(data!)
     }
+    return []
+  }
+
+  /** True if a wait for an event is still to be stored. Its first search follows at once. */
+  get #isAboutToSearch(): boolean {
+    if (this.#isCancelling || this.#host.isClosing()) return false
+    const { operations } = this.#writer.state
+    for (const { name, operation } of this.#replay.open.values())
+      if (operation.kind === 'waitFor' && !operations.has(name)) return true
+    return false
   }
 
   /** The end depends on the run's waits, tags and unseen errors. So it shares a write only with a plain outcome. */
@@ -229,16 +241,20 @@ export class Execution {
     if (shared.length < unsaved.length) await this.#write(unsaved)
     // Nobody replays a completed run.
     if ('value' in ending) this.#writer.reactions.length = 0
-    await this.#writer.write(() => merged([...shared, this.#endOf(ending)]))
+    const { state } = this.#writer
+    if ('value' in ending || 'input' in ending)
+      await warnOfUnawaited(this.#replay, this.#writer, this.#settings)
+    const received = 'input' in ending ? await receivedEvents(state, this.#replay) : {}
+    await this.#writer.write(() => merged([...shared, this.#endOf(ending, received)]))
     this.#host.onWrite()
     return true
   }
 
-  #endOf(ending: Ending): Change {
+  #endOf(ending: Ending, received: Record<string, string>): Change {
     const { state } = this.#writer
     if ('value' in ending) return completed(state, ending.value)
     if ('input' in ending)
-      return continuation(this.#catalog, state, this.#replay.path, ending.input)
+      return continuation(this.#settings.catalog, state, received, ending.input)
     // A loop that ignores each cancellation ends at the limit of operations.
     if ('stop' in ending)
       return state.cancellation === 'repeated'

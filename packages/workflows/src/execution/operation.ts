@@ -1,7 +1,8 @@
 import type { Catalog } from '../catalog.js'
 import type { Change } from '../journal/changes.js'
 import type { DecisionTurns } from './decision-turns.js'
-import type { Path, Traits } from './replay/path.js'
+import type { Traits } from './replay/path.js'
+import type { Replay } from './replay/replay.js'
 import type { RunWriter } from './run-writer.js'
 
 /** A call of `run.step`, `run.sleep` or their like. */
@@ -17,7 +18,7 @@ export interface Scope {
   /** The name with its counter. */
   readonly name: string
   readonly writer: RunWriter
-  readonly path: Path
+  readonly replay: Replay
   /** Stops the run, without an error that its function could catch. */
   readonly stop: (message: string) => void
   readonly signal: AbortSignal

@@ -2,46 +2,70 @@
 import type { ReceivedEvent } from '../journal/received-event.js'
 import type { RunState } from '../journal/run-state.js'
 import { continuedWaitsMax } from '../tuning.js'
-import type { Begun, Path } from './replay/path.js'
+import { haveLostRace } from './replay/lost-race.js'
+import type { Begun, Path, Turn } from './replay/path.js'
+import type { Replay } from './replay/replay.js'
 
 /** The id after which a wait begins, and the number of events that it leaves to the equal waits of its own turn. */
-export function beginningOf(
+export async function beginningOf(
   state: RunState,
-  path: Path,
+  replay: Replay,
   name: string,
-): { after: bigint; skip: number } {
-  const own = path.begun.get(name)!
-  const { began, index } = own.turn
+): Promise<{ after: bigint; skip: number }> {
+  const own = replay.path.begun.get(name)!
   const series = seriesOf(own)
-  const skip = began.filter((other) => seriesOf(other) === series).indexOf(own)
-  return { after: BigInt(lastEvents(state, path, index).get(series) ?? 0), skip }
+  const skip = own.turn.began.filter((other) => seriesOf(other) === series).indexOf(own)
+  const waits = answeredWaits(replay.path, own.turn).get(series) ?? []
+  const last = await lastUsedEvent(replay, waits, own.turn)
+  return { after: BigInt(last ?? inheritedEvents(state)[series] ?? 0), skip }
 }
 
-/** What `continueWith` passes on. */
-export function receivedEvents(state: RunState, path: Path): Record<string, string> {
-  return Object.fromEntries([...lastEvents(state, path, path.turn.index)].slice(-continuedWaitsMax))
-}
-
-/** The id of the last event that each series of waits had got by this turn. The most recent series comes last. */
-function lastEvents(state: RunState, path: Path, index: number): Map<string, string> {
-  const events = new Map(Object.entries(state.started?.data?.continues?.received ?? {}))
-  for (const { cause, outcome } of path.turns.slice(0, index + 1)) {
-    if (outcome?.kind !== 'waitFor' || !outcome.value) continue
-    if (cause!.ended !== path.turns[index] && hasLostRace(cause!)) continue
-    events.delete(seriesOf(cause!))
-    events.set(seriesOf(cause!), (outcome.value as ReceivedEvent).id)
+/** What `continueWith` passes on: the id of the last event of each series of waits. */
+export async function receivedEvents(
+  state: RunState,
+  replay: Replay,
+): Promise<Record<string, string>> {
+  const { path } = replay
+  const events = new Map(Object.entries(inheritedEvents(state)))
+  for (const [series, waits] of answeredWaits(path, path.turn)) {
+    const last = await lastUsedEvent(replay, waits, path.turn)
+    if (last === undefined) continue
+    events.delete(series)
+    events.set(series, last)
   }
-  return events
+  return Object.fromEntries([...events].slice(-continuedWaitsMax))
 }
 
-/** True if the function had gone on from a wait that began with this one, and then ignored this one's event. */
-function hasLostRace({ turn, ended }: Begun): boolean {
-  const hasWon = (rival: Begun): boolean =>
-    rival.operation.isWait === true &&
-    rival.ended !== undefined &&
-    rival.ended.index < ended!.index &&
-    rival.ended.began.length > 0
-  return ended!.began.length === 0 && turn.began.some(hasWon)
+function inheritedEvents({ started }: RunState): Readonly<Record<string, string>> {
+  return started?.data?.continues?.received ?? {}
+}
+
+/** The waits of each series that had got an event by this turn. The most recent series comes last. */
+function answeredWaits(path: Path, by: Turn): Map<string, Begun[]> {
+  const answered = new Map<string, Begun[]>()
+  for (const { cause, outcome } of path.turns.slice(0, by.index + 1)) {
+    if (outcome?.kind !== 'waitFor' || !outcome.value) continue
+    const series = seriesOf(cause!)
+    const waits = answered.get(series) ?? []
+    waits.push(cause!)
+    answered.delete(series)
+    answered.set(series, waits)
+  }
+  return answered
+}
+
+/** An event that only the losers of races have got is left to the next wait. */
+async function lastUsedEvent(
+  replay: Replay,
+  waits: readonly Begun[],
+  by: Turn,
+): Promise<string | undefined> {
+  const eventOf = ({ ended }: Begun): string => (ended!.outcome!.value as ReceivedEvent).id
+  for (const id of new Set(waits.map(eventOf).reverse())) {
+    const receivers = waits.filter((wait) => eventOf(wait) === id)
+    if (!(await haveLostRace(replay, receivers, by))) return id
+  }
+  return undefined
 }
 
 function seriesOf({ given, operation }: Begun): string {

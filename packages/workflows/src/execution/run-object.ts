@@ -26,9 +26,6 @@ export function runObject(
       open(name, () => waitFor(settings, log, match, options)),
     child: (name: string, workflow: unknown, input?: unknown) =>
       open(name, () => child(settings, workflow, input)),
-    continueWith: (input) => {
-      continueWith(input)
-      return Promise.resolve(undefined as never)
-    },
+    continueWith,
   }
 }

@@ -63,6 +63,12 @@ export class RunningOperations {
     return finished
   }
 
+  /** Makes `next` return these once more, in order with those that finish until then. */
+  putBack(finished: readonly Finished[]): void {
+    for (const { name } of finished) this.#controllers.set(name, new AbortController())
+    this.#finished.unshift(...finished)
+  }
+
   abort(reason: unknown, isSpared?: (name: string) => boolean): void {
     for (const [name, controller] of this.#controllers)
       if (!isSpared?.(name)) controller.abort(reason)

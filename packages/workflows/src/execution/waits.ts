@@ -54,7 +54,7 @@ export function waitFor(
           name,
           kind: 'waitFor',
           ...wanted,
-          ...rangeOf(scope, after),
+          ...(await rangeOf(scope, after)),
         })
       // A prompt that comes during the search counts only for the next one.
       const { isRouted, dueAt, skip = 0 } = wait
@@ -70,14 +70,14 @@ export function waitFor(
   }
 }
 
-function rangeOf(
-  { name, path, writer: { state } }: Scope,
+async function rangeOf(
+  { name, replay, writer: { state } }: Scope,
   given: WaitOptions['after'],
-): Pick<Wait, 'after' | 'skip'> {
+): Promise<Pick<Wait, 'after' | 'skip'>> {
   if (typeof given === 'bigint') return { after: String(given) }
   const { id, data } = state.started!
   const start = given === 'start' ? BigInt(data?.continues?.since ?? id) : 0n
-  const { after: previous, skip } = beginningOf(state, path, name)
+  const { after: previous, skip } = await beginningOf(state, replay, name)
   const after = previous > start ? previous : start
   return { ...(after > 0n && { after: String(after) }), ...(skip > 0 && { skip }) }
 }

@@ -1,4 +1,4 @@
-/** Decides whether a replay may go on after a release or a retry. Its dry runs execute nothing and store nothing. */
+/** Decides whether a replay may go on after a release, a retry or `continueWith`. Its dry runs execute nothing and store nothing. */
 import { RunState } from '../../journal/run-state.js'
 import type { Begun } from './path.js'
 import {
@@ -26,11 +26,21 @@ export class Fit {
 
   /** Returns the reason to stop the run, if the path so far would change the meaning of what has happened. */
   async misfit(state: RunState): Promise<string | undefined> {
+    if (this.#replay.isContinuing && (await this.#dropsContinuation(state)))
+      return "The function goes on after continueWith(). Write 'return run.continueWith(input)', also return that result from each helper, and retry the run"
     const ofRetry = state.rewinds.length > 0 ? await this.#afterRetry(state) : undefined
     return (
       ofRetry ??
       (this.#replay.path.hasDeviated && !state.isFormat1 ? this.#afterRelease(state) : undefined)
     )
+  }
+
+  /** Only a `finally` may follow `continueWith`. Other code would do work that belongs to the next generation. */
+  async #dropsContinuation(state: RunState): Promise<boolean> {
+    const ahead = await this.#dryRun(state, ({ open, hasDroppedContinuation }) =>
+      hasDroppedContinuation ? undefined : open.values().next().value,
+    )
+    return ahead.hasDroppedContinuation
   }
 
   async #afterRelease(state: RunState): Promise<string | undefined> {

@@ -7,13 +7,16 @@
 /**
  * Guards the promises that settle until the queue of microtasks is empty, or until the caller stops it. A rejected
  * promise that the function has both made and dropped in this turn stays unhandled, unless its error passes `isOurs`.
+ * `dropped` collects the promises that nothing awaits, each with its error once it has one.
  */
-export function guardRejections(isOurs: (error: unknown) => boolean): () => void {
+export function guardRejections(
+  isOurs: (error: unknown) => boolean,
+  dropped: Map<Promise<unknown>, unknown> = new Map(),
+): () => void {
   const settled: Promise<unknown>[] = []
-  const dropped = new Set<Promise<unknown>>()
   let stopHooks = watchPromises({
     init(promise, parent) {
-      dropped.add(promise)
+      dropped.set(promise, undefined)
       dropped.delete(parent)
     },
     settled: (promise) => void settled.push(promise),
@@ -24,6 +27,7 @@ export function guardRejections(isOurs: (error: unknown) => boolean): () => void
     for (const promise of settled.splice(0)) {
       // A subclass may begin work in its own `then`.
       void Promise.prototype.then.call(promise, undefined, (error: unknown) => {
+        if (dropped.has(promise)) dropped.set(promise, error)
         if (dropped.has(promise) && !isOurs(error)) throw error
       })
     }

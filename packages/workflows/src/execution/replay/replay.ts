@@ -13,7 +13,7 @@ import { operationsMax } from '../../limits.js'
 import { copyOfValue, storableValue } from '../../values/value.js'
 import { callSite } from './call-site.js'
 import { awaitedStep, earliestOutcome, isOrderAtStake, markAdded } from './order.js'
-import { type Begun, Path, type Traits, withoutCounter } from './path.js'
+import { type Begun, Path, type Traits, type Turn, withoutCounter } from './path.js'
 import { guardRejections } from './rejection-guard.js'
 
 /** How the call has ended: it has returned, it wants to continue, it has thrown, or it cannot go on. */
@@ -27,7 +27,7 @@ export type Ending =
 export interface Control<Operation> {
   /** Opens an operation, and returns the promise of its outcome. `create` throws for wrong arguments. */
   readonly open: (name: string, create: () => Operation) => Promise<never>
-  readonly continueWith: (input: unknown) => void
+  readonly continueWith: (input: unknown) => Promise<never>
 }
 
 /** Calls the function of a workflow with a run that opens its operations here. */
@@ -42,11 +42,16 @@ export interface ReplayOptions {
   readonly hasSites?: boolean
 }
 
+/** The result of `continueWith`, which the function must return. */
+const continuing = Symbol('continueWith')
+
 export class Replay<Operation extends Traits = Traits> {
   readonly path = new Path()
   /** The operations whose outcomes the function has not got yet. */
   readonly open = new Map<string, Begun<Operation>>()
   ending: Ending | undefined
+  /** True if the function has called `continueWith`, and then returned something else or called it again. */
+  hasDroppedContinuation = false
   readonly #call: Call<Operation>
   readonly #state: () => RunState
   readonly #options: Required<ReplayOptions>
@@ -58,6 +63,8 @@ export class Replay<Operation extends Traits = Traits> {
   readonly #errors = new Map<unknown, string | undefined>()
   /** The operations that have failed since the function last opened one. */
   #lastFailures: string[] = []
+  /** The promises that nothing awaits, with their errors. Only a dry run watches all its turns for them. */
+  readonly #dropped = new Map<Promise<unknown>, unknown>()
   #isReacting = false
   #stopGuard: (() => void) | undefined
   /** It counts when the function returns, so that `finally` runs first. */
@@ -97,11 +104,27 @@ export class Replay<Operation extends Traits = Traits> {
     )
   }
 
+  /** True between the call of `continueWith` and the function's end. */
+  get isContinuing(): boolean {
+    return this.#continuation !== undefined && this.ending === undefined
+  }
+
+  /** In a dry run: the operations whose errors have ended a branch that nothing awaits. */
+  get uncaughtFailures(): string[] {
+    return [...this.#dropped.values()]
+      .flatMap(withCauses)
+      .flatMap((error) => this.#errors.get(error) ?? [])
+  }
+
   /** If the run only waits, its promise never settles. So no `catch` or `finally` sees a pause. */
   async begin(): Promise<void> {
     const control: Control<Operation> = {
       open: this.#open.bind(this),
-      continueWith: (input) => void (this.#continuation = { input }),
+      continueWith: (input) => {
+        this.hasDroppedContinuation = this.#continuation !== undefined
+        this.#continuation = { input }
+        return Promise.resolve(continuing as never)
+      },
     }
     const callAndEnd = async (): Promise<void> => this.#return(await this.#call(control))
     await this.#react(undefined, () => {
@@ -113,9 +136,26 @@ export class Replay<Operation extends Traits = Traits> {
   async catchUp(): Promise<void> {
     for (let { next } = this; next && !this.ending; next = this.next) await this.deliver(next)
     if (this.open.size > 0) return
-    this.stop(
-      'The function awaits something that is no operation of its run; move that into a step',
-    )
+    const { name, error } = this.path.turn.outcome ?? {}
+    const message =
+      'The function awaits something that is no operation of its run; move that into a step'
+    if (error === undefined) return this.stop(message)
+    const hint = `If it is a promise that another branch resolves, pass the error of '${name}' on to it`
+    this.ending ??= {
+      stop: {
+        ...stoppage(`${message}. ${hint}`),
+        cause: { name: error.name, message: error.message },
+      },
+    }
+  }
+
+  /** Returns a dry run that has got the outcomes of these turns, as far as it has asked for them. */
+  async retrace(turns: readonly Turn[]): Promise<Replay> {
+    const dryRun = new Replay(this.#call, this.#state, { isDry: true, hasSites: false })
+    await dryRun.begin()
+    for (const { outcome } of turns)
+      if (outcome && !dryRun.ending && dryRun.open.has(outcome.name)) await dryRun.deliver(outcome)
+    return dryRun
   }
 
   async deliver(outcome: RunData['Done']): Promise<void> {
@@ -186,6 +226,7 @@ export class Replay<Operation extends Traits = Traits> {
   }
 
   #return(result: unknown): void {
+    if (this.#continuation && result !== continuing) this.hasDroppedContinuation = true
     try {
       this.ending ??= this.#continuation
         ? { input: storableValue('The input of continueWith()', this.#continuation.input) }
@@ -224,6 +265,7 @@ export class Replay<Operation extends Traits = Traits> {
     this.#stopGuard ??= guardRejections(
       (thrown) =>
         this.#options.isDry || withCauses(thrown).some((error) => this.#errors.has(error)),
+      this.#options.isDry ? this.#dropped : undefined,
     )
   }
 
@@ -239,6 +281,7 @@ export class Replay<Operation extends Traits = Traits> {
     })
     // The function may await it later, or never if it has lost a race.
     outcome.catch(() => undefined)
+    if (this.#options.isDry) this.#dropped.set(outcome, undefined)
     return outcome as Promise<never>
   }
 

@@ -1,0 +1,37 @@
+/** A path shows neither `Promise.race` nor `Promise.all`. Dry runs with other outcomes tell the two apart. */
+import type { Begun, Turn } from './path.js'
+import type { Replay } from './replay.js'
+
+/** True if these finished waits have lost races, and the function has got to the turn `by` without their outcomes. */
+export async function haveLostRace(
+  replay: Replay,
+  waits: readonly Begun[],
+  by: Turn,
+): Promise<boolean> {
+  if (!waits.every((wait) => wait.ended !== by && wasOvertaken(wait))) return false
+  return (await couldHaveWon(replay, waits.at(-1)!)) && goesOnWithout(replay, waits, by)
+}
+
+/** True if the function had gone on from an operation that began with this one, and began nothing after this one. */
+function wasOvertaken({ turn, ended }: Begun): boolean {
+  const hasWon = (rival: Begun): boolean =>
+    rival.ended !== undefined && rival.ended.index < ended!.index && rival.ended.began.length > 0
+  return ended!.began.length === 0 && turn.began.some(hasWon)
+}
+
+async function couldHaveWon(replay: Replay, { turn, ended }: Begun): Promise<boolean> {
+  const dryRun = await replay.retrace([...replay.path.turns.slice(0, turn.index + 1), ended!])
+  return dryRun.ending !== undefined || dryRun.path.turn.began.length > 0
+}
+
+/** The function may still await the loser of a race, for example after a reminder. */
+export async function goesOnWithout(
+  replay: Replay,
+  waits: readonly Begun[],
+  by: Turn,
+): Promise<boolean> {
+  const turns = replay.path.turns.slice(0, by.index + 1)
+  const dryRun = await replay.retrace(turns.filter(({ cause }) => !waits.includes(cause!)))
+  if (replay.ending !== undefined && by === replay.path.turn) return dryRun.ending !== undefined
+  return by.began.every(({ name }) => dryRun.hasReached(name))
+}

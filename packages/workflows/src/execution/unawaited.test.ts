@@ -1,0 +1,60 @@
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { inMemory } from '../../tests-support/logs.js'
+import { awaitPayment, fail, minute, paid, setUp } from '../../tests-support/set-up.js'
+import type { Run, Workflow } from '../index.js'
+
+const mail = (run: Run): Promise<void> => run.step('mail', () => fail('Down'), { maxAttempts: 1 })
+const helper = async (run: Run): Promise<void> => await mail(run)
+const rest = (run: Run): Promise<void> => run.sleep('rest', minute)
+const thenRest =
+  (branch: (run: Run) => unknown): Workflow =>
+  (run) => {
+    branch(run)
+    return rest(run)
+  }
+const bookUntil =
+  (order: number): Workflow =>
+  async (run) => {
+    const end = run.waitFor('end', { tags: [`order:${order}`] }).then(() => false)
+    while (await Promise.race([awaitPayment(run, 1), end])) await run.step('book', () => 1)
+  }
+
+test.each<[string, string[], Workflow]>([
+  ['a step that never runs', ['never ran'], (run) => void mail(run)],
+  ['a step that fails unseen', ["'mail' had failed"], thenRest(mail)],
+  ['a helper that fails unseen', ["'mail' had failed"], thenRest(helper)],
+  ['a loop that skips an earlier event', ['has skipped'], bookUntil(3)],
+  ['a loop that skips a later event', [], bookUntil(2)],
+  ['a branch with a catch', [], thenRest((run) => helper(run).catch(() => undefined))],
+  ['allSettled', [], (run) => Promise.allSettled([helper(run), mail(run)])],
+  [
+    'the loser of a race',
+    [],
+    thenRest((run) =>
+      Promise.race([run.step('a', () => 1), run.step('b', () => 2).then(() => helper(run))]),
+    ),
+  ],
+  [
+    'a helper that is awaited late',
+    [],
+    async (run) => {
+      const sent = helper(run)
+      await rest(run)
+      try {
+        return await sent
+      } catch {
+        return 'unsent'
+      }
+    },
+  ],
+])('%s gives the warnings %j', async (_, expected, welcome) => {
+  const warned = vi.spyOn(console, 'warn').mockReturnValue()
+  onTestFinished(() => warned.mockRestore())
+  const { log, deploy } = await setUp(inMemory)
+  const { flows, pass } = await deploy({ welcome })
+  await log.append('payments', [paid(1, 10), paid(2), paid(1, 20), paid(3)])
+  await flows.start('welcome', 'r')
+  await pass(minute)
+  await flows.result('r')
+  expect(warned.mock.calls.flat()).toEqual(expected.map((text) => expect.stringContaining(text)))
+})

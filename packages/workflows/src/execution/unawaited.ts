@@ -1,0 +1,99 @@
+/** A function that returns without awaiting a branch looks successful, even if the work of that branch is not done. */
+import type { EventQuery } from '@goethe/core'
+import { warn } from '@goethe/core/internal'
+import type { ReceivedEvent } from '../journal/received-event.js'
+import type { RunState } from '../journal/run-state.js'
+import type { Settings } from './operation.js'
+import { beginningOf } from './repeated-waits.js'
+import { goesOnWithout } from './replay/lost-race.js'
+import { type Begun, type Path, type Turn, hadEnded } from './replay/path.js'
+import type { Replay } from './replay/replay.js'
+import type { RunWriter } from './run-writer.js'
+
+/** Call it when the function has returned. It warns once for each workflow and kind of mistake. */
+export async function warnOfUnawaited(
+  replay: Replay,
+  writer: RunWriter,
+  { catalog, watch }: Settings,
+): Promise<void> {
+  const { id, started } = writer.state
+  const report = (kind: string, text: string): void =>
+    warn('GOETHE_NOT_AWAITED', `The function of run '${id}' has returned, but ${text}`, {
+      scope: catalog,
+      subject: `${kind} ${started!.data!.workflow}`,
+    })
+  const skipped = skippedWork(replay.path)
+  if (skipped !== undefined)
+    report(
+      'skipped',
+      `did not await '${skipped.name}', which therefore never ran. Await it, or call flows.start() in a step for work that must outlast the run`,
+    )
+  // After `continueWith`, the next generation gets such an event.
+  const overtaken =
+    'value' in replay.ending! ? await overtakenLoop(replay, writer, watch) : undefined
+  if (overtaken !== undefined)
+    report(
+      'overtaken',
+      `its loop has skipped an event for '${overtaken.wait}' that came before '${overtaken.rival}'. To get all events in order, let the loop use one waitFor() with all queries, and with 'timeoutMs' for a deadline`,
+    )
+  const { turns } = replay.path
+  if (!turns.some((turn) => turn.outcome?.error && isIgnored(replay.path, turn))) return
+  const [failed] = (await replay.retrace(turns)).uncaughtFailures
+  if (failed !== undefined)
+    report(
+      'failed',
+      `'${failed}' had failed in a branch that nothing awaits. Await that branch, for example in Promise.race(), or catch its error`,
+    )
+}
+
+/** The operations of the last turn never run. That may be meant if they race against a wait that is over already. */
+function skippedWork({ turns, turn }: Path): Begun | undefined {
+  const isOver = turns.some(({ cause, began }) => cause && !isWork(cause) && began.length === 0)
+  return isOver ? undefined : turn.began.find(isWork)
+}
+
+/** A wait from before a loop can end while the loop is in a step. It then wins the next race, even against earlier events. */
+async function overtakenLoop(
+  replay: Replay,
+  { state, journal }: RunWriter,
+  watch: readonly string[],
+): Promise<{ wait: string; rival: string } | undefined> {
+  const { path } = replay
+  const unused = [...path.begun.values()].filter(
+    (one) => !isWork(one) && (!one.ended || isIgnored(path, one.ended)),
+  )
+  const wait = unused.findLast(({ name, given, operation }) => operation.query && name !== given)
+  if (
+    wait === undefined ||
+    wait !== [...path.begun.values()].findLast(({ given }) => given === wait.given)
+  )
+    return undefined
+  const rival = unused.findLast((one) => !path.isRepeated(one.given) && hadEnded(one, wait.turn))
+  if (rival === undefined) return undefined
+  const { after } = await beginningOf(state, replay, wait.name)
+  if (after === 0n) return undefined
+  const match = JSON.parse(wait.operation.query!) as EventQuery
+  const [next] = await journal.log.read(watch, { match, from: { after }, limit: 1 }).toArray()
+  if (next === undefined || next.id >= causeOfEnd(state, rival)) return undefined
+  // In `Promise.all`, the function uses an event without beginning anything.
+  if (wait.ended && !(await goesOnWithout(replay, [wait], path.turn))) return undefined
+  return { wait: wait.given, rival: rival.name }
+}
+
+/** The id of the event or the timer that has ended a wait. */
+function causeOfEnd({ entries }: RunState, { name, ended }: Begun): bigint {
+  const event = ended!.outcome!.value as ReceivedEvent | null | undefined
+  const timer = entries.find(
+    ({ type, data }) => type === 'Woken' && data?.name === name && data.isDue,
+  )
+  return BigInt(event?.id ?? timer?.id ?? 0)
+}
+
+/** True if the function has neither begun anything nor returned in this turn. */
+function isIgnored(path: Path, turn: Turn): boolean {
+  return turn.began.length === 0 && turn !== path.turn
+}
+
+function isWork({ operation: { kind } }: Begun): boolean {
+  return kind !== 'sleep' && kind !== 'waitFor'
+}
