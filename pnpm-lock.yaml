@@ -767,6 +767,9 @@ importers:
       '@goethe/core':
         specifier: workspace:^
         version: link:../core
+      '@goethe/postgres':
+        specifier: workspace:^
+        version: link:../postgres
     devDependencies:
       '@goethe/client':
         specifier: workspace:^

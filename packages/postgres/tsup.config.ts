@@ -1,6 +1,6 @@
 import { packageConfig } from '../../scripts/package-config.mjs'
 
 export default packageConfig(
-  { index: 'src/index.ts', served: 'src/served.ts' },
+  { index: 'src/index.ts', served: 'src/served.ts', connections: 'src/connections.ts' },
   { portable: true, inlined: ['typed-emitter'] },
 )

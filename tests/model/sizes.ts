@@ -60,7 +60,13 @@ const postgresGroups: Groups<typeof postgresLimits> = [
 ]
 
 /** These waits are in real time, so no seed can skip them. */
-const postgresWaits = { dueFirstLookMs: 100, dueLookMsMax: 200, cursorCheckMs: 200, quietMs: 150 }
+const postgresWaits = {
+  dueFirstLookMs: 100,
+  dueLookMsMax: 200,
+  cursorCheckMs: 200,
+  quietMs: 150,
+  probePauseMsMax: 300,
+}
 
 const [usual, usualOfPostgres] = [{ ...limits }, { ...postgresLimits, ...postgresWaits }]
 

@@ -10,12 +10,18 @@ export const answerKeptMs: number = 15 * 60_000
 /** A statement that has had no answer for this long may be on a silent connection, so the process asks the server about it. */
 export const quietMs = 2000
 
-/** That question needs a connection within `connectMsMax`. It and a cancellation take no lock, so their answers are quick. */
-export const connectMsMax = 2000
+/** The pause between two such probes doubles up to this, while they find no silent connection. */
+export const probePauseMsMax: number = 4 * quietMs
+
+/** A probe waits this long for its login, and then for its answer. A pooler keeps the place of each one that gives up. */
+export const connectMsMax = 5000
+export const probeMsMax = 30_000
+
+/** An answer that needs no lock, or that the server has sent already, arrives within this time. */
 export const answerMsMax = 1000
 
-/** If nobody can tell whether a statement is running, a call cancels it after this long and sends it again, but only once. */
-export const doubtMs = 3000
+/** A log that closes waits this long for the end of a statement that it has given up. */
+export const discardMsMax = 5000
 
 /** The gateways of clouds forget a connection that has been idle for a few minutes. */
 export const keepAliveMs = 30_000

@@ -1,5 +1,5 @@
 /** Connections to a test's servers, which may crash or be replaced. */
-import { Client, Pool, type PoolConfig } from 'pg'
+import { Client, type ClientConfig, Pool, type PoolConfig } from 'pg'
 import type { PostgresPool } from '../src/index.js'
 import type { PostgresServer } from './postgres-server.js'
 
@@ -11,6 +11,22 @@ export function newPool(address: string, config: PoolConfig = {}): Pool {
   return new Pool({ connectionString: address, ...config })
     .on('error', ignore)
     .on('connect', (client) => client.on('error', ignore))
+}
+
+/** Pass its `Client` to a pool, to count the connections of the pool and of its probes. */
+export function countedClients(): { Client: typeof Client; opened: number; closed: number } {
+  const counts = {
+    opened: 0,
+    closed: 0,
+    Client: class extends Client {
+      constructor(config?: string | ClientConfig) {
+        super(config)
+        counts.opened++
+        this.on('end', () => counts.closed++)
+      }
+    },
+  }
+  return counts
 }
 
 /** Runs a statement on a connection of its own, and returns its rows. */

@@ -31,6 +31,7 @@ export class Pgbouncer {
       `listen_port = ${port}`,
       'unix_socket_dir =',
       'auth_type = any',
+      `admin_users = ${user}`,
       'pool_mode = transaction',
       'default_pool_size = 2',
       'server_round_robin = 1',

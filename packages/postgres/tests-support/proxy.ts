@@ -48,6 +48,16 @@ export class Proxy {
     }
   }
 
+  /** The open connections pass on one byte of the server at a time, until the returned function is called. */
+  trickle(): () => void {
+    const servers = [...this.#pairs].map(({ server }) => server.pause())
+    const timer = setInterval(() => servers.forEach((server) => server.read(1)), 20)
+    return () => {
+      clearInterval(timer)
+      for (const server of servers) server.resume()
+    }
+  }
+
   /** Closes the open connections. */
   cut(): void {
     for (const socket of this.#sockets) socket.destroy()

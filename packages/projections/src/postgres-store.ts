@@ -1,6 +1,7 @@
 import { ArgumentError } from '@goethe/core'
 import { checkNumber, checkOptions } from '@goethe/core/contract'
 import { type PGliteDatabase, isPGlite, pglitePool } from '@goethe/core/internal'
+import { guarded, transactionSql } from '@goethe/postgres/connections'
 import { EndedTransaction } from './ended-transaction.js'
 import { keepAlive } from './keep-alive.js'
 import {
@@ -8,7 +9,6 @@ import {
   type PostgresPool,
   type Session,
   codeOf,
-  transactionSql,
   withSession,
 } from './postgres-session.js'
 import type { ProjectionChange, ProjectionStore } from './projection-store.js'
@@ -73,9 +73,7 @@ class PostgresStore<Client extends PostgresClient> implements ProjectionStore<Cl
 
   constructor(pool: PostgresPool<Client>, name: string, idleTimeoutMs: number) {
     this.#idleTimeoutMs = idleTimeoutMs
-    // A pool without a listener for errors ends the process when the server closes an idle connection.
-    if (pool.listenerCount?.('error') === 0) pool.on?.('error', () => undefined)
-    this.#pool = pool
+    this.#pool = guarded(pool)
     this.name = name
   }
 
@@ -83,7 +81,7 @@ class PostgresStore<Client extends PostgresClient> implements ProjectionStore<Cl
     return withSession(this.#pool, async (session) => {
       const select = 'SELECT state FROM goethe_projections WHERE name = $1'
       try {
-        const { rows } = await session.query(select, [this.name])
+        const rows = await session.query(select, [this.name])
         return stateOf(rows)
       } catch (error) {
         if (codeOf(error) === undefinedTable) return undefined
@@ -128,9 +126,9 @@ class PostgresStore<Client extends PostgresClient> implements ProjectionStore<Cl
   /** Reads the state, and lets no other transaction do the same until this one ends. */
   async #lockState(session: Session<Client>): Promise<string | undefined> {
     const select = `SELECT state, ${transactionSql} AS transaction FROM goethe_projections WHERE name = $1 FOR UPDATE`
-    const { rows } = await session.queryPatiently(select, [this.name])
+    const rows = await session.queryPatiently(select, [this.name])
     if (rows.length > 0) {
-      session.transaction = rows[0].transaction
+      session.connection.transaction = rows[0].transaction
       return stateOf(rows)
     }
     const insert = 'INSERT INTO goethe_projections (name) VALUES ($1) ON CONFLICT DO NOTHING'
@@ -146,7 +144,7 @@ function stateOf([row]: { state: string | null }[]): string | undefined {
 
 /** Creates the table, unless it exists: then the program may have no right to create tables. */
 async function createTable(session: Session<PostgresClient>): Promise<void> {
-  const { rows } = await session.query("SELECT to_regclass('goethe_projections') AS found")
+  const rows = await session.query("SELECT to_regclass('goethe_projections') AS found")
   if (rows[0].found !== null) return
   // PostgreSQL reports an error if two transactions create the same table at once.
   await session.query(

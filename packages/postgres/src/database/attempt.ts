@@ -13,36 +13,25 @@ export interface Failure {
   readonly error: unknown
   /** False if the attempt has sent none of its statements. */
   readonly wasSent: boolean
-  /**
-   * Why the attempt has stopped waiting, if it has. 'late': its time was over. 'silent': the server was not running its
-   * statement. 'doubt': nobody could tell.
-   */
-  readonly gaveUp: 'late' | 'silent' | 'doubt' | undefined
-  /** Resolves when the connection is closed and its statement has been dealt with. Never rejects. */
+  /** Why the attempt has stopped waiting, if it has: its time was over, or its connection was silent. */
+  readonly gaveUp: 'late' | 'silent' | undefined
+  /** The result of `Activity.discard` for its connection. */
   readonly discarded: Promise<void> | undefined
 }
 
-/** How long an attempt waits without any answer. */
-export interface Patience {
-  /** After this time, it asks whether the server is running its statement, or asks the pool for another connection. */
-  readonly quietMs: number
-  /** After this time, it gives up if nobody can tell. */
-  readonly doubtMs: number
-}
-
-/** Each request may open a connection, so more of them could fill the pool while the server is away. */
-const requestsMax = 2
-
 const clock = systemClock()
 
-/** Never rejects. A connection that has failed or is late does not go back into the pool. */
+/**
+ * Never rejects. A connection that has failed or is late does not go back into the pool. With `quietMs`, the attempt
+ * suspects a silent connection after that time without an answer.
+ */
 export function attempt<Result>(
   pool: PostgresPool,
   timeoutMs: number,
   work: (query: Query) => Promise<Result>,
-  patience?: Patience,
+  quietMs?: number,
 ): Promise<Attempt<Result>> {
-  return new Promise((resolve) => new Running(pool, work, resolve).start(timeoutMs, patience))
+  return new Promise((resolve) => new Running(pool, work, resolve).start(timeoutMs, quietMs))
 }
 
 class Running<Result> {
@@ -55,12 +44,7 @@ class Running<Result> {
   #hasEnded = false
   #cancelDeadline: (() => void) | undefined
   #cancelCheck: (() => void) | undefined
-  /** The requests for a connection so far. */
-  #requests = 0
-  /** When the server was last seen running a statement of this attempt. */
-  #seenAtMs = 0
-  /** The `sentAtMs` of the statement that the last look did not find. */
-  #missed: number | undefined
+  #quietMs: number | undefined
 
   constructor(
     pool: PostgresPool,
@@ -73,15 +57,16 @@ class Running<Result> {
     this.#resolve = resolve
   }
 
-  start(timeoutMs: number, patience: Patience | undefined): void {
+  start(timeoutMs: number, quietMs: number | undefined): void {
     this.#cancelDeadline = clock.setTimer(() => this.#giveUp('late'), timeoutMs)
-    if (patience !== undefined) this.#checkAfter(patience.quietMs, patience)
+    this.#quietMs = quietMs
+    // A connection that is still opening can go silent too. More than two requests could fill the pool while the server is away.
+    if (quietMs !== undefined) this.#cancelCheck = clock.setTimer(() => void this.#run(), quietMs)
     void this.#run()
   }
 
-  /** It may run more than once, and the first connection that comes does the work. */
+  /** It may run twice, and the first connection that comes does the work. */
   async #run(): Promise<void> {
-    this.#requests++
     const demand = demandOf(this.#pool)
     demand.check()
     demand.ownCount++
@@ -90,6 +75,7 @@ class Running<Result> {
       const given = await this.#pool.connect()
       if (this.#hasEnded || this.#connection !== undefined) return given.release()
       connection = this.#connection = new Borrowed(given)
+      this.#watch(connection)
       if (this.#activity.hasAbandoned) await this.#activity.look(connection)
       this.#wasSent = true
       const result = await this.#work(connection.query)
@@ -105,35 +91,12 @@ class Running<Result> {
     }
   }
 
-  #checkAfter(delayMs: number, patience: Patience): void {
-    this.#cancelCheck = clock.setTimer(() => void this.#check(patience), delayMs)
-  }
-
-  async #check(patience: Patience): Promise<void> {
-    const { quietMs, doubtMs } = patience
-    const connection = this.#connection
-    if (connection === undefined) {
-      // A connection that is still opening can go silent too.
-      this.#checkAfter(quietMs, patience)
-      return this.#requests < requestsMax ? this.#run() : undefined
-    }
-    const { sentAtMs } = connection
-    const leftMs = sentAtMs + quietMs - performance.now()
-    if (leftMs > 0) return this.#checkAfter(leftMs, patience)
-    const isRunning = await this.#activity.isRunning(connection)
-    if (this.#hasEnded) return
-    if (isRunning || connection.sentAtMs !== sentAtMs) {
-      this.#seenAtMs = performance.now()
-      return this.#checkAfter(quietMs, patience)
-    }
-    if (isRunning === false) {
-      // The answer may have been on its way during the first look.
-      if (this.#missed === sentAtMs) return this.#giveUp('silent')
-      this.#missed = sentAtMs
-    } else if (performance.now() - Math.max(sentAtMs, this.#seenAtMs) >= doubtMs) {
-      return this.#giveUp('doubt')
-    }
-    this.#checkAfter(quietMs / 4, patience)
+  #watch(connection: Borrowed): void {
+    const quietMs = this.#quietMs
+    if (quietMs === undefined) return
+    this.#cancelCheck?.()
+    const onSilent = (): void => this.#giveUp('silent')
+    this.#cancelCheck = this.#activity.watch({ connection, quietMs, onSilent })
   }
 
   #giveUp(why: Failure['gaveUp']): void {
@@ -148,7 +111,7 @@ class Running<Result> {
   #fail(error: unknown, gaveUp: Failure['gaveUp']): void {
     if (!this.#end()) return
     const connection = this.#connection
-    const discarded = connection && this.#activity.discard(connection, gaveUp === 'silent')
+    const discarded = connection && this.#activity.discard(connection)
     this.#resolve({ error, wasSent: this.#wasSent, gaveUp, discarded })
   }
 

@@ -9,6 +9,8 @@ export type Row = Readonly<Record<string, string | null>>
 
 export type Query = (text: string, values?: unknown[]) => Promise<Row[]>
 
+type Socket = Pick<PostgresConnection, 'on' | 'off'>
+
 let chosenName: string | undefined
 
 /** Cloudflare Workers refuse random values while a module loads. */
@@ -29,16 +31,20 @@ let count = 0
 export class Borrowed {
   /** Each statement carries this name in a comment. Behind a pooler, nothing else tells which session runs it. */
   readonly name: string = `${processName()}:${++count}`
-  /** When the last statement was sent, by `performance.now()`. */
-  sentAtMs: number = performance.now()
+  /** The value of `transactionSql`. Only this finds statements that others send on the connection. */
+  transaction: string | undefined
+  /** When the last statement was sent or the last bytes arrived, by `performance.now()`. */
+  quietSinceMs = 0
   /** True if the server may not have finished the last statement. */
   mayBeRunning = false
   /** If somebody cancels the wait for a synchronous standby, PostgreSQL only warns, and reports success. */
   isUnreplicated = false
   readonly #connection: PostgresConnection
-  #pending: Promise<unknown> | undefined
-  #onBroken: ((error: unknown) => void) | undefined
+  readonly #socket: Socket | undefined
+  /** The answers that have not come yet, each with the function that rejects it. */
+  readonly #pending = new Map<Promise<unknown>, (error: unknown) => void>()
   #hasEnded = false
+  #isReleased = false
 
   constructor(connection: PostgresConnection) {
     if (typeof connection?.query !== 'function' || typeof connection.release !== 'function') {
@@ -46,6 +52,8 @@ export class Borrowed {
       throw foreignDriver()
     }
     this.#connection = connection
+    this.#socket = (connection as { connection?: { stream?: Socket } }).connection?.stream
+    this.#socket?.on?.('data', this.#onData)
     connection.on?.('error', this.#onError)
     connection.on?.('notice', this.#onNotice)
   }
@@ -53,53 +61,68 @@ export class Borrowed {
   readonly query: Query = async (text, values) => {
     if (this.#hasEnded) throw new Error('the connection has been given up')
     const comment = `/* goethe ${this.name} */`
-    const named = text.length > shownLengthMax ? `${comment} ${text}` : `${text} ${comment}`
-    this.sentAtMs = performance.now()
+    // Before the semicolon, each name would give a CALL an entry of its own in `pg_stat_statements`.
+    const named = text.length > shownLengthMax ? `${comment} ${text}` : `${text}; ${comment}`
+    this.quietSinceMs = performance.now()
     this.mayBeRunning = true
+    let fail!: (error: unknown) => void
+    const answer = new Promise<{ rows: unknown[] }>((resolve, reject) => {
+      fail = reject
+      this.#connection.query(named, values).then(resolve, reject)
+    })
+    this.#pending.set(answer, fail)
     try {
-      const { rows } = await (this.#pending = new Promise<{ rows: unknown[] }>(
-        (resolve, reject) => {
-          this.#onBroken = reject
-          this.#connection.query(named, values).then(resolve, reject)
-        },
-      ))
-      this.mayBeRunning = false
+      const { rows } = await answer
+      this.mayBeRunning = this.#pending.size > 1
       return rows as Row[]
     } catch (error) {
       this.mayBeRunning = !endsStatement(error)
       throw error
     } finally {
-      this.#pending = undefined
+      this.#pending.delete(answer)
     }
   }
 
   get awaitsAnswer(): boolean {
-    return this.#pending !== undefined
+    return this.#pending.size > 0 && !this.#isReleased
+  }
+
+  /** Resolves when the statements so far have succeeded or failed. */
+  async settled(): Promise<void> {
+    await Promise.allSettled(this.#pending.keys())
   }
 
   giveBack(): void {
-    this.#hasEnded = true
-    this.#connection.off?.('notice', this.#onNotice)
-    this.#connection.off?.('error', this.#onError)
-    this.#connection.release(false)
+    this.#release(false)
   }
 
   /** Asks the server to cancel the statement, and waits for its end. No further statement is sent. */
   async cancel(timeoutMs: number): Promise<void> {
     this.#hasEnded = true
-    const pending = this.#pending
-    if (pending !== undefined && requestCancel(this.#connection))
-      await within(timeoutMs, pending).catch(() => undefined)
+    if (requestCancel(this.#connection)) await within(timeoutMs, this.settled())
   }
 
-  /** A broken connection may report more errors, and one without a listener would end the process. So that one stays. */
   close(): void {
-    this.#hasEnded = true
-    this.#connection.off?.('notice', this.#onNotice)
-    this.#connection.release(true)
+    this.#release(true)
   }
 
-  readonly #onError = (error: unknown): void => this.#onBroken?.(error)
+  #release(closes: boolean): void {
+    if (this.#isReleased) return
+    this.#hasEnded = this.#isReleased = true
+    this.#socket?.off?.('data', this.#onData)
+    this.#connection.off?.('notice', this.#onNotice)
+    // A broken connection may report more errors, and one without a listener would end the process.
+    if (!closes) this.#connection.off?.('error', this.#onError)
+    this.#connection.release(closes)
+  }
+
+  readonly #onData = (): void => {
+    this.quietSinceMs = performance.now()
+  }
+
+  readonly #onError = (error: unknown): void => {
+    for (const fail of this.#pending.values()) fail(error)
+  }
 
   readonly #onNotice = ({ routine }: { routine?: string }): void => {
     this.isUnreplicated ||= routine === 'SyncRepWaitForLSN'

@@ -5,7 +5,6 @@
  */
 import { type Clock, systemClock } from '@goethe/core/engine'
 import type { AnswerOf, Operation, RequestArgument, RequestOf } from '../operations/index.js'
-import { activityOf } from './activity.js'
 import type { Query, Row } from './attempt.js'
 import { givenTimeOf } from './given-time.js'
 import { textOfKeys } from './pending-keys.js'
@@ -171,9 +170,8 @@ export class Database {
   }
 
   /** Takes note of what the server has said about itself. */
-  noteServer({ hasStandbys, isReadOnly }: { hasStandbys: boolean; isReadOnly: boolean }): void {
+  noteServer({ isReadOnly }: { isReadOnly: boolean }): void {
     this.#isReplica = isReadOnly
-    activityOf(this.#pool.pool).mayHaveStandbys = hasStandbys
   }
 
   /** Takes a connection until the caller ends the snapshot. */

@@ -11,6 +11,7 @@ import {
 } from '@goethe/core/engine'
 import { keepAliveMs } from '../limits.js'
 import { messageOf } from './failures.js'
+import { guarded } from './guarded.js'
 
 /** The part of a client of `pg` that the log uses. */
 export interface PostgresConnection {
@@ -25,6 +26,7 @@ export interface PostgresConnection {
 export interface PostgresPool {
   connect(): Promise<PostgresConnection>
   readonly idleCount?: number
+  readonly ending?: boolean
   on?(event: 'error', listener: () => void): unknown
   listenerCount?(event: 'error'): number
 }
@@ -48,6 +50,12 @@ const ownConnectionsMax = 8
 
 /** Without this limit, connections to a host that has vanished would fill the pool for minutes. */
 const connectTimeoutMs = 10_000
+
+/**
+ * A new connection compiles the routines again. A quiet process needs several at once only when its timers meet, and the
+ * slowest of those comes once a minute.
+ */
+const idleTimeoutMs = 5 * 60_000
 
 export async function openPool(source: PostgresSource): Promise<OpenedPool> {
   if (isPGlite(source)) return { pool: pglitePool(source), end: async () => {} }
@@ -76,18 +84,13 @@ export async function createPool(
       connectionString: address,
       max,
       connectionTimeoutMillis: connectTimeoutMs,
+      idleTimeoutMillis: idleTimeoutMs,
       allowExitOnIdle: true,
       keepAlive: true,
       keepAliveInitialDelayMillis: keepAliveMs,
       fallback_application_name: 'goethe',
     }),
   )
-}
-
-/** A pool without a listener for errors ends the process when the server closes an idle connection. */
-function guarded<Pool extends PostgresPool>(pool: Pool): Pool {
-  if (pool.listenerCount?.('error') === 0) pool.on?.('error', () => undefined)
-  return pool
 }
 
 function checkPool(pool: PostgresPool): PostgresPool {

@@ -1,10 +1,10 @@
 /** Repeats the attempts of a call until one succeeds, the database refuses it, or its deadline has come. */
-import { backoffMs, systemClock } from '@goethe/core/engine'
-import { doubtMs, quietMs } from '../limits.js'
-import { activityOf } from './activity.js'
-import { type Attempt, type Failure, type Patience, type Query, attempt } from './attempt.js'
+import { backoffMs } from '@goethe/core/engine'
+import { quietMs } from '../limits.js'
+import { type Attempt, type Failure, type Query, attempt } from './attempt.js'
 import { isLoginFailure, isPanic, isReadOnly, lateError, refusalOf } from './failures.js'
 import type { PostgresPool } from './pool.js'
+import { pause } from './within.js'
 
 /** A 'script' may commit, but it is safe to run again later, so its failure is no unknown outcome. */
 export type CallKind = 'read' | 'write' | 'script'
@@ -15,8 +15,6 @@ const retryDelayMsMax = 1000
 
 /** A last attempt with less time would only replace the real error by a timeout. */
 const attemptMsMin = 50
-
-const clock = systemClock()
 
 export class Retries {
   /** True once the address has led to a server that takes writes. */
@@ -37,8 +35,7 @@ export class Retries {
 
   /** Makes one attempt, and rejects with the driver's own error. */
   async once<Result>(work: Work<Result>): Promise<Result> {
-    const patience = { quietMs, doubtMs: Infinity }
-    const outcome = await this.#track(this.#attempt(this.#deadlineMs, work, patience))
+    const outcome = await this.#track(this.#attempt(this.#deadlineMs, work, quietMs))
     if ('result' in outcome) return outcome.result
     throw outcome.error
   }
@@ -50,13 +47,13 @@ export class Retries {
 
   async #attempts<Result>(kind: CallKind, work: Work<Result>): Promise<Result> {
     const leftMs = countdown(this.#deadlineMs)
-    let patience: Patience = { quietMs, doubtMs: this.#doubtMs(kind) }
+    let patienceMs = quietMs
     let mayHaveHappened = false
     // Later attempts only find a server that is down, and this tells why.
     let panic: unknown
     let cause: unknown
     for (let failures = 0; ; failures++) {
-      const outcome = await this.#attempt(leftMs(), work, patience)
+      const outcome = await this.#attempt(leftMs(), work, patienceMs)
       if ('result' in outcome) {
         this.#hasConnected = true
         return outcome.result
@@ -70,9 +67,8 @@ export class Retries {
       if (refusal !== undefined && !mayHaveHappened && !this.#hasWorkedBefore(outcome))
         throw refusal
       mayHaveHappened ||= kind === 'write' && wasSent && refusal === undefined
-      // The statement or the network may only have been slow, so the next attempt gets more time.
-      if (gaveUp === 'silent') patience = { ...patience, quietMs: 2 * patience.quietMs }
-      if (gaveUp === 'doubt') patience = { ...patience, doubtMs: Infinity }
+      // The network may only have been slow, so the next attempt gets more time.
+      if (gaveUp === 'silent') patienceMs *= 2
       const delayMs = failures === 0 ? 0 : backoffMs(failures - 1, Math.random, retryDelayMsMax)
       const isLast = gaveUp === 'late' || leftMs() <= delayMs + attemptMsMin
       // A call that fails takes its whole deadline, so a worker or a reader that calls again at once does not spin.
@@ -92,18 +88,12 @@ export class Retries {
     return this.#hasConnected && isLoginFailure(error)
   }
 
-  /** The end of a commit's wait for a standby shows its events to readers, so that needs more than a short doubt. */
-  #doubtMs(kind: CallKind): number {
-    const mayWaitForStandby = kind !== 'read' && activityOf(this.#pool).mayHaveStandbys
-    return mayWaitForStandby ? Math.max(this.#deadlineMs / 2, doubtMs) : doubtMs
-  }
-
   async #attempt<Result>(
     timeoutMs: number,
     work: Work<Result>,
-    patience: Patience,
+    patienceMs: number,
   ): Promise<Attempt<Result>> {
-    const outcome = await attempt(this.#pool, timeoutMs, work, patience)
+    const outcome = await attempt(this.#pool, timeoutMs, work, patienceMs)
     if ('error' in outcome && outcome.discarded !== undefined) void this.#track(outcome.discarded)
     return outcome
   }
@@ -116,10 +106,6 @@ export class Retries {
       this.#running.delete(running)
     }
   }
-}
-
-function pause(delayMs: number): Promise<void> {
-  return new Promise((resolve) => clock.setTimer(resolve, Math.max(delayMs, 0)))
 }
 
 /** The monotonic clock may stop while a machine is suspended, so the wall clock counts too. */

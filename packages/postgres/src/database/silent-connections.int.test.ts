@@ -2,7 +2,7 @@ import type { EventLogApi } from '@goethe/core'
 import type { PoolClient, PoolConfig } from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { Projection, postgresStore } from '../../../projections/src/index.js'
-import { newPool } from '../../tests-support/connections.js'
+import { countedClients, newPool } from '../../tests-support/connections.js'
 import { patient } from '../../tests-support/deadlines.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { Proxy } from '../../tests-support/proxy.js'
@@ -54,6 +54,26 @@ describe.skipIf(!hasPostgres)('silent connections', () => {
     const { log, proxy } = await openProxied({ max: 1 })
     proxy.silence()
     expect(await log.append('a', '1')).toMatchObject({ firstSequence: 1 })
+  })
+
+  test('an answer that is still arriving keeps its connection while a silent one is closed', async () => {
+    const { log, proxy, pool } = await openProxied({ max: 2 })
+    await log.append('a', 'x'.repeat(30_000))
+    const silent = await pool.connect()
+    proxy.silence()
+    const slow = await pool.connect()
+    const removed: unknown[] = []
+    pool.on('remove', (client) => removed.push(client))
+    const endTrickle = proxy.trickle()
+    onTestFinished(endTrickle)
+    slow.release()
+    const read = log.read('a').toArray()
+    await expect.poll(() => pool.idleCount).toBe(0)
+    silent.release()
+    await log.append('b', '1')
+    endTrickle()
+    expect(await read).toHaveLength(1)
+    expect(removed.map((client) => client === silent)).toEqual([true])
   })
 
   test('a call does not wait for a connection that goes silent while it opens', async () => {
@@ -116,19 +136,19 @@ describe.skipIf(!hasPostgres)('silent connections', () => {
     })
 
     test('are not sought with more and more connections while a statement is blocked', async () => {
-      const { pool } = await proxied()
+      const clients = countedClients()
+      const { pool } = await proxied({ Client: clients.Client })
       const store = postgresStore(pool, 'blocked')
       await store.update(() => undefined)
       const administrator = await database.pool.connect()
       onTestFinished(() => administrator.release(true))
       await administrator.query('begin; lock table goethe_projections')
-      let looks = 0
-      pool.on('release', () => looks++)
       const state = store.readState()
-      await expect.poll(() => looks).toBeGreaterThan(1)
+      await expect.poll(() => clients.closed).toBeGreaterThan(1)
       await administrator.query('rollback')
       await state
-      expect(pool.totalCount).toBeLessThanOrEqual(2)
+      expect(pool.totalCount).toBe(1)
+      expect(clients.opened - clients.closed).toBeLessThanOrEqual(2)
     })
 
     test('do not keep the lock of a transaction that was in `apply`', async () => {

@@ -6,9 +6,14 @@ const clock = systemClock()
 export function within<Value>(
   timeoutMs: number,
   pending: Promise<Value>,
+  kind?: 'background',
 ): Promise<Value | undefined> {
   return new Promise((resolve, reject) => {
-    const cancelTimer = clock.setTimer(() => resolve(undefined), timeoutMs)
+    const cancelTimer = clock.setTimer(() => resolve(undefined), timeoutMs, kind)
     pending.finally(cancelTimer).then(resolve, reject)
   })
+}
+
+export function pause(delayMs: number): Promise<void> {
+  return new Promise((resolve) => clock.setTimer(resolve, Math.max(delayMs, 0)))
 }

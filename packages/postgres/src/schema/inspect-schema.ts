@@ -13,8 +13,6 @@ export interface SchemaState {
   readonly isRenamed: boolean
   /** True if the role owns the tables, and the database accepts writes. */
   readonly canUpgrade: boolean
-  /** True if the server's commits wait for synchronous standbys. */
-  readonly hasStandbys: boolean
   readonly isReadOnly: boolean
 }
 
@@ -27,7 +25,7 @@ const inspection = `
     routines as (select proname, prosrc from pg_catalog.pg_proc
       where proname in ('change', 'schema_version') and pronamespace = (select oid from own))
   select current_setting('server_version_num') as version, current_setting('server_encoding') as encoding,
-    jsonb_typeof($2) as probe, current_setting('synchronous_standby_names') as standbys,
+    jsonb_typeof($2) as probe,
     current_setting('transaction_read_only') as readonly, count(*)::text as relations,
     (count(*) filter (where relname in ('log', 'stored_events', 'marks')))::text as known,
     (bool_and(pg_has_role(relowner, 'usage')) and current_setting('transaction_read_only') = 'off')::text as owned,
@@ -63,7 +61,6 @@ export async function inspectSchema(
     logId: log?.['id'] ?? undefined,
     isRenamed: found['renamed'] === 'true',
     canUpgrade: found['owned'] === 'true',
-    hasStandbys: found['standbys'] !== '',
     isReadOnly: found['readonly'] === 'on',
   }
 }

@@ -1,0 +1,102 @@
+/**
+ * The connections on which activity.ts asks the server. The pool may be full, and its idle connections may be silent too.
+ * So a probe opens a connection of its own, with the settings of the pool. Only if the pool does not show those does it borrow one.
+ */
+import { answerMsMax, connectMsMax, probeMsMax } from '../limits.js'
+import { Borrowed } from './borrowed.js'
+import type { PostgresConnection, PostgresPool } from './pool.js'
+import { within } from './within.js'
+
+/** 'queued': the login has worked, but no answer has come, as behind a pooler that is paused or saturated. */
+export type Probed<Answer> = Answer | 'queued' | 'failed'
+
+type Ask<Answer> = (connection: Borrowed) => Promise<Answer>
+
+/** What a `Pool` of `pg` makes its connections from. */
+interface Factory {
+  readonly Client: new (options: object) => Client
+  readonly options: { readonly password?: unknown }
+}
+
+interface Client extends Omit<PostgresConnection, 'release'> {
+  connect(): Promise<unknown>
+  end(): Promise<unknown>
+  unref?(): void
+}
+
+const ignore = (): undefined => undefined
+
+/** Never rejects. */
+export function probe<Answer>(pool: PostgresPool, ask: Ask<Answer>): Promise<Probed<Answer>> {
+  const asked = isFactory(pool) ? askOnNew(pool, ask) : askOnPooled(pool, ask, connectMsMax)
+  return asked.catch(() => 'failed')
+}
+
+/** If one connection has gone silent, the idle ones often have too. Call this only when the server has just answered. */
+export async function closeSilentIdle(pool: PostgresPool): Promise<void> {
+  const ping = (): Promise<unknown> =>
+    askOnPooled(pool, ({ query }) => query('select'), answerMsMax)
+  await Promise.allSettled(Array.from({ length: pool.idleCount ?? 0 }, ping))
+}
+
+function isFactory(pool: object): pool is Factory {
+  const { Client, options } = pool as Partial<Factory>
+  return typeof Client === 'function' && typeof options === 'object'
+}
+
+async function askOnNew<Answer>(
+  { Client, options }: Factory,
+  ask: Ask<Answer>,
+): Promise<Probed<Answer>> {
+  // The password is not enumerable.
+  const client = new Client({
+    ...options,
+    password: options.password,
+    connectionTimeoutMillis: connectMsMax,
+  })
+  const release = (): void => void client.end().catch(ignore)
+  client.on?.('error', ignore)
+  try {
+    await client.connect()
+    unref(client)
+    const connection = new Borrowed(Object.assign(client, { release }))
+    const answered = await within(
+      probeMsMax,
+      ask(connection).then((answer) => ({ answer })),
+      'background',
+    )
+    return answered === undefined ? 'queued' : answered.answer
+  } finally {
+    release()
+  }
+}
+
+/** A probe must not keep the process alive. */
+function unref(client: Client): void {
+  try {
+    client.unref?.()
+  } catch {
+    // The sockets of Cloudflare Workers lack this method.
+  }
+}
+
+async function askOnPooled<Answer>(
+  pool: PostgresPool,
+  ask: Ask<Answer>,
+  timeoutMs: number,
+): Promise<Probed<Answer>> {
+  const requested = pool.connect()
+  const given = await within(timeoutMs, requested)
+  if (given === undefined) {
+    requested.then((late) => late.release()).catch(ignore)
+    return 'failed'
+  }
+  const connection = new Borrowed(given)
+  const answered = await within(
+    timeoutMs,
+    ask(connection).then((answer) => ({ answer }), ignore),
+  )
+  if (answered === undefined) connection.close()
+  else connection.giveBack()
+  return answered === undefined ? 'failed' : answered.answer
+}
