@@ -17,14 +17,14 @@ test('imports between packages, folders and files point one way', () => {
   expect(circlesOf(imports)).toEqual([])
 })
 
-test("core's contract, and its entry point for engines, import only the contract", () => {
-  const ofContract = importsOf(/^core\/src\/(contract\/|engine$)/)
+test("core's contract, and its entry points for engines, import only the contract", () => {
+  const ofContract = importsOf(/^core\/src\/(contract\/|engine$|basics$)/)
   expect(ofContract.filter(([, to]) => !to.startsWith('core/src/contract/'))).toEqual([])
 })
 
-test('the engine in PostgreSQL imports no other package or entry point than core/engine', () => {
+test('the engine in PostgreSQL imports no other package or entry point than core/engine and core/basics', () => {
   const outside = importsOf(/^postgres\/src\//).filter(([, to]) => !to.startsWith('postgres/'))
-  expect(outside.filter(([, to]) => to !== 'core/engine')).toEqual([])
+  expect(outside.filter(([, to]) => to !== 'core/engine' && to !== 'core/basics')).toEqual([])
 })
 
 test("outside their folders, the server's stores are known only where it is put together", () => {

@@ -3,6 +3,7 @@ import { packageConfig } from '../../scripts/package-config.mjs'
 const entry = {
   index: 'src/index.ts',
   contract: 'src/contract.ts',
+  basics: 'src/basics.ts',
   engine: 'src/engine.ts',
   internal: 'src/internal.ts',
   repair: 'src/repair.ts',

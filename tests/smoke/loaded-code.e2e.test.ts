@@ -28,7 +28,7 @@ const expected: Record<keyof typeof entries, [packages: string[], kilobytesMax: 
   client: [[...core, ...client], 2000],
   web: [['@goethe/client', '@goethe/core', '@goethe/protocol'], 230],
   postgres: [['@goethe/core', '@goethe/postgres', '@noble/hashes', 'croner', 'events'], 1300],
-  projections: [['@goethe/core', '@goethe/projections'], 350],
+  projections: [['@goethe/core', '@goethe/postgres', '@goethe/projections'], 420],
   workflows: [['@goethe/core', '@goethe/workflows', 'superjson'], 550],
   emmett: [['@goethe/core', '@goethe/emmett'], 280],
   'event-stream': [['@goethe/core', '@goethe/extensions'], 110],

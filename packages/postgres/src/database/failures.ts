@@ -1,5 +1,5 @@
 /** Turns the errors of PostgreSQL and of its driver into those of the log. */
-import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core/engine'
+import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core/basics'
 
 /** How long a caller should wait before it tries a call again that the log has given up. */
 const retryDelayMs = 1000

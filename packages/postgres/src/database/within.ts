@@ -1,4 +1,4 @@
-import { systemClock } from '@goethe/core/engine'
+import { systemClock } from '@goethe/core/basics'
 
 const clock = systemClock()
 
