@@ -180,6 +180,21 @@ describe.skipIf(!hasPostgres)("transactions with visible: 'afterCommit'", () => 
     expect(await textsOf(log, 'a')).toEqual(['first'])
   })
 
+  test.each([0, 1, 2])('keep a name unique if append %i of three registers it', async (index) => {
+    const log = await database.open()
+    const register: Stage = async (events) => {
+      for (const own of [0, 1, 2]) {
+        if (own !== index) await events.append('audit', 'noted')
+        else
+          await events.append('names', tagged('ada', 'name:ada'), {
+            unless: { match: { tags: ['name:ada'] } },
+          })
+      }
+    }
+    const failure = await failureOf(leave(database, log.schema, register, register))
+    expect([failure.code, await textsOf(log, 'names')]).toEqual(['GOETHE_CONFLICT', ['ada']])
+  })
+
   test('do not deadlock if they name their keys in opposite orders', async () => {
     const log = await openStalling()
     const resume = await stalledCommit(log, (events) =>

@@ -30,6 +30,19 @@ test('a function chooses the delay from the original error, or leaves it to the 
   expect(delays).toEqual([minute, 2000])
 })
 
+test('each delay of a step is twice the one before, up to the longest', async () => {
+  const options = { maxAttempts: 6, retryDelayMs: minute, retryDelayMsMax: 10 * minute }
+  const { flows, pass } = await (
+    await setUp(inMemory)
+  ).deploy({ job: (run) => run.step('call', () => Promise.reject(new Error('busy')), options) })
+  await flows.start('job', 'r')
+  for (const minutes of [1, 2, 4, 8]) await pass(minutes * minute)
+  const delays = (await flows.historyOf('r')).flatMap(({ time, until }) =>
+    until ? (+until - +time) / minute : [],
+  )
+  expect(delays).toEqual([1, 2, 4, 8, 10])
+})
+
 test('a step runs in the context of its caller', async () => {
   const tenant = new AsyncLocalStorage<string>()
   const { flows } = await (

@@ -69,6 +69,22 @@ async function storedStarts(): Promise<string[]> {
   return keys.map(String).filter((key) => key.startsWith('!meta!starts:'))
 }
 
+describe.each([
+  ['a rate beside none', rate, { by: 'tenant', concurrency: 9 }],
+  ['a concurrency beside none', two, { ...rate, count: 9 }],
+  ['a rate beside a higher one', rate, { ...rate, count: 9 }],
+])('workers with %s', (_, strict, loose) => {
+  it.each([
+    ['first', [strict, loose]],
+    ['last', [loose, strict]],
+  ])('all keep the strictest limit if it comes %s', async (_, definitions) => {
+    const workers = definitions.map((definition) => greedy(remote(definition)))
+    await turns()
+    await append('aaaa'.split(''))
+    expect((await Promise.all(workers.map((tenants) => tenants()))).join('')).toBe('aa')
+  })
+})
+
 describe('a redaction', () => {
   it('deletes the stored starts of the values that it removes, whose rates still hold', async () => {
     await log.append('jobs', { payload: 'job', tags: ['tenant:a', 'user:1'] })
