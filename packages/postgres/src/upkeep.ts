@@ -1,4 +1,5 @@
 /** The work that a process does for the log in the background. It never keeps the process alive. */
+import { warn } from '@goethe/core/engine'
 import { reportFailure } from './background-failures.js'
 import type { LogContext } from './context.js'
 import { schemaVersion } from './database/versions.js'
@@ -50,8 +51,15 @@ export class Tidying {
       const hasTidied = await database.change('tidy', { answerMs: answerKeptMs })
       await this.#continueErasures()
       if (!hasTidied) return
-      for (const name of await database.ask('unsound_cursors'))
+      for (const name of await database.ask('unsound_cursors')) {
         await database.change('repair_floors', name)
+        warn(
+          'GOETHE_QUEUE_REPAIRED',
+          `The consumer '${name.consumer}' of '${name.topics}' had jobs that its workers could not find, and the log has repaired that. ` +
+            "Unless somebody has restored or edited some of the log's tables, please report this bug in Goethe.",
+          { scope: this },
+        )
+      }
     } catch (error) {
       await reportFailure(this.#context, error)
     }

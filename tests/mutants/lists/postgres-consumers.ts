@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a lease ahead in PostgreSQL uses up an attempt',
     promise: 'Exactly once in a database',
-    file: 'packages/postgres/sql/consumer/lease.sql',
+    file: 'packages/postgres/sql/consumer/transitions.sql',
     before: 'attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun)',
     after: 'attempts = attempts + 1, is_begun = true',
     tests,

@@ -50,7 +50,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replay in PostgreSQL waits for the retry of a later job',
     ...lanes,
-    file: `${sql}/consumer/deliveries.sql`,
+    file: `${sql}/consumer/transitions.sql`,
     before: 'perform goethe.step_back(d);',
     after: 'null;',
     title: 'let replays pass a running job',
@@ -106,7 +106,7 @@ export const mutants: Mutant[] = [
     name: 'a tenant in PostgreSQL stays full after a lease has run out',
     ...keys,
     promise: turns.promise,
-    file: `${sql}/consumer/deliveries.sql`,
+    file: `${sql}/consumer/transitions.sql`,
     before: 'perform goethe.free_keys(c.number, array[d.limit_key]);',
     after: '',
     title: 'the lease of a dead process',

@@ -2,7 +2,7 @@
 -- consumer alone, and notes in the same commit that the letter is settled, so that none goes back twice.
 --
 -- The cursor 'dead-letter-replay' of a dead-letter topic stands behind its settled letters. The notes themselves
--- outlive that cursor. Every change of `letters` has the lock of the log.
+-- outlive that cursor. Every change of `letters` but `withdraw_letters` has the lock of the log.
 
 -- Appends the dead letter { topic, metadata, originTopics, originIds } of a stored event, unless that is gone. The
 -- rest comes from the event's row. The caller holds the lock, and sets a mark afterwards.
@@ -88,17 +88,17 @@ declare
   owner goethe.cursors;
   refusal text;
   owners bigint[] := '{}';
-  count int := 0;
+  settled goethe.letters[] := '{}';
+  count int;
   outside int := 0;
   refused jsonb[] := '{}';
 begin
   perform goethe.lock_cursors();
-  perform goethe.lock_log();
   notes := goethe.cursor_of(notes_name);
   for letter in select * from rows from (jsonb_to_recordset(request->'letters') as (id bigint, consumer text, topics text))
     with ordinality
   loop
-    exit when count >= count_max;
+    exit when cardinality(settled) >= count_max;
     select * into e from goethe.stored_events where id = letter.id;
     continue when not found;
     owner := goethe.owner_of(letter.consumer, letter.topics, e.origin_topics[1]);
@@ -118,12 +118,17 @@ begin
       perform goethe.add_delivery(owner, e, true);
       owners := owners || owner.number;
     end if;
-    insert into goethe.letters values (e.topic, e.id, e.sequence, letter.consumer, letter.topics, e.origin_topics[1], true)
-      on conflict (topic, id) do update set is_settled = true;
-    count := count + 1;
+    settled := settled || row(e.topic, e.id, e.sequence, letter.consumer, letter.topics, e.origin_topics[1], true)::goethe.letters;
   end loop;
+  update goethe.cursors set wakes = wakes + 1 where number = any (owners);
+  -- A replay may line up a whole backlog again, so the lock comes only now. A letter that a trim has removed meanwhile
+  -- does not count, and a worker drops its delivery.
+  perform goethe.lock_log();
+  insert into goethe.letters select distinct * from unnest(settled) own
+    where (select true from goethe.stored_events stored where stored.id = own.id)
+    on conflict (topic, id) do update set is_settled = true;
+  get diagnostics count = row_count;
   if count > 0 then
-    update goethe.cursors set wakes = wakes + 1 where number = any (owners);
     notes := goethe.pass_letters(goethe.lock_cursor(notes_name, true));
     notes.updated_at := goethe.now(request);
     perform goethe.save_cursor(notes), goethe.note_change();
@@ -132,12 +137,12 @@ begin
 end $$;
 
 -- The replayed letters that a cursor has not handled count as failed again. The caller has the lock of all cursors.
+-- They may be many, so this does not lock the log. Their replays keep trims away from them until the commit.
 create function goethe.withdraw_letters(c goethe.cursors) returns void language plpgsql as $$
 declare
   d goethe.deliveries;
 begin
   for d in select * from goethe.deliveries where cursor = c.number and is_replay order by id loop
-    perform goethe.lock_log();
     update goethe.letters set is_settled = false where topic = d.topic and id = d.id;
     continue when not found;
     update goethe.cursors set read_id = (goethe.topic_end(d.topic, d.id - 1)).id, read_sequence = d.sequence - 1

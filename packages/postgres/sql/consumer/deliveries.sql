@@ -8,6 +8,8 @@
 --   delayed   it waits for its retry at `due_at`
 --   blocked   an earlier event is in one of its lanes
 --   parked    no running instance has a query that matches it
+--
+-- transitions.sql has the routines that change the state.
 
 -- Sort these by `limit_key`, `ready_at` and `rank`, so that the planner takes their index.
 create function goethe.ready_of(of_cursor bigint) returns setof goethe.deliveries language sql stable as $$
@@ -31,6 +33,13 @@ $$;
 create function goethe.delays_of(f goethe.floors) returns setof goethe.deliveries language sql stable as $$
   select * from goethe.deliveries where cursor = f.cursor and lease is null and due_at >= f.delayed_from
 $$;
+
+-- The rows of some deliveries. With `cursor = … and id = any (…)`, the planner may walk all deliveries of the cursor.
+create function goethe.rows_of(of_cursor bigint, ids bigint[]) returns tid[] language plpgsql stable as $$
+begin
+  return array(select (select ctid from goethe.deliveries d where d.cursor = of_cursor and d.id = own.id)
+    from unnest(ids) own (id));
+end $$;
 
 -- Moves the clock of a cursor or a limit to the time of a request. If that time has gone back, the offset makes up for it.
 create function goethe.advance_clock(request jsonb, inout clock_at bigint, inout clock_offset bigint, inout given_time jsonb)
@@ -59,50 +68,12 @@ create function goethe.later(at bigint, delay_ms numeric) returns bigint languag
   select at + (least(delay_ms, 3155760000000) * 1000000)::bigint
 $$;
 
--- A replay is due at `c.clock_at`.
-create function goethe.add_delivery(c goethe.cursors, e goethe.stored_events, is_replay boolean) returns void
-language plpgsql as $$
-declare
-  d goethe.deliveries;
-begin
-  if is_replay and exists (select from goethe.deliveries where cursor = c.number and id = e.id) then return; end if;
-  if is_replay and c.orders <> '{}' and goethe.meets_old_place(c, e) then perform goethe.renew_lanes(c); end if;
-  d.id := e.id;
-  d.is_replay := is_replay;
-  d.rank := case when is_replay then e.origin_ids[1] else e.id end;
-  d.limit_key := case when c.limit_by is null then '' else goethe.key_of(c.limit_by, e, is_replay) end;
-  if c.orders <> '{}' then d := goethe.line_up(c, d, e); end if;
-  insert into goethe.deliveries (cursor, id, topic, sequence, is_replay, rank, lanes, place, blockers, limit_key, ready_at)
-    values (c.number, e.id, e.topic, e.sequence, is_replay, d.rank, d.lanes, d.place, coalesce(d.blockers, 0), d.limit_key,
-      case when is_replay then greatest(c.clock_at, 1) else 0 end)
-    returning * into d;
-  perform goethe.lower_floor_to(d);
-  if d.limit_key <> '' then perform goethe.add_keys(c.number, array[d.limit_key]); end if;
-end $$;
-
--- Call this with the new row when the lease or the delay of a delivery has ended, and the delivery stays.
-create function goethe.wait_again(c goethe.cursors, d goethe.deliveries) returns void language plpgsql as $$
-declare
-  key text;
-begin
-  perform goethe.lower_floor_to(d);
-  if d.place < 0 then perform goethe.step_back(d); end if;
-  -- An erasure may have taken its values during the lease.
-  if d.limit_key <> '' then
-    perform goethe.free_keys(c.number, array[d.limit_key]);
-    key := goethe.present_key(c.limit_by, d);
-    if key <> d.limit_key then update goethe.deliveries set limit_key = key where cursor = c.number and id = d.id; end if;
-    if d.due_at is null then perform goethe.add_keys(c.number, array[key]); end if;
-  end if;
-  if d.lanes <> '{}' then perform goethe.leave_lost_lanes(c, d); end if;
-end $$;
-
 create function goethe.end_leases(inout c goethe.cursors) language plpgsql as $$
 declare
   d goethe.deliveries;
 begin
-  for d in update goethe.deliveries set lease = null, due_at = null where cursor = c.number and lease is not null returning * loop
-    perform goethe.wait_again(c, d);
+  for d in select * from goethe.deliveries where cursor = c.number and lease is not null loop
+    perform goethe.requeue(c, d, null);
   end loop;
   c.moves := c.moves + 1;
   c.wakes := c.wakes + 1;
@@ -129,19 +100,13 @@ declare
   search jsonb := goethe.search_ahead(c, count_max, mark);
   e goethe.stored_events;
   last_id bigint;
-  keys text[];
+  added record;
 begin
   count := 0;
-  if c.orders = '{}' and not has_inherited then
-    -- No delivery depends on the one before, so they share an insert.
-    with added as (
-      insert into goethe.deliveries (cursor, id, topic, sequence, rank, limit_key)
-      select c.number, id, topic, sequence, id,
-        case when c.limit_by is null then '' else goethe.key_of(c.limit_by, event, false) end
-      from goethe.find(search, c.read_id, mark, count_max) event returning id, limit_key)
-    select count(*), max(id), array_agg(limit_key) filter (where limit_key <> '') into count, last_id, keys from added;
-    if count > 0 then perform goethe.lower_floors(c.number, new_from => c.read_id); end if;
-    if keys is not null then perform goethe.add_keys(c.number, keys); end if;
+  if c.orders = '{}' then
+    added := goethe.add_unordered(c, search, count_max, mark, has_inherited);
+    count := added.count;
+    last_id := added.last_id;
   else
     for e in select * from goethe.find(search, c.read_id, mark, count_max) loop
       count := count + 1;
@@ -151,7 +116,7 @@ begin
     end loop;
   end if;
   c := goethe.read_through(c, case when count = count_max then last_id else mark end);
-  if has_inherited then delete from goethe.inherited where cursor = c.number and through_id <= c.read_id; end if;
+  if has_inherited then perform goethe.forget_inherited(c); end if;
 end $$;
 
 -- Moves `read_id` up to the next event that matches the query.

@@ -1,5 +1,5 @@
--- Finds and repairs floors that have a row below them, as after a restore of single tables; see floors.sql.
--- No worker would ever find that row, so the upkeep looks for it once a minute.
+-- Finds and repairs a row below its floor, or a ready delivery whose key gets no turn. A restore of single tables or a bug
+-- can cause both. No worker would ever find such a job, so the upkeep looks for them once a minute, and warns.
 
 -- This searches the indexes below the floors, so it passes over no delayed retries and no events that wait in a lane.
 create function goethe.has_sound_floors(c goethe.cursors) returns boolean language plpgsql stable as $$
@@ -19,14 +19,14 @@ begin
     and (turn < f.key_from or coalesce(due_at < f.delayed_key_from, not is_full and turn < f.open_key_from)));
 end $$;
 
--- The cursors that have a row below a floor, each as { topics, consumer }. This takes no lock.
+-- The cursors that need a repair, each as { topics, consumer }. This takes no lock.
 create function goethe.unsound_cursors(request jsonb) returns jsonb language plpgsql stable with fixed plans as $$
 begin
   return to_jsonb(array(select jsonb_build_object('topics', c.topics, 'consumer', c.consumer)
-    from goethe.cursors c where not goethe.has_sound_floors(c)));
+    from goethe.cursors c where not (goethe.has_sound_floors(c) and goethe.has_sound_keys(c))));
 end $$;
 
--- Drops the floors of the cursor { topics, consumer }, and wakes its workers.
+-- Drops the floors of the cursor { topics, consumer }, renews its keys, and wakes its workers.
 create function goethe.repair_floors(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
   c goethe.cursors := goethe.lock_cursor(request, false);
@@ -35,6 +35,7 @@ begin
   -- A key below its floor may have got a second row.
   delete from goethe.limited_keys where cursor = c.number;
   perform goethe.review_keys(c);
+  if not goethe.has_sound_keys(c) then c.stale_keys_after := 0; end if;
   c.wakes := c.wakes + 1;
   perform goethe.save_cursor(c);
   perform goethe.note_change();

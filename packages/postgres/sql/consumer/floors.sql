@@ -4,9 +4,9 @@
 -- does not begin there, but at a floor: a value that no live row is below. Every few calls, `raise_floors` moves each floor
 -- up to the first live row.
 --
--- A row below its floor would never be found. So whatever makes a delivery ready, leased or delayed, or a key open or
--- delayed, must call `lower_floors`. A change of many rows ends with `review_keys`, which drops them. All of
--- these need the cursor's lock.
+-- A row below its floor would never be found. So the routines of transitions.sql call `lower_floors`, and so does whatever
+-- opens or delays a key. A change of many rows ends with `review_keys`, which drops the floors. All of these need the
+-- cursor's lock.
 
 create function goethe.floors_of(of_cursor bigint) returns goethe.floors language plpgsql stable as $$
 declare

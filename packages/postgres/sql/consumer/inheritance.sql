@@ -4,14 +4,47 @@
 -- `cursors.sources` has the `last_use` of each source at that time, so the heir inherits again only after a source was
 -- used again. `cursors.start_id` is where a cursor began that had nothing to inherit.
 -- `cursors.kept_end` is the last id at the time when an heir with `from: 'end'` first had to wait.
+--
+-- The heir asks `was_finished` for each event of a backlog. So each row of `inherited` lists only a few open events, and an
+-- index finds the rows whose range has an id.
+
+-- The key of that index, so a change of this function needs a step that builds the index again. GiST cannot index the
+-- cursor's number by itself, so each cursor has its own stretch of numbers.
+create function goethe.id_range(of_cursor bigint, first_id bigint, last_id bigint) returns numrange
+language sql immutable as $$
+  select numrange(of_cursor * 1e19 + least(first_id, last_id), of_cursor * 1e19 + last_id, '[]')
+$$;
 
 create function goethe.was_finished(by_cursor bigint, topic text, id bigint) returns boolean
 language plpgsql stable as $$
 begin
-  return exists (select from goethe.inherited i where i.cursor = by_cursor and id > i.after_id and id <= i.through_id
+  if by_cursor is null then return false; end if;
+  return exists (select from goethe.inherited i
+    where goethe.id_range(i.cursor, i.after_id, i.through_id) && goethe.id_range(by_cursor, id, id) and id > i.after_id
     and not exists (select from unnest(i.within) topics where not goethe.reads(topics, topic))
     and not exists (select from unnest(i.outside) topics where goethe.reads(topics, topic))
     and id <> all (i.open_ids));
+end $$;
+
+-- Deletes the rows that a cursor has passed.
+create function goethe.forget_inherited(c goethe.cursors) returns void language plpgsql as $$
+begin
+  delete from goethe.inherited
+    where goethe.id_range(cursor, after_id, through_id) && goethe.id_range(c.number, 0, c.read_id) and through_id <= c.read_id;
+end $$;
+
+-- Splits the rows with many open events into rows that are too short for PostgreSQL to compress.
+create function goethe.split_inherited(of_cursor bigint) returns void language plpgsql as $$
+declare
+  ids_max constant int := 200;
+begin
+  with long as (delete from goethe.inherited where cursor = of_cursor and cardinality(open_ids) > ids_max returning *)
+  insert into goethe.inherited (cursor, within, outside, after_id, through_id, open_ids)
+    select of_cursor, long.within, long.outside, parts.* from long, lateral (
+      select coalesce(lag(max(id)) over by_part, long.after_id),
+        case when lead(part) over by_part is null then long.through_id else max(id) end, array_agg(id)
+      from (select id, (row_number() over (order by id) - 1) / ids_max as part from unnest(long.open_ids) id) numbered
+      group by part window by_part as (order by part)) parts;
 end $$;
 
 -- Whether the first name has all topics of the second one.
@@ -93,15 +126,15 @@ begin
       and not jsonb_exists(source.sources, c.topics) and not jsonb_exists(c.sources, source.topics));
 end $$;
 
--- A new heir stands at its `from`. The caller has the lock of all cursors.
+-- A new heir stands at its `from`. The caller has the lock of all cursors, and locks the log afterwards.
 create function goethe.inherit(inout c goethe.cursors, numbers bigint[], is_new boolean) language plpgsql as $$
 declare
   source goethe.cursors;
   e goethe.stored_events;
   first_id bigint;
+  moved bigint[];
+  finished bigint[];
 begin
-  -- The heir may hold events, and dead letters move.
-  perform goethe.lock_log();
   if is_new then
     select min((goethe.position_of(s)).id) into first_id from goethe.cursors s where s.number = any (numbers);
     -- Only the added topics start at `from`.
@@ -121,12 +154,14 @@ begin
     insert into goethe.inherited (cursor, within, outside, after_id, through_id, open_ids)
       select c.number, i.within || source.topics, i.outside, i.after_id, i.through_id, i.open_ids
       from goethe.inherited i where i.cursor = source.number;
+    moved := '{}';
     for e in select x.* from goethe.deliveries d, lateral (select * from goethe.stored_events where id = d.id offset 0) x
       where d.cursor = source.number and d.is_replay and goethe.reads(c.topics, x.origin_topics[1])
     loop
-      delete from goethe.deliveries where cursor = source.number and id = e.id;
+      moved := moved || e.id;
       perform goethe.add_delivery(c, e, true);
     end loop;
+    perform goethe.drop_deliveries(source, moved);
     c.hold := c.hold or source.hold;
     c.is_paused := c.is_paused or source.is_paused;
     c.sources := c.sources || jsonb_build_object(source.topics, source.last_use);
@@ -134,11 +169,13 @@ begin
     else
       -- A worker that was only silent must not go on beside the heir.
       if source.team is not null then source.team := nextval('goethe.numbers'); end if;
-      perform goethe.save_cursor(goethe.rebuild_lanes(source));
+      perform goethe.save_cursor(goethe.end_leases(source));
     end if;
   end loop;
-  delete from goethe.deliveries d
-    where d.cursor = c.number and not d.is_replay and goethe.was_finished(c.number, d.topic, d.id);
-  if found then c := goethe.rebuild_lanes(c); end if;
+  perform goethe.split_inherited(c.number);
+  finished := array(select id from goethe.deliveries d
+    where d.cursor = c.number and not d.is_replay and goethe.was_finished(c.number, d.topic, d.id));
+  if finished <> '{}' then c := goethe.end_leases(c); end if;
+  perform goethe.drop_deliveries(c, finished);
   c.wakes := c.wakes + 1;
 end $$;

@@ -40,12 +40,9 @@ begin
   if c.team is not null and goethe.is_narrower(c.query, earlier) then
     narrowed_after := (goethe.position_of(c)).id;
   end if;
+  if goethe.unpark_all(c) then c.wakes := c.wakes + 1; end if;
   -- See `take_over`.
   if c.hold and c.query is distinct from earlier then perform goethe.lock_log(); end if;
-  update goethe.deliveries set is_parked = false where cursor = c.number and is_parked;
-  if not found then return; end if;
-  c.wakes := c.wakes + 1;
-  perform goethe.review_keys(c);
 end $$;
 
 -- Adds the instance of a request. If it is the first, it replaces the queries and the orders of all earlier ones.
@@ -124,8 +121,8 @@ begin
   c.server_start := pg_postmaster_start_time();
   update goethe.instances set lives_until = greatest(lives_until, now() + return_ms * interval '1 ms')
     where cursor = c.number and left_at is null;
-  update goethe.deliveries set due_at = greatest(due_at, goethe.later(goethe.time_of(c, request), return_ms))
-    where cursor = c.number and lease is not null;
+  perform goethe.extend_lease(d, greatest(due_at, goethe.later(goethe.time_of(c, request), return_ms)))
+    from goethe.deliveries d where cursor = c.number and lease is not null;
 end $$;
 
 -- Gives a consumer its first position { from }, or the progress that it inherits. Then the { instance } joins it,
@@ -188,6 +185,8 @@ begin
     c.session := c.team;
     c := goethe.with_hold(c, (request->>'hold')::boolean);
   end if;
+  -- An heir may hold more than its sources; see `take_over`. The lock comes last, because their backlog may be long.
+  if sources <> '{}' then perform goethe.lock_log(); end if;
   perform goethe.save_cursor(c);
   if is_new or sources <> '{}' or jsonb_exists(request, 'instance') then perform goethe.note_change(); end if;
   return jsonb_build_object('team', c.team, 'moves', c.moves, 'warning', warning, 'narrowedAfter', narrowed_after)

@@ -7,8 +7,8 @@
 --   full      it waits for the end of one of its leases
 --   delayed   it waits for its rate until `due_at`
 --
--- A key may be open without reason, because the call that meets it checks its room. But whatever makes a delivery ready
--- must call `add_keys`, and whatever ends a lease must call `free_keys`. `review_keys` does both for a whole consumer.
+-- A key may be open without reason, because the call that meets it checks its room. transitions.sql calls `add_keys` when
+-- a delivery becomes ready, and `free_keys` when a lease ends. `review_keys` does both for a whole consumer.
 --
 -- The limit holds for all workers of a consumer while one of the running ones has it. Every change has the cursor's lock.
 -- key-leases.sql gives the keys their turns, and erased-keys.sql removes the keys of erased events.

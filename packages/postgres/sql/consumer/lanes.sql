@@ -124,31 +124,40 @@ begin
     where cursor = c.number and id = d.id;
 end $$;
 
--- Call this after a change of `orders`, and after deleting deliveries that were not the first in their lanes.
+-- Call this when `orders` has got a new one. The leases end, because two of them may now share a lane.
 create function goethe.rebuild_lanes(inout c goethe.cursors) language plpgsql as $$
-declare
-  d goethe.deliveries;
 begin
-  delete from goethe.lanes where cursor = c.number;
-  update goethe.deliveries set lanes = null, place = null, blockers = 0 where cursor = c.number and place < 0;
   c := goethe.end_leases(c);
-  for d in select * from goethe.deliveries
-    where cursor = c.number and (c.orders <> '{}' or lanes is not null) order by rank, id
-  loop
-    perform goethe.line_up_again(c, d);
-  end loop;
-  perform goethe.review_keys(c);
+  perform goethe.renew_lanes(c);
 end $$;
 
--- The deliveries line up as they stood, so no leased one gets behind another, and the leases last.
+-- Lines all deliveries up again. The leased ones stay at the front, so the leases last.
+--
+-- One statement does that, because each search of `line_up` would pass all the rows that this transaction has deleted.
 create function goethe.renew_lanes(c goethe.cursors) returns void language plpgsql as $$
 declare
-  d goethe.deliveries;
+  -- Replays whose place another delivery of the same event has.
+  tied goethe.deliveries[];
 begin
   delete from goethe.lanes where cursor = c.number;
-  for d in select * from goethe.deliveries where cursor = c.number and lanes is not null order by place loop
-    perform goethe.line_up_again(c, d);
-  end loop;
+  with valued as materialized (
+    select ctid as row_id, id, rank, lease,
+      nullif(goethe.lanes_of(c.orders, (select e from goethe.stored_events e where e.id = d.id), is_replay), '{}') as lanes
+    from goethe.deliveries d where cursor = c.number and (c.orders <> '{}' or lanes is not null)),
+  placed as (
+    select *, lanes is not null and row_number() over (partition by place order by id) > 1 as is_tied
+    from (select *, case when lease is null or lanes is null then rank else -rank end as place from valued) signed),
+  entries as (
+    select placed.*, lane, row_number() over (partition by lane order by place) > 1 and lane is not null as is_blocked
+    from placed left join unnest(lanes) lane on not is_tied),
+  entered as (insert into goethe.lanes select c.number, lane, place, id from entries where lane is not null),
+  changed as (
+    update goethe.deliveries d set lanes = own.lanes, place = own.place, blockers = own.blockers
+    from (select row_id, lanes, place, is_tied, count(*) filter (where is_blocked) as blockers
+      from entries group by row_id, lanes, place, is_tied) own
+    where d.ctid = own.row_id returning d, is_tied)
+  select array_agg(d order by (d).id) into tied from changed where is_tied;
+  perform goethe.line_up_again(c, d) from unnest(tied) d;
   perform goethe.review_keys(c);
 end $$;
 

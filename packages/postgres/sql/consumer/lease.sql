@@ -13,20 +13,17 @@
 create function goethe.release_due(c goethe.cursors, count_max int) returns boolean language plpgsql as $$
 declare
   f goethe.floors := goethe.floors_of(c.number);
-  due_id bigint;
   d goethe.deliveries;
 begin
-  for due_id in
-    (select id from goethe.leases_of(f) where due_at <= c.clock_at order by due_at limit count_max)
+  for d in
+    (select * from goethe.leases_of(f) where due_at <= c.clock_at order by due_at limit count_max)
     union all
-    (select id from goethe.delays_of(f) where due_at <= c.clock_at order by due_at, id limit count_max)
+    (select * from goethe.delays_of(f) where due_at <= c.clock_at order by due_at, id limit count_max)
   loop
-    update goethe.deliveries set is_suspect = is_suspect or lease is not null, lease = null, due_at = null,
-      error = case when lease is null then error end,
-      -- A lease ahead that nobody has begun keeps its place.
-      ready_at = case when lease is not null and started_at is null then ready_at else greatest(due_at, 1) end
-    where cursor = c.number and id = due_id returning * into d;
-    perform goethe.wait_again(c, d);
+    if d.lease is not null then d.is_suspect := true; d.error := null; end if;
+    -- A lease ahead that nobody has begun keeps its place.
+    if d.lease is null or d.started_at is not null then d.ready_at := greatest(d.due_at, 1); end if;
+    perform goethe.requeue(c, d, null);
   end loop;
   return found;
 end $$;
@@ -54,31 +51,10 @@ declare
   fate text := case when e.id is null then 'drop'
     else goethe.fate_of_unwanted(d, e, jsonb_exists(request, 'maxAttempts')) end;
 begin
-  if fate = 'park' then update goethe.deliveries set is_parked = true where cursor = d.cursor and id = d.id;
-  elsif fate = 'drop' then
-    delete from goethe.deliveries where cursor = d.cursor and id = d.id;
-    perform goethe.leave_lanes(d);
+  if fate = 'park' then perform goethe.park(d);
+  elsif fate = 'drop' then perform goethe.finish_deliveries(d.cursor, array[d.id], '{}');
   end if;
   return fate;
-end $$;
-
--- Stores leases. Those in `begun` begin an attempt, and those in `followers` come right after a retry. `all_ids` has the
--- order of all leases of the call, or is null if that is the order of the log.
-create function goethe.store_leases(c goethe.cursors, request jsonb, ids bigint[], begun bigint[], followers bigint[],
-  all_ids bigint[]) returns void language plpgsql as $$
-declare
-  token text := request->>'lease';
-  own_limit text := request->'limit'->>'name';
-  now bigint := c.clock_at - c.clock_offset;
-  until bigint := goethe.later(c.clock_at, (request->>'timeoutMs')::numeric);
-  places tid[] := goethe.rows_of(c.number, ids);
-begin
-  update goethe.deliveries
-    set lease = token, due_at = until, attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun),
-      started_at = case when id = any (begun) then now end, limit_name = own_limit,
-      lease_order = coalesce(array_position(all_ids, id), 0), follows_retry = id = any (followers)
-    where ctid = any (places);
-  perform goethe.lower_floors(c.number, leased_from => until);
 end $$;
 
 create function goethe.note_turn(c goethe.cursors, was_retry boolean) returns void language plpgsql as $$
@@ -221,15 +197,17 @@ end $$;
 
 -- Gives a repeated call the leases of its first attempt.
 create function goethe.renew_leases(c goethe.cursors, request jsonb, out ids bigint[]) language plpgsql as $$
+declare
+  d goethe.deliveries;
 begin
-  with renewed as (
-    update goethe.deliveries set due_at = goethe.later(c.clock_at, (request->>'timeoutMs')::numeric)
-    where cursor = c.number and lease = request->>'lease'
-      -- Another consumer may have the place of a lease that has run out.
-      and (limit_name is null or due_at > c.clock_at)
-    returning id, lease_order, rank)
-  select coalesce(array_agg(id order by lease_order, rank), '{}') into ids from renewed;
-  perform goethe.lower_floors(c.number, leased_from => c.clock_at);
+  ids := '{}';
+  for d in select * from goethe.deliveries where cursor = c.number and lease = request->>'lease'
+    -- Another consumer may have the place of a lease that has run out.
+    and (limit_name is null or due_at > c.clock_at) order by lease_order, rank
+  loop
+    perform goethe.extend_lease(d, goethe.later(c.clock_at, (request->>'timeoutMs')::numeric));
+    ids := ids || d.id;
+  end loop;
 end $$;
 
 -- The events of leases as `read` returns them, and [attempts, is begun, is replay, error] for each.

@@ -11,53 +11,31 @@ begin
     if not is_whole and (s.letter->'isWhole')::boolean then return 'redacted'; end if;
   end if;
   -- `coalesce` keeps the planner away from the index of leases, which it would take for any strict use of `lease`.
-  if s.action in ('ack', 'bury') then
-    delete from goethe.deliveries where cursor = c.number and id = s.id and coalesce(lease, '') = s.lease returning * into d;
-    if not found then return 'ended'; end if;
-    if d.lanes is not null then perform goethe.leave_lanes(d); end if;
-    if d.limit_key <> '' then perform goethe.free_keys(c.number, array[d.limit_key]); end if;
-  else
-    update goethe.deliveries set attempts = s.attempts,
-      lease = case when s.action = 'extend' then lease end,
-      started_at = coalesce(started_at, c.clock_at - c.clock_offset),
-      due_at = goethe.later(c.clock_at, nullif(s.delay_ms, 0)),
-      ready_at = case when s.action = 'return' and s.delay_ms = 0 then greatest(c.clock_at, 1) else ready_at end,
-      went_back = went_back or (s.action = 'return' and s.delay_ms is not null),
-      error = case when is_whole then s.error end
-    where cursor = c.number and id = s.id and coalesce(lease, '') = s.lease returning * into d;
-    if not found then return 'ended'; end if;
-    if s.action = 'return' then perform goethe.wait_again(c, d); else perform goethe.lower_floor_to(d); end if;
+  select * into d from goethe.deliveries where cursor = c.number and id = s.id and coalesce(lease, '') = s.lease;
+  if not found then return 'ended'; end if;
+  d.attempts := s.attempts;
+  d.started_at := coalesce(d.started_at, c.clock_at - c.clock_offset);
+  d.error := case when is_whole then s.error end;
+  if s.action = 'extend' then perform goethe.extend_lease(d, goethe.later(c.clock_at, s.delay_ms));
+  elsif s.action = 'return' then
+    if s.delay_ms = 0 then d.ready_at := greatest(c.clock_at, 1); end if;
+    d.went_back := d.went_back or s.delay_ms is not null;
+    perform goethe.requeue(c, d, goethe.later(c.clock_at, nullif(s.delay_ms, 0)));
+  else perform goethe.finish_deliveries(c.number, array[d.id], jsonb_build_object(d.id, d.lease));
   end if;
   return null;
 end $$;
 
--- The rows of some deliveries. With `cursor = … and id = any (…)`, the planner may walk all deliveries of the cursor.
-create function goethe.rows_of(of_cursor bigint, ids bigint[]) returns tid[] language plpgsql stable as $$
-begin
-  return array(select (select ctid from goethe.deliveries d where d.cursor = of_cursor and d.id = own.id)
-    from unnest(ids) own (id));
-end $$;
-
--- Most settlements are acks of deliveries without lanes. This applies those in one statement, and returns their
--- leases by their ids.
+-- Most settlements are acks. This applies them together, and returns their leases by their ids.
 create function goethe.settle_plain_acks(c goethe.cursors, settlements jsonb) returns jsonb language plpgsql as $$
 declare
   ids bigint[];
   leases jsonb;
-  places tid[];
-  keys text[];
 begin
-  if c.orders <> '{}' then return null; end if;
   select array_agg((s->>'id')::bigint), jsonb_object_agg(s->>'id', s->'lease') into ids, leases
     from jsonb_array_elements(settlements) s where s->>'action' = 'ack';
   if ids is null then return null; end if;
-  places := goethe.rows_of(c.number, ids);
-  with ended as (
-    delete from goethe.deliveries
-    where ctid = any (places) and coalesce(lease, '') = leases->>(id::text) and lanes is null returning id, lease, limit_key)
-  select jsonb_object_agg(id, lease), array_agg(limit_key) filter (where limit_key <> '') into leases, keys from ended;
-  if keys is not null then perform goethe.free_keys(c.number, keys); end if;
-  return leases;
+  return goethe.finish_deliveries(c.number, ids, leases);
 end $$;
 
 -- Applies a list of settlements. `refused` has the reasons of `settle` by their index. The caller must `bury` the `letters`.
@@ -85,9 +63,10 @@ begin
     if s.action = 'bury' then letters := letters || s; end if;
     if s.action = 'return' and s.delay_ms is null then unused_id := coalesce(unused_id, s.id); end if;
     if s.action = 'return' and s.delay_ms = 0 and leaves then
-      update goethe.deliveries set ready_at = 0, is_suspect = is_suspect or s.error is not null
-        where cursor = c.number and id = s.id returning * into d;
-      perform goethe.lower_floor_to(d);
+      select * into d from goethe.deliveries where cursor = c.number and id = s.id;
+      d.ready_at := 0;
+      d.is_suspect := d.is_suspect or s.error is not null;
+      perform goethe.requeue(c, d, null);
     end if;
     has_ended := has_ended or s.action <> 'extend';
     has_returned := has_returned or s.action = 'return';

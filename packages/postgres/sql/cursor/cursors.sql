@@ -150,9 +150,9 @@ begin
       place.id := c.read_id;
       place.sequence := c.read_sequence;
     end if;
-    delete from goethe.deliveries where cursor = c.number and not is_replay;
+    c := goethe.end_leases(c);
+    perform goethe.drop_deliveries(c, array(select id from goethe.deliveries where cursor = c.number and not is_replay));
     delete from goethe.inherited where cursor = c.number;
-    c := goethe.rebuild_lanes(c);
     c.read_id := place.id;
     c.read_sequence := place.sequence;
     c.updated_at := goethe.now(request);
@@ -191,6 +191,7 @@ declare
   session bigint := request->>'session';
   last jsonb := goethe.end_if_missing(request->>'topics', event_id, (request->>'sequence')::numeric);
   place record;
+  passed bigint[];
 begin
   if last is not null then return jsonb_build_object('notFound', last); end if;
   if session is not null and session is distinct from c.session then return '{"isFenced": true}'; end if;
@@ -199,19 +200,19 @@ begin
   if event_id < place.id then
     return jsonb_build_object('passed', jsonb_build_object('id', place.id::text, 'sequence', place.sequence));
   end if;
+  if event_id > place.id then
+    passed := array(select id from goethe.deliveries where cursor = c.number and not is_replay and id <= event_id);
+    if passed <> '{}' then
+      -- The next worker brings its order back.
+      c := goethe.keep_orders(c, '{}');
+      perform goethe.drop_deliveries(c, passed);
+    end if;
+    c.updated_at := goethe.now(request);
+  end if;
+  -- This may lock the log, so it comes after the work on the backlog.
   if session is null or c.team is not null or c.hold <> (request->'hold')::boolean then
     c := goethe.take_over(c, request, true);
     c.session := coalesce(session, c.session);
-  end if;
-  if event_id > place.id then
-    delete from goethe.deliveries where cursor = c.number and not is_replay and id <= event_id;
-    if found and c.orders <> '{}' then
-      -- The next worker brings its order back.
-      c.orders := '{}';
-      c := goethe.rebuild_lanes(c);
-    elsif found and c.limit_by is not null then perform goethe.review_keys(c);
-    end if;
-    c.updated_at := goethe.now(request);
   end if;
   if event_id > c.read_id then
     c.read_id := event_id;
@@ -238,14 +239,11 @@ end $$;
 create function goethe.drop_cursor(c goethe.cursors) returns void language plpgsql as $$
 begin
   perform goethe.withdraw_letters(c);
-  delete from goethe.deliveries where cursor = c.number;
-  delete from goethe.lanes where cursor = c.number;
-  delete from goethe.limited_keys where cursor = c.number;
+  perform goethe.drop_all_deliveries(c.number);
   delete from goethe.key_starts where cursor = c.number;
   delete from goethe.instances where cursor = c.number;
   delete from goethe.inherited where cursor = c.number;
   delete from goethe.ids_ahead where cursor = c.number;
-  perform goethe.drop_floors(c.number);
   delete from goethe.cursors where number = c.number;
   perform goethe.note_change();
 end $$;

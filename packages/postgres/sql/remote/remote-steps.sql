@@ -107,9 +107,7 @@ begin
       if jsonb_exists(request, 'query') then
         continue when not goethe.matches(request->'query', (select e from goethe.stored_events e where e.id = d.id));
       end if;
-      if d.due_at < ahead_until then
-        update goethe.deliveries set due_at = ahead_until where cursor = c.number and id = d.id;
-      end if;
+      if d.due_at < ahead_until then perform goethe.extend_lease(d, ahead_until); end if;
     end if;
     w.last_number := w.last_number + 1;
     insert into goethe.remote_deliveries

@@ -89,6 +89,7 @@ declare
 begin
   if job.name is null then return goethe.erasure_state(request->>'name'); end if;
   perform goethe.lock_cursors();
+  if goethe.drop_gone_backlog(of_topic, job.through_id) then return goethe.erasure_state(job.name); end if;
   perform goethe.lock_log();
   select * into t from goethe.topics where topic = of_topic;
   if is_caller then job.through_id := goethe.last_id(); end if;

@@ -43,17 +43,20 @@ create function goethe.common_topics(names text[]) returns text language sql imm
   where not exists (select from unnest(names) name where not goethe.reads(name, topic))
 $$;
 
--- A row of `inherited` as core's `FinishedEvents`, with each range as [from, toId]; null if it has no event.
+-- The rows of `inherited` with the cursor and the topics of this one, as core's `FinishedEvents`. Each range is
+-- [from, toId]. Null if they have no event.
 create function goethe.export_inherited(i goethe.inherited) returns json language plpgsql stable as $$
 declare
   topics text := goethe.common_topics(i.within);
+  finished int8multirange := (select range_agg(int8range(after, id - 1)) from goethe.inherited own, lateral (
+      select id, lag(id, 1, own.after_id) over (order by id) as after
+      from unnest(own.open_ids || (own.through_id + 1)) id where id > own.after_id and id <= own.through_id + 1) gaps
+    where (own.cursor, own.within, own.outside) = (i.cursor, i.within, i.outside) and after < id - 1);
 begin
   return (select json_build_object('topics', topics, 'except', i.outside, 'ranges', json_agg(json_build_array(
-      (case when goethe.is_several(topics) then after else (goethe.topic_end(topics, after)).sequence end + 1)::text,
-      (id - 1)::text) order by id))
-    from (select id, lag(id, 1, i.after_id) over (order by id) as after
-      from unnest(i.open_ids || (i.through_id + 1)) id where id > i.after_id and id <= i.through_id + 1) gaps
-    where topics is not null and after < id - 1 having count(*) > 0);
+      (case when goethe.is_several(topics) then lower(ids) else (goethe.topic_end(topics, lower(ids))).sequence end + 1)::text,
+      upper(ids)::text) order by ids))
+    from unnest(finished) ids where topics is not null having count(*) > 0);
 end $$;
 
 -- The deliveries of a cursor whose events exist, each as [topic, id, sequence, attempts, delay, before, is interrupted].
@@ -96,7 +99,8 @@ begin
     'settled', case when goethe.is_notes(c) then goethe.export_settled(c.topics, c.read_id) end,
     'sources', c.sources, 'keptEnd', case when goethe.waits_to_inherit(c) then c.kept_end::text end,
     'hasHeir', exists (select from goethe.namesakes(c.topics, c.consumer) heir where jsonb_exists(heir.sources, c.topics)),
-    'finished', array(select goethe.export_inherited(i) from goethe.inherited i where i.cursor = c.number order by number));
+    'finished', array(select goethe.export_inherited(i) from (select distinct on (own.within, own.outside) own as i
+      from goethe.inherited own where cursor = c.number order by own.within, own.outside, number) firsts order by (i).number));
 end $$;
 
 -- Opens the SQL cursor 'exported' for a { part } of an export of the events { after } an id. Each row is JSON, or else

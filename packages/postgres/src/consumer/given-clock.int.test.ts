@@ -3,6 +3,7 @@ import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
 import { faultyPool } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { checkQueues } from '../../tests-support/queue-invariants.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { nextOf, numbers } from '../../tests-support/workers.js'
 
@@ -11,6 +12,7 @@ const timeoutMs = 100 * hourMs
 
 describe.skipIf(!hasPostgres)('a call that a later one overtakes', () => {
   const database = useDatabase()
+  checkQueues(database)
 
   /** The ack of one worker is on its way while the clock changes, and until another worker has acknowledged. */
   async function overtake(changeClock: (clock: ReturnType<typeof manualClock>) => void) {

@@ -3,6 +3,7 @@ import { manualClock } from '@goethe/core/testing'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { faultyPool, lostConnection } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { checkQueues } from '../../tests-support/queue-invariants.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { ask, nextOf, numbers, patiently, refusal, untilIdle } from '../../tests-support/workers.js'
 import { askAgainMs, placeOfferMs } from '../limits.js'
@@ -11,6 +12,7 @@ const one = { name: 'api', concurrency: 1 }
 
 describe.skipIf(!hasPostgres)('a limit that processes share', () => {
   const database = useDatabase(['autovacuum=off'])
+  checkQueues(database)
   const valueOf = async (query: string): Promise<number> =>
     (await database.pool.query(`select (${query})::int as value`)).rows[0].value
 

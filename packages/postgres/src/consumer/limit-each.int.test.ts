@@ -5,6 +5,7 @@ import { move, problemsOf } from '../../tests-support/exports.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { hasReleasedEngine, oldest } from '../../tests-support/released-engine.js'
 import { firstSchemaSql } from '../../tests-support/released-schema.js'
+import { checkQueues } from '../../tests-support/queue-invariants.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { ask, nextOf, patiently, untilIdle } from '../../tests-support/workers.js'
 import { upgradeSchema } from '../index.js'
@@ -20,6 +21,7 @@ const jobs = (texts: string) =>
 
 describe.skipIf(!hasPostgres)('limitEach in PostgreSQL', () => {
   const database = useDatabase()
+  checkQueues(database)
   const count = async (rows: string): Promise<number> =>
     (await database.pool.query(`select count(*)::int from ${rows}`)).rows[0].count
   const textOf = async (next: Promise<Delivery>): Promise<string> => (await next).event.text()
@@ -123,6 +125,28 @@ describe.skipIf(!hasPostgres)('limitEach in PostgreSQL', () => {
     expect(await finish(limited, 1)).toBe('c3')
     await first.ack()
     expect((await finish(limited, 2)).split(' ').sort()).toEqual(['a2', 'b1'])
+  })
+
+  test('starts each tenant when its own rate allows, if one call has delayed several', async () => {
+    const clock = manualClock()
+    const log = await database.open({ clock })
+    const limitEach = { ...hourly, count: 1 }
+    for (const text of ['a1', 'b1', 'c1']) {
+      await log.append('jobs', jobs(text))
+      // A worker raises the floors when it leaves.
+      await using earlier = log.consumer('jobs', 'worker', { limitEach })
+      await finish(earlier, 1)
+      clock.advance(1000)
+    }
+    await log.append('jobs', jobs('b2 a2 c2 d1'))
+    const consumer = log.consumer('jobs', 'worker', { limitEach })
+    expect(await finish(consumer, 1)).toBe('d1')
+    expect(await problemsOf(log)).toEqual([])
+    clock.advance(hourly.perMs - 4000)
+    for (const text of ['a2', 'b2', 'c2']) {
+      clock.advance(1000)
+      expect(await finish(consumer, 1)).toBe(text)
+    }
   })
 
   test('keeps a long rate through a seek and a worker with a short one, and then forgets it', async () => {

@@ -5,6 +5,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { faultyPool, lostConnection } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { ignoreIfLate, untilInTime } from '../../tests-support/short-deadlines.js'
+import { checkQueues } from '../../tests-support/queue-invariants.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { nextOf, numbers, patiently, refusal, untilIdle } from '../../tests-support/workers.js'
 import { openPostgresLog } from '../index.js'
@@ -14,6 +15,7 @@ const dead = { maxAttempts: 2, deadLetter: 'dead' }
 
 describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
   const database = useDatabase()
+  checkQueues(database)
   const count = async (schema: string, where: string): Promise<number> =>
     (await database.pool.query(`select count(*)::int from ${schema}.deliveries where ${where}`))
       .rows[0].count

@@ -5,6 +5,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { faultyPool } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { firstSchemaSql } from '../../tests-support/released-schema.js'
+import { checkQueues } from '../../tests-support/queue-invariants.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { ask, nextOf, numbers, patiently } from '../../tests-support/workers.js'
 import { upgradeSchema } from '../index.js'
@@ -31,6 +32,7 @@ async function finish(consumers: ConsumerApi[], count: number): Promise<string> 
 
 describe.skipIf(!hasPostgres)('the turns of jobs in PostgreSQL', () => {
   const database = useDatabase()
+  checkQueues(database)
 
   /** Postpones so many jobs. The last one is due first. */
   async function postpone(log: EventLogApi, count: number, options = {}): Promise<void> {

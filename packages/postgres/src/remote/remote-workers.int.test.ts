@@ -1,11 +1,13 @@
 import type { ConsumerOptions } from '@goethe/core/engine'
 import { describe, expect, test } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { checkQueues } from '../../tests-support/queue-invariants.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { ServerAccess } from '../served.js'
 
 describe.skipIf(!hasPostgres)('the worker of a server', () => {
   const database = useDatabase()
+  checkQueues(database)
   const demand = { wanted: 1, ahead: 0 }
 
   /** Opens a worker as an HTTP request does. */

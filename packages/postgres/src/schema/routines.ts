@@ -50,6 +50,7 @@ import tickets from '../../sql/served/tickets.sql'
 import tidy from '../../sql/database/tidy.sql'
 import topics from '../../sql/read/topics.sql'
 import transactions from '../../sql/transaction/transactions.sql'
+import transitions from '../../sql/consumer/transitions.sql'
 import trim from '../../sql/removal/trim.sql'
 import verify from '../../sql/transfer/verify.sql'
 import versions from '../../sql/consumer/versions.sql'
@@ -73,6 +74,7 @@ const files = [
   versions,
   cursors,
   deliveries,
+  transitions,
   floors,
   floorChecks,
   lanes,

@@ -16,6 +16,7 @@ import pending2 from '../../sql/steps/2/pending.sql'
 import readAhead2 from '../../sql/steps/2/read-ahead.sql'
 import retention2 from '../../sql/steps/2/retention.sql'
 import tickets2 from '../../sql/steps/2/tickets.sql'
+import inheritance3 from '../../sql/steps/3/inheritance.sql'
 import loneJobs3 from '../../sql/steps/3/lone-jobs.sql'
 import logId3 from '../../sql/steps/3/log-id.sql'
 import retention3 from '../../sql/steps/3/retention.sql'
@@ -50,7 +51,7 @@ export const steps: readonly Step[] = [
   {
     version: 3,
     beforeRoutines: [retention3, loneJobs3],
-    afterRoutines: [logId3],
+    afterRoutines: [logId3, inheritance3],
   },
 ]
 

@@ -6,7 +6,9 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { steadyLevel } from '../../../core/tests-support/unsteady-level.js'
 import { answersOf, move, sourceOf } from '../../tests-support/exports.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { checkQueues } from '../../tests-support/queue-invariants.js'
 import { useDatabase } from '../../tests-support/test-database.js'
+import { nextOf } from '../../tests-support/workers.js'
 
 const hourMs = 3_600_000
 const dead = { maxAttempts: 3, deadLetter: 'dead' }
@@ -102,6 +104,7 @@ async function futureOf(log: EventLogApi, clock: ManualClock): Promise<object> {
 
 describe.skipIf(!hasPostgres)('a move', () => {
   const database = useDatabase()
+  checkQueues(database)
 
   async function open(engine: string): Promise<{ log: EventLogApi; clock: ManualClock }> {
     const clock = manualClock()
@@ -111,6 +114,29 @@ describe.skipIf(!hasPostgres)('a move', () => {
     onTestFinished(() => log.close())
     return { log, clock }
   }
+
+  test.each([
+    ['directory', 'postgres'],
+    ['postgres', 'directory'],
+  ])('from %s to %s gives no attempt to a postponed or waiting job', async (home, away) => {
+    const [first, second] = [await open(home), await open(away)]
+    const jobs = ['a', 'a', 'b'].map((lane, n) => ({ tags: [`lane:${lane}`], data: { n } }))
+    await first.log.append('jobs', jobs)
+    const options = { orderBy: 'lane' }
+    const consumers: [ReadTopics, string, ConsumerOptions][] = [
+      ['jobs', 'one', options],
+      [['jobs', 'mails'], 'several', options],
+    ]
+    for (const definition of consumers) {
+      await using consumer = first.log.consumer(...definition)
+      await (await nextOf(consumer)).postpone({ delayMs: hourMs })
+      await (await nextOf(consumer)).nack({ delayMs: hourMs })
+    }
+    await move(first.log, second.log)
+    second.clock.advance(2 * hourMs)
+    for (const definition of consumers)
+      expect((await work(second.log, definition, 3)).sort()).toEqual(['0/1', '1/1', '2/2'])
+  })
 
   test.each([
     ['directory', 'postgres'],

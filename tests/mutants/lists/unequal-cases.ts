@@ -1,0 +1,50 @@
+/** Bugs that show only among several attempts, workers, appends, tenants or jobs that differ. */
+import type { Mutant } from '../mutant.js'
+
+export const mutants: Mutant[] = [
+  {
+    name: 'the delays of a step grow linearly',
+    promise: 'No job loops',
+    file: 'packages/workflows/src/execution/step.ts',
+    before: 'Math.min(firstMs * 2 ** (attempt - 1), longestMs)',
+    after: 'Math.min(firstMs * attempt, longestMs)',
+    tests: ['packages/workflows/src/execution/step.test.ts'],
+    title: 'twice the one before',
+  },
+  {
+    name: 'one worker without a rate turns off the rate of all',
+    promise: 'Limits hold',
+    file: 'packages/core/src/level/consumer/value-limits.ts',
+    before: 'definitions.some(({ count }) => count !== undefined)',
+    after: 'definitions.every(({ count }) => count !== undefined)',
+    tests: ['packages/core/src/level/consumer/value-limits.test.ts'],
+    title: 'keep the strictest limit',
+  },
+  {
+    name: 'a transaction locks only the conditions of its last append',
+    promise: 'Decisions miss no event',
+    file: 'packages/postgres/sql/transaction/side-by-side.sql',
+    before: "own := own || (keys->>'own')::int[];",
+    after: "own := (keys->>'own')::int[];",
+    tests: ['packages/postgres/src/transaction/side-by-side.int.test.ts'],
+    title: 'keep a name unique',
+  },
+  {
+    name: 'the floor of delayed tenants falls only to the latest of them',
+    promise: 'Every job gets its turn',
+    file: 'packages/postgres/sql/consumer/key-leases.sql',
+    before: 'delayed_key_from => (select min(due_at) from unnest(visited))',
+    after: 'delayed_key_from => (select max(due_at) from unnest(visited))',
+    tests: ['packages/postgres/src/consumer/limit-each.int.test.ts'],
+    title: 'when its own rate allows',
+  },
+  {
+    name: 'an export from PostgreSQL gives an attempt to events that have had none',
+    promise: 'A postponed event waits, and keeps its attempt',
+    file: 'packages/postgres/src/transfer/export-cursors.ts',
+    before: 'if (sequence <= deliveredTo && count !== 1) attempts.set(sequence, count)',
+    after: 'if (sequence <= deliveredTo && count > 1) attempts.set(sequence, count)',
+    tests: ['packages/postgres/src/transfer/move.int.test.ts'],
+    title: 'gives no attempt',
+  },
+]
