@@ -102,7 +102,7 @@ export async function sell(log: EventLogApi, signal: AbortSignal): Promise<strin
   console.log(await flows.historyOf('one'), await flows.waiting({ limit: 1 }), await flows.failed())
   const { carried, removed }: SweepResult = await flows.sweep({ keepMs: 0 })
   console.log(carried + removed + (await flows.erase('customer:4')))
-  return flows.result('one', { workflow: 'fulfil', signal })
+  return await flows.result('one', { workflow: 'fulfil', signal })
 }
 
 const colours: Record<RunStateName, string> = {
