@@ -75,3 +75,17 @@ test("a directory and its repair work with the file handles of Yarn's Plug'n'Pla
     await repairLog(directory, { to: directory + '-repaired' })`
   expect(await outputOf(program, join(folder.path, 'log'))).toBe('fsync\n')
 })
+
+test('a server starts with the signals of happy-dom, which Node.js does not know', async () => {
+  await using folder = await tempFolder()
+  const program = `
+    globalThis.AbortController = class {
+      signal = { aborted: false, addEventListener() {}, removeEventListener() {}, throwIfAborted() {} }
+    }
+    const { readConfig, startServer } = await import('goethe')
+    const flags = { data: process.argv[1], 'http.port': 0, 'grpc.port': 0, 'log.level': 'error' }
+    await startServer(readConfig({ flags }))
+    console.log('started')
+    process.exit()`
+  expect(await outputOf(program, folder.path)).toBe('started\n')
+})

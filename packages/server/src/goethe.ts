@@ -137,8 +137,12 @@ export async function startParts(
     forwarding: guardOwnTopics(whole.forwarding),
   }
   const stopping = new AbortController()
-  // Every open stream listens to this signal, so Node.js must not warn of many listeners.
-  setMaxListeners(0, stopping.signal)
+  try {
+    // Every open stream listens to this signal, so Node.js must not warn of many listeners.
+    setMaxListeners(0, stopping.signal)
+  } catch {
+    // Node.js refuses the signals of a test environment such as happy-dom, which have no limit.
+  }
   const context: ServerContext = {
     config,
     clock,

@@ -19,8 +19,9 @@ declare const AbortSignal: { timeout(delayMs: number): AbortSignalLike }
 
 /** Resolves with undefined if another holder keeps the lock for `tabLockWaitMs`. */
 export async function lockTabs(name: string): Promise<Unlock | undefined> {
-  const locks = (globalThis as { navigator?: { locks?: WebLocks } }).navigator?.locks
-  if (locks === undefined) return connectionLock(name, AbortSignal.timeout(tabLockWaitMs))
+  // In happy-dom, `locks` is null.
+  const locks = (globalThis as { navigator?: { locks?: WebLocks | null } }).navigator?.locks
+  if (!locks) return connectionLock(name, AbortSignal.timeout(tabLockWaitMs))
   return (
     (await webLock(locks, name, { ifAvailable: true })) ??
     webLock(locks, name, { signal: AbortSignal.timeout(tabLockWaitMs) })
