@@ -6,6 +6,9 @@ import { describeValue } from '@goethe/core/contract'
 const inMemory =
   'For a log in memory, install memory-level and call EventLog.open(new MemoryLevel())'
 
+/** A scheme of one letter is a drive of Windows. */
+const address = /^(file:|[a-z][a-z\d+.-]+:(\/\/|:memory:))/
+
 /** Returns the path for the first argument of `openLog`. Throws an ArgumentError that names the right call. */
 export function checkDirectory(directory: string | URL): string {
   const given = directory as { href?: unknown; supports?: unknown } | undefined
@@ -13,20 +16,28 @@ export function checkDirectory(directory: string | URL): string {
     throw refusal(`For an abstract-level database, call EventLog.open(database). ${inMemory}`)
   }
   const text = given?.href ?? directory
-  if (typeof text !== 'string') {
+  if (typeof text !== 'string' || text === '') {
     throw refusal(`It must be a path or a file URL; got ${describeValue(directory)}`)
   }
   if (text === ':memory:') throw refusal(inMemory)
-  if (/^postgres(ql)?:\/\//.test(text)) {
-    throw refusal("For a database, call openPostgresLog from 'goethe/postgres'")
-  }
   // A log that exists under a path such as `file:/data` stays reachable by it.
-  if (text === directory && (!text.startsWith('file://') || existsSync(text))) return text
+  if (text === directory && (!address.test(text) || existsSync(text))) return text
+  if (!text.startsWith('file:/')) throw refusal(adviceFor(text))
   try {
     return fileURLToPath(text)
   } catch (error) {
-    throw refusal(`${(error as Error).message}. For a server, call connect`)
+    throw refusal((error as Error).message)
   }
+}
+
+/** The advice does not repeat the address, which may contain a password. */
+function adviceFor(text: string): string {
+  if (/(^|:)memory:/.test(text)) return inMemory
+  if (text.startsWith('file:')) return "Write a relative path without 'file:'"
+  return (
+    "For a server, call connect. For PostgreSQL, call openPostgresLog from 'goethe/postgres'. " +
+    "For a bucket, pass a directory and the option 'bucket'"
+  )
 }
 
 function refusal(advice: string): ArgumentError {

@@ -16,11 +16,11 @@ import {
   rootOf,
   views,
 } from './database.js'
-import { ArgumentError, type GoetheError } from '../../contract/errors.js'
+import type { GoetheError } from '../../contract/errors.js'
 import { type EventIndex, eventIndexOf } from './event-index.js'
 import { type KeyRange, type Keyspaces, compareBytes, keyspaces } from './keyspace.js'
 import { orderedWritesMax } from '../tuning.js'
-import { describeValue } from '../../contract/arguments/names.js'
+import { checkDatabase } from './database-argument.js'
 import { claim, releaseClaim } from './store-claim.js'
 import { openLocked } from './store-directory.js'
 import { openError, throwReadError } from './store-errors.js'
@@ -109,12 +109,7 @@ export class Store {
     durability: 'os' | 'fsync',
     role: StoreRole = 'soleWriter',
   ): Promise<Store> {
-    if (typeof database !== 'object' || database === null || !('supports' in database)) {
-      throw new ArgumentError(
-        `A store must be an abstract-level database, such as new ClassicLevel('./data'); ` +
-          `got ${describeValue(database)}`,
-      )
-    }
+    checkDatabase(database)
     const { root, prefix } = rootOf(database)
     const wasOpen = root.status === 'open'
     await openLocked(root, role === 'writer' ? checkLockable : undefined)
