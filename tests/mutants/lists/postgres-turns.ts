@@ -83,8 +83,8 @@ export const mutants: Mutant[] = [
   {
     name: 'a tenant in PostgreSQL runs one job too many',
     ...keys,
-    before: "(own->>'concurrency')::bigint - running)",
-    after: "(own->>'concurrency')::bigint - running + 1)",
+    before: 'then own.concurrency - (',
+    after: 'then own.concurrency + 1 - (',
     title: 'holds for a worker without the option',
   },
   {

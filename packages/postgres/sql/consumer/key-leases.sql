@@ -8,32 +8,29 @@ end $$;
 
 -- How many jobs of a key may start at a time of the cursor, by all definitions. `free_places` counts only by the
 -- concurrency, and is null without one. If a rate allows no start, `due_at` is when it allows the next.
+-- The result is a table of one row, so that the planner makes it a part of a query over many keys.
+create function goethe.key_room(definitions jsonb, f goethe.floors, of_key text, now bigint)
+returns table (places bigint, free_places bigint, due_at bigint) language sql stable as $$
+  select greatest(least(min(starts), min(free)), 0), min(free), max(window_end) filter (where starts <= 0)
+  from (
+    select case when own.concurrency is not null then own.concurrency - (
+        -- `between` and the order keep the planner away from the index of all leases.
+        select count(*) from (select from goethe.deliveries d where d.cursor = f.cursor
+          and limit_key between of_key and of_key and limit_key <> '' and lease is not null and d.due_at >= f.leased_from
+          order by limit_key) leases) end as free,
+      own.count - case when first.at is null then 0 else (goethe.last_start(f.cursor, of_key) - first.number + 1) end as starts,
+      goethe.later(first.at, own."perMs") as window_end
+    from jsonb_to_recordset(definitions) as own (concurrency bigint, count bigint, "perMs" numeric)
+      left join lateral (select s.at, s.number from goethe.key_starts s
+        where own.count is not null and s.cursor = f.cursor and s.key = of_key and s.at > now - goethe.later(0, own."perMs")
+        order by s.at, s.number limit 1) first on true
+    offset 0) by_definition
+$$;
+
 create function goethe.room_of_key(c goethe.cursors, f goethe.floors, of_key text, now bigint,
   out places bigint, out free_places bigint, out due_at bigint) language plpgsql stable as $$
-declare
-  own jsonb;
-  running bigint;
-  first goethe.key_starts;
-  starts bigint;
 begin
-  for index in 0 .. jsonb_array_length(c.key_limits) - 1 loop
-    own := c.key_limits->index;
-    if jsonb_exists(own, 'concurrency') then
-      -- `between` and the order keep the planner away from the index of all leases.
-      select count(*) into running from (select from goethe.deliveries d where cursor = c.number
-        and limit_key between of_key and of_key and limit_key <> '' and lease is not null and d.due_at >= f.leased_from
-        order by limit_key) leases;
-      free_places := least(free_places, (own->>'concurrency')::bigint - running);
-    end if;
-    continue when not jsonb_exists(own, 'count');
-    select * into first from goethe.key_starts s where s.cursor = c.number and s.key = of_key
-      and s.at > now - goethe.later(0, (own->>'perMs')::numeric) order by s.at, s.number limit 1;
-    starts := own->>'count';
-    if found then starts := starts - (goethe.last_start(c.number, of_key) - first.number + 1); end if;
-    if starts <= 0 then due_at := greatest(due_at, goethe.later(first.at, (own->>'perMs')::numeric)); end if;
-    places := least(places, starts);
-  end loop;
-  places := greatest(least(places, free_places), 0);
+  select * into places, free_places, due_at from goethe.key_room(c.key_limits, f, of_key, now);
 end $$;
 
 -- Whether a worker with this query must leave a delivery to another one; see `fate_of_unwanted`.
@@ -77,36 +74,49 @@ declare
   first_turn bigint := greatest(passed + 1, f.open_key_from);
   k goethe.limited_keys;
   passed_before bigint;
+  visits refcursor;
   visit record;
-  room record;
   d goethe.deliveries;
   e goethe.stored_events;
   fate text;
-  places tid[] := '{}';
+  row_ids tid[] := '{}';
   visited goethe.limited_keys[] := '{}';
   leased bigint[] := '{}';
   begun bigint[] := '{}';
   begun_keys text[] := '{}';
 begin
   if goethe.stays_alone(c, request) then return; end if;
-  for visit in select own.ctid as place, own from goethe.limited_keys own
-    where cursor = c.number and due_at is null and not is_full and turn >= first_turn order by turn
+  -- One query has all that most turns need. `size` is null unless the key's first new event has the turn, exists and
+  -- matches. Unlike a loop over the query, a cursor looks at no key before its turn.
+  open visits for select own.ctid as row_id, own, room.*, first.delivery,
+      case when own.retry_went_last or (select id from goethe.retries_of(f, own.key) order by ready_at, rank limit 1) is null
+        then (select octet_length(payload) + coalesce(octet_length(metadata), 0) from goethe.stored_events stored
+          where stored.id = first.id and (query is null or goethe.matches(query, stored))) end as size
+    from goethe.limited_keys own cross join goethe.key_room(c.key_limits, f, own.key, c.clock_at) room
+      left join lateral (select id, news as delivery from goethe.news_of(f, own.key) news order by rank limit 1) first on true
+    where own.cursor = c.number and own.due_at is null and not own.is_full and own.turn >= first_turn order by own.turn;
   loop
+    fetch visits into visit;
+    exit when not found;
     k := visit.own;
     passed_before := passed;
     passed := k.turn;
-    room := goethe.room_of_key(c, f, k.key, c.clock_at);
-    d := case when room.places > 0 then goethe.next_of_key(f, k, query) end;
+    -- A dropped delivery may have unblocked an earlier one than the query has seen.
+    if take.cleared > 0 then visit.size := null; end if;
+    d := case when visit.places = 0 then null when visit.size is null then goethe.next_of_key(f, k, query) else visit.delivery end;
     if d.id is null then
-      continue when room.places > 0 and goethe.has_ready_key(f, k.key);
+      continue when visit.places > 0 and goethe.has_ready_key(f, k.key);
     else
       k.turn := nextval('goethe.numbers');
-      select * into e from goethe.stored_events where id = d.id;
-      if found and (query is null or goethe.matches(query, e)) then fate := 'deliver';
-      else
-        fate := goethe.clear_unwanted(d, e, request);
-        -- The next deliveries of its lanes may have lowered a floor.
-        f := goethe.floors_of(c.number);
+      fate := 'deliver';
+      if visit.size is null then
+        select * into e from goethe.stored_events where id = d.id;
+        visit.size := goethe.size_of(e);
+        if not found or not goethe.matches(query, e) then
+          fate := goethe.clear_unwanted(d, e, request);
+          -- The next deliveries of its lanes may have lowered a floor.
+          f := goethe.floors_of(c.number);
+        end if;
       end if;
       if fate in ('park', 'drop') then take.cleared := take.cleared + 1;
       else
@@ -118,26 +128,29 @@ begin
           begun := begun || d.id;
           begun_keys := begun_keys || k.key;
         end if;
-        room.free_places := room.free_places - 1;
+        visit.free_places := visit.free_places - 1;
         k.retry_went_last := d.ready_at > 0;
         leased := leased || d.id;
         take.ids := take.ids || d.id;
-        take.bytes := take.bytes + goethe.size_of(e);
+        take.bytes := take.bytes + visit.size;
       end if;
     end if;
-    k.is_full := coalesce(room.free_places <= 0, false);
-    k.due_at := room.due_at;
-    places := places || visit.place;
+    k.is_full := coalesce(visit.free_places <= 0, false);
+    k.due_at := visit.due_at;
+    row_ids := row_ids || visit.row_id;
     visited := visited || k;
     take.is_full := cardinality(take.ids) >= wanted or take.bytes >= bytes_max
-      or greatest(take.cleared, cardinality(places)) >= steps_max;
+      or greatest(take.cleared, cardinality(row_ids)) >= steps_max;
     exit when take.is_full;
   end loop;
-  if places = '{}' then return; end if;
+  close visits;
+  if row_ids = '{}' then return; end if;
   if leased <> '{}' then perform goethe.store_leases(c, request, leased, begun, '{}', take.ids); end if;
   perform goethe.note_starts(c, begun_keys, begun);
-  delete from goethe.limited_keys where ctid = any (places);
-  insert into goethe.limited_keys select * from unnest(visited) own where goethe.has_ready_key(f, own.key);
+  delete from goethe.limited_keys where ctid = any (row_ids);
+  insert into goethe.limited_keys select * from unnest(visited) own where coalesce(
+    (select id from goethe.news_of(f, own.key) order by rank limit 1),
+    (select id from goethe.retries_of(f, own.key) order by ready_at, rank limit 1)) is not null;
   perform goethe.lower_floors(c.number, delayed_key_from => (select min(due_at) from unnest(visited)));
 end $$;
 
