@@ -86,6 +86,7 @@ function contextOf(
       : new Listener({
           address,
           channel: channelOf(facts),
+          caller: database.caller,
           onNotification: () => watcher.poke(),
           onError,
         })

@@ -19,6 +19,7 @@ import { within } from '../database/within.js'
 import { callBytesMax, callPartsMax } from '../limits.js'
 import { hasCron } from '../schedule/changes.js'
 import { Notifier } from '../live/notifier.js'
+import type { StoredPart } from '../live/own-writes.js'
 import type { Statements } from '../operations/statements.js'
 import type { CheckedAppend } from './append-check.js'
 import { type Outcome, resultOf } from './outcomes.js'
@@ -158,13 +159,17 @@ export class AppendQueue {
     const [row] = await database.write('call goethe.append($1, $2, $3)', values)
     const { outcomes, isUntidy, dueInMs } = JSON.parse(row!['answer']!) as Answer
     const stored = { lastId: 0n, events: 0, bytes: 0, durationMs: performance.now() - startMs }
+    const storedParts: StoredPart[] = []
     for (const [index, { parts, resolve }] of appends.entries()) {
       const result = resultOf(parts, outcomes[index]!, facts.durability)
       resolve(Array.isArray(result) ? result : rejectionAtCaller(result))
-      if (this.onStored !== undefined && Array.isArray(result)) count(stored, parts, result)
+      if (!Array.isArray(result)) continue
+      if (this.onStored !== undefined) count(stored, parts, result)
+      for (const [at, { topic, attributes }] of parts.entries())
+        storedParts.push({ topic, attributes, lastId: result[at]!.lastId })
     }
     if (stored.events > 0) this.onStored?.(stored)
-    watcher.poke()
+    watcher.noteAppended(storedParts)
     this.#notifier?.notify()
     if (dueInMs !== null) this.#listeners.onDue(dueInMs)
     if (isUntidy) this.#listeners.onUntidy()

@@ -5,7 +5,8 @@
 import { nextTurn } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import { cursorCheckMs, placeCheckMsMin, placeCheckShare } from '../limits.js'
-import type { Interest, News } from '../live/watcher.js'
+import type { Interest } from '../live/interest.js'
+import type { News } from '../live/watcher.js'
 import type { Waiter } from '../operations/consumers.js'
 import type { CursorName, Query } from '../operations/fields.js'
 import type { AnswerOf } from '../operations/index.js'
@@ -69,8 +70,11 @@ export class CursorNews {
     let { change } = known
     // More work is no news for a worker that lacks a place.
     let events = known.claim?.heldSinceMs === undefined ? known.events : undefined
+    // The workers of other cursors can free the places of a limit.
+    const cursor = known.claim === undefined ? waiter.name : undefined
     for (;;) {
-      const news = await this.untilChange({ events, change }, stop, checkMsOf(known.claim))
+      const news = await this.untilChange({ events, change, cursor }, stop, checkMsOf(known.claim))
+      if (news?.hasMatch) return
       const after = news !== undefined && news.after < news.mark ? String(news.after) : undefined
       // Schema 1 cannot tell whether the new events match.
       const query = this.#context.database.schemaVersion >= 2 ? known.query : undefined

@@ -71,7 +71,7 @@ export class Rest {
     const { name, settings } = this.#context
     if (awaited === 'losses') return { name, team, moves, change, isPaused }
     if (awaited === 'changes') return { name, team, moves, change, wakes }
-    const events = { topics: settings.topics.selector, after: BigInt(mark) }
+    const events = { topics: settings.topics.selector, match: settings.match, after: BigInt(mark) }
     const claim = settings.limit && {
       limit: settings.limit.name,
       instance: this.#calls.instance,

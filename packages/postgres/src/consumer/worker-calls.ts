@@ -78,7 +78,8 @@ export class WorkerCalls {
     const { topics, consumer } = context.name
     if (answer.fenced !== undefined) throw endedByOthersError(topics, consumer, answer.fenced)
     this.isPaused = answer.isPaused
-    if (answer.hasChanged) context.watcher.poke()
+    if (sent.some(({ deadLetter }) => deadLetter !== undefined)) context.watcher.poke()
+    else if (answer.hasChanged) context.watcher.noteChanged(`${topics}:${consumer}`, answer.change)
     reportNarrowing(context, answer.narrowedAfter)
     reportDifferences(context, answer)
     reportLoss(context, answer.lost)

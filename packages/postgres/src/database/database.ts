@@ -32,10 +32,11 @@ export class Database {
   /** Measures the waits for the database, whichever clock the log has. */
   readonly realClock: Clock = systemClock()
   readonly placing: Placing = new Placing(() => this.change('mark_left_events'))
+  /** No other open log has this name, in any process. */
+  readonly caller: string = crypto.randomUUID()
   readonly demand: PoolDemand
   readonly #pool: OpenedPool
   readonly #givenClock: Clock | undefined
-  readonly #process: string = crypto.randomUUID()
   readonly #retries: Retries
   readonly #review: ReviewSchema
   #reviewing: Promise<void> | undefined
@@ -181,7 +182,7 @@ export class Database {
 
   /** Returns a name that no other call of any process has. */
   newCall(): string {
-    return `${this.#process}:${++this.#calls}`
+    return `${this.caller}:${++this.#calls}`
   }
 
   /** The JSON of a request, with what admission.sql checks, and the time of a clock for tests. Ids must be text already. */

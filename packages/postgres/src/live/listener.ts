@@ -10,6 +10,8 @@ const reconnectMs = 5000
 interface ListenerContext {
   readonly address: string
   readonly channel: string
+  /** The payload of this log's own notifications, which tell it nothing new. */
+  readonly caller: string
   onNotification(): void
   onError(error: GoetheError): void
 }
@@ -40,7 +42,7 @@ export class Listener {
   }
 
   async #connect(): Promise<Client> {
-    const { address, channel, onNotification } = this.#context
+    const { address, channel, caller, onNotification } = this.#context
     const { Client } = await loadDriver()
     const client = new Client({
       connectionString: address,
@@ -50,7 +52,7 @@ export class Listener {
       connectionTimeoutMillis: reconnectMs,
     })
     let isListening = false
-    client.on('notification', onNotification)
+    client.on('notification', ({ payload }) => payload === caller || onNotification())
     client.on('error', (cause) => {
       if (isListening) this.#fail(cause)
       isListening = false

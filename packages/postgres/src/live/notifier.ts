@@ -25,7 +25,9 @@ export class Notifier {
     while (this.#isDue) {
       this.#isDue = false
       // A notification is only a hint, and the next poll makes up for a lost one.
-      await this.#database.read("select pg_notify($1, '')", [this.#channel]).catch(() => undefined)
+      await this.#database
+        .read('select pg_notify($1, $2)', [this.#channel, this.#database.caller])
+        .catch(() => undefined)
     }
     this.#isSending = false
   }

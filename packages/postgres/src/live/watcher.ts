@@ -1,32 +1,23 @@
 /**
  * Tells the readers and consumers of a process when the log has changed. All of them share one poll, which runs
- * only while somebody waits. The process's own writes, and notifications, start the next poll at once.
+ * only while somebody waits. The process's own appends wake their readers without a poll. Its other writes, and the
+ * notifications of other processes, start the next poll at once.
  */
-import {
-  type CheckedTopics,
-  type GoetheError,
-  closedError,
-  isGoetheError,
-  readsTopic,
-} from '@goethe/core/engine'
+import { type GoetheError, closedError, isGoetheError, readsTopic } from '@goethe/core/engine'
 import type { Database } from '../database/database.js'
 import { textOfId } from '../database/ids.js'
 import type { Lifecycle } from '../lifecycle.js'
 import type { NewsAnswer } from '../operations/log.js'
-
-export interface Interest {
-  /** Wakes for events of these topics with ids above `after`. */
-  readonly events?: { readonly topics: CheckedTopics; readonly after: bigint } | undefined
-  /** Wakes when the number of the last change of cursors or scheduled events is not this one. */
-  readonly change?: number | undefined
-}
+import type { Interest } from './interest.js'
+import { OwnWrites, type StoredPart, partFor } from './own-writes.js'
 
 export interface News {
-  /** The last id that readers may see. */
+  /** Readers may see the ids up to this one. */
   readonly mark: bigint
   /** The topics have no event between the interest's `after` and this id. */
   readonly after: bigint
-  readonly change: number
+  /** True if a new event is known to fit the interest's `match`. */
+  readonly hasMatch: boolean
 }
 
 export interface Wait {
@@ -63,6 +54,8 @@ export class Watcher {
   #last: { mark: bigint; change: number } | undefined
   /** The last id of the previous poll, marked or not. */
   #storedId = 0n
+  #own = new OwnWrites()
+  #polledAtMs = performance.now()
 
   constructor(context: WatcherContext) {
     this.#context = context
@@ -76,20 +69,46 @@ export class Watcher {
     })
     if (this.#context.lifecycle.isClosed) waiter.reject(closedError())
     else this.#waiters.add(waiter)
-    // The last poll may have seen what this waiter's own statement, which began earlier, has missed.
+    // The process may know what this waiter's own statement, which began earlier, has missed. A failover may have taken
+    // that back, so a poll decides.
     this.#isDue ||= this.#knowsMoreThan(interest)
     this.#plan()
     this.#context.onWait()
     return { news, cancel: () => this.#end(waiter, undefined) }
   }
 
-  /** Call this after a write of this process. */
+  /** Call this after a write of this process that may concern any waiter. */
   poke(): void {
     this.#isDue = true
     this.#plan()
   }
 
-  #knowsMoreThan({ events, change }: Interest): boolean {
+  /** Call this when readers can see these parts of the process's appends. */
+  noteAppended(parts: readonly StoredPart[]): void {
+    this.#own.addParts(parts)
+    if (this.#own.isFull) return this.#pollInstead()
+    for (const waiter of this.#waiters) {
+      const part = partFor(waiter.interest, parts)
+      if (part) this.#end(waiter, { mark: part.lastId, after: waiter.after!, hasMatch: true })
+    }
+  }
+
+  /** Call this after a worker has changed only its cursor and its limit. It polls if that may concern a waiter. */
+  noteChanged(cursor: string, change: number): void {
+    this.#own.addChange(cursor, change)
+    if (this.#own.isFull) return this.#pollInstead()
+    for (const { interest } of this.#waiters)
+      if (this.#own.hasChangeFor(interest)) return this.poke()
+  }
+
+  #pollInstead(): void {
+    this.#own = new OwnWrites()
+    this.poke()
+  }
+
+  #knowsMoreThan(interest: Interest): boolean {
+    if (this.#own.hasEventsFor(interest) || this.#own.hasChangeFor(interest)) return true
+    const { events, change } = interest
     const last = this.#last
     if (last === undefined) return false
     return (
@@ -106,14 +125,17 @@ export class Watcher {
     }
     if (this.#waiters.size === 0) return
     const { database, pollIntervalMs } = this.#context
+    // Waiters that come and go must not put the poll off, because it also finds due and left events.
+    const leftMs = Math.max(this.#polledAtMs + pollIntervalMs - performance.now(), 0)
     if (this.#isDue) void this.#poll()
-    else this.#cancelTimer ??= database.realClock.setTimer(() => this.poke(), pollIntervalMs)
+    else this.#cancelTimer ??= database.realClock.setTimer(() => this.poke(), leftMs)
   }
 
   async #poll(): Promise<void> {
     const { database, onWait, onDue, onError } = this.#context
     this.#isPolling = true
     this.#isDue = false
+    this.#own = new OwnWrites()
     onWait()
     // A waiter that comes during the poll may know more than its answer.
     const waiters = new Set(this.#waiters)
@@ -137,6 +159,7 @@ export class Watcher {
       else this.#fail(error)
     }
     this.#isPolling = false
+    this.#polledAtMs = performance.now()
     this.#plan()
   }
 
@@ -148,7 +171,7 @@ export class Watcher {
       if (!hasEvents) waiter.after = mark
     }
     if (hasEvents || knownChange !== change)
-      this.#end(waiter, { mark, change, after: waiter.after ?? mark })
+      this.#end(waiter, { mark, after: waiter.after ?? mark, hasMatch: false })
   }
 
   /** Events that have had no mark or no place for a whole poll may belong to a process that has died. */

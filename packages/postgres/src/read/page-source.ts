@@ -7,6 +7,7 @@
  */
 import {
   type AbortSignalLike,
+  type CheckedQuery,
   type CheckedTopics,
   type LogEvent,
   type RangeSource,
@@ -32,6 +33,7 @@ export interface SourceContext extends LogContext {
 
 export interface SourceOptions {
   readonly topics: CheckedTopics
+  readonly match: CheckedQuery | undefined
   readonly search: Search
   /** The read has the ids above `after`, up to and including `through`. */
   readonly after: bigint
@@ -177,7 +179,7 @@ export class PageSource implements RangeSource<PageRange> {
 
   async #waitForEvents(): Promise<void> {
     const wait = this.#context.watcher.wait({
-      events: { topics: this.#options.topics, after: this.#after },
+      events: { topics: this.#options.topics, match: this.#options.match, after: this.#after },
     })
     const stopWatching = this.#end?.watch(this.#after, () => {
       this.#isComplete = true

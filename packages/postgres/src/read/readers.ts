@@ -81,6 +81,7 @@ export class Readers {
       const start = await (follow ? this.#throughOutage(findStart, iteration, signal) : findStart())
       return new PageSource(this.#context, {
         topics,
+        match,
         search: searchOf(topics, match, match !== undefined),
         after: reverse ? (to ?? 0n) : start.id - 1n,
         through: reverse ? start.id : to === undefined ? idMax : to - 1n,
