@@ -32,6 +32,14 @@ test('an operator sees who holds a topic, releases it, and sees what is lost', a
   expect(next.stderr).toContain('has lost 1 unfinished event to')
 })
 
+test.for(['*::a:b', '*:a'])('the printed command releases the hold on %s', async (topics) => {
+  await goethe(['hold', topics, 'billing'])
+  const { stderr } = await goethe(['retention', 'a', '--count', '1'])
+  expect(stderr).toContain(`goethe hold '${topics}' billing --release`)
+  await goethe(['hold', topics, 'billing', '--release'])
+  expect(jsonLines((await goethe(['cursors'])).stdout)).toMatchObject([{ hold: false }])
+})
+
 test('a retention for a topic without events says so, because the name may be wrong', async () => {
   const { code, stderr } = await goethe(['retention', 'b', '--count', '5'])
   expect([code, stderr]).toEqual([0, expect.stringContaining('There is no topic b yet')])

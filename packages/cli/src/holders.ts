@@ -1,5 +1,6 @@
-import type { EventLogApi } from '@goethe/core'
+import type { CursorDescription, EventLogApi } from '@goethe/core'
 import { describeTopics } from '@goethe/core/contract'
+import { shellWord } from './arguments/command-line.js'
 import { cursorPages } from './cursor-pages.js'
 import { ifAllowed } from './if-allowed.js'
 import { escapeControls } from './output/payload.js'
@@ -12,18 +13,16 @@ export async function noteHolders(
   topic: string,
 ): Promise<void> {
   const holders = (await ifAllowed(holdersOf(log, topic))) ?? []
-  if (holders.length === 0) return
-  await notes.line(
-    `The log keeps the unfinished events of ${escapeControls(holders.join(', and of '))}. ` +
-      'To end that, run goethe hold TOPICS CONSUMER --release.',
-  )
+  for (const { topic: topics, consumer } of holders) {
+    const text =
+      `The log keeps the unfinished events of consumer ${consumer} of ${describeTopics(topics)}. ` +
+      `To end that, run goethe hold ${shellWord(topics)} ${shellWord(consumer)} --release.`
+    await notes.line(escapeControls(text))
+  }
 }
 
-async function holdersOf(log: EventLogApi, held: string): Promise<string[]> {
-  const holders: string[] = []
-  for await (const page of cursorPages(log, held)) {
-    for (const { topic, consumer, hold } of page)
-      if (hold) holders.push(`consumer ${consumer} of ${describeTopics(topic)}`)
-  }
+async function holdersOf(log: EventLogApi, held: string): Promise<CursorDescription[]> {
+  const holders: CursorDescription[] = []
+  for await (const page of cursorPages(log, held)) holders.push(...page.filter(({ hold }) => hold))
   return holders
 }

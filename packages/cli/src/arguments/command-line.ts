@@ -25,6 +25,6 @@ export function commandLineOf(
 }
 
 /** Quotes a text if necessary, so that a shell reads it as one word. */
-function shellWord(text: string): string {
+export function shellWord(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`
 }
