@@ -75,6 +75,7 @@ import {
   KnownRetentions,
   shareRetentions,
   warnOfWildcard,
+  warnOfWildcardRetention,
 } from '@goethe/core/internal'
 import {
   type ArgumentsOf,
@@ -319,6 +320,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    if (hold) warnOfWildcard(this, topics)
     return this.#holds.after(() => this.#operate('setHold', [topics, consumer, hold]))
   }
 
@@ -343,6 +345,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   async setRetention(topic: string, retention: Retention | null): Promise<void> {
     await this.#operate('setRetention', [topic, retention])
     this.#retentions.note(topic, retention)
+    if (retention) warnOfWildcardRetention(this, topic)
   }
 
   deleteTopic(topic: string): Promise<void> {

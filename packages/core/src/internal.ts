@@ -63,7 +63,7 @@ export { BackgroundJob } from './level/upkeep/background-job.js'
 export { type PGliteDatabase, isPGlite, pglitePool } from './contract/pglite/pglite-pool.js'
 export { emitWarning, isSilenced, warn, warnOnce, warningText } from './contract/warnings/warn.js'
 export { underlyingLog } from './contract/decide/decision-warnings.js'
-export { warnOfWildcard } from './contract/read/wildcard-warning.js'
+export { warnOfWildcard, warnOfWildcardRetention } from './contract/read/wildcard-warning.js'
 export {
   KnownRetentions,
   retentionsOf,

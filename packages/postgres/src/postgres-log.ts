@@ -66,6 +66,7 @@ import {
   shareRetentions,
   warnOfRemainingRuns,
   warnOfWildcard,
+  warnOfWildcardRetention,
 } from '@goethe/core/engine'
 import { checkAll, checkOne } from './append/append-check.js'
 import { replayDeadLetters, settleDeadLetter } from './consumer/dead-letters.js'
@@ -230,6 +231,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    if (hold) warnOfWildcard(this, topics)
     return await this.#holds.after(() => this.#open.consumers.setHold(topics, consumer, hold))
   }
 
@@ -287,6 +289,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   async setRetention(topic: string, retention: Retention | null): Promise<void> {
     await this.#open.retentions.set(topic, retention)
     this.#parts.retentions.known.note(topic, retention)
+    if (retention) warnOfWildcardRetention(this, topic)
   }
 
   /** Enforces the retention of every topic now. This also confirms a clock that has jumped ahead. */

@@ -84,6 +84,7 @@ import {
   shareRetentions,
   warnOfRedaction,
   warnOfWildcard,
+  warnOfWildcardRetention,
 } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError, deleting } from '../connection/error-kinds.js'
@@ -366,6 +367,7 @@ export class WebClient implements WebLogApi {
   }
 
   setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    if (hold) warnOfWildcard(this, topics)
     return this.#holds.after(() => this.#storeHold(topics, consumer, hold))
   }
 
@@ -402,6 +404,7 @@ export class WebClient implements WebLogApi {
         : { method: 'PUT', path, body: JSON.stringify(kept) },
     )
     this.#retentions.note(topic, kept)
+    if (retention) warnOfWildcardRetention(this, topic)
   }
 
   async deleteTopic(topic: string): Promise<void> {

@@ -100,7 +100,7 @@ import type {
 import { describeProjections } from './cursor/projection-list.js'
 import { DeclaredHolds } from '../contract/cursor/declared-holds.js'
 import { storeHold } from './cursor/store-hold.js'
-import { warnOfWildcard } from '../contract/read/wildcard-warning.js'
+import { warnOfWildcard, warnOfWildcardRetention } from '../contract/read/wildcard-warning.js'
 import { shareRetentions } from '../contract/removal/known-retentions.js'
 import { warnOfRemainingRuns } from '../contract/removal/remaining-runs.js'
 
@@ -390,6 +390,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
+    if (hold) warnOfWildcard(this, topics)
     return this.#holds.after(() => this.#storeHold(topics, consumer, hold))
   }
 
@@ -399,6 +400,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     nameBytes('topic', topic)
     await this.#parts.access.edit(() => storeRetention(this.#parts.forTrims, topic, checked))
     this.#parts.retention.note(topic, checked)
+    if (retention) warnOfWildcardRetention(this, topic)
   }
 
   /**

@@ -7,20 +7,37 @@ import { isFirstCheck, warnOnce, warningText } from '../warnings/warn.js'
 
 export type DescribingLog = Pick<BasicLogApi, 'describe'>
 
-/** A topic may really have such a name. So this asks the log once for each of them, and no call waits for the answer. */
+/** For the calls that also take a prefix. */
 export function warnOfWildcard(
   log: DescribingLog,
   topics: ReadTopics,
   onWarning?: (text: string) => void,
 ): void {
   if (Array.isArray(topics)) for (const topic of topics) warnOfWildcard(log, topic, onWarning)
-  if (typeof topics !== 'string' || !topics.endsWith('*') || isOverSeveral(topics)) return
-  if (!isFirstCheck('GOETHE_NO_WILDCARD', onWarning ?? log, topics)) return
-  log.describe(topics).catch((error: unknown) => {
+  if (!looksLikePattern(topics)) return
+  const remedy = `To select topics by their beginning, pass { prefix: '${topics.slice(0, -1)}' }`
+  warnIfMissing(log, topics, remedy, onWarning)
+}
+
+export function warnOfWildcardRetention(log: DescribingLog, topic: string): void {
+  if (looksLikePattern(topic)) warnIfMissing(log, topic, 'Set the retention of each topic')
+}
+
+function looksLikePattern(topics: ReadTopics): topics is string {
+  return typeof topics === 'string' && topics.endsWith('*') && !isOverSeveral(topics)
+}
+
+/** A topic may really have such a name. So this asks the log once for each of them, and no call waits for the answer. */
+function warnIfMissing(
+  log: DescribingLog,
+  topic: string,
+  remedy: string,
+  onWarning?: (text: string) => void,
+): void {
+  if (!isFirstCheck('GOETHE_NO_WILDCARD', onWarning ?? log, topic)) return
+  log.describe(topic).catch((error: unknown) => {
     if (!isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return
-    const message =
-      `The log has no topic '${topics}', and a '*' in a name is no wildcard. ` +
-      `To select topics by their beginning, pass { prefix: '${topics.slice(0, -1)}' }`
+    const message = `The log has no topic '${topic}', and a '*' in a name is no wildcard. ${remedy}`
     warnOnce(onWarning)(warningText('GOETHE_NO_WILDCARD', message))
   })
 }
