@@ -49,6 +49,31 @@ function workerTests({ test }: Suite): void {
     assertEqual(codes, ['GOETHE_NO_WILDCARD'])
   })
 
+  test('a change of the topics must leave no hold behind', async ({ log }) => {
+    const start = async (topics: ReadTopics): Promise<string[]> => {
+      await log.append('a', 'job')
+      const codes: string[] = []
+      const onWarning = (text: string): void => void codes.push(codeOf(text))
+      const worker = log.consumer(topics, 'worker', {
+        hold: true,
+        inheritProgress: true,
+        onWarning,
+      })
+      await worker.run(() => void worker.close())
+      // A server may hear only later that the previous worker has left.
+      return codes.filter((code) => code !== 'GOETHE_WAITS_FOR_WORKERS')
+    }
+    await log.setHold('unrelated', 'worker', true)
+    await log.setHold('a', 'other', true)
+    assertEqual([await start('a'), await start(['a', 'b'])], [[], []])
+    assertEqual(await start('a'), ['GOETHE_OLD_HOLD'])
+    await log.cursor(['a', 'b'], 'worker').delete()
+    assertEqual(await start(['a', 'c']), [])
+    // A producer still names the first topics.
+    await log.setHold('a', 'worker', true)
+    assertEqual(await start(['a', 'c', 'd']), ['GOETHE_OLD_HOLD'])
+  })
+
   test('a list of topics must not have their dead-letter topic', async ({ log }) => {
     for (const topic of ['a', 'b']) await log.append(topic, 'job')
     await log.consumer('a', 'payer', { maxAttempts: 1, deadLetter: 'failed' }).close()

@@ -1,5 +1,6 @@
 /** Checks that the log continues where a read model ends, so that the position passes no event unseen. */
 import { GoetheError, type LogEvent } from '@goethe/core'
+import { warn } from '@goethe/core/internal'
 import type { LogHistory } from './log-history.js'
 import type { CheckedProjection } from './projection-options.js'
 import type { Progress } from './versions.js'
@@ -37,6 +38,19 @@ export class Continuity {
     const fate = await this.#context.history.fateOf(progress)
     if (fate !== 'foreign') return fate
     throw foreignError(this.#context.name, progress)
+  }
+
+  /** Warns if a new version may lack events that the earlier one has applied. */
+  async checkRebuild(earlier: Progress): Promise<void> {
+    const { history, name, skipTrimmed } = this.#context
+    if (skipTrimmed || earlier.lastId === 0n) return
+    const topic = await history.trimmedAfter(0n)
+    if (topic === undefined) return
+    const message =
+      `The new version of projection '${name}' lacks the events that retention or a trim has removed from topic ` +
+      `'${topic}', so its results may differ from those of version ${earlier.version}. If it needs them, take their ` +
+      'rows from the earlier read model or its backup. Otherwise, silence this warning'
+    warn('GOETHE_PARTIAL_REBUILD', message, { scope: this })
   }
 
   /** The point to store with a batch. Rejects if its events do not continue the history of the read model. */

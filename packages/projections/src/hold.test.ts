@@ -1,7 +1,7 @@
 import { EventLog } from '@goethe/core'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
-import { beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { levelTally } from '../tests-support/level-tally.js'
 import type { Tally } from '../tests-support/tally.js'
 import { Projection, type ProjectionOptions } from './index.js'
@@ -94,6 +94,44 @@ test('the earlier version leaves the events that a new one has yet to apply', as
   await using second = holding({ version: 2 })
   await second.catchUp()
   expect(await leftByTrim()).toEqual([])
+})
+
+test.for([true, false])(
+  'a version with other topics ends the earlier hold; restarted: %s',
+  async (isRestarted) => {
+    const options = { ...tally.projection(2), clock, hold: true }
+    const topics = ['orders', 'refunds']
+    await using first = holding()
+    await first.catchUp()
+    await log.append('orders', 'c')
+    if (isRestarted) {
+      const apply = (): Promise<void> => Promise.reject(new Error('Not yet'))
+      await using failing = new Projection(log, topics, { ...options, apply })
+      await failing.catchUp().catch(() => undefined)
+    }
+    expect(await log.cursors()).toHaveLength(isRestarted ? 2 : 1)
+    await using second = new Projection(log, topics, options)
+    await second.catchUp()
+    await log.append('orders', 'd')
+    expect(await leftByTrim()).toEqual(['d'])
+  },
+)
+
+test('a new version warns if trims have removed applied events', async () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
+  const build = async (version: number, skipTrimmed = false): Promise<void> => {
+    await using projection = holding({ version, skipTrimmed })
+    await projection.catchUp()
+  }
+  await build(1)
+  await build(2)
+  await log.trim('orders', { before: 2 })
+  await build(2)
+  await build(3, true)
+  expect(warn).not.toHaveBeenCalled()
+  await build(4)
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('[GOETHE_PARTIAL_REBUILD]')]])
 })
 
 test('the hold stays without the option, and false deletes its cursor', async () => {

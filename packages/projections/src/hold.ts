@@ -3,10 +3,10 @@
  * cursor moves only after a transaction, and so a crash leaves it holding too much instead of too little.
  */
 import { type BasicLogApi, isGoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
+import { Serial, checkCursorTopics } from '@goethe/core/contract'
 import { warn } from '@goethe/core/internal'
 import type { CheckedProjection } from './projection-options.js'
-import { type Source, activeProgress, decodeVersions } from './versions.js'
+import { type Progress, type Source, activeProgress, decodeVersions } from './versions.js'
 
 /** The cursor moves at most this often while the projection runs, because each move is a write. */
 const pauseMs = 1000
@@ -26,6 +26,8 @@ export class ProjectionHold {
   readonly #moves = new Serial()
   /** Where this instance has put the cursor. `isOwn` is false if another version has needed events too. */
   #place: { readonly id: bigint; readonly isOwn: boolean } | undefined
+  /** The name of the topics of the version that this one replaces, if they differ. They have their own cursor. */
+  #earlierTopics: string | undefined
   #isReleased = false
   #excusesTrims = false
   #isClosed = false
@@ -70,6 +72,12 @@ export class ProjectionHold {
     if (this.#options.hold && !(this.#place?.isOwn && this.#place.id === lastId)) this.#plan()
   }
 
+  /** This version is about to replace that one. */
+  succeeds({ source }: Progress): void {
+    const name = source && checkCursorTopics(source.topics).name
+    if (name !== checkCursorTopics(this.#source.topics).name) this.#earlierTopics = name
+  }
+
   /** Another version moves the cursor from now on. */
   replaced(): void {
     this.#place = undefined
@@ -108,7 +116,7 @@ export class ProjectionHold {
     )
   }
 
-  /** All versions share the cursor. While a new one is built, the slower one counts, and neither query does. */
+  /** Versions with the same topics share the cursor. While a new one is built, the slower one counts, and neither query does. */
   async #move(): Promise<void> {
     const versions = decodeVersions(await this.#options.store.readState())
     if (activeProgress(versions, this.#options.version) === undefined) return
@@ -123,6 +131,20 @@ export class ProjectionHold {
     // Unlike a seek, a read also stores the query.
     if (isOwn && match !== undefined) await cursor.read({ from: { after: id }, limit: 1 }).toArray()
     else await cursor.seek({ after: id })
+    if (isOwn) await this.#releaseEarlier()
+    else this.succeeds(current)
     this.#place = { id, isOwn }
+  }
+
+  /** Nothing moves the cursor of a replaced version, so it would hold all new events of its topics. */
+  async #releaseEarlier(): Promise<void> {
+    if (this.#earlierTopics === undefined) return
+    try {
+      await this.#log.cursor(this.#earlierTopics, this.#name).delete()
+    } catch (error) {
+      // The program may have lost its right on a topic that it no longer reads.
+      if (!isGoetheError(error, 'GOETHE_FORBIDDEN')) throw error
+    }
+    this.#earlierTopics = undefined
   }
 }

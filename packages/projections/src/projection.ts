@@ -316,10 +316,17 @@ export class Projection<
     return new Backlog(this.#log, this.#source, progress?.lastId ?? 0n)
   }
 
+  #begin(): Promise<Standing> {
+    return this.#model.begin(this.#history, (earlier) => {
+      this.#hold.succeeds(earlier)
+      return this.#continuity.checkRebuild(earlier)
+    })
+  }
+
   /** Applies the events up to the end of the log, and publishes a version that is now complete. */
   async #applyStored(signal: AbortSignal, attempts: Attempts): Promise<Standing> {
     const options = { consistency: 'linearizable', signal } as const
-    let standing = await this.#model.begin(this.#history)
+    let standing = await this.#begin()
     this.#reporter.stands(standing.progress.lastId)
     // The former version may get ahead during each read.
     for (let mayPublish = false; ; mayPublish = true) {
@@ -337,7 +344,7 @@ export class Projection<
 
   /** Without progress it reports no success, because a later event may be failing. */
   async #applyUpTo(id: bigint, signal: AbortSignal, attempts: Attempts): Promise<void> {
-    const before = await this.#model.begin(this.#history)
+    const before = await this.#begin()
     if (signal.aborted) throw abortedError(signal)
     this.#reporter.stands(before.progress.lastId)
     if (before.shownId !== undefined) await this.#applyStored(signal, attempts)

@@ -78,13 +78,17 @@ export class ReadModel<Transaction> {
     return progressOf(await this.versions(), this.#options.version, this.#store.name)
   }
 
-  /** Creates the read model if this version is new. */
-  async begin(history: History): Promise<Standing> {
+  /** Creates the read model if this version is new. If it replaces another one, `beforeRebuild` gets that first. */
+  async begin(
+    history: History,
+    beforeRebuild: (earlier: Progress) => Promise<void>,
+  ): Promise<Standing> {
     if (this.#mustMarkBroken) await this.#markBroken()
     const stored = await this.versions()
     const { since, mayReturn } = this.#progress(stored) ?? {}
     const isNoted = mayReturn === true || this.#traits.mayReturn === undefined
     if (since !== undefined && isNoted) return this.#standing(stored!)
+    if (stored !== undefined && this.#isNew(stored)) await beforeRebuild(stored.current)
     const start = await startIn(history)
     return this.#update((versions) => {
       const progress = this.#progress(versions)
@@ -148,6 +152,10 @@ export class ReadModel<Transaction> {
   ): Plan<Transaction> | undefined {
     if (!this.#isNext(versions) || versions.current.lastId > completeId) return undefined
     return { versions: withNextAsCurrent(versions), steps: [...steps, ...this.#published] }
+  }
+
+  #isNew({ current, next, kept = [] }: Versions): boolean {
+    return ![current, next, ...kept].some((one) => one?.version === this.#options.version)
   }
 
   /** A version whose read model was kept continues from its position. Any other one starts empty. */

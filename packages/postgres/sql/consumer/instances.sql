@@ -126,7 +126,7 @@ begin
 end $$;
 
 -- Gives a consumer its first position { from }, or the progress that it inherits. Then the { instance } joins it,
--- if there is one, and sets its { hold }. Answers { team, moves, warning, narrowedAfter, lost }, or { waits, change } while it cannot inherit yet,
+-- if there is one, and sets its { hold }. Answers { team, moves, warning, narrowedAfter, hasOldHold, lost }, or { waits, change } while it cannot inherit yet,
 -- or { isOvertaken } if the caller must ask again.
 create function goethe.join_consumer(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
@@ -189,7 +189,8 @@ begin
   if sources <> '{}' then perform goethe.lock_log(); end if;
   perform goethe.save_cursor(c);
   if is_new or sources <> '{}' or jsonb_exists(request, 'instance') then perform goethe.note_change(); end if;
-  return jsonb_build_object('team', c.team, 'moves', c.moves, 'warning', warning, 'narrowedAfter', narrowed_after)
+  return jsonb_build_object('team', c.team, 'moves', c.moves, 'warning', warning, 'narrowedAfter', narrowed_after,
+      'hasOldHold', case when request->'hold' = 'true' then goethe.has_old_hold(c) else false end)
     || goethe.report_losses(c, request, 0);
 end $$;
 

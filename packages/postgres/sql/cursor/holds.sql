@@ -22,6 +22,17 @@ begin
   c.hold := coalesce(wanted, c.hold);
 end $$;
 
+-- Whether the name of a cursor holds some of its events under other topics, where no worker will release them. Unlike
+-- in `namesakes`, a cursor without a position counts too.
+create function goethe.has_old_hold(own goethe.cursors) returns boolean language plpgsql stable as $$
+begin
+  return exists (select from goethe.cursors c
+    where c.consumer = own.consumer and c.hold
+      and c.topics >= case when goethe.is_several(own.topics) then '' else '*' end
+      and c.topics < case when goethe.is_several(own.topics) then goethe.prefix_end('') else '*;' end
+      and c.topics <> own.topics and goethe.share_topics(own.topics, c.topics) and goethe.count_workers(c.number) = 0);
+end $$;
+
 -- The first replayed dead letter of a topic that its consumer has not handled. To delete the topic's cursor
 -- 'dead-letter-replay' ends that hold.
 create function goethe.first_replay(of_topic text, out id bigint, out consumer text) language plpgsql stable as $$

@@ -2,6 +2,7 @@
 import {
   lostEventsWarning,
   narrowerHeirWarning,
+  oldHoldWarning,
   startedTooLateWarning,
   startsAnewWarning,
   waitsForWorkersWarning,
@@ -76,6 +77,7 @@ export async function join(
       continue
     }
     if (answer.warning !== null) onWarning(warnings[answer.warning](name.consumer, name.topics))
+    if (answer.hasOldHold) onWarning(oldHoldWarning(name.consumer, name.topics))
     reportNarrowing(context, answer.narrowedAfter)
     reportLoss(context, answer.lost)
     watcher.poke()

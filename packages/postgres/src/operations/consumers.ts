@@ -13,7 +13,12 @@ export interface ConsumerOperations {
         hold?: boolean | undefined
       }
     answer:
-      | (Joined & { warning: JoinWarning | null; narrowedAfter: Id | null; lost?: number })
+      | (Joined & {
+          warning: JoinWarning | null
+          narrowedAfter: Id | null
+          hasOldHold?: boolean
+          lost?: number
+        })
       | { waits: true; change: number }
       | { isOvertaken: true }
   }

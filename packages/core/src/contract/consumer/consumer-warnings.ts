@@ -39,6 +39,15 @@ export function narrowerHeirWarning(consumer: string, topics: string): string {
   )
 }
 
+export function oldHoldWarning(consumer: string, topics: string): string {
+  return warningText(
+    'GOETHE_OLD_HOLD',
+    `Consumer '${consumer}' of ${describeTopics(topics)} shares its name with a cursor of other topics that has a hold ` +
+      'and no worker. That cursor keeps retention from removing events that this consumer has finished. ' +
+      "Find it with cursors() or 'goethe cursors', and delete it once no worker needs its progress",
+  )
+}
+
 export function permanentErrorWarning(consumer: string, topics: string): string {
   return warningText(
     'GOETHE_NO_DEAD_LETTER',
@@ -75,7 +84,8 @@ export function lostEventsWarning(consumer: string, topics: string, count: numbe
   return warningText(
     'GOETHE_EVENTS_LOST',
     `Consumer '${consumer}' of ${describeTopics(topics)} has lost ${count} unfinished ${count === 1 ? 'event' : 'events'} ` +
-      'to retention or a trim so far. To remove only finished events, set { hold: true }, or --hold in a command',
+      'to retention or a trim so far. A hold prevents further losses. If it has none, set { hold: true }, ' +
+      'pass --hold in a command, or call setHold()',
   )
 }
 

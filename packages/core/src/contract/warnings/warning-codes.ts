@@ -13,6 +13,9 @@ export type WarningCode =
   | 'GOETHE_TOO_MANY_VALUES'
   | 'GOETHE_EVENTS_LOST'
   | 'GOETHE_HOLD_NOT_STORED'
+  | 'GOETHE_OLD_HOLD'
+  // Projections
+  | 'GOETHE_PARTIAL_REBUILD'
   // Stores
   | 'GOETHE_UNLOCKED_STORE'
   // Reads, commands and redactions

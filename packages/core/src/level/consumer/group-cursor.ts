@@ -169,6 +169,7 @@ export class GroupCursor {
       consumer: this.#consumer,
       from,
       asks: [...this.#instances].some(({ options }) => options.inheritProgress),
+      holds: [...this.#instances].some(({ options }) => options.hold),
       queries: Array.from(this.#instances, ({ options }) => options.match),
       warn: (message) => this.#warn(message),
       claim: () => void (this.#isClaimed = true),

@@ -24,6 +24,7 @@ import {
 } from '../../contract/format/inherited-work.js'
 import {
   narrowerHeirWarning,
+  oldHoldWarning,
   startedTooLateWarning,
   startsAnewWarning,
   waitsForWorkersWarning,
@@ -40,6 +41,8 @@ export interface Heir {
   readonly from: CheckedPosition
   /** True if one of its instances has `inheritProgress`. */
   readonly asks: boolean
+  /** True if one of its instances has `hold`. */
+  readonly holds: boolean
   /** The `match` of each instance. */
   readonly queries: readonly (CheckedQuery | undefined)[]
   warn(message: string): void
@@ -57,8 +60,34 @@ export interface RunningWorkers {
   readonly turns: InheritanceTurns
 }
 
-/** Inherits if the consumer should, and otherwise warns if it could. Ends with the claim of its cursor. */
+/** Inherits if the consumer should, and otherwise warns if it could. Ends with its cursor claimed. */
 export async function inheritProgress(
+  context: CursorContext,
+  workers: RunningWorkers,
+  heir: Heir,
+): Promise<void> {
+  await inheritAndClaim(context, workers, heir)
+  if (heir.holds && !heir.isOver() && (await hasOldHold(context, workers, heir)))
+    heir.warn(oldHoldWarning(heir.consumer, heir.topics.name))
+}
+
+/** Whether the name holds some of these events under other topics, where no worker will release them. */
+async function hasOldHold(
+  context: CursorContext,
+  workers: RunningWorkers,
+  { topics, consumer }: Heir,
+): Promise<boolean> {
+  try {
+    const names = await new Namesakes(context).holding(topics.selector, consumer)
+    return names.some((name) => name !== topics.name && !workers.areAt(name, consumer))
+  } catch (error) {
+    // Damage in another cursor must not stop this consumer.
+    if (isGoetheError(error, 'GOETHE_CORRUPT')) return false
+    throw error
+  }
+}
+
+async function inheritAndClaim(
   context: CursorContext,
   workers: RunningWorkers,
   heir: Heir,

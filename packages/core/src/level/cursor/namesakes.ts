@@ -38,10 +38,7 @@ export class Namesakes {
 
   /** The cursor with exactly these topics, if it has a position. */
   async one(topics: string, consumer: string): Promise<Namesake | undefined> {
-    const name = `${topics}:${consumer}`
-    if (!this.#records.has(name))
-      this.#records.set(name, await this.#context.cursors.read(topics, consumer))
-    const record = this.#records.get(name)
+    const record = await this.#record(topics, consumer)
     if (record === undefined || hasNoPosition(record) || record.report !== undefined)
       return undefined
     return { topics: checkCursorTopics(topics), record }
@@ -58,10 +55,29 @@ export class Namesakes {
 
   /** Like `all`, without the cursors of a single topic. */
   async overSeveral(selector: CheckedTopics, consumer: string): Promise<Namesake[]> {
+    return this.#read(await this.#severalTopics(selector, consumer), consumer)
+  }
+
+  /** The names of the topics of the cursors that hold at least one of these topics. A hold needs no position. */
+  async holding(selector: CheckedTopics, consumer: string): Promise<string[]> {
+    const singles = await this.#singleTopics(selector, consumer)
+    const found: string[] = []
+    for (const name of [...singles, ...(await this.#severalTopics(selector, consumer))])
+      if ((await this.#record(name, consumer))?.hold) found.push(name)
+    return found
+  }
+
+  async #record(topics: string, consumer: string): Promise<CursorRecord | undefined> {
+    const name = `${topics}:${consumer}`
+    if (!this.#records.has(name))
+      this.#records.set(name, await this.#context.cursors.read(topics, consumer))
+    return this.#records.get(name)
+  }
+
+  async #severalTopics(selector: CheckedTopics, consumer: string): Promise<string[]> {
     this.#several ??= await this.#scan(nameOfPrefix(''))
     const names = this.#several.get(consumer) ?? []
-    const sharing = names.filter((name) => shareTopic(checkCursorTopics(name).selector, selector))
-    return this.#read(sharing, consumer)
+    return names.filter((name) => shareTopic(checkCursorTopics(name).selector, selector))
   }
 
   async #singleTopics(selector: CheckedTopics, consumer: string): Promise<readonly string[]> {
