@@ -15,6 +15,7 @@ import {
   ArgumentError,
   GoetheError,
   isGoetheError,
+  systemClock,
 } from '@goethe/core'
 import {
   type CheckedTopics,
@@ -31,6 +32,7 @@ import { Backlog } from './backlog.js'
 import { Continuity } from './continuity.js'
 import { firstAborted } from './first-aborted.js'
 import { LogHistory } from './log-history.js'
+import { pause } from './pause.js'
 import {
   type CheckedProjection,
   type ProjectionOptions,
@@ -49,6 +51,9 @@ import {
   isSamePosition,
 } from './versions.js'
 import { ProjectionHold } from './hold.js'
+
+/** Another instance gets this long to apply new events. That covers a poll of a log in PostgreSQL, and a transaction. */
+const headStartMs = 250
 
 export interface ProjectionRunOptions {
   /** Ends the call with GOETHE_ABORTED, after the transaction in progress. */
@@ -365,14 +370,17 @@ export class Projection<
   ): Promise<Standing> {
     let standing = before
     let logId: string | undefined
+    let wasOvertaken = false
     await this.#hold.beforeRead(before.progress.lastId)
     for await (const read of this.#batches({
       ...options,
       from: { after: before.progress.lastId },
     })) {
+      if (wasOvertaken) standing = await this.#giveHeadStart(standing, read, options.signal)
       logId ??= await this.#history.logId()
       await this.#continuity.check(standing.progress, read)
-      for (let left = read; left.length > 0;) {
+      let left = read.filter(({ id }) => id > standing.progress.lastId)
+      while (left.length > 0) {
         if (options.signal.aborted) throw abortedError(options.signal)
         const checked = standing.progress
         const events = left.slice(0, attempts.sizeFor(left))
@@ -381,6 +389,7 @@ export class Projection<
         const batch = { events, logId, point, isOwn: this.#isOwn, mayPublish }
         standing = await attempts.with(events, () => this.#model.apply(batch, checked))
         const { lastId } = standing.progress
+        wasOvertaken = options.follow === true && lastId !== this.#model.ownLastId
         this.#reporter.applied(lastId)
         this.#hold.applied(lastId)
         left = left.filter(({ id }) => id > lastId)
@@ -389,6 +398,24 @@ export class Projection<
           await this.#continuity.check(standing.progress, left)
       }
     }
+    return standing
+  }
+
+  /**
+   * Lets the instance that has applied the last events apply these too, so that only one opens a transaction for them.
+   * It waits in real time, because no clock of a test moves the other process.
+   */
+  async #giveHeadStart(
+    known: Standing,
+    events: readonly LogEvent[],
+    signal: AbortSignal,
+  ): Promise<Standing> {
+    if (events.every(({ id }) => id <= known.progress.lastId)) return known
+    await pause(systemClock(), headStartMs, signal)
+    if (signal.aborted) throw abortedError(signal)
+    const standing = await this.#model.standingSince(known.progress)
+    this.#reporter.applied(standing.progress.lastId)
+    this.#hold.applied(standing.progress.lastId)
     return standing
   }
 

@@ -53,6 +53,8 @@ type History = Pick<LogHistory, 'endId' | 'isWhole'>
 
 /** One version of a read model, in its store. Each method changes it in at most one transaction. */
 export class ReadModel<Transaction> {
+  /** The last event for which this instance has begun to change the read model. */
+  ownLastId: bigint | undefined
   readonly #store: ProjectionStore<Transaction>
   readonly #options: CheckedProjection<Transaction>
   readonly #isSeparate: boolean
@@ -76,6 +78,13 @@ export class ReadModel<Transaction> {
   /** Undefined if this version did not begin yet. */
   async progress(): Promise<Progress | undefined> {
     return progressOf(await this.versions(), this.#options.version, this.#store.name)
+  }
+
+  /** Reads how far other instances have come, without a transaction. It rejects where `apply` would. */
+  async standingSince(checked: Progress): Promise<Standing> {
+    const versions = await this.versions()
+    this.#progressAt(versions, checked)
+    return this.#standing(versions!)
   }
 
   /** Creates the read model if this version is new. If it replaces another one, `beforeRebuild` gets that first. */
@@ -120,6 +129,7 @@ export class ReadModel<Transaction> {
       const left = events.filter(({ id }) => id > progress.lastId)
       if (left.length === 0) return undefined
       const { id: lastId, topic, sequence } = left.at(-1)!
+      this.ownLastId = lastId
       const versions = withProgress(stored!, {
         ...progress,
         ...this.#traits,
