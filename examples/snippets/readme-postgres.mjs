@@ -1,21 +1,24 @@
 // @ts-nocheck
 //#region
-import { openPostgresLog } from 'goethe/postgres'
+import { decide, openPostgresLog } from 'goethe/postgres'
 import { workflows } from 'goethe/workflows'
 
 const log = await openPostgresLog(process.env.DATABASE_URL)
 
-// A workflow. After a crash, any process continues it from its last finished step.
-async function book(run, guest) {
-  const seat = await run.step('assign', () => '12A')
-  await run.sleep('wait', 100) // or for three days
-  return `${guest} has ${seat}`
-}
-const flows = workflows(log, { book })
-const worker = await flows.work()
+// A command. One guest gets the seat, however many try at once.
+const tags = ['seat:12A']
+const seat = { match: { tags }, initial: () => 'free', evolve: () => 'taken' }
+const booked = { type: 'Booked', tags, data: { guest: 'Lotte' } }
+await decide(log, 'bookings', seat, (state) => (state === 'free' ? booked : []))
 
-await flows.start('book', 'booking-1', 'Lotte')
-console.log(await flows.result('booking-1')) //=> Lotte has 12A
+// A workflow. After a crash, any process continues it from its last finished step.
+async function ticket(run, number) {
+  const { data } = await run.waitFor('booking', { tags: [`seat:${number}`] }) // even for days
+  return run.step('print', () => `${data.guest} has ${number}`)
+}
+const flows = workflows(log, { ticket }, { watch: ['bookings'] })
+const worker = await flows.work()
+console.log(await flows.run('ticket', 'ticket-12A', '12A')) //=> Lotte has 12A
 await worker.close()
 await log.close()
 //#endregion

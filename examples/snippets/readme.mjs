@@ -1,23 +1,19 @@
-import { decide, openLog } from 'goethe'
-import { withSchemas } from 'goethe/schemas'
-import { z } from 'zod'
+import { openLog } from 'goethe'
 
-// An event. All types below follow from its schema.
-const schema = z.object({ seat: z.string(), guest: z.string() })
-const log = withSchemas(
-  await openLog('./my-log'),
-  { Booked: { schema, tags: ({ seat }) => [`seat:${seat}`] } },
-  { exact: true }, // stores only what the schema returns
-)
+const log = await openLog('./my-log')
+await log.append('orders', [{ data: 'Faust' }, { data: 'Egmont' }])
 
-// A command. One guest gets the seat, however many try at once.
-const seat = { match: { tags: ['seat:12A'] }, initial: () => 'free', evolve: () => 'taken' }
-await decide(log, 'bookings', seat, (state) =>
-  state === 'free' ? { type: 'Booked', data: { seat: '12A', guest: 'Lotte' } } : [],
-)
+// Read from a time, or seek the event that is nearest to it.
+const anHourAgo = new Date(Date.now() - 3_600_000)
+const recent = await log.read('orders', { from: anHourAgo }).toArray()
+console.log(recent.map(({ data }) => data)) //=> [ 'Faust', 'Egmont' ]
+const nearest = await log.seek('orders', anHourAgo, { nearest: 'closest' })
+console.log(nearest?.data) //=> Faust
 
-// A consumer. It retries after an error, and continues after a restart.
-const mailer = log.consumer('bookings', 'mailer')
-void mailer.idle().then(() => mailer.close()) // ends this demo
-await mailer.run(({ data }) => console.log(`${data.guest} has ${data.seat}`)) //=> Lotte has 12A
+// A cursor continues after its last commit. Run this again, and you get Egmont.
+const cursor = log.cursor('orders', 'billing')
+for await (const event of cursor.read({ limit: 1 })) {
+  console.log(event.data) //=> Faust
+  await cursor.commit(event)
+}
 await log.close()

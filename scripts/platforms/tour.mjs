@@ -1,8 +1,6 @@
 // Helps a step to run tests/platforms/tour.
 import { copyPrograms } from './project.mjs'
 
-export const tourPackages = ['zod@4.6.7']
-
 /** @param {string} project */
 export function copyTour(project) {
   copyPrograms(project, 'tour/tour.mjs', 'tour/parts.mjs', 'tour/processes.mjs')

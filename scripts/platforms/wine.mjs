@@ -5,7 +5,7 @@ import { installCondaProgram } from '../conda-programs.mjs'
 import { installDebian } from '../install-debian.mjs'
 import { run } from '../run.mjs'
 import { newProject } from './project.mjs'
-import { copyTour, summaryOf, tourPackages } from './tour.mjs'
+import { copyTour, summaryOf } from './tour.mjs'
 
 /** Wine 8 of Debian 12 ignores the option /t of taskkill. */
 const needsNewWine = 'a timeout ends the children of a command'
@@ -15,7 +15,7 @@ export async function checkWine(folder) {
   await installDebian(['wine', 'wine64'])
   const node = await installCondaProgram('node.exe')
   // Both native packages come with their binaries for Windows.
-  const project = await newProject(folder, 'wine', tourPackages)
+  const project = await newProject(folder, 'wine', [])
   copyTour(project)
   const major = Number(/\d+/.exec(await run('wine', ['--version'])))
   const env = {

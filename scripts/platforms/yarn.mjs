@@ -6,7 +6,7 @@ import { run } from '../run.mjs'
 import { install, packedIn } from '../smoke/project.mjs'
 import { startTemporaryPostgres } from '../temporary-postgres.mjs'
 import { emptyProject, recipe, writeFiles } from './project.mjs'
-import { copyTour, summaryOf, tourPackages } from './tour.mjs'
+import { copyTour, summaryOf } from './tour.mjs'
 
 /** @param {string} folder */
 export async function checkYarn(folder) {
@@ -21,7 +21,7 @@ export async function checkYarn(folder) {
     /** @param {string[]} words */
     const yarn = (...words) => run(process.execPath, [program, ...words], { cwd: project, env })
     writeFiles(project, { 'yarn.lock': '', 'seats.mjs': recipe('README.md', 'openPostgresLog') })
-    await yarn('add', `goethe@file:${packedIn(folder)}`, 'pg@8.23.1', ...tourPackages)
+    await yarn('add', `goethe@file:${packedIn(folder)}`, 'pg@8.23.1')
     assert.ok(existsSync(join(project, '.pnp.cjs')), "Yarn has not used Plug'n'Play")
 
     assert.equal(await yarn('node', 'seats.mjs'), 'Lotte has 12A\n')

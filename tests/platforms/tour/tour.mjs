@@ -1,4 +1,4 @@
-// Uses the installed package on any system, in a project that has `goethe` and `zod`.
+// Uses the installed package on any system, in a project that has `goethe`.
 //
 //     node tour.mjs [NAME OF A PART TO LEAVE OUT]...
 import assert from 'node:assert/strict'
