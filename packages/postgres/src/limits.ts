@@ -79,7 +79,7 @@ export const dueLookMsMax = 15_000
 /** One call of a consumer reads, leases or clears at most so many events, so that its other instances get their turn. */
 export const consumerStepsMax = 1000
 
-/** An instance without work calls this often to show that it lives. It counts as gone after three missed calls. */
+/** An instance shows about this often that it lives, by a call or a heartbeat. It counts as gone after it has missed three. */
 export const instanceCallMs = 10_000
 export const instanceSilenceMs: number = 3 * instanceCallMs
 

@@ -54,6 +54,7 @@ declare
   attended record := goethe.attend(c, request, settled.refused);
   leased record := goethe.lease_allowed(attended.c, l, request, mark);
   has_changed boolean := settled.has_ended or leased.has_changed or leaves;
+  is_drained boolean := false;
 begin
   c := leased.c;
   ids := leased.ids;
@@ -61,11 +62,15 @@ begin
   if has_changed then
     c.session := c.team;
     c.updated_at := c.clock_at - c.clock_offset;
-    if settled.has_returned or goethe.can_start(c) then c.wakes := c.wakes + 1; end if;
+    if settled.has_returned or goethe.can_start(c) then c.wakes := c.wakes + 1;
+    -- This saves a worker with a free handler the call that would find nothing. A shared limit must hear of each request.
+    else is_drained := ids <> '{}' and l.name is null and not goethe.may_have_unread(c, mark);
+    end if;
   end if;
   has_changed := has_changed or c.wakes <> wakes;
   if has_changed then perform goethe.note_change(); end if;
   facts := jsonb_build_object('refused', settled.refused, 'hasMore', leased.has_more, 'hasChanged', has_changed,
+    'isDrained', is_drained,
     'narrowedAfter', attended.narrowed_after, 'limitEachDiffers', attended.limit_each_differs) || leased.facts;
 end $$;
 

@@ -70,15 +70,19 @@ begin
   narrowed_after := gathered.narrowed_after;
 end $$;
 
+create function goethe.needs_review(c goethe.cursors, request jsonb) returns boolean language plpgsql stable as $$
+begin
+  return exists (select from goethe.instances_of(c.number)
+    where coalesce(goethe.later(left_at, (request->>'absenceMs')::int) <= c.clock_at, lives_until <= now()));
+end $$;
+
 -- Notices silent instances, and gives up the queries and the orders of those that have been away for { absenceMs }.
 create function goethe.review_instances(inout c goethe.cursors, request jsonb, out narrowed_after text)
 language plpgsql as $$
 declare
   gathered record;
 begin
-  perform from goethe.instances_of(c.number)
-    where coalesce(goethe.later(left_at, (request->>'absenceMs')::int) <= c.clock_at, lives_until <= now());
-  if not found then return; end if;
+  if not goethe.needs_review(c, request) then return; end if;
   update goethe.instances set left_at = c.clock_at where cursor = c.number and left_at is null and lives_until <= now();
   delete from goethe.instances
     where cursor = c.number and goethe.later(left_at, (request->>'absenceMs')::int) <= c.clock_at;
@@ -192,22 +196,4 @@ begin
   return jsonb_build_object('team', c.team, 'moves', c.moves, 'warning', warning, 'narrowedAfter', narrowed_after,
       'hasOldHold', case when request->'hold' = 'true' then goethe.has_old_hold(c) else false end)
     || goethe.report_losses(c, request, 0);
-end $$;
-
--- Answers the last { change }, and as { wakes } whether each of the { waiters } has a reason to call. A waiter has the
--- { name } of its cursor, and the { team, moves, wakes, isPaused } that it knows. One with a { query } has heard
--- of events { after } an id. One with a { limit } is that of `limit_wakes`.
-create function goethe.wakes_of(request jsonb) returns jsonb language plpgsql stable with fixed plans as $$
-begin
-  return jsonb_build_object('change', goethe.last_change(), 'wakes', array(
-    select coalesce((select case
-        when c.team is distinct from (waiter->>'team')::bigint
-          or c.moves <> (waiter->>'moves')::bigint or c.wakes <> (waiter->>'wakes')::bigint
-          or c.is_paused <> (waiter->>'isPaused')::boolean then true
-        when jsonb_exists(waiter, 'after') and exists (select from goethe.find(
-          goethe.search_in(c.topics, waiter->'query'), (waiter->>'after')::bigint, goethe.last_mark(), 1)) then true
-        when jsonb_exists(waiter, 'limit') then goethe.limit_wakes(waiter, c, goethe.now(request))
-        else false end
-      from goethe.cursor_named(waiter->>'name') c), true)
-    from jsonb_array_elements(request->'waiters') waiter));
 end $$;

@@ -3,6 +3,7 @@ import type { LogContext } from '../context.js'
 import type { CursorName } from '../operations/fields.js'
 import type { Readers } from '../read/readers.js'
 import type { CursorNews } from './cursor-news.js'
+import type { Heartbeat } from './heartbeat.js'
 
 /** What the parts of one instance of a consumer share. */
 export interface ConsumerContext extends LogContext {
@@ -10,6 +11,7 @@ export interface ConsumerContext extends LogContext {
   readonly settings: CheckedConsumer
   readonly readers: Readers
   readonly news: CursorNews
+  readonly heartbeat: Heartbeat
   /** Appends the scheduled events that are due. Never rejects. */
   appendDue(): Promise<void>
 }

@@ -20,6 +20,7 @@ import type { CursorName } from '../operations/fields.js'
 import type { Readers } from '../read/readers.js'
 import type { ConsumerContext } from './consumer-context.js'
 import { CursorNews } from './cursor-news.js'
+import { Heartbeat } from './heartbeat.js'
 import { PostgresConsumer } from './postgres-consumer.js'
 import type { Worker } from './worker.js'
 
@@ -29,6 +30,7 @@ export class Consumers implements LocalWorkers {
   readonly #readers: Readers
   readonly #appendDue: () => Promise<void>
   readonly #news: CursorNews
+  readonly #heartbeat: Heartbeat
   readonly #handlers = new RunningHandlers()
   readonly #workers = new Set<Worker>()
 
@@ -37,6 +39,7 @@ export class Consumers implements LocalWorkers {
     this.#readers = readers
     this.#appendDue = appendDue
     this.#news = new CursorNews(context)
+    this.#heartbeat = new Heartbeat(context.database)
   }
 
   cursor(topics: ReadTopics, consumer: string, options: CursorOptions | undefined): CursorApi {
@@ -78,6 +81,7 @@ export class Consumers implements LocalWorkers {
       settings,
       readers: this.#readers,
       news: this.#news,
+      heartbeat: this.#heartbeat,
       appendDue: this.#appendDue,
     }
   }

@@ -39,6 +39,12 @@ export interface Claim {
   readonly hasTimer?: boolean
 }
 
+/** A worker's timer for the next retry or the end of a lease, by the log's clock. */
+interface DueTimer {
+  elapsedMs(): number
+  wakeAt(elapsedMs: number): void
+}
+
 interface Batch {
   readonly waiters: Waiter[]
   readonly answer: Promise<AnswerOf<'wakes_of'>>
@@ -65,7 +71,7 @@ export class CursorNews {
   }
 
   /** Resolves when the worker has a reason to call, or after `stop`. It waits through an outage. */
-  async untilWoken(known: Known, stop: Stop): Promise<void> {
+  async untilWoken(known: Known, stop: Stop, timer: DueTimer): Promise<void> {
     const waiter = waiterOf(known)
     let { change } = known
     // More work is no news for a worker that lacks a place.
@@ -78,13 +84,20 @@ export class CursorNews {
       const after = news !== undefined && news.after < news.mark ? String(news.after) : undefined
       // Schema 1 cannot tell whether the new events match.
       const query = this.#context.database.schemaVersion >= 2 ? known.query : undefined
-      if (stop.isStopped || (after !== undefined && query === undefined)) return
+      // After a change of some cursor, another worker may have taken the events already.
+      const mayBeTaken = news?.hasChange && this.#context.database.schemaVersion >= 3
+      if (stop.isStopped || (after !== undefined && query === undefined && !mayBeTaken)) return
+      const askedAtMs = timer.elapsedMs()
       const batch = (this.#next ??= this.#plan())
       const index =
-        batch.waiters.push(after === undefined ? waiter : { after, query, ...waiter }) - 1
+        batch.waiters.push(
+          after === undefined ? waiter : { after, query, skipsTaken: true, ...waiter },
+        ) - 1
       try {
         const answer = await batch.answer
-        if (answer.wakes[index]) return
+        if (answer.wakes[index] || stop.isStopped) return
+        const dueMs = answer.dueMs?.[index]
+        if (typeof dueMs === 'number') timer.wakeAt(askedAtMs + dueMs)
         change = answer.change
         if (events !== undefined && news !== undefined) events = { ...events, after: news.mark }
       } catch (error) {

@@ -15,6 +15,8 @@ export type Awaited = 'heartbeat' | 'losses' | 'changes' | 'events'
 type Caller = Pick<WorkerCalls, 'instance' | 'elapsedMs'>
 
 interface Sleeper {
+  /** A remote worker cannot, because only its own steps keep its row in `remote_workers`. */
+  readonly sharesHeartbeat?: true
   wake(): void
   fail(error: GoetheError): void
 }
@@ -41,26 +43,46 @@ export class Rest {
 
   /** Wakes the worker when it has a reason to call again, unless `end` comes first. */
   begin(team: number, reply: Reply, awaited: Awaited): void {
-    const { clock, database, news } = this.#context
+    const { clock, news } = this.#context
     const stop = new Stop()
     const wake = (): void => void (stop.isStopped || this.#sleeper.wake())
+    let cancelTimer: (() => void) | undefined
+    const wakeAt = (elapsedMs: number): void => {
+      cancelTimer?.()
+      const leftMs = elapsedMs - this.#calls.elapsedMs()
+      if (leftMs <= 0) wake()
+      else cancelTimer = clock.setTimer(wake, leftMs, 'background')
+    }
     this.#cancels.push(
       () => stop.stop(),
-      database.realClock.setTimer(wake, instanceCallMs, 'background'),
+      () => cancelTimer?.(),
+      this.#keepAlive(reply, awaited, wake),
     )
     if (awaited === 'heartbeat') return
     if (awaited === 'events' && reply.dueMs !== null) {
-      const leftMs = reply.askedAtMs + reply.dueMs - this.#calls.elapsedMs()
-      if (leftMs <= 0) return wake()
-      this.#cancels.push(clock.setTimer(wake, leftMs, 'background'))
+      const dueAtMs = reply.askedAtMs + reply.dueMs
+      if (dueAtMs <= this.#calls.elapsedMs()) return wake()
+      wakeAt(dueAtMs)
     }
     news
-      .untilWoken(this.#known(team, reply, awaited), stop)
+      .untilWoken(this.#known(team, reply, awaited), stop, {
+        elapsedMs: this.#calls.elapsedMs,
+        wakeAt,
+      })
       .then(wake, (error: unknown) => this.#sleeper.fail(error as GoetheError))
   }
 
   end(): void {
     for (const cancel of this.#cancels.splice(0)) cancel()
+  }
+
+  /** A busy worker hears of changes only by its own calls, and one that waits for a limit keeps that limit's clock. */
+  #keepAlive({ isPaused, isHeldBack }: Reply, awaited: Awaited, wake: () => void): () => void {
+    const { database, heartbeat, name } = this.#context
+    const isIdle = awaited === 'events' ? !isHeldBack : awaited === 'changes' && isPaused
+    return isIdle && this.#sleeper.sharesHeartbeat && database.schemaVersion >= 3
+      ? heartbeat.add(name, this.#calls.instance, wake)
+      : database.realClock.setTimer(wake, instanceCallMs, 'background')
   }
 
   #known(

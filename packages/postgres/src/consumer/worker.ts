@@ -66,6 +66,8 @@ export class Worker implements DeliveryOwner {
   #isPlanned = false
   #searches = false
   #asks = true
+  /** The last reply if it has left no event, until the end of the turn in which it has come. */
+  #drained: Reply | undefined
   /** True once the program has read the signal of a delivery. */
   #watchesForLosses = false
   #onLeft!: () => void
@@ -77,6 +79,7 @@ export class Worker implements DeliveryOwner {
     this.#program = program
     this.#calls = new WorkerCalls(context, program.timeoutMs, this.#ending)
     this.#rest = new Rest(context, this.#calls, {
+      sharesHeartbeat: true,
       wake: () => this.#callSoon(),
       fail: (error) => void this.end(error),
     })
@@ -100,6 +103,10 @@ export class Worker implements DeliveryOwner {
     if (lease !== undefined) return Promise.resolve(this.#give(lease))
     return new Promise((resolve, reject) => {
       this.#takers.push({ resolve, reject })
+      if (this.#drained && !this.#isDue && !this.#isCalling && this.#demand().wanted > 0) {
+        this.#rest.end()
+        return this.#rest.begin(this.#membership!.team, this.#drained, 'events')
+      }
       // The handlers of a fast program end within this turn, so their acks can go with the call.
       // A limit must hear of all requests at once, or it gives the other places to a lower priority.
       if (this.#pace.ahead > 0 || hasLimit(this.context.settings)) return this.#callSoon()
@@ -204,8 +211,10 @@ export class Worker implements DeliveryOwner {
     this.#receive(reply, returns === this.#returns)
     this.#isCalling = false
     this.#rest.note(reply)
+    this.#drained = reply.isDrained ? reply : undefined
+    if (reply.isDrained) void nextTurn().then(() => (this.#drained = undefined))
     const wantsMore = demand.wanted > 0 && this.#takers.length > 0 && !reply.isPaused
-    this.#searches = wantsMore && reply.hasMore
+    this.#searches = wantsMore && reply.hasMore && !reply.isDrained
     if (this.#isDue || this.#searches || this.#calls.hasSettlements) this.#callSoon()
     else this.#rest.begin(this.#membership!.team, reply, this.#awaited(wantsMore))
   }

@@ -18,6 +18,8 @@ export interface News {
   readonly after: bigint
   /** True if a new event is known to fit the interest's `match`. */
   readonly hasMatch: boolean
+  /** True if a poll has found another `change` than the interest's. */
+  readonly hasChange?: boolean
 }
 
 export interface Wait {
@@ -170,8 +172,9 @@ export class Watcher {
       hasEvents = topics?.some((topic) => readsTopic(events.topics, topic)) ?? true
       if (!hasEvents) waiter.after = mark
     }
-    if (hasEvents || knownChange !== change)
-      this.#end(waiter, { mark, after: waiter.after ?? mark, hasMatch: false })
+    const hasChange = knownChange !== change
+    if (hasEvents || hasChange)
+      this.#end(waiter, { mark, after: waiter.after ?? mark, hasMatch: false, hasChange })
   }
 
   /** Events that have had no mark or no place for a whole poll may belong to a process that has died. */

@@ -1,4 +1,4 @@
-/** The operations of instances.sql, consume.sql, idle.sql and dead-letters.sql. */
+/** The operations of instances.sql, consume.sql, rest.sql, idle.sql and dead-letters.sql. */
 import type { CheckedLimitEach, TopicSelector } from '@goethe/core/engine'
 import type { CursorName, Flag, Id, Place, Query } from './fields.js'
 
@@ -29,7 +29,16 @@ export interface ConsumerOperations {
   }
   wakes_of: {
     request: { waiters: readonly Waiter[] }
-    answer: { change: number; wakes: readonly boolean[] }
+    answer: { change: number; wakes: readonly boolean[]; dueMs?: readonly (number | null)[] }
+  }
+  heartbeat: {
+    request: {
+      workers: readonly { name: string; instance: string }[]
+      intervalMs: number
+      silenceMs: number
+      absenceMs: number
+    }
+    answer: readonly boolean[]
   }
   consumer_rest: {
     request: CursorName & { query?: Query; waitsForRetries?: Flag; stepsMax: number }
@@ -125,6 +134,8 @@ export interface SettlementRow {
 export interface Standing {
   /** True if another call could find further events at once. */
   readonly hasMore: boolean
+  /** True if the call has leased the last events that can start. That overrules `hasMore`. */
+  readonly isDrained?: boolean
   /** The time until a retry is due, a lease runs out, or the rate of `limitEach` allows a start. */
   readonly dueMs: number | null
   readonly mark: Id
@@ -171,6 +182,7 @@ export interface Waiter {
   readonly isHeldBack?: Flag
   /** The events after this id are a reason to call if one of them matches the query. */
   readonly after?: Id | undefined
+  readonly skipsTaken?: Flag
   readonly query?: Query
 }
 

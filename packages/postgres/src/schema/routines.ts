@@ -40,6 +40,7 @@ import read from '../../sql/read/read.sql'
 import remoteSteps from '../../sql/remote/remote-steps.sql'
 import remoteWorkers from '../../sql/remote/remote-workers.sql'
 import removals from '../../sql/removal/removals.sql'
+import rest from '../../sql/consumer/rest.sql'
 import restores from '../../sql/schema/restores.sql'
 import retention from '../../sql/removal/retention.sql'
 import search from '../../sql/read/search.sql'
@@ -88,6 +89,7 @@ const files = [
   settle,
   lease,
   consume,
+  rest,
   idle,
   holds,
   cursorCounts,
