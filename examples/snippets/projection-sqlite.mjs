@@ -20,12 +20,11 @@ const sales = new Projection(log, 'sales', {
       insert.run(item, cents)
     }
   },
-  // Called once version 2 has all events. Queries read the view.
+  // Called once version 2 has all events. Queries read the view. sales_1 stays for a rollback.
   publish: (own) =>
     own.exec(`
       DROP VIEW IF EXISTS sales;
-      CREATE VIEW sales AS SELECT * FROM sales_2;
-      DROP TABLE IF EXISTS sales_1`),
+      CREATE VIEW sales AS SELECT * FROM sales_2`),
 })
 await sales.catchUp()
 console.log(database.prepare('SELECT cents FROM sales').pluck().all()) //=> [ 1200 ]
