@@ -49,6 +49,32 @@ export function loneJobTests({ group, test }: Suite): void {
       assertEqual(await jobs.finish(2), ['1', '2'])
     })
 
+    test('a loop can collect last attempts before it acknowledges them', async ({ log }) => {
+      await interrupt(log, twice)
+      const worker = log.consumer('a', 'worker', twice)
+      const batch = await takeFrom(iterate(worker), 2)
+      await Promise.all(batch.map(({ ack }) => ack()))
+      await worker.close()
+      assertEqual(await log.read('failed').toArray(), [])
+    })
+
+    test('a loop can ask for it, and run can do without it', async ({ log }) => {
+      await interrupt(log, twice)
+      await log.append('a', '3')
+      const worker = log.consumer('a', 'worker', { ...twice, lastAttemptAlone: true })
+      const deliveries = iterate(worker)
+      await takeFrom(deliveries, 1)
+      const next = deliveries.next()
+      const jobs = new HeldJobs(log)
+      jobs.start('a', { ...twice, lastAttemptAlone: false }, 5)
+      assertEqual(
+        (await jobs.take(2)).map(({ text }) => text),
+        ['2', '3'],
+      )
+      await worker.close()
+      assertEqual((await next).done, true)
+    })
+
     test('earlier attempts run together', async ({ log }) => {
       const thrice = { ...twice, maxAttempts: 3 }
       await interrupt(log, thrice)

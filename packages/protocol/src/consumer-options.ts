@@ -35,6 +35,7 @@ const table = {
   },
   maxAttempts: { kind: 'positive' },
   deadLetter: { kind: 'text' },
+  lastAttemptAlone: { kind: 'flag' },
 } as const satisfies Record<OptionName, OptionRow>
 
 export const optionRows = Object.entries(table) as [OptionName, OptionRow][]

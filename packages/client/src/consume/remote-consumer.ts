@@ -344,6 +344,7 @@ export class RemoteConsumer extends ConsumerShell {
     return optionsToMessage(this.#options, {
       maxInFlight: this.inFlightMax(this.#maxInFlight),
       ackTimeoutMs: BigInt(this.serverTimeoutMs),
+      lastAttemptAlone: this.runsAlone(this.#options),
       topic: this.topic,
       consumer: this.consumer,
       instance: this.#instance,

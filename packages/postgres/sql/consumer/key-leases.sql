@@ -120,7 +120,7 @@ begin
       end if;
       if fate in ('park', 'drop') then take.cleared := take.cleared + 1;
       else
-        if fate = 'deliver' and goethe.must_run_alone(d, attempts_max) then
+        if fate = 'deliver' and goethe.must_run_alone(d, request) then
           if not goethe.begin_alone(c, request, d.id, take) then passed := passed_before; exit; end if;
           wanted := 1;
         end if;

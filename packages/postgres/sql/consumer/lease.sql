@@ -104,7 +104,7 @@ begin
     else
       begins := cardinality(take.ids) < wanted;
       if not begins and (d.is_suspect or d.attempts + 1 >= attempts_max) then take.is_full := true; exit; end if;
-      if fate = 'deliver' and goethe.must_run_alone(d, attempts_max) then
+      if fate = 'deliver' and goethe.must_run_alone(d, request) then
         if not goethe.begin_alone(c, request, d.id, take) then take.is_full := true; exit; end if;
         count_max := 1;
       end if;

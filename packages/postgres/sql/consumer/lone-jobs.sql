@@ -2,10 +2,12 @@
 --
 -- A crash uses an attempt of every job in its worker, and nothing tells which of them has caused it. So the last attempt
 -- of such a job has its worker to itself, and only the guilty job becomes a dead letter. The job keeps its turn until a
--- worker holds nothing, because a busy consumer would otherwise never start it.
+-- worker holds nothing, because a busy consumer would otherwise never start it. A worker asks for this with
+-- { lastAttemptAlone }, because a loop that collects a batch would wait until the job times out.
 
-create function goethe.must_run_alone(d goethe.deliveries, attempts_max numeric) returns boolean language sql immutable as $$
-  select d.is_suspect and d.attempts > 0 and (d.attempts + 1 = attempts_max) is true
+create function goethe.must_run_alone(d goethe.deliveries, request jsonb) returns boolean language sql immutable as $$
+  select d.is_suspect and d.attempts > 0
+    and (request->'lastAttemptAlone' = 'true' and d.attempts + 1 = (request->>'maxAttempts')::numeric) is true
 $$;
 
 -- The token of each lease begins with the UUID of its worker.
@@ -25,7 +27,7 @@ create function goethe.stays_alone(c goethe.cursors, request jsonb) returns bool
 declare
   own_id bigint;
 begin
-  if not jsonb_exists(request, 'maxAttempts') then return false; end if;
+  if request->'lastAttemptAlone' is distinct from 'true' then return false; end if;
   select lone_id into own_id from goethe.instance_named(c.number, request->>'instance');
   if own_id is null then return false; end if;
   perform from goethe.deliveries where cursor = c.number and id = own_id and is_suspect and goethe.is_own_lease(lease, request);

@@ -97,7 +97,10 @@ export class PostgresConsumer extends ConsumerShell {
   }
 
   #start(): Worker {
-    const worker = new Worker(this.#context, {
+    const { settings } = this.#context
+    const lastAttemptAlone = this.runsAlone(settings)
+    const context = { ...this.#context, settings: { ...settings, lastAttemptAlone } }
+    const worker = new Worker(context, {
       timeoutMs: this.serverTimeoutMs,
       comesAgain: (delivery) =>
         this.comesAgain(delivery, { maxAttempts: this.#context.settings.maxAttempts }),

@@ -135,11 +135,12 @@ export function requestOf(
   instance: string,
   timeoutMs: number,
 ): WorkerRequest {
-  const { maxAttempts } = context.settings
+  const { maxAttempts, lastAttemptAlone } = context.settings
   return {
     ...instanceOf(context, instance),
     absenceMs: absentQueryMs,
     maxAttempts: maxAttempts === Infinity ? undefined : maxAttempts,
+    lastAttemptAlone,
     timeoutMs,
     bytesMax: pageBytesMax,
     stepsMax: consumerStepsMax,

@@ -97,6 +97,7 @@ export interface WorkerRequest extends InstanceRequest {
   readonly absenceMs: number
   /** Undefined for no bound. */
   readonly maxAttempts?: number | undefined
+  readonly lastAttemptAlone?: boolean | undefined
   readonly timeoutMs: number
   readonly bytesMax: number
   readonly stepsMax: number

@@ -33,6 +33,7 @@ const descriptions: Record<OptionParameter, string> = {
   limitEachPerMs: 'The window of `limitEachCount`',
   maxAttempts: "Deliveries of an event before it goes to 'deadLetter'",
   deadLetter: 'The topic for events that nobody could handle',
+  lastAttemptAlone: "After a crash, the worker gets no other event during an event's last attempt",
 }
 
 const types: Record<ValueKind, object> = {

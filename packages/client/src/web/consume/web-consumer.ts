@@ -119,6 +119,8 @@ export class WebConsumer extends ConsumerShell {
   #number = 0
   /** False once a server has refused a take. Released servers know no `number`. */
   #numbersTakes = true
+  /** False once a server has refused `lastAttemptAlone`. It stays so, because a server finds a worker by its options. */
+  #mayRunAlone = true
   /** The token of the last event that the program has got. */
   #lastBegun = ''
   /** The last token that has arrived. The server repeats what it has sent since. */
@@ -149,8 +151,8 @@ export class WebConsumer extends ConsumerShell {
       checked,
     )
     this.#requests = requests
-    const { signal, orderBy, maxAttempts, deadLetter } = options
-    this.#options = { signal, maxAttempts, deadLetter }
+    const { signal, orderBy, maxAttempts, deadLetter, lastAttemptAlone } = options
+    this.#options = { signal, maxAttempts, deadLetter, lastAttemptAlone }
     this.#hasLimit = hasLimit(checked)
     this.#maxInFlight = checked.maxInFlight
     this.#ackTimeoutMs = checked.ackTimeoutMs
@@ -306,6 +308,10 @@ export class WebConsumer extends ConsumerShell {
       } catch (failure) {
         if (signal.aborted) return
         if (!(failure instanceof GoetheError)) return void this.end(failure as Error)
+        if (this.#asksToRunAlone && failure.code === 'GOETHE_INVALID_ARGUMENT') {
+          this.#mayRunAlone = false
+          continue
+        }
         if (this.#numbersTakes && failure.code === 'GOETHE_INVALID_ARGUMENT') {
           this.#numbersTakes = false
           continue
@@ -376,10 +382,20 @@ export class WebConsumer extends ConsumerShell {
     return []
   }
 
+  get #asksToRunAlone(): boolean {
+    return this.#mayRunAlone && this.runsAlone(this.#options)
+  }
+
   /** The body of `take` and `busy` names the keys that the program handles when the request goes out. */
   #requestTo(route: 'take' | 'busy' | 'cancel', more?: Query): WebRequest {
     const maxInFlight = this.inFlightMax(this.#maxInFlight)
-    const query = { ...this.#settings, maxInFlight, ackTimeoutMs: this.serverTimeoutMs, ...more }
+    const query = {
+      ...this.#settings,
+      maxInFlight,
+      ackTimeoutMs: this.serverTimeoutMs,
+      ...(this.#asksToRunAlone && { lastAttemptAlone: true }),
+      ...more,
+    }
     const busy = route === 'cancel' ? undefined : this.#busy
     const bodyOf = () =>
       busy &&

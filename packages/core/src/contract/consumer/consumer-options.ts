@@ -44,6 +44,7 @@ export const consumerOptionNames: readonly string[] = [
   'priority',
   'maxAttempts',
   'deadLetter',
+  'lastAttemptAlone',
   'signal',
 ]
 
@@ -53,6 +54,8 @@ export interface InstanceOptions extends RetryDelays {
   ackTimeoutMs: number
   maxAttempts: number
   deadLetter: string | undefined
+  /** Undefined means true for `run`, and false for a loop, which may collect events before it acknowledges any. */
+  lastAttemptAlone?: boolean | undefined
   /** Undefined if the worker takes all events. */
   match: CheckedQuery | undefined
   /** See `ConsumerOptions`. */
@@ -86,7 +89,7 @@ export function checkConsumerOptions(
   checkOptions(options, consumerOptionNames, consumerHints)
   checkSignal(options.signal)
   if (options.orderBy !== undefined) checkKeyName('orderBy', options.orderBy, 'keep no order')
-  const { deadLetter, maxAttempts, onWarning } = options
+  const { deadLetter, maxAttempts, lastAttemptAlone, onWarning } = options
   if (onWarning !== undefined && typeof onWarning !== 'function') {
     throw new ArgumentError(`'onWarning' must be a function; got ${describeValue(onWarning)}`)
   }
@@ -132,6 +135,10 @@ export function checkConsumerOptions(
     limitEach: checkLimitEach(options),
     maxAttempts: checkNumber('maxAttempts', maxAttempts, { default: Infinity, min: 1 }),
     deadLetter,
+    lastAttemptAlone:
+      lastAttemptAlone === undefined
+        ? undefined
+        : checkBoolean('lastAttemptAlone', lastAttemptAlone),
     signal: options.signal,
   }
 }

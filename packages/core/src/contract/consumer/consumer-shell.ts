@@ -174,6 +174,14 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     return this.usesRun && attempt >= maxAttempts
   }
 
+  /** The `lastAttemptAlone` to tell a server, which cannot see whether the program uses `run`. */
+  protected runsAlone({
+    lastAttemptAlone,
+    deadLetter,
+  }: Pick<ConsumerOptions, 'lastAttemptAlone' | 'deadLetter'>): boolean {
+    return deadLetter !== undefined && (lastAttemptAlone ?? this.usesRun)
+  }
+
   /** Waits for the next delivery. Calls may overlap. */
   protected abstract nextDelivery(): Promise<IteratorResult<Delivered, undefined>>
 

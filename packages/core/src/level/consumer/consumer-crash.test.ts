@@ -130,11 +130,7 @@ it('a crash counts no attempt of an event that no program had got, however many 
   await using left = await EventLog.open(await crashed(database))
   const again = iterate(left.consumer('plays', 'stage', twice))
   const attempts: number[] = []
-  while (attempts.length < 200) {
-    const { attempt, ack } = await nextOf(again)
-    attempts.push(attempt)
-    await ack()
-  }
+  while (attempts.length < 200) attempts.push((await nextOf(again)).attempt)
   expect(attempts).toEqual([...Array<number>(100).fill(2), ...Array<number>(100).fill(1)])
 })
 
@@ -159,9 +155,7 @@ it('whoever waits for each ack has nothing counted ahead', async () => {
   const held = await nextOf(deliveries)
   await using left = await EventLog.open(await crashed(database))
   const again = iterate(left.consumer('plays', 'stage', twice))
-  const interrupted = await nextOf(again)
-  await interrupted.ack()
-  const attempts = [interrupted, await nextOf(again)]
+  const attempts = [await nextOf(again), await nextOf(again)]
   expect(
     attempts.map(({ event, attempt }) => [event.sequence - held.event.sequence, attempt]),
   ).toEqual([

@@ -63,8 +63,11 @@ export function mayTakeMore({ inFlight, options, hasWithdrawn }: GroupInstance):
  * A crash uses an attempt of every job in its worker, and nothing tells which of them has caused it. So the last attempt
  * of such a job has its worker to itself, and only the guilty job becomes a dead letter.
  */
-export function mustRunAlone({ isSuspect, attempt }: Job, { options }: GroupInstance): boolean {
-  return isSuspect && attempt === options.maxAttempts
+export function mustRunAlone(
+  { isSuspect, attempt }: Job,
+  { options, usesRun }: GroupInstance,
+): boolean {
+  return isSuspect && attempt === options.maxAttempts && (options.lastAttemptAlone ?? usesRun)
 }
 
 /** Whether the instance may get this job beside those that it holds. */
