@@ -134,6 +134,30 @@ test('a new version warns if trims have removed applied events', async () => {
   expect(warn.mock.calls).toEqual([[expect.stringContaining('[GOETHE_PARTIAL_REBUILD]')]])
 })
 
+test.for([
+  { topics: 'orders', hold: undefined, remedy: '{ hold: false }' },
+  { topics: '*', hold: true, remedy: "cursor('orders', 'projection-tally').delete()" },
+])('a hold that stays behind causes a warning with $remedy', async ({ topics, hold, remedy }) => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
+  await using first = holding()
+  await first.catchUp()
+  for (const isHeld of [false, true]) {
+    await log.setHold('orders', 'projection-tally', isHeld)
+    await using second = new Projection(log, topics, { ...tally.projection(1), hold })
+    await second.catchUp()
+    expect(warn.mock.calls).toEqual(isHeld ? [[expect.stringContaining(remedy)]] : [])
+  }
+})
+
+test('false also ends the hold of an earlier version with other topics', async () => {
+  await using first = holding()
+  await first.catchUp()
+  await using second = new Projection(log, '*', { ...tally.projection(2), hold: false })
+  await second.catchUp()
+  expect(await log.cursors()).toEqual([])
+})
+
 test('the hold stays without the option, and false deletes its cursor', async () => {
   await holding().close()
   await using without = holding({ hold: undefined })

@@ -28,6 +28,7 @@ export class ProjectionHold {
   #place: { readonly id: bigint; readonly isOwn: boolean } | undefined
   /** The name of the topics of the version that this one replaces, if they differ. They have their own cursor. */
   #earlierTopics: string | undefined
+  #hasCheckedEarlier = false
   #isReleased = false
   #excusesTrims = false
   #isClosed = false
@@ -54,6 +55,7 @@ export class ProjectionHold {
     if (hold && lastId < (this.#place?.id ?? Infinity)) await this.#moves.run(() => this.#move())
     if (hold !== false || this.#isReleased) return
     await this.#log.cursor(this.#source.topics, this.#name).delete()
+    await this.#releaseEarlier()
     this.#isReleased = true
   }
 
@@ -70,6 +72,26 @@ export class ProjectionHold {
   /** The read model has the events up to this id. */
   applied(lastId: bigint): void {
     if (this.#options.hold && !(this.#place?.isOwn && this.#place.id === lastId)) this.#plan()
+  }
+
+  /** Warns of a hold that this instance will neither move nor end. It deletes none, because another instance may need it. */
+  async checkEarlier(stored: Progress): Promise<void> {
+    if (this.#hasCheckedEarlier) return
+    this.#hasCheckedEarlier = true
+    if (stored.hold !== true || stored.source === undefined) return
+    const { hold, version, store } = this.#options
+    const topic = checkCursorTopics(stored.source.topics).name
+    const hasSameTopics = topic === checkCursorTopics(this.#source.topics).name
+    if (hold !== undefined && (hasSameTopics || version !== stored.version)) return
+    // A warning must not stop the projection, which may lack the right to list cursors.
+    const cursors = await this.#log.cursors({ topic }).catch(() => [])
+    if (!cursors.some((one) => one.hold && one.topic === topic && one.consumer === this.#name))
+      return
+    const remedy = hasSameTopics
+      ? 'Pass { hold: true } to move it, or { hold: false } to end it'
+      : `Once no instance has the earlier topics, call log.cursor('${topic}', '${this.#name}').delete()`
+    const message = `Projection '${store.name}' has a hold that this instance does not move, so retention cannot remove new events. ${remedy}`
+    warn('GOETHE_OLD_HOLD', message, { scope: this.#log })
   }
 
   /** This version is about to replace that one. */

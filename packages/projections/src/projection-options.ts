@@ -40,7 +40,7 @@ export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQ
   /**
    * Keeps retention and trims from removing events that the projection has not applied, also while it does not run. The
    * log stores that in the cursor `projection-NAME`, which needs the right `consume`. To end it, pass `false`, which
-   * deletes the cursor. Default: the projection leaves that cursor as it is.
+   * deletes the cursor. Default: the projection leaves that cursor as it is, and warns of it.
    */
   hold?: boolean | undefined
   /**

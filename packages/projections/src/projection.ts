@@ -322,9 +322,11 @@ export class Projection<
   }
 
   #begin(): Promise<Standing> {
-    return this.#model.begin(this.#history, (earlier) => {
-      this.#hold.succeeds(earlier)
-      return this.#continuity.checkRebuild(earlier)
+    return this.#model.begin(this.#history, async (current, isRebuild) => {
+      await this.#hold.checkEarlier(current)
+      if (!isRebuild) return
+      this.#hold.succeeds(current)
+      await this.#continuity.checkRebuild(current)
     })
   }
 

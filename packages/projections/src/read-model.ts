@@ -59,12 +59,17 @@ export class ReadModel<Transaction> {
   readonly #options: CheckedProjection<Transaction>
   readonly #isSeparate: boolean
   /** What the stored progress tells other versions about this one. */
-  readonly #traits: Pick<Progress, 'source' | 'mayReturn'>
+  readonly #traits: Pick<Progress, 'source' | 'mayReturn' | 'hold'>
   /** True until the store has noted that a transaction ended too early. */
   #mustMarkBroken = false
 
   constructor(options: CheckedProjection<Transaction>, source: Source) {
-    this.#traits = options.rollBackAfterMs === undefined ? { source } : { source, mayReturn: true }
+    const { rollBackAfterMs, hold } = options
+    this.#traits = {
+      source,
+      ...(rollBackAfterMs !== undefined && { mayReturn: true }),
+      ...(hold !== undefined && { hold }),
+    }
     this.#options = options
     this.#store = options.store
     this.#isSeparate = options.store.separatesVersions === true || options.publish !== undefined
@@ -87,17 +92,17 @@ export class ReadModel<Transaction> {
     return this.#standing(versions!)
   }
 
-  /** Creates the read model if this version is new. If it replaces another one, `beforeRebuild` gets that first. */
+  /** Creates the read model if this version is new. Before that, `onStored` gets the version that queries read. */
   async begin(
     history: History,
-    beforeRebuild: (earlier: Progress) => Promise<void>,
+    onStored: (current: Progress, isRebuild: boolean) => Promise<void>,
   ): Promise<Standing> {
     if (this.#mustMarkBroken) await this.#markBroken()
     const stored = await this.versions()
     const { since, mayReturn } = this.#progress(stored) ?? {}
+    if (stored !== undefined) await onStored(stored.current, this.#isNew(stored))
     const isNoted = mayReturn === true || this.#traits.mayReturn === undefined
     if (since !== undefined && isNoted) return this.#standing(stored!)
-    if (stored !== undefined && this.#isNew(stored)) await beforeRebuild(stored.current)
     const start = await startIn(history)
     return this.#update((versions) => {
       const progress = this.#progress(versions)

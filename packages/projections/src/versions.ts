@@ -35,6 +35,8 @@ export interface Progress {
   readonly source?: Source
   /** True once an instance has had `rollBackAfterMs`. */
   readonly mayReturn?: boolean
+  /** The option `hold` of the last instance that has set it. So other projections need not ask the log for a hold. */
+  readonly hold?: boolean
 }
 
 interface LastEvent {
