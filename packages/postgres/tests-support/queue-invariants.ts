@@ -31,7 +31,8 @@ const setUp = `
 /** Checks all logs that the tests of a file create. Tests that count pages or rows cannot use it. */
 export function checkQueues(database: TestDatabase): void {
   beforeAll(async () => void (await database.pool.query(setUp)))
-  afterEach(async () => expect(await takeBrokenQueues(database)).toEqual([]))
+  // An exception would keep the other hooks from closing the logs.
+  afterEach(async () => expect.soft(await takeBrokenQueues(database)).toEqual([]))
 }
 
 export async function takeBrokenQueues({ pool }: TestDatabase): Promise<object[]> {

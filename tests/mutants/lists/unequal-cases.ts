@@ -4,7 +4,7 @@ import type { Mutant } from '../mutant.js'
 export const mutants: Mutant[] = [
   {
     name: 'the delays of a step grow linearly',
-    promise: 'No job loops',
+    promise: 'Retries back off',
     file: 'packages/workflows/src/execution/step.ts',
     before: 'Math.min(firstMs * 2 ** (attempt - 1), longestMs)',
     after: 'Math.min(firstMs * attempt, longestMs)',
