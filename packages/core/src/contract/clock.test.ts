@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest'
-import { type Clock, elapsedMsOf } from './clock.js'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { type Clock, elapsedMsOf, systemClock } from './clock.js'
 import { manualClock } from '../testing.js'
 
 const hour = 3_600_000_000_000n
@@ -26,4 +26,33 @@ it('a clock that has only now() counts a step back as no time', () => {
   expect(elapsedMs() - begun).toBe(5)
   now += 5_000_000n
   expect(elapsedMs() - begun).toBe(10)
+})
+
+it.each([
+  ['far too early counts as its delay', 3, 1000],
+  ['a little early adds no time', 998, 998],
+  ['while the time is stopped adds no time', 0, 0],
+])('a timer that fires %s', (_, firedAtMs, elapsedMs) => {
+  vi.useFakeTimers({ toFake: ['setTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  using now = vi.spyOn(performance, 'now').mockReturnValue(0)
+  const clock = systemClock()
+  clock.setTimer(() => undefined, 1000)
+  now.mockReturnValue(firedAtMs)
+  vi.runAllTimers()
+  expect(elapsedMsOf(clock)()).toBe(elapsedMs)
+})
+
+it.each([
+  [true, 1000],
+  [undefined, 3],
+])('only a mock of Date moves the monotonic time (isMock: %s)', (isMock, expectedMs) => {
+  let dateMs = 0
+  vi.stubGlobal('Date', { isMock, now: () => dateMs })
+  onTestFinished(() => void vi.unstubAllGlobals())
+  using now = vi.spyOn(performance, 'now').mockReturnValue(0)
+  const elapsedMs = elapsedMsOf(systemClock())
+  expect(elapsedMs()).toBe(0)
+  now.mockReturnValue(3)
+  for (dateMs of [1000, 500]) expect(elapsedMs()).toBe(expectedMs)
 })

@@ -51,6 +51,39 @@ declare function clearTimeout(timer: unknown): void
 // `setTimeout` fires at once for longer delays.
 const timerMsMax = 2 ** 31 - 1
 
+/** A real timer may fire a little early, because times are rounded. One that fires earlier than this is fake. */
+const earlyMsMax = 20
+
+/** `performance.now()`, plus the time that a test has skipped with fake timers that do not move it. */
+class ElapsedTime {
+  #skippedMs = 0
+  #last: { mock: unknown; dateMs: number; tick: number } | undefined
+
+  readonly read = (): number => {
+    const tick = performance.now()
+    // This property marks the `Date` of node:test.
+    if ((Date as { isMock?: boolean }).isMock) {
+      const [last, dateMs] = [this.#last, Date.now()]
+      if (last?.mock === Date)
+        this.#skippedMs += Math.max(dateMs - last.dateMs - Math.abs(tick - last.tick), 0)
+      this.#last = { mock: Date, dateMs, tick }
+    }
+    return tick + this.#skippedMs
+  }
+
+  /** Like `setTimeout`. If the timer is fake, its delay counts as elapsed when it fires. */
+  after(delayMs: number, callback: () => void): unknown {
+    const [set, startMs] = [setTimeout, this.read()]
+    return set(() => {
+      const passedMs = this.read() - startMs
+      // The readings say nothing about the timer if a test has stopped the time or exchanged the timers.
+      const isComparable = passedMs > 0 && set === setTimeout
+      if (isComparable && delayMs - passedMs > earlyMsMax) this.#skippedMs += delayMs - passedMs
+      callback()
+    }, delayMs)
+  }
+}
+
 /**
  * The clock of the machine. `Date` gives the wall clock in milliseconds and follows its
  * corrections; the monotonic clock since the start of that millisecond gives the digits below.
@@ -59,6 +92,7 @@ export function systemClock(): Clock {
   let lastMs = 0
   let lastNs = 0n
   let lastTick = 0
+  const elapsed = new ElapsedTime()
   return {
     now() {
       const ms = Date.now()
@@ -70,9 +104,9 @@ export function systemClock(): Clock {
       }
       return lastNs + BigInt(Math.min((tick - lastTick) * 1e6, 999_999) | 0)
     },
-    elapsedMs: () => performance.now(),
+    elapsedMs: elapsed.read,
     setTimer(callback, delayMs, kind) {
-      const timer = setTimeout(callback, Math.min(delayMs, timerMsMax))
+      const timer = elapsed.after(Math.min(delayMs, timerMsMax), callback)
       // Browsers return a number.
       if (kind === 'background') (timer as { unref?(): void } | undefined)?.unref?.()
       // A test may turn fake timers on or off meanwhile, and each kind cancels only its own.
