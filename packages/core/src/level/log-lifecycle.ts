@@ -66,8 +66,11 @@ export class LogLifecycle {
   /** Ends all calls. A log whose store was cleared does not close by itself, because that would close the store. */
   async #lose({ type, error, removeRemains }: StoreLoss): Promise<void> {
     const { access, committer, store } = this.#parts
-    access.close(() => copyOfError(error))
-    this.#parts.fail(error)
+    const isFirstLoss = this.#cleanUp === undefined
+    if (isFirstLoss) {
+      access.close(() => copyOfError(error))
+      this.#parts.fail(error)
+    }
     // If it need not wait, the rest comes before the application's next use of the database.
     if (committer.isWriting) await store.written()
     if (type === 'cleared') return removeRemains?.()

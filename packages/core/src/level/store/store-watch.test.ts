@@ -45,6 +45,17 @@ describe.each([
     expect((await log.append('orders', 'Egmont')).firstSequence).toBe(2)
   })
 
+  it('a store that was cleared and closed takes a new log', async () => {
+    const root = create()
+    const first = await EventLog.open(root)
+    await first.append('orders', 'Faust')
+    await root.clear()
+    await root.close()
+    await using second = await EventLog.open(root)
+    await first.close()
+    expect((await second.append('orders', 'Egmont')).firstSequence).toBe(1)
+  })
+
   it('the log of a closed store leaves the next log alone', async () => {
     const root = create()
     const first = await EventLog.open(root)

@@ -36,6 +36,7 @@ export function watchStore(database: AnyDatabase, onLoss: (loss: StoreLoss) => v
   const onClear = (options: ClearOptions): void => {
     const covered = Object.values(keyspaces(prefix)).map((one) => covers(root, options, one))
     if (!covered.includes(true)) return
+    root.off('clear', onClear)
     const { limit = -1 } = options
     const isWhole = !covered.includes(false) && (limit < 0 || limit === Infinity)
     const error = new GoetheError(

@@ -238,12 +238,12 @@ export class Store {
     })
   }
 
-  /** Calls back once if the application closes or clears the database, until `release`. */
+  /** Calls back when the application first clears the database, and when it closes it, until `release`. */
   onLoss(listener: (loss: StoreLoss) => void): void {
     // The owner of a replica ends its log with a reason of its own.
     if (this.root.localCopy !== undefined) return
     this.#stopWatching = watchStore(this.#given, (loss) => {
-      this.#stopWatching?.()
+      if (loss.type === 'closed') this.#stopWatching?.()
       listener(loss)
     })
   }
