@@ -47,8 +47,21 @@ export interface SchemaWithOutput<Schema extends StandardSchemaV1 = StandardSche
   readonly upcasts?: readonly Upcast[] | undefined
 }
 
+/** Means the same as the schema alone. */
+interface PlainSchema {
+  readonly schema: StandardSchemaV1
+  readonly tags?: never
+  readonly upcasts?: never
+  readonly output?: never
+}
+
 /** What a program declares about one type of event. */
-export type SchemaDefinition = StandardSchemaV1 | VersionedSchema | TaggedSchema | SchemaWithOutput
+export type SchemaDefinition =
+  | StandardSchemaV1
+  | PlainSchema
+  | VersionedSchema
+  | TaggedSchema
+  | SchemaWithOutput
 
 interface Declared extends Partial<TaggedSchema & SchemaWithOutput> {
   readonly earlier?: readonly StandardSchemaV1[]
@@ -100,7 +113,9 @@ export class EventSchema {
     const given: Declared = isSchema(definition)
       ? { schema: definition, upcasts: [] }
       : (definition ?? {})
-    const { schema, tags, output, earlier, upcasts = (tags ?? output) && [] } = given
+    // Beside `schema` alone, an unknown property is probably a misspelled one.
+    const isPlain = Object.keys(given).length === 1
+    const { schema, tags, output, earlier, upcasts = (tags ?? output ?? isPlain) && [] } = given
     if (!isSchema(schema) && Array.isArray((schema as Declared | undefined)?.earlier)) {
       throw new ArgumentError(
         `The result of versions() cannot be the 'schema' of '${type}'. Spread it into the definition: ` +

@@ -174,8 +174,23 @@ test('the log keeps its other methods and properties', async () => {
   expect(log).toBeInstanceOf(EventLog)
 })
 
+test('{ schema } means the same as the schema alone', async () => {
+  const log = withSchemas(stored, { Paid: { schema: z.object({ cents: z.number().min(1) }) } })
+  await expect(log.append('a', { type: 'Paid', data: { cents: 0 } })).rejects.toThrow(ArgumentError)
+  await log.append('a', { type: 'Paid', data: { cents: 5 } })
+  const { data } = (await log.seek('a', 1))!
+  expectTypeOf(data).toEqualTypeOf<{ cents: number }>()
+  expect(data).toEqual({ cents: 5 })
+})
+
 test('what is not a schema is refused at once', () => {
-  for (const schema of [undefined, {}, { schema: {} }, { schema: orders.OrderPaid }, 'string']) {
+  for (const schema of [
+    undefined,
+    {},
+    { schema: {} },
+    { schema: orders.OrderPaid, upcast: [] },
+    'string',
+  ]) {
     expect(() => withSchemas(stored, { Odd: schema as never })).toThrow(
       "The schema of 'Odd' must be",
     )
