@@ -21,6 +21,7 @@ it.each([
   [new URL('https://server.invalid'), 'call connect'],
   ['goethe://server.invalid:1337', 'call connect'],
   ['s3://company/orders', "the option 'bucket'"],
+  ['S3://company/orders', "the option 'bucket'"],
   ['memory://', 'new MemoryLevel()'],
   ['sqlite::memory:', 'new MemoryLevel()'],
   ['file:./data', "without 'file:'"],

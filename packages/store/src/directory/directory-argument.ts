@@ -7,7 +7,7 @@ const inMemory =
   'For a log in memory, install memory-level and call EventLog.open(new MemoryLevel())'
 
 /** A scheme of one letter is a drive of Windows. */
-const address = /^(file:|[a-z][a-z\d+.-]+:(\/\/|:memory:))/
+const address = /^(file:|[a-z][a-z\d+.-]+:(\/\/|:memory:))/i
 
 /** Returns the path for the first argument of `openLog`. Throws an ArgumentError that names the right call. */
 export function checkDirectory(directory: string | URL): string {
