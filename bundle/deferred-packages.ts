@@ -49,6 +49,14 @@ function gettersOf(name: string): string {
       Object.defineProperty(exports, key, { enumerable: true, get: () => (loaded ??= load())[key] })`
 }
 
+/** grpc-js waits for a turn of the event loop before it connects. As in `nextTurn`, fake timers must not hold that back. */
+const realImmediate = `"use strict";
+function setImmediate(callback) {
+  const turn = process.getBuiltinModule('node:timers/promises').scheduler?.yield?.();
+  if (turn) turn.then(callback);
+  else globalThis.setImmediate(callback);
+}`
+
 async function writePackage(name: string, folder: string): Promise<void> {
   const file = `${fileNames[name]}.cjs`
   await build({
@@ -58,6 +66,7 @@ async function writePackage(name: string, folder: string): Promise<void> {
     format: 'cjs',
     platform: 'node',
     target: 'node20.19',
+    banner: name === '@grpc/grpc-js' ? { js: realImmediate } : {},
     plugins: [builtinsWithoutRequire],
   })
   await writeFile(join(folder, `load-${file}`), `module.exports = () => require('./${file}')\n`)

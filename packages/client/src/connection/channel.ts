@@ -9,6 +9,7 @@ import {
   credentials,
 } from '@grpc/grpc-js'
 import { ConnectFailure } from './connect-failure.js'
+import { checkHttp2Timers } from './http2-timers.js'
 import { isThisMachine } from './local-address.js'
 import { readingAhead } from './read-ahead.js'
 import type { CheckedConnectOptions, TlsOptions } from '../options.js'
@@ -44,6 +45,7 @@ export function grpcClient(address: string, options: CheckedConnectOptions): Grp
   }
   const target = `${local === undefined ? 'dns' : 'unix'}:${address}`
   const secured = readingAhead(channelCredentials(tls, ip), readAheadBytes)
+  void checkHttp2Timers()
   return new GrpcClient(target, secured, channelOptions)
 }
 

@@ -46,6 +46,8 @@ export type WarningCode =
   | 'GOETHE_WEAK_LOCK'
   | 'GOETHE_CORRECTED'
   | 'GOETHE_UPKEEP_FAILED'
+  // Tests
+  | 'GOETHE_FAKE_TIMERS'
   // The command line
   | 'GOETHE_LOST_QUOTES'
   | 'GOETHE_UNSAFE_COMMAND'
