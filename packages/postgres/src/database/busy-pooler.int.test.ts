@@ -18,7 +18,7 @@ describe.skipIf(!hasPgbouncer)('behind a pgbouncer that lets its clients wait', 
     return client
   }
 
-  /** From here on, time passes only in `pass`. */
+  /** From here on, time passes only in `pass`. The log can close only after `resume`, so checks before that are soft. */
   async function openStalled(how: 'paused' | 'saturated', deadlineMs: number) {
     const pgbouncer = await Pgbouncer.start(database.server, 'postgres')
     const admin = await connected(pgbouncer.address.replace(/postgres$/, 'pgbouncer'))
@@ -58,8 +58,8 @@ describe.skipIf(!hasPgbouncer)('behind a pgbouncer that lets its clients wait', 
       const store = postgresStore(pool, how)
       const calls = Promise.all([log.append('a', '1'), log.read('b').toArray(), store.readState()])
       await pass(25_000)
-      expect(await waiting()).toBe(max + 1)
-      expect(clients).toMatchObject({ opened: max + 1, closed: 0 })
+      expect.soft(await waiting()).toBe(max + 1)
+      expect.soft(clients).toMatchObject({ opened: max + 1, closed: 0 })
       await resume()
       expect(await calls).toMatchObject([{ firstSequence: 1 }, [], undefined])
     })
@@ -72,9 +72,9 @@ describe.skipIf(!hasPgbouncer)('behind a pgbouncer that lets its clients wait', 
           .toArray()
           .catch((error: unknown) => error)
         await pass(2000)
-        expect(await read).toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
+        expect.soft(await read).toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
       }
-      expect(await waiting()).toBe(max + 2)
+      expect.soft(await waiting()).toBe(max + 2)
       await resume()
       expect(await log.append('a', '1')).toMatchObject({ firstSequence: 1 })
     })
