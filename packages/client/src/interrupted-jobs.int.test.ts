@@ -677,6 +677,18 @@ describe('a web worker whose idle connections are dead', () => {
     expect((await next(deliveries)).event.text()).toBe('pay')
   })
 
+  it('runs a handler with a server that does not know lastAttemptAlone', async () => {
+    const takes: string[] = []
+    await connectWith((url, init) => {
+      if ((url as string).includes('/take?')) takes.push(url as string)
+      return fetch((url as string).replace('&lastAttemptAlone=', '&unknown='), init)
+    })
+    const worker = client.consumer('jobs', 'bank', lastAttempt)
+    await worker.run(() => void worker.close())
+    expect(takes[0]).toContain('&lastAttemptAlone=')
+    expect(takes[1]).toContain('&number=')
+  })
+
   it('numbers its takes again when another server may answer', async () => {
     const urls: string[] = []
     const deliveries = await connectWith(async (url, init) => {

@@ -36,6 +36,18 @@ function workerTests({ test }: Suite): void {
     assertEqual(await work(log, 'c', { orderBy: 'customer' }, run), [])
   })
 
+  test('a handler must expect redacted events', async ({ log }) => {
+    for (const topic of ['a', 'b', 'c']) await log.append(topic, { tags: ['job:1'] })
+    for (const topic of ['b', 'c'])
+      await log.redact(topic, { match: { tags: ['job:1'] }, reason: 'removed' })
+    const fail = (topic: string): Promise<string[]> =>
+      work(log, topic, { maxAttempts: 2, deadLetter: 'failed' }, { onError() {} }, () =>
+        Promise.reject(new TypeError('No data')),
+      )
+    assertEqual([await fail('a'), await work(log, 'b')], [[], []])
+    assertEqual(await fail('c'), ['GOETHE_FAILS_ON_REDACTED'])
+  })
+
   test("a topic that ends with '*' must exist", async ({ log }) => {
     await log.append('five*', 'hotel')
     assertEqual(await work(log, 'five*'), [])
@@ -157,11 +169,12 @@ async function work(
   topics: ReadTopics,
   options?: ConsumerOptions,
   run?: RunOptions,
+  handler: () => unknown = () => undefined,
 ): Promise<string[]> {
   const codes: string[] = []
   const onWarning = (text: string): void => void codes.push(codeOf(text))
   const worker = log.consumer(topics, 'worker', { onWarning, ...options })
-  const running = worker.run(() => undefined, run)
+  const running = worker.run(handler, run)
   await worker.idle()
   await worker.close()
   await running

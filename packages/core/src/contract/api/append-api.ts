@@ -87,7 +87,10 @@ export interface ScheduleOptions {
   readonly at?: Date | undefined
   /** The delay in milliseconds. It starts when the log stores the event, and follows the log's clock. */
   readonly delayMs?: number | undefined
-  /** Repeats the event by a pattern, such as '30 2 * * *'. `metadata.occurrence` has the time of each occurrence. */
+  /**
+   * Repeats the event by a pattern, such as '30 2 * * *'. `metadata.occurrence` has the time of each occurrence. An open
+   * log appends each occurrence, even if no worker has handled the previous one.
+   */
   readonly cron?: string | undefined
   /** The time zone of `cron`, such as 'Europe/Berlin'. An abbreviation such as 'BST' causes a warning. Default: 'UTC'. */
   readonly timeZone?: string | undefined

@@ -97,6 +97,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
       placesMax: this.#placesMax,
       onPermanent: this.#onPermanent,
       onDelivery: (delivery: Delivery) => this.#checks?.checkDelivery(delivery),
+      onFailure: (delivery: Delivery) => this.#checks?.checkFailure(delivery),
       turnOf: (event: LogEvent) => order?.handlers.enter(name, event, order.orderBy),
     }
     this.#loop = new HandlerLoop(source, handler, options)

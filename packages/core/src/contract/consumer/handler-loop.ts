@@ -37,6 +37,8 @@ interface HandledConsumer {
   onPermanent?(): void
   /** Called before the handler. */
   onDelivery?(delivery: Delivery): void
+  /** Called when the handler has failed. */
+  onFailure?(delivery: Delivery): void
 }
 
 declare const console: { error(...values: unknown[]): void }
@@ -232,6 +234,7 @@ export class HandlerLoop {
 
   #fail(delivery: Delivery, own: HandledDelivery, error: unknown): void {
     const wasSettled = own.isSettled
+    this.#consumer.onFailure?.(delivery)
     this.#report(error, own)
     if (wasSettled) return
     // `onError` may have settled the delivery, and cannot wait for that.

@@ -70,6 +70,14 @@ export class WorkerChecks {
     if (this.#unseenTag !== undefined) this.#checkTag(this.#unseenTag, event)
   }
 
+  checkFailure({ event }: Delivery): void {
+    if (!event.redacted) return
+    this.#warn(
+      'GOETHE_FAILS_ON_REDACTED',
+      "has failed on a redacted event, which has no data. To skip those, add 'if (event.redacted) return'",
+    )
+  }
+
   #checkList(sources: Map<string, CheckedTopics>): void {
     this.#letterSources = undefined
     const topics = topicsOfCursor(this.#topics)
