@@ -104,10 +104,10 @@ function commandTests({ test }: Suite): void {
         await decide(log, 'bookings', { ...count, ...options }, () => ({ type: 'Booked', tags }))
     })
 
-  test('a command must read the topic of the events that change its state', async ({ log }) => {
-    const evolve = (sum: number, { type }: LogEvent): number => sum + Number(type === 'Opened')
+  test('a command must read the topic of the events that match its query', async ({ log }) => {
+    const match = { types: ['Opened'], tags }
     assertEqual(await bookTwice(log, { in: ['courses', 'bookings'] }), [])
-    assertEqual(await bookTwice(log, { in: ['courses'], evolve }), [])
+    assertEqual(await bookTwice(log, { in: ['courses'], match }), [])
     assertEqual(await bookTwice(log, { in: ['courses'] }), ['GOETHE_UNREAD_TOPIC'])
   })
 

@@ -9,7 +9,7 @@ import { systemClock } from '../clock.js'
 import { retentionsOf } from '../removal/known-retentions.js'
 import { isFirstCheck, warn } from '../warnings/warn.js'
 import type { Basis } from './basis.js'
-import { type Definition, trialFold } from './trial-fold.js'
+import type { Definition } from './trial-fold.js'
 import { Turns } from './turns.js'
 
 /** An object that stands in for a log during one decision has that log under this key. */
@@ -47,7 +47,7 @@ export function warnOfRetention<State>(
   }
 }
 
-/** Call it after the write has been stored. It tries the first event of each type that a command appends. */
+/** Call it after the write has been stored. It checks one event of each type that a command appends. */
 export function warnOfUnreadTopic<State>(
   given: CheckedLog,
   ownTopic: string,
@@ -58,31 +58,31 @@ export function warnOfUnreadTopic<State>(
   const log = given[underlyingLog] ?? given
   const [scope, subject] = [scopeOf(log), nameOf(basis.definition)]
   const byType = new Map(events.map((event) => [(event as { type?: string }).type, event]))
+  // Two commands may share `evolve`. Their tags differ for each entity, so only their types count.
+  const wanted = JSON.stringify(basis.options.match, ['types'])
   for (const [type, event] of byType) {
-    if (!isFirstCheck('GOETHE_UNREAD_TOPIC', scope, `${type} ${subject}`)) continue
+    if (!isFirstCheck('GOETHE_UNREAD_TOPIC', scope, `${type} ${wanted} ${subject}`)) continue
     if (!wouldCount(basis, asStored(log, ownTopic, event))) continue
     warn(
       'GOETHE_UNREAD_TOPIC',
-      `A command has appended an event to topic '${ownTopic}' that would change its state, but 'in' leaves that ` +
+      `A command has appended an event to topic '${ownTopic}' that it also looks for, but 'in' leaves that ` +
         "topic out, so later commands ignore the event. Add the topic to 'in', or name the types that count in 'match'",
       { scope, subject },
     )
   }
 }
 
-/** An order may have the tag of its customer, and still mean nothing to a rule about customers. So `evolve` decides. */
+/** It does not try `evolve` on the event, because a program may rely on which events that function gets. */
 function wouldCount<State>(basis: Basis<State>, event: LogEvent | undefined): boolean {
+  if (event === undefined) return false
   const query = checkQuery(basis.options.match)
-  if (event === undefined || !matchesEvent(query, event)) return false
-  const stateAfter = (...events: LogEvent[]): string | undefined =>
-    trialFold(basis.definition, events, () => basis.state)
-  const [before, after] = [stateAfter(), stateAfter(event)]
-  // Only the types of the query tell whether a state that cannot be copied would change.
-  if (before === undefined) return query?.items.every(({ types }) => types !== undefined) === true
-  if (after === undefined || after === before) return false
-  // Without a query, `evolve` may count whatever its topics have. Then it treats an event without a type alike.
-  const { id, sequence, topic, payload } = event
-  return query !== undefined || after !== stateAfter(new LogEvent(id, sequence, topic, payload))
+  if (query !== undefined) return matchesEvent(query, event)
+  // Without a query, only the code tells which events the command expects.
+  const code = nameOf(basis.definition)
+  return (
+    event.type !== undefined &&
+    ["'", '"'].some((quote) => code.includes(quote + event.type + quote))
+  )
 }
 
 function asStored(log: CheckedLog, topic: string, event: unknown): LogEvent | undefined {

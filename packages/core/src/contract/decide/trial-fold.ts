@@ -10,10 +10,9 @@ export type Definition<State> = Pick<FoldOptions<State>, 'initial' | 'evolve'>
 export function trialFold<State>(
   definition: Definition<State>,
   events: readonly LogEvent[],
-  start: () => State = () => definition.initial(),
 ): string | undefined {
   try {
-    let { state } = copyState(start())
+    let { state } = copyState(definition.initial())
     for (const event of events) {
       state = definition.evolve(state, withCopiedFields(event))
       // Unhandled, the rejection of an async function would end the program.
