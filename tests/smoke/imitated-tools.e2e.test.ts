@@ -89,3 +89,34 @@ test('a server starts with the signals of happy-dom, which Node.js does not know
     process.exit()`
   expect(await outputOf(program, folder.path)).toBe('started\n')
 })
+
+const mockTimers = `(await import('node:test')).mock.timers.enable();`
+const loadOpenLog = `const { openLog } = await import('goethe');`
+
+test.for([
+  ['works if they come after the import', loadOpenLog + mockTimers, 'joined'],
+  ['warns if they come before the import', mockTimers + loadOpenLog, '[GOETHE_FAKE_TIMERS]'],
+  ['works with the remedy', `import 'node:http2';${mockTimers}${loadOpenLog}`, 'joined'],
+] as const)('joining a shared directory under fake timers %s', async ([, setUp, expected]) => {
+  await using folder = await tempFolder()
+  const program = `${setUp}
+    const end = console.warn = (text) => { console.log(text); process.exit() }
+    await openLog(process.argv[1], { shared: true })
+    const log = await openLog(process.argv[1], { shared: true })
+    await log.append('orders', 'Faust')
+    end('joined')`
+  expect(await outputOf(program, folder.path)).toContain(expected)
+})
+
+test('a client connects under fake timers', async () => {
+  await using folder = await tempFolder()
+  const program = `
+    import { connect, readConfig, startServer } from 'goethe'
+    const flags = { data: process.argv[1], 'http.port': 0, 'grpc.port': 0, 'log.level': 'error' }
+    const { addresses } = await startServer(readConfig({ flags }));
+    ${mockTimers}
+    const log = connect('goethe://127.0.0.1:' + addresses.grpc.port)
+    console.log((await log.append('orders', 'Faust')).firstSequence)
+    process.exit()`
+  expect(await outputOf(program, folder.path)).toBe('1\n')
+})

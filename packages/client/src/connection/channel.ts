@@ -1,6 +1,7 @@
 /** One grpc-js connection to one address. A lost connection is not used again. */
 import { isIP } from 'node:net'
 import { checkServerIdentity } from 'node:tls'
+import { MessageChannel } from 'node:worker_threads'
 import {
   type ChannelCredentials,
   type ChannelOptions,
@@ -64,10 +65,14 @@ export function connected(
 ): Promise<ConnectFailure | undefined> {
   const channel = client.getChannel()
   return new Promise((resolve) => {
+    // The port keeps the process alive. A connection without calls does not, and neither does a fake timer.
+    const { port1: port } = new MessageChannel()
+    port.ref()
     let isOver = false
     const end = (outcome: ConnectFailure | undefined | Promise<ConnectFailure>): void => {
       isOver = true
       stopTimer()
+      port.close()
       resolve(outcome)
     }
     const stopTimer = clock.setTimer(() => {
