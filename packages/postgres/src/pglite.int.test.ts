@@ -254,7 +254,9 @@ test('a closed database, or one in a worker, is refused at once', async () => {
   await expect(openPostgresLog(inWorker as never)).rejects.toThrow('PGliteWorker')
 })
 
-test('a retention before the first append is refused with the way out', async () => {
+test('a retention before the first append holds for the topic', async () => {
   const log = await emptyLog()
-  await expect(log.setRetention('a', { count: 1 })).rejects.toThrow('append its first event')
+  await log.setRetention('a', { count: 1 })
+  await log.append('a', 'first')
+  expect((await log.describe('a')).retention).toEqual({ count: 1 })
 })
