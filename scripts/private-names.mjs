@@ -13,7 +13,7 @@ export const privateNames = {
   },
 }
 
-const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
+const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_$'
 
 /** @param {string} code */
 export function withSharedPrivateNames(code) {
