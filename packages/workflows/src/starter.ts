@@ -45,6 +45,7 @@ export class Starter {
     const earlier = reuse || delayMs > 0 ? await this.#journal.load(id) : undefined
     const event = this.#catalog.startOf(workflow, id, input, {
       tags,
+      ...(delayMs > 0 && { delayedMs: delayMs }),
       ...(earlier?.started && { generation: earlier.generation + 1 }),
       // After a restore, the event starts its run again, which must have the same keys.
       ...(causeId !== undefined && { uid: uidOfTrigger(topic, causeId) }),
@@ -77,7 +78,10 @@ export class Starter {
         "starting() and startWithin() cannot reuse an id. Append or schedule an event instead, and start the run from it with the option 'on' of work()",
       )
     }
-    const start = this.#catalog.startOf(workflow, id, input, { tags })
+    const start = this.#catalog.startOf(workflow, id, input, {
+      tags,
+      ...(delayMs > 0 && { delayedMs: delayMs }),
+    })
     const event = delayMs > 0 ? withDelayMark(start) : start
     return {
       topic: this.#journal.topic,

@@ -71,3 +71,6 @@ export const describedEventsMax = 1000
 
 /** A sweep copies all failed attempts of a run with up to this many events. More might not fit into one write. */
 export const wholeCopyEvents = 200
+
+/** The dry runs that look for the winner of a race, before a worker warns of an operation that never ran. */
+export const checkedRivalsMax = 8

@@ -47,7 +47,7 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
 }
 
 /** A retried parent continues its child. If that has cleaned up, or the id belongs to another run, the id gets a counter. */
-async function begin(scope: Scope, startOf: (id: string) => Draft): Promise<Change> {
+async function begin(scope: Scope, startOf: (id: string) => Draft): Promise<Change | undefined> {
   const { name, writer } = scope
   const { id } = writer.state
   for (let count = 1; ; count++) {
@@ -61,12 +61,28 @@ async function begin(scope: Scope, startOf: (id: string) => Draft): Promise<Chan
     const { end } = earlier
     const wasCancelled = earlier.cancellation !== undefined || end?.type === 'Cancelled'
     if (end === undefined) return wasCancelled ? waiting(id, { ...data, isEnding: true }) : wait
-    if (end.type === 'Completed' && !hasGivenUp(earlier)) return wait
+    if (end.type === 'Completed' && !hasGivenUp(earlier)) {
+      if (mayUseResult(writer.state, earlier)) return wait
+      scope.stop(`The child '${childId}' ${wentOn}`)
+      return undefined
+    }
     // A sweep is about to remove its events. Under its old id, it keeps at least its keys.
     const isSwept = end.position < ((await writer.journal.lastSweep())?.before ?? 0n)
     if (isSwept) return merged([wait, { events: [startOf(childId)] }])
     return merged([wait, wasCancelled ? revived(earlier) : retried(earlier)])
   }
+}
+
+const wentOn =
+  "has caught its cancellation and gone on, so it may have skipped or undone work. Check all children that have 'isCancelIgnored', and retry the run again to accept their results. To prevent this, let a child throw an error named 'Cancelled' again"
+
+/** Only a person can tell what the result of a cancelled child is worth. A retry after the stop accepts it. */
+function mayUseResult(parent: RunState, { cancelledOperations, end }: RunState): boolean {
+  if (parent.isFormat1 || cancelledOperations.length === 0) return true
+  return parent.entries.some(
+    ({ type, id, data }) =>
+      type === 'Failed' && id > end!.id && data?.error.message.endsWith(wentOn),
+  )
 }
 
 function isOwnChild({ name, writer: { state } }: Scope, earlier: RunState): boolean {

@@ -2,25 +2,26 @@
 import type { Catalog } from '../catalog.js'
 import { type Change, continued, endedByCancellation } from '../journal/changes.js'
 import type { RunState } from '../journal/run-state.js'
+import type { RunData } from '../journal/stored-form.js'
 
 export function continuation(
   catalog: Catalog,
   state: RunState,
-  received: Record<string, string>,
+  continues: NonNullable<RunData['Started']['continues']>,
   input: unknown,
 ): Change {
   // Otherwise a function that ignores the error would go on forever.
   if (state.cancellation === 'delivered' || state.cancellation === 'repeated')
     return endedByCancellation(state)
   const { id, data } = state.started!
-  const { workflow, tags, parent, continues } = data!
+  const { workflow, tags, parent } = data!
   const origin = {
     tags,
     ...(parent && { parent }),
     // A random one would change the keys if a restore made the run continue once more.
     uid: state.uid ?? id.toString(36),
     generation: state.generation + 1,
-    continues: { since: continues?.since ?? String(id), received },
+    continues,
   }
   // If the subjects do not all fit, the input is most likely to come from the latest.
   return continued(

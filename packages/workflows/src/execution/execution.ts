@@ -12,7 +12,8 @@ import {
   merged,
   stopped,
 } from '../journal/changes.js'
-import { entryOfDraft } from '../journal/stored-form.js'
+import { firstStartOf } from '../journal/first-start.js'
+import { type RunData, entryOfDraft } from '../journal/stored-form.js'
 import { runBytesMax } from '../limits.js'
 import { copyOfValue } from '../values/value.js'
 import { continuation } from './continuation.js'
@@ -25,6 +26,7 @@ import { type Call, type Ending, Replay } from './replay/replay.js'
 import { runObject } from './run-object.js'
 import { type RunWriter, Superseded } from './run-writer.js'
 import { type Finished, RunningOperations } from './running-operations.js'
+import { warnOfSharedEvent } from './shared-events.js'
 import { warnOfUnawaited } from './unawaited.js'
 
 /** The worker, as an execution sees it. */
@@ -75,7 +77,9 @@ export class Execution {
     const stopListening = onAbort(signal, () => this.#running.fail(signal.reason))
     try {
       await this.#replay.begin()
-      return await this.#drive()
+      const isDone = await this.#drive()
+      warnOfSharedEvent(this.#replay.path, this.#writer.state, this.#settings)
+      return isDone
     } finally {
       stopListening()
       this.#running.abort(signal.reason ?? new Error('The run no longer waits for this step'))
@@ -241,20 +245,26 @@ export class Execution {
     if (shared.length < unsaved.length) await this.#write(unsaved)
     // Nobody replays a completed run.
     if ('value' in ending) this.#writer.reactions.length = 0
-    const { state } = this.#writer
+    const { state, journal } = this.#writer
     if ('value' in ending || 'input' in ending)
       await warnOfUnawaited(this.#replay, this.#writer, this.#settings)
-    const received = 'input' in ending ? await receivedEvents(state, this.#replay) : {}
-    await this.#writer.write(() => merged([...shared, this.#endOf(ending, received)]))
+    const continues =
+      'input' in ending
+        ? {
+            since: String(await firstStartOf(journal, state)),
+            received: await receivedEvents(state, this.#replay),
+          }
+        : undefined
+    await this.#writer.write(() => merged([...shared, this.#endOf(ending, continues)]))
     this.#host.onWrite()
     return true
   }
 
-  #endOf(ending: Ending, received: Record<string, string>): Change {
+  #endOf(ending: Ending, continues: RunData['Started']['continues']): Change {
     const { state } = this.#writer
     if ('value' in ending) return completed(state, ending.value)
     if ('input' in ending)
-      return continuation(this.#settings.catalog, state, received, ending.input)
+      return continuation(this.#settings.catalog, state, continues!, ending.input)
     // A loop that ignores each cancellation ends at the limit of operations.
     if ('stop' in ending)
       return state.cancellation === 'repeated'

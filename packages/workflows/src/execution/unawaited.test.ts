@@ -26,6 +26,21 @@ test.each<[string, string[], Workflow]>([
   ['a loop that skips an earlier event', ['has skipped'], bookUntil(3)],
   ['a loop that skips a later event', [], bookUntil(2)],
   ['a branch with a catch', [], thenRest((run) => helper(run).catch(() => undefined))],
+  [
+    'a step that never runs after Promise.all',
+    ['never ran'],
+    (run) =>
+      Promise.all([run.step('a', () => 1), run.step('b', () => 2)]).then(() => void mail(run)),
+  ],
+  [
+    'a race against finished work',
+    [],
+    async (run) => {
+      const work = run.step('work', () => 1)
+      await rest(run)
+      await Promise.race([work, mail(run)])
+    },
+  ],
   ['allSettled', [], (run) => Promise.allSettled([helper(run), mail(run)])],
   [
     'the loser of a race',

@@ -3,6 +3,7 @@ import type { EventQuery } from '@goethe/core'
 import { warn } from '@goethe/core/internal'
 import type { ReceivedEvent } from '../journal/received-event.js'
 import type { RunState } from '../journal/run-state.js'
+import { checkedRivalsMax } from '../tuning.js'
 import type { Settings } from './operation.js'
 import { beginningOf } from './repeated-waits.js'
 import { goesOnWithout } from './replay/lost-race.js'
@@ -22,7 +23,7 @@ export async function warnOfUnawaited(
       scope: catalog,
       subject: `${kind} ${started!.data!.workflow}`,
     })
-  const skipped = skippedWork(replay.path)
+  const skipped = await skippedWork(replay)
   if (skipped !== undefined)
     report(
       'skipped',
@@ -46,10 +47,18 @@ export async function warnOfUnawaited(
     )
 }
 
-/** The operations of the last turn never run. That may be meant if they race against a wait that is over already. */
-function skippedWork({ turns, turn }: Path): Begun | undefined {
-  const isOver = turns.some(({ cause, began }) => cause && !isWork(cause) && began.length === 0)
-  return isOver ? undefined : turn.began.find(isWork)
+/** The operations of the last turn never run. That is meant if they race against one that is over already. */
+async function skippedWork(replay: Replay): Promise<Begun | undefined> {
+  const { turns, turn } = replay.path
+  const work = turn.began.find(isWork)
+  if (work === undefined) return undefined
+  const rivals = turns.filter(({ cause, began }) => cause && began.length === 0)
+  if (rivals.some(({ cause }) => !isWork(cause!))) return undefined
+  for (const rival of rivals.slice(-checkedRivalsMax)) {
+    const dryRun = await replay.retrace(turns.filter((other) => other !== rival))
+    if (dryRun.ending === undefined && dryRun.hasReached(work.name)) return undefined
+  }
+  return work
 }
 
 /** A wait from before a loop can end while the loop is in a step. It then wins the next race, even against earlier events. */

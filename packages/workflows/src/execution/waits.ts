@@ -11,6 +11,7 @@ import { itemsOf } from '@goethe/core/internal'
 import { checkDelay } from '../checks.js'
 import { storedError } from '../errors.js'
 import { type Change, done, waiting } from '../journal/changes.js'
+import { firstStartOf } from '../journal/first-start.js'
 import { type ReceivedEvent, eventOfReceived } from '../journal/received-event.js'
 import type { Wait } from '../journal/run-state.js'
 import { storableValue } from '../values/value.js'
@@ -71,12 +72,11 @@ export function waitFor(
 }
 
 async function rangeOf(
-  { name, replay, writer: { state } }: Scope,
+  { name, replay, writer: { state, journal } }: Scope,
   given: WaitOptions['after'],
 ): Promise<Pick<Wait, 'after' | 'skip'>> {
   if (typeof given === 'bigint') return { after: String(given) }
-  const { id, data } = state.started!
-  const start = given === 'start' ? BigInt(data?.continues?.since ?? id) : 0n
+  const start = given === 'start' ? await firstStartOf(journal, state) : 0n
   const { after: previous, skip } = await beginningOf(state, replay, name)
   const after = previous > start ? previous : start
   return { ...(after > 0n && { after: String(after) }), ...(skip > 0 && { skip }) }

@@ -38,6 +38,8 @@ export interface RunData {
     generation?: number
     /** Only in the quiet start of a delayed run. */
     delay?: Delay
+    /** The `delayMs` with which the run was started. */
+    delayedMs?: number
     /** After `continueWith`: the id of the first start, and that of the last event of each repeated wait. */
     continues?: { since: string; received: Readonly<Record<string, string>> }
   }

@@ -1,5 +1,5 @@
 /** A redaction alone would miss the result of a step that is still running. So an erasure ends its runs first. */
-import { checkLabel } from '@goethe/core/internal'
+import { checkLabel, warn } from '@goethe/core/internal'
 import { UnknownRunError, erasure } from '../errors.js'
 import type { Journal } from '../journal/journal.js'
 import { aboutTags, draft, entryOf, runIdOf, runTag, waitTag } from '../journal/stored-form.js'
@@ -44,6 +44,7 @@ async function eraseRuns(job: Job, ids: Set<string>): Promise<void> {
   const children = new Set<string>()
   for (const id of ids) erased.add(id)
   await inParallel(ids, async (id) => {
+    await warnOfReusedId(job, id)
     await endRun(journal, id, erasure).catch((error: unknown) => {
       if (!(error instanceof UnknownRunError)) throw error
     })
@@ -53,6 +54,19 @@ async function eraseRuns(job: Job, ids: Set<string>): Promise<void> {
   })
   await eraseRuns(job, children)
   await redactRuns(journal, [...ids])
+}
+
+/** A redaction finds events by the id of their run, so it cannot spare a later run with that id. */
+async function warnOfReusedId({ journal, tag }: Job, id: string): Promise<void> {
+  const { started, generation, entries } = await journal.load(id)
+  if (generation === 1 || started?.data?.continues !== undefined) return
+  const tags = new Set([...aboutTags([tag]), waitTag(tag)])
+  if (entries.some((entry) => entry.tags.some((own) => tags.has(own)))) return
+  warn(
+    'GOETHE_REUSED_RUN_ERASED',
+    `The erasure also ends and erases run '${id}', because an earlier run with this id was about the tag. Start it again if it had not finished, and give the runs of different people different ids`,
+    { scope: journal, subject: id },
+  )
 }
 
 /** If a run has the tag only from the outcome of a child, the children that it started before that know nothing of it. */

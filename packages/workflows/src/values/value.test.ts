@@ -83,3 +83,8 @@ test('the limit counts bytes', () => {
   expect(storableValue('It', 'äö', 6)).toBe('äö')
   expect(() => storableValue('It', 'äöü', 6)).toThrow('at most 6 bytes of JSON, but has 8')
 })
+
+test('a response of fetch keeps its status', () => {
+  const response = new Response('paid', { status: 201, headers: { 'set-cookie': 'secret' } })
+  expect(stored(response)).toStrictEqual({ ok: true, status: 201, statusText: '' })
+})

@@ -59,6 +59,11 @@ class Copier {
         return new Set(this.#copyItems(value as Set<unknown>))
       case 'Map':
         return new Map(this.#copyItems(value as Map<unknown, unknown>) as [unknown, unknown][])
+      case 'Response': {
+        // A response of `fetch` has no own fields. Its address and its headers may have secrets.
+        const { ok, status, statusText } = value as Record<string, unknown>
+        return { ok, status, statusText }
+      }
       case 'Boolean':
       case 'Number':
       case 'String':

@@ -42,8 +42,8 @@ export interface ReplayOptions {
   readonly hasSites?: boolean
 }
 
-/** The result of `continueWith`, which the function must return. */
-const continuing = Symbol('continueWith')
+/** The result of `continueWith`, which the function must return. A symbol would fail in a wrapper that prints results. */
+const continuing = Object.freeze({})
 
 export class Replay<Operation extends Traits = Traits> {
   readonly path = new Path()
