@@ -2,6 +2,8 @@
  * Gives each test an empty log in the same schema. A new schema would cost more than most tests, because PostgreSQL
  * must create its routines, and each connection must compile and plan them. TRUNCATE would discard those plans too.
  */
+import { onTestFinished } from 'vitest'
+import { openPostgresLog } from '../../postgres/src/index.js'
 import type { TestDatabase } from '../../postgres/tests-support/test-database.js'
 import type { OpenLog } from './logs.js'
 
@@ -19,6 +21,9 @@ end $$`
 export function inReusedSchema(database: TestDatabase): OpenLog {
   return async (clock) => {
     await database.pool.query(emptyTables)
-    return database.open({ schema, clock })
+    // `database.open` would close the log before the test's workers stop, and a job that is under way would report that.
+    const log = await openPostgresLog(database.pool, { schema, clock })
+    onTestFinished(() => log.close())
+    return log
   }
 }
