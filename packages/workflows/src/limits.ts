@@ -14,7 +14,7 @@ export const progressBytesMax = 4000
 export const idBytesMax = 160
 export const nameBytesMax = 80
 
-/** An event has at most 64 tags: that of its run, those for the router, and those for `erase`. */
+/** An event has at most 64 tags: up to two of its run, those for the router, and those for `erase`. */
 export const waitQueriesMax = 16
 export const awaitedTypesMax = 6
 export const erasureTagsMax = 40

@@ -4,9 +4,10 @@ import { bytesOfText, warn } from '@goethe/core/internal'
 import type { Catalog } from './catalog.js'
 import { checkDelay, checkId } from './checks.js'
 import { delayed, unlessStarted, withDelayMark } from './journal/delayed-start.js'
+import { newUid } from './journal/identity.js'
 import { type Journal, unlessConflict } from './journal/journal.js'
 import type { RunState } from './journal/run-state.js'
-import { type Draft, entryOf, keyOf } from './journal/stored-form.js'
+import { type Draft, entryOf, keyOf, useTag, withUse } from './journal/stored-form.js'
 import type { StartOptions } from './workflows-api.js'
 
 export type StartArguments = readonly [
@@ -43,13 +44,15 @@ export class Starter {
     const { log, topic } = this.#journal
     const { tags, delayMs, reuse } = checkStart(id, options)
     const earlier = reuse || delayMs > 0 ? await this.#journal.load(id) : undefined
-    const event = this.#catalog.startOf(workflow, id, input, {
+    // After a restore, the event starts its run again, which must have the same keys.
+    const uid = causeId === undefined ? newUid() : uidOfTrigger(topic, causeId)
+    const start = this.#catalog.startOf(workflow, id, input, {
+      uid,
       tags,
       ...(delayMs > 0 && { delayedMs: delayMs }),
       ...(earlier?.started && { generation: earlier.generation + 1 }),
-      // After a restore, the event starts its run again, which must have the same keys.
-      ...(causeId !== undefined && { uid: uidOfTrigger(topic, causeId) }),
     })
+    const event = earlier?.started ? withUse(start, useTag(uid)) : start
     if (earlier?.started === undefined || (reuse && hasEnded(earlier, causeId))) {
       const after = earlier?.lastPosition
       const { events, schedule } =

@@ -163,7 +163,7 @@ export const mutants: readonly Mutant[] = [
     name: 'an erasure redacts a run without ending it',
     promise: erased,
     file: `${source}/runs/erase.ts`,
-    before: 'await endRun(journal, id, erasure)',
+    before: 'await endRun(journal, id, erasure, use)',
     after: 'await Promise.resolve(erasure)',
     tests: suite,
     title: 'in memory erase removes',

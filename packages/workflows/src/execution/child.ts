@@ -18,7 +18,7 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
     isWait: true,
     async advance(scope) {
       const { name, writer } = scope
-      const { id, started, operations } = writer.state
+      const { id, started, operations, use } = writer.state
       const wait = operations.get(name)?.wait
       if (wait !== undefined) {
         const end = await endOfChild(scope, wait)
@@ -27,7 +27,7 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
       }
       // With the parent's `uid`, a child that a restore makes start again has the same keys.
       const { tags, format, uid } = started!.data!
-      const origin = { tags, parent: { id, name }, format, uid }
+      const origin = { tags, parent: { id, name }, format, uid, ...(use && { parentUse: use }) }
       try {
         return await begin(scope, (childId) =>
           catalog.startOf(

@@ -14,10 +14,11 @@ export function continuation(
   if (state.cancellation === 'delivered' || state.cancellation === 'repeated')
     return endedByCancellation(state)
   const { id, data } = state.started!
-  const { workflow, tags, parent } = data!
+  const { workflow, tags, parent, parentUse } = data!
   const origin = {
     tags,
     ...(parent && { parent }),
+    ...(parentUse && { parentUse }),
     // A random one would change the keys if a restore made the run continue once more.
     uid: state.uid ?? id.toString(36),
     generation: state.generation + 1,

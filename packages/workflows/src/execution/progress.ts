@@ -1,7 +1,7 @@
 /** Stores the reports of one attempt of a step: the first at once, and later ones at growing intervals. */
 import { systemClock } from '@goethe/core'
 import { unlessConflict } from '../journal/journal.js'
-import { type Draft, draft, endTypes, runTag } from '../journal/stored-form.js'
+import { type Draft, draft, endTypes, runTag, withUse } from '../journal/stored-form.js'
 import { storableValue } from '../values/value.js'
 import { progressBytesMax } from '../limits.js'
 import { progressIntervalMs, progressIntervalShare } from '../tuning.js'
@@ -53,7 +53,7 @@ export class Progress {
     keepAlive()
     const { journal, state, view } = writer
     const unless = { match: { types: endTypes, tags: [runTag(state.id)] }, after: view.fence }
-    await unlessConflict(journal.log.append(journal.topic, event, { unless }))
+    await unlessConflict(journal.log.append(journal.topic, withUse(event, state.use), { unless }))
   }
 
   #pause(): Promise<void> {

@@ -42,13 +42,13 @@ export class RunWriter {
    */
   write(given: Change | (() => Change), others: readonly AppendEntry[] = []): Promise<boolean> {
     return this.#turns.run(async () => {
-      const { id, end } = this.state
+      const { end } = this.state
       if (end !== undefined || this.#isContinued) throw new Superseded()
       for (;;) {
         const [change, reactions] = this.#withReactions(
           typeof given === 'function' ? given() : given,
         )
-        const firstId = await this.journal.write(id, this.view, change, others)
+        const firstId = await this.journal.write(this.state, this.view, change, others)
         if (firstId !== undefined) {
           this.reactions.splice(0, reactions)
           return this.#apply(change, firstId)

@@ -12,6 +12,16 @@ const thenRest =
     branch(run)
     return rest(run)
   }
+const ship = async (run: Run, item: number): Promise<void> => {
+  for (const task of ['pick', 'pack', 'label', 'send']) await run.step(`${task}-${item}`, () => 1)
+}
+const thenReport =
+  (branch: (run: Run) => unknown): Workflow =>
+  async (run) => {
+    branch(run)
+    await run.step('count', () => 1)
+    await run.step('report', () => 1)
+  }
 const bookUntil =
   (order: number): Workflow =>
   async (run) => {
@@ -40,6 +50,28 @@ test.each<[string, string[], Workflow]>([
       await rest(run)
       await Promise.race([work, mail(run)])
     },
+  ],
+  [
+    'forEach before other steps',
+    ['the rest of that branch'],
+    thenReport((run) => [1, 2].forEach((item) => void ship(run, item))),
+  ],
+  [
+    'the unfinished loser of a race',
+    [],
+    (run) => Promise.race([ship(run, 1), run.step('a', () => 1)]),
+  ],
+  [
+    'an unfinished branch with a catch',
+    [],
+    thenReport((run) => ship(run, 1).catch(() => undefined)),
+  ],
+  [
+    'a loop in the background',
+    [],
+    thenReport(async (run) => {
+      for (;;) await run.step('beat', () => 1)
+    }),
   ],
   ['allSettled', [], (run) => Promise.allSettled([helper(run), mail(run)])],
   [

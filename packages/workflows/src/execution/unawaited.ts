@@ -7,7 +7,7 @@ import { checkedRivalsMax } from '../tuning.js'
 import type { Settings } from './operation.js'
 import { beginningOf } from './repeated-waits.js'
 import { goesOnWithout } from './replay/lost-race.js'
-import { type Begun, type Path, type Turn, hadEnded } from './replay/path.js'
+import { type Begun, type Path, type Turn, hadEnded, nearestCause } from './replay/path.js'
 import type { Replay } from './replay/replay.js'
 import type { RunWriter } from './run-writer.js'
 
@@ -28,6 +28,12 @@ export async function warnOfUnawaited(
     report(
       'skipped',
       `did not await '${skipped.name}', which therefore never ran. Await it, or call flows.start() in a step for work that must outlast the run`,
+    )
+  const abandoned = skipped === undefined ? await abandonedWork(replay) : undefined
+  if (abandoned !== undefined)
+    report(
+      'abandoned',
+      `did not await the branch of '${abandoned}', so the rest of that branch never runs. Await it, for example with Promise.all(items.map(…)) in place of forEach(). If the branch may stay unfinished, add .catch() to it`,
     )
   // After `continueWith`, the next generation gets such an event.
   const overtaken =
@@ -59,6 +65,19 @@ async function skippedWork(replay: Replay): Promise<Begun | undefined> {
     if (dryRun.ending === undefined && dryRun.hasReached(work.name)) return undefined
   }
   return work
+}
+
+/**
+ * A race awaits the promises of its losers, but nothing awaits that of a forgotten branch. A branch that only waits is
+ * meant to end with the run, and so is a single loop, such as a heartbeat.
+ */
+async function abandonedWork(replay: Replay): Promise<string | undefined> {
+  const work = [...replay.open.values()].filter(isWork)
+  if (work.length === 0) return undefined
+  const hasLoop = work.some((one) => nearestCause(one, ({ given }) => given === one.given))
+  const intended = replay.open.size - work.length + Number(hasLoop)
+  const { forgotten } = await replay.retrace(replay.path.turns)
+  return forgotten.size > intended ? work.at(-1)!.name : undefined
 }
 
 /** A wait from before a loop can end while the loop is in a step. It then wins the next race, even against earlier events. */

@@ -13,6 +13,7 @@ import {
   format,
   keyOf,
   waitTags,
+  withUse,
 } from './stored-form.js'
 
 export interface Change {
@@ -40,7 +41,7 @@ export function started(
   return draft(
     id,
     'Started',
-    { format, uid: newUid(), ...data },
+    { format, uid: data.uid ?? newUid(), ...data },
     aboutTags([...data.tags, ...inherited]),
   )
 }
@@ -158,7 +159,7 @@ function ended(run: RunState, end: Draft, outcome: Outcome, abandoned: readonly 
  * The tags that do not fit into the notice follow in prompts without an outcome.
  */
 function noticeForParent(run: RunState, outcome: Outcome): Draft[] {
-  const { parent, tags = [] } = run.started?.data ?? {}
+  const { parent, parentUse, tags = [] } = run.started?.data ?? {}
   if (parent === undefined) return []
   const origin = { name: parent.name, child: run.id }
   const subjects = hasData(outcome) ? run.subjects.slice(0, outcomeTagsMax) : tags
@@ -166,7 +167,7 @@ function noticeForParent(run: RunState, outcome: Outcome): Draft[] {
   for (let at = erasureTagsMax; at < subjects.length; at += erasureTagsMax) {
     notices.push(draft(parent.id, 'Woken', origin, aboutTags(subjects.slice(at))))
   }
-  return notices
+  return notices.map((notice) => withUse(notice, parentUse))
 }
 
 function hasData({ value, error }: Outcome): boolean {

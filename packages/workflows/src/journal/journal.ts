@@ -27,6 +27,7 @@ import {
   startTypes,
   sweptTag,
   withQuiet,
+  withUse,
 } from './stored-form.js'
 
 /** The consumer that gets the prompts. */
@@ -119,14 +120,15 @@ export class Journal {
    * Returns the id of the change's first event, or undefined after a conflict.
    */
   async write(
-    id: string,
+    { id, use }: RunState,
     view: View,
     change: Change,
     others: readonly AppendEntry[] = [],
   ): Promise<bigint | undefined> {
     const { events, schedule = [], unschedule } = change
     const unless = { match: promptsAndRecordsOf(id), after: view.fence }
-    const own = { topic: this.topic, payloads: events, unless, schedule, unschedule }
+    const payloads = events.map((event) => (runIdOf(event) === id ? withUse(event, use) : event))
+    const own = { topic: this.topic, payloads, unless, schedule, unschedule }
     const hasEffects =
       others.length > 0 ||
       schedule.length > 0 ||

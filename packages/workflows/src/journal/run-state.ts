@@ -11,6 +11,7 @@ import {
   promptTypes,
   recordTypes,
   subjectsOf,
+  useOf,
 } from './stored-form.js'
 
 export type End = Entry<'Completed' | 'Failed' | 'Cancelled'>
@@ -89,7 +90,13 @@ export class RunState {
 
   /** The tags by which `erase` finds this run, beginning with those of its start. */
   get subjects(): string[] {
-    return [...new Set(this.entries.flatMap(subjectsOf))]
+    const own = this.entries.filter((entry) => !this.isOtherUse(useOf(entry)))
+    return [...new Set(own.flatMap(subjectsOf))]
+  }
+
+  /** The tag `use:` of its start, which all its events with data must have too. */
+  get use(): string | undefined {
+    return this.started && useOf(this.started)
   }
 
   get uid(): string | undefined {
@@ -129,12 +136,17 @@ export class RunState {
     return this.waits.filter(({ dueAt, outcome }) => dueAt === undefined && outcome === undefined)
   }
 
+  /** True for the tag of another run with this id. A child of that run may send its outcome after this run's start. */
+  isOtherUse(use: string | undefined): boolean {
+    return use !== undefined && this.started !== undefined && use !== this.use
+  }
+
   apply(entry: Entry): void {
     this.entries.push(entry)
     this.lastPosition = entry.position
     if (countsForSize(entry)) this.bytes += entry.bytes
     for (const reaction of entry.reactions ?? []) this.reactions.add(reaction)
-    if (entry.data === undefined) this.isErased = true
+    if (entry.data === undefined && !this.isOtherUse(useOf(entry))) this.isErased = true
     if (promptTypes.includes(entry.type)) this.lastPromptPosition = entry.position
     if (entry.type === 'Started' || recordTypes.includes(entry.type)) {
       this.lastRecordId = entry.id

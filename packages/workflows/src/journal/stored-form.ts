@@ -32,6 +32,8 @@ export interface RunData {
     input?: unknown
     tags: readonly string[]
     parent?: { id: string; name: string }
+    /** The parent's tag `use:`, which the child's outcome needs. */
+    parentUse?: string
     /** Tells the run from others with its id. Its children and continuations share it. Format 1 lacks it. */
     uid?: string | undefined
     /** Counts the runs that have followed each other under this id. Default: 1. */
@@ -211,6 +213,19 @@ export function runTag(id: string): string {
 
 export function runIdOf({ tags }: { readonly tags: readonly string[] }): string | undefined {
   return tags.find((tag) => tag.startsWith('run:'))?.slice('run:'.length)
+}
+
+/** A redaction selects events only by their types and tags. This tag tells it one use of an id from the others. */
+export function useTag(uid: string): string {
+  return `use:${uid}`
+}
+
+export function useOf({ tags }: { readonly tags: readonly string[] }): string | undefined {
+  return tags.find((tag) => tag.startsWith('use:'))
+}
+
+export function withUse(event: Draft, use: string | undefined): Draft {
+  return use === undefined ? event : { ...event, tags: [...event.tags, use] }
 }
 
 /** Each sweep begins with an event that has this tag. */

@@ -2,79 +2,109 @@
 import { checkLabel, warn } from '@goethe/core/internal'
 import { UnknownRunError, erasure } from '../errors.js'
 import type { Journal } from '../journal/journal.js'
-import { aboutTags, draft, entryOf, runIdOf, runTag, waitTag } from '../journal/stored-form.js'
+import {
+  aboutTags,
+  draft,
+  entryOf,
+  runIdOf,
+  runTag,
+  useOf,
+  waitTag,
+} from '../journal/stored-form.js'
 import { endRun } from './steering.js'
 import { runsPerRedaction } from '../tuning.js'
 import { inParallel } from '../in-parallel.js'
 
 const { message: reason } = erasure
 
+/** Without `use`, it stands for all runs with the id. */
+interface Target {
+  readonly id: string
+  readonly use?: string | undefined
+}
+
 interface Job {
   readonly journal: Journal
   readonly tag: string
   /** The runs that it has begun to erase. */
-  readonly erased: Set<string>
+  readonly erased: Map<string, Target>
 }
 
-/** Returns the number of erased runs. */
+/** Returns the number of erased runs. Those with one id count once. */
 export async function erase(journal: Journal, tag: string): Promise<number> {
   checkLabel('A tag', tag)
   const { log, topic } = journal
   const match = { tags: aboutTags([tag]) }
-  const erased = new Set<string>()
+  const erased = new Map<string, Target>()
   // While a run is being erased, it may still pass the tag to its parent or to a new child.
   const eraseTagged = async (): Promise<void> => {
     const events = await journal.read({ match: [match, { tags: [waitTag(tag)] }] }).toArray()
-    const ids = events.flatMap((event) => runIdOf(event) ?? []).filter((id) => !erased.has(id))
-    if (ids.length === 0) return
-    await eraseRuns({ journal, tag, erased }, new Set(ids))
+    const targets = events.flatMap((event) => {
+      const id = runIdOf(event)
+      return id === undefined ? [] : { id, use: useOf(event) }
+    })
+    if (targets.every((target) => erased.has(nameOf(target)))) return
+    await eraseRuns({ journal, tag, erased }, targets)
     await eraseTagged()
   }
   await eraseTagged()
   // This removes the scheduled starts. One of them may have become a run meanwhile.
-  await log.redact(topic, { match, reason, keepTags: ['run', 'about'] })
+  await log.redact(topic, { match, reason, keepTags: ['run', 'use', 'about'] })
   await eraseTagged()
-  return erased.size
+  return new Set([...erased.values()].map(({ id }) => id)).size
 }
 
 /** Children go too, because their inputs come from the parent. A run loses its events only after its children have. */
-async function eraseRuns(job: Job, ids: Set<string>): Promise<void> {
-  if (ids.size === 0) return
+async function eraseRuns(job: Job, found: readonly Target[]): Promise<void> {
   const { journal, tag, erased } = job
+  const known = erased.size
+  for (const target of found) erased.set(nameOf(target), target)
+  const targets = [...erased.values()].slice(known)
+  if (targets.length === 0) return
   const children = new Set<string>()
-  for (const id of ids) erased.add(id)
-  await inParallel(ids, async (id) => {
-    await warnOfReusedId(job, id)
-    await endRun(journal, id, erasure).catch((error: unknown) => {
+  await inParallel(targets, async (target) => {
+    const { id, use } = target
+    if (use === undefined) await warnOfReusedId(job, id)
+    await endRun(journal, id, erasure, use).catch((error: unknown) => {
       if (!(error instanceof UnknownRunError)) throw error
     })
-    for (const child of await informedChildren(journal, id, tag)) {
-      if (!erased.has(child)) children.add(child)
-    }
+    for (const child of await informedChildren(journal, target, tag)) children.add(child)
   })
-  await eraseRuns(job, children)
-  await redactRuns(journal, [...ids])
+  await eraseRuns(
+    job,
+    [...children].map((id) => ({ id })),
+  )
+  await redactRuns(journal, targets)
 }
 
-/** A redaction finds events by the id of their run, so it cannot spare a later run with that id. */
+function tagsOf({ id, use }: Target): string[] {
+  return use === undefined ? [runTag(id)] : [runTag(id), use]
+}
+
+function nameOf(target: Target): string {
+  return JSON.stringify(tagsOf(target))
+}
+
+/** A redaction finds a run without the tag `use:` only by its id, so it cannot spare a later run with that id. */
 async function warnOfReusedId({ journal, tag }: Job, id: string): Promise<void> {
-  const { started, generation, entries } = await journal.load(id)
-  if (generation === 1 || started?.data?.continues !== undefined) return
+  const { use, entries, isErased } = await journal.load(id)
+  if (use === undefined || isErased) return
   const tags = new Set([...aboutTags([tag]), waitTag(tag)])
-  if (entries.some((entry) => entry.tags.some((own) => tags.has(own)))) return
+  if (entries.some((entry) => useOf(entry) === use && entry.tags.some((own) => tags.has(own))))
+    return
   warn(
     'GOETHE_REUSED_RUN_ERASED',
-    `The erasure also ends and erases run '${id}', because an earlier run with this id was about the tag. Start it again if it had not finished, and give the runs of different people different ids`,
+    `The erasure also ends and erases run '${id}', because the first run with this id was about the tag. Start it again if it had not finished, and give the runs of different people different ids`,
     { scope: journal, subject: id },
   )
 }
 
 /** If a run has the tag only from the outcome of a child, the children that it started before that know nothing of it. */
-async function informedChildren(journal: Journal, id: string, tag: string): Promise<string[]> {
+async function informedChildren(journal: Journal, target: Target, tag: string): Promise<string[]> {
   const tags = new Set([...aboutTags([tag]), waitTag(tag)])
   // The earlier generations of the run have had children too.
-  const tagged = [...tags].map((own) => ({ tags: [runTag(id), own] }))
-  const match = [{ types: ['Waiting'], tags: [runTag(id)] }, ...tagged]
+  const tagged = [...tags].map((own) => ({ tags: [...tagsOf(target), own] }))
+  const match = [{ types: ['Waiting'], tags: tagsOf(target) }, ...tagged]
   const entries = (await journal.read({ match }).toArray()).map(entryOf)
   entries.sort((one, other) => Number(one.id - other.id))
   const first = entries.findIndex((entry) => entry.tags.some((own) => tags.has(own)))
@@ -89,13 +119,13 @@ async function informedChildren(journal: Journal, id: string, tag: string): Prom
  * A sweep may have read a run before the first redaction. The prompt between the two fails its copy, unless that is
  * stored in time for the second.
  */
-async function redactRuns({ log, topic }: Journal, ids: readonly string[]): Promise<void> {
-  for (let at = 0; at < ids.length; at += runsPerRedaction) {
-    const part = ids.slice(at, at + runsPerRedaction)
-    const match = part.map((id) => ({ tags: [runTag(id)] }))
-    const prompts = part.map((id) => draft(id, 'Woken', { name: '' }))
-    await log.redact(topic, { match, reason, keepTags: ['run', 'about', 'wait'] })
+async function redactRuns({ log, topic }: Journal, targets: readonly Target[]): Promise<void> {
+  for (let at = 0; at < targets.length; at += runsPerRedaction) {
+    const part = targets.slice(at, at + runsPerRedaction)
+    const match = part.map((target) => ({ tags: tagsOf(target) }))
+    const prompts = part.map(({ id }) => draft(id, 'Woken', { name: '' }))
+    await log.redact(topic, { match, reason, keepTags: ['run', 'use', 'about', 'wait'] })
     await log.append(topic, prompts)
-    await log.redact(topic, { match, reason, keepTags: ['run'] })
+    await log.redact(topic, { match, reason, keepTags: ['run', 'use'] })
   }
 }

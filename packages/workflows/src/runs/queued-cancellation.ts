@@ -19,7 +19,7 @@ export async function endIfQueued(journal: Journal, id: string): Promise<void> {
     if (!(await isQueued(journal, run))) return
   }
   // After a conflict, the request takes its usual way.
-  await journal.write(id, viewOf(run, sweepId), endedInQueue(run))
+  await journal.write(run, viewOf(run, sweepId), endedInQueue(run))
 }
 
 /** A worker that has fetched the start may have begun it, without having told the log yet. */

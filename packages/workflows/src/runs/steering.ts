@@ -28,9 +28,16 @@ export async function cancelRun(
   return true
 }
 
-/** Ends a run without its function. Returns false if it has ended before. */
-export function endRun(journal: Journal, id: string, error: StoredError): Promise<boolean> {
-  return changeRun(journal, id, (run) => (run.end ? undefined : endedByCancellation(run, error)))
+/** Ends a run without its function. Returns false if it has ended before, or is another use of the id. */
+export function endRun(
+  journal: Journal,
+  id: string,
+  error: StoredError,
+  use?: string,
+): Promise<boolean> {
+  return changeRun(journal, id, (run) =>
+    run.end || run.isOtherUse(use) ? undefined : endedByCancellation(run, error),
+  )
 }
 
 export function retryRun(journal: Journal, id: string): Promise<boolean> {
@@ -54,6 +61,6 @@ async function changeRun(
     const run = await findAppendedRun(journal, id)
     const change = changeOf(run, before)
     if (change === undefined) return false
-    if ((await journal.write(id, viewOf(run, sweepId), change)) !== undefined) return true
+    if ((await journal.write(run, viewOf(run, sweepId), change)) !== undefined) return true
   }
 }

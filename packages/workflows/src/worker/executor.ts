@@ -95,11 +95,11 @@ export class Executor {
 
   /** If `cancel` has taken a begun run for a queued one, the run must still clean up. Returns true in that case. */
   async #reopen(run: RunState): Promise<boolean> {
-    const { id, end, started } = run
+    const { end, started } = run
     if (end?.type !== 'Cancelled' || !end.data?.wasQueued || started === undefined) return false
     const { id: sweepId = 0n, before = 0n } = (await this.#journal.lastSweep()) ?? {}
     if (end.position < before) return false
-    await this.#journal.write(id, { fence: run.lastPosition, loadedAfter: sweepId }, reopened(run))
+    await this.#journal.write(run, { fence: run.lastPosition, loadedAfter: sweepId }, reopened(run))
     return true
   }
 

@@ -8,18 +8,25 @@
  * Guards the promises that settle until the queue of microtasks is empty, or until the caller stops it. A rejected
  * promise that the function has both made and dropped in this turn stays unhandled, unless its error passes `isOurs`.
  * `dropped` collects the promises that nothing awaits, each with its error once it has one.
+ * `forgotten` collects those of them that are pending and follow no other promise, as that of an async function.
  */
 export function guardRejections(
   isOurs: (error: unknown) => boolean,
   dropped: Map<Promise<unknown>, unknown> = new Map(),
+  forgotten?: Set<Promise<unknown>>,
 ): () => void {
   const settled: Promise<unknown>[] = []
   let stopHooks = watchPromises({
     init(promise, parent) {
       dropped.set(promise, undefined)
+      if (parent === undefined) return void forgotten?.add(promise)
       dropped.delete(parent)
+      forgotten?.delete(parent)
     },
-    settled: (promise) => void settled.push(promise),
+    settled(promise) {
+      settled.push(promise)
+      forgotten?.delete(promise)
+    },
   })
   const stop = (): void => {
     stopHooks?.()
@@ -39,7 +46,7 @@ export function guardRejections(
 }
 
 interface Hooks {
-  init(promise: Promise<unknown>, parent: Promise<unknown>): void
+  init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void
   settled(promise: Promise<unknown>): void
 }
 

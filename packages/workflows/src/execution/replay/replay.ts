@@ -49,6 +49,8 @@ export class Replay<Operation extends Traits = Traits> {
   readonly path = new Path()
   /** The operations whose outcomes the function has not got yet. */
   readonly open = new Map<string, Begun<Operation>>()
+  /** In a dry run: the promises of the unfinished branches that nothing awaits. */
+  readonly forgotten = new Set<Promise<unknown>>()
   ending: Ending | undefined
   /** True if the function has called `continueWith`, and then returned something else or called it again. */
   hasDroppedContinuation = false
@@ -266,6 +268,7 @@ export class Replay<Operation extends Traits = Traits> {
       (thrown) =>
         this.#options.isDry || withCauses(thrown).some((error) => this.#errors.has(error)),
       this.#options.isDry ? this.#dropped : undefined,
+      this.#options.isDry ? this.forgotten : undefined,
     )
   }
 
