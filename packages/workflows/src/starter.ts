@@ -52,7 +52,7 @@ export class Starter {
       ...(delayMs > 0 && { delayedMs: delayMs }),
       ...(earlier?.started && { generation: earlier.generation + 1 }),
     })
-    const event = earlier?.started ? withUse(start, useTag(uid)) : start
+    const event = reuse ? withUse(start, useTag(uid)) : start
     if (earlier?.started === undefined || (reuse && hasEnded(earlier, causeId))) {
       const after = earlier?.lastPosition
       const { events, schedule } =

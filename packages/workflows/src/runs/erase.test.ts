@@ -2,14 +2,17 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
 import { fail, minute, setUp } from '../../tests-support/set-up.js'
 
-test("the erasure of an id's first run warns if it takes another person's run", async () => {
+test("the erasure of a run without 'reuse' warns if it takes another person's run", async () => {
   const warned = vi.spyOn(console, 'warn').mockReturnValue()
   onTestFinished(() => warned.mockRestore())
   const { deploy } = await setUp(inMemory)
   const { flows } = await deploy({ render: () => 1 })
   for (const user of [1, 2]) {
     await flows.run('render', 'own', undefined, { tags: ['user:1'], reuse: 'ended' })
-    await flows.run('render', 'shared', undefined, { tags: [`user:${user}`], reuse: 'ended' })
+    await flows.run('render', 'shared', undefined, {
+      tags: [`user:${user}`],
+      ...(user > 1 && { reuse: 'ended' }),
+    })
   }
   expect(await flows.erase('user:1')).toBe(2)
   expect(warned.mock.calls.flat()).toEqual([expect.stringContaining("erases run 'shared'")])
@@ -22,7 +25,6 @@ test.each([
 ])("an erasure spares another person's %s run with the same id", async (_, minutes) => {
   const { log, deploy } = await setUp(inMemory)
   const { flows, pass } = await deploy({
-    nothing: () => undefined,
     async echo(run, [name, isLast]: [string, boolean?]) {
       if (!isLast) return run.continueWith([name, true])
       // Its outcome comes after the next run has taken the parent's id.
@@ -45,7 +47,6 @@ test.each([
   const passMinutes = async (count: number): Promise<void> => {
     for (let passed = 0; passed < count; passed++) await pass(minute)
   }
-  await flows.run('nothing', 'r')
   await flows.start('render', 'r', ['lotte'], { tags: ['user:lotte'], reuse: 'ended' })
   await passMinutes(5)
   await flows.start('render', 'r', ['albert'], { reuse: 'ended', delayMs: 2 * minute })

@@ -94,7 +94,7 @@ async function warnOfReusedId({ journal, tag }: Job, id: string): Promise<void> 
     return
   warn(
     'GOETHE_REUSED_RUN_ERASED',
-    `The erasure also ends and erases run '${id}', because the first run with this id was about the tag. Start it again if it had not finished, and give the runs of different people different ids`,
+    `The erasure also ends and erases run '${id}', because the first run with this id was about the tag. Start it again if it had not finished, and pass 'reuse' also to the first start of an id`,
     { scope: journal, subject: id },
   )
 }
