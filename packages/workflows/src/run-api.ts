@@ -12,7 +12,7 @@ import type {
   NewEventOf,
   StoredEventOf,
 } from '@goethe/core'
-import type { IfChanged, Stored as StoredValue } from './values/stored-type.js'
+import type { IfChanged, Stored } from './values/stored-type.js'
 
 /** The first argument of a workflow. On a log with schemas, write `Run<typeof log>` to get typed events. */
 export type Run<Log = BasicLogApi> = TypedRun<EventTypeOf<Log>, StoredEventOf<Log>, NewEventOf<Log>>
@@ -21,7 +21,7 @@ export type Run<Log = BasicLogApi> = TypedRun<EventTypeOf<Log>, StoredEventOf<Lo
  * Each method is an operation: the journal stores its outcome under its name, and a replay gets that outcome again.
  * A repeated name gets a counter. The function must await nothing but operations, and combinations of them.
  */
-export interface TypedRun<Type extends string, Stored, Appended> {
+export interface TypedRun<Type extends string, Received, Appended> {
   readonly id: string
   /** The version that the workflow had when the run was started. */
   readonly version: number
@@ -30,7 +30,7 @@ export interface TypedRun<Type extends string, Stored, Appended> {
     name: IfChanged<Value, string>,
     work: (step: Step) => Value | PromiseLike<Value>,
     options?: StepOptions,
-  ): Promise<StoredValue<Value>>
+  ): Promise<Stored<Value>>
   /** Calls `work` at least once, retries it if it throws, and stores one result. */
   step<Value>(
     name: string,
@@ -43,7 +43,7 @@ export interface TypedRun<Type extends string, Stored, Appended> {
   decide<State, const Match extends AnyQuery = undefined>(
     name: string,
     topic: string,
-    options: RunDecideOptions<State, Matching<Stored, Match>, KnownQuery<Match, Type>>,
+    options: RunDecideOptions<State, Matching<Received, Match>, KnownQuery<Match, Type>>,
     callback: (state: State) => Decision<Appended, Type> | PromiseLike<Decision<Appended, Type>>,
   ): Promise<Appended[]>
   /** Waits by the log's clock. */
@@ -53,13 +53,13 @@ export interface TypedRun<Type extends string, Stored, Appended> {
     name: string,
     match: KnownQuery<Match, Type>,
     options?: WaitOptions & { timeoutMs?: undefined },
-  ): Promise<Matching<Stored, Match>>
+  ): Promise<Matching<Received, Match>>
   /** With `timeoutMs`, it returns null if no event has come in that time. */
   waitFor<const Match extends EventQuery>(
     name: string,
     match: KnownQuery<Match, Type>,
     options: WaitOptions,
-  ): Promise<Matching<Stored, Match> | null>
+  ): Promise<Matching<Received, Match> | null>
   /** Starts a run of the workflow with this function, and returns its result. */
   child<Input, Result>(
     name: string,
