@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { mayInAll } from '../server/cursors.js'
 import { Dialog } from '../parts/dialog.js'
 import type { Cursor } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
@@ -12,11 +13,11 @@ interface HoldActionProps {
   readonly onChange: () => void
 }
 
-/** The button that sets or releases the hold of a consumer. Whoever may see a consumer has the right for that. */
+/** The button that sets or releases the hold of a consumer. Only administrators get it, because a release can lose jobs. */
 export function HoldAction({ cursor, onChange }: HoldActionProps): JSX.Element | null {
   const { topic, consumer } = cursor
   const [hold, setHold] = useState<boolean>()
-  if (purposeOf(cursor) !== undefined) return null
+  if (purposeOf(cursor) !== undefined || !mayInAll('admin', cursor)) return null
   const store = async (): Promise<void> => {
     const path = pathOf(['v1', 'topics', topic, 'cursors', consumer, 'hold'])
     await call(path, { method: 'POST', body: { hold } })
