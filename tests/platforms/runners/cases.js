@@ -39,7 +39,10 @@ export function testLog(open, timers) {
       const topic = named('orders')
       async function ship(run, order) {
         expect(order).toStrictEqual({ item: 'Faust' })
-        return Promise.all([run.step('pack', () => order.item), run.step('bill', () => [new Date(0), Buffer.from('12')])])
+        return Promise.all([
+          run.step('pack', () => order.item),
+          run.step('bill', () => [new Date(0), Buffer.from('12')]),
+        ])
       }
       const flows = workflows(log, { ship })
       const worker = await flows.work()
@@ -47,7 +50,10 @@ export function testLog(open, timers) {
       const running = consumer.run(({ data }) => flows.start('ship', named('order'), data))
       await log.append(topic, { data: { item: 'Faust' } })
       await allIdle(log, [consumer, worker], patient)
-      expect(await flows.result(named('order'))).toStrictEqual(['Faust', [new Date(0), Buffer.from('12')]])
+      expect(await flows.result(named('order'))).toStrictEqual([
+        'Faust',
+        [new Date(0), Buffer.from('12')],
+      ])
       await Promise.all([consumer.close(), running, worker.close()])
     })
 
