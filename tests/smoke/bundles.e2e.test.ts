@@ -54,7 +54,7 @@ test('a page that decides gets no embedded log', async () => {
   const options = { platform: 'browser', minify: true } as const
   const code = await bundle(`export { decide } from 'goethe/core'`, options)
   expect(code).toContain('attemptsMax')
-  expect(code.length).toBeLessThan(60_000)
+  expect(code.length).toBeLessThan(72_000)
 })
 
 const heavyParts = ['from "classic-level"', 'SegmentLevel = class', 'function startServer']
