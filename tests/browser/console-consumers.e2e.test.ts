@@ -299,7 +299,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await button('Release events').click()
       await button('Release').click()
       await button('Hold events').waitFor()
-      await log.trim('faxes', { before: 4 })
+      expect(await log.trim('faxes', { before: 4 })).toMatchObject({ count: 3 })
       await open('')
       await link('2 jobs lost').click()
       await page.getByText('2 unfinished jobs, the last').waitFor()

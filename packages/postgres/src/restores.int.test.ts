@@ -76,7 +76,7 @@ describe.skipIf(!hasPostgres)('after a restore or a move', () => {
     const connectionString = await newDatabase(database)
     const pool = database.newPool({ connectionString })
     await pool.query(schemaSql({ schema }))
-    await expect(dump.restoreDespiteErrors(connectionString)).rejects.toThrow()
+    await expect(dump.restoreDespiteErrors(connectionString)).rejects.toThrow('duplicate key')
     // The next migration must not hide it.
     await pool.query(schemaSql({ schema }))
     await expect(database.open({ schema }, pool)).rejects.toMatchObject({

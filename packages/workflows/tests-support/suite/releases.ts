@@ -123,7 +123,7 @@ export function testReleases(open: OpenLog): void {
   })
 
   test('a cancellation passes an added step that is shielded, and the run cleans up', async () => {
-    const { log, deploy, typesIn } = await setUp(open)
+    const { deploy, typesIn } = await setUp(open)
     const order = (run: Run): Promise<unknown> => releaseAfter(run, awaitPayment(run, 1))
     const { flows, worker } = await deploy({ order })
     await flows.start('order', 'r')
