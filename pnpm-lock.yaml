@@ -41,6 +41,9 @@ importers:
       '@goethe/postgres':
         specifier: workspace:^
         version: link:../packages/postgres
+      '@goethe/projections':
+        specifier: workspace:^
+        version: link:../packages/projections
       '@goethe/protocol':
         specifier: workspace:^
         version: link:../packages/protocol
@@ -56,6 +59,9 @@ importers:
       classic-level:
         specifier: 3.0.0
         version: 3.0.0
+      memory-level:
+        specifier: 3.1.0
+        version: 3.1.0
 
   bundle:
     devDependencies:
