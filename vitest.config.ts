@@ -3,12 +3,12 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { consolePageForTests } from './scripts/console-page.mjs'
-import { isQuick, testFilesIn } from './scripts/quick-tests.mjs'
-import { root } from './scripts/run.mjs'
-import { sourcePaths } from './scripts/source-paths.mjs'
-import { sqlForTests } from './scripts/sql-module.mjs'
-import { partOf } from './scripts/test-parts.mjs'
+import { consolePageForTests } from './packages/console/build-page.mjs'
+import { isQuick, testFilesIn } from './scripts/test/quick-tests.mjs'
+import { root } from './scripts/support/run.mjs'
+import { sourcePaths } from './scripts/test/source-paths.mjs'
+import { sqlForTests } from './scripts/test/sql-module.mjs'
+import { partOf } from './scripts/test/test-parts.mjs'
 
 // Marks of test files, the longest first: a long one begun last would leave the other cores idle.
 const longest = [
@@ -46,7 +46,7 @@ const isChosen = (path: string) =>
   process.env['GOETHE_TEST_QUICK'] === 'true'
     ? isQuick(path)
     : (chosenParts?.includes(partOf(path)) ?? true)
-const leftOut = testFilesIn('packages', 'examples', 'scripts', 'tests').filter(
+const leftOut = testFilesIn('packages', 'examples', 'build-settings', 'scripts', 'tests').filter(
   (path) => !isChosen(path),
 )
 
@@ -71,9 +71,9 @@ const loadedByNode = (files: RegExp) => ({
 const onSources = { resolve: { alias: sourcePaths }, plugins: [consolePageForTests, sqlForTests] }
 
 const withSourceHooks = {
-  execArgv: ['--import', new URL('scripts/use-source-hooks.mjs', import.meta.url).href],
+  execArgv: ['--import', new URL('scripts/test/use-source-hooks.mjs', import.meta.url).href],
   server: loadedByNode(/\/packages\/[^/]+\/.*(?<!\.test|\/set-up)\.ts$/),
-  setupFiles: ['scripts/source-lines.mjs', 'tests/open-logs.ts'],
+  setupFiles: ['scripts/test/source-lines.mjs', 'tests/open-logs.ts'],
 }
 
 export default defineConfig({
@@ -113,7 +113,10 @@ export default defineConfig({
         test: {
           // Examples and servers use what users get: the built packages.
           name: 'built',
-          include: [...testsIn('examples', 'scripts', 'tests/!(released)'), ...without(leftOut)],
+          include: [
+            ...testsIn('examples', 'build-settings', 'scripts', 'tests/!(released)'),
+            ...without(leftOut),
+          ],
           server: loadedByNode(/\/(bundle|packages\/[^/]+)\/dist\/.*\.js$/),
           globalSetup: ['tests/server/precompile.ts'],
           // These start processes and wait for them, each of which waits for its turn on a machine
@@ -128,7 +131,7 @@ export default defineConfig({
     maxWorkers: availableParallelism() + 2,
     // Little of what a test creates outlives it, and the other workers keep the other cores busy.
     execArgv: ['--max-semi-space-size=64', '--initial-old-space-size=400', '--single-threaded-gc'],
-    setupFiles: ['packages/core/tests-support/set-up.ts', 'scripts/explain-failures.mjs'],
+    setupFiles: ['packages/core/tests-support/set-up.ts', 'scripts/test/explain-failures.mjs'],
     // Each process that a test starts would read these certificates first. Only npm needs them.
     env: {
       NODE_EXTRA_CA_CERTS: '',

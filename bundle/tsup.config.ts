@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url'
 import { type Options, defineConfig } from 'tsup'
 import manifest from '../package.json' with { type: 'json' }
-import { classNames } from '../scripts/class-names.mjs'
-import { consolePage } from '../scripts/console-page.mjs'
+import { classNames } from '../build-settings/class-names.mjs'
+import { consolePage } from '../packages/console/build-page.mjs'
 import { checkedLevelDb } from './checked-leveldb.js'
 import { deferredPackages } from './deferred-packages.js'
 import { additions, forNode, postgres, web } from './entries.mjs'

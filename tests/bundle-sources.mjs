@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
-import { root } from '../scripts/run.mjs'
+import { root } from '../scripts/support/run.mjs'
 
 /**
  * Bundles the `main.ts` of a folder of tests with the sources of the packages. Resolves with the path of the program.

@@ -1,4 +1,4 @@
-const script = new URL('../../scripts/other-node.mjs', import.meta.url)
+const script = new URL('../../scripts/programs/other-node.mjs', import.meta.url)
 
 /** Resolves with the program of Node.js 24 or later. On an older one, it fetches the version that the tests use. */
 export async function newerNode(): Promise<string> {

@@ -9,7 +9,7 @@ import {
   PostgresServer,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
-import { root, run } from '../../scripts/run.mjs'
+import { root, run } from '../../scripts/support/run.mjs'
 
 const example = join(import.meta.dirname, 'prisma')
 

@@ -25,7 +25,14 @@ describe('the Dockerfile', () => {
   })
 
   test('the sources of the bundle are not ignored', () => {
-    const needed = ['bundle', 'packages', 'scripts', 'tsconfig.base.json', 'pnpm-lock.yaml']
+    const needed = [
+      'build-settings',
+      'bundle',
+      'packages',
+      'scripts',
+      'tsconfig.base.json',
+      'pnpm-lock.yaml',
+    ]
     expect(ignored).toEqual(expect.arrayContaining(needed.map((path) => `!${path}`)))
   })
 

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import type { Options } from 'tsup'
-import { packageConfig } from '../../scripts/package-config.mjs'
-import { privateNames } from '../../scripts/private-names.mjs'
+import { packageConfig } from '../../build-settings/package-config.mjs'
+import { privateNames } from '../../scripts/build/private-names.mjs'
 
 const web = { web: 'src/web/index.ts' }
 /** Programs get instances of these. The bundler makes them anonymous, so they have the names of their variables. */

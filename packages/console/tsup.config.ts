@@ -1,4 +1,4 @@
-import { consolePage } from '../../scripts/console-page.mjs'
-import { packageConfig } from '../../scripts/package-config.mjs'
+import { consolePage } from './build-page.mjs'
+import { packageConfig } from '../../build-settings/package-config.mjs'
 
 export default packageConfig({ index: 'src/index.ts' }, { esbuildPlugins: [consolePage] })

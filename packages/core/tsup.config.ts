@@ -1,4 +1,4 @@
-import { packageConfig } from '../../scripts/package-config.mjs'
+import { packageConfig } from '../../build-settings/package-config.mjs'
 
 const entry = {
   index: 'src/index.ts',

@@ -1,9 +1,9 @@
 import { cpSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fetchPackage } from '../fetch-package.mjs'
-import { fetchNode } from '../other-node.mjs'
-import { root, run } from '../run.mjs'
-import { cacheFolder } from '../unless-done.mjs'
+import { fetchPackage } from '../programs/fetch-package.mjs'
+import { fetchNode } from '../programs/other-node.mjs'
+import { root, run } from '../support/run.mjs'
+import { cacheFolder } from '../support/unless-done.mjs'
 
 /** @typedef {import('./container-tools.mjs').ContainerTools} ContainerTools */
 

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { run } from '../run.mjs'
-import { cacheFolder } from '../unless-done.mjs'
+import { run } from '../support/run.mjs'
+import { cacheFolder } from '../support/unless-done.mjs'
 
 /** Runs buildah and podman with their own images and containers in the cache folder. */
 export class ContainerTools {

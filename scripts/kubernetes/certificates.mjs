@@ -1,6 +1,6 @@
 // Creates the certificates of an API server and its clients with openssl.
 import { join } from 'node:path'
-import { run } from '../run.mjs'
+import { run } from '../support/run.mjs'
 
 /**
  * Writes certificates for an authority (ca), a server (server) and an administrator (admin), as

@@ -11,8 +11,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { installDebian } from '../install-debian.mjs'
-import { Skip, root, run } from '../run.mjs'
+import { installDebian } from '../programs/install-debian.mjs'
+import { Skip, root, run } from '../support/run.mjs'
 
 const version = '1.20.2'
 const electorSources = join(root, 'packages/cluster/tests-support/client-go')

@@ -1,6 +1,6 @@
 // Builds the recipe for browser-level with Vite and esbuild, and runs both pages in Chromium.
-import { installDebian } from '../install-debian.mjs'
-import { run } from '../run.mjs'
+import { installDebian } from '../programs/install-debian.mjs'
+import { run } from '../support/run.mjs'
 import { copyPrograms, newProject, recipe, writeFiles } from './project.mjs'
 
 const chromium = '/usr/bin/chromium'

@@ -4,10 +4,10 @@
 //     npm run platforms                       all steps
 //     npm run platforms -- yarn wine          only these
 //     npm run platforms -- yarn --keep DIR    keeps the projects, in a folder outside the clone
-import '../check-node.mjs'
+import '../support/check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
-const { setUpTools } = await import('../set-up.mjs')
+const { setUpTools } = await import('../build/set-up.mjs')
 const { pack } = await import('../smoke/project.mjs')
 const { runChecks } = await import('../smoke/run-checks.mjs')
 const { checks } = await import('./checks.mjs')

@@ -1,7 +1,7 @@
 // The project of a user who has installed the packed package beside one tool.
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { root } from '../run.mjs'
+import { root } from '../support/run.mjs'
 import { install, packedIn } from '../smoke/project.mjs'
 
 /**

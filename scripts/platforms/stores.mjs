@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { existsSync, mkdirSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
-import { run } from '../run.mjs'
+import { run } from '../support/run.mjs'
 import { copyPrograms, newProject, recipe, writeFiles } from './project.mjs'
 
 const stores = {

@@ -1,7 +1,7 @@
 // Runs the recipes of the page on testing, and tests/platforms/runners, under Vitest and Jest.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { run } from '../run.mjs'
+import { run } from '../support/run.mjs'
 import { copyPrograms, newProject, recipe, writeFiles } from './project.mjs'
 
 const page = 'docs/2-build/testing.md'

@@ -1,5 +1,5 @@
 // Compiles a program that passes payloads to web APIs. Since TypeScript 5.7, Uint8Array has a type parameter.
-import { run } from '../run.mjs'
+import { run } from '../support/run.mjs'
 import { copyPrograms, newProject, writeFiles } from './project.mjs'
 
 const versions = ['5.6.3', '5.9.3', '7.1.2']

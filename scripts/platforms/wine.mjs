@@ -1,9 +1,9 @@
 // Runs the tour on Node.js for Windows, under Wine.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { installCondaProgram } from '../conda-programs.mjs'
-import { installDebian } from '../install-debian.mjs'
-import { run } from '../run.mjs'
+import { installCondaProgram } from '../programs/conda-programs.mjs'
+import { installDebian } from '../programs/install-debian.mjs'
+import { run } from '../support/run.mjs'
 import { newProject } from './project.mjs'
 import { copyTour, summaryOf } from './tour.mjs'
 

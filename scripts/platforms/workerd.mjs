@@ -6,7 +6,7 @@ import { connect, createServer } from 'node:net'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream'
 import { withServer } from '../smoke/server-process.mjs'
-import { startTemporaryPostgres } from '../temporary-postgres.mjs'
+import { startTemporaryPostgres } from '../programs/temporary-postgres.mjs'
 import { copyPrograms, newProject, recipe, writeFiles } from './project.mjs'
 
 const workerd = 'workerd@1.20261211.1'

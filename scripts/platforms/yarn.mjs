@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { run } from '../run.mjs'
+import { run } from '../support/run.mjs'
 import { install, packedIn } from '../smoke/project.mjs'
-import { startTemporaryPostgres } from '../temporary-postgres.mjs'
+import { startTemporaryPostgres } from '../programs/temporary-postgres.mjs'
 import { emptyProject, recipe, writeFiles } from './project.mjs'
 import { copyTour, summaryOf } from './tour.mjs'
 

@@ -1,7 +1,7 @@
 // Checks that the manual is complete in the package `goethe`.
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
-import { root } from '../run.mjs'
+import { root } from '../support/run.mjs'
 
 /**
  * Returns the links to pages and pictures that are not packed. In the README, every link counts.

@@ -1,8 +1,8 @@
 // Checks that a checkout is ready to be published.
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { root, run } from '../run.mjs'
-import { packages } from '../set-up.mjs'
+import { root, run } from '../support/run.mjs'
+import { packages } from '../build/set-up.mjs'
 
 /**
  * @typedef {object} ReleaseState

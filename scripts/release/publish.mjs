@@ -1,7 +1,7 @@
 // Packs the packages, and hands the files to npm.
 import { join } from 'node:path'
-import { run } from '../run.mjs'
-import { packages, pnpm } from '../set-up.mjs'
+import { run } from '../support/run.mjs'
+import { packages, pnpm } from '../build/set-up.mjs'
 import { deadLinks } from './dead-links.mjs'
 
 /** @typedef {{ name: string, version: string, filename: string, files: { path: string }[] }} Tarball */

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { cpSync, existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { root, run } from '../run.mjs'
-import { startTemporaryPostgres } from '../temporary-postgres.mjs'
+import { root, run } from '../support/run.mjs'
+import { startTemporaryPostgres } from '../programs/temporary-postgres.mjs'
 import { commandIn, install } from './project.mjs'
 import { withServer } from './server-process.mjs'
 

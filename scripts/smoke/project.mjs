@@ -1,7 +1,7 @@
 // The project of a user who has installed the packed package.
 import { copyFileSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { root, run } from '../run.mjs'
+import { root, run } from '../support/run.mjs'
 
 const snippets = join(root, 'examples/snippets')
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { step } from '../step.mjs'
+import { step } from '../support/step.mjs'
 
 /** @typedef {Record<string, [title: string, work: (folder: string) => Promise<string>]>} Checks */
 
@@ -13,7 +13,7 @@ import { step } from '../step.mjs'
  *
  * @param {Checks} checks
  * @param {object} options
- * @param {() => Promise<import('../step.mjs').StepReport[]>} options.setUp
+ * @param {() => Promise<import('../support/step.mjs').StepReport[]>} options.setUp
  * @param {(folder: string) => Promise<string>} options.pack
  * @param {boolean} [options.maySkip] whether a check that cannot run on this machine passes
  */

@@ -1,9 +1,9 @@
 // Runs tests/smoke/runtime.mjs in Node.js, Bun or Deno.
 import { copyFileSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { fetchPackage } from '../fetch-package.mjs'
-import { Skip, root, run } from '../run.mjs'
-import { cacheFolder } from '../unless-done.mjs'
+import { fetchPackage } from '../programs/fetch-package.mjs'
+import { Skip, root, run } from '../support/run.mjs'
+import { cacheFolder } from '../support/unless-done.mjs'
 import { commandIn } from './project.mjs'
 import { withServer } from './server-process.mjs'
 

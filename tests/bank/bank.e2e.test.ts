@@ -1,7 +1,7 @@
 /** More seeds: `npm run bank`. */
 import { expect, test } from 'vitest'
-import { buildReleasedWorkflows, hasLastRelease } from '../../scripts/released-engine.mjs'
-import { run } from '../../scripts/run.mjs'
+import { buildReleasedWorkflows, hasLastRelease } from '../../scripts/programs/released-engine.mjs'
+import { run } from '../../scripts/support/run.mjs'
 import { bundleSources } from '../bundle-sources.mjs'
 
 const program = await bundleSources('bank')

@@ -12,7 +12,7 @@ import { connect } from '@goethe/client'
 import { workflows } from '@goethe/workflows'
 import { chromium } from 'playwright-core'
 import { decode } from '../../examples/data/columns.mjs'
-import { startTemporaryPostgres } from '../../scripts/temporary-postgres.mjs'
+import { startTemporaryPostgres } from '../../scripts/programs/temporary-postgres.mjs'
 
 /** @param {string} path */
 const inRoot = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url))

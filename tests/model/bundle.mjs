@@ -1,7 +1,7 @@
 // Bundles the model with the sources of the packages.
 import { existsSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
-import { root } from '../../scripts/run.mjs'
+import { root } from '../../scripts/support/run.mjs'
 import { bundleSources } from '../bundle-sources.mjs'
 
 /**

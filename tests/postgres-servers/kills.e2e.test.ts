@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { hasPostgres } from '../../packages/postgres/tests-support/postgres-server.js'
-import { run } from '../../scripts/run.mjs'
+import { run } from '../../scripts/support/run.mjs'
 import { bundleSources } from '../bundle-sources.mjs'
 
 test.skipIf(!hasPostgres)(

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { releasedFiles } from '../../scripts/releases.mjs'
+import { releasedFiles } from '../../scripts/support/releases.mjs'
 import { promisesOfOperations } from './postgres-operations.js'
 import { broken } from './promises.js'
 

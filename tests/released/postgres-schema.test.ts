@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { schemaSql } from '../../packages/postgres/src/index.js'
-import { releasedFiles } from '../../scripts/releases.mjs'
+import { releasedFiles } from '../../scripts/support/releases.mjs'
 
 const withoutComments = (sql: string) => sql.replaceAll(/--.*/g, '').replaceAll(/\s+/g, ' ')
 

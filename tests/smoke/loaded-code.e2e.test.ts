@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
 import { entries } from '../../bundle/entries.mjs'
-import { root, run } from '../../scripts/run.mjs'
+import { root, run } from '../../scripts/support/run.mjs'
 
 const dist = join(root, 'bundle/dist')
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { hasEtcd } from '../../packages/cluster/tests-support/etcd-process.js'
 import { hasPostgres } from '../../packages/postgres/tests-support/postgres-server.js'
-import { run } from '../../scripts/run.mjs'
+import { run } from '../../scripts/support/run.mjs'
 import { bundleSources } from '../bundle-sources.mjs'
 
 async function oneRound(way: string): Promise<string> {

@@ -4,7 +4,7 @@ import {
   buildReleasedEngine,
   hasLastRelease,
   oldestRelease,
-} from '../../../scripts/released-engine.mjs'
+} from '../../../scripts/programs/released-engine.mjs'
 import { openPostgresLog, schemaSql } from '../src/index.js'
 import { hasPostgres } from './postgres-server.js'
 

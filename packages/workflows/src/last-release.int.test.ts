@@ -2,7 +2,10 @@
 import type { BasicLogApi, Clock } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
-import { buildReleasedWorkflows, hasLastRelease } from '../../../scripts/released-engine.mjs'
+import {
+  buildReleasedWorkflows,
+  hasLastRelease,
+} from '../../../scripts/programs/released-engine.mjs'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
 import { inMemory } from '../tests-support/logs.js'

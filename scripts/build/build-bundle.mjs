@@ -1,0 +1,48 @@
+// Builds the package `goethe` in bundle/dist. The examples need only its code, so the declarations
+// are a step of their own.
+import { readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { entries } from '../../bundle/entries.mjs'
+import { buildInputs } from './build-inputs.mjs'
+import { root, run } from '../support/run.mjs'
+import { cacheFolder, unlessDone } from '../support/unless-done.mjs'
+
+const folder = join(root, 'bundle')
+const dist = join(folder, 'dist')
+
+export const declarationFiles = Object.keys(entries).map((name) => join(dist, `${name}.d.ts`))
+
+/** Builds the code, unless it is up to date. */
+export function buildBundle() {
+  const names = [...Object.keys(entries), 'core-browser', 'main', 'health-check']
+  const outputs = names.map((name) => join(dist, `${name}.js`))
+  return unlessDone('bundle', inputs(), outputs, cacheFolder, async () => {
+    // Everything in this folder is packed, and the names of chunks change with their content, so
+    // old chunks must go.
+    rmSync(dist, { recursive: true, force: true })
+    await run(process.execPath, ['node_modules/tsup/dist/cli-default.js'], { cwd: folder })
+  })
+}
+
+/** Adds the declarations to the built code, unless they are up to date. */
+export function declareBundle() {
+  return unlessDone('bundle declarations', inputs(), declarationFiles, cacheFolder, async () => {
+    // This module loads before the tools are installed.
+    const { writeDeclarations } = await import('../../build-settings/declarations.mjs')
+    const config = readFileSync(join(root, 'tsconfig.base.json'), 'utf8')
+    const { paths } = JSON.parse(config.replaceAll(/^ *\/\/.*$/gm, '')).compilerOptions
+    await writeDeclarations(folder, entries, {
+      inlined: ['@standard-schema/spec', 'typed-emitter'],
+      paths: { ...paths, pino: ['bundle/pino.ts'] },
+    })
+    for (const file of declarationFiles) {
+      const [, name] = /^import .* from '(@goethe\/.*)'/m.exec(readFileSync(file, 'utf8')) ?? []
+      if (name) throw new Error(`${file} imports ${name}, which users lack: mark its use @internal`)
+    }
+  })
+}
+
+function inputs() {
+  const own = ['package.json', 'scripts/build/build-bundle.mjs'].map((path) => join(root, path))
+  return [...buildInputs(folder, join(root, 'packages')), ...own]
+}

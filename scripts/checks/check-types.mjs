@@ -1,0 +1,45 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
+import { dirname, join, relative } from 'node:path'
+import { releasedFiles } from '../support/releases.mjs'
+import { root, runTool } from '../support/run.mjs'
+import { members } from '../build/set-up.mjs'
+
+// Each checker computes the types that it needs for itself, so four need twice the CPU time of one.
+const checkers = availableParallelism() > 4 ? '4' : '1'
+
+/**
+ * Runs tsc on the projects of the workspace, and throws with the errors of all of them. Programs that
+ * use a release are also checked against its declarations.
+ */
+export async function checkTypes() {
+  const projects = members()
+    .map((folder) => join(folder, 'tsconfig.json'))
+    .filter((path) => existsSync(path) && !isPartOfRoot(path))
+  projects.push(...releasedFiles('tsconfig.json'))
+  /** @type {string[]} */
+  const errors = []
+  for (const project of projects) {
+    const checked = runTool(
+      'typescript-7/bin/tsc',
+      ['--project', project, '--checkers', checkers],
+      { yielding: true },
+    )
+    await checked.catch((error) => errors.push(error.message))
+  }
+  if (errors.length > 0) throw new Error(errors.join('\n'))
+  return `${projects.length} projects`
+}
+
+/**
+ * Returns whether the project in the root checks the same files with the same types: those of a
+ * package that needs Node.js, the benchmarks, and the programs of releases. Their own projects are for
+ * builds and for editors.
+ *
+ * @param {string} path
+ */
+function isPartOfRoot(path) {
+  const isIncluded = /^(packages[/\\][^/\\]+|bundle|bench|tests[/\\]released)$/
+  const folder = relative(root, dirname(path))
+  return isIncluded.test(folder) && readFileSync(path, 'utf8').includes('"types": ["node"]')
+}

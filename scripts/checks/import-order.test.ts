@@ -1,0 +1,84 @@
+import { readFileSync, readdirSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { type Import, circlesOf, sourceImports } from './import-order.mjs'
+
+const imports = sourceImports()
+
+/** The imports of the files whose paths match. */
+function importsOf(pattern: RegExp): Import[] {
+  const found = imports.filter(([from]) => pattern.test(from))
+  if (found.length === 0) throw new Error(`No file that matches ${pattern} has an import`)
+  return found
+}
+
+test('imports between packages, folders and files point one way', () => {
+  expect(imports).toContainEqual(['server/src/goethe', 'server/src/server-context'])
+  expect(imports).toContainEqual(['server/src/goethe', 'core'])
+  expect(circlesOf(imports)).toEqual([])
+})
+
+test("core's contract, and its entry points for engines, import only the contract", () => {
+  const ofContract = importsOf(/^core\/src\/(contract\/|engine$|basics$)/)
+  expect(ofContract.filter(([, to]) => !to.startsWith('core/src/contract/'))).toEqual([])
+})
+
+test('the engine in PostgreSQL imports no other package or entry point than core/engine and core/basics', () => {
+  const outside = importsOf(/^postgres\/src\//).filter(([, to]) => !to.startsWith('postgres/'))
+  expect(outside.filter(([, to]) => to !== 'core/engine' && to !== 'core/basics')).toEqual([])
+})
+
+test("outside their folders, the server's stores are known only where it is put together", () => {
+  const store = /^(server\/src\/(directory|cluster|postgres)\/|(store|cluster|postgres)(\/|$))/
+  const entries = ['server/src/index', 'server/src/store', 'server/src/configured-store']
+  const others = importsOf(/^server\/src\//).filter(
+    ([from]) => !store.test(from) && !entries.includes(from),
+  )
+  expect(others.filter(([, to]) => store.test(to))).toEqual([
+    // `ServerDependencies` names this type.
+    ['server/src/goethe', 'server/src/directory/disk-space'],
+  ])
+})
+
+test.each([
+  ['directory', /^(server\/src\/)?(cluster|postgres)(\/|$)/],
+  ['postgres', /^(server\/src\/(directory|cluster)\/|(store|cluster|bucket)(\/|$))/],
+  ['cluster', /^(server\/src\/)?postgres(\/|$)/],
+])("the server's store in %s/ imports no store that it does not need", (folder, others) => {
+  const ofStore = importsOf(new RegExp(`^server/src/${folder}/`))
+  expect(ofStore.filter(([, to]) => others.test(to))).toEqual([])
+})
+
+test('no source is a simulator or a suite of tests, or imports one', () => {
+  const ofTests = /\b(simulation|conformance|tests-support)\b/
+  expect(imports.filter((paths) => paths.some((path) => ofTests.test(path)))).toEqual([])
+})
+
+test("the root of core's sources has only the contract, the engine, the aids for tests and the entry points", () => {
+  const names = readdirSync(new URL('../../packages/core/src', import.meta.url))
+  const core = JSON.parse(
+    readFileSync(new URL('../../packages/core/package.json', import.meta.url), 'utf8'),
+  )
+  const entries = Object.keys(core.exports).map(
+    (path) => `${path === '.' ? 'index' : path.slice(2)}.ts`,
+  )
+  const allowed = ['README.md', 'contract', 'level', 'testing', ...entries]
+  expect(names.filter((name) => !allowed.includes(name.replace('.test.', '.')))).toEqual([])
+})
+
+test.each<[string, Import, Import]>([
+  ['two files', ['a/src/1', 'a/src/2'], ['a/src/2', 'a/src/1']],
+  ['two folders', ['a/src/x/1', 'a/src/y/1'], ['a/src/y/2', 'a/src/x/2']],
+  ['a folder and a file beside it', ['a/src/x/1', 'a/src/1'], ['a/src/1', 'a/src/x/2']],
+  ['two packages', ['a/src/1', 'b'], ['b/src/1', 'a/testing']],
+])('a circle of %s is found', (_parts, there, back) => {
+  expect(circlesOf([there])).toEqual([])
+  expect(circlesOf([there, back])).toEqual([[there.join(' imports '), back.join(' imports ')]])
+})
+
+test('a folder may import some files beside it, and be imported by others', () => {
+  const mixed: Import[] = [
+    ['a/src/store', 'a/src/store/1'],
+    ['a/src/store/1', 'a/src/errors'],
+  ]
+  expect(circlesOf(mixed)).toEqual([])
+})

@@ -1,0 +1,14 @@
+// `npm run cluster`: installs and builds what is missing, and then runs three cluster members
+// on this machine. Arguments after `npm run cluster --` go to examples/cluster-local.
+import '../support/check-node.mjs'
+
+// Imported after the check of Node.js, because an old version cannot parse these modules.
+const { fileURLToPath } = await import('node:url')
+const { setUp } = await import('../build/set-up.mjs')
+
+const reports = await setUp()
+if (reports.some(({ result }) => result !== 'ok')) process.exit(1)
+
+const example = new URL('../../examples/cluster-local/main.mjs', import.meta.url)
+process.argv[1] = fileURLToPath(example)
+await import(example.href)

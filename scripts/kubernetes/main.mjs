@@ -1,0 +1,77 @@
+// `npm run kubernetes`: tests the code that talks to Kubernetes with a real API server.
+//
+//     npm run kubernetes                   installs the server once, and runs the tests
+//     npm run kubernetes -- --serve        starts it, prints how to connect, and waits for Ctrl-C
+//     npm run kubernetes -- --client-go    also builds the elector of client-go, and compares with it
+//     npm run kubernetes -- --cache DIR    keeps that elector and its sources in this folder
+import '../support/check-node.mjs'
+
+// Imported after the check of Node.js, because an old version cannot parse these modules.
+const { mkdtempSync, rmSync } = await import('node:fs')
+const { homedir, tmpdir } = await import('node:os')
+const { join } = await import('node:path')
+const { parseArgs } = await import('node:util')
+const { installCondaProgram } = await import('../programs/conda-programs.mjs')
+const { installDebian } = await import('../programs/install-debian.mjs')
+const { fetchKubernetesTools } = await import('../programs/kubernetes-tools.mjs')
+const { buildElector } = await import('./client-go.mjs')
+const { ControlPlane } = await import('./control-plane.mjs')
+const { runTool } = await import('../support/run.mjs')
+const { setUpTools } = await import('../build/set-up.mjs')
+const { step } = await import('../support/step.mjs')
+
+const cacheDefault = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'goethe')
+const options = /** @type {const} */ ({
+  serve: { type: 'boolean', default: false },
+  'client-go': { type: 'boolean', default: false },
+  cache: { type: 'string', default: join(cacheDefault, 'kubernetes') },
+})
+const { serve, cache, 'client-go': withClientGo } = parseArgs({ options }).values
+
+/** @type {{ apiServer: string, controllers: string } | undefined} */
+let programs
+/** @type {string | undefined} */
+let elector
+const reports = [
+  await setUpTools(),
+  await step('kubernetes', 'Installing Kubernetes', async () => {
+    await installDebian(['etcd-server', 'openssl'])
+    await fetchKubernetesTools()
+    programs = {
+      apiServer: await installCondaProgram('kube-apiserver'),
+      controllers: await installCondaProgram('kube-controller-manager'),
+    }
+    return programs.apiServer
+  }),
+]
+if (withClientGo) {
+  const build = async () => (elector = await buildElector(cache))
+  reports.push(await step('client-go', 'Building the elector of client-go', build))
+}
+if (programs === undefined || reports.some(({ result }) => result !== 'ok')) process.exit(1)
+
+const folder = mkdtempSync(join(tmpdir(), 'goethe-kubernetes-'))
+const plane = await ControlPlane.start(programs, folder)
+const variables = {
+  GOETHE_TEST_KUBECONFIG: plane.kubeconfig,
+  ...(elector !== undefined && { GOETHE_TEST_CLIENT_GO: elector }),
+}
+try {
+  if (serve) {
+    for (const [name, value] of Object.entries(variables)) console.log(`export ${name}=${value}`)
+    await new Promise((resolve) => {
+      for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, resolve)
+    })
+  } else {
+    const files = ['kubernetes/', 'coordinator/lease-', 'discovery/kubernetes-']
+    const paths = files.map((path) => `packages/cluster/src/${path}`)
+    const args = ['run', '--reporter=verbose', ...paths, 'tests/deploy/installations']
+    const env = { ...process.env, ...variables }
+    await runTool('vitest/vitest.mjs', args, { env, loud: true }).catch(() => {
+      process.exitCode = 1
+    })
+  }
+} finally {
+  await plane.stop()
+  rmSync(folder, { recursive: true })
+}

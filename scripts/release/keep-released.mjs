@@ -1,0 +1,74 @@
+// `npm run keep-released`: records the public interfaces of a release. `npm test` then checks that
+// later versions stay compatible with them. tests/released/README.md lists the files.
+import '../support/check-node.mjs'
+
+// Imported after the check of Node.js, because an old version cannot parse these modules.
+const { execFileSync } = await import('node:child_process')
+const { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } =
+  await import('node:fs')
+const { join } = await import('node:path')
+const { keepReleasedProtocol } = await import('../build/proto.mjs')
+const { releasesFolder } = await import('../support/releases.mjs')
+const { root, runTool } = await import('../support/run.mjs')
+const { packages, setUp } = await import('../build/set-up.mjs')
+
+const commit = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], { cwd: root })
+  .toString()
+  .trim()
+const release = join(releasesFolder, commit)
+if (existsSync(release)) {
+  console.error(`${release} already has the interfaces of this commit`)
+  process.exit(1)
+}
+const reports = await setUp()
+if (reports.some(({ result }) => result !== 'ok')) process.exit(1)
+mkdirSync(release)
+try {
+  await keepReleasedProtocol(release)
+  await keepDeclarations(join(release, 'declarations'))
+  writeFileSync(join(release, 'tsconfig.json'), `${JSON.stringify(project(), undefined, 2)}\n`)
+  const env = { ...process.env, GOETHE_TEST_KEEP_RELEASED: release }
+  await runTool('vitest/vitest.mjs', ['run', 'tests/released/'], { loud: true, env })
+} catch (error) {
+  rmSync(release, { recursive: true })
+  throw error
+}
+console.log(`Now write programs that use what is new, in tests/released/uses/${commit}`)
+
+/** The project that compiles the programs of the release against its own declarations. */
+function project() {
+  const paths = {
+    '@goethe/*': ['./declarations/*/index.d.ts', './declarations/*.d.ts'],
+    // What the declarations import, where it is installed.
+    '*': ['server', 'protocol', 'store', 'extensions', 'emmett'].map(
+      (name) => `../../../../packages/${name}/node_modules/*`,
+    ),
+  }
+  return {
+    extends: '../../tsconfig.json',
+    compilerOptions: { paths },
+    include: [`../../uses/${commit}`],
+  }
+}
+
+/**
+ * Writes the declaration files of the packages, without comments.
+ *
+ * @param {string} destination
+ */
+async function keepDeclarations(destination) {
+  const { default: ts } = await import('typescript')
+  const printer = ts.createPrinter({ removeComments: true })
+  for (const { folder, manifest } of packages()) {
+    const dist = join(folder, 'dist')
+    const names = readdirSync(dist).filter((name) => name.endsWith('.d.ts'))
+    if (names.length === 0) continue
+    const kept = join(destination, manifest.name.replace('@goethe/', ''))
+    mkdirSync(kept, { recursive: true })
+    for (const name of names) {
+      const text = readFileSync(join(dist, name), 'utf8')
+      const source = ts.createSourceFile(name, text, ts.ScriptTarget.Latest)
+      writeFileSync(join(kept, name), printer.printFile(source))
+    }
+  }
+}

@@ -1,0 +1,59 @@
+// `npm run release`: checks the release, packs all packages, and publishes those whose version is not
+// published yet. So a release that broke off can be repeated.
+//
+//     npm run release -- --dry-run              does everything but publish
+//     npm run release -- --dry-run --no-smoke   also leaves out `npm run smoke`
+//
+// `--tag`, `--otp` and `--registry` go to npm.
+import '../support/check-node.mjs'
+
+// Imported after the check of Node.js, because an old version cannot parse these modules.
+const { mkdtempSync, rmSync } = await import('node:fs')
+const { tmpdir } = await import('node:os')
+const { join } = await import('node:path')
+const { parseArgs } = await import('node:util')
+const { obstacles, releaseState } = await import('./obstacles.mjs')
+const { packAll, publish } = await import('./publish.mjs')
+const { run } = await import('../support/run.mjs')
+const { setUp } = await import('../build/set-up.mjs')
+
+const folder = mkdtempSync(join(tmpdir(), 'goethe-release-'))
+try {
+  await release()
+} catch (error) {
+  console.error(`Not released: ${error instanceof Error ? error.message : String(error)}`)
+  process.exitCode = 1
+} finally {
+  rmSync(folder, { recursive: true, force: true })
+}
+
+async function release() {
+  const { values } = parseArgs({
+    options: {
+      'dry-run': { type: 'boolean' },
+      'no-smoke': { type: 'boolean' },
+      tag: { type: 'string' },
+      otp: { type: 'string' },
+      registry: { type: 'string' },
+    },
+  })
+  const { 'dry-run': hasOption, 'no-smoke': skipsSmoke, ...forNpm } = values
+  // Without the `--` before it, npm takes the option for itself and passes on only this variable.
+  const isDryRun = hasOption === true || process.env.npm_config_dry_run === 'true'
+  // Otherwise npm would neither pack nor install in the checks.
+  delete process.env.npm_config_dry_run
+
+  const found = obstacles(await releaseState())
+  if (!isDryRun && found.length > 0) throw new Error(found.join(' '))
+  for (const obstacle of found) console.log(`A real release would stop here. ${obstacle}`)
+
+  const reports = await setUp()
+  if (reports.some(({ result }) => result !== 'ok')) throw new Error('The build has failed.')
+  if (!skipsSmoke) await run(process.execPath, ['scripts/smoke/main.mjs'], { loud: true })
+
+  const options = Object.entries(forNpm).map(([name, value]) => `--${name}=${value}`)
+  for (const tarball of await packAll(folder)) {
+    const outcome = isDryRun ? 'would be published' : await publish(tarball, options)
+    console.log(`${tarball.name}@${tarball.version} ${outcome}, ${tarball.files.length} files`)
+  }
+}

@@ -1,0 +1,86 @@
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { json } from 'node:stream/consumers'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import manifest from '../../package.json' with { type: 'json' }
+import { deadLinks } from './dead-links.mjs'
+import { obstacles } from './obstacles.mjs'
+import { publish } from './publish.mjs'
+import { run } from '../support/run.mjs'
+import { packages } from '../build/set-up.mjs'
+
+// It builds the declarations and packs all packages, and only a hang should meet the timeout.
+test('a dry run packs every package, and publishes none', { timeout: 900_000 }, async () => {
+  const registry = await startRegistry()
+  const options = ['--dry-run', '--no-smoke', `--registry=${registry.url}`]
+  const NODE_EXTRA_CA_CERTS = process.env['GOETHE_TEST_CERTIFICATES_FOR_NPM']
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS }
+  const printed = await run('npm', ['run', 'release', '--', ...options], { env })
+  const named = [...printed.matchAll(/^(\S+) would be published/gm)].map(([, spec]) => spec)
+  const all = [...packages().map((one) => one.manifest), manifest]
+  expect(new Set(named)).toEqual(new Set(all.map(({ name, version }) => `${name}@${version}`)))
+  expect(registry.uploads).toEqual([])
+})
+
+test('a repeated release publishes a package once', async () => {
+  const registry = await startRegistry()
+  const cwd = mkdtempSync(join(tmpdir(), 'goethe-release-'))
+  onTestFinished(() => {
+    vi.unstubAllEnvs()
+    rmSync(cwd, { recursive: true })
+  })
+  vi.stubEnv('npm_config_loglevel', 'error')
+  writeFileSync(join(cwd, 'package.json'), '{ "name": "sample", "version": "1.0.0" }')
+  const [packed] = JSON.parse(await run('npm', ['pack', '--json'], { cwd }))
+  const tarball = { ...packed, filename: join(cwd, packed.filename) }
+  const options = [`--registry=${registry.url}`, `--${registry.url.slice(5)}:_authToken=test`]
+  expect(await publish(tarball, options)).toBe('is published')
+  expect(await publish(tarball, options)).toBe('was published before')
+  expect(registry.uploads).toMatchObject([{ name: 'sample', access: 'public' }])
+})
+
+test('a link to a page that is not packed is dead', () => {
+  const link = 'README.md links to docs/1-start/tutorial.md'
+  expect(deadLinks(['README.md'])).toContain(link)
+  expect(deadLinks(['README.md', 'docs/1-start/tutorial.md'])).not.toContain(link)
+})
+
+const ready = {
+  version: '0.2.0',
+  versions: ['0.2.0'],
+  changesets: [],
+  tags: ['v0.2.0'],
+  hasChanges: false,
+}
+
+test.each([
+  [{}, []],
+  [{ changesets: ['a.md'] }, [expect.stringContaining('changeset version')]],
+  [{ versions: ['0.2.0', '0.1.0'] }, [expect.stringContaining('version 0.2.0')]],
+  [{ tags: ['v0.1.0'] }, [expect.stringContaining('tag v0.2.0')]],
+  [{ hasChanges: true }, [expect.stringContaining('not committed')]],
+])('the obstacles of a tagged commit with %j', (state, expected) => {
+  expect(obstacles({ ...ready, ...state })).toEqual(expected)
+})
+
+/** Starts a registry that answers each read with the last upload. */
+async function startRegistry() {
+  const uploads: unknown[] = []
+  const server = createServer((request, response) => {
+    if (request.method === 'GET') {
+      response.writeHead(uploads.length > 0 ? 200 : 404).end(JSON.stringify(uploads.at(-1) ?? {}))
+      return
+    }
+    void json(request).then((body) => {
+      uploads.push(body)
+      response.end('{}')
+    })
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  return { uploads, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` }
+}

@@ -1,0 +1,39 @@
+// `npm run smoke`: packs the package `goethe`, installs it into a new project, and uses it there as
+// users do. It downloads Bun, Deno and Next.js, so `npm test` leaves it to releases and the workflow.
+//
+//     npm run smoke               all steps
+//     npm run smoke -- bun deno   only these
+import '../support/check-node.mjs'
+
+// Imported after the check of Node.js, because an old version cannot parse these modules.
+const { describeCounts, runTests } = await import('../test/run-tests.mjs')
+const { setUp } = await import('../build/set-up.mjs')
+const { checkNext, checkNextOnPostgres } = await import('./next.mjs')
+const { installPacked } = await import('./project.mjs')
+const { runChecks } = await import('./run-checks.mjs')
+const { checkRuntime } = await import('./runtimes.mjs')
+
+/** @type {import('./run-checks.mjs').Checks} */
+const checks = {
+  snippets: ['Running the snippets of the docs', (project) => test('snippets.int', project)],
+  bundles: ['Bundling for Node.js and browsers', (project) => test('tests/smoke/', project)],
+  node: ['Running in Node.js', (project) => checkRuntime('node', project)],
+  bun: ['Running in Bun', (project) => checkRuntime('bun', project)],
+  deno: ['Running in Deno', (project) => checkRuntime('deno', project)],
+  next: ['Building and starting the Next.js recipe', checkNext],
+  'next-postgres': ['Running the Next.js recipe on PostgreSQL', checkNextOnPostgres],
+}
+
+await runChecks(checks, { setUp, pack: installPacked })
+
+/**
+ * Runs tests that take the package from the project.
+ *
+ * @param {string} filter
+ * @param {string} project
+ */
+async function test(filter, project) {
+  const counts = await runTests([filter], undefined, { GOETHE_TEST_PROJECT: project })
+  if (counts.failed > 0) throw new Error(describeCounts(counts))
+  return describeCounts(counts)
+}

@@ -1,0 +1,347 @@
+// `npm test`: runs the checks that must pass before a change is merged.
+//
+//     npm test                              the quick ones, in under five minutes; see quick-tests.mjs
+//     CI=true npm test                      all of them, except the steps with a job of their own
+//     npm test -- --only types,lint         only these steps
+//     npm test -- --only postgres           one part of CI: static, or one of test-parts.mjs
+//     npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
+//     npm test -- FILE --reporter=verbose   each test, and what it prints
+import '../support/check-node.mjs'
+import { dirname } from 'node:path'
+
+// Imported after the check of Node.js, because an old version cannot parse these modules.
+const { checkGitInstall } = await import('../checks/check-git-install.mjs')
+const { checkPackages } = await import('../checks/check-packages.mjs')
+const { checkTypes } = await import('../checks/check-types.mjs')
+const { installCondaProgram } = await import('../programs/conda-programs.mjs')
+const { installDebian, nemesisPackages } = await import('../programs/install-debian.mjs')
+const { inParallel } = await import('../support/in-parallel.mjs')
+const { fetchKubernetesTools } = await import('../programs/kubernetes-tools.mjs')
+const { otherMajor, otherNode } = await import('../programs/other-node.mjs')
+const { checkGenerated } = await import('../build/proto.mjs')
+const { runTool } = await import('../support/run.mjs')
+const { describeCounts, runTests } = await import('./run-tests.mjs')
+const { setUpTools } = await import('../build/set-up.mjs')
+const { setUpForTests } = await import('./set-up-for-tests.mjs')
+const { seconds, step } = await import('../support/step.mjs')
+const { partOf, parts } = await import('./test-parts.mjs')
+const { startThriftyProcesses } = await import('../support/thrifty-processes.mjs')
+
+const isCi = process.env.CI === 'true'
+
+/** How many of the slowest files the summary names. */
+const slowestCount = 5
+
+/** In CI, the simulation of a cluster runs with many more seeds. */
+const inCi = { GOETHE_TEST_SIMULATION_SEEDS: '2000' }
+
+/** Otherwise vitest.config.ts selects the quick files, and random tests make a tenth of their runs. */
+const quickly = { GOETHE_TEST_QUICK: 'true', GOETHE_TEST_RUNS: '0.1' }
+
+/** The conformance suites in Chromium take minutes, so they have a job of their own. */
+const usualParts = Object.keys(parts).filter((name) => name !== 'browser-suites')
+
+/**
+ * Filters for macOS and Windows. They leave out the tests that start processes or an etcd, and most
+ * repeats of the conformance suite.
+ */
+const onAnySystem = [
+  'tests/{browser,cluster,nemesis,server}/**',
+  '*.e2e.test.ts',
+  'client/src/web/conformance.int.test.ts',
+  'client/src/postgres-conformance.int.test.ts',
+  'client/src/deadlines.int.test.ts',
+  'cluster-member.int.test.ts',
+  'conformance/*-level.int.test.ts',
+  'damage.int.test.ts',
+  'etcd-coordinator.int.test.ts',
+  'forwarding-conformance.int.test.ts',
+  'postgres/src/{,pooled-}conformance.int.test.ts',
+  'postgres/src/standbys.int.test.ts',
+  'replicated-level-conformance.int.test.ts',
+].map(without)
+
+/**
+ * Filters for the other version of Node.js: files that depend most on its streams, servers, processes
+ * and native modules. The other tests do the same on each version.
+ */
+const onOtherNode = [
+  'cli/src/main.e2e',
+  'cli/src/serve.e2e',
+  'client/src/appends',
+  'client/src/connection/read-ahead',
+  'client/src/consumers',
+  'client/src/ending',
+  'client/src/reads',
+  'cluster/src/cluster-member',
+  'cluster/src/transport',
+  'conformance/classic-level',
+  'core/src/level/crash',
+  'directory-lock/src',
+  'examples/recipes',
+  'examples/snippets',
+  'server/src/grpc',
+  'server/src/http',
+  'server/src/tls',
+  'tests/sharing',
+]
+
+/**
+ * The steps. A step with `leftToCi`, which describes it, runs only in CI or if `--only` names it. A
+ * step with `ownJob` runs only if `--only` names it, as its job in .github/workflows/test.yml does. So
+ * does one with `partOfTests`: in CI the step `tests` has its files, so that no core waits for them. A
+ * step with `onSources` needs no built packages. A step brings along the steps that it `needs`.
+ *
+ * Steps with `beside` are the part `static`. They start first, at the same time: each mostly uses one core, and needs nothing but
+ * the built packages. The other steps run in this order. In CI they do not wait for those with
+ * `beside`, which then use the time in which tests wait for a server or an election.
+ *
+ * @type {Record<string, { title: string, work: () => Promise<string>, needs?: string[], beside?: boolean, loud?: boolean, leftToCi?: string, ownJob?: boolean, partOfTests?: boolean, onSources?: boolean }>}
+ */
+const checks = {
+  packages: {
+    title: 'Packing the packages and using them in another project',
+    work: checkPackages,
+    beside: true,
+    leftToCi: 'the packed packages',
+  },
+  'git-install': {
+    title: 'Installing the repository from its git URL',
+    work: checkGitInstall,
+    beside: true,
+    onSources: true,
+    leftToCi: 'the install from git',
+  },
+  format: {
+    title: 'Checking the format (npm run format corrects it)',
+    work: () => tool('oxfmt/bin/oxfmt', '--check'),
+    beside: true,
+    onSources: true,
+  },
+  types: { title: 'Checking types', work: checkTypes, beside: true, onSources: true },
+  lint: { title: 'Linting', work: () => tool('oxlint/bin/oxlint'), beside: true, onSources: true },
+  generated: {
+    title: 'Comparing generated code with the proto files',
+    work: checkGenerated,
+    beside: true,
+    leftToCi: 'the comparison of generated code',
+    onSources: true,
+  },
+  etcd: {
+    title: 'Looking for etcd, for the cluster tests',
+    work: () => findDebian('etcd-server'),
+    leftToCi: 'tests with etcd',
+  },
+  postgresql: {
+    title: 'Looking for PostgreSQL and pgbouncer, for the tests with a real database',
+    work: () => findDebian('postgresql', 'pgbouncer'),
+    leftToCi: 'tests with PostgreSQL',
+  },
+  minio: {
+    title: 'Looking for MinIO, for the tests of buckets',
+    work: async () => {
+      await installCondaProgram('minio')
+      return ''
+    },
+    leftToCi: 'tests with MinIO',
+  },
+  nemesis: {
+    title: 'Checking the tools that simulate several machines, for the nemesis',
+    work: () => findDebian(...nemesisPackages),
+    leftToCi: 'tests with processes or mounts, the nemesis',
+  },
+  kubernetes: {
+    title: 'Looking for kubectl and helm, for the tests of deploy',
+    work: async () => {
+      await fetchKubernetesTools()
+      return ''
+    },
+    leftToCi: 'the rendered manifests',
+  },
+  chromium: {
+    title: 'Looking for Chromium and nginx, for the tests in a browser',
+    work: () => findDebian('chromium', 'nginx'),
+    leftToCi: 'tests in a browser',
+  },
+  tests: {
+    title: `Testing on Node ${process.versions.node}`,
+    work: async () => {
+      if (filters.length > 0) return test(undefined, [], isCi ? inCi : {})
+      return isCi ? testParts(usualParts) : test(undefined, [], quickly)
+    },
+    loud: true,
+  },
+  ...Object.fromEntries(
+    Object.entries(parts).map(([name, { title, needs }]) => {
+      const partOfTests = usualParts.includes(name)
+      const work = () => testParts([name])
+      return [name, { title, work, needs, loud: true, partOfTests, ownJob: !partOfTests }]
+    }),
+  ),
+  'postgres-14': onPostgres('postgres-14'),
+  'postgres-18': onPostgres('postgres-18'),
+  'any-system': {
+    title: 'Running the tests that work on any system',
+    work: async () => test(undefined, onAnySystem, {}),
+    loud: true,
+    ownJob: true,
+  },
+  'other-node': {
+    title: `Testing on Node ${otherMajor}`,
+    work: async () => test(await otherNode(), onOtherNode, {}),
+    loud: true,
+    ownJob: true,
+  },
+}
+
+const { chosen, filters } = readArguments(process.argv.slice(2))
+/** @type {import('./run-tests.mjs').TestCounts} */
+const total = { passed: 0, failed: 0, skipped: 0 }
+// Printed again at the end, because the output of a failed test may be far above.
+/** @type {string[]} */
+const failures = []
+/** @type {import('./run-tests.mjs').FileTime[]} */
+const times = []
+// A developer's machine may lack something that a test needs. In CI, every test must run.
+const skipsFail = isCi
+
+startThriftyProcesses()
+const reports = chosen.every((name) => checks[name]?.onSources)
+  ? [await setUpTools()]
+  : await setUpForTests(filters)
+if (reports.every(({ result }) => result === 'ok')) {
+  const works = Object.entries(checks).filter(([name]) => chosen.includes(name))
+  const beside = works.filter(([, check]) => check.beside)
+  const besideReports = inParallel(beside, ([name, { title, work }]) =>
+    step(name, title, work, { loud: true }),
+  )
+  if (!isCi) await besideReports
+  const others = []
+  for (const [name, { title, work, loud = isCi }] of works.filter(([, { beside }]) => !beside)) {
+    others.push(await step(name, title, work, { loud }))
+  }
+  reports.push(...(await besideReports), ...others)
+}
+summarize()
+
+/** @param {string[]} args */
+function readArguments(args) {
+  const names = Object.keys(checks)
+  const at = args.indexOf('--only')
+  if (at === -1 && args.length > 0) return { chosen: ['tests'], filters: args }
+  if (at === -1) {
+    const usual = names.filter((name) => !checks[name]?.ownJob && !checks[name]?.partOfTests)
+    return { chosen: usual.filter((name) => isCi || !checks[name]?.leftToCi), filters: args }
+  }
+  const chosen = (args[at + 1] ?? '')
+    .split(',')
+    .flatMap((name) =>
+      name === 'static'
+        ? names.filter((other) => checks[other]?.beside)
+        : [...(checks[name]?.needs ?? []), name],
+    )
+  const unknown = chosen.filter((name) => !names.includes(name))
+  if (unknown.length > 0) {
+    console.error(`--only takes some of static,${names.join(',')} and not "${unknown.join(',')}".`)
+    process.exit(1)
+  }
+  return { chosen, filters: [...args.slice(0, at), ...args.slice(at + 2)] }
+}
+
+/**
+ * @param {string} file
+ * @param {string[]} args
+ */
+async function tool(file, ...args) {
+  await runTool(file, args, { yielding: true })
+  return ''
+}
+
+/** @param {string} files */
+function without(files) {
+  return `--exclude=**/${files}`
+}
+
+/** @param {string[]} names */
+async function findDebian(...names) {
+  const installed = await installDebian(names)
+  return installed.length === 0 ? '' : 'installed now'
+}
+
+/**
+ * Returns the step that runs the part `postgres` on another version than the system's.
+ *
+ * @param {'postgres-14' | 'postgres-18'} program
+ */
+function onPostgres(program) {
+  const work = async () => {
+    const folder = dirname(await installCondaProgram(program))
+    return testParts(['postgres'], { GOETHE_TEST_POSTGRES_BIN: folder })
+  }
+  return { title: `Testing with ${program}`, work, needs: ['postgresql'], loud: true, ownJob: true }
+}
+
+/**
+ * @param {string[]} names
+ * @param {Record<string, string>} [settings]
+ */
+function testParts(names, settings) {
+  return test(undefined, [], { GOETHE_TEST_PARTS: names.join(), ...(isCi && inCi), ...settings })
+}
+
+/**
+ * @param {string | undefined} node
+ * @param {string[]} unlessFiltered
+ * @param {Record<string, string>} defaults settings that the environment may override
+ */
+async function test(node, unlessFiltered, defaults) {
+  const counts = await runTests(filters.length === 0 ? unlessFiltered : filters, node, defaults)
+  total.passed += counts.passed
+  total.failed += counts.failed
+  total.skipped += counts.skipped
+  times.push(...counts.times)
+  failures.push(...counts.failures)
+  if (counts.failed > 0) throw new Error(describeCounts(counts))
+  if (skipsFail && counts.skipped > 0 && filters.length === 0) {
+    throw new Error(`${describeCounts(counts)}: with CI=true no test may be skipped`)
+  }
+  return describeCounts(counts)
+}
+
+function summarize() {
+  if (times.length > slowestCount) {
+    console.log('\nThe slowest files:')
+    const slowest = times.toSorted((a, b) => b.timeMs - a.timeMs).slice(0, slowestCount)
+    for (const { path, timeMs } of slowest) console.log(`  ${seconds(timeMs).padStart(8)}  ${path}`)
+  }
+  console.log()
+  for (const { name, result, timeMs, note } of reports) {
+    console.log(`  ${name.padEnd(12)} ${result.padEnd(8)} ${seconds(timeMs).padStart(8)}  ${note}`)
+  }
+  const bad = reports.filter(
+    ({ result }) => result === 'failed' || (skipsFail && result === 'skipped'),
+  )
+  if (bad.length > 0) console.log(`\nFailed or skipped: ${bad.map(({ name }) => name).join(', ')}`)
+  for (const failure of failures) console.log(`  ${failure}`)
+  const failedFiles = new Set(failures.flatMap((failure) => /^\S+\.test\.ts/.exec(failure) ?? []))
+  if (failedFiles.size > 0) {
+    const failedParts = new Set([...failedFiles].map(partOf))
+    console.log(`\nTo repeat these files: npm test -- ${[...failedFiles].join(' ')}`)
+    console.log(`To repeat their parts: npm test -- --only ${[...failedParts].join()}`)
+  }
+  if (process.argv.length === 2) {
+    const jobs = Object.keys(checks).filter((name) => checks[name]?.ownJob)
+    console.log(
+      `\nNot run, because they have jobs of their own: npm test -- --only ${jobs.join(',')}`,
+    )
+  }
+  console.log(`\n${describeCounts(total)}`)
+  if (!isCi && process.argv.length === 2) {
+    const left = Object.values(checks).flatMap(({ leftToCi }) => leftToCi ?? [])
+    console.log(
+      `Left to CI, or to CI=true npm test: most .int and all .e2e tests, ${left.join(', ')}`,
+    )
+    console.log('To run all tests of what you have changed, name it: npm test -- packages/store')
+  }
+  process.exitCode = bad.length === 0 ? 0 : 1
+}

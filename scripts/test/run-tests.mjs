@@ -1,0 +1,96 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { delimiter, dirname, join, relative } from 'node:path'
+import { root, runTool } from '../support/run.mjs'
+import { withTestFolder } from './test-folder.mjs'
+
+/** @typedef {{ passed: number, failed: number, skipped: number }} TestCounts */
+/** @typedef {{ path: string, timeMs: number }} FileTime */
+/** @typedef {TestCounts & { failures: string[], times: FileTime[] }} TestResults failures: the file and name of each failed test */
+
+/** These print the progress, and the failed tests with their errors and their output. */
+const quiet = [
+  '--reporter=minimal',
+  `--reporter=${join(root, 'scripts/test/progress-reporter.mjs')}`,
+]
+
+/**
+ * Runs vitest, and resolves with how many tests passed, failed and were skipped, and which failed.
+ *
+ * @param {string[]} filters arguments for vitest that select tests
+ * @param {string} [node] the Node.js program to use, if not the current one
+ * @param {Record<string, string>} [defaults] environment variables for the tests, unless they are
+ * set
+ * @returns {Promise<TestResults>}
+ */
+export function runTests(filters, node = process.execPath, defaults = {}) {
+  return withTestFolder(async (folder, inFolder) => {
+    const results = join(folder, 'results.json')
+    const isChosen = filters.some((filter) => filter.startsWith('--reporter'))
+    const reporters = [
+      ...(isChosen ? [] : quiet),
+      '--reporter=json',
+      `--outputFile.json=${results}`,
+    ]
+    // Makes `node` in PATH the same version, for programs that tests start.
+    const env = {
+      ...defaults,
+      ...process.env,
+      ...inFolder,
+      PATH: `${dirname(node)}${delimiter}${process.env.PATH}`,
+    }
+    const ended = await runTool('vitest/vitest.mjs', ['run', ...reporters, ...filters], {
+      loud: true,
+      node,
+      env,
+    }).then(
+      () => 'well',
+      () => 'badly',
+    )
+    const counts = existsSync(results) ? countIn(JSON.parse(readFileSync(results, 'utf8'))) : none
+    // If a file cannot be loaded, or an error occurs outside a test, vitest fails without a failed
+    // test.
+    return ended === 'badly' && counts.failed === 0
+      ? { ...counts, failed: 1, failures: [...counts.failures, 'an error outside of any test'] }
+      : counts
+  })
+}
+
+/** @param {TestCounts} counts */
+export function describeCounts({ passed, failed, skipped }) {
+  return `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`
+}
+
+/** @type {TestResults} */
+const none = { passed: 0, failed: 0, skipped: 0, failures: [], times: [] }
+
+/**
+ * @param {any} results what vitest's JSON reporter wrote
+ * @returns {TestResults}
+ */
+function countIn(results) {
+  return {
+    failures: results.testResults.flatMap(failuresIn),
+    times: results.testResults.map(timeOf),
+    passed: results.numPassedTests,
+    failed: results.numFailedTests,
+    skipped: results.numPendingTests + results.numTodoTests,
+  }
+}
+
+/** @param {any} file what the reporter wrote of one file */
+function failuresIn({ name, status, assertionResults }) {
+  const path = relative(process.cwd(), name)
+  const failed = assertionResults.filter((/** @type {any} */ test) => test.status === 'failed')
+  if (failed.length === 0) return status === 'failed' ? [`${path}: could not be run`] : []
+  return failed.map((/** @type {any} */ test) => {
+    const [line = ''] = String(test.failureMessages[0] ?? '').split('\n')
+    // Vitest reports a timeout with the stack of a placeholder.
+    const message = line.includes('STACK_TRACE_ERROR') ? 'it did not end in time' : line
+    return `${path}: ${test.fullName}: ${message}`
+  })
+}
+
+/** @param {any} file what the reporter wrote of one file */
+function timeOf({ name, startTime, endTime }) {
+  return { path: relative(process.cwd(), name), timeMs: endTime - startTime }
+}

@@ -1,0 +1,70 @@
+// Hooks that let Node.js import the TypeScript sources, for the tests. Vitest's own loader turns
+// each use of an import into a call of a getter, which the compiler of V8 cannot remove.
+import { hash } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { rename } from 'node:fs/promises'
+import { join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { transform, version } from 'esbuild'
+import { pageModule, pageSource } from '../../packages/console/build-page.mjs'
+import { sourcePaths } from './source-paths.mjs'
+import { sqlModule } from './sql-module.mjs'
+import { cacheFolder } from '../support/unless-done.mjs'
+
+/** Each worker loads the sources, and only the first one has to compile them. */
+const compiledFolder = join(cacheFolder, 'compiled')
+const compiler = hash('sha1', version + readFileSync(fileURLToPath(import.meta.url), 'utf8'))
+mkdirSync(compiledFolder, { recursive: true })
+
+/** @type {import('node:module').ResolveHook} */
+export function resolve(specifier, context, next) {
+  const { parentURL } = context
+  const url = parentURL?.endsWith('.ts') ? sourceOf(specifier, parentURL) : undefined
+  return url === undefined ? next(specifier, context) : { url: url.href, shortCircuit: true }
+}
+
+/** @type {import('node:module').LoadHook} */
+export async function load(url, context, next) {
+  if (url.endsWith('.sql')) {
+    const source = sqlModule(readFileSync(fileURLToPath(url), 'utf8'))
+    return { format: 'module', source, shortCircuit: true }
+  }
+  // The sources import their manifests by name, as bundlers allow.
+  const isManifest = url.endsWith('/package.json') && context.importAttributes.type === undefined
+  if (!url.endsWith('.ts') && !isManifest) return next(url, context)
+  const path = fileURLToPath(url)
+  const source = pageSource.test(path) ? await pageModule() : await compile(path)
+  return { format: 'module', source, shortCircuit: true }
+}
+
+/**
+ * @param {string} specifier
+ * @param {string} parent
+ */
+function sourceOf(specifier, parent) {
+  const entry = sourcePaths[specifier]
+  if (entry !== undefined) return pathToFileURL(entry)
+  if (!specifier.startsWith('.')) return undefined
+  const url = new URL(specifier.replace(/(\.js)?$/, '.ts'), parent)
+  return existsSync(url) ? url : undefined
+}
+
+/** @param {string} path */
+async function compile(path) {
+  const source = readFileSync(path, 'utf8')
+  const cached = join(compiledFolder, hash('sha1', `${compiler} ${path} ${source}`))
+  if (existsSync(cached)) return readFileSync(cached, 'utf8')
+  const { code } = await transform(source, {
+    loader: path.endsWith('.json') ? 'json' : 'ts',
+    format: 'esm',
+    target: 'es2022',
+    sourcefile: path,
+    sourcemap: 'inline',
+    sourcesContent: false,
+    tsconfigRaw: { compilerOptions: { target: 'ES2022', verbatimModuleSyntax: true } },
+  })
+  // Another worker must not read half of the file.
+  writeFileSync(`${cached}.${process.pid}`, code)
+  await rename(`${cached}.${process.pid}`, cached).catch(() => undefined)
+  return code
+}
