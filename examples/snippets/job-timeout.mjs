@@ -7,10 +7,11 @@ const log = await EventLog.open(new MemoryLevel())
 await log.append('videos', 'faust.mov')
 const encode = (_file, { signal }) => sleep(3_600_000, undefined, { signal })
 const worker = log.consumer('videos', 'encoder', { maxAttempts: 1, deadLetter: 'videos-failed' })
+const handlerTimeoutMs = 100
 
 //#region
 const running = worker.run((event, { signal }) => encode(event.text(), { signal }), {
-  handlerTimeoutMs: 100,
+  handlerTimeoutMs,
   onError: (error) => console.log(error.code), //=> GOETHE_DELIVERY_EXPIRED
 })
 //#endregion

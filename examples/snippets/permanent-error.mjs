@@ -1,19 +1,24 @@
+// @ts-nocheck
 import { EventLog, PermanentError } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())
-await log.append('mails', '"nobody"')
-const onError = () => undefined
+await log.append('mails', [{ data: {} }, { data: { to: 'lotte' } }])
+const send = async ({ to }) => console.log(to) //=> lotte
 
 //#region
-const retries = { maxAttempts: 100, deadLetter: 'unsent' }
-const sender = log.consumer(['mails', 'texts'], 'sender', { hold: true, ...retries })
-const running = sender.run(() => Promise.reject(new PermanentError('no such address')), { onError })
-await sender.idle()
-console.log((await log.describeConsumer(['mails', 'texts'], 'sender')).instances) //=> 1
-for await (const { id } of log.read('unsent')) {
-  console.log(await log.settleDeadLetter('unsent', id, 'discard')) //=> true
+async function handle({ data }) {
+  if (!data.to) throw new PermanentError('The mail has no address')
+  await send(data)
 }
 //#endregion
-await sender.close()
+
+const worker = log.consumer('mails', 'mailer', { maxAttempts: 100, deadLetter: 'mails-failed' })
+const running = worker.run(handle, { onError: () => undefined })
+await worker.idle()
+for await (const { id } of log.read('mails-failed')) {
+  console.log(await log.settleDeadLetter('mails-failed', id, 'discard')) //=> true
+}
+await worker.close()
 await running
+await log.close()

@@ -1,9 +1,11 @@
 // @ts-nocheck
 import { EventLog } from 'goethe/core'
-import { Projection, postgresStore } from 'goethe/projections'
 import { MemoryLevel } from 'memory-level'
+//#region
+import { Projection, postgresStore } from 'goethe/projections'
 import { Pool } from 'pg'
 
+//#endregion
 const log = await EventLog.open(new MemoryLevel())
 
 //#region

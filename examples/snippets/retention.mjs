@@ -12,9 +12,9 @@ console.log(count, 'events removed') //=> 2 events removed
 
 // … or let the log do it: here, all events older than 30 days or beyond the newest million.
 await log.setRetention('sales', { ageMs: 30 * 24 * 3_600_000, count: 1_000_000 })
+//#endregion
 
 // With `hold`, the log keeps the events that this consumer has not finished.
 log.consumer('sales', 'accounting', { hold: true })
 const { heldBy } = await log.trim('sales', { before: new Date() })
 console.log(heldBy) //=> accounting
-//#endregion

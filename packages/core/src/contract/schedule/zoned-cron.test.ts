@@ -78,7 +78,7 @@ function minutesOf(timeZone: string, startMs: number, days: number): Minute[] {
   return minutes
 }
 
-/** The rule of docs/2-build/schedule.md: a fixed time of day comes when the clocks first reach or pass it. */
+/** The rule of docs/reference/rare-cases.md: a fixed time of day comes when the clocks first reach or pass it. */
 function search({ isFixed, seconds, matches }: Pattern, minutes: readonly Minute[]): number[] {
   const times = new Set<number>()
   let reachedMs = minutes[0]!.wallMs - minuteMs
