@@ -13,7 +13,7 @@ export const quietMs = 2000
 /** The pause between two such probes doubles up to this, while they find no silent connection. */
 export const probePauseMsMax: number = 4 * quietMs
 
-/** A probe waits this long for its login, and then for its answer. A pooler keeps the place of each one that gives up. */
+/** A probe waits this long for its login, and then for its answer. A pooler still counts each one that gives up. */
 export const connectMsMax = 5000
 export const probeMsMax = 30_000
 
@@ -36,7 +36,7 @@ export const postgresEventBytesMax: number = 128 * 1024 * 1024
 export const postgresAppendBytesMax: number = 200 * 1024 * 1024
 export const postgresAppendEventsMax = 250_000
 
-/** Waiting appends share a call up to these sizes, so that other processes get the lock in between. */
+/** Queued appends share a call up to these sizes, so that other processes get the lock in between. */
 export const callPartsMax = 1000
 export const callBytesMax: number = 2 * 1024 * 1024
 
@@ -83,20 +83,20 @@ export const consumerStepsMax = 1000
 export const instanceCallMs = 10_000
 export const instanceSilenceMs: number = 3 * instanceCallMs
 
-/** A waiting consumer looks at its cursor this often, even if the log's poll has seen no change. */
+/** A resting worker looks at its cursor this often, even if the log's poll has seen no change. */
 export const cursorCheckMs = 1000
 
 /**
- * A worker that waits for a place of a limit looks for one after this share of the time that it has waited, but not more
- * often than every `placeCheckMsMin`. So short jobs change hands quickly, and long ones cost few statements.
+ * A worker that waits for a slot of a limit looks for one after this share of the time that it has waited, but not more
+ * often than every `slotCheckMsMin`. So short jobs change hands quickly, and long ones cost few statements.
  */
-export const placeCheckShare = 0.05
-export const placeCheckMsMin = 8
+export const slotCheckShare = 0.05
+export const slotCheckMsMin = 8
 
-/** A free place waits this long for the worker whose turn it is. A live one notices within `cursorCheckMs`. */
-export const placeOfferMs: number = 3 * cursorCheckMs
+/** A free slot waits this long for the worker whose turn it is. A live one notices within `cursorCheckMs`. */
+export const slotOfferMs: number = 3 * cursorCheckMs
 
-/** A program that has ended a job has this long to ask again, before a lower priority gets its place. */
+/** A program that has ended a job has this long to ask again, before a lower priority gets its slot. */
 export const askAgainMs = 500
 
 /**

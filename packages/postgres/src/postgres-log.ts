@@ -84,7 +84,7 @@ import { type PostgresLogStatus, statusOf } from './read/status.js'
 import { describeTopic, histogramOf, listTopics } from './read/topics.js'
 import { trim } from './removal/trim.js'
 import { listProjections } from './reports/projection-list.js'
-import { listWaiting, runWaiting } from './schedule/waiting-events.js'
+import { listScheduled, runScheduled } from './schedule/scheduled-events.js'
 import type { PostgresTransaction } from './transaction/adapters.js'
 import { TransactionLog } from './transaction/transaction-log.js'
 import type { WithinOptions } from './transaction/within-options.js'
@@ -170,11 +170,11 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
-    return await listWaiting(this.#context.database, topics, options)
+    return await listScheduled(this.#context.database, topics, options)
   }
 
   async runScheduled(topic: string, position: string): Promise<RunOutcome> {
-    return await runWaiting(this.#context, topic, position)
+    return await runScheduled(this.#context, topic, position)
   }
 
   /**

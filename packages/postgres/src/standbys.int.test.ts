@@ -22,7 +22,7 @@ const textsOf = async (log: PostgresLog, topic = 'a') =>
 const includes = async (log: PostgresLog, point: string) =>
   (await log.history({ includes: point })).includes
 
-async function runWaiting(log: PostgresLog): Promise<void> {
+async function runScheduled(log: PostgresLog): Promise<void> {
   const [waiting] = await log.scheduled('a')
   await log.runScheduled('a', waiting!.position)
 }
@@ -96,7 +96,7 @@ describe.skipIf(!hasPostgres)('a synchronous standby', () => {
 
     expect(await receipt()).toMatchObject({ firstSequence: 2 })
     expect(await log.append('a', '1', { idempotencyKey: 'k' })).toMatchObject({ repeated: true })
-    await runWaiting(log)
+    await runScheduled(log)
     expect(await textsOf(log)).toEqual(['1', '2', '3', 'later'])
     expect((await live).map((event) => event.text())).toEqual(['1', '2', '3', 'later'])
     expect(await log.cursors()).toMatchObject([{ consumer: 'billing', lag: 3 }])
@@ -281,7 +281,7 @@ describe.skipIf(!hasPostgres)('replicas and dumps', () => {
     })
     await restored.append('a', '3', { expect: 2 })
     expect(await (await commit(restored, pool, '4')).receipt()).toMatchObject({ firstSequence: 4 })
-    await runWaiting(restored)
+    await runScheduled(restored)
     expect(await textsOf(restored)).toEqual(['1', '2', '3', '4', 'later'])
     expect([await includes(restored, first), await includes(restored, last)]).toEqual([true, true])
     await catchUp(restored, 'of_complete_dump')

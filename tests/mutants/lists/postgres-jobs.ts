@@ -27,7 +27,7 @@ export const mutants: Mutant[] = [
     ...limits,
     before: 'goethe.time_at(c, now) + 1 from',
     after: '0 from',
-    title: 'gets the place of a dead process back',
+    title: 'gets the slot of a dead process back',
   },
   {
     name: 'a free place in PostgreSQL waits for a dead process',

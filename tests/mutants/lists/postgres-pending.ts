@@ -9,10 +9,10 @@ const tests = ['packages/postgres/src/transaction/pending.int.test.ts']
 
 export const mutants: Mutant[] = [
   {
-    name: 'two transactions share a key on which their conditions depend',
+    name: 'two transactions share a lock on which their conditions depend',
     promise: 'One order',
     ...sideBySide,
-    before: 'when key = any (own_keys) then',
+    before: 'when lock_id = any (own_keys) then',
     after: 'when false then',
     title: 'break expect of a COMMIT that runs at the same time',
   },
@@ -25,10 +25,10 @@ export const mutants: Mutant[] = [
     title: 'break unless by tag of every other append',
   },
   {
-    name: 'a transaction locks its keys in the order of its tags',
+    name: 'a transaction takes its locks in the order of its tags',
     promise: 'One order',
     ...sideBySide,
-    file: 'packages/postgres/src/database/pending-keys.ts',
+    file: 'packages/postgres/src/database/lock-ids.ts',
     before: '.sort((a, b) => a - b)',
     after: '',
     title: 'do not deadlock if they name their keys in opposite orders',

@@ -9,7 +9,7 @@ export const mutants: Mutant[] = [
   {
     name: 'PostgreSQL appends a scheduled event before its time',
     promise,
-    file: 'packages/postgres/sql/schedule/waiting.sql',
+    file: 'packages/postgres/sql/schedule/scheduled.sql',
     before: '/ 1000000 + a.delay_ms)',
     after: '/ 1000000 + a.delay_ms - 1)',
     tests: conformance,

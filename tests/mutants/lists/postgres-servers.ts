@@ -34,7 +34,7 @@ export const mutants: Mutant[] = [
     name: "a producer's append overtakes a failed one in PostgreSQL",
     promise: 'Retries are safe',
     file: 'packages/postgres/src/append/append-queue.ts',
-    before: ' && waiting.parts[0]?.producer === undefined',
+    before: ' && queued.parts[0]?.producer === undefined',
     after: '',
     tests: ['packages/postgres/src/append/failures.int.test.ts'],
     title: 'does not overtake',

@@ -20,7 +20,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a due retry in PostgreSQL always goes first',
     ...turns,
-    before: 'if has_retries and not (was_retry and has_news) then',
+    before: 'if has_retries and not (was_retry and has_new_jobs) then',
     after: 'if has_retries then',
     title: 'alternate across two processes',
   },

@@ -1,6 +1,6 @@
 -- Appends: their conditions, their idempotency keys and their producers.
 --
--- A process sends all its waiting appends in one call. The procedure `append` commits twice. The first commit
+-- A process sends all its queued appends in one call. The procedure `append` commits twice. The first commit
 -- stores the events under the lock, and does not wait for the disk. The second one sets a mark, without the lock,
 -- and waits. So processes that cannot batch still share their flushes.
 
@@ -124,7 +124,7 @@ declare
   event_count int;
   first_id bigint;
   first_sequence bigint;
-  places jsonb[];
+  ranges jsonb[];
   outcome jsonb;
   outcomes jsonb[] := '{}';
   has_changes boolean := false;
@@ -152,7 +152,7 @@ begin
       outcomes := outcomes || outcome;
       continue;
     end if;
-    places := '{}';
+    ranges := '{}';
     for n in first_part .. last_part loop
       p := parts[n];
       event_count := jsonb_array_length(p.events);
@@ -174,9 +174,9 @@ begin
         perform goethe.change_waiting(p.changes, payloads, p.shift, now);
         has_changes := true;
       end if;
-      places := places || jsonb_build_array(first_id::text, first_sequence, event_count);
+      ranges := ranges || jsonb_build_array(first_id::text, first_sequence, event_count);
     end loop;
-    outcomes := outcomes || jsonb_build_object('stored', places);
+    outcomes := outcomes || jsonb_build_object('stored', ranges);
   end loop;
 
   if has_changes then perform goethe.note_change(); end if;

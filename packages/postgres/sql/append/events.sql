@@ -94,7 +94,7 @@ create function goethe.size_of(e goethe.stored_events) returns int language sql 
   select octet_length(e.payload) + coalesce(octet_length(e.metadata), 0)
 $$;
 
--- Whether metadata is the mark that a redaction leaves. The index `redacted_events` has the same condition.
+-- Whether metadata is what a redaction leaves. The index `redacted_events` has the same condition.
 create function goethe.marks_redaction(metadata text) returns boolean language sql immutable as $$
   select starts_with(metadata, '{"redacted":{"at":')
 $$;

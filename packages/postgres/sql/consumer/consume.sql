@@ -48,7 +48,7 @@ end $$;
 create function goethe.settle_and_lease(inout c goethe.cursors, l goethe.limits, request jsonb, mark bigint,
   out ids bigint[], out facts jsonb) language plpgsql as $$
 declare
-  wakes bigint := c.wakes;
+  wakes_before bigint := c.wakes;
   leaves boolean := jsonb_exists(request, 'leaves');
   settled record := goethe.settle_all(c, request->'settlements', leaves);
   attended record := goethe.attend(c, request, settled.refused);
@@ -67,7 +67,7 @@ begin
     else is_drained := ids <> '{}' and l.name is null and not goethe.may_have_unread(c, mark);
     end if;
   end if;
-  has_changed := has_changed or c.wakes <> wakes;
+  has_changed := has_changed or c.wakes <> wakes_before;
   if has_changed then perform goethe.note_change(); end if;
   facts := jsonb_build_object('refused', settled.refused, 'hasMore', leased.has_more, 'hasChanged', has_changed,
     'isDrained', is_drained,

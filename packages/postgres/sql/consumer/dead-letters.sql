@@ -60,7 +60,7 @@ end $$;
 -- Settles the letters that the cursor of notes has passed, and moves it past the settled ones that follow.
 create function goethe.pass_letters(inout notes goethe.cursors) language plpgsql as $$
 declare
-  -- The row of the cursor still has its earlier place.
+  -- The row of the cursor still has its earlier position.
   before bigint := (select read_id from goethe.cursors where number = notes.number);
   letter goethe.letters;
 begin

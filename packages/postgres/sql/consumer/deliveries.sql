@@ -18,6 +18,7 @@ $$;
 
 -- The deliveries of a cursor in one state, from its floors on; see floors.sql. Sort new events by `rank`, retries by
 -- `ready_at` and `rank`, and the others by `due_at`.
+-- The ready deliveries of new events, as opposed to retries.
 create function goethe.news_of(f goethe.floors, of_key text) returns setof goethe.deliveries language sql stable as $$
   select * from goethe.ready_of(f.cursor) where limit_key = of_key and ready_at = 0 and rank >= f.new_from
 $$;

@@ -12,7 +12,7 @@ create function goethe.floors_of(of_cursor bigint) returns goethe.floors languag
 declare
   f goethe.floors;
 begin
-  -- See versions.sql.
+  -- See hot-rows.sql.
   select * into f from goethe.floors where cursor between of_cursor and of_cursor order by cursor desc limit 1;
   if not found then
     f.cursor := of_cursor;

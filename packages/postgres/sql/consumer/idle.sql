@@ -26,7 +26,7 @@ create function goethe.is_delayed(d goethe.deliveries, now bigint) returns boole
   select d.lease is null and coalesce(d.due_at > now, false)
 $$;
 
--- Whether one of these lanes begins, before this place, with a delivery that waits for a retry or for another lane.
+-- Whether one of these lanes begins, before this value of `place`, with a delivery that waits for a retry or for another lane.
 create function goethe.is_behind_retry(c goethe.cursors, lanes text[], before bigint, now bigint) returns boolean
 language plpgsql stable as $$
 begin

@@ -8,7 +8,7 @@
 -- The heir asks `was_finished` for each event of a backlog. So each row of `inherited` lists only a few open events, and an
 -- index finds the rows whose range has an id.
 
--- The key of that index, so a change of this function needs a step that builds the index again. GiST cannot index the
+-- The expression of that index, so a change of this function needs a step that builds the index again. GiST cannot index the
 -- cursor's number by itself, so each cursor has its own stretch of numbers.
 create function goethe.id_range(of_cursor bigint, first_id bigint, last_id bigint) returns numrange
 language sql immutable as $$

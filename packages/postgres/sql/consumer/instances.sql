@@ -139,7 +139,7 @@ declare
   waits boolean;
   is_new boolean;
   warning text;
-  place record;
+  pos record;
   step record;
   narrowed_after text;
 begin
@@ -162,12 +162,12 @@ begin
   c := goethe.lock_cursor(request, true);
   is_new := c.updated_at = 0;
   if is_new then
-    place := goethe.place_before(c.topics, case
+    pos := goethe.place_before(c.topics, case
       when jsonb_exists(request, 'isFromEnd') and c.kept_end is not null and sources <> '{}'
       then jsonb_build_object('id', c.kept_end + 1) else request->'from' end);
-    c.read_id := place.id;
-    c.read_sequence := place.sequence;
-    c.start_id := place.id;
+    c.read_id := pos.id;
+    c.read_sequence := pos.sequence;
+    c.start_id := pos.id;
     c.updated_at := goethe.now(request);
   end if;
   if sources <> '{}' then

@@ -1,11 +1,11 @@
 -- Limits that several consumers share: on the jobs that run at once, on the rate of their starts, or on both.
 --
--- A place in use is a lease that names the limit and has not run out. Nothing counts places beside the leases, so
--- whatever ends a lease frees its place. Only a call of `consume` takes places. It locks the row of the limit, after
+-- A slot in use is a lease that names the limit and has not run out. Nothing counts slots beside the leases, so
+-- whatever ends a lease frees its slot. Only a call of `consume` takes slots. It locks the row of the limit, after
 -- the row of its own cursor and before the log. It reads the rows of other cursors, but never locks them.
 --
--- A call leaves free places to its rivals: the other workers that come first, ask for events, and have
--- work. The place is then on offer. A rival that does not call in time may be dead, and is passed over until it does.
+-- A call leaves free slots to its rivals: the other workers that come first, ask for events, and have
+-- work. The slot is then on offer. A rival that does not call in time may be dead, and is passed over until it does.
 --
 -- The requests here have { limit: { name, concurrency, count, perMs, priority, offerMs, askAgainMs } }.
 
@@ -19,7 +19,7 @@ declare
   l goethe.limits;
 begin
   loop
-    -- See versions.sql.
+    -- See hot-rows.sql.
     select * into l from goethe.limits where name between of_name and of_name order by name desc limit 1 for no key update;
     exit when found;
     insert into goethe.limits (name) values (of_name) on conflict do nothing;
@@ -33,7 +33,7 @@ create function goethe.live_workers(of_limit text) returns setof goethe.limit_wo
   select w.* from goethe.workers_of(of_limit) w, goethe.instance_named(w.cursor, w.instance) i where goethe.is_running(i)
 $$;
 
--- The places of a limit that one cursor uses.
+-- The slots of a limit that one cursor uses.
 create function goethe.places_of(of_cursor bigint, of_limit text, now bigint) returns bigint language plpgsql stable as $$
 declare
   f goethe.floors := goethe.floors_of(of_cursor);
@@ -42,7 +42,7 @@ begin
   return (select count(*) from (select from goethe.leases_of(f) where limit_name = of_limit order by due_at) leases);
 end $$;
 
--- A cursor keeps a row in `limit_workers` while it uses a place; see `forget_workers`.
+-- A cursor keeps a row in `limit_workers` while it uses a slot; see `forget_workers`.
 create function goethe.places_in_use(of_limit text, now bigint) returns bigint language plpgsql stable as $$
 begin
   return (select coalesce(sum(goethe.places_of(cursor, of_limit, now)), 0)
@@ -54,17 +54,18 @@ end $$;
 create function goethe.free_places(l goethe.limits, now bigint, out places bigint, out due_ms bigint)
 language plpgsql stable as $$
 declare
+  slots alias for places;
   limit_now bigint := goethe.limit_time(l, now);
   concurrency bigint;
 begin
   select min(w.concurrency), min(w.count - coalesce(l.starts - first.earlier, 0)),
     max(ceil((goethe.later(first.at, w.per_ms) - limit_now) / 1e6)) filter (where l.starts - first.earlier >= w.count)
-  into concurrency, places, due_ms
+  into concurrency, slots, due_ms
   from goethe.live_workers(l.name) w left join lateral (
     select s.at, s.earlier from goethe.limit_starts s
     where s.name = l.name and s.at > limit_now - goethe.later(0, w.per_ms) order by s.at, s.earlier limit 1) first on true;
-  if concurrency is not null then places := least(places, concurrency - goethe.places_in_use(l.name, now)); end if;
-  places := greatest(places, 0);
+  if concurrency is not null then slots := least(slots, concurrency - goethe.places_in_use(l.name, now)); end if;
+  slots := greatest(slots, 0);
 end $$;
 
 -- How many events a worker could get now, up to `count_max`. It counts too many while the consumer has not read events
@@ -89,18 +90,19 @@ begin
     limit count_max - ready) work);
 end $$;
 
--- How many places the rivals of a worker can use, and which of them have no offer yet. Among equal priorities, the
--- consumer comes first whose last turn is the oldest. It leaves out the consumers for which no `free` place remains.
+-- How many slots the rivals of a worker can use, and which of them have no offer yet. Among equal priorities, the
+-- consumer comes first whose last turn is the oldest. It leaves out the consumers for which no `free` slot remains.
 create function goethe.rivals_of(own goethe.limit_workers, own_turn bigint, free bigint, now bigint, limit_now bigint,
   out places int, out unaware text[]) language plpgsql stable as $$
 declare
+  slots alias for places;
   rival record;
-  -- The workers of one consumer share its work. This has their places so far, by the number of the cursor.
+  -- The workers of one consumer share its work. This has their slots so far, by the number of the cursor.
   by_cursor jsonb := '{}';
   before int;
   after int;
 begin
-  places := 0;
+  slots := 0;
   for rival in
     select c, w.cursor, w.instance, w.wanted > 0 and w.offer_until is null as is_unaware,
       w.wanted + case when w.priority > own.priority and w.freed_until > limit_now then w.freed else 0 end as claim
@@ -112,16 +114,16 @@ begin
   loop
     continue when rival.claim = 0;
     before := coalesce((by_cursor->>rival.cursor::text)::int, 0);
-    exit when places >= free and before = 0;
+    exit when slots >= free and before = 0;
     after := goethe.count_work(rival.c, rival.instance, before + rival.claim, now);
     if after > 0 and rival.is_unaware then unaware := unaware || rival.instance; end if;
     continue when after <= before;
-    places := places + after - before;
+    slots := slots + after - before;
     by_cursor := by_cursor || jsonb_build_object(rival.cursor, after);
   end loop;
 end $$;
 
--- Notes how a worker defines the limit, how many events it wants, and how many places it has just freed.
+-- Notes how a worker defines the limit, how many events it wants, and how many slots it has just freed.
 create function goethe.claim_places(c goethe.cursors, request jsonb, limit_now bigint) returns goethe.limit_workers
 language plpgsql as $$
 declare
@@ -192,8 +194,8 @@ begin
       then jsonb_build_object('isHeldBack', true, 'dueMs', (goethe.free_places(l, now)).due_ms) else '{}' end;
 end $$;
 
--- Whether the limit gives the waiting worker { limit, instance, isHeldBack } a reason to call: it must answer an offer,
--- can get a place, or must make an offer.
+-- Whether the limit gives the resting worker { limit, instance, isHeldBack } a reason to call: it must answer an offer,
+-- can get a slot, or must make an offer.
 create function goethe.limit_wakes(waiter jsonb, c goethe.cursors, now bigint) returns boolean
 language plpgsql stable as $$
 declare
@@ -229,7 +231,7 @@ begin
     'perMs', own.per_ms, 'priority', own.priority, 'running', goethe.places_in_use(own.name, now)));
 end $$;
 
--- Forgets the workers that have gone, unless only they lead to a cursor that uses places. The caller has the lock of the limit.
+-- Forgets the workers that have gone, unless only they lead to a cursor that uses slots. The caller has the lock of the limit.
 create function goethe.forget_workers(of_limit text) returns void language plpgsql as $$
 declare
   -- The time of the limit's last call. It is early, which only keeps a row longer.
@@ -240,7 +242,7 @@ begin
     and (cursor in (select cursor from unnest(live)) or goethe.places_of(w.cursor, of_limit, now) = 0);
 end $$;
 
--- Deletes the limits that have no worker, no place in use, and no start within their window. It waits for no lock.
+-- Deletes the limits that have no worker, no slot in use, and no start within their window. It waits for no lock.
 create function goethe.tidy_limits(now bigint) returns void language plpgsql as $$
 declare
   unused text;

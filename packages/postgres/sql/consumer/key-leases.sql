@@ -6,11 +6,11 @@ begin
     where cursor = of_cursor and key = of_key order by at desc, number desc limit 1), 0);
 end $$;
 
--- How many jobs of a key may start at a time of the cursor, by all definitions. `free_places` counts only by the
+-- How many jobs of a key may start at a time of the cursor, by all definitions. `free_slots` counts only by the
 -- concurrency, and is null without one. If a rate allows no start, `due_at` is when it allows the next.
 -- The result is a table of one row, so that the planner makes it a part of a query over many keys.
 create function goethe.key_room(definitions jsonb, f goethe.floors, of_key text, now bigint)
-returns table (places bigint, free_places bigint, due_at bigint) language sql stable as $$
+returns table (slots bigint, free_slots bigint, due_at bigint) language sql stable as $$
   select greatest(least(min(starts), min(free)), 0), min(free), max(window_end) filter (where starts <= 0)
   from (
     select case when own.concurrency is not null then own.concurrency - (
@@ -60,8 +60,8 @@ begin
   return d;
 end $$;
 
--- Gives each open key after the turn `passed` one turn, until the take has { wanted } leases. The turns of a round share
--- their writes. A key with events only for other workers keeps its turn, so the next round must begin at the new `passed`.
+-- Gives each open key after the turn `passed` one turn, until the take has { wanted } leases. These turns share
+-- their writes. A key with events only for other workers keeps its turn, so the next call must begin at the new `passed`.
 create function goethe.lease_round(c goethe.cursors, request jsonb, inout take goethe.take, inout passed bigint)
 language plpgsql as $$
 declare
@@ -78,7 +78,7 @@ declare
   visit record;
   d goethe.deliveries;
   e goethe.stored_events;
-  fate text;
+  verdict text;
   row_ids tid[] := '{}';
   visited goethe.limited_keys[] := '{}';
   leased bigint[] := '{}';
@@ -93,7 +93,7 @@ begin
         then (select octet_length(payload) + coalesce(octet_length(metadata), 0) from goethe.stored_events stored
           where stored.id = first.id and (query is null or goethe.matches(query, stored))) end as size
     from goethe.limited_keys own cross join goethe.key_room(c.key_limits, f, own.key, c.clock_at) room
-      left join lateral (select id, news as delivery from goethe.news_of(f, own.key) news order by rank limit 1) first on true
+      left join lateral (select id, new_job as delivery from goethe.news_of(f, own.key) new_job order by rank limit 1) first on true
     where own.cursor = c.number and own.due_at is null and not own.is_full and own.turn >= first_turn order by own.turn;
   loop
     fetch visits into visit;
@@ -103,39 +103,39 @@ begin
     passed := k.turn;
     -- A dropped delivery may have unblocked an earlier one than the query has seen.
     if take.cleared > 0 then visit.size := null; end if;
-    d := case when visit.places = 0 then null when visit.size is null then goethe.next_of_key(f, k, query) else visit.delivery end;
+    d := case when visit.slots = 0 then null when visit.size is null then goethe.next_of_key(f, k, query) else visit.delivery end;
     if d.id is null then
-      continue when visit.places > 0 and goethe.has_ready_key(f, k.key);
+      continue when visit.slots > 0 and goethe.has_ready_key(f, k.key);
     else
       k.turn := nextval('goethe.numbers');
-      fate := 'deliver';
+      verdict := 'deliver';
       if visit.size is null then
         select * into e from goethe.stored_events where id = d.id;
         visit.size := goethe.size_of(e);
         if not found or not goethe.matches(query, e) then
-          fate := goethe.clear_unwanted(d, e, request);
+          verdict := goethe.clear_unwanted(d, e, request);
           -- The next deliveries of its lanes may have lowered a floor.
           f := goethe.floors_of(c.number);
         end if;
       end if;
-      if fate in ('park', 'drop') then take.cleared := take.cleared + 1;
+      if verdict in ('park', 'drop') then take.cleared := take.cleared + 1;
       else
-        if fate = 'deliver' and goethe.must_run_alone(d, request) then
+        if verdict = 'deliver' and goethe.must_run_alone(d, request) then
           if not goethe.begin_alone(c, request, d.id, take) then passed := passed_before; exit; end if;
           wanted := 1;
         end if;
-        if fate = 'deliver' and coalesce(d.attempts < attempts_max, true) then
+        if verdict = 'deliver' and coalesce(d.attempts < attempts_max, true) then
           begun := begun || d.id;
           begun_keys := begun_keys || k.key;
         end if;
-        visit.free_places := visit.free_places - 1;
+        visit.free_slots := visit.free_slots - 1;
         k.retry_went_last := d.ready_at > 0;
         leased := leased || d.id;
         take.ids := take.ids || d.id;
         take.bytes := take.bytes + visit.size;
       end if;
     end if;
-    k.is_full := coalesce(visit.free_places <= 0, false);
+    k.is_full := coalesce(visit.free_slots <= 0, false);
     k.due_at := visit.due_at;
     row_ids := row_ids || visit.row_id;
     visited := visited || k;
@@ -219,7 +219,7 @@ language plpgsql stable as $$
 declare
   f goethe.floors := goethe.floors_of(c.number);
   own text;
-  places bigint;
+  slots bigint;
 begin
   count := 0;
   for own in
@@ -228,7 +228,7 @@ begin
     (select key from goethe.delayed_keys_of(f) where due_at <= now and not is_full order by due_at)
   loop
     exit when count >= count_max;
-    places := (goethe.room_of_key(c, f, own, now)).places;
-    count := count + case when places = 0 then 1 else goethe.count_ready(c, own, query, least(places, count_max - count)) end;
+    slots := (goethe.room_of_key(c, f, own, now)).places;
+    count := count + case when slots = 0 then 1 else goethe.count_ready(c, own, query, least(slots, count_max - count)) end;
   end loop;
 end $$;

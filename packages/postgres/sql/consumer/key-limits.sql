@@ -1,4 +1,5 @@
--- `limitEach`: a concurrency and a rate for each value of a tag, or for each topic. The hash of such a value is a key.
+-- `limitEach`: a concurrency and a rate for each value of a tag, or for each topic. The hash of such a value is a limit key,
+-- and "key" means nothing else in this folder.
 --
 -- The ready deliveries of one key form a queue of their own. A key with such deliveries has a row in `limited_keys`,
 -- which is in one of three states. A call looks only at open keys, and a key without work has no row.
@@ -74,12 +75,12 @@ create function goethe.free_keys(of_cursor bigint, keys text[]) returns void lan
 declare
   f goethe.floors := goethe.floors_of(of_cursor);
   -- See `rows_of`.
-  places tid[] := array(select (select * from goethe.row_of_key(f, own)) from unnest(keys) own);
+  row_ids tid[] := array(select (select * from goethe.row_of_key(f, own)) from unnest(keys) own);
   first_turn bigint;
 begin
   -- `coalesce` keeps the planner away from the index of closed keys.
   with freed as (
-    update goethe.limited_keys set is_full = false where ctid = any (places) and coalesce(is_full, false) returning turn)
+    update goethe.limited_keys set is_full = false where ctid = any (row_ids) and coalesce(is_full, false) returning turn)
   select min(turn) into first_turn from freed;
   if first_turn is not null then perform goethe.lower_floors(of_cursor, open_key_from => first_turn); end if;
 end $$;
@@ -87,9 +88,10 @@ end $$;
 -- Ends the wait of these rows of `limited_keys` for their rates.
 create function goethe.end_key_delays(of_cursor bigint, places tid[]) returns void language plpgsql as $$
 declare
+  row_ids alias for places;
   first_turn bigint;
 begin
-  with opened as (update goethe.limited_keys set due_at = null where ctid = any (places) returning turn)
+  with opened as (update goethe.limited_keys set due_at = null where ctid = any (row_ids) returning turn)
   select min(turn) into first_turn from opened;
   perform goethe.lower_floors(of_cursor, open_key_from => first_turn);
 end $$;
@@ -136,13 +138,13 @@ end $$;
 -- of a worker does one step. Nothing may be leased before the last one.
 create function goethe.renew_keys(inout c goethe.cursors, count_max int) language plpgsql as $$
 declare
-  places tid[];
+  row_ids tid[];
   last_id bigint;
 begin
-  select array_agg(place), max(id) into places, last_id from (select ctid as place, id from goethe.deliveries
+  select array_agg(row_id), max(id) into row_ids, last_id from (select ctid as row_id, id from goethe.deliveries
     where cursor = c.number and id > c.stale_keys_after order by id limit count_max) page;
-  update goethe.deliveries d set limit_key = goethe.present_key(c.limit_by, d) where ctid = any (places);
-  c.stale_keys_after := case when cardinality(places) = count_max then last_id end;
+  update goethe.deliveries d set limit_key = goethe.present_key(c.limit_by, d) where ctid = any (row_ids);
+  c.stale_keys_after := case when cardinality(row_ids) = count_max then last_id end;
   if c.stale_keys_after is not null then return; end if;
   delete from goethe.limited_keys where cursor = c.number;
   perform goethe.review_keys(c);

@@ -1,8 +1,8 @@
--- Lanes keep the order of `orderBy`. A delivery stands in one lane for each of its values, and has the same place in all
--- of them. It is blocked until it is the first in each.
+-- Lanes keep the order of `orderBy`. A delivery stands in one lane for each of its values, and has the same sort order,
+-- the column `place`, in all of them. It is blocked until it is the first in each.
 --
--- A place is about the id of the original event, so a replayed dead letter passes the later events. It cannot pass a
--- leased one. That delivery has its place negated, and thus stays the first until its lease ends.
+-- That column is about the id of the original event, so a replayed dead letter passes the later events. It cannot pass a
+-- leased one. That delivery has it negated, and thus stays the first until its lease ends.
 
 -- A stored value is a hash, because a leased delivery keeps its values when a redaction removes their tags.
 create function goethe.hash_of(value text) returns text language sql stable as $$
@@ -72,7 +72,7 @@ begin
   update goethe.deliveries set place = d.place, blockers = d.blockers where cursor = d.cursor and id = d.id;
 end $$;
 
--- Puts a delivery at the end of its lanes, or a replay at the place of its original event.
+-- Puts a delivery at the end of its lanes, or a replay where its original event would stand.
 create function goethe.line_up(c goethe.cursors, inout d goethe.deliveries, e goethe.stored_events)
 language plpgsql as $$
 declare
@@ -136,7 +136,7 @@ end $$;
 -- One statement does that, because each search of `line_up` would pass all the rows that this transaction has deleted.
 create function goethe.renew_lanes(c goethe.cursors) returns void language plpgsql as $$
 declare
-  -- Replays whose place another delivery of the same event has.
+  -- Replays whose `place` another delivery of the same event has.
   tied goethe.deliveries[];
 begin
   delete from goethe.lanes where cursor = c.number;
@@ -144,12 +144,12 @@ begin
     select ctid as row_id, id, rank, lease,
       nullif(goethe.lanes_of(c.orders, (select e from goethe.stored_events e where e.id = d.id), is_replay), '{}') as lanes
     from goethe.deliveries d where cursor = c.number and (c.orders <> '{}' or lanes is not null)),
-  placed as (
+  ordered as (
     select *, lanes is not null and row_number() over (partition by place order by id) > 1 as is_tied
     from (select *, case when lease is null or lanes is null then rank else -rank end as place from valued) signed),
   entries as (
-    select placed.*, lane, row_number() over (partition by lane order by place) > 1 and lane is not null as is_blocked
-    from placed left join unnest(lanes) lane on not is_tied),
+    select ordered.*, lane, row_number() over (partition by lane order by place) > 1 and lane is not null as is_blocked
+    from ordered left join unnest(lanes) lane on not is_tied),
   entered as (insert into goethe.lanes select c.number, lane, place, id from entries where lane is not null),
   changed as (
     update goethe.deliveries d set lanes = own.lanes, place = own.place, blockers = own.blockers
@@ -170,7 +170,7 @@ begin
   perform goethe.renew_lanes(c);
 end $$;
 
--- Whether the event would meet a delivery with a place from version 1 of the schema. No replay could pass those places.
+-- Whether the event would meet a delivery with a `place` from version 1 of the schema. No replay could pass such a delivery.
 create function goethe.meets_old_place(c goethe.cursors, e goethe.stored_events) returns boolean
 language plpgsql stable as $$
 begin

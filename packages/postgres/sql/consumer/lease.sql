@@ -21,7 +21,7 @@ begin
     (select * from goethe.delays_of(f) where due_at <= c.clock_at order by due_at, id limit count_max)
   loop
     if d.lease is not null then d.is_suspect := true; d.error := null; end if;
-    -- A lease ahead that nobody has begun keeps its place.
+    -- A lease ahead that nobody has begun keeps its turn.
     if d.lease is null or d.started_at is not null then d.ready_at := greatest(d.due_at, 1); end if;
     perform goethe.requeue(c, d, null);
   end loop;
@@ -44,17 +44,17 @@ begin
     else 'park' end;
 end $$;
 
--- Decides the fate of a ready delivery whose event is gone or does not match, and parks or drops it if that is its fate.
+-- Decides what to do with a ready delivery whose event is gone or does not match. It parks or drops the delivery itself.
 create function goethe.clear_unwanted(d goethe.deliveries, e goethe.stored_events, request jsonb) returns text
 language plpgsql as $$
 declare
-  fate text := case when e.id is null then 'drop'
+  verdict text := case when e.id is null then 'drop'
     else goethe.fate_of_unwanted(d, e, jsonb_exists(request, 'maxAttempts')) end;
 begin
-  if fate = 'park' then perform goethe.park(d);
-  elsif fate = 'drop' then perform goethe.finish_deliveries(d.cursor, array[d.id], '{}');
+  if verdict = 'park' then perform goethe.park(d);
+  elsif verdict = 'drop' then perform goethe.finish_deliveries(d.cursor, array[d.id], '{}');
   end if;
-  return fate;
+  return verdict;
 end $$;
 
 create function goethe.note_turn(c goethe.cursors, was_retry boolean) returns void language plpgsql as $$
@@ -75,41 +75,41 @@ declare
   was_retry boolean := (select retry_went_last from goethe.cursor_numbered(c.number));
   f goethe.floors := goethe.floors_of(c.number);
   retries refcursor;
-  news refcursor;
+  new_jobs refcursor;
   has_retries boolean := true;
-  has_news boolean := true;
+  has_new_jobs boolean := true;
   d goethe.deliveries;
   e goethe.stored_events;
-  fate text;
+  verdict text;
   begins boolean;
   leased bigint[] := '{}';
   begun bigint[] := '{}';
-  followers bigint[] := '{}';
+  after_retries bigint[] := '{}';
   is_in_order boolean := take.ids = '{}';
 begin
   if goethe.stays_alone(c, request) then take.is_full := true; return; end if;
   open retries for select * from goethe.retries_of(f, '') order by ready_at, rank;
-  open news for select * from goethe.news_of(f, '') order by rank;
-  while (has_retries or has_news) and not take.is_full loop
-    if has_retries and not (was_retry and has_news) then fetch retries into d; has_retries := found;
-    else fetch news into d; has_news := found;
+  open new_jobs for select * from goethe.news_of(f, '') order by rank;
+  while (has_retries or has_new_jobs) and not take.is_full loop
+    if has_retries and not (was_retry and has_new_jobs) then fetch retries into d; has_retries := found;
+    else fetch new_jobs into d; has_new_jobs := found;
     end if;
     continue when not found;
     select * into e from goethe.stored_events where id = d.id;
-    if found and (query is null or goethe.matches(query, e)) then fate := 'deliver';
-    else fate := goethe.clear_unwanted(d, e, request);
+    if found and (query is null or goethe.matches(query, e)) then verdict := 'deliver';
+    else verdict := goethe.clear_unwanted(d, e, request);
     end if;
-    continue when fate = 'skip';
-    if fate in ('park', 'drop') then take.cleared := take.cleared + 1;
+    continue when verdict = 'skip';
+    if verdict in ('park', 'drop') then take.cleared := take.cleared + 1;
     else
       begins := cardinality(take.ids) < wanted;
       if not begins and (d.is_suspect or d.attempts + 1 >= attempts_max) then take.is_full := true; exit; end if;
-      if fate = 'deliver' and goethe.must_run_alone(d, request) then
+      if verdict = 'deliver' and goethe.must_run_alone(d, request) then
         if not goethe.begin_alone(c, request, d.id, take) then take.is_full := true; exit; end if;
         count_max := 1;
       end if;
-      if begins and fate = 'deliver' and coalesce(d.attempts < attempts_max, true) then begun := begun || d.id; end if;
-      if was_retry then followers := followers || d.id; end if;
+      if begins and verdict = 'deliver' and coalesce(d.attempts < attempts_max, true) then begun := begun || d.id; end if;
+      if was_retry then after_retries := after_retries || d.id; end if;
       was_retry := d.ready_at > 0;
       is_in_order := is_in_order and not was_retry;
       leased := leased || d.id;
@@ -119,10 +119,10 @@ begin
     take.is_full := cardinality(take.ids) >= count_max or take.bytes >= bytes_max or take.cleared >= steps_max;
   end loop;
   close retries;
-  close news;
+  close new_jobs;
   if leased = '{}' then return; end if;
-  perform goethe.store_leases(c, request, leased, begun, followers, case when not is_in_order then take.ids end);
-  if was_retry or followers <> '{}' then perform goethe.note_turn(c, was_retry); end if;
+  perform goethe.store_leases(c, request, leased, begun, after_retries, case when not is_in_order then take.ids end);
+  if was_retry or after_retries <> '{}' then perform goethe.note_turn(c, was_retry); end if;
 end $$;
 
 -- Drops the first due retries while their events are gone. New events may have the next turn, and these rows would keep
@@ -152,7 +152,7 @@ language plpgsql as $$
 declare
   f goethe.floors := goethe.floors_of(c.number);
   lacking int := count_max - (select count(*) from (
-    select from goethe.news_of(f, '') order by rank limit count_max) news);
+    select from goethe.news_of(f, '') order by rank limit count_max) new_jobs);
   step record;
 begin
   count := 0;
@@ -202,7 +202,7 @@ declare
 begin
   ids := '{}';
   for d in select * from goethe.deliveries where cursor = c.number and lease = request->>'lease'
-    -- Another consumer may have the place of a lease that has run out.
+    -- Another consumer may have the slot of a lease that has run out.
     and (limit_name is null or due_at > c.clock_at) order by lease_order, rank
   loop
     perform goethe.extend_lease(d, goethe.later(c.clock_at, (request->>'timeoutMs')::numeric));

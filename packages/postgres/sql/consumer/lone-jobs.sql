@@ -15,7 +15,7 @@ create function goethe.is_own_lease(token text, request jsonb) returns boolean l
   select (left(token, 36) = left(request->>'lease', 36)) is true
 $$;
 
--- A limit must keep no places for a worker that cannot use them. The worker's next call claims them again.
+-- A limit must keep no slots for a worker that cannot use them. The worker's next call claims them again.
 create function goethe.drop_claim(request jsonb) returns void language plpgsql as $$
 begin
   update goethe.limit_workers set wanted = 0, freed = 0

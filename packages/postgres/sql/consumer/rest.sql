@@ -1,5 +1,5 @@
--- Workers that wait for events. A call of `consume` writes and waits for the disk, so they make one only for a reason.
--- All waiting workers of a process share one statement that asks for such reasons, and one heartbeat.
+-- A worker rests while it has no events. A call of `consume` writes and waits for the disk, so it makes one only for a reason.
+-- All resting workers of a process share one statement that asks for such reasons, and one heartbeat.
 
 -- Whether the cursor's topics may have events that it has not read. It answers true rather than search many topics.
 create function goethe.may_have_unread(c goethe.cursors, mark bigint) returns boolean language plpgsql stable as $$
@@ -21,14 +21,14 @@ end $$;
 --
 -- With { skipsTaken }, the events that other workers have taken are no reason to call. But their leases may run out, so
 -- the waiter then gets the `due_ms` that a call would have told it.
-create function goethe.wake_of(waiter jsonb, request jsonb, out wakes boolean, out due_ms bigint)
+create function goethe.wake_up_of(waiter jsonb, request jsonb, out must_wake boolean, out due_ms bigint)
 language plpgsql stable as $$
 declare
   after bigint := waiter->>'after';
   c goethe.cursors;
 begin
   select * into c from goethe.cursor_named(waiter->>'name');
-  wakes := true;
+  must_wake := true;
   if c.team is distinct from (waiter->>'team')::bigint
     or c.moves <> (waiter->>'moves')::bigint or c.wakes <> (waiter->>'wakes')::bigint
     or c.is_paused <> (waiter->>'isPaused')::boolean then return; end if;
@@ -41,18 +41,18 @@ begin
     perform from goethe.find(goethe.search_in(c.topics, waiter->'query'), after, goethe.last_mark(), 1);
     if found then return; end if;
   end if;
-  wakes := jsonb_exists(waiter, 'limit') and goethe.limit_wakes(waiter, c, goethe.now(request)) is not false;
+  must_wake := jsonb_exists(waiter, 'limit') and goethe.limit_wakes(waiter, c, goethe.now(request)) is not false;
 end $$;
 
--- Answers the last { change }, and as { wakes, dueMs } the results of `wake_of` for each of the { waiters }.
+-- Answers the last { change }, and as { wakes, dueMs } the results of `wake_up_of` for each of the { waiters }.
 create function goethe.wakes_of(request jsonb) returns jsonb language plpgsql stable with fixed plans as $$
 begin
   return (select jsonb_build_object('change', goethe.last_change(),
-      'wakes', coalesce(array_agg(own.wakes), '{}'), 'dueMs', array_agg(own.due_ms))
-    from jsonb_array_elements(request->'waiters') waiter, goethe.wake_of(waiter, request) own);
+      'wakes', coalesce(array_agg(own.must_wake), '{}'), 'dueMs', array_agg(own.due_ms))
+    from jsonb_array_elements(request->'waiters') waiter, goethe.wake_up_of(waiter, request) own);
 end $$;
 
--- Whether a call of a waiting worker would do more than show that it lives, now or within { intervalMs }.
+-- Whether a call of a resting worker would do more than show that it lives, now or within { intervalMs }.
 create function goethe.needs_call(c goethe.cursors, request jsonb, mark bigint) returns boolean language plpgsql stable as $$
 begin
   if c.server_start <> pg_postmaster_start_time() or c.stale_keys_after is not null or goethe.needs_review(c, request)
@@ -62,7 +62,7 @@ begin
     or (goethe.next_due_ms(c) <= (request->>'intervalMs')::int) is true));
 end $$;
 
--- Shows that waiting { workers } live, each of which is { name, instance }. Answers for each whether that was enough.
+-- Shows that resting { workers } live, each of which is { name, instance }. Answers for each whether that was enough.
 -- The others must call `consume`. It waits for no cursor, because one busy consumer would then silence all the others.
 create function goethe.heartbeat(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
@@ -74,7 +74,7 @@ declare
 begin
   perform goethe.share_cursors();
   for worker in select * from jsonb_to_recordset(request->'workers') as (name text, instance text) loop
-    -- See versions.sql.
+    -- See hot-rows.sql.
     select * into c from goethe.cursors where name between worker.name and worker.name
       order by name desc limit 1 for no key update skip locked;
     is_enough := found;

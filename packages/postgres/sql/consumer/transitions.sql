@@ -53,13 +53,13 @@ declare
   own_limit text := request->'limit'->>'name';
   now bigint := c.clock_at - c.clock_offset;
   until bigint := goethe.later(c.clock_at, (request->>'timeoutMs')::numeric);
-  places tid[] := goethe.rows_of(c.number, ids);
+  row_ids tid[] := goethe.rows_of(c.number, ids);
 begin
   update goethe.deliveries
     set lease = token, due_at = until, attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun),
       started_at = case when id = any (begun) then now end, limit_name = own_limit,
       lease_order = coalesce(array_position(all_ids, id), 0), follows_retry = id = any (followers)
-    where ctid = any (places);
+    where ctid = any (row_ids);
   perform goethe.lower_floors(c.number, leased_from => until);
 end $$;
 

@@ -87,17 +87,17 @@ $$;
 
 create function goethe.describe_cursor(c goethe.cursors, mark bigint, now bigint) returns jsonb language plpgsql stable as $$
 declare
-  place record := goethe.position_of(c);
+  pos record := goethe.position_of(c);
   loss goethe.losses := (select l from goethe.losses l where l.cursor = c.number);
   settled bigint := (select count(*) from goethe.settled_ahead(c));
   open record := goethe.count_deliveries(c.number, goethe.time_at(c, now));
   after record := goethe.count_within_bounds(c.topics, c.read_id, mark);
-  passed record := goethe.count_within_bounds(c.topics, place.id, c.read_id);
+  passed record := goethe.count_within_bounds(c.topics, pos.id, c.read_id);
   unread record := goethe.count_unread(c, after.count - settled,
     case when after.count > 0 or after.is_partial then mark else c.read_id end);
 begin
   return jsonb_strip_nulls(jsonb_build_object(
-    'topic', c.topics, 'consumer', c.consumer, 'id', place.id::text, 'sequence', place.sequence,
+    'topic', c.topics, 'consumer', c.consumer, 'id', pos.id::text, 'sequence', pos.sequence,
     'updatedAt', c.updated_at::text, 'hold', c.hold, 'lost', loss.count, 'lastLostAt', loss.at::text,
     'lag', open.total + after.count - settled, 'isLagPartial', nullif(open.is_partial or after.is_partial, false),
     'waiting', open.waiting + unread.count, 'isWaitingPartial', nullif(open.is_partial or unread.is_partial, false),

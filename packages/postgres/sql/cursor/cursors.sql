@@ -66,7 +66,7 @@ declare
 begin
   perform goethe.share_cursors();
   loop
-    -- See versions.sql.
+    -- See hot-rows.sql.
     select * into c from goethe.cursors where name between of_name and of_name order by name desc limit 1 for no key update;
     if found or not creates then return c; end if;
     insert into goethe.cursors (topics, consumer) values (request->>'topics', request->>'consumer')
@@ -84,7 +84,7 @@ begin
   where ctid = (select * from goethe.row_of_cursor(c.number));
 end $$;
 
--- The place up to which all events are handled.
+-- The position up to which all events are handled.
 create function goethe.position_of(c goethe.cursors, out id bigint, out sequence bigint)
 language plpgsql stable as $$
 declare
@@ -103,7 +103,7 @@ begin
   end if;
 end $$;
 
--- The place right before a position, which is { id } or { sequence }.
+-- The position right before a target, which is { id } or { sequence }.
 create function goethe.place_before(topics text, wanted jsonb, out id bigint, out sequence bigint)
 language plpgsql stable as $$
 declare
@@ -140,38 +140,38 @@ end $$;
 create function goethe.begin_cursor(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
   c goethe.cursors := goethe.lock_cursor(request, true);
-  place record;
+  pos record;
 begin
   if jsonb_exists(request, 'to') then
-    place := goethe.place_before(c.topics, request->'to');
-    if goethe.is_notes(c) and place.sequence < c.read_sequence then
+    pos := goethe.place_before(c.topics, request->'to');
+    if goethe.is_notes(c) and pos.sequence < c.read_sequence then
       if jsonb_exists(request, 'isStart') then return '{"movesNotesBack": true}'; end if;
       -- A program that moves the cursor past old dead letters cannot know that a replay has moved it further.
-      place.id := c.read_id;
-      place.sequence := c.read_sequence;
+      pos.id := c.read_id;
+      pos.sequence := c.read_sequence;
     end if;
     c := goethe.end_leases(c);
     perform goethe.drop_deliveries(c, array(select id from goethe.deliveries where cursor = c.number and not is_replay));
     delete from goethe.inherited where cursor = c.number;
-    c.read_id := place.id;
-    c.read_sequence := place.sequence;
+    c.read_id := pos.id;
+    c.read_sequence := pos.sequence;
     c.updated_at := goethe.now(request);
     if goethe.is_notes(c) then c := goethe.pass_letters(c); end if;
   end if;
   c := goethe.take_over(c, request, not jsonb_exists(request, 'to'));
   perform goethe.save_cursor(c), goethe.note_change();
-  place := goethe.position_of(c);
-  return jsonb_build_object('id', place.id::text, 'sequence', place.sequence, 'session', c.session);
+  pos := goethe.position_of(c);
+  return jsonb_build_object('id', pos.id::text, 'sequence', pos.sequence, 'session', c.session);
 end $$;
 
--- Null if a cursor of these topics can stand at the event. Otherwise the last place at which it can.
+-- Null if a cursor of these topics can stand at the event. Otherwise the last position at which it can.
 create function goethe.end_if_missing(topics text, event_id bigint, event_sequence numeric) returns jsonb
 language plpgsql stable as $$
 declare
   mark bigint := goethe.last_mark();
 begin
   if goethe.is_several(topics) then
-    -- Every id up to the last one is a place in the log, also if its event was trimmed meanwhile.
+    -- Every id up to the last one is a position in the log, also if its event was trimmed meanwhile.
     return case when event_id not between 1 and mark then jsonb_build_object('id', mark::text, 'sequence', 0) end;
   end if;
   if event_id <= mark and exists (select from goethe.stored_events e
@@ -183,24 +183,24 @@ begin
 end $$;
 
 -- Commits the event { id, sequence } in the { session }. Without a session, it takes the cursor over.
--- Answers { session }, or why not: { notFound: the last place }, { isFenced } or { passed: the position }.
+-- Answers { session }, or why not: { notFound: the last position }, { isFenced } or { passed: the position }.
 create function goethe.commit_cursor(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
   c goethe.cursors := goethe.lock_cursor(request, false);
   event_id bigint := request->>'id';
   session bigint := request->>'session';
   last jsonb := goethe.end_if_missing(request->>'topics', event_id, (request->>'sequence')::numeric);
-  place record;
+  pos record;
   passed bigint[];
 begin
   if last is not null then return jsonb_build_object('notFound', last); end if;
   if session is not null and session is distinct from c.session then return '{"isFenced": true}'; end if;
   if c.number is null then c := goethe.lock_cursor(request, true); end if;
-  place := goethe.position_of(c);
-  if event_id < place.id then
-    return jsonb_build_object('passed', jsonb_build_object('id', place.id::text, 'sequence', place.sequence));
+  pos := goethe.position_of(c);
+  if event_id < pos.id then
+    return jsonb_build_object('passed', jsonb_build_object('id', pos.id::text, 'sequence', pos.sequence));
   end if;
-  if event_id > place.id then
+  if event_id > pos.id then
     passed := array(select id from goethe.deliveries where cursor = c.number and not is_replay and id <= event_id);
     if passed <> '{}' then
       -- The next worker brings its order back.

@@ -1,5 +1,5 @@
 -- The indexes that give events in the order of their ids, and which of them serves a search best. A path is 'tag',
--- 'type', 'topic' or 'log', and a key names one of its ranges. The top of search.sql tells how `find` uses them.
+-- 'type', 'topic' or 'log', and an index key names one of its ranges. The top of search.sql tells how `find` uses them.
 
 -- Walks one range of one index.
 create function goethe.scan(
@@ -130,7 +130,7 @@ begin
   return case when cardinality(ids) < 64 then ids end;
 end $$;
 
--- The ids of a round are in memory together.
+-- The ids of an iteration are in memory together.
 create function goethe.round_entries_max() returns int language sql immutable as $$
   select 4194304
 $$;

@@ -76,7 +76,7 @@ create function goethe.began_after(request jsonb) returns jsonb language sql sta
   select to_jsonb(coalesce(min(first_id) >= (request->>'id')::bigint, false)) from goethe.topics
 $$;
 
--- What a waiting process wants to know: the last mark, the last id, the number of the last change without an
+-- What the poll of a process wants to know: the last mark, the last id, the number of the last change without an
 -- event, and when the first scheduled event is due.
 -- `topics` are those with events above { after }; null if there are too many events to look at.
 -- Pending events raise the last id, so that each release takes them for events without a mark, and has them placed.

@@ -1,12 +1,12 @@
 -- Finds events by topics, types and tags. Reads, conditions, consumers and redactions all search with `find`.
 --
 -- Four indexes give events in the order of their ids: by tag, by type, by topic, and the primary key. Statistics know
--- nothing of single tags and topics, so `find` goes in rounds. In each round, every index that could serve gets the same
+-- nothing of single tags and topics, so `find` goes in iterations. In each iteration, every index that could serve gets the same
 -- number of entries, and the one that gets farthest with them wins. `find` fetches its events, `fits` checks the rest, and
--- the next round goes on from there with more entries. So a search costs a small multiple of what the best index would
+-- the next iteration goes on from there with more entries. So a search costs a small multiple of what the best index would
 -- cost, and it looks only a little beyond the last event that it returns.
 --
--- No index has the events of a prefix in order. Its topics take part once the rounds have cost as much as a look into each.
+-- No index has the events of a prefix in order. Its topics take part once the iterations have cost as much as a look into each.
 
 create function goethe.has_topic(s goethe.search, topic text) returns boolean language sql immutable as $$
   select (s.topics is null or topic = any (s.topics)) and (s.prefix is null or starts_with(topic, s.prefix))
@@ -121,7 +121,7 @@ begin
     return;
   end if;
   s := items[1];
-  -- One range of one index needs no rounds.
+  -- One range of one index needs no iterations.
   if cardinality(items) = 1 and coalesce(s.prefix, '') = '' and coalesce(cardinality(s.topics), 1) = 1
     and coalesce(cardinality(s.topics || s.types || s.tags), 0) <= 1 then
     return query select * from goethe.scan(s,
@@ -148,7 +148,7 @@ begin
   end if;
 
   while count_max > 0 and after < through loop
-    -- The round covers the ids above `low` up to `high`. It ends where the first item runs out of entries, so an item
+    -- The iteration covers the ids above `low` up to `high`. It ends where the first item runs out of entries, so an item
     -- without events does not search the rest of the log for each page.
     low := after;
     high := through;

@@ -274,12 +274,12 @@ end $$;
 -- Stores the timeouts of a worker. It does not call `consume`, which would take them for a sign that the worker lives.
 create function goethe.time_out(c goethe.cursors, settlements jsonb, request jsonb) returns jsonb language plpgsql as $$
 declare
-  places tid[] := goethe.rows_of(c.number, array(select (s->>'id')::bigint from jsonb_array_elements(settlements) s));
+  row_ids tid[] := goethe.rows_of(c.number, array(select (s->>'id')::bigint from jsonb_array_elements(settlements) s));
   settled record;
 begin
   select * into c.clock_at, c.clock_offset, c.given_time
     from goethe.advance_clock(request, c.clock_at, c.clock_offset, c.given_time);
-  update goethe.deliveries set is_suspect = true where ctid = any (places);
+  update goethe.deliveries set is_suspect = true where ctid = any (row_ids);
   settled := goethe.settle_all(c, settlements, false);
   if settled.letters <> '{}' then c := goethe.bury(c, settled.letters); end if;
   c.wakes := c.wakes + 1;

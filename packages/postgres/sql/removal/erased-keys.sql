@@ -4,13 +4,13 @@
 -- any more. The caller has the lock of all cursors.
 create function goethe.replace_keys(c goethe.cursors, deliveries goethe.deliveries[]) returns void language plpgsql as $$
 declare
-  places tid[] := goethe.rows_of(c.number, array(select id from unnest(deliveries) where limit_key <> ''));
+  row_ids tid[] := goethe.rows_of(c.number, array(select id from unnest(deliveries) where limit_key <> ''));
   keys text[];
   old text;
 begin
   with replaced as (
     update goethe.deliveries d set limit_key = goethe.present_key(c.limit_by, d)
-    where ctid = any (places) and d.limit_key <> goethe.present_key(c.limit_by, d) returning limit_key)
+    where ctid = any (row_ids) and d.limit_key <> goethe.present_key(c.limit_by, d) returning limit_key)
   select array_agg(distinct limit_key) into keys from replaced where limit_key <> '';
   perform goethe.add_keys(c.number, keys);
   for old in select distinct limit_key from unnest(deliveries) where limit_key <> '' loop
@@ -22,9 +22,10 @@ end $$;
 -- Deletes these rows of `key_starts`, and opens the keys that have waited for them.
 create function goethe.forget_starts(places tid[]) returns void language plpgsql as $$
 declare
+  row_ids alias for places;
   own record;
 begin
-  for own in with forgotten as (delete from goethe.key_starts where ctid = any (places) returning cursor, key)
+  for own in with forgotten as (delete from goethe.key_starts where ctid = any (row_ids) returning cursor, key)
     select cursor, array_agg(distinct key) as keys from forgotten group by cursor
   loop
     perform goethe.end_key_delays(own.cursor, array(
@@ -37,9 +38,9 @@ end $$;
 -- Forgets the starts of these events under the values that they have lost.
 create function goethe.forget_redacted_starts(ids bigint[]) returns void language plpgsql as $$
 begin
-  perform goethe.forget_starts(array(select s.place from unnest(ids) own (id),
+  perform goethe.forget_starts(array(select s.row_id from unnest(ids) own (id),
     lateral (select e from goethe.stored_events e where e.id = own.id offset 0) stored,
-    lateral (select ctid as place, cursor, key from goethe.key_starts
+    lateral (select ctid as row_id, cursor, key from goethe.key_starts
       where topic = any (array[(e).topic, '']) and id = own.id order by topic, id offset 0) s,
     lateral (select limit_by from goethe.cursors where number = s.cursor offset 0) c
     where s.key not in (goethe.key_of(c.limit_by, e, false), goethe.key_of(c.limit_by, e, true))));
@@ -51,17 +52,17 @@ create function goethe.forget_gone_starts(erased jsonb, count_max int) returns b
 declare
   erased_topics text := coalesce(erased->>'topic', '*:' || (erased->>'prefix'));
   own text := coalesce(erased->>'topic', erased->>'prefix');
-  places tid[] := array(select s.ctid from goethe.key_starts s
+  row_ids tid[] := array(select s.ctid from goethe.key_starts s
     where s.topic = any (array['']) and (select e.id from goethe.stored_events e where e.id = s.id) is null
       and goethe.share_topics((select topics from goethe.cursors where number = s.cursor), erased_topics)
     order by s.topic, s.id limit count_max);
 begin
   select topic into own from goethe.key_starts where topic >= own and topic > '' order by topic, id limit 1;
-  while goethe.reads(erased_topics, own) and cardinality(places) < count_max loop
-    places := places || array(select ctid from goethe.key_starts where topic = any (array[own])
-      and id <= goethe.gone_through(own) order by topic, id limit count_max - cardinality(places));
+  while goethe.reads(erased_topics, own) and cardinality(row_ids) < count_max loop
+    row_ids := row_ids || array(select ctid from goethe.key_starts where topic = any (array[own])
+      and id <= goethe.gone_through(own) order by topic, id limit count_max - cardinality(row_ids));
     select topic into own from goethe.key_starts where topic > own order by topic, id limit 1;
   end loop;
-  perform goethe.forget_starts(places);
-  return cardinality(places) < count_max;
+  perform goethe.forget_starts(row_ids);
+  return cardinality(row_ids) < count_max;
 end $$;

@@ -154,14 +154,14 @@ declare
   failed goethe.deliveries[] := array(
     select d from goethe.deliveries d where error is not null order by topic limit count_max);
   own record;
-  places tid[];
+  row_ids tid[];
 begin
   if cardinality(failed) < count_max then return false; end if;
   perform goethe.share_cursors();
   for own in select cursor, array_agg(id) as ids from unnest(failed) group by cursor order by cursor loop
     perform from goethe.cursors where number = own.cursor for no key update;
-    places := goethe.rows_of(own.cursor, own.ids);
-    update goethe.deliveries set error = null where ctid = any (places);
+    row_ids := goethe.rows_of(own.cursor, own.ids);
+    update goethe.deliveries set error = null where ctid = any (row_ids);
   end loop;
   return true;
 end $$;

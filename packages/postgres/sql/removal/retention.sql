@@ -168,7 +168,7 @@ begin
     where number = split_part(holder, ' ', 1)::bigint and hold and goethe.name_of_holder(c) = holder), 9223372036854775807);
 end $$;
 
--- Visits up to { limit } holders, and topics whose time has come by { dueBy }, behind the place { after }. Answers the
+-- Visits up to { limit } holders, and topics whose time has come by { dueBy }, behind the position { after }. Answers the
 -- { topics } that have something to remove, and the next { after }, which is null at the end.
 create function goethe.due_topics(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare

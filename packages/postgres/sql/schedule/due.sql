@@ -24,7 +24,7 @@ begin
     (select w.at_ms from goethe.waiting w where w.at_ms >= floor_ms order by w.at_ms, w.number limit 1), now_ms) - now_ms;
 end $$;
 
--- The name of an event's plan in a request.
+-- The name of an event's next occurrence, under which a request has its plan.
 create function goethe.place_of(w goethe.waiting) returns text language sql immutable as $$
   select w.at_ms::text || ' ' || w.number::text
 $$;
@@ -168,7 +168,7 @@ begin
       where recurrence is not null));
 end $$;
 
--- Takes the event { topic, key } now, if it is at { place }. A recurring one needs a { plan }. Answers 'appended',
+-- Takes the event { topic, key } now, if { place } names its occurrence. A recurring one needs a { plan }. Answers 'appended',
 -- 'skipped' or 'gone'.
 create function goethe.run_waiting(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare

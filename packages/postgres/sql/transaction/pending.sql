@@ -106,8 +106,8 @@ create function goethe.may_place() returns boolean language sql stable as $$
     and has_table_privilege('goethe.stored_events', 'insert') and has_table_privilege('goethe.pending', 'delete')
 $$;
 
--- Whether readers lack a committed event with one of these keys, and this connection can change that. Null stands for
--- all keys. The event is pending, or an append has placed it and has not set its mark yet.
+-- Whether readers lack a committed event with one of these lock ids, and this connection can change that. Null stands for
+-- all of them. The event is pending, or an append has placed it and has not set its mark yet.
 create function goethe.is_behind(of_keys int[]) returns boolean language plpgsql stable with fixed plans as $$
 declare
   latest goethe.pending_rounds;

@@ -1,45 +1,46 @@
 -- Lets transactions with `visible: 'afterCommit'` commit side by side, so that they share their flushes.
 --
 -- Such a transaction only shares the log's lock. It checks its conditions, and commits its appends to `pending`, where
--- they wait for their places (pending.sql). Its process has named the keys of each append, which are the hashes of its
--- topics and tags. The transaction shares a lock on each key, and takes those alone on which a condition depends.
+-- they wait for their places (pending.sql). Its process has named the lock ids of each append, which are the hashes of its
+-- topics and tags. The transaction shares each of these advisory locks, and takes those alone on which a condition depends.
+-- Requests, columns and parameters have the lock ids under the name `keys`.
 --
--- So if one transaction could break a condition of another, the two hold a key in turn. The later one gets the higher
+-- So if one transaction could break a condition of another, the two hold a lock in turn. The later one gets the higher
 -- number, and the numbers are the order in the log.
 --
--- No deadlock can arise: a transaction takes the log's lock and then its keys in ascending order, and waits for nothing
+-- No deadlock can arise: a transaction takes the log's lock and then the others in ascending order, and waits for nothing
 -- afterwards. If it needs more, it gives all these locks back, and commits as any other transaction does.
 
--- The keys that a transaction must lock, in ascending order, and those of them that it must lock alone. Both are null if
+-- The lock ids of a transaction, in ascending order, and those of the locks that it must hold alone. Both are null if
 -- it cannot commit side by side. A request that allows that has { keys: { all, own, watchedMs } }, and its `all` ascends.
 create function goethe.keys_to_lock(calls goethe.staged[], out all_keys int[], out own_keys int[])
 language plpgsql as $$
 declare
   -- PostgreSQL has room for 64 locks for each connection by default.
-  keys_max constant int := 32;
+  locks_max constant int := 32;
   calls_max constant int := 32;
   one goethe.staged;
-  keys jsonb;
+  locks jsonb;
   seen int[] := '{}';
   own int[] := '{}';
 begin
   if cardinality(calls) > calls_max then return; end if;
   foreach one in array calls loop
-    keys := one.request->'keys';
+    locks := one.request->'keys';
     -- A condition would not see the events of an earlier call.
-    if keys is null or (keys->>'own')::int[] && seen then return; end if;
+    if locks is null or (locks->>'own')::int[] && seen then return; end if;
     -- The process may have stopped waiting for this COMMIT.
-    if clock_timestamp() > now() + (keys->>'watchedMs')::int * interval '1 millisecond' then return; end if;
-    seen := seen || (keys->>'all')::int[];
-    own := own || (keys->>'own')::int[];
+    if clock_timestamp() > now() + (locks->>'watchedMs')::int * interval '1 millisecond' then return; end if;
+    seen := seen || (locks->>'all')::int[];
+    own := own || (locks->>'own')::int[];
   end loop;
   if cardinality(calls) > 1 then seen := array(select distinct unnest(seen) order by 1); end if;
-  if cardinality(seen) > keys_max then return; end if;
+  if cardinality(seen) > locks_max then return; end if;
   all_keys := seen;
   own_keys := own;
 end $$;
 
--- Shares the log's lock, locks the keys, and returns the current round. Returns null, and holds no lock, if the
+-- Shares the log's lock, takes the given locks, and returns the current round. Returns null, and holds no lock, if the
 -- transaction needs the log's lock alone: to begin a span of history, to place the pending events first, or during a pause.
 create function goethe.lock_keys(all_keys int[], own_keys int[]) returns bigint language plpgsql as $$
 declare
@@ -49,14 +50,14 @@ declare
   checked_at timestamptz;
   this_round bigint;
   must_place boolean;
-  key int;
+  lock_id int;
   -- An assignment is cheaper than PERFORM, which runs a query.
   ignored text;
 begin
   ignored := pg_advisory_xact_lock_shared('goethe.log'::regclass::oid::int, 0);
-  foreach key in array all_keys loop
-    ignored := case when key = any (own_keys) then pg_advisory_xact_lock('goethe.pending'::regclass::oid::int, key)
-      else pg_advisory_xact_lock_shared('goethe.pending'::regclass::oid::int, key) end;
+  foreach lock_id in array all_keys loop
+    ignored := case when lock_id = any (own_keys) then pg_advisory_xact_lock('goethe.pending'::regclass::oid::int, lock_id)
+      else pg_advisory_xact_lock_shared('goethe.pending'::regclass::oid::int, lock_id) end;
   end loop;
   select * into latest from goethe.pending_rounds order by round desc limit 1;
   this_round := coalesce(latest.round, 0);

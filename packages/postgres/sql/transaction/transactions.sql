@@ -128,7 +128,7 @@ declare
 begin
   if jsonb_exists(request, 'mayBePending') and (
     exists (select from goethe.pending_appends() where outcome is null and call = request->>'call')
-    or exists (select from jsonb_array_elements(outcome->'stored') place where (place->>0)::bigint > goethe.last_mark()))
+    or exists (select from jsonb_array_elements(outcome->'stored') part where (part->>0)::bigint > goethe.last_mark()))
   then
     return '{"state": "pending"}';
   end if;

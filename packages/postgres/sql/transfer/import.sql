@@ -242,7 +242,7 @@ begin
   perform goethe.lock_import(request);
   with listed as materialized (
     select g->>0 as topic, e.*, before.bytes + e.bytes as topic_bytes,
-      t.trimmed_id is null or e.sequence <> before.sequence + e.n as is_misplaced
+      t.trimmed_id is null or e.sequence <> before.sequence + e.n as is_out_of_sequence
     from jsonb_array_elements(request->'topics') g
       left join lateral (select trimmed_id from goethe.topics where topic = g->>0 offset 0) t on true,
       goethe.topic_end(g->>0, last_id) before,
@@ -262,11 +262,11 @@ begin
   lettered as (
     insert into goethe.letters select topic, id, sequence, consumer, consumer_topics, split_part(event->>5, E'\t', 1), false
     from listed where consumer is not null)
-  select count(*), coalesce(sum((event->4)::int), 0) as bytes, min(topic) filter (where is_misplaced) as misplaced,
+  select count(*), coalesce(sum((event->4)::int), 0) as bytes, min(topic) filter (where is_out_of_sequence) as out_of_sequence,
       array_agg(topic) filter (where goethe.marks_redaction(event->>2)) as redacted
     into result from listed;
-  if result.misplaced is not null then
-    raise 'The export lacks events of topic ''%'', or the topic itself', result.misplaced using errcode = 'GT012';
+  if result.out_of_sequence is not null then
+    raise 'The export lacks events of topic ''%'', or the topic itself', result.out_of_sequence using errcode = 'GT012';
   end if;
   -- A state that `fold` has kept in the exported log may have their content.
   if result.redacted is not null then perform goethe.note_redaction(result.redacted, goethe.now(request)); end if;
@@ -296,12 +296,12 @@ begin
   return null;
 end $$;
 
--- Inserts cursors; see `rowOfCursor` in import-cursors.ts. Places are those of `place_before`.
+-- Inserts cursors; see `rowOfCursor` in import-cursors.ts. Positions are those of `place_before`.
 create function goethe.import_cursors(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
   given jsonb;
   c goethe.cursors;
-  place record;
+  pos record;
   range jsonb;
 begin
   perform goethe.lock_import(request);
@@ -314,9 +314,9 @@ begin
     end loop;
     continue when goethe.is_notes(c) and c.updated_at = 0;
     if jsonb_exists(given, 'unread') then
-      place := goethe.place_before(c.topics, given->'unread');
-      c.read_id := place.id;
-      c.read_sequence := place.sequence;
+      pos := goethe.place_before(c.topics, given->'unread');
+      c.read_id := pos.id;
+      c.read_sequence := pos.sequence;
     end if;
     insert into goethe.cursors
       (topics, consumer, read_id, read_sequence, updated_at, hold, start_id, last_use, sources, kept_end, is_paused,
@@ -333,7 +333,7 @@ begin
   return null;
 end $$;
 
--- The first { limit } events of some { topics } in { ranges }, each of which is [first place, place behind it].
+-- The first { limit } events of some { topics } in { ranges }, each of which is [first position, position behind it].
 -- An event is [index of its range, id, sequence, topic, type, tags, metadata].
 create function goethe.events_in_ranges(request jsonb) returns jsonb language plpgsql stable with fixed plans as $$
 declare

@@ -1,7 +1,7 @@
 -- Checks that the tables of the log agree with each other. PostgreSQL itself checks their bytes.
 --
 -- Each function checks the next { limit } rows of one table in one snapshot, and takes no lock. The request has the
--- key of the last checked row as { after }. The answer is { count, after, problems }, and a problem is
+-- primary key of the last checked row as { after }. The answer is { count, after, problems }, and a problem is
 -- [topic, key, message].
 
 create function goethe.problem_with_event(e goethe.stored_events) returns text language plpgsql stable as $$

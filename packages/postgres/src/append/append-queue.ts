@@ -25,7 +25,7 @@ import type { CheckedAppend } from './append-check.js'
 import { type Outcome, resultOf } from './outcomes.js'
 import { writeRequestOf } from './write-request.js'
 
-interface Waiting extends CheckedAppend {
+interface QueuedAppend extends CheckedAppend {
   readonly queuedAtMs: number
   readonly stopListening: (() => void) | undefined
   resolve(result: Receipt[] | Promise<never>): void
@@ -60,7 +60,7 @@ export class AppendQueue {
   readonly #notifier: Notifier | undefined
   readonly #listeners: Listeners
   /** A set keeps its order, and lets an aborted append leave. */
-  readonly #waiting = new Set<Waiting>()
+  readonly #queue = new Set<QueuedAppend>()
   #sending: Promise<void> | undefined
   #last: Promise<unknown> | undefined
 
@@ -77,15 +77,15 @@ export class AppendQueue {
       this.#context.lifecycle.assertOpen()
       if (signal?.aborted) throw abortedError(signal)
       const stopListening =
-        signal && onAbort(signal, () => this.#refuse(waiting, abortedError(signal)))
-      const waiting: Waiting = {
+        signal && onAbort(signal, () => this.#refuse(queued, abortedError(signal)))
+      const queued: QueuedAppend = {
         parts,
         bytes,
         queuedAtMs: performance.now(),
         stopListening,
         resolve,
       }
-      this.#waiting.add(waiting)
+      this.#queue.add(queued)
       this.#sending ??= this.#sendAll()
     })
     return (this.#last = receipts)
@@ -93,7 +93,7 @@ export class AppendQueue {
 
   /** The bytes of the appends that wait for the next call. */
   get queuedBytes(): number {
-    return [...this.#waiting].reduce((sum, { bytes }) => sum + bytes, 0)
+    return [...this.#queue].reduce((sum, { bytes }) => sum + bytes, 0)
   }
 
   /** Resolves when the appends so far have ended. */
@@ -103,7 +103,7 @@ export class AppendQueue {
 
   async #sendAll(): Promise<void> {
     // The callers of one call often append again at once. A turn lets all of them join the next call.
-    for (await nextTurn(); this.#waiting.size > 0; await nextTurn()) {
+    for (await nextTurn(); this.#queue.size > 0; await nextTurn()) {
       const appends = this.#take()
       try {
         const before = this.#listeners.beforeCall()
@@ -134,21 +134,21 @@ export class AppendQueue {
     )
   }
 
-  #take(): Waiting[] {
-    const appends: Waiting[] = []
+  #take(): QueuedAppend[] {
+    const appends: QueuedAppend[] = []
     let [parts, bytes] = [0, 0]
-    for (const waiting of this.#waiting) {
-      parts += waiting.parts.length
-      bytes += waiting.bytes
+    for (const queued of this.#queue) {
+      parts += queued.parts.length
+      bytes += queued.bytes
       if (appends.length > 0 && (parts > callPartsMax || bytes > callBytesMax)) break
-      this.#waiting.delete(waiting)
-      waiting.stopListening?.()
-      appends.push(waiting)
+      this.#queue.delete(queued)
+      queued.stopListening?.()
+      appends.push(queued)
     }
     return appends
   }
 
-  async #send(appends: readonly Waiting[]): Promise<void> {
+  async #send(appends: readonly QueuedAppend[]): Promise<void> {
     const { database, facts, watcher } = this.#context
     const nowMs = hasCron(appends) ? await database.ask('time_ms') : undefined
     const { request, payloads } = writeRequestOf(appends, nowMs)
@@ -188,21 +188,25 @@ export class AppendQueue {
     const { deadlineMs } = this.#context.database
     const message =
       'The append was not sent, because PostgreSQL did not complete the call before it in time'
-    for (const waiting of this.#waiting) {
-      const isOverdue = performance.now() - waiting.queuedAtMs >= deadlineMs / 2
-      if (!isOverdue && waiting.parts[0]?.producer === undefined) continue
-      this.#refuse(waiting, new GoetheError('GOETHE_UNAVAILABLE', message, { cause }))
+    for (const queued of this.#queue) {
+      const isOverdue = performance.now() - queued.queuedAtMs >= deadlineMs / 2
+      if (!isOverdue && queued.parts[0]?.producer === undefined) continue
+      this.#refuse(queued, new GoetheError('GOETHE_UNAVAILABLE', message, { cause }))
     }
   }
 
-  #refuse(waiting: Waiting, error: GoetheError): void {
-    this.#waiting.delete(waiting)
-    waiting.stopListening?.()
-    waiting.resolve(rejectionAtCaller(error))
+  #refuse(queued: QueuedAppend, error: GoetheError): void {
+    this.#queue.delete(queued)
+    queued.stopListening?.()
+    queued.resolve(rejectionAtCaller(error))
   }
 }
 
-function count(stored: StoredCall, parts: Waiting['parts'], receipts: readonly Receipt[]): void {
+function count(
+  stored: StoredCall,
+  parts: QueuedAppend['parts'],
+  receipts: readonly Receipt[],
+): void {
   for (const [index, receipt] of receipts.entries()) {
     if (receipt.repeated || receipt.count === 0) continue
     stored.lastId = receipt.lastId

@@ -16,22 +16,22 @@ import {
   unmetExpectation,
   unorderedParts,
 } from '@goethe/core/engine'
-import type { StoredPlace } from '../operations/log.js'
+import type { StoredRange } from '../operations/log.js'
 import { isKeyLookUp } from './write-request.js'
 
 /** `hasDigest` is null for a redacted event. */
-type KeyUse = readonly [
+type IdempotencyKeyUse = readonly [
   lastId: string,
   lastSequence: number,
   tags: readonly string[],
   hasDigest: boolean | null,
 ]
-type ProducerState = readonly [lastSequence: number | null, result: StoredPlace | null]
+type ProducerState = readonly [lastSequence: number | null, result: StoredRange | null]
 
 /** Lists have an element for each part. `part` is the index of the part whose condition has failed. */
 export type Outcome =
-  | { readonly stored: readonly StoredPlace[] }
-  | { readonly keys: readonly (KeyUse | null)[] }
+  | { readonly stored: readonly StoredRange[] }
+  | { readonly keys: readonly (IdempotencyKeyUse | null)[] }
   | { readonly producers: readonly ProducerState[] }
   | { readonly part: number; readonly now: string }
   | { readonly part: number; readonly end: readonly [id: string, sequence: number] }
@@ -41,8 +41,8 @@ export type Outcome =
     }
   | { readonly part: number; readonly deleted: true }
 
-/** The place of a part without events. */
-export const nowhere: StoredPlace = ['0', 0, 0]
+/** The range of a part without events. */
+export const emptyRange: StoredRange = ['0', 0, 0]
 
 export function resultOf(
   parts: readonly AppendPart[],
@@ -50,15 +50,15 @@ export function resultOf(
   durability: Durability,
 ): Receipt[] | GoetheError {
   if ('part' in outcome) return refusalOf(parts[outcome.part]!, outcome)
-  const places =
+  const ranges =
     'stored' in outcome
       ? outcome.stored
       : 'keys' in outcome
-        ? placesOfKeys(parts, outcome.keys)
-        : placesOfProducers(parts, outcome.producers)
-  if (places instanceof GoetheError) return places
+        ? rangesOfIdempotencyKeys(parts, outcome.keys)
+        : rangesOfProducers(parts, outcome.producers)
+  if (ranges instanceof GoetheError) return ranges
   const repeated = !('stored' in outcome)
-  return places.map(([firstId, firstSequence, count], index) => {
+  return ranges.map(([firstId, firstSequence, count], index) => {
     return new AppendReceipt(
       parts[index]!.topic,
       BigInt(firstId),
@@ -83,15 +83,15 @@ function refusalOf(
 }
 
 /** One use is enough for a repetition, because trims may have removed the other parts. */
-function placesOfKeys(
+function rangesOfIdempotencyKeys(
   parts: readonly AppendPart[],
-  uses: readonly (KeyUse | null)[],
-): StoredPlace[] | GoetheError {
+  uses: readonly (IdempotencyKeyUse | null)[],
+): StoredRange[] | GoetheError {
   const isLookUp = isKeyLookUp(parts)
-  const places: StoredPlace[] = []
+  const ranges: StoredRange[] = []
   for (const [index, use] of uses.entries()) {
     if (use === null) {
-      places.push(nowhere)
+      ranges.push(emptyRange)
       continue
     }
     const { topic, key } = parts[index]!
@@ -100,17 +100,17 @@ function placesOfKeys(
     if (!isLookUp && !(hasDigest ?? isSameContent(first, key!)))
       return keyConflict(topic, parts[0]!.idempotency!.idempotencyKey)
     const before = first.count - 1
-    places.push([String(BigInt(lastId) - BigInt(before)), lastSequence - before, first.count])
+    ranges.push([String(BigInt(lastId) - BigInt(before)), lastSequence - before, first.count])
   }
-  return places
+  return ranges
 }
 
 /** At least one part does not have the next sequence of its producer. */
-function placesOfProducers(
+function rangesOfProducers(
   parts: readonly AppendPart[],
   states: readonly ProducerState[],
-): StoredPlace[] | GoetheError {
-  const places: StoredPlace[] = []
+): StoredRange[] | GoetheError {
+  const ranges: StoredRange[] = []
   const taken = new Map<string, number>()
   for (const [index, [storedLast, result]] of states.entries()) {
     const { topic, producer } = parts[index]!
@@ -120,7 +120,7 @@ function placesOfProducers(
     if (last === null || sequence === last + 1) taken.set(`${topic}:${id}`, sequence)
     else if (before !== undefined) return unorderedParts(topic, id, sequence, before)
     else if (result === null) return sequenceRefusal(topic, id, sequence, last + 1)
-    else places.push(result)
+    else ranges.push(result)
   }
-  return places.length === parts.length ? places : partlyRepeated()
+  return ranges.length === parts.length ? ranges : partlyRepeated()
 }

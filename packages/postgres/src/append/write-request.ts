@@ -22,7 +22,7 @@ export function writeRequestOf(appends: readonly CheckedAppend[], nowMs?: number
   const payloads = new Payloads()
   const rows: object[] = []
   for (const { parts } of appends) {
-    // A call with a key and without events only looks the key up, whatever its conditions say.
+    // A call with an idempotency key and without events only looks the key up, whatever its conditions say.
     const isLookUp = isKeyLookUp(parts)
     const runs = parts[0]!.producer && new ProducerRuns()
     for (const part of parts) rows.push(rowOfPart(part, payloads, isLookUp, runs, nowMs))

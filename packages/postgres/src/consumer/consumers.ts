@@ -19,7 +19,7 @@ import { CursorCalls, type LocalWorkers } from '../cursor/cursor-calls.js'
 import type { CursorName } from '../operations/fields.js'
 import type { Readers } from '../read/readers.js'
 import type { ConsumerContext } from './consumer-context.js'
-import { CursorNews } from './cursor-news.js'
+import { WakeUps } from './wake-ups.js'
 import { Heartbeat } from './heartbeat.js'
 import { PostgresConsumer } from './postgres-consumer.js'
 import type { Worker } from './worker.js'
@@ -29,7 +29,7 @@ export class Consumers implements LocalWorkers {
   readonly #context: LogContext
   readonly #readers: Readers
   readonly #appendDue: () => Promise<void>
-  readonly #news: CursorNews
+  readonly #wakeUps: WakeUps
   readonly #heartbeat: Heartbeat
   readonly #handlers = new RunningHandlers()
   readonly #workers = new Set<Worker>()
@@ -38,7 +38,7 @@ export class Consumers implements LocalWorkers {
     this.#context = context
     this.#readers = readers
     this.#appendDue = appendDue
-    this.#news = new CursorNews(context)
+    this.#wakeUps = new WakeUps(context)
     this.#heartbeat = new Heartbeat(context.database)
   }
 
@@ -80,7 +80,7 @@ export class Consumers implements LocalWorkers {
       name: { topics: settings.topics.name, consumer },
       settings,
       readers: this.#readers,
-      news: this.#news,
+      wakeUps: this.#wakeUps,
       heartbeat: this.#heartbeat,
       appendDue: this.#appendDue,
     }

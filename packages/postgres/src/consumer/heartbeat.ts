@@ -1,4 +1,4 @@
-/** Shows in one transaction that all waiting workers of a log live; see rest.sql. */
+/** Shows in one transaction that all resting workers of a log live; see rest.sql. */
 import { absentQueryMs } from '@goethe/core/engine'
 import type { Database } from '../database/database.js'
 import { instanceCallMs, instanceSilenceMs } from '../limits.js'
@@ -6,7 +6,7 @@ import type { CursorName } from '../operations/fields.js'
 
 export class Heartbeat {
   readonly #database: Database
-  readonly #wakes = new Map<{ name: string; instance: string }, () => void>()
+  readonly #resting = new Map<{ name: string; instance: string }, () => void>()
   #cancelTimer: (() => void) | undefined
   #isBeating = false
 
@@ -17,18 +17,18 @@ export class Heartbeat {
   /** Calls `wake` if the worker must make a call of its own. Returns a function that removes the worker. */
   add({ topics, consumer }: CursorName, instance: string, wake: () => void): () => void {
     const worker = { name: `${topics}:${consumer}`, instance }
-    this.#wakes.set(worker, wake)
+    this.#resting.set(worker, wake)
     this.#plan()
     return () => {
-      this.#wakes.delete(worker)
-      if (this.#wakes.size > 0) return
+      this.#resting.delete(worker)
+      if (this.#resting.size > 0) return
       this.#cancelTimer?.()
       this.#cancelTimer = undefined
     }
   }
 
   #plan(): void {
-    if (this.#isBeating || this.#wakes.size === 0) return
+    if (this.#isBeating || this.#resting.size === 0) return
     // Processes that have started together would otherwise find each other's cursors locked each time.
     const delayMs = Math.round(instanceCallMs * (1 - Math.random() / 20))
     this.#cancelTimer ??= this.#database.realClock.setTimer(
@@ -41,7 +41,7 @@ export class Heartbeat {
   async #beat(): Promise<void> {
     this.#cancelTimer = undefined
     this.#isBeating = true
-    const workers = [...this.#wakes.keys()]
+    const workers = [...this.#resting.keys()]
     const request = {
       workers,
       intervalMs: instanceCallMs,
@@ -52,7 +52,7 @@ export class Heartbeat {
     const wasEnough = await this.#database.change('heartbeat', request).catch(() => undefined)
     this.#isBeating = false
     for (const [index, worker] of workers.entries())
-      if (!wasEnough?.[index]) this.#wakes.get(worker)?.()
+      if (!wasEnough?.[index]) this.#resting.get(worker)?.()
     this.#plan()
   }
 }

@@ -2,12 +2,12 @@
 import { queryOf } from '../cursor/requests.js'
 import { consumerStepsMax } from '../limits.js'
 import type { ConsumerContext } from './consumer-context.js'
-import type { Stop } from './cursor-news.js'
+import type { Stop } from './wake-ups.js'
 import { isOutage } from '../database/outage.js'
 
 /** It waits through an outage. After `stop`, it resolves too. */
 export async function untilIdle(
-  { database, lifecycle, news, name, settings, watcher, appendDue }: ConsumerContext,
+  { database, lifecycle, wakeUps, name, settings, watcher, appendDue }: ConsumerContext,
   waitsForRetries: boolean,
   stop: Stop,
 ): Promise<void> {
@@ -28,7 +28,7 @@ export async function untilIdle(
       }
       if (!hasPassed) await database.change('catch_up', { ...name, stepsMax: consumerStepsMax })
       if (isIdle) return
-      await news.untilChange({ change }, stop)
+      await wakeUps.untilChange({ change }, stop)
     } catch (error) {
       if (!isOutage(error)) throw error
     }

@@ -6,7 +6,7 @@ import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { checkQueues } from '../../tests-support/queue-invariants.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { ask, nextOf, numbers, patiently, refusal, untilIdle } from '../../tests-support/workers.js'
-import { askAgainMs, placeOfferMs } from '../limits.js'
+import { askAgainMs, slotOfferMs } from '../limits.js'
 
 const one = { name: 'api', concurrency: 1 }
 
@@ -16,7 +16,7 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
   const valueOf = async (query: string): Promise<number> =>
     (await database.pool.query(`select (${query})::int as value`)).rows[0].value
 
-  /** Waits until the log knows of so many requests for which it has no place or no event. */
+  /** Waits until the log knows of so many requests for which it has no slot or no event. */
   const untilWanted = (schema: string, count: number): Promise<void> =>
     expect
       .poll(() => valueOf(`select sum(wanted) from ${schema}.limit_workers`), patiently)
@@ -81,7 +81,7 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
     await next
   })
 
-  test('gets the place of a dead process back when its lease runs out', async () => {
+  test('gets the slot of a dead process back when its lease runs out', async () => {
     const { log, clock, schema, other, pool } = await twoProcesses()
     await nextOf(other.consumer('paid', 'worker', { limit: one }))
     pool.intercept = refusal
@@ -93,7 +93,7 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
     expect((await next).event.topic).toBe('free')
   })
 
-  test('keeps a place for a dead process with a higher priority only for a short time', async () => {
+  test('keeps a slot for a dead process with a higher priority only for a short time', async () => {
     const { log, clock, schema, other, pool } = await twoProcesses()
     const free = log.consumer('free', 'worker', { limit: one })
     const held = await nextOf(free)
@@ -105,13 +105,13 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
     await held.ack()
     const next = nextOf(free)
     await untilWanted(schema, 2)
-    clock.advance(placeOfferMs)
+    clock.advance(slotOfferMs)
     expect((await next).event.sequence).toBe(2)
     const missed = `select count(*) from ${schema}.limit_workers where offer_until = ${clock.now()}`
     expect(await valueOf(missed)).toBe(1)
   })
 
-  test("keeps a freed place for a higher priority by the log's clock, even if that is set back", async () => {
+  test("keeps a freed slot for a higher priority by the log's clock, even if that is set back", async () => {
     const { log, clock, schema } = await twoProcesses()
     await (await nextOf(log.consumer('paid', 'worker', { limit: one, priority: 1 }))).ack()
     clock.advance(askAgainMs - 1)
@@ -164,7 +164,7 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
     expect((await log.describeConsumer('free', 'worker')).running).toEqual([])
   })
 
-  test('does not give a repeated call the place that another consumer has got since', async () => {
+  test('does not give a repeated call the slot that another consumer has got since', async () => {
     const { log, clock, schema, other, otherClock, pool } = await twoProcesses()
     const paid = other.consumer('paid', 'worker', { limit: one })
     await (await nextOf(paid)).ack()

@@ -8,12 +8,12 @@ import {
   waitsForWorkersWarning,
   workerReturnMs,
 } from '@goethe/core/engine'
-import { placeOf, queryOf } from '../cursor/requests.js'
-import { askAgainMs, instanceSilenceMs, placeOfferMs } from '../limits.js'
+import { seekTargetOf, queryOf } from '../cursor/requests.js'
+import { askAgainMs, instanceSilenceMs, slotOfferMs } from '../limits.js'
 import type { InstanceRequest, Joined } from '../operations/consumers.js'
 import type { AnswerOf } from '../operations/index.js'
 import type { ConsumerContext } from './consumer-context.js'
-import type { Stop } from './cursor-news.js'
+import type { Stop } from './wake-ups.js'
 import { isOutage } from '../database/outage.js'
 
 const warnings = {
@@ -29,7 +29,7 @@ export function instanceOf({ name, settings }: ConsumerContext, instance: string
     instance,
     query: queryOf(settings.match),
     orderBy: settings.orderBy,
-    limit: settings.limit && { offerMs: placeOfferMs, askAgainMs, ...settings.limit },
+    limit: settings.limit && { offerMs: slotOfferMs, askAgainMs, ...settings.limit },
     limitEach: settings.limitEach,
     silenceMs: instanceSilenceMs,
     returnMs: workerReturnMs,
@@ -46,7 +46,7 @@ export async function join(
   stop: Stop,
   onAnswer?: () => void,
 ): Promise<Joined | undefined> {
-  const { database, readers, watcher, news, name, settings } = context
+  const { database, readers, watcher, wakeUps, name, settings } = context
   const { onWarning } = settings
   while (!stop.isStopped) {
     let answer: AnswerOf<'join_consumer'>
@@ -58,7 +58,7 @@ export async function join(
         ...(instance === undefined
           ? { ...name, query: queryOf(settings.match) }
           : instanceOf(context, instance)),
-        from: await placeOf(readers.positions, name.topics, settings.from),
+        from: await seekTargetOf(readers.positions, name.topics, settings.from),
         isFromEnd: settings.from.type === 'end' || undefined,
         inherits: settings.inheritProgress || undefined,
         hold: settings.hold,
@@ -73,7 +73,7 @@ export async function join(
     if ('isOvertaken' in answer) continue
     if ('waits' in answer) {
       onWarning(waitsForWorkersWarning(name.consumer, name.topics))
-      await news.untilChange({ change: answer.change }, stop)
+      await wakeUps.untilChange({ change: answer.change }, stop)
       continue
     }
     if (answer.warning !== null) onWarning(warnings[answer.warning](name.consumer, name.topics))

@@ -112,7 +112,7 @@ describe.skipIf(!hasPostgres)('limitEach in PostgreSQL', () => {
     expect(await textOf(nextOf(later))).toBe('b1')
     expect(onWarning.mock.calls).toEqual([[expect.stringContaining('differently')]])
     await earlier.close()
-    // The job 'b1' now has the place of its region.
+    // The job 'b1' now has the slot of its region.
     expect([interrupted.event.text(), await finish(later, 2)]).toEqual(['a1', 'a2 c3'])
     expect(await problemsOf(log)).toEqual([])
   })
@@ -178,7 +178,7 @@ describe.skipIf(!hasPostgres)('limitEach in PostgreSQL', () => {
     expect(await tidy()).toBe(0)
   })
 
-  test("frees a tenant's place when the lease of a dead process runs out", async () => {
+  test("frees a tenant's slot when the lease of a dead process runs out", async () => {
     const clock = manualClock()
     const log = await database.open({ clock })
     await log.append('jobs', jobs('a1 a2'))
@@ -188,7 +188,7 @@ describe.skipIf(!hasPostgres)('limitEach in PostgreSQL', () => {
     expect(await finish(log.consumer('jobs', 'worker', { limitEach: one }), 2)).toBe('a1 a2')
   })
 
-  test('leaves a lower priority the places that its tenants cannot use, and no others', async () => {
+  test('leaves a lower priority the slots that its tenants cannot use, and no others', async () => {
     const log = await database.open({ clock: manualClock() })
     await log.append('paid', jobs('a1 a2 a3 a4'))
     await log.append('free', ['1', '2', '3'])

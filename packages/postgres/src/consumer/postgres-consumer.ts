@@ -11,7 +11,7 @@ import {
   onAbort,
 } from '@goethe/core/engine'
 import type { ConsumerContext } from './consumer-context.js'
-import { Stop } from './cursor-news.js'
+import { Stop } from './wake-ups.js'
 import { untilIdle } from './idle.js'
 import { join } from './join.js'
 import { Worker } from './worker.js'

@@ -3,12 +3,12 @@ import type { GoetheError } from '@goethe/core/engine'
 import { queryOf } from '../cursor/requests.js'
 import { instanceCallMs } from '../limits.js'
 import type { ConsumerContext } from './consumer-context.js'
-import { type Known, Stop } from './cursor-news.js'
+import { type Known, Stop } from './wake-ups.js'
 import type { Reply, WorkerCalls } from './worker-calls.js'
 
 /**
  * What a worker waits for. Each includes those before it: the time to show that it lives, a pause or the loss of its
- * deliveries, any other change of its consumer, and events or places.
+ * deliveries, any other change of its consumer, and events or slots.
  */
 export type Awaited = 'heartbeat' | 'losses' | 'changes' | 'events'
 
@@ -26,7 +26,7 @@ export class Rest {
   readonly #calls: Caller
   readonly #sleeper: Sleeper
   readonly #cancels: (() => void)[] = []
-  /** Since when its limit has given the worker no place. */
+  /** Since when its limit has given the worker no slot. */
   #heldSinceMs: number | undefined
 
   constructor(context: ConsumerContext, calls: Caller, sleeper: Sleeper) {
@@ -43,7 +43,7 @@ export class Rest {
 
   /** Wakes the worker when it has a reason to call again, unless `end` comes first. */
   begin(team: number, reply: Reply, awaited: Awaited): void {
-    const { clock, news } = this.#context
+    const { clock, wakeUps } = this.#context
     const stop = new Stop()
     const wake = (): void => void (stop.isStopped || this.#sleeper.wake())
     let cancelTimer: (() => void) | undefined
@@ -64,7 +64,7 @@ export class Rest {
       if (dueAtMs <= this.#calls.elapsedMs()) return wake()
       wakeAt(dueAtMs)
     }
-    news
+    wakeUps
       .untilWoken(this.#known(team, reply, awaited), stop, {
         elapsedMs: this.#calls.elapsedMs,
         wakeAt,

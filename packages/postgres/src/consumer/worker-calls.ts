@@ -13,7 +13,7 @@ import { consumerStepsMax, cursorCheckMs, instanceCallMs, pageBytesMax } from '.
 import type { ConsumeAnswer, Demand, Standing, WorkerRequest } from '../operations/consumers.js'
 import type { RequestOf } from '../operations/index.js'
 import type { ConsumerContext } from './consumer-context.js'
-import type { Stop } from './cursor-news.js'
+import type { Stop } from './wake-ups.js'
 import { instanceOf, reportLoss, reportNarrowing } from './join.js'
 import {
   type Lease,
@@ -40,7 +40,7 @@ export class WorkerCalls {
   readonly #request: WorkerRequest
   readonly #stop: Stop
   /** For the next call. A later settlement of a lease replaces its extension. */
-  readonly #waiting = new Map<Lease, Settlement>()
+  readonly #unsent = new Map<Lease, Settlement>()
   #sent: readonly Settlement[] = []
   #count = 0
 
@@ -53,23 +53,23 @@ export class WorkerCalls {
   }
 
   get hasSettlements(): boolean {
-    return this.#waiting.size > 0
+    return this.#unsent.size > 0
   }
 
   add(settlement: Settlement): void {
-    this.#waiting.set(settlement.lease, settlement)
+    this.#unsent.set(settlement.lease, settlement)
   }
 
   /** Tells all open settlements that the log may not have stored them. */
   fail(error: GoetheError): void {
-    for (const { onEnd } of [...this.#sent, ...this.#waiting.values()]) onEnd?.(error)
+    for (const { onEnd } of [...this.#sent, ...this.#unsent.values()]) onEnd?.(error)
   }
 
-  /** Sends the waiting settlements with the demand. One call must end before the next begins. */
+  /** Sends the gathered settlements with the demand. One call must end before the next begins. */
   async call(team: number, demand: Demand): Promise<Reply> {
     const context = this.#context
-    const sent = (this.#sent = [...this.#waiting.values()])
-    this.#waiting.clear()
+    const sent = (this.#sent = [...this.#unsent.values()])
+    this.#unsent.clear()
     const call = ++this.#count
     const lease = `${this.instance}:${call}`
     const settlements = sent.map((settlement) => rowOfSettlement(context, settlement))

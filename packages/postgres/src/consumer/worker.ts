@@ -16,7 +16,7 @@ import { aheadKeptMs, consumerStepsMax } from '../limits.js'
 import type { Demand, Joined } from '../operations/consumers.js'
 import type { CursorName } from '../operations/fields.js'
 import type { ConsumerContext } from './consumer-context.js'
-import { Stop } from './cursor-news.js'
+import { Stop } from './wake-ups.js'
 import { type DeliveryOwner, LeasedDelivery } from './delivery.js'
 import { join } from './join.js'
 import type { Moment } from './lease-term.js'
@@ -108,7 +108,7 @@ export class Worker implements DeliveryOwner {
         return this.#rest.begin(this.#membership!.team, this.#drained, 'events')
       }
       // The handlers of a fast program end within this turn, so their acks can go with the call.
-      // A limit must hear of all requests at once, or it gives the other places to a lower priority.
+      // A limit must hear of all requests at once, or it gives the other slots to a lower priority.
       if (this.#pace.ahead > 0 || hasLimit(this.context.settings)) return this.#callSoon()
       this.#isDue = true
       this.#callIfDue()

@@ -1,4 +1,4 @@
-/** Carries the calls of a cursor to cursors.sql. Core's `CursorShell` checks them and keeps their order. */
+/** Sends the calls of a cursor to cursors.sql. Core's `CursorShell` checks them and keeps their order. */
 import {
   type AbortSignalLike,
   type CheckedCursor,
@@ -19,10 +19,10 @@ import {
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import { textOfId } from '../database/ids.js'
-import type { CursorPlace } from '../operations/cursors.js'
+import type { StoredPosition } from '../operations/cursors.js'
 import type { CursorName, Query } from '../operations/fields.js'
 import type { Readers } from '../read/readers.js'
-import { placeOf, queryOf } from './requests.js'
+import { seekTargetOf, queryOf } from './requests.js'
 
 /** The workers of this process, which must see the changes of their cursor in the order of the program's calls. */
 export interface LocalWorkers {
@@ -108,7 +108,7 @@ export class CursorCalls implements CursorTransport {
     const { topic, hold } = this.#cursor
     return this.#change(async () => {
       const position = from === undefined ? undefined : checkPosition(from, !isOverSeveral(topic))
-      const to = position && (await placeOf(this.#readers.positions, topic, position))
+      const to = position && (await seekTargetOf(this.#readers.positions, topic, position))
       const isStart = position?.type === 'start' || undefined
       const request = { ...this.#name, to, isStart, hold, query }
       const answer = await this.#context.database.changeOnce('begin_cursor', request)
@@ -127,6 +127,6 @@ export class CursorCalls implements CursorTransport {
   }
 }
 
-function referenceOf({ id, sequence }: CursorPlace): EventReference {
+function referenceOf({ id, sequence }: StoredPosition): EventReference {
   return { id: BigInt(id), sequence }
 }

@@ -1,7 +1,7 @@
 /** Positions and queries as the functions of cursors.sql take them. */
 import { type CheckedPosition, type CheckedQuery, itemsOf } from '@goethe/core/engine'
 import { idMax, textOfId } from '../database/ids.js'
-import type { Place, Query } from '../operations/fields.js'
+import type { SeekTarget, Query } from '../operations/fields.js'
 import type { Positions } from '../read/positions.js'
 
 /** Undefined for all events. Each item has both fields; see `searchOf`. */
@@ -10,15 +10,15 @@ export function queryOf(match: CheckedQuery | undefined): Query {
 }
 
 /** The argument of `place_before`. */
-export async function placeOf(
+export async function seekTargetOf(
   positions: Positions,
   topic: string,
   position: CheckedPosition,
-): Promise<Place> {
+): Promise<SeekTarget> {
   // A pending event gets the time of its COMMIT, which may lie before the position.
   if (position.type === 'end' || position.type === 'id') await positions.completeEnd()
   if (position.type === 'end') return { id: textOfId(idMax) }
-  // This refuses a time in the wrong unit, also in place of a sequence.
+  // This refuses a time in the wrong unit, and a time given as a sequence.
   const { id } = await positions.startOf(topic, position, false)
   return position.type === 'sequence' ? { sequence: position.sequence } : { id: textOfId(id) }
 }

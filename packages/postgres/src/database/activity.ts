@@ -8,7 +8,7 @@
  * A pool has one probe at a time, and its probes get rarer while they find nothing.
  *
  * A server that waits for a lock does not notice that its client has gone, and neither does a pooler with a queue. So the
- * process cancels a statement that it gives up, and keeps its place in the pool until it has ended. Where that fails, as
+ * process cancels a statement that it gives up, and keeps its connection borrowed until it has ended. Where that fails, as
  * behind RDS Proxy, the statement is abandoned: the next probe, or the next user of any connection, ends its session.
  */
 import { nextTurn, systemClock } from '@goethe/core/basics'

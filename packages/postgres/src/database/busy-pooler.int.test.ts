@@ -7,7 +7,7 @@ import { Pgbouncer, hasPgbouncer } from '../../tests-support/pgbouncer.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { probeMsMax } from '../limits.js'
 
-// pgbouncer keeps the place of a waiting client even after that client has closed its socket.
+// pgbouncer keeps a client in its queue even after that client has closed its socket.
 describe.skipIf(!hasPgbouncer)('behind a pgbouncer that lets its clients wait', () => {
   const database = useDatabase()
   const max = 3

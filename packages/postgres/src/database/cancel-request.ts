@@ -1,4 +1,4 @@
-/** PostgreSQL's CancelRequest, which needs no login and no place in a pool. `pg` has no public method for it. */
+/** PostgreSQL's CancelRequest, which needs no login and no connection of a pool. `pg` has no public method for it. */
 import type { PostgresConnection } from './pool.js'
 
 /** What a client of `pg` knows about its session. */

@@ -7,7 +7,7 @@ import { type Clock, systemClock } from '@goethe/core/engine'
 import type { AnswerOf, Operation, RequestArgument, RequestOf } from '../operations/index.js'
 import type { Query, Row } from './attempt.js'
 import { givenTimeOf } from './given-time.js'
-import { textOfKeys } from './pending-keys.js'
+import { textOfLockIds } from './lock-ids.js'
 import { Placing } from './placing.js'
 import type { OpenedPool } from './pool.js'
 import { Retries } from './retries.js'
@@ -96,12 +96,12 @@ export class Database {
 
   /** As `ask`, with the promise of `readCurrent`. */
   async askCurrent<Name extends Operation, Given extends RequestOf<Name>>(
-    keys: readonly number[] | undefined,
+    lockIds: readonly number[] | undefined,
     operation: Name,
     ...[request]: RequestArgument<Name, Given>
   ): Promise<AnswerOf<Name>> {
     const selection = `goethe.${operation}($1)::text as answer`
-    return answerOf(await this.readCurrent(keys, selection, [this.textOf(request ?? {})]))
+    return answerOf(await this.readCurrent(lockIds, selection, [this.textOf(request ?? {})]))
   }
 
   /** Calls such a function in a durable transaction. It may run more than once. */
@@ -126,18 +126,18 @@ export class Database {
   }
 
   /**
-   * Runs `select SELECTION`, which sees each committed event with one of the keys; undefined stands for all keys.
+   * Runs `select SELECTION`, which sees each committed event with one of the lock ids; undefined stands for all lock ids.
    * If such an event is still pending, this has it placed, and runs the statement again.
    */
   async readCurrent(
-    keys: readonly number[] | undefined,
+    lockIds: readonly number[] | undefined,
     selection: string,
     values: unknown[],
   ): Promise<Row[]> {
     if (this.mayHavePending) {
       const check = `(select goethe.is_behind($${values.length + 1}))::text as behind`
-      const keysText = keys === undefined ? null : textOfKeys(keys)
-      const rows = await this.read(`select ${check}, ${selection}`, [...values, keysText])
+      const lockIdsText = lockIds === undefined ? null : textOfLockIds(lockIds)
+      const rows = await this.read(`select ${check}, ${selection}`, [...values, lockIdsText])
       if (rows[0]!['behind'] !== 'true') return rows
       await this.placing.tryToRun()
     }

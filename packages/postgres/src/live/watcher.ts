@@ -7,11 +7,11 @@ import { type GoetheError, closedError, isGoetheError, readsTopic } from '@goeth
 import type { Database } from '../database/database.js'
 import { textOfId } from '../database/ids.js'
 import type { Lifecycle } from '../lifecycle.js'
-import type { NewsAnswer } from '../operations/log.js'
+import type { PollAnswer } from '../operations/log.js'
 import type { Interest } from './interest.js'
 import { OwnWrites, type StoredPart, partFor } from './own-writes.js'
 
-export interface News {
+export interface PollResult {
   /** Readers may see the ids up to this one. */
   readonly mark: bigint
   /** The topics have no event between the interest's `after` and this id. */
@@ -24,14 +24,14 @@ export interface News {
 
 export interface Wait {
   /** Resolves to undefined after `cancel`. An outage only delays it; it rejects if the log closes or is unusable. */
-  readonly news: Promise<News | undefined>
+  readonly polled: Promise<PollResult | undefined>
   cancel(): void
 }
 
 interface Waiter {
   readonly interest: Interest
   after: bigint | undefined
-  resolve(news: News | undefined): void
+  resolve(polled: PollResult | undefined): void
   reject(error: unknown): void
 }
 
@@ -66,7 +66,7 @@ export class Watcher {
 
   wait(interest: Interest): Wait {
     let waiter!: Waiter
-    const news = new Promise<News | undefined>((resolve, reject) => {
+    const polled = new Promise<PollResult | undefined>((resolve, reject) => {
       waiter = { interest, after: interest.events?.after, resolve, reject }
     })
     if (this.#context.lifecycle.isClosed) waiter.reject(closedError())
@@ -76,7 +76,7 @@ export class Watcher {
     this.#isDue ||= this.#knowsMoreThan(interest)
     this.#plan()
     this.#context.onWait()
-    return { news, cancel: () => this.#end(waiter, undefined) }
+    return { polled, cancel: () => this.#end(waiter, undefined) }
   }
 
   /** Call this after a write of this process that may concern any waiter. */
@@ -165,7 +165,7 @@ export class Watcher {
     this.#plan()
   }
 
-  #tell(waiter: Waiter, mark: bigint, change: number, topics: NewsAnswer['topics']): void {
+  #tell(waiter: Waiter, mark: bigint, change: number, topics: PollAnswer['topics']): void {
     const { events, change: knownChange = change } = waiter.interest
     let hasEvents = false
     if (events !== undefined && mark > waiter.after!) {
@@ -189,9 +189,9 @@ export class Watcher {
     )
   }
 
-  #end(waiter: Waiter, news: News | undefined): void {
+  #end(waiter: Waiter, polled: PollResult | undefined): void {
     if (!this.#waiters.delete(waiter)) return
-    waiter.resolve(news)
+    waiter.resolve(polled)
     this.#plan()
   }
 

@@ -1,13 +1,13 @@
 /** The operations of instances.sql, consume.sql, rest.sql, idle.sql and dead-letters.sql. */
 import type { CheckedLimitEach, TopicSelector } from '@goethe/core/engine'
-import type { CursorName, Flag, Id, Place, Query } from './fields.js'
+import type { CursorName, Flag, Id, SeekTarget, Query } from './fields.js'
 
 export interface ConsumerOperations {
   join_consumer: {
     /** Without an instance, the call only gives the consumer its position. */
     request: CursorName &
       Partial<InstanceRequest> & {
-        from: Place
+        from: SeekTarget
         isFromEnd?: Flag
         inherits?: Flag
         hold?: boolean | undefined

@@ -5,32 +5,32 @@ import type {
   FoundBacklog,
   TopicSelector,
 } from '@goethe/core/engine'
-import type { CursorName, Flag, Id, Place, Query } from './fields.js'
+import type { CursorName, Flag, Id, SeekTarget, Query } from './fields.js'
 
 export interface CursorOperations {
   begin_cursor: {
     request: CursorName & {
-      to?: Place | undefined
+      to?: SeekTarget | undefined
       isStart?: Flag
       hold?: boolean | undefined
       query?: Query
     }
-    answer: (CursorPlace & { session: number }) | { movesNotesBack: true }
+    answer: (StoredPosition & { session: number }) | { movesNotesBack: true }
   }
   commit_cursor: {
     request: CursorName &
-      CursorPlace & { session?: number | undefined; hold?: boolean | undefined; query?: Query }
+      StoredPosition & { session?: number | undefined; hold?: boolean | undefined; query?: Query }
     answer:
       | { session: number }
       | { isFenced: true }
-      | { notFound: CursorPlace }
-      | { passed: CursorPlace }
+      | { notFound: StoredPosition }
+      | { passed: StoredPosition }
   }
   delete_cursor: { request: CursorName; answer: void }
   set_hold: { request: CursorName & { hold: boolean }; answer: boolean }
   pause_consumer: { request: CursorName & { isPaused: boolean }; answer: boolean }
   cursor_position: { request: CursorName; answer: Id | null }
-  describe_position: { request: CursorName; answer: (CursorPlace & { updatedAt: Id }) | null }
+  describe_position: { request: CursorName; answer: (StoredPosition & { updatedAt: Id }) | null }
   cursor_lag: { request: CursorName & { query?: Query }; answer: number }
   list_cursors: {
     request: {
@@ -54,7 +54,7 @@ export interface CursorOperations {
   }
 }
 
-export interface CursorPlace {
+export interface StoredPosition {
   readonly id: Id
   readonly sequence: number
 }

@@ -1,6 +1,6 @@
 /** The fields that the requests and answers of several subjects have. */
 
-/** The SQL asks only whether such a key is there, so `false` would count as true. */
+/** The SQL asks only whether such a field is there, so `false` would count as true. */
 export type Flag = true | undefined
 
 /** An id, or a time in UNIX nanoseconds. It travels as text, because a number of JSON would lose digits. */
@@ -18,7 +18,7 @@ export interface CursorName {
 export type Query = readonly object[] | undefined
 
 /** The argument of `place_before` in cursors.sql. */
-export type Place = { readonly id: Id } | { readonly sequence: number }
+export type SeekTarget = { readonly id: Id } | { readonly sequence: number }
 
 /** The type `search` of search.sql. */
 export interface Search {

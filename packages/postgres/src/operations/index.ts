@@ -31,11 +31,11 @@ export type Operation = keyof Operations
 export type RequestOf<Name extends Operation> = Operations[Name]['request']
 export type AnswerOf<Name extends Operation> = Operations[Name]['answer']
 
-/** The request as an argument. A call may leave it out if it needs no key. */
+/** The request as an argument. A call may leave it out if it needs no field. */
 export type RequestArgument<Name extends Operation, Given> =
   Record<never, never> extends RequestOf<Name>
     ? [request?: Exactly<RequestOf<Name>, Given>]
     : [request: Exactly<RequestOf<Name>, Given>]
 
-/** The SQL would ignore a misspelt key. TypeScript alone finds one only in a literal, and not behind a spread. */
+/** The SQL would ignore a misspelt field. TypeScript alone finds one only in a literal, and not behind a spread. */
 export type Exactly<Request, Given> = Given & Record<Exclude<keyof Given, keyof Request>, never>

@@ -11,7 +11,7 @@ export interface LogOperations {
   /** Since version 2 of the schema. */
   repair_floors: { request: CursorName; answer: void }
   mark_left_events: { request: NoRequest; answer: void }
-  news: { request: { after?: Id | undefined }; answer: NewsAnswer }
+  news: { request: { after?: Id | undefined }; answer: PollAnswer }
   staged_outcome: { request: OutcomeRequest; answer: StagedOutcome }
   replicated_outcome: { request: OutcomeRequest; answer: StagedOutcome }
   /** Since version 2 of the schema. */
@@ -42,7 +42,7 @@ export interface LogFacts {
   readonly mayPlace?: boolean | undefined
 }
 
-export interface NewsAnswer {
+export interface PollAnswer {
   /** Both are null if somebody has emptied the tables of a schema of version 1. */
   readonly mark: Id | null
   readonly lastId: Id | null
@@ -72,7 +72,7 @@ export type StagedOutcome =
 
 /** It is empty if the transaction has only changed scheduled events. */
 export interface StoredOutcome {
-  readonly stored?: readonly StoredPlace[]
+  readonly stored?: readonly StoredRange[]
 }
 
-export type StoredPlace = readonly [firstId: Id, firstSequence: number, count: number]
+export type StoredRange = readonly [firstId: Id, firstSequence: number, count: number]

@@ -17,8 +17,8 @@ export interface RemovalOperations {
   retained_topics: { request: { after: string; limit: number }; answer: RetainedTopic[] }
   note_growth: { request: { throughId: Id }; answer: boolean }
   due_topics: {
-    request: { dueBy: Id; after: DuePlace | null; limit: number }
-    answer: { topics: RetainedTopic[]; after: DuePlace | null }
+    request: { dueBy: Id; after: DuePosition | null; limit: number }
+    answer: { topics: RetainedTopic[]; after: DuePosition | null }
   }
   read_retention_clock: { request: NoRequest; answer: ClockReading }
   write_retention_clock: {
@@ -69,7 +69,7 @@ export interface RetainedTopic {
   readonly isTooLarge: boolean | null
 }
 
-export type DuePlace = readonly [heldBy: string, dueAt: Id, topic: string]
+export type DuePosition = readonly [heldBy: string, dueAt: Id, topic: string]
 
 /** Core's `StoredRetentionTime` as JSON. */
 export interface ClockState {

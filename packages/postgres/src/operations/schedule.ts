@@ -1,4 +1,4 @@
-/** The operations of waiting.sql and due.sql. */
+/** The operations of scheduled.sql and due.sql. */
 import type { RunOutcome, WaitingName } from '@goethe/core/engine'
 import type { Flag, NoRequest, Search } from './fields.js'
 
@@ -16,13 +16,13 @@ export interface ScheduleOperations {
     answer: DueStep
   }
   list_waiting: {
-    request: WaitingScope & {
+    request: ScheduledScope & {
       limit: number
       bytesMax: number
       afterMs: number
       afterNumber: number
     }
-    answer: { nowMs: number; events: readonly ListedWaiting[] }
+    answer: { nowMs: number; events: readonly ListedScheduled[] }
   }
   run_waiting: {
     request: { topic: string; key: string; place: string; plan?: Plan | undefined }
@@ -33,14 +33,14 @@ export interface ScheduleOperations {
       search: Search
       dryRun: boolean
       throughMs?: number | undefined
-      after: WaitingKey | null
+      after: ScheduledName | null
       limit: number
     }
-    answer: { count: number; after: WaitingKey | null }
+    answer: { count: number; after: ScheduledName | null }
   }
 }
 
-export interface WaitingPlace extends WaitingName {
+export interface Occurrence extends WaitingName {
   readonly atMs: number
   readonly order: number
   /** JSON; null if the event does not repeat. */
@@ -63,18 +63,18 @@ export interface DueStep {
   readonly count: number
   readonly nowMs: number
   readonly nextMs: number | null
-  readonly recurring: readonly WaitingPlace[]
+  readonly recurring: readonly Occurrence[]
 }
 
 /** One topic with an optional key, or a prefix. */
-export interface WaitingScope {
+export interface ScheduledScope {
   readonly topic?: string | undefined
   readonly key?: string | undefined
   readonly prefix?: string | undefined
 }
 
 /** The answer of `describe_waiting`. */
-export interface ListedWaiting extends WaitingPlace {
+export interface ListedScheduled extends Occurrence {
   readonly type: string | null
   readonly tags: string[]
   readonly metadata: string | null
@@ -82,4 +82,4 @@ export interface ListedWaiting extends WaitingPlace {
   readonly unless: string | null
 }
 
-export type WaitingKey = readonly [topic: string, key: string]
+export type ScheduledName = readonly [topic: string, key: string]

@@ -1,11 +1,11 @@
 /** The operations of import.sql and verify.sql. */
-import type { CursorName, Id, NoRequest, Place } from './fields.js'
+import type { CursorName, Id, NoRequest, SeekTarget } from './fields.js'
 import type { SpanRow } from './reads.js'
 
 export interface TransferOperations extends ImportOperations, VerifyOperations {
   describe_import: { request: NoRequest; answer: { lastId: Id; imported: LastImport | null } }
   events_in_ranges: {
-    request: { topics: string; ranges: readonly (readonly Place[])[]; limit: number }
+    request: { topics: string; ranges: readonly (readonly SeekTarget[])[]; limit: number }
     answer: EventInRange[]
   }
 }
@@ -84,7 +84,7 @@ type EventInRange = [
 ]
 
 export interface VerifyRequest {
-  /** The key of the last row that was checked. */
+  /** The primary key of the last row that was checked. */
   readonly after?: Rows | undefined
   readonly limit: number
 }

@@ -187,9 +187,9 @@ export class PageSource implements RangeSource<PageRange> {
       wait.cancel()
     })
     try {
-      const news = await this.#unlessInterrupted(wait.news)
-      if (news === undefined) return
-      this.#after = news.after
+      const polled = await this.#unlessInterrupted(wait.polled)
+      if (polled === undefined) return
+      this.#after = polled.after
       this.#isAtEnd = false
     } finally {
       stopWatching?.()

@@ -4,7 +4,7 @@ import type { Row } from '../database/attempt.js'
 import type { Database } from '../database/database.js'
 import { eventsOf } from '../database/event-rows.js'
 import { idMax, textOfId } from '../database/ids.js'
-import { keysOfSearch } from '../database/pending-keys.js'
+import { lockIdsOfSearch } from '../database/lock-ids.js'
 import { pageBytesMax, readStatementsMax, readsPerStatementMax } from '../limits.js'
 import type { Search } from '../operations/fields.js'
 
@@ -34,7 +34,7 @@ export interface Page {
   readonly isTorn: boolean
 }
 
-interface Waiting {
+interface QueuedRead {
   readonly request: PageRequest
   resolve(page: Page): void
   reject(error: unknown): void
@@ -45,7 +45,7 @@ const selection = '*, is_torn as torn from goethe.read($1)'
 
 export class Pages {
   readonly #database: Database
-  readonly #short = new Set<Waiting>()
+  readonly #short = new Set<QueuedRead>()
   #statements = 0
   #isPlanned = false
 
@@ -55,9 +55,9 @@ export class Pages {
 
   fetch(request: PageRequest): Promise<Page> {
     return new Promise((resolve, reject) => {
-      const waiting = { request, resolve, reject }
-      if (mayBeLong(request)) return void this.#send([waiting])
-      this.#short.add(waiting)
+      const queued = { request, resolve, reject }
+      if (mayBeLong(request)) return void this.#send([queued])
+      this.#short.add(queued)
       void this.#sendShort()
     })
   }
@@ -68,10 +68,10 @@ export class Pages {
     await nextTurn()
     this.#isPlanned = false
     while (this.#short.size > 0 && this.#statements < readStatementsMax) {
-      const reads: Waiting[] = []
-      for (const waiting of this.#short) {
-        this.#short.delete(waiting)
-        if (reads.push(waiting) === readsPerStatementMax) break
+      const reads: QueuedRead[] = []
+      for (const queued of this.#short) {
+        this.#short.delete(queued)
+        if (reads.push(queued) === readsPerStatementMax) break
       }
       this.#statements++
       void this.#send(reads).then(() => {
@@ -81,7 +81,7 @@ export class Pages {
     }
   }
 
-  async #send(reads: readonly Waiting[]): Promise<void> {
+  async #send(reads: readonly QueuedRead[]): Promise<void> {
     const requests = reads.map(({ request }) => ({
       search: request.search,
       after: textOfId(request.after),
@@ -93,7 +93,7 @@ export class Pages {
     }))
     try {
       const values = [JSON.stringify(requests)]
-      const rows = await this.#database.readCurrent(keysOf(reads), selection, values)
+      const rows = await this.#database.readCurrent(lockIdsOf(reads), selection, values)
       for (const [index, { request, resolve }] of reads.entries())
         resolve(pageOf(request, rows[index]!))
     } catch (error) {
@@ -106,10 +106,12 @@ export class Pages {
   }
 }
 
-/** The keys of the pending events that these reads must not miss; undefined for all keys. */
-function keysOf(reads: readonly Waiting[]): number[] | undefined {
-  const keys = reads.map(({ request }) => (request.isFirst ? keysOfSearch(request.search) : []))
-  return keys.includes(undefined) ? undefined : (keys.flat() as number[])
+/** The lock ids of the pending events that these reads must not miss; undefined for all lock ids. */
+function lockIdsOf(reads: readonly QueuedRead[]): number[] | undefined {
+  const lockIds = reads.map(({ request }) =>
+    request.isFirst ? lockIdsOfSearch(request.search) : [],
+  )
+  return lockIds.includes(undefined) ? undefined : (lockIds.flat() as number[])
 }
 
 /** A later page, or a search that may walk the whole log, must not delay the reads of entities. */

@@ -8,7 +8,7 @@ import {
 } from '@goethe/core/engine'
 import type { Database } from '../database/database.js'
 import { idMax } from '../database/ids.js'
-import { topicKey } from '../database/pending-keys.js'
+import { topicLockId } from '../database/lock-ids.js'
 
 /** Where a read begins. */
 export interface Start {
@@ -92,7 +92,7 @@ export class Positions {
   }
 
   async #startAt(topic: string, sequence: number, backwards: boolean): Promise<Start> {
-    const found = await this.#database.askCurrent([topicKey(topic)], 'find_sequence', {
+    const found = await this.#database.askCurrent([topicLockId(topic)], 'find_sequence', {
       topic,
       sequence,
     })

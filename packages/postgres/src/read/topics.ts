@@ -18,7 +18,7 @@ import {
 import type { LogContext } from '../context.js'
 import type { Database } from '../database/database.js'
 import { textOfId } from '../database/ids.js'
-import { topicKey } from '../database/pending-keys.js'
+import { topicLockId } from '../database/lock-ids.js'
 import type { Positions } from './positions.js'
 
 export function listTopics(database: Database, options: TopicsOptions): Promise<string[]> {
@@ -37,14 +37,14 @@ export async function describeTopic(
 ): Promise<TopicDescription> {
   nameBytes('topic', topic)
   checkConsistencyOptions(options)
-  const stored = await database.askCurrent([topicKey(topic)], 'describe_topic', { topic })
+  const stored = await database.askCurrent([topicLockId(topic)], 'describe_topic', { topic })
   if (stored === null) throw topicNotFoundError(topic)
   const { createdId, firstId, firstSequence, lastId, lastSequence, bytes, retention } = stored
   return withJson({
     topic,
     createdAt: dateOf(BigInt(createdId)),
-    first: firstId === null ? undefined : placeOf(firstId, firstSequence),
-    last: placeOf(lastId, lastSequence),
+    first: firstId === null ? undefined : positionOf(firstId, firstSequence),
+    last: positionOf(lastId, lastSequence),
     count: lastSequence - firstSequence + 1,
     bytes,
     retention,
@@ -83,6 +83,6 @@ export async function histogramOf(
   return buckets
 }
 
-function placeOf(id: string, sequence: number): EventPlace {
+function positionOf(id: string, sequence: number): EventPlace {
   return { id: BigInt(id), sequence, time: dateOf(BigInt(id)) }
 }

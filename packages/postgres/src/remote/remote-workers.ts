@@ -1,7 +1,7 @@
 /** Finds and begins the workers whose programs use servers; see remote-workers.sql. */
 import { type AbortSignalLike, onAbort } from '@goethe/core/engine'
 import type { Consumers } from '../consumer/consumers.js'
-import { Stop } from '../consumer/cursor-news.js'
+import { Stop } from '../consumer/wake-ups.js'
 import { join } from '../consumer/join.js'
 import type { LogContext } from '../context.js'
 import type { Database } from '../database/database.js'

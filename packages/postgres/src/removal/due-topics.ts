@@ -3,7 +3,7 @@ import type { LogContext } from '../context.js'
 import type { Database } from '../database/database.js'
 import { textOfId } from '../database/ids.js'
 import type { AnswerOf } from '../operations/index.js'
-import type { DuePlace, RetainedTopic } from '../operations/removals.js'
+import type { DuePosition, RetainedTopic } from '../operations/removals.js'
 import type { RetentionRun } from './retention-clock.js'
 
 /** Appends wait while a step stores the times of so many topics. */
@@ -15,7 +15,7 @@ export async function* dueTopics(
 ): AsyncGenerator<RetainedTopic> {
   if (database.schemaVersion < 2) return yield* allRetainedTopics(database)
   while (!lifecycle.isClosed && (await database.change('note_growth', { throughId: lastId })));
-  for (let after: DuePlace | null = null; !lifecycle.isClosed;) {
+  for (let after: DuePosition | null = null; !lifecycle.isClosed;) {
     const request = { dueBy: textOfId(dueBy), after, limit }
     // A repetition would not find the topics that the first attempt has taken from their holder.
     const page: AnswerOf<'due_topics'> = await database.changeOnce('due_topics', request)

@@ -14,12 +14,12 @@ import { idMax } from '../database/ids.js'
 import { searchOf } from '../database/search.js'
 import type { Search } from '../operations/fields.js'
 import type { ErasureProgress, ErasureState, ErasureTask } from '../operations/removals.js'
-import { removeWaiting } from '../schedule/remove-waiting.js'
+import { removeScheduled } from '../schedule/remove-scheduled.js'
 import { type Walk, erasurePage } from './erasure-page.js'
 
 export class Erasure {
   /** The number of scheduled events that this process has removed. */
-  waitingCount = 0
+  scheduledCount = 0
   readonly #database: Database
   readonly #name: string
   readonly #task: ErasureTask
@@ -39,7 +39,9 @@ export class Erasure {
     const request = { name: this.#name, stage, afterId }
     if (stage === 'waiting') {
       const throughMs = isCaller ? undefined : Number(BigInt(beganAt) / 1_000_000n)
-      this.waitingCount += await removeWaiting(database, waitingOf(this.#task), { throughMs })
+      this.scheduledCount += await removeScheduled(database, scheduledSearchOf(this.#task), {
+        throughMs,
+      })
       return database.change('pass_waiting', { isCaller, ...request })
     }
     if (stage === 'events') return database.change('delete_events', { isCaller, ...request })
@@ -57,7 +59,7 @@ export async function countRedactions(
   tags: RedactedTags,
 ): Promise<number> {
   await database.catchUp()
-  let count = await removeWaiting(database, waitingOf(task), { dryRun: true })
+  let count = await removeScheduled(database, scheduledSearchOf(task), { dryRun: true })
   const walk = walkOf(task, idMax, 0n, tags)
   for (let afterId = '0'; ;) {
     const page = await erasurePage(database, walk, afterId)
@@ -76,7 +78,7 @@ function redactionOf(task: ErasureTask): CheckedRedaction | undefined {
   return checkRedact(selectorOf(task), JSON.parse(task.options) as RedactOptions)
 }
 
-function waitingOf(task: ErasureTask): Search {
+function scheduledSearchOf(task: ErasureTask): Search {
   return searchOf(checkSelector(selectorOf(task)), redactionOf(task)?.query, false)
 }
 

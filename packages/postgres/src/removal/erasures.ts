@@ -95,7 +95,7 @@ export class Erasures {
       if (state === null) break
       const erasure = new Erasure(database, name, task, true)
       while (state.stage !== 'done') state = await this.#noted(erasure.step(state, tags))
-      total = { ...state, count: (total?.count ?? 0) + state.count + erasure.waitingCount }
+      total = { ...state, count: (total?.count ?? 0) + state.count + erasure.scheduledCount }
     }
     return total
   }

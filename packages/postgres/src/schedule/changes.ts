@@ -1,4 +1,4 @@
-/** Turns what an append schedules and unschedules into the `changes` of `change_waiting` in waiting.sql. */
+/** Turns what an append schedules and unschedules into the `changes` of `change_waiting` in scheduled.sql. */
 import {
   type AppendPart,
   Calendar,

@@ -3,7 +3,7 @@ import type { GoetheError } from '@goethe/core/engine'
 import { type LogContext, channelOf } from '../context.js'
 import { callBytesMax, dueEventsMax } from '../limits.js'
 import type { DueStep, Plan, Plans } from '../operations/schedule.js'
-import { placeOf, planOf } from './plans.js'
+import { occurrenceName, planOf } from './plans.js'
 
 export interface DueResult {
   /** The time until the next event is due; null if none waits. */
@@ -58,7 +58,7 @@ export class DueSteps {
     for (const event of recurring) {
       if (this.#passed.has(event.recurrence!)) continue
       try {
-        plans[placeOf(event)] = planOf(event, nowMs)
+        plans[occurrenceName(event)] = planOf(event, nowMs)
       } catch (error) {
         this.#passed.add(event.recurrence!)
         this.#context.emit('error', error as GoetheError)

@@ -1,15 +1,15 @@
 /** Computes what due.sql needs to append an occurrence of a recurring event. */
 import { type Recurrence, timesOfOccurrence } from '@goethe/core/engine'
-import type { Plan, WaitingPlace } from '../operations/schedule.js'
+import type { Plan, Occurrence } from '../operations/schedule.js'
 import { calendar } from './changes.js'
 
 /** See `place_of` in due.sql. */
-export function placeOf({ atMs, order }: WaitingPlace): string {
+export function occurrenceName({ atMs, order }: Occurrence): string {
   return `${atMs} ${order}`
 }
 
 /** Throws GOETHE_FORMAT if this process does not know the time zone that another one has stored. */
-export function planOf(event: WaitingPlace, untilMs: number): Plan {
+export function planOf(event: Occurrence, untilMs: number): Plan {
   const recurrence = JSON.parse(event.recurrence!) as Recurrence
   const { occurrence, nextMs } = timesOfOccurrence(calendar, event, recurrence, event.atMs, untilMs)
   return { occurrence: JSON.stringify(occurrence), nextMs }

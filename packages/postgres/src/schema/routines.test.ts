@@ -29,6 +29,6 @@ test('each UPDATE and DELETE has a WHERE, which the extension safeupdate demands
   expect(withoutWhere(schemaSql())).toEqual([])
 })
 
-test('one function spells out the mark of a redaction', () => {
+test('one function spells out the metadata of a redaction', () => {
   expect(routinesSql().match(/\{"redacted":/g)).toHaveLength(1)
 })

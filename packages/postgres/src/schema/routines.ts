@@ -54,9 +54,9 @@ import transactions from '../../sql/transaction/transactions.sql'
 import transitions from '../../sql/consumer/transitions.sql'
 import trim from '../../sql/removal/trim.sql'
 import verify from '../../sql/transfer/verify.sql'
-import versions from '../../sql/consumer/versions.sql'
+import hotRows from '../../sql/consumer/hot-rows.sql'
 import views from '../../sql/schema/views.sql'
-import waiting from '../../sql/schedule/waiting.sql'
+import scheduled from '../../sql/schedule/scheduled.sql'
 
 /** A function in the language `sql` may only call those before it. */
 const files = [
@@ -72,7 +72,7 @@ const files = [
   readAhead,
   topics,
   histograms,
-  versions,
+  hotRows,
   cursors,
   deliveries,
   transitions,
@@ -94,7 +94,7 @@ const files = [
   holds,
   cursorCounts,
   cursorReports,
-  waiting,
+  scheduled,
   due,
   dueFloor,
   projections,

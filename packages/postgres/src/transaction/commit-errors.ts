@@ -65,7 +65,7 @@ function partsOf(terms: string): AppendPart[] {
   const parts = JSON.parse(terms, (_name, value: { bigint?: string } | null) =>
     value?.bigint === undefined ? value : BigInt(value.bigint),
   ) as AppendPart[]
-  // Without a payload, a part with a key would pass for a look-up.
+  // Without a payload, a part with an idempotency key would pass for a look-up.
   return parts.map((part) => ({ ...part, payloads: [new Uint8Array()] }))
 }
 

@@ -7,7 +7,7 @@ import { Pgbouncer, hasPgbouncer } from '../../tests-support/pgbouncer.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { firstSchemaSql } from '../../tests-support/released-schema.js'
 import { useDatabase } from '../../tests-support/test-database.js'
-import { tagKey, topicKey } from '../database/pending-keys.js'
+import { tagLockId, topicLockId } from '../database/lock-ids.js'
 import type { PostgresLog, TransactionLog } from '../index.js'
 import { pendingEventsMax } from '../limits.js'
 
@@ -24,7 +24,7 @@ const textsOf = async (log: PostgresLog, topic: string): Promise<string[]> =>
 const tagged = (payload: string, ...tags: string[]) => ({ payload, tags })
 
 test('the keys of topics and tags are the same in each release', () => {
-  expect([tagKey('a'), topicKey('a')]).toEqual([-468965076, 1821322228])
+  expect([tagLockId('a'), topicLockId('a')]).toEqual([-468965076, 1821322228])
 })
 
 describe.skipIf(!hasPostgres)("transactions with visible: 'afterCommit'", () => {

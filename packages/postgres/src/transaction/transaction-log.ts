@@ -14,7 +14,7 @@ import {
   optionsToSchedule,
 } from '@goethe/core/engine'
 import { type CheckedAppend, checkAll, checkOne } from '../append/append-check.js'
-import { nowhere, resultOf } from '../append/outcomes.js'
+import { emptyRange, resultOf } from '../append/outcomes.js'
 import { isKeyLookUp, writeRequestOf } from '../append/write-request.js'
 import type { LogContext } from '../context.js'
 import { inSchema } from '../database/schema-name.js'
@@ -24,7 +24,7 @@ import { hasCron } from '../schedule/changes.js'
 import type { DueEvents } from '../schedule/due-events.js'
 import type { Tidying } from '../upkeep.js'
 import { type Ask, type PostgresTransaction, askIn } from './adapters.js'
-import { keysOfAppend } from './append-keys.js'
+import { locksOfAppend } from './append-locks.js'
 import { errorOfStaging, termsOf } from './commit-errors.js'
 import type { CommitWatch } from './commit-watch.js'
 import { outcomeOf } from './staged-outcome.js'
@@ -138,26 +138,26 @@ export class TransactionLog {
       : undefined
     const { request, payloads } = writeRequestOf([append], nowMs)
     const own = { logId: facts.id, needsLock: parts.some(needsLock), terms: termsOf(parts), limits }
-    const keys = this.#isSideBySide ? keysOfAppend(append) : undefined
+    const locks = this.#isSideBySide ? locksOfAppend(append) : undefined
     const call = database.newCall()
     // The casts through text keep a library from encoding the JSON a second time.
     const { xid, at, isUntidy } = await this.#call<StagedCall & { isUntidy: boolean }>(
       'stage($1, $2::text::jsonb, $3)',
-      [call, database.textOf({ keys, ...own, ...request }), payloads],
+      [call, database.textOf({ keys: locks, ...own, ...request }), payloads],
     )
     // A process that never asks for a receipt must do these too.
     if (isUntidy && !lifecycle.isClosed) void tidying.run()
     if (parts.some(schedules)) dueEvents.expect()
-    if (keys !== undefined) commits.add(xid)
+    if (locks !== undefined) commits.add(xid)
 
-    const staged: StagedCall = { call, xid, at, mayBePending: keys && true }
+    const staged: StagedCall = { call, xid, at, mayBePending: locks && true }
     let receipts: Receipt[] | undefined
     return { receipt: async () => (receipts ??= await this.#receipts(parts, staged)) }
   }
 
   async #receipts(parts: readonly AppendPart[], staged: StagedCall): Promise<Receipt[]> {
     const { context, dueEvents, commits } = this.#parts
-    const { stored = parts.map(() => nowhere) } = await outcomeOf(context, staged)
+    const { stored = parts.map(() => emptyRange) } = await outcomeOf(context, staged)
     if (staged.mayBePending) commits.forget(staged.xid)
     context.watcher.poke()
     if (parts.some(schedules)) void dueEvents.settle()

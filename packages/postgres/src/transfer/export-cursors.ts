@@ -141,12 +141,12 @@ function replaysOf({ replays, updatedAt }: ExportedCursor): StoredReplays[] | un
 function spansOf(
   after: bigint,
   deliveries: readonly Delivery[],
-  placeOf: (delivery: Delivery) => bigint,
+  positionOf: (delivery: Delivery) => bigint,
 ): StoredSpan[] {
   const spans: StoredSpan[] = []
   for (const delivery of deliveries) {
     const [, , , attempts, delayMs, before] = delivery
-    const to = placeOf(delivery)
+    const to = positionOf(delivery)
     if ((spans.at(-1)?.to ?? after) < to - 1n) spans.push(finishedSpan(to - 1n, Number(before)))
     const span = { to, attempts, acknowledged: 0, delayMs: delayMs ?? 0 }
     spans.push(delayMs === 0 ? { isOverdue: true, ...span } : span)

@@ -33,7 +33,7 @@ import type { ExportStart, ExportStatements, ExportedPart } from '../operations/
 import { historyOf } from '../read/history.js'
 import { spanOfRow } from '../read/spans.js'
 import { exportedCursor } from './export-cursors.js'
-import { type NamedRecord, exportedProducer, exportedReport, exportedWaiting } from './records.js'
+import { type NamedRecord, exportedProducer, exportedReport, exportedScheduled } from './records.js'
 import { wholeSnapshot } from './whole-snapshot.js'
 
 interface TopicRow {
@@ -106,7 +106,7 @@ class Exporter {
     if (start.hasRetentions) await this.#earlyRetentions()
     await this.#cursors()
     for await (const row of this.#rows('producers')) await this.#record(exportedProducer(row))
-    for await (const row of this.#rows('waiting')) await this.#record(exportedWaiting(row))
+    for await (const row of this.#rows('waiting')) await this.#record(exportedScheduled(row))
     await this.#snapshot.end()
     if (lastId > BigInt(start.mark)) await this.#makeDurable(point)
     await writer.end(lastId)

@@ -13,15 +13,15 @@ import {
 } from '@goethe/core/engine'
 import { textOfId } from '../database/ids.js'
 import { pageEventsMax } from '../limits.js'
-import type { CursorName, Place } from '../operations/fields.js'
+import type { CursorName, SeekTarget } from '../operations/fields.js'
 import type { ImportSteps } from './import-steps.js'
 
 /** An event that waits for a retry has a delay, which counts from `storedAt`. */
 type OpenState = [attempts: number, storedAt: string, delayMs: number | undefined]
 
 interface OpenRange {
-  readonly first: Place
-  readonly behind: Place
+  readonly first: SeekTarget
+  readonly behind: SeekTarget
   /** Undefined for an event that is not open. */
   stateOf(event: LogEvent): OpenState | undefined
 }
@@ -35,8 +35,10 @@ export interface OpenWork {
   readonly interrupted: ReadonlySet<bigint>
 }
 
-const afterId = (id: bigint): Place => ({ id: textOfId(id + 1n) })
-const afterSequence = (sequence: number | bigint): Place => ({ sequence: Number(sequence) + 1 })
+const afterId = (id: bigint): SeekTarget => ({ id: textOfId(id + 1n) })
+const afterSequence = (sequence: number | bigint): SeekTarget => ({
+  sequence: Number(sequence) + 1,
+})
 
 /**
  * The record of one topic may name an interrupted job only by its id, behind all sequences that it has. This adds the

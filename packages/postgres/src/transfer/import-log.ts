@@ -17,7 +17,7 @@ import { importDeliveries, openWorkOf, rowOfCursor, withInterruptedJobs } from '
 import { EventImport } from './import-events.js'
 import { type ImportStart, beginImport, checkTopics } from './import-start.js'
 import { ImportSteps } from './import-steps.js'
-import { type NamedRecord, rowOfReport, rowOfWaiting, rowsOfProducer } from './records.js'
+import { type NamedRecord, rowOfReport, rowOfScheduled, rowsOfProducer } from './records.js'
 
 export class Imports {
   readonly #context: LogContext
@@ -100,7 +100,7 @@ class Importer {
           await this.#steps.add('import_records', 'producers', row, part.topic.length)
         return
       case 'waiting': {
-        const row = readingExport(() => rowOfWaiting(part))
+        const row = readingExport(() => rowOfScheduled(part))
         return await this.#steps.add('import_records', 'waiting', row, part.bytes.length)
       }
       case 'end':

@@ -79,7 +79,7 @@ export class ImportSteps {
     if (batch !== undefined) await this.#send(batch.operation, { [batch.field]: batch.rows })
   }
 
-  /** `take` and `add` have checked the keys of the request. */
+  /** `take` and `add` have checked the fields of the request. */
   #send(operation: Step, request: object): Promise<AnswerOf<Step>> {
     this.check()
     return this.#context.database.changeOnce(operation, { owner: this.#owner, ...request })

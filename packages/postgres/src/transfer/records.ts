@@ -21,10 +21,10 @@ import {
 import { textOfId } from '../database/ids.js'
 import { searchOf } from '../database/search.js'
 import type { ListedError } from '../operations/reports.js'
-import type { ListedWaiting } from '../operations/schedule.js'
+import type { ListedScheduled } from '../operations/schedule.js'
 import { digestOf } from '../reports/projection-reports.js'
 import { conditionOf } from '../schedule/changes.js'
-import { contentOf } from '../schedule/waiting-events.js'
+import { contentOf } from '../schedule/scheduled-events.js'
 
 export interface NamedRecord {
   readonly type: RecordType
@@ -71,12 +71,12 @@ export function rowsOfProducer({ topic, name, bytes }: NamedRecord): object[] {
   }))
 }
 
-export function exportedWaiting(row: ListedWaiting): NamedRecord {
+export function exportedScheduled(row: ListedScheduled): NamedRecord {
   const bytes = encodeWaiting(new BytePool(false), row, contentOf(row))
   return { type: 'waiting', topic: row.topic, name: row.key, bytes }
 }
 
-export function rowOfWaiting({ topic, name, bytes }: NamedRecord): object {
+export function rowOfScheduled({ topic, name, bytes }: NamedRecord): object {
   const { atMs, order, payload, attributes, unless, recurrence } = decodeWaiting(bytes)
   return {
     topic,

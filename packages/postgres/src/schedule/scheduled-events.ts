@@ -19,10 +19,10 @@ import {
 import type { LogContext } from '../context.js'
 import type { Database } from '../database/database.js'
 import type { AnswerOf } from '../operations/index.js'
-import type { ListedWaiting, WaitingScope } from '../operations/schedule.js'
-import { placeOf, planOf } from './plans.js'
+import type { ListedScheduled, ScheduledScope } from '../operations/schedule.js'
+import { occurrenceName, planOf } from './plans.js'
 
-export async function listWaiting(
+export async function listScheduled(
   database: Database,
   topics: TopicSelector,
   options: ScheduledOptions | undefined,
@@ -35,7 +35,7 @@ export async function listWaiting(
   return events.map(eventOf)
 }
 
-export async function runWaiting(
+export async function runScheduled(
   { database, lifecycle, watcher }: LogContext,
   topic: string,
   position: string,
@@ -46,7 +46,7 @@ export async function runWaiting(
     const [event] = events
     if (event === undefined || positionOfListed(event) !== position) return 'gone'
     const plan = event.recurrence === null ? undefined : planOf(event, nowMs)
-    const request = { topic, key, place: placeOf(event), plan }
+    const request = { topic, key, place: occurrenceName(event), plan }
     const outcome = await database.changeOnce('run_waiting', request)
     watcher.poke()
     return outcome
@@ -55,7 +55,7 @@ export async function runWaiting(
 
 function pageOf(
   database: Database,
-  scope: WaitingScope,
+  scope: ScheduledScope,
   limit: number,
   after?: string,
 ): Promise<AnswerOf<'list_waiting'>> {
@@ -69,17 +69,17 @@ function pageOf(
   })
 }
 
-function positionOfListed(event: ListedWaiting): string {
+function positionOfListed(event: ListedScheduled): string {
   return positionOf(waitingName(event.topic, event.key), event)
 }
 
-function eventOf(event: ListedWaiting): WaitingEvent {
+function eventOf(event: ListedScheduled): WaitingEvent {
   const { topic, key, atMs } = event
   const position = positionOfListed(event)
   return new WaitingEvent({ topic, key, at: new Date(atMs), position, ...contentOf(event) })
 }
 
-export function contentOf(event: ListedWaiting): Required<WaitingContent> {
+export function contentOf(event: ListedScheduled): Required<WaitingContent> {
   const { type, tags, metadata, payload, unless, recurrence } = event
   const isPlain = type === null && tags.length === 0 && metadata === null
   return {

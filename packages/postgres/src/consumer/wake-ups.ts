@@ -1,12 +1,12 @@
 /**
  * Lets workers wait without writing. The log's poll tells only that some cursor has changed, or that a topic has
- * new events. The waiting workers of a process then ask, in one statement that locks nothing, whether that concerns them.
+ * new events. The resting workers of a process then ask, in one statement that locks nothing, whether that concerns them.
  */
 import { nextTurn } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
-import { cursorCheckMs, placeCheckMsMin, placeCheckShare } from '../limits.js'
+import { cursorCheckMs, slotCheckMsMin, slotCheckShare } from '../limits.js'
 import type { Interest } from '../live/interest.js'
-import type { News } from '../live/watcher.js'
+import type { PollResult } from '../live/watcher.js'
 import type { Waiter } from '../operations/consumers.js'
 import type { CursorName, Query } from '../operations/fields.js'
 import type { AnswerOf } from '../operations/index.js'
@@ -62,7 +62,7 @@ export class Stop {
   }
 }
 
-export class CursorNews {
+export class WakeUps {
   readonly #context: LogContext
   #next: Batch | undefined
 
@@ -74,18 +74,23 @@ export class CursorNews {
   async untilWoken(known: Known, stop: Stop, timer: DueTimer): Promise<void> {
     const waiter = waiterOf(known)
     let { change } = known
-    // More work is no news for a worker that lacks a place.
+    // More work does not wake a worker that lacks a slot.
     let events = known.claim?.heldSinceMs === undefined ? known.events : undefined
-    // The workers of other cursors can free the places of a limit.
+    // The workers of other cursors can free the slots of a limit.
     const cursor = known.claim === undefined ? waiter.name : undefined
     for (;;) {
-      const news = await this.untilChange({ events, change, cursor }, stop, checkMsOf(known.claim))
-      if (news?.hasMatch) return
-      const after = news !== undefined && news.after < news.mark ? String(news.after) : undefined
+      const polled = await this.untilChange(
+        { events, change, cursor },
+        stop,
+        checkMsOf(known.claim),
+      )
+      if (polled?.hasMatch) return
+      const after =
+        polled !== undefined && polled.after < polled.mark ? String(polled.after) : undefined
       // Schema 1 cannot tell whether the new events match.
       const query = this.#context.database.schemaVersion >= 2 ? known.query : undefined
       // After a change of some cursor, another worker may have taken the events already.
-      const mayBeTaken = news?.hasChange && this.#context.database.schemaVersion >= 3
+      const mayBeTaken = polled?.hasChange && this.#context.database.schemaVersion >= 3
       if (stop.isStopped || (after !== undefined && query === undefined && !mayBeTaken)) return
       const askedAtMs = timer.elapsedMs()
       const batch = (this.#next ??= this.#plan())
@@ -99,7 +104,7 @@ export class CursorNews {
         const dueMs = answer.dueMs?.[index]
         if (typeof dueMs === 'number') timer.wakeAt(askedAtMs + dueMs)
         change = answer.change
-        if (events !== undefined && news !== undefined) events = { ...events, after: news.mark }
+        if (events !== undefined && polled !== undefined) events = { ...events, after: polled.mark }
       } catch (error) {
         if (!isOutage(error)) throw error
       }
@@ -107,14 +112,14 @@ export class CursorNews {
   }
 
   /**
-   * Resolves with the watcher's news, or without any after a short time. The numbers of changes do not always commit
+   * Resolves with the result of the watcher's poll, or without one after a short time. The numbers of changes do not always commit
    * in their order, so the watcher can miss one.
    */
   async untilChange(
     interest: Interest,
     stop: Stop,
     checkMs: number = cursorCheckMs,
-  ): Promise<News | undefined> {
+  ): Promise<PollResult | undefined> {
     if (stop.isStopped) return undefined
     const { watcher, database } = this.#context
     const wait = watcher.wait(interest)
@@ -122,7 +127,7 @@ export class CursorNews {
     const delayMs = checkMs - (performance.now() % checkMs)
     const cancelTimer = database.realClock.setTimer(wait.cancel, delayMs)
     stop.onStop = wait.cancel
-    return wait.news.finally(cancelTimer)
+    return wait.polled.finally(cancelTimer)
   }
 
   #plan(): Batch {
@@ -151,7 +156,7 @@ function waiterOf({ name, team, moves, wakes, isPaused, claim }: Known): Waiter 
 /** The intervals double, so that the checks of several workers still fall together. */
 function checkMsOf(claim: Claim | undefined): number {
   if (claim?.heldSinceMs === undefined || claim.hasTimer) return cursorCheckMs
-  const shareMs = (performance.now() - claim.heldSinceMs) * placeCheckShare
-  const doublings = Math.floor(Math.log2(Math.max(shareMs / placeCheckMsMin, 1)))
-  return Math.min(placeCheckMsMin * 2 ** doublings, cursorCheckMs)
+  const shareMs = (performance.now() - claim.heldSinceMs) * slotCheckShare
+  const doublings = Math.floor(Math.log2(Math.max(shareMs / slotCheckMsMin, 1)))
+  return Math.min(slotCheckMsMin * 2 ** doublings, cursorCheckMs)
 }

@@ -1,4 +1,4 @@
--- Scheduled events while they wait. due.sql appends them.
+-- Scheduled events, which the table `waiting` keeps until they are due. due.sql appends them.
 --
 -- To schedule is to write one row. That needs neither the log's lock nor a certain isolation level, so it also works
 -- in the application's transaction. A transaction that needs the log's lock too must take that lock first.
@@ -155,15 +155,15 @@ create function goethe.few_tagged_waiting(search jsonb, count_max int) returns t
 declare
   item jsonb;
   wanted text[];
-  places tid[] := '{}';
+  row_ids tid[] := '{}';
 begin
   for item in select jsonb_array_elements(coalesce(nullif(search->'items', 'null'), '[{}]')) loop
     wanted := (jsonb_populate_record(null::goethe.search, (search - 'items') || item)).tags;
     if coalesce(wanted, '{}') = '{}' then return null; end if;
-    places := places || array(select ctid from goethe.waiting w where w.tags <> '{}' and w.tags @> wanted limit count_max);
-    if cardinality(places) >= count_max then return null; end if;
+    row_ids := row_ids || array(select ctid from goethe.waiting w where w.tags <> '{}' and w.tags @> wanted limit count_max);
+    if cardinality(row_ids) >= count_max then return null; end if;
   end loop;
-  return places;
+  return row_ids;
 end $$;
 
 -- The events that `remove_waiting` looks at next: all that it could find, or a page in the order of their names.
@@ -173,10 +173,10 @@ declare
   wanted jsonb := request->'search';
   first_topic text := coalesce(wanted->'topics'->>0, wanted->>'prefix');
   last_topic text := coalesce(wanted->'topics'->>0, goethe.prefix_end(wanted->>'prefix'));
-  places tid[] := case when request->'after'->>0 is null then goethe.few_tagged_waiting(wanted, count_max) end;
+  row_ids tid[] := case when request->'after'->>0 is null then goethe.few_tagged_waiting(wanted, count_max) end;
 begin
-  if places is not null then
-    return query select * from goethe.waiting w where ctid = any (places);
+  if row_ids is not null then
+    return query select * from goethe.waiting w where ctid = any (row_ids);
   else
     return query select * from goethe.waiting w
       where (w.topic, w.key) > (coalesce(request->'after'->>0, first_topic), coalesce(request->'after'->>1, ''))

@@ -1,6 +1,6 @@
 -- Finds the rows that each call of a worker updates: those of its cursor, its instance and its limit.
 --
--- An old snapshot keeps all their versions. An index has these in the order of their pages, so the live one is near the
+-- An old snapshot keeps a dead row for each update. An index has these in the order of their pages, so the live one is near the
 -- end. Each search here therefore runs backwards, and stops at its first live row. It says `between`, because the planner
 -- would drop the order after `=`. An update then names the `ctid`, which needs the lock of the cursor or the limit.
 
