@@ -67,7 +67,7 @@ const onAnySystem = [
  */
 const onOtherNode = [
   'cli/src/main.e2e',
-  'cli/src/serve.e2e',
+  'cli/src/serve/serve.e2e',
   'client/src/appends',
   'client/src/connection/read-ahead',
   'client/src/consumers',

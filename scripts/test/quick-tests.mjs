@@ -9,7 +9,7 @@ export const samples = [
   // The conformance suite runs once, through a client and a server.
   'packages/client/src/conformance.int.test.ts',
   'packages/postgres/src/pglite.int.test.ts',
-  'packages/cli/src/commands.int.test.ts',
+  'packages/cli/src/commands/commands.int.test.ts',
   'packages/client/src/web/web-client.int.test.ts',
   'packages/store/src/open-log.int.test.ts',
   'examples/snippets/tables.int.test.ts',

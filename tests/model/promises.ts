@@ -67,7 +67,7 @@ export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
   'Lost events are reported': 'packages/core/conformance/lost-events.ts',
   'A takeover loses nothing': 'Acknowledged events are stored',
   'A process stays with its log': 'packages/shared/src/replaced-directory.int.test.ts',
-  'Commands of root lock nobody out': 'packages/cli/src/other-user.int.test.ts',
+  'Commands of root lock nobody out': 'packages/cli/src/opening/other-user.int.test.ts',
   'A workflow appends once': 'packages/workflows/src/generated.test.ts',
   'A replay takes the same path': 'packages/workflows/src/generated.test.ts',
   'What has happened keeps its meaning': 'tests/bank/bank.e2e.test.ts',

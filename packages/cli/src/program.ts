@@ -1,7 +1,7 @@
 import { Command, Help } from 'commander'
 import { commandTable } from './command-table.js'
 import { exitCodeTable } from './output/exit-code.js'
-import { defaultServer } from './default-server.js'
+import { defaultServer } from './opening/default-server.js'
 import { withManual } from './output/manual.js'
 import { withoutPasswords } from './output/passwords.js'
 import type { Shell } from './shell.js'

@@ -266,7 +266,7 @@ export const mutants: Mutant[] = [
     file: 'packages/store/src/directory/other-user.ts',
     before: " ?? userOf(join(directory, 'store', 'CURRENT'))",
     after: '',
-    tests: ['packages/cli/src/other-user.int.test.ts'],
+    tests: ['packages/cli/src/opening/other-user.int.test.ts'],
     title: 'cluster member',
   },
   {

@@ -2,8 +2,8 @@
 import type { Mutant } from '../mutant.js'
 
 const loop = {
-  file: 'packages/cli/src/delivery-loop.ts',
-  tests: ['packages/cli/src/delivery-loop.int.test.ts'],
+  file: 'packages/cli/src/consume/delivery-loop.ts',
+  tests: ['packages/cli/src/consume/delivery-loop.int.test.ts'],
 }
 
 export const mutants: Mutant[] = [

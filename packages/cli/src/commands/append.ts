@@ -19,18 +19,18 @@ import {
 import { refuseTagLists } from '../arguments/event-label.js'
 import { type AttributeOptions, attributesOfOptions } from '../arguments/attribute-options.js'
 import { withEventOptions } from '../arguments/event-options.js'
-import { tellAppended, tellBrokenOff } from '../append-summary.js'
+import { tellAppended, tellBrokenOff } from '../append/append-summary.js'
 import { exitCode } from '../output/exit-code.js'
 import { parseExpectation } from '../arguments/expectation.js'
 import { Failure } from '../output/failure.js'
 import { inputHelp, withInputOptions } from '../arguments/input-options.js'
 import { warnOfLostQuotes } from '../arguments/lost-quotes.js'
-import { type LogCommandOptions, logCommand } from '../log-command.js'
+import { type LogCommandOptions, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
-import { withLog } from '../open-log.js'
+import { withLog } from '../opening/open-log.js'
 import { parseCount } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
-import { wholeFile, wholeInput } from '../whole-payload.js'
+import { wholeFile, wholeInput } from '../append/whole-payload.js'
 
 interface Options extends LogCommandOptions, EventOptions, AttributeOptions, ConflictOptions {
   file?: string[]

@@ -6,20 +6,20 @@ import {
   credentialsHelp,
   explainBucket,
   withBucketOptions,
-} from '../bucket-place.js'
-import { confirm } from '../confirm.js'
-import { openBucketLog } from '../directory-openers.js'
+} from '../opening/bucket-place.js'
+import { confirm } from '../removal/confirm.js'
+import { openBucketLog } from '../opening/directory-openers.js'
 import { clusterOf } from '../doctor/doctor-cluster.js'
-import { leaderBucket } from '../leader-bucket.js'
+import { leaderBucket } from '../cluster/leader-bucket.js'
 import {
   type FormatOptions,
   type LogCommandOptions,
   formatOptions,
   isJson,
   logCommand,
-} from '../log-command.js'
-import { type ServerPlace, notForPostgres, placeOf } from '../log-place.js'
-import { isVacant, openServer } from '../open-log.js'
+} from '../opening/log-command.js'
+import { type ServerPlace, notForPostgres, placeOf } from '../opening/log-place.js'
+import { isVacant, openServer } from '../opening/open-log.js'
 import { withDownload } from '../output/bucket-progress.js'
 import { formatDuration } from '../output/duration-text.js'
 import { exitCode } from '../output/exit-code.js'

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError } from 'commander'
-import { withCluster } from '../cluster-call.js'
-import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
+import { withCluster } from '../cluster/cluster-call.js'
+import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'
 

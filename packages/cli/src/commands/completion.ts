@@ -1,5 +1,9 @@
 import { Argument, Command } from 'commander'
-import { type CompletionShell, completionScript, completionShells } from '../completion.js'
+import {
+  type CompletionShell,
+  completionScript,
+  completionShells,
+} from '../arguments/completion.js'
 import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'
 

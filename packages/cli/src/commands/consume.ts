@@ -2,7 +2,7 @@ import type { ConsumerApi, ConsumerOptions, EventLogApi, TopicSelector } from '@
 import { isOverSeveral } from '@goethe/core/contract'
 import { runAckTimeoutMsMin } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
-import { type DeliveryHandler, runDeliveries } from '../delivery-loop.js'
+import { type DeliveryHandler, runDeliveries } from '../consume/delivery-loop.js'
 import { parseDuration, parsePositiveDuration } from '../arguments/duration.js'
 import {
   type LimitOptions,
@@ -10,19 +10,23 @@ import {
   limitOf,
   withLimitOptions,
 } from '../arguments/limit-options.js'
-import { type CommandOptions, commandHandler, postponeExitCode } from '../command-handler.js'
+import {
+  type CommandOptions,
+  commandHandler,
+  postponeExitCode,
+} from '../consume/command-handler.js'
 import { eventFields, eventLine } from '../output/event-view.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, messageOf } from '../output/failure.js'
-import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
+import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
-import { withLog } from '../open-log.js'
+import { withLog } from '../opening/open-log.js'
 import { jsonLine } from '../output/json-line.js'
 import { type PayloadForm, escapeControls, parsePayloadForm } from '../output/payload.js'
 import { parseSelector, positionHelp, positionParser } from '../arguments/position.js'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { parseCount } from '../arguments/quantity.js'
-import { ProcessGroups } from '../process-groups.js'
+import { ProcessGroups } from '../consume/process-groups.js'
 import type { Shell } from '../shell.js'
 import { warnOfExpandedVariable } from '../arguments/expanded-variables.js'
 

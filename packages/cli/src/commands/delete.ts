@@ -1,18 +1,18 @@
 import { type CursorApi, type EventLogApi, isGoetheError } from '@goethe/core'
 import { isOverSeveral } from '@goethe/core/contract'
 import type { Command } from 'commander'
-import { confirm } from '../confirm.js'
+import { confirm } from '../removal/confirm.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
-import { ifAllowed } from '../if-allowed.js'
-import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
+import { ifAllowed } from '../listing/if-allowed.js'
+import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
-import { withLog } from '../open-log.js'
+import { withLog } from '../opening/open-log.js'
 import { escapeControls } from '../output/payload.js'
 import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { formatTime } from '../arguments/time.js'
-import { type WaitOptions, awaitErasure, waitOption } from '../erasure-wait.js'
+import { type WaitOptions, awaitErasure, waitOption } from '../removal/erasure-wait.js'
 
 interface Options extends LogCommandOptions, WaitOptions {
   consumer?: string

@@ -1,8 +1,13 @@
 import { spawn } from 'node:child_process'
 import { Command, InvalidArgumentError } from 'commander'
-import { fired } from '../fired.js'
-import { openLocalConsole } from '../local-console.js'
-import { type PlaceOptions, placeOf, postgresOptions, refuseDatabaseAddress } from '../log-place.js'
+import { fired } from '../serve/fired.js'
+import { openLocalConsole } from '../opening/local-console.js'
+import {
+  type PlaceOptions,
+  placeOf,
+  postgresOptions,
+  refuseDatabaseAddress,
+} from '../opening/log-place.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'

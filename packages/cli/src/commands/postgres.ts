@@ -1,7 +1,12 @@
 import { Command } from 'commander'
-import { type LogCommandOptions, formatOptions, isJson } from '../log-command.js'
-import { type PlaceOptions, postgresOptions, postgresPlaceOf, schemaOf } from '../log-place.js'
-import { databaseState, existingLog, upgradedSchema } from '../open-postgres.js'
+import { type LogCommandOptions, formatOptions, isJson } from '../opening/log-command.js'
+import {
+  type PlaceOptions,
+  postgresOptions,
+  postgresPlaceOf,
+  schemaOf,
+} from '../opening/log-place.js'
+import { databaseState, existingLog, upgradedSchema } from '../opening/open-postgres.js'
 import { formatDuration } from '../output/duration-text.js'
 import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'

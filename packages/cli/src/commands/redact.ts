@@ -9,15 +9,20 @@ import { type Command, InvalidArgumentError } from 'commander'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { parseSelector } from '../arguments/position.js'
 import { plural } from '../output/quantity-text.js'
-import { confirm } from '../confirm.js'
-import { ifAllowed } from '../if-allowed.js'
-import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
-import { withLog } from '../open-log.js'
+import { confirm } from '../removal/confirm.js'
+import { ifAllowed } from '../listing/if-allowed.js'
+import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
+import { withLog } from '../opening/open-log.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'
-import { type WaitOptions, awaitErasure, isUnknownToServer, waitOption } from '../erasure-wait.js'
+import {
+  type WaitOptions,
+  awaitErasure,
+  isUnknownToServer,
+  waitOption,
+} from '../removal/erasure-wait.js'
 import { escapeControls } from '../output/payload.js'
 import { planErasure } from '../workflows/erase-runs.js'
 

@@ -1,11 +1,16 @@
 import { isGoetheError } from '@goethe/core'
 import type { RepairNote, RepairReport } from '@goethe/core/contract'
 import { Command } from 'commander'
-import { repairLog } from '../directory-openers.js'
+import { repairLog } from '../opening/directory-openers.js'
 import { formatCount, plural } from '../output/quantity-text.js'
-import { type FormatOptions, formatOptions, isJson } from '../log-command.js'
-import { type PlaceOptions, notForPostgres, placeOf, postgresOptions } from '../log-place.js'
-import { isVacant, explainLock } from '../open-log.js'
+import { type FormatOptions, formatOptions, isJson } from '../opening/log-command.js'
+import {
+  type PlaceOptions,
+  notForPostgres,
+  placeOf,
+  postgresOptions,
+} from '../opening/log-place.js'
+import { isVacant, explainLock } from '../opening/open-log.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, messageOf } from '../output/failure.js'
 import { withManual } from '../output/manual.js'

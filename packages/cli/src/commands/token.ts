@@ -1,5 +1,5 @@
 import { Command, InvalidArgumentError } from 'commander'
-import { type FormatOptions, formatOptions, isJson } from '../log-command.js'
+import { type FormatOptions, formatOptions, isJson } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'
 

@@ -1,16 +1,16 @@
 import type { Command } from 'commander'
-import { confirm } from '../confirm.js'
+import { confirm } from '../removal/confirm.js'
 import { exitCode } from '../output/exit-code.js'
-import { ifAllowed } from '../if-allowed.js'
-import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
+import { ifAllowed } from '../listing/if-allowed.js'
+import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
-import { withLog } from '../open-log.js'
+import { withLog } from '../opening/open-log.js'
 import { escapeControls } from '../output/payload.js'
 import { trimPositionParser } from '../arguments/position.js'
 import { plural } from '../output/quantity-text.js'
-import { removalBefore, removalText } from '../removal.js'
+import { removalBefore, removalText } from '../removal/removal.js'
 import type { Shell } from '../shell.js'
-import { noteHolders } from '../holders.js'
+import { noteHolders } from '../removal/holders.js'
 
 interface Options extends LogCommandOptions {
   before: bigint | number

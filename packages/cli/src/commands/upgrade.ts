@@ -1,6 +1,11 @@
 import { Command } from 'commander'
-import { type PlaceOptions, notForPostgres, placeOf, postgresOptions } from '../log-place.js'
-import { openDirectory, explainLock } from '../open-log.js'
+import {
+  type PlaceOptions,
+  notForPostgres,
+  placeOf,
+  postgresOptions,
+} from '../opening/log-place.js'
+import { openDirectory, explainLock } from '../opening/open-log.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'

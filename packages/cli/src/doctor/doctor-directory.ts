@@ -3,10 +3,10 @@ import { access, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type EventLog, type EventLogApi, isGoetheError } from '@goethe/core'
 import { type Finding, bad, good, warning } from '@goethe/core/internal'
-import { openLog } from '../open-log.js'
+import { openLog } from '../opening/open-log.js'
 import { formatDuration } from '../output/duration-text.js'
 import { Failure, messageOf } from '../output/failure.js'
-import { openStore } from '../directory-openers.js'
+import { openStore } from '../opening/directory-openers.js'
 import { formatCount, formatSize } from '../output/quantity-text.js'
 
 const freeBytesLow = 1_000_000_000

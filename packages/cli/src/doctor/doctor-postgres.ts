@@ -1,8 +1,8 @@
 import type { ServerStatus } from '@goethe/client'
 import { isGoetheError } from '@goethe/core'
 import { type Finding, bad, good } from '@goethe/core/internal'
-import type { PostgresPlace } from '../log-place.js'
-import { databaseState, existingLog } from '../open-postgres.js'
+import type { PostgresPlace } from '../opening/log-place.js'
+import { databaseState, existingLog } from '../opening/open-postgres.js'
 import { formatDuration } from '../output/duration-text.js'
 import { Failure, messageOf } from '../output/failure.js'
 

@@ -8,9 +8,9 @@ import { databaseFindings } from './doctor-postgres.js'
 import { durabilityText } from '../output/durability-text.js'
 import { formatDuration } from '../output/duration-text.js'
 import { messageOf } from '../output/failure.js'
-import { leaderBucket } from '../leader-bucket.js'
-import type { ServerPlace } from '../log-place.js'
-import { openServer } from '../open-log.js'
+import { leaderBucket } from '../cluster/leader-bucket.js'
+import type { ServerPlace } from '../opening/log-place.js'
+import { openServer } from '../opening/open-log.js'
 
 const portDefault = 1337
 const timeoutMs = 5000

@@ -1,8 +1,8 @@
 /** `goethe redact` also erases the runs of workflows that are about its tag. */
 import type { EventLogApi, EventQueryItem, TopicSelector } from '@goethe/core'
 import { prefixedTag, runsAbout } from '@goethe/core/internal'
-import { isUnknownToServer } from '../erasure-wait.js'
-import { ifAllowed } from '../if-allowed.js'
+import { isUnknownToServer } from '../removal/erasure-wait.js'
+import { ifAllowed } from '../listing/if-allowed.js'
 
 export interface RunErasure {
   /** The runs that have the tag themselves. Their children and parents may add to that. */

@@ -1,7 +1,7 @@
 /** What `goethe workflows` does with many runs. */
 import type { RunStateName, RunStatus, WorkflowRuns } from '@goethe/workflows'
-import { confirm } from '../confirm.js'
-import { type LogCommandOptions, isJson } from '../log-command.js'
+import { confirm } from '../removal/confirm.js'
+import { type LogCommandOptions, isJson } from '../opening/log-command.js'
 import { escapeControls } from '../output/payload.js'
 import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'

@@ -1,0 +1,113 @@
+import { type Appended, InputError } from '@goethe/input'
+import type { Command } from 'commander'
+import { conflictOptions } from '../arguments/conflict-options.js'
+import { commandLineOf } from '../arguments/command-line.js'
+import { endingOf } from '../ending.js'
+import { exitCode } from '../output/exit-code.js'
+import { exitCodeOf } from '../output/failure.js'
+import { type FormatOptions, isJson } from '../opening/log-command.js'
+import { escapeControls } from '../output/payload.js'
+import { formatCount, plural } from '../output/quantity-text.js'
+import type { Shell } from '../shell.js'
+
+/**
+ * Prints what was appended. If events did not get their own time, also says so on standard error.
+ */
+export async function tellAppended(
+  { output, notes }: Shell,
+  appended: Appended,
+  options: FormatOptions,
+  more: { skipped?: number } = {},
+): Promise<void> {
+  if (isJson(options, output)) await output.json({ ...appendedFields(appended), ...more })
+  else await output.line(appendedLine(appended))
+  const late = lateLine(appended)
+  if (late !== undefined) await notes.line(late)
+}
+
+/** Whether the advice of an error changes the stored part of the input, so that no command continues it. */
+export function removesStoredLines(error: unknown): boolean {
+  return error instanceof InputError && error.removesEarlierLines
+}
+
+export const storedLinesNote =
+  'Those lines became events and stay in the log. Leave them out of the next input'
+
+/** Prints how far a failed append came, and the command that continues there. */
+export async function tellBrokenOff(
+  { notes }: Shell,
+  { count, last }: Appended,
+  {
+    error,
+    command,
+    skip,
+    input,
+  }: { error: unknown; command: Command; skip: number; input: string },
+): Promise<void> {
+  const isUnknown = exitCodeOf(error) === exitCode.outcomeUnknown
+  if (count === 0 && !isUnknown) return
+  const stored = skip + count
+  const sum = `${plural(count, 'event')} appended; ${input} is stored up to its event ${formatCount(stored)}`
+  // A pipe that the user interrupted may produce other input the next time, so nothing can continue
+  // it.
+  if (endingOf(error) !== undefined && (command.getOptionValue('lines') ?? '-') === '-') {
+    await notes.line(sum)
+    return
+  }
+  if (!isUnknown && removesStoredLines(error)) {
+    await notes.lines([sum, storedLinesNote])
+    return
+  }
+  const isConditional = (name: string): boolean => command.getOptionValue(name) !== undefined
+  const changes = {
+    skip: stored === 0 ? undefined : stored,
+    ...(count > 0 && isConditional('expect') && { expect: last!.lastSequence }),
+    ...(count > 0 && conflictOptions.some(isConditional) && { unlessAfter: last!.lastId }),
+  }
+  await notes.lines([
+    sum,
+    ...(isUnknown
+      ? ['Later events may be stored, too. First, compare the last event of the log with the input']
+      : []),
+    'Fix the cause, then continue with the same input:',
+    `  ${commandLineOf(command, changes)}`,
+  ])
+}
+
+/** Describes what was appended, as JSON fields for programs. */
+function appendedFields({ count, topics, first, last, late }: Appended): object {
+  if (first === undefined || last === undefined) return { count: 0 }
+  const isOne = topics.size === 1
+  return {
+    ...(isOne ? { topic: first.topic } : { topics: topics.size }),
+    count,
+    firstId: first.firstId,
+    lastId: last.lastId,
+    ...(isOne ? { firstSequence: first.firstSequence, lastSequence: last.lastSequence } : {}),
+    durability: last.durability,
+    ...(last.repeated ? { repeated: true } : {}),
+    ...(late > 0 ? { late } : {}),
+  }
+}
+
+/** Describes what was appended, as a sentence for people. */
+function appendedLine({ count, topics, first, last }: Appended): string {
+  if (first === undefined || last === undefined) return 'nothing to append'
+  const events = plural(count, 'event')
+  if (topics.size > 1) {
+    return `${events} appended to ${plural(topics.size, 'topic')}, last id ${last.lastId}`
+  }
+  const sequences =
+    count === 1 ? `#${first.firstSequence}` : `#${first.firstSequence} to #${last.lastSequence}`
+  const verb = last.repeated ? 'already appended' : 'appended'
+  return `${events} ${verb} to ${escapeControls(first.topic)}: ${sequences}, last id ${last.lastId}`
+}
+
+/** Describes events that did not get their own time. Returns undefined if there are none. */
+function lateLine({ late }: Appended): string | undefined {
+  if (late === 0) return undefined
+  return (
+    `${plural(late, 'event')} did not get the time of ${late === 1 ? 'its' : 'their'} field, because it is ` +
+    'earlier than the last event of the log, and ids always increase'
+  )
+}

@@ -1,0 +1,21 @@
+import type { ClusterStatus, ServerStatus } from '@goethe/client'
+import type { ServerPlace } from '../opening/log-place.js'
+import { openServer } from '../opening/open-log.js'
+
+/** Only the leader of a cluster knows how far the bucket is. Resolves with undefined unless another member leads. */
+export async function leaderBucket(
+  { leader, member, members }: ClusterStatus,
+  place: ServerPlace,
+): Promise<ServerStatus['bucket']> {
+  const address = members.find((one) => one.member === leader)?.address
+  if (leader === member || !address) return undefined
+  const client = await openServer(
+    { ...place, address: `goethe://${address}` },
+    { deadlineMs: 5000 },
+  )
+  try {
+    return (await client.status()).bucket
+  } finally {
+    await client.close()
+  }
+}

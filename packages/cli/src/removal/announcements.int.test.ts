@@ -1,0 +1,149 @@
+import { join } from 'node:path'
+import { beforeEach, describe, expect, test } from 'vitest'
+import {
+  type RunOptions,
+  type RunResult,
+  jsonLines,
+  runGoethe,
+} from '../../tests-support/run-goethe.js'
+import { temporaryFolder } from '../../tests-support/temporary-folder.js'
+
+let data: string
+
+beforeEach(async () => {
+  const { folder, remove } = await temporaryFolder()
+  data = join(folder, 'log')
+  const lines = [1, 2, 3].map((day) => `{"at":"2026-01-0${day}"}`)
+  await goethe(['append', 'a', '--time-field', 'at'], { input: lines.join('\n') })
+  return remove
+})
+
+test('an operator sees who holds a topic, releases it, and sees what is lost', async () => {
+  await goethe(['consume', 'a', '--consumer', 'billing', '--hold', '--drain'])
+  await goethe(['append', 'a'], { input: 'unfinished' })
+  const { stderr } = await goethe(['retention', 'a', '--count', '1'])
+  expect(stderr).toMatch(/consumer billing of topic 'a'.*goethe hold .* --release/)
+  expect((await goethe(['hold', 'a', 'biling', '--release'])).code).toBe(3)
+  await goethe(['hold', 'a', 'billing', '--release'])
+  await goethe(['trim', 'a', '--before', 'seq:9', '--yes'])
+  expect(jsonLines((await goethe(['cursors'])).stdout)).toMatchObject([{ hold: false, lost: 1 }])
+  await goethe(['append', 'a'], { input: 'next' })
+  const next = await goethe(['consume', 'a', '--consumer', 'billing', '--drain'])
+  expect(next.stderr).toContain('has lost 1 unfinished event to')
+})
+
+test.for(['*::a:b', '*:a'])('the printed command releases the hold on %s', async (topics) => {
+  await goethe(['hold', topics, 'billing'])
+  const { stderr } = await goethe(['retention', 'a', '--count', '1'])
+  expect(stderr).toContain(`goethe hold '${topics}' billing --release`)
+  await goethe(['hold', topics, 'billing', '--release'])
+  expect(jsonLines((await goethe(['cursors'])).stdout)).toMatchObject([{ hold: false }])
+})
+
+test('a retention for a topic without events says so, because the name may be wrong', async () => {
+  const { code, stderr } = await goethe(['retention', 'b', '--count', '5'])
+  expect([code, stderr]).toEqual([0, expect.stringContaining('There is no topic b yet')])
+})
+
+describe('a command announces what it removes', () => {
+  test('trim, also with --yes', async () => {
+    const { code, stderr } = await goethe(['trim', 'a', '--before', '2026-01-03', '--yes'])
+    expect({ code, stderr }).toEqual({
+      code: 0,
+      stderr: 'This removes 2 events of a, up to #2 of 2026-01-02T00:00:00Z; 1 remains.\n',
+    })
+  })
+
+  test('trim, with the consumer that holds the rest', async () => {
+    await goethe(['seek', 'a', 'seq:2', '--consumer', 'billing', '--hold'])
+    const { stderr } = await goethe(['trim', 'a', '--before', 'now', '--yes'])
+    expect(stderr).toContain('This removes 1 event of a, up to #1 of 2026-01-01T00:00:00Z')
+    expect(stderr).toContain('2 remain; consumer billing holds the events after them.')
+    const dryRun = await goethe(['trim', 'a', '--before', 'now', '--dry-run'])
+    expect(jsonLines(dryRun.stdout)).toEqual([{ topic: 'a', wouldRemove: 0, heldBy: 'billing' }])
+  })
+
+  test.each([
+    [['--count', '1'], 'This removes 2 events of a, up to #2 of 2026-01-02T00:00:00Z; 1 remains.'],
+    [
+      ['--age', '1 hour'],
+      'This removes 3 events of a, up to #3 of 2026-01-03T00:00:00Z; none remains.',
+    ],
+    [['--size', '19'], 'This removes 2 events of a, up to #2'],
+  ])('retention with %j', async (bounds, sentence) => {
+    const { code, stderr } = await goethe(['retention', 'a', ...bounds])
+    expect(code).toBe(0)
+    expect(stderr).toContain(sentence)
+  })
+
+  test('retention, which asks for confirmation on a terminal', async () => {
+    const args = ['retention', 'a', '--count', '1']
+    expect(await goethe(args, { terminal: true, input: 'n\n' })).toMatchObject({ code: 1 })
+    expect(jsonLines((await goethe(['retention', 'a'])).stdout)).toMatchObject([
+      { retention: null },
+    ])
+    expect(await goethe([...args, '--yes'], { terminal: true })).toMatchObject({ code: 0 })
+  })
+
+  test('retention, but not if it removes nothing yet', async () => {
+    expect(await goethe(['retention', 'a', '--count', '3'])).toMatchObject({ code: 0, stderr: '' })
+  })
+
+  test('delete', async () => {
+    const { stderr } = await goethe(['delete', 'a', '--yes'])
+    expect(stderr).toBe(
+      'This removes a with 3 events, from 2026-01-01T00:00:00Z to 2026-01-03T00:00:00Z, its ' +
+        'consumers and settings.\n',
+    )
+  })
+
+  test('seek, if a consumer skips events or gets them again', async () => {
+    const move = async (to: string) => (await goethe(['seek', 'a', to, '-c', 'billing'])).stderr
+    await move('start')
+    await move('seq:2')
+    expect(await move('end')).toBe('This moves billing from #1 to #3: it skips 2 events.\n')
+    expect(await move('start')).toBe('This moves billing from #3 to #0: it gets 3 events again.\n')
+  })
+})
+
+describe('an ambiguous or misspelt command removes nothing', () => {
+  test.each([
+    [['trim', 'a', '--before', '20190503', '--yes'], '2019-05-03 where it is a time'],
+    [['trim', 'a', '--before', '-6m', '--yes'], '-6min where it is minutes'],
+    [['retention', 'a', '--age', '6m'], '6min where it is minutes, or 183d where it is months'],
+  ])('%j', async (args, readings) => {
+    const { code, stderr } = await goethe(args)
+    expect(code).toBe(2)
+    expect(stderr).toContain(readings)
+    const [described] = jsonLines((await goethe(['describe', 'a'])).stdout)
+    expect(described).toMatchObject({ count: 3, retention: null })
+  })
+
+  test.each([
+    ['tail', 'read --follow'],
+    ['trm', undefined],
+    ['delet', undefined],
+    ['reed', 'read'],
+  ])('%s is unknown, and the suggestion is %s', async (name, suggestion) => {
+    const { code, stderr } = await goethe([name, 'a'])
+    expect(code).toBe(2)
+    expect(stderr).toContain(`unknown command '${name}'`)
+    expect(/Did you mean (.*)\?/.exec(stderr)?.[1]).toBe(suggestion)
+  })
+})
+
+test('a time ago can be an argument', async () => {
+  const options = ['--nearest', 'previous', '--payload', 'text']
+  const { code, stdout } = await goethe(['seek', 'a', '-5m', ...options])
+  expect(code).toBe(0)
+  expect(jsonLines(stdout)).toMatchObject([{ sequence: 3 }])
+})
+
+test('a prefix without topics is not reported as an empty log', async () => {
+  const { stderr } = await goethe(['topics', '--prefix', 'A', '--text'])
+  expect(stderr).toBe("no topic begins with 'A'; there are others, such as 'a'\n")
+})
+
+function goethe(args: readonly string[], options: RunOptions = {}): Promise<RunResult> {
+  return runGoethe(args, { ...options, environment: { GOETHE_DATA: data } })
+}

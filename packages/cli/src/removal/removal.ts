@@ -1,0 +1,119 @@
+/** Computes what a command is about to remove from a topic, so that the command can announce it. */
+import type { EventLogApi, Retention, TopicDescription } from '@goethe/core'
+import { cursorPages } from '../listing/cursor-pages.js'
+import { escapeControls } from '../output/payload.js'
+import { formatCount, plural } from '../output/quantity-text.js'
+import { formatTime } from '../arguments/time.js'
+
+/** The `count` oldest events of a topic, and the last of them if there is one. */
+interface Removal {
+  readonly count: number
+  readonly last: { readonly sequence: number; readonly time: Date } | undefined
+  /** How many events remain. */
+  readonly left: number
+  /** The consumer with a holding cursor that protects further events. */
+  readonly heldBy: string | undefined
+}
+
+/** Computes what `trim` removes. */
+export function removalBefore(
+  log: EventLogApi,
+  topic: string,
+  before: bigint | number,
+): Promise<Removal> {
+  return removalOf(log, topic, async ({ last }) => {
+    const kept = await log.seek(topic, before)
+    return kept === undefined ? last.sequence : kept.sequence - 1
+  })
+}
+
+/**
+ * Computes what a retention removes as soon as it is enforced. For a limit in bytes, this is an
+ * estimate.
+ */
+export function removalByRetention(
+  log: EventLogApi,
+  topic: string,
+  { ageMs, bytes, count }: Retention,
+): Promise<Removal> {
+  return removalOf(log, topic, async (description) => {
+    const { first, last } = description
+    const beyond = [(first?.sequence ?? 1) - 1]
+    if (count !== undefined) beyond.push(last.sequence - count)
+    if (bytes !== undefined) beyond.push(await lastBeyondBytes(log, description, bytes))
+    if (ageMs !== undefined) {
+      const kept = await log.seek(topic, new Date(Math.max(Date.now() - ageMs, 0)))
+      beyond.push(kept === undefined ? last.sequence : kept.sequence - 1)
+    }
+    return Math.max(...beyond)
+  })
+}
+
+/** Describes a removal as a sentence. */
+export function removalText(topic: string, { count, last, left, heldBy }: Removal): string {
+  const name = escapeControls(topic)
+  const held =
+    heldBy === undefined ? '' : `; consumer ${escapeControls(heldBy)} holds the events after them`
+  if (last === undefined) return `This removes no event of ${name}${held}.`
+  const stay =
+    left === 0 ? 'none remains' : `${formatCount(left)} ${left === 1 ? 'remains' : 'remain'}`
+  return (
+    `This removes ${plural(count, 'event')} of ${name}, up to #${last.sequence} of ` +
+    `${formatTime(last.time)}; ${stay}${held}.`
+  )
+}
+
+/**
+ * Computes a removal. `wantedOf` returns the last sequence that should go, and holding cursors may
+ * protect some of these events.
+ */
+async function removalOf(
+  log: EventLogApi,
+  topic: string,
+  wantedOf: (description: TopicDescription) => Promise<number>,
+): Promise<Removal> {
+  const description = await log.describe(topic)
+  const { first, last } = description
+  if (first === undefined) return { count: 0, last: undefined, left: 0, heldBy: undefined }
+  let through = Math.min(await wantedOf(description), last.sequence)
+  let heldBy: string | undefined
+  for await (const page of cursorPages(log, topic)) {
+    for (const cursor of page.filter(({ hold }) => hold)) {
+      // A cursor over several topics stands at an id.
+      const sequence =
+        cursor.topic === topic
+          ? cursor.sequence
+          : ((await log.seek(topic, { after: cursor.id }))?.sequence ?? Infinity) - 1
+      if (sequence >= through) continue
+      through = sequence
+      heldBy = cursor.consumer
+    }
+  }
+  const count = Math.max(through - first.sequence + 1, 0)
+  const left = last.sequence - first.sequence + 1 - count
+  if (count === 0) return { count, last: undefined, left, heldBy }
+  const removed = through === last.sequence ? last : await log.seek(topic, through)
+  return { count, last: removed, left, heldBy }
+}
+
+/**
+ * Estimates the last sequence to remove so that the newest `bytes` remain. Uses only the time
+ * index.
+ */
+async function lastBeyondBytes(
+  log: EventLogApi,
+  { topic, first, bytes: stored }: TopicDescription,
+  bytes: number,
+): Promise<number> {
+  let excess = stored - bytes
+  let through = (first?.sequence ?? 1) - 1
+  if (excess <= 0) return through
+  for (const bucket of await log.histogram(topic)) {
+    if (bucket.bytes > excess) {
+      return through + Math.floor((bucket.count * excess) / bucket.bytes)
+    }
+    excess -= bucket.bytes
+    through += bucket.count
+  }
+  return through
+}
