@@ -6,6 +6,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 export class ProcessClock implements Clock {
   /** How far this clock is ahead. */
   offsetMs = 0
+  /** A timer in the foreground counts as a pause up to this delay. Longer ones wait for the time. */
+  pauseMsMax = 5000
   readonly #time: ManualClock
   /** The timers that have come due while the process is frozen. */
   #overdue: Set<() => void> | undefined
@@ -23,7 +25,7 @@ export class ProcessClock implements Clock {
   }
 
   setTimer(callback: () => void, delayMs: number, kind?: 'background'): () => void {
-    if (kind === undefined && delayMs <= 5000) {
+    if (kind === undefined && delayMs <= this.pauseMsMax) {
       const soon = setImmediate(() => {
         // The wait of `close` for an erasure ends at once, because that cannot end without the bucket.
         if (delayMs < 5000) this.#time.advance(delayMs)

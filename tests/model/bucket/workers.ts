@@ -18,6 +18,8 @@ export async function handOverJobs(
   trace('a handover with jobs', { keys, durability, stallMs })
   const clock = new ProcessClock(world.time)
   const old = await world.open(directory, { clock, durability })
+  // The log checks running jobs every 1.5 seconds. As pauses, these checks would move the time as fast as the machine can.
+  clock.pauseMsMax = 1000
   await old.append(
     'jobs',
     [...keys, ...keys].map((key) => ({ tags: [key] })),
