@@ -193,12 +193,13 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await page.getByText('no consumer with this name').waitFor()
     })
 
-    test('a caller with few rights sees counts, but no content, no other consumer and no button', async () => {
+    test('a caller with few rights sees counts, but no content, no other consumer and only the button that it may use', async () => {
       await logIn('narrow', '')
       await texts('.attention a.badge').toEqual(['1 dead letter'])
       await link('1 dead letter').click()
       await page.getByText('you need the right read for their dead-letter topic').waitFor()
-      expect(await page.locator('main button').count()).toBe(0)
+      // Its right admin allows a hold, but neither a pause nor a retry.
+      await texts('main button').toEqual(['Hold events'])
       await open('consumers/fair?of=hooks&show=busiest')
       await page.getByText("you need the right read for the consumer's topics").waitFor()
       await link('Scheduled –').click()
