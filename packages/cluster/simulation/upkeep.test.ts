@@ -9,7 +9,7 @@ it(
   { timeout: randomTimeout },
   () =>
     assertForSeeds(1, async (random, seed) => {
-      const logs = new SimulatedLogs(seed)
+      using logs = new SimulatedLogs(seed)
       await logs.run(() => new UpkeepRace(logs, random, 600).run(21, 3))
       expect(logs.world.coordinator.record!.epoch).toBeGreaterThan(3)
       for (const level of logs.levels) expect(await mergedBlockCount(level)).toBeGreaterThan(0)

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { connect } from 'node:tls'
 import { EventLog, type EventLogOptions, type GoetheError } from '@goethe/core'
 import { ClassicLevel } from 'classic-level'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { TestAuthority } from '../../server/tests-support/certificates.js'
 import { freePort, freePorts } from '../tests-support/free-ports.js'
@@ -138,8 +138,11 @@ class TestCluster {
   }
 }
 
-const logOf = (member: ClusterMember, options: EventLogOptions = {}): Promise<EventLog> =>
-  EventLog.open(new ReplicatedLevel(member.store, member.replication), options)
+async function logOf(member: ClusterMember, options: EventLogOptions = {}): Promise<EventLog> {
+  const log = await EventLog.open(new ReplicatedLevel(member.store, member.replication), options)
+  onTestFinished(() => log.close())
+  return log
+}
 
 describe('a cluster over real connections', () => {
   it('does not open a member twice, and leaves its files unchanged', async () => {

@@ -63,6 +63,10 @@ export class SimulatedLogs implements RacedLog {
     await working
   }
 
+  [Symbol.dispose](): void {
+    for (const copy of this.#copies.values()) copy.end()
+  }
+
   async copies(): Promise<EventLog[]> {
     const { lastLsn } = this.world.ledger
     const all = () => [...this.#copies.values()]

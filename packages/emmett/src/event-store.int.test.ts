@@ -9,7 +9,7 @@ import {
   isExpectedVersionConflictError,
 } from '@event-driven-io/emmett'
 import { type EventLogApi, GoetheError } from '@goethe/core'
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { useLogs } from '../tests-support/logs.js'
 import {
   type ProductItem,
@@ -311,8 +311,7 @@ describe.each(Object.keys(logs))('on %s', (kind) => {
 })
 
 test('an unknown option is refused', async () => {
-  const opened = await logs['an embedded log']!()
-  afterEach(() => opened[Symbol.asyncDispose]())
+  await using opened = await logs['an embedded log']!()
   const options = { projections: [] } as object
   expect(() => getGoetheEventStore(opened.log, options)).toThrow("Unknown option 'projections'")
 })
