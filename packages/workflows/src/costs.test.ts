@@ -108,10 +108,10 @@ async function eventsReadBy(main: Workflow, input: number): Promise<number> {
 test('900 children in a window of 10 read at most 12 times the events that 100 read', async () => {
   async function fanOut(run: Run, length: number): Promise<void> {
     const items = Array.from({ length }).keys()
-    const lane = async (): Promise<void> => {
+    const loop = async (): Promise<void> => {
       for (const item of items) await run.child(`item-${item}`, 'item')
     }
-    await Promise.all(Array.from({ length: 10 }, lane))
+    await Promise.all(Array.from({ length: 10 }, loop))
   }
   expect(await eventsReadBy(fanOut, 900)).toBeLessThanOrEqual(
     12 * (await eventsReadBy(fanOut, 100)),

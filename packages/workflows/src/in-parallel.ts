@@ -6,10 +6,10 @@ export async function inParallel<Item>(
   work: (item: Item) => Promise<unknown>,
 ): Promise<void> {
   const remaining = [...items].values()
-  const lanes = Array.from({ length: upkeepConcurrency }, async () => {
+  const loops = Array.from({ length: upkeepConcurrency }, async () => {
     for (const item of remaining) await work(item)
   })
-  for (const lane of await Promise.allSettled(lanes)) {
-    if (lane.status === 'rejected') throw lane.reason
+  for (const loop of await Promise.allSettled(loops)) {
+    if (loop.status === 'rejected') throw loop.reason
   }
 }

@@ -48,7 +48,7 @@ export const listedRunsMax = 1000
 
 /** A count reads each run, so it stops at this many of a state. It looks at some more, which may not count. */
 export const countedRunsDefault = 1000
-export const placesPerCountedRun = 5
+export const candidatesPerCountedRun = 5
 
 /** How long a finished run stays: long enough to retry on Monday what failed the week before. */
 export const keepMsDefault = 7 * 24 * 60 * 60_000

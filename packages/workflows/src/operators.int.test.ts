@@ -34,7 +34,7 @@ async function assertSees(runs: WorkflowRuns): Promise<void> {
   ])
 }
 
-async function assertSteers(runs: WorkflowRuns): Promise<void> {
+async function assertManages(runs: WorkflowRuns): Promise<void> {
   expect([await runs.cancel('waiting'), await runs.retry('failed')]).toEqual([true, true])
   const ends = ['waiting', 'failed'].map(async (id) => {
     let last: string | undefined
@@ -57,16 +57,16 @@ test('the web client lists, describes, follows, cancels and retries runs', async
     await server.stop(0)
   })
   await assertSees(workflowRuns(client))
-  await assertSteers(workflowRuns(client))
+  await assertManages(workflowRuns(client))
 })
 
-test('operators need read to see runs, and append to steer them', async () => {
+test('operators need read to see runs, and append to manage them', async () => {
   const log = await withRuns()
   const reader = workflowRuns(withRights(log, { workflows: ['read'] }))
   await assertSees(reader)
   await expect(reader.cancel('waiting')).rejects.toMatchObject({ code: 'GOETHE_FORBIDDEN' })
   await expect(reader.retry('failed')).rejects.toMatchObject({ code: 'GOETHE_FORBIDDEN' })
-  await assertSteers(workflowRuns(withRights(log, { workflows: ['read', 'append'] })))
+  await assertManages(workflowRuns(withRights(log, { workflows: ['read', 'append'] })))
 })
 
 test('a worker without admin executes runs, and reports that it cannot sweep', async () => {

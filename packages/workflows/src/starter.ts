@@ -3,11 +3,11 @@ import { checkOptions, crc32Of, describeValue } from '@goethe/core/contract'
 import { bytesOfText, warn } from '@goethe/core/internal'
 import type { Catalog } from './catalog.js'
 import { checkDelay, checkId } from './checks.js'
-import { delayed, unlessStarted, withDelayMark } from './journal/delayed-start.js'
+import { delayed, unlessStarted, withDelayFlag } from './journal/delayed-start.js'
 import { newUid } from './journal/identity.js'
 import { type Journal, unlessConflict } from './journal/journal.js'
 import type { RunState } from './journal/run-state.js'
-import { type Draft, entryOf, keyOf, useTag, withUse } from './journal/stored-form.js'
+import { type Draft, entryOf, timerKeyOf, useTag, withUse } from './journal/stored-form.js'
 import type { StartOptions } from './workflows-api.js'
 
 export type StartArguments = readonly [
@@ -44,7 +44,7 @@ export class Starter {
     const { log, topic } = this.#journal
     const { tags, delayMs, reuse } = checkStart(id, options)
     const earlier = reuse || delayMs > 0 ? await this.#journal.load(id) : undefined
-    // After a restore, the event starts its run again, which must have the same keys.
+    // After a restore, the event starts its run again, which must have the same idempotency keys.
     const uid = causeId === undefined ? newUid() : uidOfTrigger(topic, causeId)
     const start = this.#catalog.startOf(workflow, id, input, {
       uid,
@@ -85,11 +85,11 @@ export class Starter {
       tags,
       ...(delayMs > 0 && { delayedMs: delayMs }),
     })
-    const event = delayMs > 0 ? withDelayMark(start) : start
+    const event = delayMs > 0 ? withDelayFlag(start) : start
     return {
       topic: this.#journal.topic,
       event,
-      key: keyOf(id, ''),
+      key: timerKeyOf(id, ''),
       delayMs,
       unless: unlessStarted(id),
     }

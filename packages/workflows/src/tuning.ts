@@ -9,7 +9,7 @@ export const extensionIntervalShare = 0.01
 export const unknownRunDelayMs = 5000
 
 /** How long a run that has crashed several times gives way if another such run has the turn. */
-export const turnDelayMs = 5000
+export const loneRunDelayMs = 5000
 
 /** Below this many events, one read loads a run. From here on, it pays to look for its last start, and to keep its state. */
 export const shortRunEvents = 32
@@ -56,7 +56,7 @@ export const cursorsPerPage = 10_000
 /** Tags in one query of the router. */
 export const routedTagsMax = 1000
 
-/** Runs for which a worker remembers how far it has read, to skip the prompts that it has already obeyed. */
+/** Runs for which a worker remembers how far it has read, to skip the wake-ups that it has already obeyed. */
 export const rememberedRunsMax = 1000
 
 /** Runs in the query of one redaction. */

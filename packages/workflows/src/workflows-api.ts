@@ -134,7 +134,7 @@ export interface WorkOptions<Log = BasicLogApi, Defined = Definitions<Run<Log>>>
   concurrency?: number | undefined
   /** As for a consumer: limits the runs that all workers execute at once, or wake in a time. Default: none. */
   limit?: ConsumerLimit | undefined
-  /** Of the journals and consumers that share `limit`, the one with the highest priority gets a free place. Default: 0. */
+  /** Of the journals and consumers that share `limit`, the one with the highest priority gets a free slot. Default: 0. */
   priority?: number | undefined
   /** As for a consumer: how long the runs of a dead process may wait for another. Default: 30,000. */
   ackTimeoutMs?: number | undefined

@@ -8,7 +8,7 @@ import {
 } from '@goethe/core/contract'
 import { Catalog } from './catalog.js'
 import { checkFunction } from './checks.js'
-import { DecisionTurns } from './execution/decision-turns.js'
+import { DecisionQueues } from './execution/decision-queues.js'
 import { Journal } from './journal/journal.js'
 import { keepMsDefault } from './limits.js'
 import type { Run } from './run-api.js'
@@ -44,7 +44,7 @@ export function workflows(
   const watch = checkWatch(options.watch, journal.topic)
   const settings = {
     catalog,
-    decisions: new DecisionTurns(),
+    decisions: new DecisionQueues(),
     watch,
     onError,
     onFailure: reportingFailures(onFailure, onError),

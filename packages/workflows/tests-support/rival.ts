@@ -1,6 +1,6 @@
 import type { BasicLogApi } from '@goethe/core'
 
-/** A log whose consumers have other names. Its worker gets every prompt too, as if the leases had failed. */
+/** A log whose consumers have other names. Its worker gets every wake-up too, as if the leases had failed. */
 export function asRival(log: BasicLogApi): BasicLogApi {
   return replacing(log, {
     consumer: (topics, name, options) => log.consumer(topics, `${name}-rival`, options),

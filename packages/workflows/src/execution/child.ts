@@ -1,8 +1,8 @@
-/** The parent's record and the child's start are one write. So are the child's end and the parent's prompt. */
+/** The parent's record and the child's start are one write. So are the child's end and the parent's wake-up. */
 import { ArgumentError } from '@goethe/core'
 import { checkId } from '../checks.js'
 import { cancellation, isStoppage, storedError } from '../errors.js'
-import { operationsAfterFailure } from '../journal/aftermath.js'
+import { operationsAfterFailure } from '../journal/after-failure.js'
 import { type Change, done, merged, retried, revived, waiting } from '../journal/changes.js'
 import { childIdOf } from '../journal/identity.js'
 import { type RunState, type Wait, outcomeOf } from '../journal/run-state.js'
@@ -25,7 +25,7 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
         if (end === undefined) return undefined
         if (!wait.isEnding && !isStopToRetry(writer.state, end)) return passOn(scope, wait, end)
       }
-      // With the parent's `uid`, a child that a restore makes start again has the same keys.
+      // With the parent's `uid`, a child that a restore makes start again has the same idempotency keys.
       const { tags, format, uid } = started!.data!
       const origin = { tags, parent: { id, name }, format, uid, ...(use && { parentUse: use }) }
       try {
@@ -66,7 +66,7 @@ async function begin(scope: Scope, startOf: (id: string) => Draft): Promise<Chan
       scope.stop(`The child '${childId}' ${wentOn}`)
       return undefined
     }
-    // A sweep is about to remove its events. Under its old id, it keeps at least its keys.
+    // A sweep is about to remove its events. Under its old id, it keeps at least its idempotency keys.
     const isSwept = end.position < ((await writer.journal.lastSweep())?.before ?? 0n)
     if (isSwept) return merged([wait, { events: [startOf(childId)] }])
     return merged([wait, wasCancelled ? revived(earlier) : retried(earlier)])

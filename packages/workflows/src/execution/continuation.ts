@@ -1,4 +1,4 @@
-/** `continueWith`: a new start under the same id takes the place of the run's end. */
+/** `continueWith`: a new start under the same id replaces the run's end. */
 import type { Catalog } from '../catalog.js'
 import { type Change, continued, endedByCancellation } from '../journal/changes.js'
 import type { RunState } from '../journal/run-state.js'
@@ -19,7 +19,7 @@ export function continuation(
     tags,
     ...(parent && { parent }),
     ...(parentUse && { parentUse }),
-    // A random one would change the keys if a restore made the run continue once more.
+    // A random one would change the idempotency keys if a restore made the run continue once more.
     uid: state.uid ?? id.toString(36),
     generation: state.generation + 1,
     continues,

@@ -19,8 +19,8 @@ import { copyOfValue } from '../values/value.js'
 import { continuation } from './continuation.js'
 import type { Operation, Settings } from './operation.js'
 import { receivedEvents } from './repeated-waits.js'
-import { addedSteps, misfitOfCancellation } from './replay/cancellation-misfit.js'
-import { Fit } from './replay/fit.js'
+import { addedSteps, mismatchOfCancellation } from './replay/cancellation-mismatch.js'
+import { Compatibility } from './replay/compatibility.js'
 import type { Begun } from './replay/path.js'
 import { type Call, type Ending, Replay } from './replay/replay.js'
 import { runObject } from './run-object.js'
@@ -39,7 +39,7 @@ export interface Host {
   /** A worker that is closing begins no further operation. */
   readonly isClosing: () => boolean
   /** If the run must not go on, this returns the reason for the operations that would be next. */
-  readonly veto?: ((names: readonly string[]) => string) | undefined
+  readonly stopReason?: ((names: readonly string[]) => string) | undefined
 }
 
 export class Execution {
@@ -48,11 +48,11 @@ export class Execution {
   readonly #host: Host
   readonly #settings: Settings
   readonly #replay: Replay<Operation>
-  readonly #fit: Fit
+  readonly #compatibility: Compatibility
   readonly #running = new RunningOperations()
-  /** The operations that need a prompt before they can do more, with the writer's `reloads` at their last try. */
+  /** The operations that need a wake-up before they can do more, with the writer's `reloads` at their last try. */
   readonly #triedAt = new Map<string, number>()
-  /** The steps that a cancellation waits for, because they lead back to the run's place. */
+  /** The steps that a cancellation waits for, because they lead back to the run's resume point. */
   #addedSteps = new Set<string>()
 
   constructor(writer: RunWriter, { run: workflow }: Definition, settings: Settings, host: Host) {
@@ -68,7 +68,7 @@ export class Execution {
       )
     this.#settings = settings
     this.#replay = new Replay(this.#call, () => writer.state)
-    this.#fit = new Fit(this.#replay, this.#call)
+    this.#compatibility = new Compatibility(this.#replay, this.#call)
   }
 
   /** Returns false if it has left work undone, because the worker is closing. Rejects with `Superseded`. */
@@ -101,22 +101,23 @@ export class Execution {
       if (!this.#host.isClosing()) this.#launch()
       else if (this.#running.size === 0) return false
       if (this.#running.size > 0) unsaved = await this.#store(await this.#running.next())
-      else if (this.#isParked()) return true
+      else if (this.#isSuspended()) return true
     }
   }
 
   async #catchUp(): Promise<void> {
     await this.#replay.catchUp()
-    const misfit = await this.#fit.misfit(this.#writer.state)
-    if (misfit === undefined) this.#writer.reactions.push(...this.#replay.takeReactions())
-    else this.#replay.refuse(misfit)
+    const mismatch = await this.#compatibility.mismatch(this.#writer.state)
+    if (mismatch === undefined) this.#writer.reactions.push(...this.#replay.takeReactions())
+    else this.#replay.refuse(mismatch)
   }
 
   #launch(): void {
     const writer = this.#writer
-    const { veto, keepAlive } = this.#host
+    const { stopReason, keepAlive } = this.#host
     const ready = [...this.#replay.open.values()].filter((open) => this.#isReady(open))
-    if (veto !== undefined) return this.#replay.stop(veto(ready.map(({ name }) => name)))
+    if (stopReason !== undefined)
+      return this.#replay.stop(stopReason(ready.map(({ name }) => name)))
     if (writer.state.bytes > runBytesMax) {
       return this.#replay.stop(
         `The input and the results of a run can have at most ${runBytesMax} bytes; store large results elsewhere, or divide the work among children`,
@@ -136,7 +137,7 @@ export class Execution {
     return this.#triedAt.get(name) !== reloads
   }
 
-  #isParked(): boolean {
+  #isSuspended(): boolean {
     const { open, ending, next } = this.#replay
     if (ending !== undefined || next !== undefined) return false
     if (this.#isCancelling && !this.#unfinished.some(({ name }) => this.#isSpared(name)))
@@ -176,8 +177,8 @@ export class Execution {
       // The abort may have hit one of them.
       for (const name of this.#addedSteps) this.#triedAt.delete(name)
       if (names.some(isSpared)) return false
-      const misfit = misfitOfCancellation(state, this.#replay, names)
-      if (misfit !== undefined) this.#replay.stop(misfit)
+      const mismatch = mismatchOfCancellation(state, this.#replay, names)
+      if (mismatch !== undefined) this.#replay.stop(mismatch)
     }
     if (this.#replay.ending === undefined)
       await this.#write(
@@ -188,7 +189,7 @@ export class Execution {
 
   /** Returns the changes that are still to be written. */
   async #store(finished: readonly Finished[]): Promise<Change[]> {
-    if (finished.length === 0) await this.#lookForPrompts()
+    if (finished.length === 0) await this.#lookForWakeUps()
     // An operation that has stored a wait must look once more, because its event may have come before that.
     for (const { name, change } of finished) if (change !== undefined) this.#triedAt.delete(name)
     const postponed = await this.#deliverEarly(finished)
@@ -197,7 +198,7 @@ export class Execution {
   }
 
   /** A running step needs no log. If an outage costs the worker its lease, the host's signal says so. */
-  async #lookForPrompts(): Promise<void> {
+  async #lookForWakeUps(): Promise<void> {
     try {
       await this.#writer.refresh()
     } catch (error) {

@@ -1,6 +1,6 @@
 import type { Catalog } from '../catalog.js'
 import type { Change } from '../journal/changes.js'
-import type { DecisionTurns } from './decision-turns.js'
+import type { DecisionQueues } from './decision-queues.js'
 import type { Traits } from './replay/path.js'
 import type { Replay } from './replay/replay.js'
 import type { RunWriter } from './run-writer.js'
@@ -8,7 +8,7 @@ import type { RunWriter } from './run-writer.js'
 /** A call of `run.step`, `run.sleep` or their like. */
 export interface Operation extends Traits {
   /**
-   * Does what the operation can do now, and returns its next record. It returns nothing if it must wait for a prompt,
+   * Does what the operation can do now, and returns its next record. It returns nothing if it must wait for a wake-up,
    * or has written its record itself. An error of this call is one of the log, and repeats the execution later.
    */
   advance(scope: Scope): Promise<Change | undefined> | Change | undefined
@@ -29,7 +29,7 @@ export interface Scope {
 /** What all runs of a process share. */
 export interface Settings {
   readonly catalog: Catalog
-  readonly decisions: DecisionTurns
+  readonly decisions: DecisionQueues
   readonly watch: readonly string[]
   readonly onError: (error: unknown) => void
 }

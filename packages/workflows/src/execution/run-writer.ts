@@ -22,7 +22,7 @@ export class RunWriter {
   readonly journal: Journal
   state: RunState
   view: View
-  /** Counts the times that `state` has got prompts which this worker did not write. */
+  /** Counts the times that `state` has got wake-ups which this worker did not write. */
   reloads = 0
   /** These go into the next record, so they cost no write of their own. */
   readonly reactions: Reaction[] = []
@@ -38,7 +38,7 @@ export class RunWriter {
 
   /**
    * Stores a change together with entries for other topics. Returns false if a condition of those has failed.
-   * A change that depends on prompts is a function, which is called again if one comes first.
+   * A change that depends on wake-ups is a function, which is called again if one comes first.
    */
   write(given: Change | (() => Change), others: readonly AppendEntry[] = []): Promise<boolean> {
     return this.#turns.run(async () => {
@@ -58,11 +58,11 @@ export class RunWriter {
     })
   }
 
-  /** Loads the prompts that have come since the last read or write. */
+  /** Loads the wake-ups that have come since the last read or write. */
   async refresh(): Promise<void> {
     await this.#turns.run(async () => {
-      const news = await this.journal.newsOf(this.state.id, this.view.fence)
-      if (news.length > 0 && !this.#addPrompts(news)) await this.#loadAgain()
+      const newEntries = await this.journal.entriesAfter(this.state.id, this.view.fence)
+      if (newEntries.length > 0 && !this.#addWakeUps(newEntries)) await this.#loadAgain()
     })
   }
 
@@ -82,7 +82,7 @@ export class RunWriter {
   #apply({ events }: Change, firstId: bigint): true {
     for (const [index, event] of events.entries()) {
       if (runIdOf(event) !== this.state.id) continue
-      // The next generation needs an execution of its own, so its prompts must stay beyond the fence.
+      // The next generation needs an execution of its own, so its wake-ups must stay beyond the fence.
       if (event.type === 'Started') return (this.#isContinued = true)
       this.state.apply(entryOfDraft(event, firstId + BigInt(index)))
     }
@@ -92,14 +92,15 @@ export class RunWriter {
 
   /** Returns false if the view was up to date. */
   async #reload(): Promise<boolean> {
-    const news = await this.journal.newsOf(this.state.id, this.view.fence)
-    return (news.length > 0 && this.#addPrompts(news)) || this.#loadAgain()
+    const newEntries = await this.journal.entriesAfter(this.state.id, this.view.fence)
+    return (newEntries.length > 0 && this.#addWakeUps(newEntries)) || this.#loadAgain()
   }
 
-  /** Returns false if the news are more than prompts for the run as this writer knows it. */
-  #addPrompts(news: readonly Entry[]): boolean {
-    if (news.some(({ type }) => type === 'Started' || recordTypes.includes(type))) return false
-    for (const entry of news) this.state.apply(entry)
+  /** Returns false if the entries are more than wake-ups for the run as this writer knows it. */
+  #addWakeUps(newEntries: readonly Entry[]): boolean {
+    if (newEntries.some(({ type }) => type === 'Started' || recordTypes.includes(type)))
+      return false
+    for (const entry of newEntries) this.state.apply(entry)
     this.view = { ...this.view, fence: this.state.lastPosition }
     this.reloads++
     return true

@@ -18,9 +18,9 @@ test.each([
   onTestFinished(() => warned.mockRestore())
   const { log, deploy } = await setUp(inMemory)
   const { flows, worker } = await deploy({
-    lanes: (run) => Promise.all(names.map((name) => book(run, name))),
+    branches: (run) => Promise.all(names.map((name) => book(run, name))),
   })
-  await flows.start('lanes', 'r')
+  await flows.start('branches', 'r')
   for (const amount of [1, 2, 3, 4]) {
     await worker.idle()
     await log.append('payments', paid(1, amount))

@@ -1,4 +1,4 @@
-/** `sleep` and `waitFor`. A timer or an event only prompts the worker, which then writes the outcome. */
+/** `sleep` and `waitFor`. A timer or an event only wakes the worker, which then writes the outcome. */
 import {
   ArgumentError,
   type BasicLogApi,
@@ -57,7 +57,7 @@ export function waitFor(
           ...wanted,
           ...(await rangeOf(scope, after)),
         })
-      // A prompt that comes during the search counts only for the next one.
+      // A wake-up that comes during the search counts only for the next one.
       const { isRouted, dueAt, skip = 0 } = wait
       const events = await firstMatches(scope, wait, watch)
       const event = events[skip]

@@ -1,4 +1,4 @@
-/** The writes of a run. Each has a record together with its timers, and with its prompts for other runs. */
+/** The writes of a run. Each has a record together with its timers, and with its wake-ups for other runs. */
 import type { ScheduleEntry, UnscheduleEntry } from '@goethe/core'
 import { cancellation, erasure } from '../errors.js'
 import { erasureTagsMax, foreverMs, outcomeTagsMax, waitQueriesMax } from '../limits.js'
@@ -11,7 +11,7 @@ import {
   aboutTags,
   draft,
   format,
-  keyOf,
+  timerKeyOf,
   waitTags,
   withUse,
 } from './stored-form.js'
@@ -20,7 +20,7 @@ export interface Change {
   readonly events: readonly Draft[]
   readonly schedule?: readonly ScheduleEntry[]
   readonly unschedule?: readonly UnscheduleEntry[]
-  /** If it ends a wait: the id of the event, the timer or the child's prompt that has caused this. */
+  /** If it ends a wait: the id of the event, the timer or the child's wake-up that has caused this. */
   readonly causeId?: bigint | undefined
 }
 
@@ -85,7 +85,7 @@ export function completed(run: RunState, value: unknown): Change {
   return ended(run, draft(run.id, 'Completed', { value }, openWaitTags(run)), { value }, run.waits)
 }
 
-/** The function has returned `continueWith`. The next start takes the place of an end, and inherits a cancellation. */
+/** The function has returned `continueWith`. The next start replaces an end, and inherits a cancellation. */
 export function continued(run: RunState, start: Draft): Change {
   const tags = [...start.tags, ...openWaitTags(run).slice(0, waitQueriesMax)]
   const request = run.cancellation === undefined ? [] : [draft(run.id, 'CancelRequested', {})]
@@ -156,7 +156,7 @@ function ended(run: RunState, end: Draft, outcome: Outcome, abandoned: readonly 
 
 /**
  * A value or an error takes the child's subjects along, so that `erase` finds the parent even after the child is gone.
- * The tags that do not fit into the notice follow in prompts without an outcome.
+ * The tags that do not fit into the notice follow in wake-ups without an outcome.
  */
 function noticeForParent(run: RunState, outcome: Outcome): Draft[] {
   const { parent, parentUse, tags = [] } = run.started?.data ?? {}
@@ -175,11 +175,11 @@ function hasData({ value, error }: Outcome): boolean {
 }
 
 function timer(id: string, name: string, time: { delayMs: number } | { at: Date }): ScheduleEntry {
-  return { key: keyOf(id, name), event: draft(id, 'Woken', { name, isDue: true }), ...time }
+  return { key: timerKeyOf(id, name), event: draft(id, 'Woken', { name, isDue: true }), ...time }
 }
 
 function timersOf({ id }: RunState, waits: readonly Wait[]): UnscheduleEntry[] {
-  return waits.map(({ name }) => ({ key: keyOf(id, name) }))
+  return waits.map(({ name }) => ({ key: timerKeyOf(id, name) }))
 }
 
 function childCancellations(waits: readonly Wait[]): Draft[] {
@@ -188,7 +188,7 @@ function childCancellations(waits: readonly Wait[]): Draft[] {
   )
 }
 
-/** A tag that does not fit only costs a needless prompt. */
+/** A tag that does not fit only costs a needless wake-up. */
 function openWaitTags({ waits }: RunState): string[] {
   return waitTags(waits.flatMap(({ match = [] }) => match)).slice(0, erasureTagsMax)
 }

@@ -1,4 +1,4 @@
-/** A delayed run begins with a quiet `Started`, which takes its id and prompts no worker. A timer appends the real one. */
+/** A delayed run begins with a quiet `Started`, which takes its id and wakes no worker. A timer appends the real one. */
 import type { ConflictingEvents, WaitingEvent } from '@goethe/core'
 import type { Change } from './changes.js'
 import {
@@ -6,7 +6,7 @@ import {
   type Draft,
   delayName,
   journalEvent,
-  keyOf,
+  timerKeyOf,
   quietType,
   runTag,
   startTypes,
@@ -24,22 +24,22 @@ export function delayed(id: string, start: Draft, delay: Delay, after?: bigint):
   const unless = { match: { types: ['Started', 'CancelRequested'], tags: [runTag(id)] }, after }
   return {
     events: [{ ...start, type: quietType('Started'), payload }],
-    schedule: [{ key: keyOf(id, delayName), event: withDelayMark(start), unless, ...time }],
+    schedule: [{ key: timerKeyOf(id, delayName), event: withDelayFlag(start), unless, ...time }],
   }
 }
 
-/** Marks a scheduled start that nobody may append before its time. */
-export function withDelayMark(start: Draft): Draft {
+/** Flags a scheduled start that nobody may append before its time. */
+export function withDelayFlag(start: Draft): Draft {
   return { metadata: { isDelayed: true }, ...start }
 }
 
-export function hasDelayMark(start: WaitingEvent): boolean {
+export function hasDelayFlag(start: WaitingEvent): boolean {
   return start.metadata?.['isDelayed'] === true
 }
 
-/** Turns a start with that mark into a delayed run. It comes from `starting`, or a sweep of release 0.6 has left only this. */
+/** Turns a start with that flag into a delayed run. It comes from `starting`, or a sweep of release 0.6 has left only this. */
 export function delayedFrom(id: string, start: WaitingEvent, after?: bigint): Change {
   const event = journalEvent({ type: 'Started', tags: start.tags, payload: start.text() })
   const change = delayed(id, event, { at: start.at.getTime() }, after)
-  return { unschedule: [{ key: keyOf(id, '') }], ...change }
+  return { unschedule: [{ key: timerKeyOf(id, '') }], ...change }
 }

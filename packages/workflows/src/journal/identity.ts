@@ -1,6 +1,5 @@
 /** An id can serve many runs, one after another. These names tell the runs apart. */
 import type { RunState } from './run-state.js'
-import { keyOf } from './stored-form.js'
 
 /** 72 random bits in 12 characters. So the longest id and name give a key within the 255 that many services allow. */
 export function newUid(): string {
@@ -12,7 +11,7 @@ export function newUid(): string {
 
 /** The idempotency key of a step. A run of format 1 has no `uid`. */
 export function stepKeyOf(run: RunState, name: string): string {
-  const key = keyOf(idWithGeneration(run), name)
+  const key = `${idWithGeneration(run)}#${name}`
   return run.uid === undefined ? key : `${key}#${run.uid}`
 }
 

@@ -19,8 +19,8 @@ import {
   type Entry,
   delayName,
   entryOf,
-  keyOf,
-  promptTypes,
+  timerKeyOf,
+  wakeUpTypes,
   recordTypes,
   runIdOf,
   runTag,
@@ -30,12 +30,12 @@ import {
   withUse,
 } from './stored-form.js'
 
-/** The consumer that gets the prompts. */
+/** The consumer that gets the wake-ups. */
 export const executorName = 'executor'
 
 /** How much a writer knows of a run. */
 export interface View {
-  /** It knows all prompts and records of the run up to this id. */
+  /** It knows all wake-ups and records of the run up to this id. */
   readonly fence: bigint
   /** It has loaded the run after the event with this id was stored. */
   readonly loadedAfter: bigint
@@ -63,7 +63,7 @@ export class Journal {
   }
 
   async load(id: string, { withProgress = false } = {}): Promise<RunState> {
-    const match = withProgress ? { tags: [runTag(id)] } : promptsAndRecordsOf(id)
+    const match = withProgress ? { tags: [runTag(id)] } : wakeUpsAndRecordsOf(id)
     return new RunState(id, (await this.eventsOf(id, match)).map(entryOf))
   }
 
@@ -95,7 +95,7 @@ export class Journal {
   /** The start that `starting` or `startWithin` has scheduled, or that of a delayed run, until the log appends it. */
   async scheduledStart(id: string): Promise<WaitingEvent | undefined> {
     for (const name of ['', delayName]) {
-      const options = { key: keyOf(id, name), consistency: 'linearizable' } as const
+      const options = { key: timerKeyOf(id, name), consistency: 'linearizable' } as const
       const [event] = await this.log.scheduled(this.topic, options)
       if (event?.type === 'Started') return event
     }
@@ -108,9 +108,9 @@ export class Journal {
     return cursors.find((cursor) => cursor.topic === topic && cursor.consumer === consumer)
   }
 
-  /** The prompts and records of a run after this id. */
-  async newsOf(id: string, after: bigint): Promise<Entry[]> {
-    return (await this.read({ match: promptsAndRecordsOf(id), from: { after } }).toArray()).map(
+  /** The wake-ups and records of a run after this id. */
+  async entriesAfter(id: string, after: bigint): Promise<Entry[]> {
+    return (await this.read({ match: wakeUpsAndRecordsOf(id), from: { after } }).toArray()).map(
       entryOf,
     )
   }
@@ -126,14 +126,14 @@ export class Journal {
     others: readonly AppendEntry[] = [],
   ): Promise<bigint | undefined> {
     const { events, schedule = [], unschedule } = change
-    const unless = { match: promptsAndRecordsOf(id), after: view.fence }
+    const unless = { match: wakeUpsAndRecordsOf(id), after: view.fence }
     const payloads = events.map((event) => (runIdOf(event) === id ? withUse(event, use) : event))
     const own = { topic: this.topic, payloads, unless, schedule, unschedule }
     const hasEffects =
       others.length > 0 ||
       schedule.length > 0 ||
       events.some(
-        (event) => runIdOf(event) !== id || promptTypes.some((type) => type === event.type),
+        (event) => runIdOf(event) !== id || wakeUpTypes.some((type) => type === event.type),
       )
     const guards = hasEffects ? [this.#unlessSwept(view.loadedAfter)] : []
     const receipts = await unlessConflict(this.log.appendAll([own, ...guards, ...others]))
@@ -189,8 +189,8 @@ export async function ifAllowed<Result>(call: Promise<Result>): Promise<Result |
 }
 
 /** No worker needs the reports of progress. */
-const loadedTypes = [...withQuiet(promptTypes), ...recordTypes]
+const loadedTypes = [...withQuiet(wakeUpTypes), ...recordTypes]
 
-function promptsAndRecordsOf(id: string): EventQuery {
+function wakeUpsAndRecordsOf(id: string): EventQuery {
   return { types: loadedTypes, tags: [runTag(id)] }
 }

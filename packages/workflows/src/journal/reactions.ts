@@ -4,7 +4,7 @@ export interface Reaction {
   /** The name of the operation whose outcome the function has got, or '' for the call of the function. */
   readonly to: string
   readonly began: readonly string[]
-  /** Those of `began` that a release has added at a place which the run had passed. */
+  /** Those of `began` that a release has added before the run's resume point. */
   readonly added?: readonly string[]
 }
 

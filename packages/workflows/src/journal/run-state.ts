@@ -8,7 +8,7 @@ import {
   type Outcome,
   type RunData,
   delayName,
-  promptTypes,
+  wakeUpTypes,
   recordTypes,
   subjectsOf,
   useOf,
@@ -24,7 +24,7 @@ export type Wait = RunData['Waiting'] & {
   dueAt?: bigint
   /** True once the router has seen an event for it. */
   isRouted?: true
-  /** How the child has ended, and the id of the prompt that says so. */
+  /** How the child has ended, and the id of the wake-up that says so. */
   outcome?: Outcome
   outcomeAt?: bigint
 }
@@ -61,7 +61,7 @@ export class RunState {
   crashes: number[] = []
   /** The id of the last event that only one of two competing workers could have written. */
   lastRecordId = 0n
-  lastPromptPosition = 0n
+  lastWakeUpPosition = 0n
   lastPosition = 0n
   /** The size of its input, waits and results. Errors do not count, so that an outage cannot use it up. */
   bytes = 0
@@ -73,7 +73,7 @@ export class RunState {
     for (const entry of entries.slice(Math.max(first, 0))) this.apply(entry)
   }
 
-  /** True if a trim has taken the beginning of a run that was not over. A late prompt alone does not prove that. */
+  /** True if a trim has taken the beginning of a run that was not over. A late wake-up alone does not prove that. */
   get isLost(): boolean {
     if (this.started !== undefined || this.end !== undefined) return false
     return this.entries.some(
@@ -147,7 +147,7 @@ export class RunState {
     if (countsForSize(entry)) this.bytes += entry.bytes
     for (const reaction of entry.reactions ?? []) this.reactions.add(reaction)
     if (entry.data === undefined && !this.isOtherUse(useOf(entry))) this.isErased = true
-    if (promptTypes.includes(entry.type)) this.lastPromptPosition = entry.position
+    if (wakeUpTypes.includes(entry.type)) this.lastWakeUpPosition = entry.position
     if (entry.type === 'Started' || recordTypes.includes(entry.type)) {
       this.lastRecordId = entry.id
       if (entry.type !== 'Resumed') this.crashes = []

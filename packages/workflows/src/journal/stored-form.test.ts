@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
 import { awaitPayment, minute, paid, setUp } from '../../tests-support/set-up.js'
 import type { Run } from '../index.js'
-import { promptTypes, recordTypes } from './stored-form.js'
+import { wakeUpTypes, recordTypes } from './stored-form.js'
 
 /** A waiting run in version 1 of the stored form. Later releases must continue it, so this must not change. */
 const version1: NewEvent[] = [
@@ -96,12 +96,12 @@ test('a worker leaves a run of a later version alone', async () => {
   expect(await log.read('workflows', { match: { tags: ['run:r'] } }).toArray()).toHaveLength(1)
 })
 
-test('the reference has a row for each prompt and record', () => {
+test('the reference has a row for each wake-up and record', () => {
   const page = readFileSync(
     new URL('../../../../docs/internals/workflow-journal.md', import.meta.url),
     'utf8',
   )
   expect(
-    [...promptTypes, ...recordTypes].filter((type) => !page.includes(`\n| \`${type}\` |`)),
+    [...wakeUpTypes, ...recordTypes].filter((type) => !page.includes(`\n| \`${type}\` |`)),
   ).toEqual([])
 })

@@ -6,7 +6,7 @@ import { awaitedTypesMax, erasureTagsMax } from '../limits.js'
 import { dataOf, payloadOf } from '../values/payload.js'
 import type { Reaction } from './reactions.js'
 
-/** The version of the stored form. A worker leaves the runs of a higher version to others. */
+/** The number of the stored form. A worker leaves the runs of a higher format to others. */
 export const format = 2
 
 export type OperationKind = 'step' | 'append' | 'decide' | 'sleep' | 'waitFor' | 'child'
@@ -58,7 +58,7 @@ export interface RunData {
   CancelRequested: { isRepeated?: true }
   /** The retry of a parent sets `isRevived` to take the cancellation of its child back. */
   Retried: { isRevived?: true }
-  /** A worker has taken the run after a crash. `attempt` is that of the prompt's delivery. */
+  /** A worker has taken the run after a crash. `attempt` is that of the wake-up's delivery. */
   Resumed: { attempt: number }
   Waiting: {
     name: string
@@ -98,20 +98,20 @@ export interface RunData {
 export type RunEventType = keyof RunData
 
 /** Anybody may append these. Each makes a worker execute the run. */
-export const promptTypes: readonly RunEventType[] = [
+export const wakeUpTypes: readonly RunEventType[] = [
   'Started',
   'Woken',
   'CancelRequested',
   'Retried',
 ]
 
-/** A prompt of a quiet type means the same to its run, but no worker gets it. */
+/** A wake-up of a quiet type means the same to its run, but no worker gets it. */
 export function quietType(type: RunEventType): string {
   return `Quiet${type}`
 }
 
-export function withQuiet(prompts: readonly RunEventType[]): string[] {
-  return [...prompts, ...prompts.map(quietType)]
+export function withQuiet(wakeUps: readonly RunEventType[]): string[] {
+  return [...wakeUps, ...wakeUps.map(quietType)]
 }
 
 export const startTypes: readonly string[] = withQuiet(['Started'])
@@ -270,6 +270,6 @@ export function subjectsOf({ tags }: Entry): string[] {
 }
 
 /** The key of an operation's timer. The empty name stands for the scheduled start of the run. */
-export function keyOf(id: string, name: string): string {
+export function timerKeyOf(id: string, name: string): string {
   return `${id}#${name}`
 }

@@ -1,10 +1,10 @@
-/** Counts runs by the same places as a list, so that the two agree. */
+/** Counts runs by the same candidates as a list, so that the two agree. */
 import { checkNumber, checkOptions } from '@goethe/core/contract'
 import type { Journal } from '../journal/journal.js'
 import { runIdOf, runTag, withQuiet } from '../journal/stored-form.js'
-import { countedRunsDefault, placesPerCountedRun } from '../limits.js'
+import { countedRunsDefault, candidatesPerCountedRun } from '../limits.js'
 import { isWanted } from './list-runs.js'
-import { type Place, checkState, placesOf, runsAt, states } from './places.js'
+import { type Candidate, checkState, candidatesOf, runsAt, states } from './candidates.js'
 import { Queue } from './queue.js'
 import type { CountRunsOptions, RunCounts, RunStateName } from './runs-api.js'
 
@@ -40,20 +40,20 @@ export async function countRuns(
 /** Returns false if it has stopped at a bound. */
 async function find(journal: Journal, search: Search, found: Found): Promise<boolean> {
   const { state, workflow, limit } = search
-  const placesAfter = await placesOf(journal, state)
+  const candidatesAfter = await candidatesOf(journal, state)
   const mustLoad = workflow !== undefined || state === 'running' || state === 'waiting'
   let after: string | undefined
   for (let looked = 0; found.size <= limit;) {
-    const page = await placesAfter(after)
+    const page = await candidatesAfter(after)
     if (page.length === 0) return true
-    if (looked >= limit * placesPerCountedRun) break
-    const places = page.filter(({ id }) => id !== undefined && !found.has(id))
+    if (looked >= limit * candidatesPerCountedRun) break
+    const candidates = page.filter(({ id }) => id !== undefined && !found.has(id))
     if (mustLoad) {
-      const runs = (await runsAt(journal, places)).filter((run) => isWanted(run, search))
+      const runs = (await runsAt(journal, candidates)).filter((run) => isWanted(run, search))
       const queue = await Queue.of(journal, runs)
       for (const run of runs) found.set(run.id, queue.has(run))
     } else {
-      for (const { id } of await finalEnds(journal, places)) found.set(id!, false)
+      for (const { id } of await finalEnds(journal, candidates)) found.set(id!, false)
     }
     looked += page.length
     after = page.at(-1)!.position
@@ -62,7 +62,10 @@ async function find(journal: Journal, search: Search, found: Found): Promise<boo
 }
 
 /** The ends that no retry or start has followed. This spares a count the results of their steps. */
-async function finalEnds(journal: Journal, ends: readonly Place[]): Promise<readonly Place[]> {
+async function finalEnds(
+  journal: Journal,
+  ends: readonly Candidate[],
+): Promise<readonly Candidate[]> {
   const types = withQuiet(['Started', 'Retried'])
   let final = ends
   // An id may have thousands of later starts. So this reads the newest ones, and drops their ids from the query.
@@ -70,7 +73,7 @@ async function finalEnds(journal: Journal, ends: readonly Place[]): Promise<read
     const match = open.map(({ id }) => ({ types, tags: [runTag(id!)] }))
     const [to, limit] = [BigInt(open.at(-1)!.position), ends.length + 1]
     const starts = await journal.read({ match, reverse: true, to, limit }).toArray()
-    const lastStartOf = ({ id }: Place): bigint =>
+    const lastStartOf = ({ id }: Candidate): bigint =>
       starts.find((start) => runIdOf(start) === id)?.id ?? 0n
     final = final.filter((end) => lastStartOf(end) < BigInt(end.position))
     open = starts.length < limit ? [] : open.filter((end) => lastStartOf(end) === 0n)

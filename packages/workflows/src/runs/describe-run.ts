@@ -1,4 +1,4 @@
-import { childrenOfFailure, operationsAfterFailure } from '../journal/aftermath.js'
+import { childrenOfFailure, operationsAfterFailure } from '../journal/after-failure.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import { listedRunsMax } from '../limits.js'
@@ -10,12 +10,12 @@ import type { RunDescription, RunOperation } from './runs-api.js'
 export async function describeRun(journal: Journal, id: string): Promise<RunDescription> {
   const run = await findRun(journal, id)
   const description = descriptionOf(run, await Queue.of(journal, [run]))
-  const afterFailure = run.end?.type === 'Failed' ? await aftermathOf(journal, run) : []
+  const afterFailure = run.end?.type === 'Failed' ? await cleanUpOf(journal, run) : []
   return afterFailure.length === 0 ? description : { afterFailure, ...description }
 }
 
 /** Children clean up too, if the failure has come from them or has cancelled them. */
-async function aftermathOf(journal: Journal, failed: RunState): Promise<RunOperation[]> {
+async function cleanUpOf(journal: Journal, failed: RunState): Promise<RunOperation[]> {
   const operations: RunOperation[] = []
   let left = listedRunsMax
   for (let runs = [failed]; runs.length > 0; left -= runs.length) {

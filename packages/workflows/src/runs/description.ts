@@ -1,7 +1,7 @@
 /** Turns the state of a run into what callers see. */
 import { dateOf } from '@goethe/core/contract'
 import { type RunState, type Wait, deadlineOf, outcomeOf } from '../journal/run-state.js'
-import { type Entry, promptTypes } from '../journal/stored-form.js'
+import { type Entry, wakeUpTypes } from '../journal/stored-form.js'
 import type { Queue } from './queue.js'
 import type { RunDescription, RunStateName, RunStatus, RunWait, TimelineEntry } from './runs-api.js'
 
@@ -29,7 +29,7 @@ export function statusOf(run: RunState, queue?: Queue): RunStatus {
     ...(progress !== undefined && { progress }),
     ...(result !== undefined && { result }),
     ...(error && { error }),
-    ...marksOf(run, queue),
+    ...flagsOf(run, queue),
   }
 }
 
@@ -51,12 +51,12 @@ function timesOf(
 
 /** When a worker began the work behind an entry, in milliseconds. Infinity if others may have written the entry. */
 function beginningOf({ type, data, id }: Entry): number {
-  if (type === 'Cancelled' || promptTypes.includes(type)) return Infinity
+  if (type === 'Cancelled' || wakeUpTypes.includes(type)) return Infinity
   const durationMs = type === 'Done' || type === 'Retrying' ? data?.durationMs : 0
   return dateOf(id).getTime() - (durationMs ?? 0)
 }
 
-function marksOf(run: RunState, queue?: Queue): Partial<RunStatus> {
+function flagsOf(run: RunState, queue?: Queue): Partial<RunStatus> {
   const { end, generation } = run
   const hasRequest = run.cancellation !== undefined
   return {

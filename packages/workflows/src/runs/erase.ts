@@ -11,7 +11,7 @@ import {
   useOf,
   waitTag,
 } from '../journal/stored-form.js'
-import { endRun } from './steering.js'
+import { endRun } from './cancel-and-retry.js'
 import { runsPerRedaction } from '../tuning.js'
 import { inParallel } from '../in-parallel.js'
 
@@ -116,16 +116,16 @@ async function informedChildren(journal: Journal, target: Target, tag: string): 
 /**
  * The tag of the run stays, because it fences the workers that still execute the run. The other tags go after the
  * data, so that a repeated call finds what an interrupted one has left.
- * A sweep may have read a run before the first redaction. The prompt between the two fails its copy, unless that is
+ * A sweep may have read a run before the first redaction. The wake-up between the two fails its copy, unless that is
  * stored in time for the second.
  */
 async function redactRuns({ log, topic }: Journal, targets: readonly Target[]): Promise<void> {
   for (let at = 0; at < targets.length; at += runsPerRedaction) {
     const part = targets.slice(at, at + runsPerRedaction)
     const match = part.map((target) => ({ tags: tagsOf(target) }))
-    const prompts = part.map(({ id }) => draft(id, 'Woken', { name: '' }))
+    const wakeUps = part.map(({ id }) => draft(id, 'Woken', { name: '' }))
     await log.redact(topic, { match, reason, keepTags: ['run', 'use', 'about', 'wait'] })
-    await log.append(topic, prompts)
+    await log.append(topic, wakeUps)
     await log.redact(topic, { match, reason, keepTags: ['run', 'use'] })
   }
 }

@@ -2,7 +2,7 @@ import type { WaitingEvent } from '@goethe/core'
 import { nanoseconds } from '@goethe/core/contract'
 import { checkId } from '../checks.js'
 import { UnknownRunError } from '../errors.js'
-import { delayedFrom, hasDelayMark, unlessStarted } from '../journal/delayed-start.js'
+import { delayedFrom, hasDelayFlag, unlessStarted } from '../journal/delayed-start.js'
 import { type Journal, unlessConflict } from '../journal/journal.js'
 import { RunState } from '../journal/run-state.js'
 import { entryOfDraft } from '../journal/stored-form.js'
@@ -28,7 +28,7 @@ export async function findAppendedRun(journal: Journal, id: string): Promise<Run
     if (run.lastPosition > 0n) return run
     const start = await journal.scheduledStart(id)
     if (start === undefined) continue
-    if (hasDelayMark(start)) {
+    if (hasDelayFlag(start)) {
       const { lastPosition } = await journal.load(id)
       const { events, schedule, unschedule } = delayedFrom(id, start, lastPosition)
       await unlessConflict(
@@ -39,7 +39,7 @@ export async function findAppendedRun(journal: Journal, id: string): Promise<Run
 }
 
 export function scheduledRun(id: string, start: WaitingEvent): RunState {
-  const payload = hasDelayMark(start) ? delayedFrom(id, start).events[0]!.payload : start.text()
+  const payload = hasDelayFlag(start) ? delayedFrom(id, start).events[0]!.payload : start.text()
   const entry = entryOfDraft({ type: 'Started', tags: start.tags, payload }, nanoseconds(start.at))
   return new RunState(id, [{ ...entry, position: 0n }])
 }

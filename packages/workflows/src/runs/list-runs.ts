@@ -5,7 +5,7 @@ import type { RunState } from '../journal/run-state.js'
 import { listedRunsMax } from '../limits.js'
 import { runsPerRead } from '../tuning.js'
 import { stateOf, statusOf } from './description.js'
-import { checkState, placesOf, runsAt } from './places.js'
+import { checkState, candidatesOf, runsAt } from './candidates.js'
 import { Queue } from './queue.js'
 import type { ListRunsOptions, RunPage, RunStatus } from './runs-api.js'
 
@@ -15,13 +15,13 @@ export async function listRuns(journal: Journal, options: ListRunsOptions = {}):
   checkState(state)
   if (tag !== undefined) checkLabel("'tag'", tag)
   const limit = checkNumber('limit', options.limit, { default: 50, min: 1, max: listedRunsMax })
-  const placesAfter = await placesOf(journal, state, tag)
+  const candidatesAfter = await candidatesOf(journal, state, tag)
   const runs: RunStatus[] = []
   let next = options.after
   for (let looked = 0; looked < listedRunsMax; looked += runsPerRead) {
-    const places = await placesAfter(next)
-    if (places.length === 0) return { runs, next: undefined }
-    const loaded = await runsAt(journal, places)
+    const candidates = await candidatesAfter(next)
+    if (candidates.length === 0) return { runs, next: undefined }
+    const loaded = await runsAt(journal, candidates)
     const queue = await Queue.of(
       journal,
       loaded.filter((run) => isWanted(run, options)),
@@ -31,7 +31,7 @@ export async function listRuns(journal: Journal, options: ListRunsOptions = {}):
         if (runs.length === limit) return { runs, next }
         runs.push(statusOf(run, queue))
       }
-      next = places[at]!.position
+      next = candidates[at]!.position
     }
   }
   return { runs, next }

@@ -27,7 +27,7 @@ export class Queue {
     const { running, delayed } = this.#work
     const begun = [...running, ...delayed.filter(({ attempts }) => attempts > 0)]
     const isCut = Math.max(running.length, delayed.length) === describedEventsMax
-    return !isCut && !begun.some((prompt) => prompt.id === position || prompt.id === id)
+    return !isCut && !begun.some((wakeUp) => wakeUp.id === position || wakeUp.id === id)
   }
 
   /** When a worker has taken the start of the run, if it still handles that. */

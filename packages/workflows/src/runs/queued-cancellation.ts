@@ -28,9 +28,9 @@ async function mayBeFetched({ log, topic }: Journal, { started }: RunState): Pro
     backlog: true,
     limit: describedEventsMax,
   })
-  const waiting = backlog?.waiting ?? []
-  const next = waiting.find(({ id }) => id >= started!.position)
-  const isWaiting =
-    next === undefined ? waiting.length === describedEventsMax : next.id === started!.position
-  return instances > 0 && !isWaiting
+  const queued = backlog?.waiting ?? []
+  const next = queued.find(({ id }) => id >= started!.position)
+  const isInBacklog =
+    next === undefined ? queued.length === describedEventsMax : next.id === started!.position
+  return instances > 0 && !isInBacklog
 }

@@ -7,7 +7,7 @@ import { erase } from './erase.js'
 import { followRun } from './follow-run.js'
 import { listRuns } from './list-runs.js'
 import type { WorkflowRuns, WorkflowRunsOptions } from './runs-api.js'
-import { cancelRun, retryRun } from './steering.js'
+import { cancelRun, retryRun } from './cancel-and-retry.js'
 
 /** Lists, counts, describes, cancels, retries and erases the runs of a log. It needs no code of the workflows, and bundles no worker. */
 export function workflowRuns(log: BasicLogApi, options: WorkflowRunsOptions = {}): WorkflowRuns {

@@ -1,12 +1,12 @@
 /**
- * The copy of a prompt must not wake a run that has nothing to do. So it has a mark, for which a worker skips it. But
+ * The copy of a wake-up must not wake a run that has nothing to do. So it has a flag, for which a worker skips it. But
  * even a skipped delivery counts against a rate. Under a rate, the copy therefore gets a quiet type, which no worker is
  * given. Release 0.6 cannot read these types, so its runs and its workers never meet them.
  */
 import type { ConsumerDescription, LogEvent, NewEvent } from '@goethe/core'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
-import { type Entry, journalEvent, promptTypes, quietType } from '../journal/stored-form.js'
+import { type Entry, journalEvent, wakeUpTypes, quietType } from '../journal/stored-form.js'
 import { describeExecutor, isHandled } from '../runs/queue.js'
 import { wholeCopyEvents } from '../tuning.js'
 import { hasOnlyNewWorkers } from './sweep-timer.js'
@@ -31,19 +31,19 @@ export function isIdleCopy(event: LogEvent): boolean {
   return event.metadata?.['isIdle'] === true
 }
 
-/** `events` end with those of the run. If a prompt is not handled yet, the copy of `Started` stands in for it. */
+/** `events` end with those of the run. If a wake-up is not handled yet, the copy of `Started` stands in for it. */
 export function copiesOf(run: RunState, events: readonly LogEvent[], workers: Workers): NewEvent[] {
   const own = events.slice(-run.entries.length)
-  const isOpenPrompt = (event: LogEvent): boolean =>
-    promptTypes.some((type) => type === event.type) &&
+  const isOpenWakeUp = (event: LogEvent): boolean =>
+    wakeUpTypes.some((type) => type === event.type) &&
     !isIdleCopy(event) &&
     !isHandled(workers.executor, event.sequence)
   const isDelayed = run.delay !== undefined && run.cancellation === undefined
-  const hasWork = run.end === undefined && !isDelayed && (run.isErased || own.some(isOpenPrompt))
+  const hasWork = run.end === undefined && !isDelayed && (run.isErased || own.some(isOpenWakeUp))
   const isQuiet = isDelayed || (workers.wantQuiet && !run.isFormat1)
   return run.entries.flatMap((entry, index) => {
     if (!isNeeded(run, entry)) return []
-    const isIdle = promptTypes.includes(entry.type) && !(hasWork && entry === run.started)
+    const isIdle = wakeUpTypes.includes(entry.type) && !(hasWork && entry === run.started)
     return journalEvent({
       type: isIdle && isQuiet ? quietType(entry.type) : entry.type,
       tags: entry.tags,
@@ -53,7 +53,7 @@ export function copiesOf(run: RunState, events: readonly LogEvent[], workers: Wo
   })
 }
 
-/** Old reports, old attempts of a large run and the prompts that tell nothing new can go. */
+/** Old reports, old attempts of a large run and the wake-ups that tell nothing new can go. */
 function isNeeded(run: RunState, entry: Entry): boolean {
   if (entry.type === 'Progress') return entry === run.progress
   if (entry.type === 'Retrying') return entry.reactions !== undefined || !isOldAttempt(run, entry)
@@ -64,7 +64,7 @@ function isNeeded(run: RunState, entry: Entry): boolean {
   return (isDue ?? child ?? topic) !== undefined
 }
 
-/** The copy must fit into one write, but the size of a run counts neither errors nor the prompts of its children. */
+/** The copy must fit into one write, but the size of a run counts neither errors nor the wake-ups of its children. */
 function shortened(run: RunState, entry: Entry, event: LogEvent): Uint8Array | string {
   if (entry.type === 'Woken' && entry.data?.outcome !== undefined) {
     const { name, child } = entry.data

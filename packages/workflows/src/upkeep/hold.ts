@@ -2,21 +2,21 @@
 import type { Journal } from '../journal/journal.js'
 import { runIdOf } from '../journal/stored-form.js'
 
-export const keeperName = 'keeper'
-const quietKeeperName = 'quiet-keeper'
+export const holdCursorName = 'keeper'
+const quietHoldCursorName = 'quiet-keeper'
 
 /** Creates the cursor if it is missing. If somebody has trimmed past it, the runs that this has hit will fail. */
 export async function holdJournal(journal: Journal): Promise<void> {
   const { log, topic } = journal
-  const held = await heldAfter(journal, keeperName)
+  const held = await heldAfter(journal, holdCursorName)
   const [trimmed] = await log.topics({ prefix: topic, trimmedAfter: held ?? 0n, limit: 1 })
   if (trimmed === topic) await wakeLostRuns(journal)
-  if (held === undefined) await holdFrom(journal, keeperName, 'start')
+  if (held === undefined) await holdFrom(journal, holdCursorName, 'start')
 }
 
 /** Lets a trim remove the events before this id. */
 export async function releaseBefore(journal: Journal, id: bigint): Promise<void> {
-  for (const name of [keeperName, quietKeeperName]) {
+  for (const name of [holdCursorName, quietHoldCursorName]) {
     const held = await heldAfter(journal, name)
     if (held !== undefined && held < id) await holdFrom(journal, name, id)
   }
@@ -24,8 +24,8 @@ export async function releaseBefore(journal: Journal, id: bigint): Promise<void>
 
 /** A sweep of release 0.6 would remove quiet copies, which it cannot read. It does not move this second cursor. */
 export async function holdQuietCopies(journal: Journal): Promise<void> {
-  if ((await heldAfter(journal, quietKeeperName)) === undefined)
-    await holdFrom(journal, quietKeeperName, 'start')
+  if ((await heldAfter(journal, quietHoldCursorName)) === undefined)
+    await holdFrom(journal, quietHoldCursorName, 'start')
 }
 
 async function heldAfter({ log, topic }: Journal, name: string): Promise<bigint | undefined> {

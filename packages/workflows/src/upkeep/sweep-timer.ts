@@ -6,7 +6,7 @@ import type { NewEvent, WaitingEvent } from '@goethe/core'
 import { type Journal, unlessConflict } from '../journal/journal.js'
 import { journalEvent } from '../journal/stored-form.js'
 import { sweepIntervalMs } from '../tuning.js'
-import { keeperName } from './hold.js'
+import { holdCursorName } from './hold.js'
 
 export const sweepDue = 'SweepDue'
 
@@ -29,7 +29,7 @@ export async function hasOnlyNewWorkers(journal: Journal): Promise<boolean> {
 
 async function create(journal: Journal, everyMs: number): Promise<WaitingEvent | undefined> {
   const { log, topic } = journal
-  if ((await journal.cursorOf(topic, keeperName)) === undefined) {
+  if ((await journal.cursorOf(topic, holdCursorName)) === undefined) {
     const unless = { match: { types: ['Created'] } }
     const schedule = [{ key, everyMs, event: dueEvent([newWorkersTag]) }]
     await unlessConflict(log.append(topic, journalEvent({ type: 'Created' }), { unless, schedule }))

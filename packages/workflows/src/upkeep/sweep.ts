@@ -35,11 +35,11 @@ export async function sweep(journal: Journal, keepMs: number): Promise<SweepResu
   const { log, topic } = journal
   await holdJournal(journal)
   // From here on, `retry` refuses the runs that this sweep removes.
-  const mark = journalEvent({ type: 'Swept', tags: [sweptTag], data: { keepMs } })
-  const before = cutOf((await log.append(topic, mark)).lastId, keepMs)
+  const swept = journalEvent({ type: 'Swept', tags: [sweptTag], data: { keepMs } })
+  const before = cutOf((await log.append(topic, swept)).lastId, keepMs)
   const job = { journal, before, workers: await workersOf(journal), carried: 0, removedRuns: 0 }
-  await carryRuns(job)
-  await carryTriggers(job)
+  await copyRuns(job)
+  await copyTriggers(job)
   await releaseBefore(journal, before)
   const { count: removed } = await log.trim(topic, { before })
   const { carried, removedRuns } = job
@@ -57,16 +57,16 @@ interface Job {
 }
 
 /** Looks at the runs that began before the cut, unless they ended before it for good. */
-async function carryRuns(job: Job): Promise<void> {
+async function copyRuns(job: Job): Promise<void> {
   const { journal, before } = job
   const retries = withQuiet(['Retried'])
   const [begun, retried] = [new Set<string>(), new Set<string>()]
-  const carryAll = async (): Promise<void> => {
+  const copyAll = async (): Promise<void> => {
     if (job.workers.wantQuiet && begun.size + retried.size > 0) await holdQuietCopies(journal)
     await inParallel(new Set([...begun, ...retried]), async (id) => {
-      const fate = await carry(job, id)
-      if (fate === 'copied') job.carried++
-      if (fate === 'copied' || (fate === 'stays' && begun.has(id))) job.removedRuns--
+      const result = await copyRun(job, id)
+      if (result === 'copied') job.carried++
+      if (result === 'copied' || (result === 'stays' && begun.has(id))) job.removedRuns--
     })
     for (const ids of [begun, retried]) ids.clear()
   }
@@ -78,15 +78,15 @@ async function carryRuns(job: Job): Promise<void> {
       begun.add(id)
     } else if (retries.includes(event.type!)) retried.add(id)
     else for (const ids of [begun, retried]) ids.delete(id)
-    if (begun.size + retried.size >= sweptIdsMax) await carryAll()
+    if (begun.size + retried.size >= sweptIdsMax) await copyAll()
   }
   for await (const event of journal.read({ match: { types: retries }, from: before })) {
     retried.add(runIdOf(event) ?? '')
   }
-  await carryAll()
+  await copyAll()
 }
 
-async function carry(
+async function copyRun(
   { journal, before, workers }: Job,
   id: string,
 ): Promise<'copied' | 'stays' | 'goes'> {
@@ -104,7 +104,7 @@ async function carry(
 }
 
 /** The last note of each trigger stays, because its worker may run for longer than `keepMs`. */
-async function carryTriggers({ journal, before }: Job): Promise<void> {
+async function copyTriggers({ journal, before }: Job): Promise<void> {
   const notes = await journal.read({ match: { types: [triggerSet] }, to: before }).toArray()
   for (const { id, tags, payload } of new Map(notes.map((note) => [note.tags[0], note])).values()) {
     if (payload.length === 0) continue

@@ -42,7 +42,7 @@ export class ConsumerSet {
     this.ended = Promise.allSettled(runs)
   }
 
-  /** One consumer can make work for another, so this repeats until a round has changed nothing. */
+  /** One consumer can make work for another, so this repeats until a pass has changed nothing. */
   async idle(): Promise<void> {
     for (;;) {
       const before = await this.#log.history()

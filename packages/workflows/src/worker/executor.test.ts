@@ -4,14 +4,14 @@ import { inMemory } from '../../tests-support/logs.js'
 import { replacing } from '../../tests-support/rival.js'
 import { Gate, day, setUp } from '../../tests-support/set-up.js'
 import { Catalog } from '../catalog.js'
-import { DecisionTurns } from '../execution/decision-turns.js'
+import { DecisionQueues } from '../execution/decision-queues.js'
 import { Journal } from '../journal/journal.js'
 import { draft } from '../journal/stored-form.js'
 import { Results } from '../runs/results.js'
 import type { Definitions } from '../workflows-api.js'
 import { Executor } from './executor.js'
 
-test('a worker that lives through a restore obeys a prompt again', async () => {
+test('a worker that lives through a restore obeys a wake-up again', async () => {
   const definitions = { job: () => 'done' }
   const [original, restored] = [await setUp(inMemory), await setUp(inMemory)]
   let current: BasicLogApi = original.log
@@ -31,7 +31,7 @@ test('a worker that lives through a restore obeys a prompt again', async () => {
   }
 })
 
-test('two workers that take turns on one prompt do not count as further crashes', async () => {
+test('two workers that take turns on one wake-up do not count as further crashes', async () => {
   const definitions: Definitions = { job: (run) => run.sleep('rest', day) }
   const { log, define } = await setUp(inMemory)
   const flows = define(definitions)
@@ -42,7 +42,7 @@ test('two workers that take turns on one prompt do not count as further crashes'
   expect(await flows.describe('r')).toMatchObject({ state: 'waiting' })
 })
 
-test('a run that waits for its turn after crashes gives its place back', async () => {
+test('a run that waits for its turn after crashes gives its slot back', async () => {
   const gate = new Gate()
   const definitions: Definitions = { job: (run) => run.step('long', gate.work) }
   const { log, define } = await setUp(inMemory)
@@ -68,7 +68,7 @@ function executorOf(journal: Journal, definitions: Definitions): Executor {
   const catalog = new Catalog(definitions)
   const settings = {
     catalog,
-    decisions: new DecisionTurns(),
+    decisions: new DecisionQueues(),
     watch: [],
     onError: String,
     onFailure: String,

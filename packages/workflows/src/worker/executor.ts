@@ -1,4 +1,4 @@
-/** Handles the prompts of the journal. The consumer gives it one prompt of a run at a time. */
+/** Handles the wake-ups of the journal. The consumer gives it one wake-up of a run at a time. */
 import type { Delivery } from '@goethe/core'
 import type { Definition } from '../catalog.js'
 import { erasure, stoppage } from '../errors.js'
@@ -11,7 +11,7 @@ import type { RunState } from '../journal/run-state.js'
 import { draft, format, recordTypes, runTag } from '../journal/stored-form.js'
 import { crashesMax, crashesUntilAlone } from '../limits.js'
 import type { Results } from '../runs/results.js'
-import { rememberedRunsMax, turnDelayMs, unknownRunDelayMs } from '../tuning.js'
+import { rememberedRunsMax, loneRunDelayMs, unknownRunDelayMs } from '../tuning.js'
 import { keepingAlive } from './keep-alive.js'
 import { KeptRuns } from './kept-runs.js'
 
@@ -24,13 +24,13 @@ export class Executor {
   readonly #settings: WorkerSettings
   readonly #results: Results
   readonly #handlerTimeoutMs: number | undefined
-  /** For some recent runs, the ids of the prompts that the last execution has obeyed along with its own. */
+  /** For some recent runs, the ids of the wake-ups that the last execution has obeyed along with its own. */
   readonly #obeyed = new Map<string, { readonly after: bigint; readonly upTo: bigint }>()
   readonly #kept: KeptRuns
   readonly #executing = new Set<RunWriter>()
   readonly #reportedGaps = new Set<string>()
   /** True while it executes a run that has crashed several times. */
-  #hasSuspect = false
+  #hasLoneRun = false
   #isClosing = false
 
   constructor(
@@ -47,14 +47,14 @@ export class Executor {
   }
 
   async handle(id: string, delivery: Delivery): Promise<void> {
-    const promptId = delivery.event.id
+    const wakeUpId = delivery.event.id
     const { after = 0n, upTo = 0n } = this.#obeyed.get(id) ?? {}
-    // A prompt that comes again is not skipped, because a restore may have undone its work.
-    if (after < promptId && promptId <= upTo) return
+    // A wake-up that comes again is not skipped, because a restore may have undone its work.
+    if (after < wakeUpId && wakeUpId <= upTo) return
     let mayHaveBegun = delivery.attempt > 1
     for (;;) {
       const { state, history } = await this.#kept.load(id)
-      const writer = new RunWriter(this.#journal, state, promptId)
+      const writer = new RunWriter(this.#journal, state, wakeUpId)
       if (mayHaveBegun && (await this.#reopen(state))) continue
       const wasOpen = state.end === undefined
       mayHaveBegun ||= state.cancellation === undefined
@@ -69,7 +69,7 @@ export class Executor {
       if (writer.state.end !== undefined) this.#results.report(id, writer.state.end)
       if (!this.#isClosing) this.#kept.keep({ state: writer.state, history })
       if (this.#obeyed.size >= rememberedRunsMax) this.#obeyed.clear()
-      this.#obeyed.set(id, { after: promptId, upTo: writer.view.fence })
+      this.#obeyed.set(id, { after: wakeUpId, upTo: writer.view.fence })
       return
     }
   }
@@ -103,7 +103,7 @@ export class Executor {
     return true
   }
 
-  /** Returns a delay if the prompt must come again. */
+  /** Returns a delay if the wake-up must come again. */
   async #advance(writer: RunWriter, delivery: Delivery): Promise<number | undefined> {
     const { state } = writer
     if (!state.exists || state.end !== undefined) return undefined
@@ -112,19 +112,19 @@ export class Executor {
     if (state.delay !== undefined) return undefined
     const definition = this.#definitionOf(state)
     if (definition === undefined) return unknownRunDelayMs
-    const isSuspect = delivery.attempt > 1 && state.crashes.length + 1 >= crashesUntilAlone
-    if (isSuspect && this.#hasSuspect) return turnDelayMs
-    if (isSuspect) this.#hasSuspect = true
+    const mustRunAlone = delivery.attempt > 1 && state.crashes.length + 1 >= crashesUntilAlone
+    if (mustRunAlone && this.#hasLoneRun) return loneRunDelayMs
+    if (mustRunAlone) this.#hasLoneRun = true
     this.#executing.add(writer)
     try {
       return (await this.#execute(writer, definition, delivery)) ? undefined : 0
     } finally {
       this.#executing.delete(writer)
-      if (isSuspect) this.#hasSuspect = false
+      if (mustRunAlone) this.#hasLoneRun = false
     }
   }
 
-  /** A crash leaves no record. But the prompt comes again with a higher attempt, and the journal counts that. */
+  /** A crash leaves no record. But the wake-up comes again with a higher attempt, and the journal counts that. */
   async #execute(writer: RunWriter, definition: Definition, delivery: Delivery): Promise<boolean> {
     const { attempt, signal } = delivery
     if (signal.aborted) throw signal.reason
@@ -138,7 +138,7 @@ export class Executor {
     const host: Host = {
       signal,
       isClosing: () => this.#isClosing,
-      veto: crashes === crashesMax ? crashMessage : undefined,
+      stopReason: crashes === crashesMax ? crashMessage : undefined,
       ...keepingAlive(delivery, writer, this.#handlerTimeoutMs),
     }
     return new Execution(writer, definition, this.#settings, host).run()
@@ -176,7 +176,7 @@ function endWithoutCode(run: RunState): Change | undefined {
 }
 
 function crashMessage(names: readonly string[]): string {
-  const place =
+  const where =
     names.length === 0 ? 'outside its steps' : `at ${names.map((name) => `'${name}'`).join(', ')}`
-  return `The run was interrupted ${crashesMax} times ${place}: its process crashed or hung, or the log failed. Remove the cause, and retry the run`
+  return `The run was interrupted ${crashesMax} times ${where}: its process crashed or hung, or the log failed. Remove the cause, and retry the run`
 }

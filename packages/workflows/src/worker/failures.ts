@@ -4,7 +4,7 @@ import type { RunState } from '../journal/run-state.js'
 import { statusOf } from '../runs/description.js'
 import type { RunStatus } from '../runs/runs-api.js'
 
-/** An error of the handler must not repeat the prompt, so it goes to `onError`. */
+/** An error of the handler must not repeat the wake-up, so it goes to `onError`. */
 export function reportingFailures(
   onFailure: (run: RunStatus) => unknown,
   onError: (error: unknown) => void,

@@ -40,7 +40,8 @@ export class KeptRuns {
       history.removals === kept.history?.removals
     return {
       history,
-      state: (isIntact ? await this.#withNews(kept.state) : undefined) ?? (await journal.load(id)),
+      state:
+        (isIntact ? await this.#withNewEntries(kept.state) : undefined) ?? (await journal.load(id)),
     }
   }
 
@@ -61,12 +62,13 @@ export class KeptRuns {
   }
 
   /** Undefined if the last known event is gone. A restore may have undone what the worker wrote after `history`. */
-  async #withNews(state: RunState): Promise<RunState | undefined> {
+  async #withNewEntries(state: RunState): Promise<RunState | undefined> {
     const { position, type, bytes } = state.entries.at(-1)!
-    const [last, ...news] = await this.#journal.newsOf(state.id, position - 1n)
+    const [last, ...newEntries] = await this.#journal.entriesAfter(state.id, position - 1n)
     if (last?.position !== position || last.type !== type || last.bytes !== bytes) return undefined
-    if (news.some((entry) => entry.type === 'Started')) return new RunState(state.id, news)
-    for (const entry of news) state.apply(entry)
+    if (newEntries.some((entry) => entry.type === 'Started'))
+      return new RunState(state.id, newEntries)
+    for (const entry of newEntries) state.apply(entry)
     return state
   }
 

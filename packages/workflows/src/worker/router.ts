@@ -1,4 +1,4 @@
-/** Prompts the runs that wait for the events of a watched topic. Events that arrive together share one lookup. */
+/** Wakes the runs that wait for the events of a watched topic. Events that arrive together share one lookup. */
 import type { EventQueryItem, LogEvent } from '@goethe/core'
 import { nextTurn } from '@goethe/core/internal'
 import type { Journal } from '../journal/journal.js'
@@ -40,7 +40,7 @@ class Router {
     this.#search = new WaitSearch(journal)
   }
 
-  /** Resolves when the prompts for this event are stored. */
+  /** Resolves when the wake-ups for this event are stored. */
   route(event: LogEvent): Promise<void> | undefined {
     if (event.tags.length === 0) return undefined
     this.#batch ??= { events: [], routed: this.#routeBatch() }
@@ -55,8 +55,8 @@ class Router {
     const tags = [...new Set(events.flatMap((event) => event.tags))]
     for (let at = 0; at < tags.length; at += routedTagsMax) {
       const records = await this.#search.recordsFor(tags.slice(at, at + routedTagsMax), events)
-      const prompts = promptsFor(openWaitsIn(records), events)
-      if (prompts.length > 0) await this.#journal.log.append(this.#journal.topic, prompts)
+      const wakeUps = wakeUpsFor(openWaitsIn(records), events)
+      if (wakeUps.length > 0) await this.#journal.log.append(this.#journal.topic, wakeUps)
     }
   }
 }
@@ -76,15 +76,15 @@ function openWaitsIn(records: readonly LogEvent[]): OpenWaits {
   return runs
 }
 
-function promptsFor(runs: OpenWaits, events: readonly LogEvent[]): Draft[] {
+function wakeUpsFor(runs: OpenWaits, events: readonly LogEvent[]): Draft[] {
   const isAnswered = ({ match = [], after = '0' }: RunData['Waiting']): boolean =>
     events.some((event) => match.some((item) => fits(event, item)) && event.id > BigInt(after))
-  // During an update, the prompt may reach a worker that does not watch this topic yet.
+  // During an update, the wake-up may reach a worker that does not watch this topic yet.
   const { topic } = events[0]!
-  const promptFor = (id: string, { name, since, in: topics = [] }: OpenWait): Draft =>
+  const wakeUpFor = (id: string, { name, since, in: topics = [] }: OpenWait): Draft =>
     draft(id, 'Woken', topics.includes(topic) ? { name, since } : { name, since, topic })
   return [...runs].flatMap(([id, waits]) =>
-    [...waits.values()].filter(isAnswered).map((wait) => promptFor(id, wait)),
+    [...waits.values()].filter(isAnswered).map((wait) => wakeUpFor(id, wait)),
   )
 }
 

@@ -107,7 +107,7 @@ test('a trigger that reuses an id merges the events that have piled up, and igno
   expect(calls).toBe(2)
 })
 
-test('the journal with the higher priority gets the free place of a limit', async () => {
+test('the journal with the higher priority gets the free slot of a limit', async () => {
   const { deploy } = await setUp(inMemory)
   const [gate, order] = [new Gate(), [] as string[]]
   const job = (run: Run): Promise<string> => (order.push(run.id), run.step('slow', gate.work))
@@ -122,7 +122,7 @@ test('the journal with the higher priority gets the free place of a limit', asyn
   expect(order).toEqual(['b1', 'u1', 'u2', 'b2'])
 })
 
-test('a sweep keeps the prompts that no worker has handled, and counts runs', async () => {
+test('a sweep keeps the wake-ups that no worker has handled, and counts runs', async () => {
   const { log, deploy } = await setUp(inMemory)
   const { flows, worker } = await deploy({ awaitPayment, echo })
   await flows.start('awaitPayment', 'woken', 1)

@@ -3,7 +3,7 @@ import { ArgumentError, type EventHandler } from '@goethe/core'
 import { checkNumber, checkOptions, describeValue, nameBytes } from '@goethe/core/contract'
 import { checkFunction } from '../checks.js'
 import { type Journal, executorName } from '../journal/journal.js'
-import { promptTypes, runIdOf } from '../journal/stored-form.js'
+import { wakeUpTypes, runIdOf } from '../journal/stored-form.js'
 import type { Results } from '../runs/results.js'
 import type { Starter } from '../starter.js'
 import { isIdleCopy, sweeperName } from '../upkeep/copies.js'
@@ -75,7 +75,7 @@ function executing(
   const { journal, settings } = parts
   const { concurrency, limit, priority, ackTimeoutMs, handlerTimeoutMs } = options
   const consumer = journal.log.consumer(journal.topic, executorName, {
-    match: { types: hasRate(options) ? promptTypes : [...promptTypes, sweepDue] },
+    match: { types: hasRate(options) ? wakeUpTypes : [...wakeUpTypes, sweepDue] },
     orderBy: 'run',
     // More would keep runs from idle workers, and fewer would make each run wait for the ack before it.
     maxInFlight: 2 * concurrency,

@@ -71,7 +71,7 @@ export class World {
   async eraseAndCheck(name: string): Promise<void> {
     await this.flows.erase(`signal:${name}`)
     const events = await this.machine.log.read('workflows').toArray()
-    // A late prompt, or a rival's last record, may have come after the sweep of its run.
+    // A late wake-up, or a rival's last record, may have come after the sweep of its run.
     const runs = new Set(events.filter(({ type }) => type === 'Started').map(runIdOf))
     const texts = events.filter((event) => runs.has(runIdOf(event))).map((event) => event.text())
     expect(texts.filter((text) => text.includes(`"${name}"`))).toEqual([])

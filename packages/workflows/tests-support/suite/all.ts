@@ -6,13 +6,13 @@ import { testOperations } from './operations.js'
 import { testQueues } from './queues.js'
 import { testReleases } from './releases.js'
 import { testRivals } from './rivals.js'
-import { testSteering } from './steering.js'
+import { testManagement } from './management.js'
 import { testUpkeep } from './upkeep.js'
 
 /** Declares the tests that workflows must pass on every kind of log. */
 export function testWorkflows(open: OpenLog): void {
   testOperations(open)
-  testSteering(open)
+  testManagement(open)
   testCancellations(open)
   testContinuations(open)
   testJobs(open)

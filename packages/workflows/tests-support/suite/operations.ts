@@ -224,7 +224,7 @@ export function testOperations(open: OpenLog): void {
     expect(await flows.describe('r/square~2')).toMatchObject({ state: 'failed', parent: 'r' })
   })
 
-  test('a waiting run needs no place of a worker', async () => {
+  test('a waiting run needs no slot of a worker', async () => {
     const { flows, worker } = await (
       await setUp(open)
     ).deploy({ awaitPayment, quick: () => 'done' }, {}, { concurrency: 1 })

@@ -98,7 +98,7 @@ export function testReleases(open: OpenLog): void {
     await old.flows.start('awaitPayment', 'r', 1)
     await old.worker.idle()
     await old.worker.close()
-    // This worker routes, but gets no prompt.
+    // This worker routes, but gets no wake-up.
     const routing = replacing(log, {
       consumer: (topics, name, options) =>
         log.consumer(topics === 'workflows' ? 'quiet' : topics, name, options),
@@ -166,7 +166,7 @@ export function testReleases(open: OpenLog): void {
     expect(calls).toEqual(['added', 'added'])
   })
 
-  test('a cancellation executes no step of a run whose place a release has removed or bypasses', async () => {
+  test('a cancellation executes no step of a run whose resume point a release has removed or bypasses', async () => {
     const { deploy } = await setUp(open)
     const first = await deploy({ order: (run) => awaitPayment(run, 1) })
     for (const id of ['removed', 'bypassed']) await first.flows.start('order', id)

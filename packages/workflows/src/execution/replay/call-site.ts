@@ -1,4 +1,4 @@
-/** The place in the code that has begun an operation. It is never stored, and compares only replays of one process. */
+/** The location in the code that has begun an operation. It is never stored, and compares only replays of one process. */
 
 export interface CallSite {
   /** The positions of the calls on the stack, from the innermost. */

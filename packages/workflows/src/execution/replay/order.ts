@@ -3,7 +3,7 @@
  * so other branches would overtake its own, win its races and take its counters. Their outcomes therefore wait for it.
  */
 import type { Done, RunState } from '../../journal/run-state.js'
-import { type Begun, type Path, placeOf, withoutCounter } from './path.js'
+import { type Begun, type Path, originalTurnOf, withoutCounter } from './path.js'
 
 export function earliestOutcome(state: RunState, open: Iterable<Begun>): Done | undefined {
   let earliest: Done | undefined
@@ -14,8 +14,8 @@ export function earliestOutcome(state: RunState, open: Iterable<Begun>): Done | 
   return earliest
 }
 
-/** Marks the added operations of the turn that has just ended. */
-export function markAdded(state: RunState, path: Path): void {
+/** Flags the added operations of the turn that has just ended. */
+export function flagAdded(state: RunState, path: Path): void {
   const { reactions, operations } = state
   for (const begun of path.turn.began) {
     const isKnown = operations.has(begun.name) || reactions.causeOf(begun.name) !== undefined
@@ -49,7 +49,7 @@ export function isOrderAtStake(
   )
 }
 
-/** True if the run had passed the place of this unknown operation. */
+/** True if the run had gone past this unknown operation. */
 function hasPassed(state: RunState, path: Path, begun: Begun): boolean {
   const { cause, recorded } = begun.turn
   if (state.isFormat1) return followsAtOnce(state, path, begun)
@@ -59,9 +59,9 @@ function hasPassed(state: RunState, path: Path, begun: Begun): boolean {
   )
 }
 
-/** Format 1 has no reactions. But if the next record belongs to no begun operation, this one has taken its place. */
+/** Format 1 has no reactions. But if the next record belongs to no begun operation, this one has replaced it. */
 function followsAtOnce(state: RunState, path: Path, begun: Begun): boolean {
-  const { cause } = placeOf(begun)
+  const { cause } = originalTurnOf(begun)
   const since = cause === undefined ? 0n : state.operations.get(cause.name)?.done?.id
   if (since === undefined) return false
   for (const { id, type, data } of state.entries) {
@@ -76,6 +76,6 @@ function followsAtOnce(state: RunState, path: Path, begun: Begun): boolean {
 /** The operations of the journal that the function may get to only after this one. */
 function missingBehind(state: RunState, path: Path, begun: Begun): string[] {
   if (state.isFormat1) return [...state.operations.keys()].filter((name) => !path.begun.has(name))
-  const { index } = placeOf(begun)
+  const { index } = originalTurnOf(begun)
   return [...path.missing].flatMap(([name, turn]) => (turn.index >= index ? name : []))
 }

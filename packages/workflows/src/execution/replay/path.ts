@@ -37,7 +37,7 @@ export interface Begun<Operation = Traits> {
   readonly turn: Turn
   /** Only a retried run needs it. */
   readonly site: CallSite | undefined
-  /** True if a release has added it at a place that the run had passed. */
+  /** True if a release has added it before the run's resume point. */
   isAdded: boolean
   /** The turn in which the function got its outcome. */
   ended: Turn | undefined
@@ -107,7 +107,7 @@ export function nearestCause(begun: Begun, test: (cause: Begun) => boolean): Beg
 }
 
 /** The turn in which an operation would have begun without the added operations before it. */
-export function placeOf(begun: Begun): Turn {
+export function originalTurnOf(begun: Begun): Turn {
   let { turn } = begun
   while (turn.cause?.isAdded) turn = turn.cause.turn
   return turn

@@ -111,7 +111,7 @@ test('a run stops if the operation that has got its cancellation is removed', as
   expect(await released(program, { cancels: true })).toEqual(['Stopped', 'refund'])
 })
 
-test('parallel lanes keep their counters when a release adds one step and removes another', async () => {
+test('parallel branches keep their counters when a release adds one step and removes another', async () => {
   const program: Program = (_run, act, isNew) =>
     Promise.all(
       ['a', 'b'].map(async (item) => {

@@ -12,7 +12,7 @@ import type { RunData } from '../../journal/stored-form.js'
 import { operationsMax } from '../../limits.js'
 import { copyOfValue, storableValue } from '../../values/value.js'
 import { callSite } from './call-site.js'
-import { awaitedStep, earliestOutcome, isOrderAtStake, markAdded } from './order.js'
+import { awaitedStep, earliestOutcome, isOrderAtStake, flagAdded } from './order.js'
 import { type Begun, Path, type Traits, type Turn, withoutCounter } from './path.js'
 import { guardRejections } from './rejection-guard.js'
 
@@ -80,7 +80,7 @@ export class Replay<Operation extends Traits = Traits> {
     this.#options = { isDry, awaitsAdded, hasSites }
   }
 
-  /** The added step that keeps the function from the run's place. */
+  /** The added step that keeps the function from the run's resume point. */
   get awaited(): Begun | undefined {
     if (!this.path.hasDeviated) return undefined
     const state = this.#state()
@@ -193,12 +193,12 @@ export class Replay<Operation extends Traits = Traits> {
     return turns.flatMap((turn) => {
       const to = turn.cause?.name ?? ''
       const known = new Set(reactions.to(to))
-      const news = turn.began.filter(
+      const unrecorded = turn.began.filter(
         ({ name, isAdded }) => !known.has(name) && (isAdded || !isFormat1),
       )
-      if (news.length === 0 && (isFormat1 || turn.recorded !== undefined)) return []
-      const added = news.flatMap(({ name, isAdded }) => (isAdded ? name : []))
-      return { to, began: news.map(({ name }) => name), ...(added.length > 0 && { added }) }
+      if (unrecorded.length === 0 && (isFormat1 || turn.recorded !== undefined)) return []
+      const added = unrecorded.flatMap(({ name, isAdded }) => (isAdded ? name : []))
+      return { to, began: unrecorded.map(({ name }) => name), ...(added.length > 0 && { added }) }
     })
   }
 
@@ -260,7 +260,7 @@ export class Replay<Operation extends Traits = Traits> {
     this.#stopGuard?.()
     this.#stopGuard = undefined
     path.endTurn()
-    markAdded(this.#state(), path)
+    flagAdded(this.#state(), path)
   }
 
   #guard(): void {

@@ -54,7 +54,7 @@ test.each<[string, Program, string[]]>([
     ['charge a'],
   ],
   [
-    'parallel lanes',
+    'parallel branches',
     (act) => each(['abc'], (item) => act('charge', item).then(() => act('ship', item))),
     ['charge a', 'ship a'],
   ],

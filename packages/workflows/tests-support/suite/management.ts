@@ -7,7 +7,7 @@ import { Gate, aborted, awaitPayment, day, fail, minute, paid, setUp } from '../
 const echo = (_run: Run, input: unknown): unknown => input
 const once = { maxAttempts: 1 }
 
-export function testSteering(open: OpenLog): void {
+export function testManagement(open: OpenLog): void {
   test('an id starts one run, and an unknown id is an error', async () => {
     const { flows } = await (await setUp(open)).deploy({ echo })
     expect([await flows.start('echo', 'r', 1), await flows.start('echo', 'r', 2)]).toEqual([

@@ -1,6 +1,6 @@
 /**
  * The journal has no index of states. So lists and counts read the events or timers that a run in the wanted state must
- * have, and load their runs. Each run has one such place that counts, so that it appears once.
+ * have, and load their runs. Only one of these candidates counts for each run, so that the run appears once.
  */
 import { ArgumentError, type EventQueryItem } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
@@ -8,8 +8,8 @@ import { type Journal, executorName, ifAllowed } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import {
   aboutTags,
-  keyOf,
-  promptTypes,
+  timerKeyOf,
+  wakeUpTypes,
   runIdOf,
   startTypes,
   withQuiet,
@@ -18,7 +18,7 @@ import { runsPerRead } from '../tuning.js'
 import { scheduledRun } from './find-run.js'
 import type { RunStateName } from './runs-api.js'
 
-export interface Place {
+export interface Candidate {
   readonly id: string | undefined
   /** The next page begins after this. */
   readonly position: string
@@ -28,7 +28,7 @@ export interface Place {
 }
 
 /** Returns a page. An empty one is the end. */
-export type Places = (after: string | undefined) => Promise<Place[]>
+export type CandidatePages = (after: string | undefined) => Promise<Candidate[]>
 
 export const states: readonly RunStateName[] = [
   'running',
@@ -47,11 +47,11 @@ export function checkState(state: RunStateName | undefined): void {
   )
 }
 
-export async function placesOf(
+export async function candidatesOf(
   journal: Journal,
   state: RunStateName | undefined,
   tag?: string,
-): Promise<Places> {
+): Promise<CandidatePages> {
   if (state === undefined || tag !== undefined) {
     const match = { types: startTypes, tags: tag === undefined ? undefined : aboutTags([tag]) }
     return events(journal, match, (run) => run.started?.position)
@@ -59,22 +59,22 @@ export async function placesOf(
   if (state === 'waiting') return timers(journal)
   if (state !== 'running')
     return events(journal, { types: [endOfState[state]] }, (run) => run.end?.position)
-  // A running run has a prompt after the executor's cursor. A caller who may not see cursors searches all prompts.
+  // A running run has a wake-up after the executor's cursor. A caller who may not see cursors searches all wake-ups.
   const cursor = await ifAllowed(journal.cursorOf(journal.topic, executorName))
-  const match = { types: withQuiet(promptTypes) }
-  return events(journal, match, (run) => run.lastPromptPosition, cursor?.id)
+  const match = { types: withQuiet(wakeUpTypes) }
+  return events(journal, match, (run) => run.lastWakeUpPosition, cursor?.id)
 }
 
-/** Loads the run of each place. A place that does not count for its run gives undefined. */
+/** Loads the run of each candidate. A candidate that does not count for its run gives undefined. */
 export async function runsAt(
   journal: Journal,
-  places: readonly Place[],
+  candidates: readonly Candidate[],
 ): Promise<(RunState | undefined)[]> {
-  const loaded = await journal.loadAll(places.flatMap(({ id }) => id ?? []))
-  return places.map((place) => {
-    const run = loaded.get(place.id ?? '')
-    if (run !== undefined && place.counts(run)) return run
-    return run?.started === undefined ? place.scheduled : undefined
+  const loaded = await journal.loadAll(candidates.flatMap(({ id }) => id ?? []))
+  return candidates.map((candidate) => {
+    const run = loaded.get(candidate.id ?? '')
+    if (run !== undefined && candidate.counts(run)) return run
+    return run?.started === undefined ? candidate.scheduled : undefined
   })
 }
 
@@ -83,7 +83,7 @@ function events(
   match: EventQueryItem,
   positionOf: (run: RunState) => bigint | undefined,
   to?: bigint,
-): Places {
+): CandidatePages {
   return async (after) => {
     if (after !== undefined && !/^\d+$/.test(after)) {
       throw new ArgumentError(
@@ -100,7 +100,7 @@ function events(
   }
 }
 
-function timers({ log, topic }: Journal): Places {
+function timers({ log, topic }: Journal): CandidatePages {
   return async (after) => {
     const page = await log.scheduled(topic, { after, limit: runsPerRead })
     return page.map((timer) => ({
@@ -108,7 +108,7 @@ function timers({ log, topic }: Journal): Places {
       position: timer.position,
       ...(timer.type === 'Started' && { scheduled: scheduledRun(runIdOf(timer)!, timer) }),
       counts: ({ id, pendingWaits: [first] }) =>
-        first !== undefined && keyOf(id, first.name) === timer.key,
+        first !== undefined && timerKeyOf(id, first.name) === timer.key,
     }))
   }
 }

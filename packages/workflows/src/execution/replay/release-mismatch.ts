@@ -1,20 +1,27 @@
 /** Compares a replay with the reactions in the journal. A release may change them, unless that changes what has happened. */
 import type { Reactions } from '../../journal/reactions.js'
 import type { RunState } from '../../journal/run-state.js'
-import { type Begun, type Path, type Turn, hadEnded, placeOf, withoutCounter } from './path.js'
+import {
+  type Begun,
+  type Path,
+  type Turn,
+  hadEnded,
+  originalTurnOf,
+  withoutCounter,
+} from './path.js'
 import type { Replay } from './replay.js'
 
 const remedy = 'Give this run its old code, by a rollback or with run.version, and retry it'
 
-/** Returns a message if an operation has another counter than the journal has for its place. */
+/** Returns a message if an operation has another counter than the journal has for its turn. */
 export function shiftedCounter({ reactions }: RunState, path: Path): string | undefined {
   const expected = new Map<Turn, string[]>()
   for (const begun of path.begun.values()) {
     const { name, given } = begun
     if (!path.isRepeated(given) && reactions.causeOf(`${given}~2`) === undefined) continue
-    const place = begun.turn.recorded?.includes(name) ? begun.turn : placeOf(begun)
-    const names = expected.get(place) ?? expectedAt(reactions, path, place)
-    expected.set(place, names)
+    const originalTurn = begun.turn.recorded?.includes(name) ? begun.turn : originalTurnOf(begun)
+    const names = expected.get(originalTurn) ?? expectedAt(reactions, path, originalTurn)
+    expected.set(originalTurn, names)
     const at = names.findIndex((other) => withoutCounter(other) === given)
     const [stored = name] = at < 0 ? [] : names.splice(at, 1)
     if (stored === name) continue
@@ -23,7 +30,7 @@ export function shiftedCounter({ reactions }: RunState, path: Path): string | un
   return undefined
 }
 
-/** The operations that began in a turn, with the successors of the removed ones in their places. */
+/** The operations that began in a turn, with each removed one replaced by its successors. */
 function expectedAt(reactions: Reactions, path: Path, turn: Turn): string[] {
   const found = new Set<string>()
   const visit = (name: string): void => {
@@ -74,17 +81,17 @@ export function removedWinner(
   return undefined
 }
 
-/** Returns a message if an added wait keeps one branch from its place, and the function goes on from another. */
+/** Returns a message if an added wait keeps one branch from its resume point, and the function goes on from another. */
 export function delayedWinner({ path, ending }: Replay): string | undefined {
   const gaps = new Set(path.missing.values())
   for (const wait of path.begun.values()) {
     if (!wait.isAdded || !wait.operation.isWait) continue
-    const place = placeOf(wait)
-    if (!gaps.has(place)) continue
+    const originalTurn = originalTurnOf(wait)
+    if (!gaps.has(originalTurn)) continue
     for (const turn of path.turns.slice(wait.turn.index + 1)) {
       if (hadEnded(wait, turn)) break
       if (
-        turn.cause!.turn.index >= place.index ||
+        turn.cause!.turn.index >= originalTurn.index ||
         turn.recorded?.length ||
         turn.outcome?.isCancelled
       )

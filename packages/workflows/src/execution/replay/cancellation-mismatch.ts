@@ -1,27 +1,27 @@
 /**
  * A release may have added steps before the `try` in which a run waits. If a cancellation rejected these, the function
- * would skip its clean-up. But the release may also have removed the run's place, and going on would then do what was
+ * would skip its clean-up. But the release may also have removed the run's resume point, and going on would then do what was
  * cancelled. A dry run tells the two apart: it executes nothing and stores nothing.
  */
 import type { RunState } from '../../journal/run-state.js'
 import { type Call, Replay } from './replay.js'
 
-/** Returns the steps that the function must pass to get back to the run's place, or none if that is not known. */
+/** Returns the steps that the function must pass to get back to the run's resume point, or none if that is not known. */
 export async function addedSteps(
   state: RunState,
   actual: Replay,
   call: Call,
 ): Promise<Set<string>> {
-  const places = [state.lastOperation ?? [], state.waits.map(({ name }) => name)]
+  const resumePoints = [state.lastOperation ?? [], state.waits.map(({ name }) => name)]
     .flat()
     .filter((name) => !actual.hasReached(name))
   const passed = new Set<string>()
-  if (places.length === 0) return passed
+  if (resumePoints.length === 0) return passed
   const dryRun = new Replay(call, () => state, { isDry: true })
   await dryRun.begin()
   for (;;) {
     await dryRun.catchUp()
-    if (places.some((name) => dryRun.hasReached(name))) return passed
+    if (resumePoints.some((name) => dryRun.hasReached(name))) return passed
     // An added wait could delay the cancellation forever.
     const next =
       dryRun.awaited ?? [...dryRun.open.values()].find(({ operation }) => !operation.isWait)
@@ -34,8 +34,8 @@ export async function addedSteps(
   return new Set()
 }
 
-/** Returns a message if these open operations are not the place where the run was cancelled. */
-export function misfitOfCancellation(
+/** Returns a message if these open operations are not where the run was cancelled. */
+export function mismatchOfCancellation(
   { lastOperation, operations }: RunState,
   actual: Replay,
   open: readonly string[],

@@ -9,7 +9,7 @@ import type { Replay } from './replay.js'
 export class PathBeforeRetry {
   readonly #old: Path
   readonly #undone: ReadonlySet<string>
-  /** The operations that began after the first undone error. Each may have an outcome, or have used its key. */
+  /** The operations that began after the first undone error. Each may have an outcome, or have used its idempotency key. */
   readonly #later = new Map<string, Begun>()
   /** Those of them that a loop may have begun for its further items, after it had caught an undone error. */
   readonly #ofLaterItems = new Set<string>()
@@ -99,7 +99,7 @@ export class PathBeforeRetry {
       return false
     if (!old.isRepeated(was.given) && !path.isRepeated(now.given) && !catchesOtherItem(was, now))
       return true
-    // A counter is right only if the operation has kept its place among those that both paths have.
+    // A counter is right only if the operation has kept its order among those that both paths have.
     const oldCause = nearestCause(was, ({ name }) => path.begun.has(name))
     const newCause = nearestCause(now, ({ name }) => old.begun.has(name))
     return (

@@ -7,11 +7,11 @@ import {
   overtakenWinner,
   removedWinner,
   shiftedCounter,
-} from './release-misfit.js'
+} from './release-mismatch.js'
 import { type Call, Replay, type ReplayOptions } from './replay.js'
-import { PathBeforeRetry } from './retry-misfit.js'
+import { PathBeforeRetry } from './retry-mismatch.js'
 
-export class Fit {
+export class Compatibility {
   readonly #replay: Replay
   readonly #call: Call
   #oldPaths: PathBeforeRetry[] | undefined
@@ -25,7 +25,7 @@ export class Fit {
   }
 
   /** Returns the reason to stop the run, if the path so far would change the meaning of what has happened. */
-  async misfit(state: RunState): Promise<string | undefined> {
+  async mismatch(state: RunState): Promise<string | undefined> {
     if (this.#replay.isContinuing && (await this.#dropsContinuation(state)))
       return "The function goes on after continueWith(). Write 'return run.continueWith(input)', also return that result from each helper, and retry the run"
     const ofRetry = state.rewinds.length > 0 ? await this.#afterRetry(state) : undefined
@@ -60,8 +60,8 @@ export class Fit {
     this.#checkedStep = replay.awaited
     // The step that looks added may be the first effect of a reversed race, so the answer must come before it runs.
     const ahead = await this.#dryRun(state, ({ awaited }) => awaited)
-    const misfit = shiftedCounter(state, ahead.path) ?? lostCancellation(state, ahead)
-    if (misfit !== undefined || overtakenWinner(state, ahead) === undefined) return misfit
+    const mismatch = shiftedCounter(state, ahead.path) ?? lostCancellation(state, ahead)
+    if (mismatch !== undefined || overtakenWinner(state, ahead) === undefined) return mismatch
     // That dry run may have gone astray for lack of a result.
     return overtakenWinner(
       state,

@@ -1,0 +1,18 @@
+import { Serial } from '@goethe/core/contract'
+
+/** Runs that decide on the same query wait for each other within a process. Otherwise all but one would conflict. */
+export class DecisionQueues {
+  readonly #queues = new Map<string, { readonly serial: Serial; length: number }>()
+
+  async take<Result>(query: unknown, decision: () => Promise<Result>): Promise<Result> {
+    const queryText = JSON.stringify(query)
+    const queue = this.#queues.get(queryText) ?? { serial: new Serial(), length: 0 }
+    this.#queues.set(queryText, queue)
+    queue.length++
+    try {
+      return await queue.serial.run(decision)
+    } finally {
+      if (--queue.length === 0) this.#queues.delete(queryText)
+    }
+  }
+}
