@@ -3,5 +3,10 @@
  * code would otherwise load all of engine.ts with that part. These names may change in any version.
  */
 export { systemClock } from './contract/clock.js'
-export { GoetheError, type GoetheErrorCode, isGoetheError } from './contract/errors.js'
+export {
+  ArgumentError,
+  GoetheError,
+  type GoetheErrorCode,
+  isGoetheError,
+} from './contract/errors.js'
 export { nextTurn } from './contract/support/next-turn.js'

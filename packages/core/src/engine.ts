@@ -143,8 +143,8 @@ export * from './contract/transfer/export-writer.js'
 export * from './contract/transfer/read-export.js'
 export * from './contract/transfer/transfer-rules.js'
 
-// PGlite in place of a pool
-export { type PGliteDatabase, isPGlite, pglitePool } from './contract/pglite/pglite-pool.js'
+// Deprecated
+export { type PGliteDatabase, isPGlite, pglitePool } from './contract/deprecated.js'
 
 // Warnings
 export * from './contract/read/wildcard-warning.js'

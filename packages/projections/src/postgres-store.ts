@@ -1,7 +1,12 @@
 import { ArgumentError } from '@goethe/core'
 import { checkNumber, checkOptions } from '@goethe/core/contract'
-import { type PGliteDatabase, isPGlite, pglitePool } from '@goethe/core/internal'
-import { guarded, transactionSql } from '@goethe/postgres/connections'
+import {
+  type PGliteDatabase,
+  guarded,
+  isPGlite,
+  pglitePool,
+  transactionSql,
+} from '@goethe/postgres/connections'
 import { EndedTransaction } from './ended-transaction.js'
 import { keepAlive } from './keep-alive.js'
 import {

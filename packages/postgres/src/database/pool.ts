@@ -2,14 +2,12 @@
 import {
   ArgumentError,
   GoetheError,
-  type PGliteDatabase,
   checkNumber,
   checkOptions,
   describeValue,
-  isPGlite,
-  pglitePool,
 } from '@goethe/core/engine'
 import { keepAliveMs } from '../limits.js'
+import { type PGliteDatabase, isPGlite, pglitePool } from '../pglite/pglite-pool.js'
 import { messageOf } from './failures.js'
 import { guarded } from './guarded.js'
 

@@ -5,9 +5,7 @@
  * transaction mode: each statement waits until no transaction is open, and a BEGIN takes PGlite's own lock until the
  * transaction ends. Several pools on one database therefore need not know each other.
  */
-import { systemClock } from '../clock.js'
-import { ArgumentError, GoetheError } from '../errors.js'
-import { nextTurn } from '../support/next-turn.js'
+import { ArgumentError, GoetheError, nextTurn, systemClock } from '@goethe/core/basics'
 import {
   type PGliteStatements,
   type Statement,
