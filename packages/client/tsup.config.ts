@@ -1,7 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import type { Options } from 'tsup'
 import { packageConfig } from '../../build-settings/package-config.mjs'
-import { privateNames } from '../../scripts/build/private-names.mjs'
 
 const web = { web: 'src/web/index.ts' }
 /** Programs get instances of these. The bundler makes them anonymous, so they have the names of their variables. */
@@ -57,7 +56,8 @@ export default (options: Options): Options[] => [
     tsconfig: 'tsconfig.web.json',
     noExternal: [/^@goethe\/(core|protocol)/],
     minify: 'terser',
-    plugins: [privateNames],
+    // Terser names the classes of this build.
+    plugins: [],
     esbuildPlugins: [noQueryTree],
     // Methods and visible classes keep their names, for stack traces and consoles. The source map has the others.
     terserOptions: {

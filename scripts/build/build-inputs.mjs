@@ -6,7 +6,6 @@ const shared = [
   'build-settings/class-names.mjs',
   'build-settings/declarations.mjs',
   'build-settings/package-config.mjs',
-  'scripts/build/private-names.mjs',
   'tsconfig.base.json',
   'pnpm-lock.yaml',
 ]
