@@ -510,9 +510,6 @@ importers:
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
-      acorn:
-        specifier: 8.19.0
-        version: 8.19.0
       memory-level:
         specifier: 3.1.0
         version: 3.1.0
@@ -1004,9 +1001,6 @@ importers:
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
-      acorn:
-        specifier: 8.19.0
-        version: 8.19.0
       esbuild:
         specifier: 0.27.7
         version: 0.27.7

@@ -24,6 +24,13 @@ ignoredBuiltDependencies:
 # Workspace packages are used as built (dist); tests reach the sources by alias (vitest.config.ts).
 linkWorkspacePackages: true
 
+# `pnpm -r test` takes one package at a time, because each run uses all cores and may build the same files.
+workspaceConcurrency: 1
+
+# The client's tests need the server, whose console uses the client. No build waits for another, and
+# scripts/checks/import-order.test.ts checks that the sources have no such circle.
+ignoreWorkspaceCycles: true
+
 # The tools of scripts/package.json, for all packages and for `npx` in the root. They are not in the
 # root's own package.json, because npm installs what that names for everybody who installs the
 # repository from its git URL.

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { consolePageForTests } from './packages/console/build-page.mjs'
+import { chosenFolder } from './scripts/test/chosen-folder.mjs'
 import { isQuick, testFilesIn } from './scripts/test/quick-tests.mjs'
 import { root } from './scripts/support/run.mjs'
 import { sourcePaths } from './scripts/test/source-paths.mjs'
@@ -47,7 +48,7 @@ const isChosen = (path: string) =>
     ? isQuick(path)
     : (chosenParts?.includes(partOf(path)) ?? true)
 const leftOut = testFilesIn('packages', 'examples', 'build-settings', 'scripts', 'tests').filter(
-  (path) => !isChosen(path),
+  (path) => !path.startsWith(chosenFolder()) || !isChosen(path),
 )
 
 // A project with `exclude` would ignore the option --exclude.
@@ -77,7 +78,9 @@ const withSourceHooks = {
 }
 
 export default defineConfig({
+  root,
   test: {
+    globalSetup: ['scripts/test/ensure-build.mjs'],
     // Few projects, because each transforms and loads the sources for itself.
     projects: [
       {
@@ -131,7 +134,11 @@ export default defineConfig({
     maxWorkers: availableParallelism() + 2,
     // Little of what a test creates outlives it, and the other workers keep the other cores busy.
     execArgv: ['--max-semi-space-size=64', '--initial-old-space-size=400', '--single-threaded-gc'],
-    setupFiles: ['packages/core/tests-support/set-up.ts', 'scripts/test/explain-failures.mjs'],
+    setupFiles: [
+      'scripts/test/work-in-root.mjs',
+      'packages/core/tests-support/set-up.ts',
+      'scripts/test/explain-failures.mjs',
+    ],
     // Each process that a test starts would read these certificates first. Only npm needs them.
     env: {
       NODE_EXTRA_CA_CERTS: '',

@@ -1,27 +1,34 @@
 // Builds the package `goethe` in bundle/dist. The examples need only its code, so the declarations
 // are a step of their own.
-import { readFileSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { entries } from '../../bundle/entries.mjs'
 import { buildInputs } from './build-inputs.mjs'
 import { root, run } from '../support/run.mjs'
-import { cacheFolder, unlessDone } from '../support/unless-done.mjs'
+import { cacheFolder, isDone, unlessDone } from '../support/unless-done.mjs'
 
 const folder = join(root, 'bundle')
 const dist = join(folder, 'dist')
+const codeFiles = [...Object.keys(entries), 'core-browser', 'main', 'health-check'].map((name) =>
+  join(dist, `${name}.js`),
+)
 
 export const declarationFiles = Object.keys(entries).map((name) => join(dist, `${name}.d.ts`))
 
 /** Builds the code, unless it is up to date. */
 export function buildBundle() {
-  const names = [...Object.keys(entries), 'core-browser', 'main', 'health-check']
-  const outputs = names.map((name) => join(dist, `${name}.js`))
-  return unlessDone('bundle', inputs(), outputs, cacheFolder, async () => {
+  return unlessDone('bundle', inputs(), codeFiles, cacheFolder, async () => {
     // Everything in this folder is packed, and the names of chunks change with their content, so
     // old chunks must go.
     rmSync(dist, { recursive: true, force: true })
     await run(process.execPath, ['node_modules/tsup/dist/cli-default.js'], { cwd: folder })
   })
+}
+
+/** Compares the built code with the sources of all packages. */
+export function bundleState() {
+  if (!codeFiles.every((path) => existsSync(path))) return 'missing'
+  return isDone('bundle', inputs(), codeFiles, cacheFolder) ? 'current' : 'outdated'
 }
 
 /** Adds the declarations to the built code, unless they are up to date. */

@@ -1,13 +1,13 @@
 // Installs the dependencies and builds the packages, which every command needs first. Skips each
 // part if nothing has changed since the last time, so that a second `npm start` starts at once.
-import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { buildBundle } from './build-bundle.mjs'
 import { packageInputs } from './build-inputs.mjs'
 import { inParallel } from '../support/in-parallel.mjs'
 import { root, run, runTool } from '../support/run.mjs'
 import { step } from '../support/step.mjs'
-import { cacheFolder, unchanged, unlessDone } from '../support/unless-done.mjs'
+import { cacheFolder, stampOf, unchanged, unlessDone } from '../support/unless-done.mjs'
 
 /** The pinned package manager, in the form that npx expects: `pnpm@` and a version. */
 export const pnpm = String(readJson(join(root, 'package.json')).packageManager)
@@ -70,8 +70,12 @@ function install() {
   const inputs = [inRoot('pnpm-lock.yaml'), inRoot('pnpm-workspace.yaml'), ...manifests]
   // pnpm writes this file at the end of each install, including one that a developer starts
   // directly.
-  const outputs = [inRoot('node_modules/.modules.yaml')]
-  return unlessDone('install', inputs, outputs, cacheFolder, async () => {
+  const record = inRoot('node_modules/.modules.yaml')
+  return unlessDone('install', inputs, [record], cacheFolder, async () => {
+    const isInstalledByHand = [...inputs, stampOf('install', cacheFolder)].every(
+      (path) => changedAtMs(path) < changedAtMs(record),
+    )
+    if (isInstalledByHand && hasAllDependencies()) return
     const pnpmInstall = ['--yes', pnpm, 'install', '--frozen-lockfile']
     await run('npx', pnpmInstall)
     // If a tool moves from the dependencies of the root to another package, pnpm removes its link
@@ -80,6 +84,21 @@ function install() {
     rmSync(inRoot('node_modules'), { recursive: true })
     await run('npx', pnpmInstall)
   })
+}
+
+/** pnpm keeps a lockfile of what it has installed. It is shorter after an install with a filter. */
+function hasAllDependencies() {
+  const installed = inRoot('node_modules/.pnpm/lock.yaml')
+  return (
+    existsSync(installed) &&
+    readFileSync(installed).equals(readFileSync(inRoot('pnpm-lock.yaml'))) &&
+    missingTools().length === 0
+  )
+}
+
+/** @param {string} path */
+function changedAtMs(path) {
+  return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
 }
 
 async function build() {
@@ -113,7 +132,9 @@ function outputsOf(manifest) {
   /** @param {unknown} value @returns {string[]} */
   const strings = (value) =>
     typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(strings)
-  return strings([manifest.exports, manifest.bin]).filter((path) => path.startsWith('./dist/'))
+  return strings([manifest.exports, manifest.publishConfig?.bin]).filter((path) =>
+    path.startsWith('./dist/'),
+  )
 }
 
 /** @param {string} path */

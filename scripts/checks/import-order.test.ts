@@ -1,5 +1,8 @@
 import { readFileSync, readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { packages } from '../build/set-up.mjs'
+import { root } from '../support/run.mjs'
+import { filesIn } from '../support/unless-done.mjs'
 import { type Import, circlesOf, sourceImports } from './import-order.mjs'
 
 const imports = sourceImports()
@@ -46,6 +49,15 @@ test.each([
 ])("the server's store in %s/ imports no store that it does not need", (folder, others) => {
   const ofStore = importsOf(new RegExp(`^server/src/${folder}/`))
   expect(ofStore.filter(([, to]) => others.test(to))).toEqual([])
+})
+
+test('the build settings import nothing else of the repository, and no build imports a script', () => {
+  const matching = (paths: string[], pattern: RegExp): string[] =>
+    paths.filter((path) => pattern.test(readFileSync(path, 'utf8')))
+  expect(matching(filesIn(`${root}/build-settings`), /'(\.\.|@goethe)\//)).toEqual([])
+  const configs = packages().map(({ folder }) => `${folder}/tsup.config.ts`)
+  expect(matching(configs, /\/build-settings\//)).toEqual(configs)
+  expect(matching(configs, /\/scripts\//)).toEqual([])
 })
 
 test('no source is a simulator or a suite of tests, or imports one', () => {

@@ -20,16 +20,36 @@ export const unchanged = 'nothing has changed'
  * @param {() => Promise<unknown>} work
  */
 export async function unlessDone(name, inputs, outputs, stampFolder, work) {
-  const stamp = join(stampFolder, `${name.replaceAll(/\W+/g, '-')}.stamp`)
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === fingerprint(inputs, outputs)) {
-    return unchanged
-  }
+  if (isDone(name, inputs, outputs, stampFolder)) return unchanged
   await work()
   const missing = outputs.find((path) => !existsSync(path))
   if (missing !== undefined) throw new Error(`${name} has ended without writing ${missing}`)
   mkdirSync(stampFolder, { recursive: true })
-  writeFileSync(stamp, fingerprint(inputs, outputs))
+  writeFileSync(stampOf(name, stampFolder), fingerprint(inputs, outputs))
   return ''
+}
+
+/**
+ * Whether `unlessDone` would have nothing to do.
+ *
+ * @param {string} name
+ * @param {string[]} inputs
+ * @param {string[]} outputs
+ * @param {string} stampFolder
+ */
+export function isDone(name, inputs, outputs, stampFolder) {
+  const stamp = stampOf(name, stampFolder)
+  return existsSync(stamp) && readFileSync(stamp, 'utf8') === fingerprint(inputs, outputs)
+}
+
+/**
+ * Returns the file that remembers the last run.
+ *
+ * @param {string} name
+ * @param {string} stampFolder
+ */
+export function stampOf(name, stampFolder) {
+  return join(stampFolder, `${name.replaceAll(/\W+/g, '-')}.stamp`)
 }
 
 /**

@@ -6,6 +6,8 @@
 //     npm test -- --only postgres           one part of CI: static, or one of test-parts.mjs
 //     npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
 //     npm test -- FILE --reporter=verbose   each test, and what it prints
+//
+// In the folder of a package, it runs all tests of that package, or those that the arguments select.
 import '../support/check-node.mjs'
 import { dirname } from 'node:path'
 
@@ -20,6 +22,7 @@ const { fetchKubernetesTools } = await import('../programs/kubernetes-tools.mjs'
 const { otherMajor, otherNode } = await import('../programs/other-node.mjs')
 const { checkGenerated } = await import('../build/proto.mjs')
 const { runTool } = await import('../support/run.mjs')
+const { chosenFolder } = await import('./chosen-folder.mjs')
 const { describeCounts, runTests } = await import('./run-tests.mjs')
 const { setUpTools } = await import('../build/set-up.mjs')
 const { setUpForTests } = await import('./set-up-for-tests.mjs')
@@ -194,7 +197,10 @@ const checks = {
   },
 }
 
-const { chosen, filters } = readArguments(process.argv.slice(2))
+// pnpm passes the separator on, and vitest would ignore what follows it.
+const given = process.argv.slice(2).filter((word) => word !== '--')
+const isPlainRun = given.length === 0 && chosenFolder() === ''
+const { chosen, filters } = readArguments(given.length > 0 || isPlainRun ? given : [chosenFolder()])
 /** @type {import('./run-tests.mjs').TestCounts} */
 const total = { passed: 0, failed: 0, skipped: 0 }
 // Printed again at the end, because the output of a failed test may be far above.
@@ -329,14 +335,14 @@ function summarize() {
     console.log(`\nTo repeat these files: npm test -- ${[...failedFiles].join(' ')}`)
     console.log(`To repeat their parts: npm test -- --only ${[...failedParts].join()}`)
   }
-  if (process.argv.length === 2) {
+  if (isPlainRun) {
     const jobs = Object.keys(checks).filter((name) => checks[name]?.ownJob)
     console.log(
       `\nNot run, because they have jobs of their own: npm test -- --only ${jobs.join(',')}`,
     )
   }
   console.log(`\n${describeCounts(total)}`)
-  if (!isCi && process.argv.length === 2) {
+  if (!isCi && isPlainRun) {
     const left = Object.values(checks).flatMap(({ leftToCi }) => leftToCi ?? [])
     console.log(
       `Left to CI, or to CI=true npm test: most .int and all .e2e tests, ${left.join(', ')}`,

@@ -39,6 +39,7 @@ export function runTests(filters, node = process.execPath, defaults = {}) {
       PATH: `${dirname(node)}${delimiter}${process.env.PATH}`,
     }
     const ended = await runTool('vitest/vitest.mjs', ['run', ...reporters, ...filters], {
+      cwd: process.cwd(),
       loud: true,
       node,
       env,
@@ -79,7 +80,7 @@ function countIn(results) {
 
 /** @param {any} file what the reporter wrote of one file */
 function failuresIn({ name, status, assertionResults }) {
-  const path = relative(process.cwd(), name)
+  const path = relative(root, name)
   const failed = assertionResults.filter((/** @type {any} */ test) => test.status === 'failed')
   if (failed.length === 0) return status === 'failed' ? [`${path}: could not be run`] : []
   return failed.map((/** @type {any} */ test) => {
@@ -92,5 +93,5 @@ function failuresIn({ name, status, assertionResults }) {
 
 /** @param {any} file what the reporter wrote of one file */
 function timeOf({ name, startTime, endTime }) {
-  return { path: relative(process.cwd(), name), timeMs: endTime - startTime }
+  return { path: relative(root, name), timeMs: endTime - startTime }
 }

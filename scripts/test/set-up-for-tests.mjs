@@ -3,8 +3,7 @@ import { root, runTool } from '../support/run.mjs'
 import { buildPackages, setUp, setUpTools } from '../build/set-up.mjs'
 
 /**
- * Installs the dependencies. Builds the packages only if one of the selected tests needs them:
- * tests of processes, and all tests outside `packages`. The other tests run on the sources.
+ * Installs the dependencies. Builds the packages only if one of the selected tests needs them.
  *
  * @param {string[]} filters arguments for vitest that select tests
  */
@@ -23,12 +22,22 @@ export async function setUpForTests(filters) {
  * @param {string[]} filters
  */
 async function filesOf(filters) {
-  const list = await runTool('vitest/vitest.mjs', ['list', '--filesOnly', ...filters, '--json'])
+  const list = await runTool('vitest/vitest.mjs', ['list', '--filesOnly', ...filters, '--json'], {
+    cwd: process.cwd(),
+  })
   return JSON.parse(list).map((/** @type {{ file: string }} */ { file }) => file)
 }
 
-/** @param {string} file */
-function runsOnSources(file) {
-  const [folder] = relative(root, file).split(sep)
-  return folder === 'packages' && !file.endsWith('.e2e.test.ts')
+/**
+ * Whether a test needs no build. Tests of processes need one, and so do most tests outside `packages`.
+ *
+ * @param {string} file
+ */
+export function runsOnSources(file) {
+  const path = relative(root, file).replaceAll(sep, '/')
+  // The model bundles the sources itself.
+  if (path.startsWith('tests/model/')) return true
+  const folders =
+    /^(packages|build-settings|scripts\/(checks|support|test)|tests\/(mutants|released))\//
+  return folders.test(path) && !path.endsWith('.e2e.test.ts')
 }
