@@ -22,13 +22,18 @@ import { pause, within } from './within.js'
 /** Names the present transaction. Behind a pooler or after a failover, a `pid` alone may be that of another client. */
 export const transactionSql = "concat(pg_backend_pid(), '@', extract(epoch from now()))"
 
-/** It takes no lock, and a role may see and end its own sessions. An idle session may serve another client of a pooler. */
+/**
+ * This statement takes no lock. It leaves out idle sessions, which may serve another client of a pooler.
+ *
+ * A role may see and end the sessions that have logged in with it. So if the connection has switched to another role, the
+ * last condition switches back for this statement. PostgreSQL checks a condition without columns before it reads any row.
+ */
 const sessionsSql = `
   select name, transaction, state,
     case when array[name, transaction] && string_to_array($2, ' ') then pg_terminate_backend(pid)::text end as ended
   from (select pid, state, substring(query from $1) as name, concat(pid, '@', extract(epoch from xact_start)) as transaction
     from pg_catalog.pg_stat_activity) sessions
-  where state <> 'idle'`
+  where state <> 'idle' and (select current_user = session_user or set_config('role', 'none', true) is not null)`
 
 export interface Watch {
   readonly connection: Borrowed

@@ -1,3 +1,5 @@
+import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { EventLogApi } from '@goethe/core'
 import type { PoolClient, PoolConfig } from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
@@ -54,6 +56,30 @@ describe.skipIf(!hasPostgres)('silent connections', () => {
     const { log, proxy } = await openProxied({ max: 1 })
     proxy.silence()
     expect(await log.append('a', '1')).toMatchObject({ firstSequence: 1 })
+  })
+
+  test('a pool recovers if its login needs a password and switches to another role', async () => {
+    const rules = join(database.server.folder, 'pg_hba.conf')
+    const rule = 'host all ada 127.0.0.1/32 scram-sha-256'
+    await writeFile(rules, `${rule}\n${await readFile(rules, 'utf8')}`)
+    await database.pool.query(`
+      create role shop; grant create on database postgres to shop;
+      create role ada login password 'right' in role shop; alter role ada set role shop;
+      select pg_reload_conf()`)
+    const { proxy } = await proxied()
+    const pool = database.newPool({
+      connectionString: undefined,
+      host: '127.0.0.1',
+      port: Number(new URL(proxy.address).port),
+      database: 'postgres',
+      user: 'ada',
+      password: async () => 'right',
+    })
+    await using log = await database.open({ schema: 'shop', holdScheduled: true, ...patient }, pool)
+    proxy.silence()
+    expect(await log.append('a', '1')).toMatchObject({ firstSequence: 1 })
+    // The append's connection has looked for the abandoned statement.
+    expect((await pool.query('select current_user')).rows).toEqual([{ current_user: 'shop' }])
   })
 
   test('an answer that is still arriving keeps its connection while a silent one is closed', async () => {
