@@ -13,7 +13,7 @@ import type { ListedError, ListedProjection } from '../operations/reports.js'
 
 export async function listProjections(database: Database): Promise<ProjectionDescription[]> {
   const request = { stepsMax: listedLagStepsMax, eventsMax: countedEventsMax }
-  const listed = await database.ask('list_projections', request)
+  const listed = await database.askCurrent(undefined, 'list_projections', request)
   return listed.map(descriptionOf).sort(byNameAndTopics)
 }
 

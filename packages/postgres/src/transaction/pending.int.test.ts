@@ -70,6 +70,13 @@ describe.skipIf(!hasPostgres)('an event whose process has ended right after its 
       async (log) => (await log.seek('a', tomorrow, { nearest: 'previous' }))?.sequence,
     ],
     ['the lag of a cursor', (log) => log.cursor('a', 'reader').lag()],
+    [
+      'the lag of a projection',
+      async (log) => {
+        await log.reportProjection('a', 'totals', { version: 1, lastId: 0n, state: 'ok' })
+        return (await log.projections())[0]?.lag
+      },
+    ],
     ['describe', async (log) => (await log.describe('a')).count],
     ['topics', async (log) => (await log.topics()).length],
     ['histogram', async (log) => (await log.histogram('a'))[0]?.count],
