@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { join, resolve } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import { root } from '../scripts/support/run.mjs'
@@ -13,7 +13,11 @@ import { root } from '../scripts/support/run.mjs'
  * @param {string} [checkout] an installed clone whose packages take the place of these
  */
 export async function bundleSources(folder, plugins = [], checkout) {
-  const outfile = join(root, `node_modules/.${folder}`, `${checkout ? 'checkout' : folder}.mjs`)
+  const outfile = join(
+    root,
+    `node_modules/.${folder}`,
+    `${checkout ? 'checkout' : basename(folder)}.mjs`,
+  )
   await build({
     entryPoints: [join(root, 'tests', folder, 'main.ts')],
     outfile,

@@ -86,6 +86,7 @@ const onOtherNode = [
   'server/src/grpc',
   'server/src/http',
   'server/src/tls',
+  'tests/kills/sharing',
   'tests/sharing',
 ]
 

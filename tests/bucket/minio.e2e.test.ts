@@ -9,7 +9,6 @@ import { objectsAt } from '../../packages/bucket/src/objects/objects-at.js'
 import { startMinio } from '../../packages/bucket/tests-support/minio.js'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder.js'
 import { condaProgram } from '../../scripts/programs/conda-programs.mjs'
-import { bundleSources } from '../bundle-sources.mjs'
 
 const program = condaProgram('minio')
 
@@ -65,11 +64,5 @@ describe.skipIf(program === undefined)('on a real MinIO (CI installs it)', () =>
       expect(listing.objects.map((one) => one.name)).toEqual(names.slice(at + 1))
     }
     objects.close!()
-  })
-
-  test("kills and emptied disks lose nothing with durability 'bucket'", async () => {
-    const args = [await bundleSources('bucket'), '--rounds', '2', '--minio', program!]
-    const { stdout } = await promisify(execFile)(process.execPath, args)
-    expect(stdout).toMatch(/^2 rounds: [1-9].* 0 lost, 0 doubled/)
   })
 })

@@ -8,7 +8,6 @@ import { promisify } from 'node:util'
 import { openLog } from 'goethe'
 import { beforeEach, expect, onTestFinished, test } from 'vitest'
 import { root } from '../../scripts/support/run.mjs'
-import { bundleSources } from '../bundle-sources.mjs'
 
 let folder: string
 let directory: string
@@ -28,11 +27,6 @@ function script(code: string): string {
 }
 
 const run = (...args: string[]) => promisify(execFile)(process.execPath, args)
-
-test('four processes lose and double nothing when they are killed', async () => {
-  const { stdout } = await run(await bundleSources('sharing'), '--kills', '3')
-  expect(stdout).toMatch(/^3 kills, at least 3 of the owner: .* 0 lost, 0 doubled/)
-})
 
 test.each([
   ['crashes', "process.kill(process.pid, 'SIGKILL')", ['poison'], ['next']],
