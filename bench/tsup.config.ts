@@ -10,11 +10,12 @@ export default defineConfig({
     'empty-service': 'server/empty-service.ts',
     'http-clients': 'everyday/http-clients.ts',
     'command-process': 'postgres/command-process.ts',
+    'service-process': 'postgres/service/service-process.ts',
     'file-sender': 'cluster/file-sender.ts',
   },
   format: 'esm',
   target: 'node20',
   platform: 'node',
   clean: true,
-  external: [/^@goethe\//, 'classic-level'],
+  external: [/^@goethe\//, 'classic-level', 'memory-level'],
 })

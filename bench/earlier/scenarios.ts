@@ -2,26 +2,17 @@ import type { EventLog, NewEvent } from '@goethe/core'
 import { eachInFlight } from '../events/in-flight'
 import { taggedBatches } from '../events/tagged-events'
 import type { Durability } from '../src/durability'
-import { type Packages, earlierPackages } from '../src/earlier-version'
+import { type Packages, earlierPackages, ownPackages } from '../src/earlier-version'
 import { EventChecker } from '../src/event-checker'
 import { lapsInRound, measureLaps } from '../src/laps'
 import { backgroundWork, mustEqual } from '../src/measure'
 import { batchSize, payloadBatches } from '../src/payloads'
 import type { Contestant, Run, Sample, Scenario } from '../src/scenario'
 import { repeatedCommands, withDecide, withEmmett } from './repeated-commands'
+import { type Open, type Store, levelStores, ownStore } from './stores'
 
-type Measure = (
-  open: (durability: Durability) => Promise<EventLog>,
-  run: Run,
-  packages: Packages,
-) => Promise<Sample[]>
+type Measure = (open: Open, run: Run, packages: Packages) => Promise<Sample[]>
 type Batches = () => (Buffer | NewEvent)[][]
-
-const ownPackages: Packages = {
-  core: () => import('@goethe/core'),
-  store: () => import('@goethe/store'),
-  emmett: () => import('@goethe/emmett'),
-}
 
 const topic = 'orders'
 const warmUpLaps = 3
@@ -48,22 +39,37 @@ export const scenarios: readonly Scenario[] = [
     'scan of such events in merged blocks',
     scan(taggedBatches, 100_000, appendAndMerge),
   ),
+  ...Object.entries(levelStores).flatMap(([name, store]) => [
+    scenario(`${name}-batches`, `batches on ${name}`, batches('os', small, 40_000), store),
+    scenario(`${name}-appends`, `one append at a time on ${name}`, singles('os', 1, 600), store),
+    scenario(`${name}-commands`, `repeated commands on ${name}`, commands('tag'), store),
+    scenario(`${name}-scan`, `scan on ${name}`, scan(small, 150_000), store),
+  ]),
 ]
 
-function scenario(name: string, title: string, measure: Measure): Scenario {
-  const ours = version('Goethe', () => ownPackages, measure)
-  const theirs = version('earlier version', ({ earlier }) => earlierPackages(earlier!), measure)
+function scenario(name: string, title: string, measure: Measure, store = ownStore): Scenario {
+  const ours = version('Goethe', () => ownPackages, measure, store)
+  const theirs = version(
+    'earlier version',
+    ({ earlier }) => earlierPackages(earlier!),
+    measure,
+    store,
+  )
   const goals = [{ ours: ours.name, theirs: theirs.name, atLeast: 0.95 }]
   return { name, title, unit: 'events/s', contestants: [ours, theirs], goals }
 }
 
-function version(name: string, packagesOf: (run: Run) => Packages, measure: Measure): Contestant {
+function version(
+  name: string,
+  packagesOf: (run: Run) => Packages,
+  measure: Measure,
+  store: Store,
+): Contestant {
   return {
     name,
     async run(run) {
       const packages = packagesOf(run)
-      const { openLog } = await packages.store()
-      return measure((durability) => openLog(run.directory, { durability }), run, packages)
+      return measure(await store(packages, run.directory), run, packages)
     },
   }
 }

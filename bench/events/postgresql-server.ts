@@ -8,6 +8,8 @@ import { runCommand } from '../src/run-command'
 export interface PostgreSqlServer {
   /** The connection string of an empty database. */
   url: string
+  /** The process that starts all others. */
+  pid: number
   /** Close all connections before you call this. */
   stop(): Promise<void>
 }
@@ -75,7 +77,11 @@ export async function startPostgreSql(
   const postgres = run('postgres', '-D', data, '-p', String(port), ...flags)
   const server = await startServer('env', [...variables, ...postgres], port)
   await untilReady(join(programs, 'pg_isready'), port)
-  return { url: `postgresql://${user}@127.0.0.1:${port}/postgres`, stop: server.stop }
+  return {
+    url: `postgresql://${user}@127.0.0.1:${port}/postgres`,
+    pid: server.id,
+    stop: server.stop,
+  }
 }
 
 /** Returns a connection string whose transactions do not wait for the disk, to prepare data. */

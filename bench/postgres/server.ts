@@ -6,6 +6,7 @@ import { startPostgreSql } from '../events/postgresql-server'
 import { slowSync } from '../everyday/slow-sync'
 import { freePort, startServer } from '../server/server-process'
 import { runCommand } from '../src/run-command'
+import type { Scenario } from '../src/scenario'
 import { serverVariable } from './database'
 
 const proxySource = fileURLToPath(new URL('../postgres/delay-proxy.c', import.meta.url))
@@ -16,7 +17,12 @@ const switchIn = (directory: string): string => resolve(directory, 'syncs-are-sl
 let proxyUrl = ''
 
 /** Starts the server, and resolves with the function that stops it. The delays need Linux and a C compiler. */
-export async function serve(directory: string, needsDelays: boolean): Promise<() => Promise<void>> {
+export async function serve(
+  directory: string,
+  selected: readonly Scenario[],
+): Promise<() => Promise<void>> {
+  const environments = new Set(selected.map(({ environment }) => environment))
+  const needsDelays = environments.has(withDelays)
   const folder = join(directory, 'server')
   await mkdir(folder)
   const preloaded = needsDelays
@@ -24,7 +30,7 @@ export async function serve(directory: string, needsDelays: boolean): Promise<()
     : {}
   const server = await startPostgreSql(folder, preloaded)
   process.env[serverVariable] = server.url
-  if (!needsDelays) return () => server.stop()
+  if (!needsDelays && !environments.has(withDistance)) return () => server.stop()
 
   const program = resolve(directory, 'delay-proxy')
   await runCommand('cc', ['-O2', '-pthread', proxySource, '-o', program])
@@ -49,5 +55,11 @@ export async function withoutDelays(directory: string): Promise<Record<string, s
 /** The environment of a scenario in which each sync and each round trip takes 1 ms longer. */
 export async function withDelays(directory: string): Promise<Record<string, string>> {
   await writeFile(switchIn(directory), '')
+  return { [serverVariable]: proxyUrl }
+}
+
+/** The environment of a scenario in which only each round trip takes 1 ms longer. */
+export async function withDistance(directory: string): Promise<Record<string, string>> {
+  await rm(switchIn(directory), { force: true })
   return { [serverVariable]: proxyUrl }
 }

@@ -15,7 +15,7 @@ export interface Sizes {
   laps: number
 }
 
-/** The laps are short, so that the whole suite fits into about six minutes on two cores. */
+/** The laps are short, because the suite has many scenarios. */
 const full: Sizes = {
   orders: 30_000,
   readEvents: 1_000_000,

@@ -2,6 +2,7 @@ import { preparePostgreSql } from '../events/postgresql-server'
 import { installPeers } from '../src/install-peers'
 import type { Suite } from '../src/suite'
 import { withPool } from './database'
+import { distant } from './distant'
 import { type PostgresScenario, near, slow } from './scenario'
 import { batches, loneAppends, servedAppends, transactionsReaching } from './scenarios/appends'
 import { manyClients, manyProcesses, oneClient } from './scenarios/commands'
@@ -9,11 +10,20 @@ import { costs } from './scenarios/costs'
 import { disk } from './scenarios/disk'
 import { tenfoldEvents, tenfoldLane, tenfoldRetries, tenfoldTopics } from './scenarios/growth'
 import { imports } from './scenarios/imports'
-import { batchedJobs, fewTenants, jobStart, manyTenants, singleJobs } from './scenarios/jobs'
+import {
+  batchedJobs,
+  bullMqBatches,
+  bullMqJobs,
+  fewTenants,
+  jobStart,
+  manyTenants,
+  singleJobs,
+} from './scenarios/jobs'
 import { appendMemory, readMemory } from './scenarios/memory'
 import { roundTrips } from './scenarios/round-trips'
+import { idleService, quietService } from './scenarios/service'
 import { upgrade } from './scenarios/upgrade'
-import { serve, withDelays } from './server'
+import { serve } from './server'
 import { sizesOf } from './sizes'
 import { stockUp } from './stock'
 
@@ -25,6 +35,7 @@ const scenarios: readonly PostgresScenario[] = [
     near(workload),
     slow(workload),
   ]),
+  ...[oneClient, manyClients, singleJobs, bullMqJobs].map(distant),
   near(transactionsReaching(1.1)),
   slow(transactionsReaching(0.9)),
   ...[
@@ -38,14 +49,14 @@ const scenarios: readonly PostgresScenario[] = [
     batches,
     imports,
   ].flatMap((workload) => [near(workload), slow(workload)]),
-  ...[disk, upgrade, costs].map(near),
+  ...[bullMqJobs, bullMqBatches, idleService, quietService, disk, upgrade, costs].map(near),
 ]
 
 /** Measures the log in PostgreSQL against other stores and queues on the same server. */
 export const postgresSuite: Suite = {
   name: 'postgres',
   description:
-    'Measures the log in PostgreSQL against a table, Emmett, pg-boss and Graphile Worker.',
+    'Measures the log in PostgreSQL against a table, Emmett, pg-boss, Graphile Worker and BullMQ.',
   scenarios,
   rounds: 1,
   async prepare(report) {
@@ -53,10 +64,7 @@ export const postgresSuite: Suite = {
   },
   async serve(directory, { selected, scale, report }) {
     const chosen = scenarios.filter((scenario) => selected.includes(scenario))
-    const stop = await serve(
-      directory,
-      chosen.some(({ environment }) => environment === withDelays),
-    )
+    const stop = await serve(directory, chosen)
     const start = performance.now()
     const stocks = new Set(chosen.flatMap(({ stocks }) => stocks))
     try {

@@ -15,7 +15,7 @@ ${suites.map(({ name, description }) => `  ${name.padEnd(20)}${description}`).jo
   --only <names>      only these scenarios, separated by commas; --list shows them
   --rounds <n>        how often each contestant takes its turn (5; with --quick 3; in postgres and workflows 1)
   --directory <path>  where to make the stores (the system's temporary directory)
-  --earlier <path>    a built checkout of an earlier version, for the suite earlier
+  --earlier <path>    a built checkout of an earlier version, for the suites earlier and workflows
   --cpu-prof          write CPU profiles of the last round to bench/results/profiles
   --list              show the scenarios of the suite
   --help              show this`
@@ -58,8 +58,11 @@ export function parseArguments(args: string[], suites: readonly Suite[]): Argume
   const rounds = Number(values.rounds ?? suite.rounds ?? (quick ? 3 : 5))
   if (!Number.isSafeInteger(rounds) || rounds < 1) throw new Error('--rounds must be 1 or more')
   const { earlier } = values
-  if (!help && !list && (suite.name === 'earlier') !== (earlier !== undefined)) {
-    throw new Error('The suite earlier needs --earlier, and no other suite takes it')
+  if (!help && !list && suite.name === 'earlier' && earlier === undefined) {
+    throw new Error('The suite earlier needs --earlier')
+  }
+  if (earlier !== undefined && suite.name !== 'earlier' && suite.name !== 'workflows') {
+    throw new Error('Only the suites earlier and workflows take --earlier')
   }
   if (earlier !== undefined && !existsSync(storePath(earlier))) {
     throw new Error(

@@ -1,14 +1,27 @@
 import type * as Core from '@goethe/core'
 import type * as Emmett from '@goethe/emmett'
+import type * as Postgres from '@goethe/postgres'
 import type * as Store from '@goethe/store'
+import type * as Workflows from '@goethe/workflows'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import type { Scenario } from './scenario'
 
 /** Loads the packages of one version of Goethe. */
 export interface Packages {
   core(): Promise<typeof Core>
   store(): Promise<typeof Store>
   emmett(): Promise<typeof Emmett>
+  postgres(): Promise<typeof Postgres>
+  workflows(): Promise<typeof Workflows>
+}
+
+export const ownPackages: Packages = {
+  core: () => import('@goethe/core'),
+  store: () => import('@goethe/store'),
+  emmett: () => import('@goethe/emmett'),
+  postgres: () => import('@goethe/postgres'),
+  workflows: () => import('@goethe/workflows'),
 }
 
 const pathOf = (checkout: string, name: string): string =>
@@ -21,5 +34,23 @@ export const storePath = (checkout: string): string => pathOf(checkout, 'store')
 export function earlierPackages(checkout: string): Packages {
   const load = <Module>(name: string) =>
     import(pathToFileURL(pathOf(checkout, name)).href) as Promise<Module>
-  return { core: () => load('core'), store: () => load('store'), emmett: () => load('emmett') }
+  return {
+    core: () => load('core'),
+    store: () => load('store'),
+    emmett: () => load('emmett'),
+    postgres: () => load('postgres'),
+    workflows: () => load('workflows'),
+  }
+}
+
+/** Leaves out the contestants that need an earlier version, and the goals that compare with them. */
+export function withoutEarlier(scenario: Scenario): Scenario {
+  const absent = scenario.contestants.filter(({ isEarlier }) => isEarlier)
+  return {
+    ...scenario,
+    contestants: scenario.contestants.filter(({ isEarlier }) => !isEarlier),
+    goals: scenario.goals.filter(
+      (goal) => !('theirs' in goal && absent.some(({ name }) => name === goal.theirs)),
+    ),
+  }
 }

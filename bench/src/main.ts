@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type Arguments, parseArguments, usage } from './arguments'
 import { type Comparison, compare, type Settings } from './compare'
+import { withoutEarlier } from './earlier-version'
 import { judge } from './judge'
 import { isBusy, isInMemory, machine } from './machine'
 import { chart } from './chart'
@@ -53,7 +54,10 @@ async function bench(options: Arguments) {
       scale: scaleOf(settings.scale),
       report: print,
     })
-    const comparisons = await compareAll(selected, settings)
+    const comparisons = await compareAll(
+      earlier === undefined ? selected.map(withoutEarlier) : selected,
+      settings,
+    )
     const verdicts = comparisons.flatMap(judge)
     print('')
     verdictLines(suite.scenarios, verdicts).forEach(print)

@@ -23,6 +23,8 @@ export interface Contestant {
   name: string
   /** Runs only in the first round, for contestants that are slow and serve only as a reference. */
   once?: boolean
+  /** Takes part only if `--earlier` names a checkout. */
+  isEarlier?: boolean
   /** Resolves with one sample, or with one for each lap. */
   run(run: Run): Promise<Sample | Sample[]>
 }

@@ -11,3 +11,7 @@ export function spread(values: readonly number[]): number {
   const center = median(values)
   return Math.max(...values.map((value) => Math.abs(value / center - 1)))
 }
+
+export function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0)
+}

@@ -1,7 +1,8 @@
 /** The same workflow of five trivial steps in each engine. Each has a database of its own, and 16 connections. */
 import { addressOf, countOf, newPool, withPool } from '../postgres/database'
 import { crash } from '../postgres/queues/job-queue'
-import { openLog } from '../postgres/stores/goethe'
+import { type Packages, earlierPackages, ownPackages } from '../src/earlier-version'
+import type { Contestant, Run } from '../src/scenario'
 import { peerModule } from '../src/stores/peer-module'
 
 export interface Engine {
@@ -14,7 +15,7 @@ export interface Engine {
 
 export interface EngineKind {
   name: string
-  open(database: string): Promise<Engine>
+  open(database: string, earlier: Run['earlier']): Promise<Engine>
 }
 
 export const steps = 5
@@ -32,25 +33,33 @@ async function fiveSteps(
 
 export const goethe: EngineKind = {
   name: 'Goethe',
-  async open(database) {
-    const { workflows } = await import('@goethe/workflows')
-    const log = await openLog(newPool(database, connections))
-    const flows = workflows(
-      log,
-      { five: (run) => fiveSteps((name, work) => run.step(name, work)) },
-      { onError: crash },
-    )
-    const worker = await flows.work({ concurrency: runsAtOnceMax })
-    return {
-      run: (id) => flows.run('five', id),
-      countSteps: async () =>
-        (await log.read('workflows', { match: { types: ['Done'] } }).toArray()).length,
-      async close() {
-        await worker.close()
-        await log.close()
-      },
-    }
-  },
+  open: (database) => openGoethe(ownPackages, database),
+}
+
+export const earlierGoethe: EngineKind = {
+  name: 'earlier version',
+  open: (database, earlier) => openGoethe(earlierPackages(earlier!), database),
+}
+
+async function openGoethe(packages: Packages, database: string): Promise<Engine> {
+  const { workflows } = await packages.workflows()
+  const { openPostgresLog } = await packages.postgres()
+  const log = await openPostgresLog(newPool(database, connections))
+  const flows = workflows(
+    log,
+    { five: (run) => fiveSteps((name, work) => run.step(name, work)) },
+    { onError: crash },
+  )
+  const worker = await flows.work({ concurrency: runsAtOnceMax })
+  return {
+    run: (id) => flows.run('five', id),
+    countSteps: async () =>
+      (await log.read('workflows', { match: { types: ['Done'] } }).toArray()).length,
+    async close() {
+      await worker.close()
+      await log.close()
+    },
+  }
 }
 
 /** The parts of DBOS that the benchmark uses. */
@@ -88,4 +97,14 @@ export const dbos: EngineKind = {
       close: () => DBOS.shutdown(),
     }
   },
+}
+
+export function eachEngine(
+  measure: (kind: EngineKind, run: Run) => ReturnType<Contestant['run']>,
+): Contestant[] {
+  return [goethe, earlierGoethe, dbos].map((kind) => ({
+    name: kind.name,
+    isEarlier: kind === earlierGoethe,
+    run: (run) => measure(kind, run),
+  }))
 }

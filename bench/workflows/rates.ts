@@ -2,12 +2,20 @@ import { createDatabase } from '../postgres/database'
 import { callsOf, numbers } from '../postgres/laps'
 import { mustEqual } from '../src/measure'
 import type { Run, Sample, Scenario } from '../src/scenario'
-import { type EngineKind, dbos, goethe, runsAtOnceMax, steps } from './engines'
+import {
+  type EngineKind,
+  dbos,
+  eachEngine,
+  earlierGoethe,
+  goethe,
+  runsAtOnceMax,
+  steps,
+} from './engines'
 
 const full = { warmUpMs: 3000, lapMs: 1000, laps: 5 }
 const quick = { warmUpMs: 300, lapMs: 200, laps: 3 }
 
-export const oneRun: Scenario = scenarioOf('run', 1, 0.7)
+export const oneRun: Scenario = scenarioOf('run', 1, 0.75)
 export const manyRuns: Scenario = scenarioOf('runs', runsAtOnceMax, 2.5)
 
 function scenarioOf(name: string, callers: number, atLeast: number): Scenario {
@@ -15,21 +23,21 @@ function scenarioOf(name: string, callers: number, atLeast: number): Scenario {
     name,
     title: `runs of five steps, ${callers} at a time`,
     unit: 'runs/s',
-    contestants: [goethe, dbos].map((kind) => ({
-      name: kind.name,
-      run: (run) => measure(kind, callers, run),
-    })),
-    goals: [{ ours: goethe.name, theirs: dbos.name, atLeast }],
+    contestants: eachEngine((kind, run) => measure(kind, callers, run)),
+    goals: [
+      { ours: goethe.name, theirs: dbos.name, atLeast },
+      { ours: goethe.name, theirs: earlierGoethe.name, atLeast: 0.9 },
+    ],
   }
 }
 
 async function measure(
   kind: EngineKind,
   callers: number,
-  { scale, pause }: Run,
+  { scale, pause, earlier }: Run,
 ): Promise<Sample[]> {
   const { warmUpMs, lapMs, laps } = scale.isQuick ? quick : full
-  const engine = await kind.open(await createDatabase())
+  const engine = await kind.open(await createDatabase(), earlier)
   let runs = 0
   const lap = (durationMs: number) =>
     callsOf(numbers(callers), durationMs, async () =>

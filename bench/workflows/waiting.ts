@@ -2,7 +2,7 @@ import type { Run as WorkflowRun } from '@goethe/workflows'
 import { eachInFlight } from '../events/in-flight'
 import { countOf, createDatabase, newPool } from '../postgres/database'
 import { crash } from '../postgres/queues/job-queue'
-import { openLog } from '../postgres/stores/goethe'
+import { type Packages, earlierPackages, ownPackages } from '../src/earlier-version'
 import { mustEqual } from '../src/measure'
 import type { Run, Sample, Scenario } from '../src/scenario'
 import { median } from '../src/statistics'
@@ -10,6 +10,7 @@ import { median } from '../src/statistics'
 const wakeUp = 'ms from the event to the result'
 const heap = 'heap MB'
 const [few, many] = ['500 waiting', '50,000 waiting']
+const fewEarlier = `${few}, earlier version`
 
 const full = { warmUps: 500, laps: 5, wakeUpsInLap: 20 }
 const quick = { warmUps: 20, laps: 2, wakeUpsInLap: 5 }
@@ -21,13 +22,19 @@ export const waitingRuns: Scenario = {
   title: 'wake one of many waiting runs',
   unit: 'wake-ups/s',
   contestants: [
-    { name: few, run: (run) => measure(500, run) },
-    { name: many, run: (run) => measure(50_000, run) },
+    { name: few, run: (run) => measure(ownPackages, 500, run) },
+    { name: many, run: (run) => measure(ownPackages, 50_000, run) },
+    {
+      name: fewEarlier,
+      isEarlier: true,
+      run: (run) => measure(earlierPackages(run.earlier!), 500, run),
+    },
   ],
   // The heap should not grow at all. The tolerance covers compiled code and caches of a fixed size.
   goals: [
     { ours: many, theirs: few, metric: wakeUp, atMost: 1.5 },
     { ours: many, theirs: few, metric: heap, atMost: 1.2 },
+    { ours: few, theirs: fewEarlier, atLeast: 0.9 },
   ],
   charted: [wakeUp, heap],
 }
@@ -38,12 +45,13 @@ async function collect(run: WorkflowRun, order: number): Promise<unknown> {
 }
 
 /** The measured process has started and executed all the runs, so its heap would show what they leave behind. */
-async function measure(size: number, { scale, pause }: Run): Promise<Sample[]> {
+async function measure(packages: Packages, size: number, { scale, pause }: Run): Promise<Sample[]> {
   const { warmUps, laps, wakeUpsInLap } = scale.isQuick ? quick : full
   const waiting = scale.isQuick ? Math.min(size, quickWaitingMax) : size
-  const { workflows } = await import('@goethe/workflows')
+  const { workflows } = await packages.workflows()
+  const { openPostgresLog } = await packages.postgres()
   const pool = newPool(await createDatabase())
-  const log = await openLog(pool)
+  const log = await openPostgresLog(pool)
   const flows = workflows(log, { collect }, { watch: ['payments'], onError: crash })
   const worker = await flows.work({ concurrency: inFlight })
   const start = (order: number) => flows.start('collect', `order-${order}`, order)

@@ -2,6 +2,7 @@ import { openLog } from '../stores/goethe'
 import {
   type Job,
   type JobQueueKind,
+  bullMqConcurrency,
   concurrency,
   crash,
   prefetched,
@@ -12,6 +13,7 @@ import {
 
 export const polling = onLog('Goethe', false)
 export const listening = onLog('Goethe, with listen', true)
+export const besideBullMq = onLog('Goethe, a consumer', false, bullMqConcurrency)
 
 /** A worker with a limit prefetches nothing. So it gets as many handlers as a batch of pg-boss has jobs. */
 const limited = {
@@ -19,11 +21,11 @@ const limited = {
   concurrency: prefetched,
 }
 
-function onLog(name: string, listens: boolean): JobQueueKind {
+function onLog(name: string, listens: boolean, handlers = concurrency): JobQueueKind {
   return {
     name,
     async open(pool, tenants) {
-      const worker = tenants ? limited : { options: {}, concurrency }
+      const worker = tenants ? limited : { options: {}, concurrency: handlers }
       const eventOf = (data: Job) =>
         tenants
           ? { type: 'Mail', data, tags: [`tenant:${tenantOf(data, tenants)}`] }

@@ -11,7 +11,10 @@ interface GraphileWorker {
     addJobs(jobs: { identifier: string; payload: Job }[]): Promise<unknown>
     release(): Promise<void>
   }>
-  run(options: object): Promise<{ stop(): Promise<void> }>
+  run(options: object): Promise<{
+    addJob(identifier: string, payload: object): Promise<unknown>
+    stop(): Promise<void>
+  }>
 }
 
 /** The batching that its documentation recommends for throughput. */
@@ -25,11 +28,7 @@ const worker = {
 export const graphileWorker: JobQueueKind = {
   name: 'Graphile Worker',
   async open(pgPool) {
-    const peer = peerModule<GraphileWorker>('graphile-worker')
-    // By default, it prints a line for each job.
-    const logger = new peer.Logger(() => (level, message) => {
-      if (level === 'error') crash(new Error(message))
-    })
+    const { peer, logger } = loadGraphileWorker()
     const utils = await peer.makeWorkerUtils({ pgPool, logger })
     await utils.migrate()
     let runner: { stop(): Promise<void> } | undefined
@@ -53,4 +52,13 @@ export const graphileWorker: JobQueueKind = {
       },
     }
   },
+}
+
+/** The logger replaces the default one, which prints a line for each job. */
+export function loadGraphileWorker(): { peer: GraphileWorker; logger: object } {
+  const peer = peerModule<GraphileWorker>('graphile-worker')
+  const logger = new peer.Logger(() => (level, message) => {
+    if (level === 'error') crash(new Error(message))
+  })
+  return { peer, logger }
 }

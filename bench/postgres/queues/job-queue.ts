@@ -27,6 +27,9 @@ export const concurrency = 24
 export const prefetched = 500
 export const connections = 25
 
+/** BullMQ prefetches nothing, so it and its rivals get as many handlers as there are senders. */
+export const bullMqConcurrency = 32
+
 export const tenantConcurrency = 2
 
 export const tenantOf = ({ order }: Job, tenants: number): string => String(order % tenants)

@@ -15,7 +15,8 @@ interface PgBoss {
   on(event: 'error', listener: (error: unknown) => void): void
   start(): Promise<unknown>
   createQueue(name: string): Promise<void>
-  send(name: string, data: Job, options: object): Promise<unknown>
+  send(name: string, data: object, options: object): Promise<unknown>
+  schedule(name: string, cron: string): Promise<void>
   insert(name: string, jobs: { data: Job }[]): Promise<unknown>
   work(
     name: string,
@@ -36,13 +37,10 @@ const workOptions = { batchSize: prefetched, pollingIntervalSeconds: 0.5 }
 export const pgBoss: JobQueueKind = {
   name: 'pg-boss',
   async open(pool, tenants) {
-    const { PgBoss: Boss } = peerModule<{ PgBoss: new (options: object) => PgBoss }>('pg-boss')
     const groupOf = (job: Job) => (tenants ? { group: { id: tenantOf(job, tenants) } } : {})
     const options = tenants ? { groupConcurrency: tenantConcurrency, ...workOptions } : workOptions
     const executeSql = (text: string, values?: unknown[]) => pool.query(text, values)
-    const boss = new Boss({ db: { executeSql }, schedule: false })
-    boss.on('error', crash)
-    await boss.start()
+    const boss = await startPgBoss({ db: { executeSql }, schedule: false })
     await boss.createQueue(queueName)
     let worker: string | undefined
     const wake = () => worker !== undefined && boss.notifyWorker(worker)
@@ -66,4 +64,12 @@ export const pgBoss: JobQueueKind = {
       close: () => boss.stop({ graceful: false }),
     }
   },
+}
+
+export async function startPgBoss(options: object): Promise<PgBoss> {
+  const { PgBoss: Boss } = peerModule<{ PgBoss: new (options: object) => PgBoss }>('pg-boss')
+  const boss = new Boss(options)
+  boss.on('error', crash)
+  await boss.start()
+  return boss
 }

@@ -1,6 +1,7 @@
-import { type ChildProcess, fork } from 'node:child_process'
+import { fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import type { Goal, Run, Sample } from '../../src/scenario'
+import { answerOf } from '../answer-of'
 import { type CommandLap, sendCommands } from '../command-clients'
 import { withPool } from '../database'
 import { type Calls, numbers } from '../laps'
@@ -89,14 +90,4 @@ async function inProcesses(
   // Each process compiles the code for itself, so the warm-up is longer.
   await lap(warmUpMs)
   return withPool(kind.database, (pool) => appendingLaps(run, pool, kind, lap))
-}
-
-function answerOf<Answer>(child: ChildProcess): Promise<Answer> {
-  return new Promise((resolve, reject) => {
-    const fail = (): void => reject(new Error('A process with clients has failed'))
-    child.once('exit', fail).once('message', (answer) => {
-      child.off('exit', fail)
-      resolve(answer as Answer)
-    })
-  })
 }

@@ -3,11 +3,13 @@ import { eachInFlight } from '../../events/in-flight'
 import { orderEvent } from '../../everyday/order-events'
 import { mustEqual, rateOf } from '../../src/measure'
 import { newerNode } from '../../src/newer-node'
-import type { Run, Sample } from '../../src/scenario'
+import type { Goal, Run, Sample } from '../../src/scenario'
 import { median } from '../../src/statistics'
 import { createDatabase, newPool } from '../database'
 import { numbers, timedLaps } from '../laps'
-import { listening, polling } from '../queues/goethe'
+import { bullMqs } from '../queues/bullmq'
+import { besideBullMq, listening, polling } from '../queues/goethe'
+import { oneStepWorkflows } from '../queues/goethe-workflows'
 import { graphileWorker } from '../queues/graphile-worker'
 import { type Job, type JobQueue, type JobQueueKind, connections } from '../queues/job-queue'
 import { pgBoss } from '../queues/pg-boss'
@@ -22,30 +24,51 @@ const arrivals = { jobs: 20, everyMs: 25 }
 
 const lapTimeoutMs = 30_000
 
+interface Contest {
+  kinds: readonly JobQueueKind[]
+  goals: Goal[]
+  tenants?: number
+}
+
+const againstQueues: Contest = {
+  kinds: [polling, pgBoss, graphileWorker],
+  goals: [{ ours: polling.name, theirs: pgBoss.name, atLeast: 1 }],
+}
+
 export const singleJobs: Workload = {
   name: 'jobs',
   title: 'jobs that 32 clients send one by one',
-  ...throughput('singleJobs', (queue, jobs) =>
-    eachInFlight(jobs.length, 32, (index) => queue.send(jobs[index]!)),
-  ),
+  ...throughput('singleJobs', sendOneByOne, againstQueues),
 }
 
 export const batchedJobs: Workload = {
   name: 'job-batches',
   title: 'jobs in batches of 1,000',
-  ...throughput('batchedJobs', sendInBatches),
+  ...throughput('batchedJobs', sendInBatches, againstQueues),
 }
 
 export const fewTenants: Workload = {
   name: 'tenant-jobs',
   title: 'jobs of 10 tenants, with a limit for each',
-  ...throughput('batchedJobs', sendInBatches, 10),
+  ...throughput('batchedJobs', sendInBatches, withTenants(10)),
 }
 
 export const manyTenants: Workload = {
   name: 'many-tenant-jobs',
   title: 'jobs of 10,000 tenants, with a limit for each',
-  ...throughput('batchedJobs', sendInBatches, 10_000),
+  ...throughput('batchedJobs', sendInBatches, withTenants(10_000)),
+}
+
+export const bullMqJobs: Workload = {
+  name: 'bullmq-jobs',
+  title: 'jobs one by one, beside BullMQ',
+  ...throughput('singleJobs', sendOneByOne, againstBullMq({ consumer: 6, workflows: 1.2 })),
+}
+
+export const bullMqBatches: Workload = {
+  name: 'bullmq-batches',
+  title: 'jobs in batches of 1,000, beside BullMQ',
+  ...throughput('batchedJobs', sendInBatches, againstBullMq({ consumer: 1, workflows: 1 })),
 }
 
 export const jobStart: Workload = {
@@ -62,17 +85,36 @@ export const jobStart: Workload = {
   charted: [waitTime],
 }
 
+/** Graphile Worker has no limit for each tenant. */
+function withTenants(tenants: number): Contest {
+  return { kinds: [polling, pgBoss], goals: againstQueues.goals, tenants }
+}
+
+function againstBullMq(atLeast: { consumer: number; workflows: number }): Contest {
+  const theirs = bullMqs.map(({ name }) => name)
+  return {
+    kinds: [besideBullMq, oneStepWorkflows, ...bullMqs],
+    goals: [
+      { ours: besideBullMq.name, theirs, atLeast: atLeast.consumer },
+      { ours: oneStepWorkflows.name, theirs, atLeast: atLeast.workflows },
+    ],
+  }
+}
+
+function sendOneByOne(queue: JobQueue, jobs: Job[]): Promise<void> {
+  return eachInFlight(jobs.length, 32, (index) => queue.send(jobs[index]!))
+}
+
 async function sendInBatches(queue: JobQueue, jobs: Job[]): Promise<void> {
   for (let first = 0; first < jobs.length; first += 1000) {
     await queue.sendAll(jobs.slice(first, first + 1000))
   }
 }
 
-/** Graphile Worker has no limit for each tenant. */
 function throughput(
   size: 'singleJobs' | 'batchedJobs',
   send: (queue: JobQueue, jobs: Job[]) => Promise<void>,
-  tenants?: number,
+  { kinds, goals, tenants }: Contest,
 ): Omit<Workload, 'name' | 'title'> {
   async function measure(kind: JobQueueKind, run: Run): Promise<Sample[]> {
     const queue = await kind.open(newPool(await createDatabase(), connections), tenants)
@@ -95,11 +137,11 @@ function throughput(
     unit: 'jobs/s',
     stocks: [],
     node: newerNode,
-    contestants: [polling, pgBoss, ...(tenants ? [] : [graphileWorker])].map((kind) => ({
+    contestants: kinds.map((kind) => ({
       name: kind.name,
       run: (run) => measure(kind, run),
     })),
-    goals: [{ ours: polling.name, theirs: pgBoss.name, atLeast: 1 }],
+    goals,
   }
 }
 
