@@ -63,12 +63,19 @@ function entryTests({ test }: Suite): void {
   })
 
   test("folds that differ only in 'initial' keep their own states", async ({ log }) => {
-    const evolve = (text: string, event: LogEvent): string => text + event.text()
+    let folded = 0
+    const evolve = (text: string, event: LogEvent): string => {
+      folded++
+      return text + event.text()
+    }
     await log.append('ledger', ['a', 'b'])
     const states: string[] = []
-    for (const initial of [() => 'one:', () => 'two:', () => 'one:'])
+    const one = (): string => 'one:'
+    for (const initial of [one, () => 'two:', one])
       states.push((await fold(log, 'ledger', { cache: 'text', initial, evolve })).state)
     assertEqual(states, ['one:ab', 'two:ab', 'one:ab'])
+    // The third call has used the kept state of the first.
+    assertEqual(folded, 4)
   })
 
   test('a scheduled event that is too large refuses its append in any place', async ({ log }) => {
