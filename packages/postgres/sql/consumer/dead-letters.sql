@@ -2,10 +2,21 @@
 -- consumer alone, and notes in the same commit that the letter is settled, so that none goes back twice.
 --
 -- The cursor 'dead-letter-replay' of a dead-letter topic stands behind its settled letters. The notes themselves
--- outlive that cursor. Every change of `letters` but `withdraw_letters` has the lock of the log.
+-- outlive that cursor.
+
+-- Keeps the trims of a topic apart from the calls that settle its dead letters. Those may be many, so the log's lock would
+-- stop all appends for too long. Call it before `lock_log`.
+create function goethe.lock_letters(of_topic text) returns void language sql as $$
+  select pg_advisory_xact_lock('goethe.letters'::regclass::oid::int, hashtext(of_topic))
+$$;
+
+-- Trims share that lock, because the log's lock keeps them apart from each other.
+create function goethe.share_letters(of_topic text) returns void language sql as $$
+  select pg_advisory_xact_lock_shared('goethe.letters'::regclass::oid::int, hashtext(of_topic))
+$$;
 
 -- Appends the dead letter { topic, metadata, originTopics, originIds } of a stored event, unless that is gone. The
--- rest comes from the event's row. The caller holds the lock, and sets a mark afterwards.
+-- rest comes from the event's row. The caller holds the log's lock, and sets a mark afterwards.
 create function goethe.store_letter(c goethe.cursors, event_id bigint, letter jsonb, now bigint) returns void
 language plpgsql as $$
 declare
@@ -64,7 +75,7 @@ declare
   before bigint := (select read_id from goethe.cursors where number = notes.number);
   letter goethe.letters;
 begin
-  perform goethe.lock_log();
+  perform goethe.lock_letters(notes.topics);
   update goethe.letters set is_settled = true where topic = notes.topics and id > before and id <= notes.read_id;
   -- This passes trimmed events.
   notes := goethe.read_through(notes, notes.read_id);
@@ -94,6 +105,7 @@ declare
   refused jsonb[] := '{}';
 begin
   perform goethe.lock_cursors();
+  perform goethe.lock_letters(request->>'topic');
   notes := goethe.cursor_of(notes_name);
   for letter in select * from rows from (jsonb_to_recordset(request->'letters') as (id bigint, consumer text, topics text))
     with ordinality
@@ -121,11 +133,7 @@ begin
     settled := settled || row(e.topic, e.id, e.sequence, letter.consumer, letter.topics, e.origin_topics[1], true)::goethe.letters;
   end loop;
   update goethe.cursors set wakes = wakes + 1 where number = any (owners);
-  -- A replay may line up a whole backlog again, so the lock comes only now. A letter that a trim has removed meanwhile
-  -- does not count, and a worker drops its delivery.
-  perform goethe.lock_log();
-  insert into goethe.letters select distinct * from unnest(settled) own
-    where (select true from goethe.stored_events stored where stored.id = own.id)
+  insert into goethe.letters select distinct * from unnest(settled)
     on conflict (topic, id) do update set is_settled = true;
   get diagnostics count = row_count;
   if count > 0 then
@@ -137,7 +145,7 @@ begin
 end $$;
 
 -- The replayed letters that a cursor has not handled count as failed again. The caller has the lock of all cursors.
--- They may be many, so this does not lock the log. Their replays keep trims away from them until the commit.
+-- Their replays keep trims away from them until the commit, so this needs no `lock_letters`.
 create function goethe.withdraw_letters(c goethe.cursors) returns void language plpgsql as $$
 declare
   d goethe.deliveries;

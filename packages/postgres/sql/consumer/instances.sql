@@ -41,8 +41,8 @@ begin
     narrowed_after := (goethe.position_of(c)).id;
   end if;
   if goethe.unpark_all(c) then c.wakes := c.wakes + 1; end if;
-  -- See `take_over`.
-  if c.hold and c.query is distinct from earlier then perform goethe.lock_log(); end if;
+  -- A wider query holds more; see `take_over`.
+  if c.hold and goethe.is_narrower(earlier, c.query) then perform goethe.lock_log(); end if;
 end $$;
 
 -- Adds the instance of a request. If it is the first, it replaces the queries and the orders of all earlier ones.

@@ -60,6 +60,23 @@ begin
   return d;
 end $$;
 
+-- Parks or drops the first new events of a key while they are gone or unwanted, and returns their number. After a trim
+-- or with a narrower query, that may be a whole backlog. With a turn for each, every search would pass those before it.
+create function goethe.clear_unwanted_of_key(f goethe.floors, of_key text, request jsonb, count_max int, out count int)
+language plpgsql as $$
+declare
+  d goethe.deliveries;
+  e goethe.stored_events;
+begin
+  count := 0;
+  for d in select * from goethe.news_of(f, of_key) order by rank limit count_max loop
+    select * into e from goethe.stored_events where id = d.id;
+    exit when found and goethe.matches(request->'query', e);
+    exit when goethe.clear_unwanted(d, e, request) not in ('park', 'drop');
+    count := count + 1;
+  end loop;
+end $$;
+
 -- Gives each open key after the turn `passed` one turn, until the take has { wanted } leases. These turns share
 -- their writes. A key with events only for other workers keeps its turn, so the next call must begin at the new `passed`.
 create function goethe.lease_round(c goethe.cursors, request jsonb, inout take goethe.take, inout passed bigint)
@@ -114,11 +131,12 @@ begin
         visit.size := goethe.size_of(e);
         if not found or not goethe.matches(query, e) then
           verdict := goethe.clear_unwanted(d, e, request);
-          -- The next deliveries of its lanes may have lowered a floor.
-          f := goethe.floors_of(c.number);
         end if;
       end if;
-      if verdict in ('park', 'drop') then take.cleared := take.cleared + 1;
+      if verdict in ('park', 'drop') then
+        take.cleared := take.cleared + 1 + goethe.clear_unwanted_of_key(f, k.key, request, steps_max - take.cleared - 1);
+        -- The next deliveries of their lanes may have lowered a floor.
+        f := goethe.floors_of(c.number);
       else
         if verdict = 'deliver' and goethe.must_run_alone(d, request) then
           if not goethe.begin_alone(c, request, d.id, take) then passed := passed_before; exit; end if;

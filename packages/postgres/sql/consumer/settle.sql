@@ -82,6 +82,8 @@ create function goethe.bury(inout c goethe.cursors, letters goethe.settlement[])
 declare
   s goethe.settlement;
 begin
+  -- This passes its earlier dead letters, so only the new ones are left for the search under the lock.
+  if goethe.is_several(c.topics) then c := goethe.pass_over(c, null); end if;
   perform goethe.lock_log();
   foreach s in array letters loop perform goethe.store_letter(c, s.id, s.letter, c.clock_at - c.clock_offset); end loop;
   perform goethe.mark();

@@ -3,9 +3,9 @@
 -- An event is handled if its id is at most the cursor's `read_id` and it has no row in `deliveries`. A reader moves
 -- `read_id` with each commit. A consumer moves it when it adds deliveries, so its position is before the first of them.
 --
--- Locks come in this order: the lock of all cursors, the row of one cursor, the row of one limit, the log. Work on one
--- cursor shares the first lock. The rare work on several cursors, such as a replay or a redaction, takes it alone and
--- needs no row.
+-- Locks come in this order: the lock of all cursors, the row of one cursor, the row of one limit, the dead letters of one
+-- topic, the log. Work on one cursor shares the first lock. The rare work on several cursors, such as a replay or a
+-- redaction, takes it alone and needs no row.
 
 create function goethe.is_several(topics text) returns boolean language sql immutable as $$
   select topics = '*' or starts_with(topics, '*:')
@@ -158,9 +158,10 @@ begin
     c.updated_at := goethe.now(request);
     if goethe.is_notes(c) then c := goethe.pass_letters(c); end if;
   end if;
+  -- This passes over the dropped deliveries, so it comes before `take_over` may lock the log.
+  pos := goethe.position_of(c);
   c := goethe.take_over(c, request, not jsonb_exists(request, 'to'));
   perform goethe.save_cursor(c), goethe.note_change();
-  pos := goethe.position_of(c);
   return jsonb_build_object('id', pos.id::text, 'sequence', pos.sequence, 'session', c.session);
 end $$;
 
@@ -209,15 +210,15 @@ begin
     end if;
     c.updated_at := goethe.now(request);
   end if;
-  -- This may lock the log, so it comes after the work on the backlog.
-  if session is null or c.team is not null or c.hold <> (request->'hold')::boolean then
-    c := goethe.take_over(c, request, true);
-    c.session := coalesce(session, c.session);
-  end if;
   if event_id > c.read_id then
     c.read_id := event_id;
     if not goethe.is_several(c.topics) then c.read_sequence := (request->>'sequence')::numeric; end if;
     if goethe.is_notes(c) then c := goethe.pass_letters(c); end if;
+  end if;
+  -- This may lock the log, so it comes after the work on the backlog.
+  if session is null or c.team is not null or c.hold <> (request->'hold')::boolean then
+    c := goethe.take_over(c, request, true);
+    c.session := coalesce(session, c.session);
   end if;
   perform goethe.save_cursor(c), goethe.note_change();
   return jsonb_build_object('session', c.session);

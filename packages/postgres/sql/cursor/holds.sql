@@ -1,7 +1,7 @@
 -- The events that cursors keep from trims and deletions.
 --
--- A trim needs only the lock of the log. Each change that makes a cursor hold more takes that lock too. The deliveries
--- of trimmed events stay until an instance meets them.
+-- A trim locks no cursor. So each change that makes a cursor hold more takes the lock of the log, and a replay that of its
+-- dead letters. The deliveries of trimmed events stay until an instance meets them.
 
 -- Sets or releases the { hold } of a cursor, and leaves its position and its owner. Answers whether it exists.
 create function goethe.set_hold(request jsonb) returns jsonb language plpgsql with fixed plans as $$
@@ -100,9 +100,9 @@ begin
       case when known->'query' = c.query and (known->'after')::bigint <= c.read_id then (known->'through')::bigint end);
     held_id := coalesce(
       -- The log is locked, so the search ends after some deliveries. The cursor then holds all events from there on.
-      (select id from (select d.id, d.topic, row_number() over (order by d.id) as n from goethe.deliveries d
-          where d.cursor = c.number and d.id > gone_id and d.id <= last_id and not d.is_replay order by d.id) open
-        where topic = of_topic or n = 10000 limit 1),
+      (select id from (select d.id, d.topic, d.is_replay, row_number() over (order by d.id) as n from goethe.deliveries d
+          where d.cursor = c.number and d.id > gone_id and d.id <= last_id order by d.id) open
+        where (topic = of_topic and not is_replay) or n = 10000 limit 1),
       (select e.id from goethe.find(goethe.search_in(of_topic, c.query), after, last_id, 1) e));
     continue when held_id is null or held_id > through_id;
     through_id := held_id - 1;

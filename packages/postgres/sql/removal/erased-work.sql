@@ -20,28 +20,6 @@ begin
   delete from goethe.letters where topic = of_topic;
 end $$;
 
--- `delete_cursors` runs under the log's lock. So before the last step of a deletion, this drops the deliveries of the
--- removed events from a cursor that has many. Returns whether it did.
-create function goethe.drop_gone_backlog(of_topic text, through bigint) returns boolean language plpgsql as $$
-declare
-  count_min constant int := 1000;
-  t goethe.topics := (select own from goethe.topics own where topic = of_topic);
-  c goethe.cursors;
-  ids bigint[];
-begin
-  if (goethe.topic_end(of_topic, through)).sequence - t.trimmed_sequence >= count_min then return false; end if;
-  for c in select * from goethe.cursors where name > of_topic || ':' and name < of_topic || ';' loop
-    ids := array(select id from goethe.deliveries
-      where cursor = c.number and id <= t.trimmed_id and not is_replay and lease is null);
-    continue when cardinality(ids) < count_min;
-    perform goethe.drop_deliveries(c, ids);
-    c.wakes := c.wakes + 1;
-    perform goethe.save_cursor(c), goethe.note_change();
-    return true;
-  end loop;
-  return false;
-end $$;
-
 -- Sort these by `topic` and `id`, so that the planner takes their index.
 create function goethe.valued_deliveries() returns setof goethe.deliveries language sql stable as $$
   select * from goethe.deliveries where lanes <> '{}' or limit_key not in ('', '47DEQpj8HBSa+/TImW+5JC')

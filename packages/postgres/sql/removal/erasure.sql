@@ -77,6 +77,10 @@ begin
   return goethe.erasure_state(request->>'name');
 end $$;
 
+create function goethe.has_events_after(of_topic text, after bigint) returns boolean language sql stable as $$
+  select (goethe.topic_end(of_topic, goethe.last_id())).id > after or goethe.is_topic_pending(of_topic)
+$$;
+
 -- One step of the stage 'events'. Until the last one, the topic only looks trimmed, and it takes appends.
 create function goethe.delete_events(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
@@ -89,28 +93,30 @@ declare
 begin
   if job.name is null then return goethe.erasure_state(request->>'name'); end if;
   perform goethe.lock_cursors();
-  if goethe.drop_gone_backlog(of_topic, job.through_id) then return goethe.erasure_state(job.name); end if;
-  perform goethe.lock_log();
+  perform goethe.lock_letters(of_topic);
   select * into t from goethe.topics where topic = of_topic;
   if is_caller then job.through_id := goethe.last_id(); end if;
   job.held_by := goethe.replay_holder(of_topic);
-  if job.held_by is not null then
-    job.through_id := least(job.through_id, t.trimmed_id);
-    job.stage := 'content';
-  else
-    step := goethe.next_step(t, job.through_id, job.through_id, null, null);
-    perform goethe.remove_events(t, step.end_id, now);
-    if step.is_last then
-      job.stage := 'content';
-      job.is_whole := (goethe.topic_end(of_topic, goethe.last_id())).id <= job.through_id;
-    end if;
+  if job.held_by is not null then job.through_id := least(job.through_id, t.trimmed_id); end if;
+  step := goethe.next_step(t, job.through_id, job.through_id, null, null);
+  if step.is_last then job.stage := 'content'; end if;
+  job.is_whole := step.is_last and job.held_by is null and (is_caller or not goethe.has_events_after(of_topic, job.through_id));
+  -- Their backlogs may be long, so the cursors go before the log is locked.
+  if job.is_whole then perform goethe.delete_cursors(of_topic); end if;
+  perform goethe.lock_log();
+  if is_caller and job.held_by is null then job.through_id := goethe.last_id(); end if;
+  if job.is_whole and goethe.has_events_after(of_topic, job.through_id) then
+    -- This brings the cursors back. The process repeats the step, which then keeps the topic.
+    raise 'The topic has got an event during the last step of its deletion' using errcode = 'serialization_failure';
   end if;
+  -- The topic's first event may have come only now.
+  select * into t from goethe.topics where topic = of_topic;
+  perform goethe.remove_events(t, case when job.is_whole then job.through_id else step.end_id end, now);
   if job.is_whole then
     delete from goethe.topics where topic = of_topic;
     if found then perform goethe.note_deletion(of_topic, now); end if;
     delete from goethe.early_retentions where topic = of_topic;
     delete from goethe.producers where topic = of_topic;
-    perform goethe.delete_cursors(of_topic);
     if is_caller then perform goethe.delete_waiting(of_topic); end if;
   end if;
   update goethe.erasures

@@ -24,9 +24,11 @@ begin
     where id <= through_id or sequence <= through_sequence or (excess_bytes > 0 and bytes <= excess_bytes);
 end $$;
 
+-- Call this before `trimmed_id` moves. The search begins there, so it passes no dead rows of earlier trims.
 create function goethe.forget_letters(of_topic text, through_id bigint) returns void language plpgsql as $$
 begin
-  delete from goethe.letters where topic = of_topic and id <= through_id;
+  delete from goethe.letters where topic = of_topic and id <= through_id
+    and id > (select trimmed_id from goethe.topics where topic = of_topic);
 end $$;
 
 -- Removes the events of a topic up to an id, and returns their number. The caller holds the lock.
@@ -48,10 +50,10 @@ begin
       from events, unnest(events.tags) own (tag))))
   select count(*), max(id) as id, max(sequence) as sequence, sum(size) as bytes into removed from events;
   if removed.count = 0 then return 0; end if;
+  perform goethe.forget_letters(t.topic, removed.id);
   update goethe.topics
     set trimmed_id = removed.id, trimmed_sequence = removed.sequence, trimmed_bytes = trimmed_bytes + removed.bytes
     where topic = t.topic;
-  perform goethe.forget_letters(t.topic, removed.id);
   perform goethe.note_trim(t.topic, removed.id, now);
   return removed.count;
 end $$;
@@ -100,6 +102,7 @@ declare
   removed int := 0;
   now bigint;
 begin
+  perform goethe.share_letters(request->>'topic');
   if exists (select from goethe.unprotected_consumers(request->>'topic')) then
     select * into t from goethe.topics where topic = request->>'topic';
     if found then searched_id := coalesce((goethe.requested_step(t, request)).end_id, 0); end if;

@@ -57,6 +57,18 @@ describe.skipIf(!hasPostgres)('a backlog under limitEach in PostgreSQL', () => {
     expect([await countKeys(), await problemsOf(log)]).toEqual([before ? 0 : 2500, []])
   })
 
+  test.each([
+    ['a trim', 300, undefined],
+    ['a narrower match', 1, { tags: ['region:south'] }],
+  ])('needs no turn for each job that it loses by %s', async (_, before, match) => {
+    const { log } = await openBacklog(byTenant, 300)
+    await log.trim('jobs', { before })
+    const { event } = await nextOf(log.consumer('jobs', 'worker', { limitEach: byTenant, match }))
+    const { rows } = await database.pool.query(`select last_value::int as turn from ${log.schema}.numbers`)
+    expect([event.text(), await problemsOf(log)]).toEqual(['south', []])
+    expect(rows[0].turn).toBeLessThan(30)
+  })
+
   test('keeps no hash after a redaction between those steps', async () => {
     const { log, visit, countKeys } = await openBacklog(byTenant)
     await visit(undefined)
