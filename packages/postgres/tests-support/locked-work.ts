@@ -17,10 +17,14 @@ export async function entriesUnderLock(
       return null; end $$;
     create constraint trigger note_commit after insert on ${schema}.locked initially deferred
       for each row execute function ${schema}.note_commit()`)
-  const { rows } = await pool.query(`select pg_get_functiondef('${schema}.lock_log'::regproc) as text`)
+  const { rows } = await pool.query(
+    `select pg_get_functiondef('${schema}.lock_log'::regproc) as text`,
+  )
   const note = `insert into ${schema}.locked (before) values (${entries}) on conflict do nothing;`
   await pool.query(rows[0].text.replace('begin', `begin ${note}`))
   await work()
-  const most = await pool.query(`select coalesce(max(after - before), 0) as count from ${schema}.locked`)
+  const most = await pool.query(
+    `select coalesce(max(after - before), 0) as count from ${schema}.locked`,
+  )
   return most.rows[0].count
 }

@@ -64,7 +64,9 @@ describe.skipIf(!hasPostgres)('a backlog under limitEach in PostgreSQL', () => {
     const { log } = await openBacklog(byTenant, 300)
     await log.trim('jobs', { before })
     const { event } = await nextOf(log.consumer('jobs', 'worker', { limitEach: byTenant, match }))
-    const { rows } = await database.pool.query(`select last_value::int as turn from ${log.schema}.numbers`)
+    const { rows } = await database.pool.query(
+      `select last_value::int as turn from ${log.schema}.numbers`,
+    )
     expect([event.text(), await problemsOf(log)]).toEqual(['south', []])
     expect(rows[0].turn).toBeLessThan(30)
   })

@@ -9,7 +9,10 @@ import { nextOf, patiently } from '../../tests-support/workers.js'
 const length = 100
 
 async function appendJobs(log: EventLogApi): Promise<void> {
-  await log.append('jobs', [{ type: 'first', payload: '' }, ...Array<object>(length - 1).fill({ type: 'later', payload: '' })])
+  await log.append('jobs', [
+    { type: 'first', payload: '' },
+    ...Array<object>(length - 1).fill({ type: 'later', payload: '' }),
+  ])
 }
 
 /** Turns all jobs into dead letters. */
@@ -47,7 +50,10 @@ describe.skipIf(!hasPostgres)("the log's lock", () => {
     },
     'the seek of a consumer with a hold': async (log) => {
       await appendJobs(log)
-      const worker = log.consumer('jobs', 'worker', { hold: true, limitEach: { by: 'topic', concurrency: 1 } })
+      const worker = log.consumer('jobs', 'worker', {
+        hold: true,
+        limitEach: { by: 'topic', concurrency: 1 },
+      })
       await nextOf(worker)
       await worker.close()
       return () => log.cursor('jobs', 'worker').seek('end')
@@ -65,20 +71,31 @@ describe.skipIf(!hasPostgres)("the log's lock", () => {
   test.each(Object.entries(cases))('covers no pass over the backlog for %s', async (_, prepare) => {
     const log = await database.open()
     const tables = ['deliveries', 'letters', 'key_starts']
-    expect(await entriesUnderLock(database.pool, log.schema, tables, await prepare(log))).toBeLessThan(10)
+    expect(
+      await entriesUnderLock(database.pool, log.schema, tables, await prepare(log)),
+    ).toBeLessThan(10)
     expect(await problemsOf(log)).toEqual([])
   })
 
   const untilOneWaits = () =>
-    vi.waitUntil(async () => (await database.pool.query('select from pg_locks where not granted')).rowCount, patiently)
+    vi.waitUntil(
+      async () => (await database.pool.query('select from pg_locks where not granted')).rowCount,
+      patiently,
+    )
 
   test('stays free while a trim waits for a replay, which then holds its dead letter', async () => {
     const log = await database.open()
     await bury(log)
-    const letter = { id: String((await log.seek('dead', 3))!.id), consumer: 'worker', topics: 'jobs' }
+    const letter = {
+      id: String((await log.seek('dead', 3))!.id),
+      consumer: 'worker',
+      topics: 'jobs',
+    }
     const other = database.newPool({ max: 1 })
     await other.query('begin')
-    await other.query(`select ${log.schema}.settle_letters($1)`, [{ topic: 'dead', limit: 1, letters: [letter] }])
+    await other.query(`select ${log.schema}.settle_letters($1)`, [
+      { topic: 'dead', limit: 1, letters: [letter] },
+    ])
     const trimmed = log.trim('dead', { before: 'end' })
     await untilOneWaits()
     await log.append('jobs', 'meanwhile')
@@ -89,28 +106,33 @@ describe.skipIf(!hasPostgres)("the log's lock", () => {
   test.each([
     ['its caller removes', true],
     ['another process keeps', false],
-  ])('lets an event pass the last step of a deletion, and %s it and the cursors', async (_, isCaller) => {
-    const log = await database.open()
-    const { schema } = log
-    await log.append('jobs', 'early')
-    await log.cursor('jobs', 'reader').seek('end')
-    let request = { name: 'erasure', topics: { topic: 'jobs' }, isCaller }
-    const step = async (operation: string): Promise<void> => {
-      const { rows } = await database.pool.query(`select ${schema}.${operation}($1) as state`, [request])
-      request = { ...request, ...rows[0].state }
-    }
-    await step('begin_erasure')
-    await step('pass_waiting')
-    const other = database.newPool({ max: 1 })
-    await other.query(`begin; select from ${schema}.cursors for update`)
-    const last = step('delete_events').catch((error: unknown) => error)
-    await untilOneWaits()
-    await log.append('jobs', 'late')
-    await other.query('commit')
-    expect(await last).toEqual(isCaller ? undefined : expect.objectContaining({ code: '40001' }))
-    if (!isCaller) await step('delete_events')
-    const { rows } = await database.pool.query(`select convert_from(payload, 'UTF8') as name
+  ])(
+    'lets an event pass the last step of a deletion, and %s it and the cursors',
+    async (_, isCaller) => {
+      const log = await database.open()
+      const { schema } = log
+      await log.append('jobs', 'early')
+      await log.cursor('jobs', 'reader').seek('end')
+      let request = { name: 'erasure', topics: { topic: 'jobs' }, isCaller }
+      const step = async (operation: string): Promise<void> => {
+        const { rows } = await database.pool.query(`select ${schema}.${operation}($1) as state`, [
+          request,
+        ])
+        request = { ...request, ...rows[0].state }
+      }
+      await step('begin_erasure')
+      await step('pass_waiting')
+      const other = database.newPool({ max: 1 })
+      await other.query(`begin; select from ${schema}.cursors for update`)
+      const last = step('delete_events').catch((error: unknown) => error)
+      await untilOneWaits()
+      await log.append('jobs', 'late')
+      await other.query('commit')
+      expect(await last).toEqual(isCaller ? undefined : expect.objectContaining({ code: '40001' }))
+      if (!isCaller) await step('delete_events')
+      const { rows } = await database.pool.query(`select convert_from(payload, 'UTF8') as name
       from ${schema}.stored_events union all select consumer from ${schema}.cursors`)
-    expect(rows.map(({ name }) => name)).toEqual(isCaller ? [] : ['late', 'reader'])
-  })
+      expect(rows.map(({ name }) => name)).toEqual(isCaller ? [] : ['late', 'reader'])
+    },
+  )
 })
