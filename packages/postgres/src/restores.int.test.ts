@@ -90,6 +90,20 @@ describe.skipIf(!hasPostgres)('after a restore or a move', () => {
     expect([log.id, await textsOf(log, 'jobs')]).toEqual([id, ['1', '2']])
   })
 
+  test('a running process reports data that were loaded over its first rows', async () => {
+    const { schema } = await usedLog()
+    const dump = await dumpOf(database, schema, ['--data-only'])
+    const connectionString = await newDatabase(database)
+    const pool = database.newPool({ connectionString })
+    const log = await database.open({ schema, holdScheduled: true }, pool)
+    const errors: string[] = []
+    log.on('error', ({ message }) => errors.push(message))
+    await expect(dump.restoreDespiteErrors(connectionString)).rejects.toThrow('duplicate key')
+    await pool.query(`update ${schema}.log set tidied_at = now() - interval '1 hour'`)
+    await log.appendDue()
+    await expect.poll(() => errors.join()).toContain('Truncate all its tables')
+  })
+
   test('a logical move into a schema that had another id keeps the id of the log', async () => {
     const { schema, id } = await usedLog()
     const pool = await replicate(schema)

@@ -51,6 +51,8 @@ export class Tidying {
       const hasTidied = await database.change('tidy', { answerMs: answerKeptMs })
       await this.#continueErasures()
       if (!hasTidied) return
+      // This rejects if somebody has loaded a dump over the log since its opening.
+      await database.ask('describe_log')
       for (const name of await database.ask('unsound_cursors')) {
         await database.change('repair_floors', name)
         warn(

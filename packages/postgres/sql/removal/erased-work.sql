@@ -46,10 +46,15 @@ begin
   foreach own in array coalesce(d.lanes, '{}') loop
     continue when own = any (kept);
     delete from goethe.lanes l where l.cursor = c.number and l.lane = own and l.place = d.place;
-    -- If it was not the first, it has one blocker less. Otherwise the next one has.
-    perform goethe.unblock(c.number, (select case when l.place < d.place then d.id else l.id end from goethe.lanes l
-      where l.cursor = c.number and l.lane = own order by l.place limit 1));
-    update goethe.deliveries set lanes = nullif(array_remove(lanes, own), '{}') where cursor = c.number and id = d.id;
+    -- If it was not the first, it has one blocker less. Otherwise the next one has. A search from the start of the lane
+    -- passes all rows that have left it, so `blockers` decides where it can.
+    perform goethe.unblock(c.number, case when d.blockers = cardinality(d.lanes) then d.id else (
+      select case when l.place < d.place then d.id else l.id end from goethe.lanes l
+      where l.cursor = c.number and l.lane = own
+        and l.place > case when d.blockers = 0 then d.place else -9223372036854775807 end
+      order by l.place limit 1) end);
+    update goethe.deliveries set lanes = nullif(array_remove(lanes, own), '{}') where cursor = c.number and id = d.id
+      returning * into d;
   end loop;
 end $$;
 

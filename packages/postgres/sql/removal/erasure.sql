@@ -99,8 +99,16 @@ begin
   job.held_by := goethe.replay_holder(of_topic);
   if job.held_by is not null then job.through_id := least(job.through_id, t.trimmed_id); end if;
   step := goethe.next_step(t, job.through_id, job.through_id, null, null);
-  if step.is_last then job.stage := 'content'; end if;
   job.is_whole := step.is_last and job.held_by is null and (is_caller or not goethe.has_events_after(of_topic, job.through_id));
+  -- The results of many producers go in steps of their own.
+  if job.is_whole and exists (select from goethe.producers
+    where topic = of_topic and at >= 0 and at <= job.began_at order by at offset 1000)
+  then
+    perform goethe.lock_log();
+    perform goethe.forget_producers(of_topic, job.began_at + 1);
+    return goethe.erasure_state(job.name);
+  end if;
+  if step.is_last then job.stage := 'content'; end if;
   -- Their backlogs may be long, so the cursors go before the log is locked.
   if job.is_whole then perform goethe.delete_cursors(of_topic); end if;
   perform goethe.lock_log();
@@ -116,7 +124,9 @@ begin
     delete from goethe.topics where topic = of_topic;
     if found then perform goethe.note_deletion(of_topic, now); end if;
     delete from goethe.early_retentions where topic = of_topic;
-    delete from goethe.producers where topic = of_topic;
+    -- The primary key would lead to each row that the earlier steps have deleted.
+    delete from goethe.producers where ctid = any (array(
+      select ctid from goethe.producers where topic = of_topic and at >= 0 order by at));
     if is_caller then perform goethe.delete_waiting(of_topic); end if;
   end if;
   update goethe.erasures

@@ -46,7 +46,7 @@ describe.skipIf(!hasPostgres)("the log's lock", () => {
     'a trim of dead letters after a long one': async (log) => {
       await bury(log)
       await log.trim('dead', { before: length })
-      return () => log.trim('dead', { before: 'end' })
+      return () => log.trim('dead', { before: length + 1 })
     },
     'the seek of a consumer with a hold': async (log) => {
       await appendJobs(log)
@@ -63,7 +63,7 @@ describe.skipIf(!hasPostgres)("the log's lock", () => {
       await log.replayDeadLetters('dead')
       // Otherwise the deletion would redact these in a bounded step, which this backlog is too short to tell apart.
       await log.cursor('dead', 'dead-letter-replay').delete()
-      await log.trim('dead', { before: 'end' })
+      await log.trim('dead', { before: length + 1 })
       return () => log.deleteTopic('jobs')
     },
   }
@@ -75,6 +75,83 @@ describe.skipIf(!hasPostgres)("the log's lock", () => {
       await entriesUnderLock(database.pool, log.schema, tables, await prepare(log)),
     ).toBeLessThan(10)
     expect(await problemsOf(log)).toEqual([])
+  })
+
+  test('covers a bounded number of producers in each step of a deletion', async () => {
+    const log = await database.open()
+    const { schema } = log
+    await log.append('jobs', 'x', { producer: { id: 'first', sequence: 1 } })
+    await database.pool.query(`
+      insert into ${schema}.producers select topic, n, sequence, first_id, first_sequence, count, at
+        from ${schema}.producers, generate_series(1, 5000) n`)
+    const deletion = () => log.deleteTopic('jobs')
+    expect(await entriesUnderLock(database.pool, schema, ['producers'], deletion)).toBeLessThan(
+      4000,
+    )
+    expect((await database.pool.query(`select from ${schema}.producers`)).rowCount).toBe(0)
+    expect(await log.topics()).toEqual([])
+  })
+
+  test.each([
+    ['waits', false],
+    ['runs', true],
+  ])('covers a few entries for each redacted job of a lane whose first job %s', async (_, runs) => {
+    const log = await database.open()
+    const tags = ['customer:4']
+    await log.append(
+      'jobs',
+      Array.from({ length }, () => ({ tags, payload: 'x' })),
+    )
+    // On its way to this job, the worker lines up all others.
+    await log.append('jobs', 'last')
+    const worker = log.consumer('jobs', 'worker', { orderBy: 'customer' })
+    await nextOf(worker)
+    await nextOf(worker)
+    if (!runs) await worker.close()
+    const redaction = () => log.redact('jobs', { match: { tags }, reason: 'asked' })
+    const entries = await entriesUnderLock(database.pool, log.schema, ['lanes'], redaction)
+    expect(entries).toBeLessThan(3 * length)
+    const blocked = await database.pool.query(
+      `select from ${log.schema}.deliveries where blockers <> 0`,
+    )
+    expect([blocked.rowCount, await problemsOf(log)]).toEqual([0, []])
+  })
+
+  test('covers a bounded number of replays when a trim looks for a hold', async () => {
+    const log = await database.open()
+    const { schema } = log
+    await log.append('jobs', 'x')
+    await log.cursor('jobs', 'worker', { hold: true }).seek('end')
+    const { id } = (await log.seek('jobs', 1))!
+    await database.pool.query(`
+      update ${schema}.topics set first_id = 1;
+      insert into ${schema}.deliveries (cursor, id, topic, sequence, is_replay, rank)
+        select number, ${id} - n, 'dead', n, true, n from ${schema}.cursors, generate_series(1, 12000) n`)
+    const trim = () => log.trim('jobs', { before: 2 })
+    expect(await entriesUnderLock(database.pool, schema, ['deliveries'], trim)).toBeLessThan(11_000)
+  })
+
+  test.each([
+    ['stays free for a narrower', ['first'], 0],
+    ['is taken for a wider', ['first', 'later', 'last'], 1],
+  ])('%s query of a consumer with a hold', async (_, types, lockCount) => {
+    const log = await database.open()
+    const { schema } = log
+    await appendJobs(log)
+    const worker = log.consumer('jobs', 'worker', {
+      hold: true,
+      match: { types: ['first', 'later'] },
+    })
+    await nextOf(worker)
+    const other = database.newPool({ max: 1 })
+    await other.query(`begin; select from ${schema}.cursors for update`)
+    await other.query(`update ${schema}.instances set query = $1`, [JSON.stringify([{ types }])])
+    await other.query(`select ${schema}.gather_queries(c) from ${schema}.cursors c`)
+    const locks = await other.query(
+      `select from pg_locks where pid = pg_backend_pid() and classid = '${schema}.log'::regclass`,
+    )
+    await other.query('rollback')
+    expect(locks.rowCount).toBe(lockCount)
   })
 
   const untilOneWaits = () =>
@@ -96,7 +173,7 @@ describe.skipIf(!hasPostgres)("the log's lock", () => {
     await other.query(`select ${log.schema}.settle_letters($1)`, [
       { topic: 'dead', limit: 1, letters: [letter] },
     ])
-    const trimmed = log.trim('dead', { before: 'end' })
+    const trimmed = log.trim('dead', { before: length + 1 })
     await untilOneWaits()
     await log.append('jobs', 'meanwhile')
     await other.query('commit')
