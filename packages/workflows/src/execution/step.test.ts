@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
 import { Gate, fail, minute, setUp } from '../../tests-support/set-up.js'
 
@@ -81,4 +81,21 @@ test("failed attempts do not count for a run's size, and the result of a child c
     },
   })
   expect(await flows.run('job', 'r')).toBe(true)
+})
+
+test.each([
+  [new ReferenceError('printer is not defined'), 1],
+  [new TypeError('printer.print is not a function'), 1],
+  [new TypeError('fetch failed', { cause: new Error('refused') }), 0],
+  [new Error('busy'), 0],
+])('the retries after %s give %i warnings', async (error, count) => {
+  const warned = vi.spyOn(console, 'warn').mockReturnValue()
+  onTestFinished(() => warned.mockRestore())
+  const { flows } = await (
+    await setUp(inMemory)
+  ).deploy({ job: (run) => run.step('call', () => Promise.reject(error), { retryDelayMs: 0 }) })
+  for (const id of ['a', 'b']) await expect(flows.run('job', id)).rejects.toThrow(error.message)
+  expect(warned.mock.calls.flat()).toEqual(
+    Array(count).fill(expect.stringContaining(String(error))),
+  )
 })

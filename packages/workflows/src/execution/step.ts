@@ -1,7 +1,7 @@
 import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/contract'
-import { isPermanent } from '@goethe/core/internal'
+import { isPermanent, warn } from '@goethe/core/internal'
 import { checkFunction } from '../checks.js'
-import { storedError } from '../errors.js'
+import { type StoredError, storedError } from '../errors.js'
 import { done, retrying } from '../journal/changes.js'
 import { attemptsMax, foreverMs } from '../limits.js'
 import type { Step, StepOptions } from '../run-api.js'
@@ -10,7 +10,7 @@ import type { Operation, Settings } from './operation.js'
 import { valueFor } from '../journal/run-value.js'
 
 export function step(
-  { onError }: Settings,
+  { catalog, onError }: Settings,
   call: (step: Step) => unknown,
   options: StepOptions = {},
 ): Operation {
@@ -47,6 +47,13 @@ export function step(
       if (isPermanent(result) || attempt >= maxAttempts) {
         return done(writer.state, { kind: 'step', ...facts, error })
       }
+      if (looksLikeBug(error)) {
+        warn(
+          'GOETHE_BUG_IN_STEP',
+          `Step '${name}' of run '${writer.state.id}' will be retried, but probably has a bug: ${error.name}: ${error.message}. Correct its code; describe(id) of the workflows shows the stack`,
+          { scope: catalog, subject: `${writer.state.started!.data!.workflow} ${error.message}` },
+        )
+      }
       return retrying(writer.state.id, {
         ...facts,
         error,
@@ -54,6 +61,11 @@ export function step(
       })
     },
   }
+}
+
+/** Retries would hide such an error, perhaps for hours. The `TypeError` of a failed `fetch` has a cause. */
+function looksLikeBug({ name, cause }: StoredError): boolean {
+  return name === 'ReferenceError' || (name === 'TypeError' && cause === undefined)
 }
 
 function checkRetries(

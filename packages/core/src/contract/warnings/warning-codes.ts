@@ -32,6 +32,7 @@ export type WarningCode =
   | 'GOETHE_NEWER_EVENT'
   // Workflows
   | 'GOETHE_RUN_ID_TAKEN'
+  | 'GOETHE_BUG_IN_STEP'
   | 'GOETHE_NOT_AWAITED'
   | 'GOETHE_WAIT_SHARED'
   | 'GOETHE_REUSED_RUN_ERASED'
