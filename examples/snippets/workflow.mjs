@@ -1,12 +1,10 @@
 // @ts-nocheck
-import { EventLog } from 'goethe/core'
-import { MemoryLevel } from 'memory-level'
-
-const log = await EventLog.open(new MemoryLevel())
-const printer = { print: async (seat) => `Ticket for ${seat}` }
-
 //#region
+import { openLog } from 'goethe'
 import { workflows } from 'goethe/workflows'
+
+const log = await openLog('./tickets')
+const printer = { print: async (seat) => `Ticket for ${seat}` } // stands for another service
 
 async function fulfil(run, { order, seat }) {
   const tags = [`order:${order}`, `seat:${seat}`]
@@ -37,7 +35,6 @@ const worker = await flows.work()
 await flows.start('fulfil', 'fulfil-17', { order: 17, seat: '12A' })
 await log.append('payments', { type: 'Paid', tags: ['order:17'] })
 console.log(await flows.result('fulfil-17')) //=> Ticket for 12A
-//#endregion
-
 await worker.close()
 await log.close()
+//#endregion
