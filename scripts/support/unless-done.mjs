@@ -21,11 +21,13 @@ export const unchanged = 'nothing has changed'
  */
 export async function unlessDone(name, inputs, outputs, stampFolder, work) {
   if (isDone(name, inputs, outputs, stampFolder)) return unchanged
+  // The work may miss a file that is saved while it runs, so such a file must count as changed.
+  const hash = hashOf(inputs)
   await work()
   const missing = outputs.find((path) => !existsSync(path))
   if (missing !== undefined) throw new Error(`${name} has ended without writing ${missing}`)
   mkdirSync(stampFolder, { recursive: true })
-  writeFileSync(stampOf(name, stampFolder), fingerprint(inputs, outputs))
+  writeFileSync(stampOf(name, stampFolder), fingerprint(hash, outputs))
   return ''
 }
 
@@ -39,7 +41,7 @@ export async function unlessDone(name, inputs, outputs, stampFolder, work) {
  */
 export function isDone(name, inputs, outputs, stampFolder) {
   const stamp = stampOf(name, stampFolder)
-  return existsSync(stamp) && readFileSync(stamp, 'utf8') === fingerprint(inputs, outputs)
+  return existsSync(stamp) && readFileSync(stamp, 'utf8') === fingerprint(hashOf(inputs), outputs)
 }
 
 /**
@@ -68,11 +70,8 @@ export function filesIn(folder) {
     .sort()
 }
 
-/**
- * @param {string[]} inputs
- * @param {string[]} outputs
- */
-function fingerprint(inputs, outputs) {
+/** @param {string[]} inputs */
+function hashOf(inputs) {
   const hash = createHash('sha256')
   // Native libraries depend on the platform, but not on the version of Node.js. So the version is
   // left out: otherwise `npm test` would install and build again for its tests on the other
@@ -82,6 +81,14 @@ function fingerprint(inputs, outputs) {
     const content = readFileSync(path)
     hash.update(`${path} ${content.length}\n`).update(content)
   }
+  return hash
+}
+
+/**
+ * @param {import('node:crypto').Hash} hash the hash of the inputs
+ * @param {string[]} outputs
+ */
+function fingerprint(hash, outputs) {
   for (const path of outputs) {
     hash.update(`${path} ${statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 'missing'}\n`)
   }

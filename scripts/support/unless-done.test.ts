@@ -38,6 +38,13 @@ describe('unlessDone', () => {
     expect(runs).toBe(2)
   })
 
+  test('works again if an input has changed during the work', async () => {
+    writeFileSync(input, 'two')
+    await unlessDone('work', [input], [output], folder, async () => writeFileSync(input, 'three'))
+    await work()
+    expect(runs).toBe(2)
+  })
+
   test('works again if an output is missing', async () => {
     rmSync(output)
     await work()
