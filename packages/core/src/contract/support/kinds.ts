@@ -26,7 +26,8 @@ export function isSet(value: unknown): value is Set<unknown> {
 
 /** It runs for each event of a fold, so it reads the tag without building a text. */
 export function isPromise(value: unknown): value is Promise<unknown> {
-  return (value as Partial<Promise<unknown>> | null | undefined)?.[Symbol.toStringTag] === 'Promise'
+  if (typeof value !== 'object' || value === null) return false
+  return (value as Partial<Promise<unknown>>)[Symbol.toStringTag] === 'Promise'
 }
 
 function hasTag(value: unknown, tag: string): boolean {
