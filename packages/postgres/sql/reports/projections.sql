@@ -15,7 +15,7 @@ begin
 end $$;
 
 -- Notes whether the { instance } of the projection { key } runs. It does for { silenceMs } after a report.
-create function goethe.note_projection_instance(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+create function goethe.store_projection_instance(request jsonb) returns void language plpgsql as $$
 declare
   now bigint := goethe.now(request);
 begin
@@ -29,6 +29,14 @@ begin
   delete from goethe.projection_instances i where i.key = request->>'key' and i.instance = any (array(
     select s.instance from goethe.projection_instances s
     where s.key = request->>'key' and s.runs_until <= now for update skip locked));
+end $$;
+
+-- Stores a heartbeat or a stop. A heartbeat does not wait for the disk, so that several share one flush. If a crash
+-- loses it, the next one replaces it.
+create function goethe.note_projection_instance(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+begin
+  if (request->'isRunning')::boolean then set local synchronous_commit = off; end if;
+  perform goethe.store_projection_instance(request);
   return null;
 end $$;
 
@@ -45,7 +53,7 @@ begin
   end if;
   select * into former from goethe.projections p where p.key = given.key for update;
   if not found and (select count(*) from goethe.projections) >= (request->>'countMax')::int then return 'false'; end if;
-  if jsonb_exists(request, 'instance') then perform goethe.note_projection_instance(request); end if;
+  if jsonb_exists(request, 'instance') then perform goethe.store_projection_instance(request); end if;
   given.has_heartbeats := jsonb_exists(request, 'instance') and former.has_heartbeats is not false;
 
   -- While an update runs two versions, the lower one reports only after a silence.

@@ -37,6 +37,24 @@ describe.skipIf(!hasPostgres)('projections in PostgreSQL', () => {
     ])
   })
 
+  test('a report and a stop wait for the disk, but a heartbeat does not', async () => {
+    const log = await database.open()
+    const { schema } = log
+    await database.pool.query(`
+      create table ${schema}.seen (number serial, setting text);
+      create function ${schema}.see() returns trigger language plpgsql as $$ begin
+        insert into ${schema}.seen (setting) values (current_setting('synchronous_commit')); return null; end $$;
+      create constraint trigger see after insert or update or delete on ${schema}.projection_instances
+        initially deferred for each row execute function ${schema}.see()`)
+    const report = (isRunning: boolean, isHeartbeat: boolean) =>
+      log.reportProjection('a', 'totals', { ...ok, instance: { id: 'x', isRunning, isHeartbeat } })
+    await report(true, false)
+    await report(true, true)
+    await report(false, true)
+    const { rows } = await database.pool.query(`select setting from ${schema}.seen order by number`)
+    expect(rows).toEqual([{ setting: 'on' }, { setting: 'off' }, { setting: 'on' }])
+  })
+
   test('a report keeps texts that PostgreSQL refuses', async () => {
     const log = await database.open()
     const text = 'a\0\ud800'
