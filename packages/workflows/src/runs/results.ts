@@ -17,12 +17,18 @@ interface Request {
   readonly startId?: bigint | undefined
 }
 
+interface LiveReader {
+  readonly ends: EventReader
+  /** The reader has yet to report all ends after this id. */
+  position: bigint
+}
+
 export class Results {
   /** The workers that report their ends to this object directly. */
   localWorkers = 0
   readonly #journal: Journal
   readonly #callers = new Map<string, Set<Caller>>()
-  #reader: Promise<EventReader> | undefined
+  #reader: Promise<LiveReader> | undefined
 
   constructor(journal: Journal) {
     this.#journal = journal
@@ -70,19 +76,24 @@ export class Results {
         (startId === undefined ? await look() : undefined) ?? (await caller.end(localResultMs))
       if (end !== undefined) return end
     }
-    await (this.#reader ??= this.#startReading())
-    return (await look()) ?? (await caller.end())!
+    const { position } = await (this.#reader ??= this.#startReading())
+    const mayHaveMissedEnd = startId === undefined || position > startId
+    return (mayHaveMissedEnd ? await look() : undefined) ?? (await caller.end())!
   }
 
-  #startReading(): Promise<EventReader> {
+  #startReading(): Promise<LiveReader> {
     const { log, topic } = this.#journal
     const opening = log.seek(topic, 'end', { consistency: 'linearizable' }).then((last) => {
       const from = { after: last?.id ?? 0n }
-      return this.#journal.read({ match: { types: endTypes }, from, follow: true })
+      const ends = this.#journal.read({ match: { types: endTypes }, from, follow: true })
+      return { ends, position: from.after }
     })
     opening
       .then(async (reader) => {
-        for await (const event of reader) this.report(runIdOf(event)!, entryOf(event) as End)
+        for await (const event of reader.ends) {
+          reader.position = event.id
+          this.report(runIdOf(event)!, entryOf(event) as End)
+        }
       })
       .catch((error: unknown) => {
         if (this.#reader !== opening) return
@@ -95,7 +106,7 @@ export class Results {
 
   #stopReading(): void {
     // No caller is left who could hear of an error.
-    this.#reader?.then((reader) => reader.close()).catch(() => undefined)
+    this.#reader?.then(({ ends }) => ends.close()).catch(() => undefined)
     this.#reader = undefined
   }
 }
