@@ -124,6 +124,8 @@ declare
   event_count int;
   first_id bigint;
   first_sequence bigint;
+  last_topic text;
+  head record;
   ranges jsonb[];
   outcome jsonb;
   outcomes jsonb[] := '{}';
@@ -161,7 +163,12 @@ begin
         first_sequence := 0;
       else
         first_id := greatest(last_id + 1, coalesce(p.time, now));
-        first_sequence := goethe.store(p.topic, first_id, p.events, payloads, p.shift);
+        -- The appends of a call often go to one topic, and under the lock only this loop moves its end.
+        if p.topic is distinct from last_topic then head := goethe.topic_end(p.topic, first_id); end if;
+        first_sequence := head.sequence + 1;
+        head.bytes := goethe.store_after(head.sequence, head.bytes, p.topic, first_id, p.events, payloads, p.shift);
+        head.sequence := head.sequence + event_count;
+        last_topic := p.topic;
         last_id := first_id + event_count - 1;
       end if;
       if p.producer is not null then

@@ -66,21 +66,29 @@ language plpgsql as $$
 declare
   before record := goethe.topic_end(to_topic, first_id);
 begin
-  if before.sequence = 0 then
+  perform goethe.store_after(before.sequence, before.bytes, to_topic, first_id, events, payloads, shift);
+  return before.sequence + 1;
+end $$;
+
+-- Does that for a caller that knows the end of the topic. Returns the `topic_bytes` of the last event.
+create function goethe.store_after(end_sequence bigint, end_bytes bigint,
+  to_topic text, first_id bigint, events jsonb, payloads bytea, shift int) returns bigint language plpgsql as $$
+begin
+  if end_sequence = 0 then
     insert into goethe.topics (topic, first_id, retention)
       values (to_topic, first_id, (select r.retention from goethe.early_retentions r where r.topic = to_topic));
   end if;
   with stored as (
     insert into goethe.stored_events
       (id, sequence, topic_bytes, topic, type, tags, metadata, payload, origin_topics, origin_ids)
-    select first_id + n - 1, before.sequence + n, before.bytes + (e->3)::int + (e->4)::int,
+    select first_id + n - 1, end_sequence + n, end_bytes + (e->3)::int + (e->4)::int,
       to_topic, e->>0, string_to_array(e->>1, E'\t'), e->>2,
       substr(payloads, shift + (e->3)::int + 1, (e->4)::int),
       string_to_array(e->>5, E'\t'), string_to_array(e->>6, E'\t')::bigint[]
     from jsonb_array_elements(events) with ordinality as list (e, n)
     returning id, goethe.indexed_tags(tags, origin_topics) as tags)
   insert into goethe.tags select unnest(tags), id from stored;
-  return before.sequence + 1;
+  return end_bytes + (events->(-1)->3)::int + (events->(-1)->4)::int;
 end $$;
 
 -- All that a process needs of an event, except its payload, as one line. No field can contain a tab or a newline.
