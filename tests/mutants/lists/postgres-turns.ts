@@ -103,6 +103,15 @@ export const mutants: Mutant[] = [
     title: 'gives tenants their turns',
   },
   {
+    name: 'a tenant in PostgreSQL counts as full while it has a free slot',
+    ...keys,
+    promise: turns.promise,
+    before: 'coalesce(free_slots = 1, false)',
+    after: 'true',
+    tests: [`${source}/consumer/limit-each-backlog.int.test.ts`],
+    title: 'many tenants in turn',
+  },
+  {
     name: 'a tenant in PostgreSQL stays full after a lease has run out',
     ...keys,
     promise: turns.promise,

@@ -172,6 +172,46 @@ begin
   perform goethe.lower_floors(c.number, delayed_key_from => (select min(due_at) from unnest(visited)));
 end $$;
 
+-- Does the same without a loop in the usual case: each of the next keys has room, no retry, and a new event that exists,
+-- matches and fits into the take. Otherwise it changes nothing, and `is_usual` is false.
+create function goethe.lease_usual_round(c goethe.cursors, request jsonb,
+  inout take goethe.take, inout passed bigint, out is_usual boolean) language plpgsql as $$
+declare
+  -- This bounds the work that an unusual key wastes.
+  keys_max constant int := 128;
+  query jsonb := request->'query';
+  lacking int := least((request->>'wanted')::int, (request->>'stepsMax')::int) - cardinality(take.ids);
+  f goethe.floors := goethe.floors_of(c.number);
+  first_turn bigint := greatest(passed + 1, f.open_key_from);
+  turns record;
+begin
+  select array_agg(k.row_id) as row_ids, array_agg(k.key) as keys, array_agg(d.id) as ids, max(k.turn) as last,
+      array_agg(d.has_next) as have_next, array_agg(room.free_slots) as free_slots, take.bytes + sum(e.size) as bytes,
+      every(room.slots > 0 and e.size is not null and d.attempts = 0
+        and (select id from goethe.retries_of(f, k.key) order by ready_at, rank limit 1) is null) as are_usual
+    into turns
+    from (select ctid as row_id, key, turn from goethe.limited_keys
+        where cursor = c.number and due_at is null and not is_full and turn >= first_turn
+        order by turn limit least(lacking, keys_max)) k
+      cross join goethe.key_room(c.key_limits, f, k.key, c.clock_at) room
+      left join lateral (select id, attempts, lead(id) over (order by rank) is not null as has_next
+        from goethe.news_of(f, k.key) order by rank limit 1) d on true
+      left join lateral (select octet_length(payload) + coalesce(octet_length(metadata), 0) as size
+        from goethe.stored_events stored where id = d.id and (query is null or goethe.matches(query, stored)) offset 0) e on true;
+  is_usual := turns.ids is null or (turns.are_usual and turns.bytes < (request->>'bytesMax')::int);
+  if turns.ids is null or not is_usual then return; end if;
+  passed := turns.last;
+  take.ids := take.ids || turns.ids;
+  take.bytes := turns.bytes;
+  take.is_full := cardinality(turns.ids) = lacking;
+  perform goethe.store_leases(c, request, turns.ids, turns.ids, '{}', take.ids);
+  perform goethe.note_starts(c, turns.keys, turns.ids);
+  delete from goethe.limited_keys where ctid = any (turns.row_ids);
+  insert into goethe.limited_keys (cursor, key, is_full)
+    select c.number, key, coalesce(free_slots = 1, false)
+    from unnest(turns.keys, turns.free_slots, turns.have_next) own (key, free_slots, has_next) where has_next;
+end $$;
+
 -- Counts the starts of these deliveries for the rates of their keys, if there is a rate. No key may come twice.
 create function goethe.note_starts(c goethe.cursors, keys text[], ids bigint[]) returns void language plpgsql as $$
 declare
@@ -192,7 +232,10 @@ declare
   steps_max int := request->>'stepsMax';
   earlier_due bigint := goethe.next_key_due(c);
   step record := goethe.read_on(c, steps_max, mark);
+  usual record;
   passed bigint := 0;
+  passed_before bigint;
+  is_usual boolean := not goethe.stays_alone(c, request);
 begin
   c := step.c;
   has_read := step.count > 0;
@@ -203,10 +246,19 @@ begin
       where cursor = c.number and due_at between earlier_due and c.clock_at order by due_at limit steps_max));
   end if;
   while not take.is_full and (request->>'wanted')::int > 0 loop
-    step := goethe.lease_round(c, request, take, passed);
-    take := step.take;
-    exit when step.passed = passed;
-    passed := step.passed;
+    passed_before := passed;
+    if is_usual then
+      usual := goethe.lease_usual_round(c, request, take, passed);
+      take := usual.take;
+      passed := usual.passed;
+      is_usual := usual.is_usual;
+    end if;
+    if not is_usual then
+      step := goethe.lease_round(c, request, take, passed);
+      take := step.take;
+      passed := step.passed;
+    end if;
+    exit when passed = passed_before;
   end loop;
   -- The timers of the workers that wait must hear of an earlier time.
   if goethe.next_key_due(c) < coalesce(earlier_due, 9223372036854775807) then c.wakes := c.wakes + 1; end if;

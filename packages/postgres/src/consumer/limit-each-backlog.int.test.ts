@@ -12,17 +12,21 @@ describe.skipIf(!hasPostgres)('a backlog under limitEach in PostgreSQL', () => {
   const count = async (rows: string): Promise<number> =>
     (await database.pool.query(`select count(*)::int from ${rows}`)).rows[0].count
 
+  function callerOf(schema: string) {
+    const name = { topics: 'jobs', consumer: 'worker', silenceMs: 1e6, stepsMax: 1000 }
+    return async (operation: string, request: object): Promise<any> => {
+      const text = `select ${schema}.${operation}($1) as answer`
+      return (await database.pool.query(text, [{ ...name, ...request }])).rows[0].answer
+    }
+  }
+
   /** A consumer without workers has read all jobs of one tenant. Only the last job is of another region. */
   async function openBacklog(limitEach: object | undefined, length = 2500) {
     const log = await database.open()
     const job = { payload: 'north', tags: ['tenant:a', 'region:north'] }
     await log.append('jobs', Array<object>(length - 1).fill(job))
     await log.append('jobs', { payload: 'south', tags: ['tenant:a', 'region:south'] })
-    const name = { topics: 'jobs', consumer: 'worker', silenceMs: 1e6, stepsMax: 1000 }
-    const call = async (operation: string, request: object): Promise<any> => {
-      const text = `select ${log.schema}.${operation}($1) as answer`
-      return (await database.pool.query(text, [{ ...name, ...request }])).rows[0].answer
-    }
+    const call = callerOf(log.schema)
     const first = { instance: 'first', limitEach }
     const { team } = await call('join_consumer', { ...first, from: { id: 0 } })
     const nothing = { team, wanted: 0, ahead: 0, settlements: [], call: 1 }
@@ -69,6 +73,27 @@ describe.skipIf(!hasPostgres)('a backlog under limitEach in PostgreSQL', () => {
     )
     expect([event.text(), await problemsOf(log)]).toEqual(['south', []])
     expect(rows[0].turn).toBeLessThan(30)
+  })
+
+  test.each([
+    ['all are full', { wanted: 1000, bytesMax: 1e6 }, 300],
+    ['it has what it wants', { wanted: 200, bytesMax: 1e6 }, 200],
+    ['it has enough bytes', { wanted: 1000, bytesMax: 140 }, 140],
+  ])('gives one call the jobs of many tenants in turn, until %s', async (_, demand, length) => {
+    const log = await database.open()
+    const jobOf = (_: unknown, index: number) => ({ payload: 'x', tags: [`tenant:${index % 150}`] })
+    await log.append('jobs', Array.from({ length: 450 }, jobOf))
+    const call = callerOf(log.schema)
+    const worker = { instance: 'first', limitEach: { ...byTenant, concurrency: 2 } }
+    const { team } = await call('join_consumer', { ...worker, from: { id: 0 } })
+    const request = { team, ahead: 0, settlements: [], call: 1, lease: 'lease', timeoutMs: 1e6 }
+    const consume = async (): Promise<number[]> => {
+      const { lines } = await call('consume', { ...worker, ...request, ...demand })
+      return lines.split('\n').map((line: string) => Number(line.split('\t')[1]))
+    }
+    const sequences = Array.from({ length }, (_, index) => index + 1)
+    const [first, repeated] = [await consume(), await consume()]
+    expect([first, repeated, await problemsOf(log)]).toEqual([sequences, sequences, []])
   })
 
   test('keeps no hash after a redaction between those steps', async () => {
