@@ -75,6 +75,16 @@ describe.skipIf(!hasPostgres)('limitEach in PostgreSQL', () => {
     expect(await finish(consumer, 5)).toBe('b2 a1 a3 a2 a4')
   })
 
+  test('gives tenants their turns if they have only retries', async () => {
+    const log = await database.open()
+    await log.append('jobs', jobs('a1 a2 b1 b2'))
+    const consumer = log.consumer('jobs', 'worker', { limitEach: { ...one, concurrency: 9 } })
+    const held: Delivery[] = []
+    while (held.length < 4) held.push(await nextOf(consumer))
+    for (const { nack } of held) await nack()
+    expect(await finish(consumer, 4)).toBe('a1 b1 a2 b2')
+  })
+
   test('holds for a worker without the option, until the last one with it has left', async () => {
     const log = await database.open()
     await log.append('jobs', jobs('a1 a2 a3 b1'))
