@@ -6,6 +6,15 @@ const processes = 'packages/postgres/src/transfer/processes.int.test.ts'
 
 export const mutants: Mutant[] = [
   {
+    name: 'an imported retry in PostgreSQL waits for a clock that was set back',
+    promise: 'Every job gets its turn',
+    file: 'packages/postgres/sql/transfer/import.sql',
+    before: 'coalesce(c.reported_losses, 0), c.updated_at)',
+    after: 'coalesce(c.reported_losses, 0), 0)',
+    tests: [move],
+    title: 'clock is set back',
+  },
+  {
     name: 'an incomplete import in PostgreSQL lets other processes write',
     promise: 'Acknowledged events are stored',
     file: 'packages/postgres/sql/read/history.sql',

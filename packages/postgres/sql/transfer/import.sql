@@ -318,11 +318,12 @@ begin
       c.read_id := pos.id;
       c.read_sequence := pos.sequence;
     end if;
+    -- With `clock_at`, a retry waits no longer than its delay, even if the server's clock is behind that of the export.
     insert into goethe.cursors
       (topics, consumer, read_id, read_sequence, updated_at, hold, start_id, last_use, sources, kept_end, is_paused,
-        reported_losses)
+        reported_losses, clock_at)
       values (c.topics, c.consumer, c.read_id, c.read_sequence, c.updated_at, c.hold, c.start_id, c.last_use, c.sources,
-        c.kept_end, c.is_paused, coalesce(c.reported_losses, 0))
+        c.kept_end, c.is_paused, coalesce(c.reported_losses, 0), c.updated_at)
       returning number into c.number;
     insert into goethe.losses select c.number, (given->'loss'->>'count')::bigint, (given->'loss'->>'at')::bigint
       where jsonb_exists(given, 'loss');

@@ -118,6 +118,24 @@ describe.skipIf(!hasPostgres)('a move', () => {
   test.each([
     ['directory', 'postgres'],
     ['postgres', 'directory'],
+    ['postgres', 'postgres'],
+  ])('from %s to %s delays no retry if the clock is set back', async (home, away) => {
+    const [{ log }, { log: copy, clock }] = [await open(home), await open(away)]
+    for (const n of [1, 2]) await log.append('jobs', { data: { n } })
+    await work(log, ['jobs', 'worker'], 1, { retried: [1] })
+    await move(log, copy)
+    clock.set(clock.now() - BigInt(5 * hourMs) * 1_000_000n)
+    await using worker = copy.consumer('jobs', 'worker')
+    await (await nextOf(worker)).ack()
+    const [retry] = (await copy.describeConsumer('jobs', 'worker')).delayed
+    expect(retry!.nextAttemptAt.getTime() - Number(clock.now() / 1_000_000n)).toBe(hourMs + 1)
+    clock.advance(hourMs + 1)
+    expect((await nextOf(worker)).event.data).toEqual({ n: 1 })
+  })
+
+  test.each([
+    ['directory', 'postgres'],
+    ['postgres', 'directory'],
   ])('from %s to %s gives no attempt to a postponed or waiting job', async (home, away) => {
     const [first, second] = [await open(home), await open(away)]
     const jobs = ['a', 'a', 'b'].map((lane, n) => ({ tags: [`lane:${lane}`], data: { n } }))
