@@ -99,8 +99,8 @@ export class Link implements PostgresPool {
       if (line.awaited !== undefined) this.#unanswered.add(line.awaited.values)
       await last
       const client = await borrowed
-      if (isExport && this.#isDead) await client?.query('rollback')
-      client?.release(this.#cut.has(client) || (destroy && hasBegun))
+      const leavesTransaction = hasBegun && (destroy || (isExport && this.#isDead))
+      client?.release(this.#cut.has(client) || leavesTransaction)
     }
     return {
       query: (text, values) => {
