@@ -4,6 +4,7 @@ import { postgresStore } from '../../../projections/src/index.js'
 import { countedClients, newPool } from '../../tests-support/connections.js'
 import { patient } from '../../tests-support/deadlines.js'
 import { Pgbouncer, hasPgbouncer } from '../../tests-support/pgbouncer.js'
+import { untilInTime } from '../../tests-support/short-deadlines.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { probeMsMax } from '../limits.js'
 
@@ -18,7 +19,7 @@ describe.skipIf(!hasPgbouncer)('behind a pgbouncer that lets its clients wait', 
     return client
   }
 
-  /** From here on, time passes only in `pass`. The log can close only after `resume`, so checks before that are soft. */
+  /** Until `resume`, time passes only in `pass` and the log cannot close. So the checks before that are soft. */
   async function openStalled(how: 'paused' | 'saturated', deadlineMs: number) {
     const pgbouncer = await Pgbouncer.start(database.server, 'postgres')
     const admin = await connected(pgbouncer.address.replace(/postgres$/, 'pgbouncer'))
@@ -27,7 +28,7 @@ describe.skipIf(!hasPgbouncer)('behind a pgbouncer that lets its clients wait', 
     onTestFinished(async () => {
       await pgbouncer[Symbol.asyncDispose]()
       if (!pool.ending) await pool.end()
-      vi.useRealTimers()
+      vi.setTimerTickMode('manual').useRealTimers()
     })
     const { schema } = await database.open({ holdScheduled: true })
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] })
@@ -36,7 +37,11 @@ describe.skipIf(!hasPgbouncer)('behind a pgbouncer that lets its clients wait', 
     const others = await Promise.all([1, 2].map(() => connected(pgbouncer.address)))
     const onOthers = (text: string) => Promise.all(others.map((other) => other.query(text)))
     await (how === 'paused' ? admin.query('pause postgres') : onOthers('begin'))
-    const resume = () => (how === 'paused' ? admin.query('resume postgres') : onOthers('commit'))
+    const resume = async (): Promise<void> => {
+      await (how === 'paused' ? admin.query('resume postgres') : onOthers('commit'))
+      // A late cancellation may fail a statement, and the log needs its timers to repeat it or to give it up.
+      vi.setTimerTickMode('interval')
+    }
     const waiting = async (): Promise<number> =>
       (await admin.query('show clients')).rows.filter(({ state }) => state === 'waiting').length
     // Each step makes a round trip to pgbouncer, so a login takes only a few steps on any machine.
@@ -76,14 +81,16 @@ describe.skipIf(!hasPgbouncer)('behind a pgbouncer that lets its clients wait', 
       }
       expect.soft(await waiting()).toBe(max + 2)
       await resume()
-      expect(await log.append('a', '1')).toMatchObject({ firstSequence: 1 })
+      const receipt = await untilInTime(() => log.append('a', '1', { idempotencyKey: 'k' }))
+      expect(receipt).toMatchObject({ firstSequence: 1 })
     })
   })
 
   test('a log and its pool can end', async () => {
     const { log, pool, pass } = await openStalled('paused', 1000)
     const appended = log.append('a', '1').catch((error: unknown) => error)
-    await Promise.all([log.close().then(() => pool.end()), pass(20_000)])
+    const passed = pass(20_000).then(() => vi.setTimerTickMode('interval'))
+    await Promise.all([log.close().then(() => pool.end()), passed])
     expect(await appended).toMatchObject({ code: 'GOETHE_OUTCOME_UNKNOWN' })
     expect(pool.totalCount).toBe(0)
   })
