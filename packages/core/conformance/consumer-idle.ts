@@ -40,6 +40,20 @@ export function consumerIdleTests({ group, test }: Suite): void {
       await run
     })
 
+    test("covers an append that follows the start from 'end' at once", async ({ log }) => {
+      await appendTexts(log, 'mails', 'old')
+      for (const [index, topics] of ['mails', '*', ['mails', 'more']].entries()) {
+        const consumer = log.consumer(topics, `mailer-${index}`, { from: 'end' })
+        const seen: string[] = []
+        const run = consumer.run((event) => void seen.push(event.text()))
+        await log.append('mails', 'new')
+        await consumer.idle()
+        await consumer.close()
+        await run
+        assertEqual(seen, ['new'])
+      }
+    })
+
     test('waits for what another instance holds', async ({ log }) => {
       await appendTexts(log, 'mails', 'one')
       const other = log.consumer('mails', 'mailer')

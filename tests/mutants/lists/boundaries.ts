@@ -7,6 +7,15 @@ const rights = 'packages/server/src/auth/listed-rights.int.test.ts'
 
 export const mutants: Mutant[] = [
   {
+    name: "a consumer from 'end' misses an append during its start",
+    promise: 'No gap, no duplicate',
+    file: 'packages/core/src/level/consumer/group-cursor.ts',
+    before: "{ type: 'end', lastId: lastId() }",
+    after: "{ type: 'end' }",
+    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'follows the start',
+  },
+  {
     name: 'a reverse search skips the page that begins with its start',
     promise: 'Readers see stored events only',
     file: 'packages/store/src/event-index/run.ts',

@@ -6,6 +6,14 @@ const tests = ['packages/postgres/src/consumer/processes.int.test.ts']
 
 export const mutants: Mutant[] = [
   {
+    name: "a consumer from 'end' in PostgreSQL misses an append during its start",
+    promise: 'No gap, no duplicate',
+    file: 'packages/postgres/src/consumer/join.ts',
+    before: 'from: end ?? (await',
+    after: 'from: (await',
+    tests: ['packages/postgres/src/consumer/join.int.test.ts'],
+  },
+  {
     name: 'an event in PostgreSQL waits for only one of its lanes',
     promise: 'Consumers keep order where they are told',
     file: 'packages/postgres/sql/consumer/lanes.sql',
@@ -45,7 +53,7 @@ export const mutants: Mutant[] = [
     name: 'an heir in PostgreSQL starts its added topics at the end of its wait',
     promise: 'No gap, no duplicate',
     file: 'packages/postgres/sql/consumer/inheritance.sql',
-    before: 'set kept_end = goethe.last_mark()',
+    before: "set kept_end = least((request->'from'->>'id')::bigint - 1, goethe.last_mark())",
     after: 'set kept_end = null',
     tests: ['packages/postgres/src/conformance.int.test.ts'],
     title: 'loses no event of a topic that it adds',

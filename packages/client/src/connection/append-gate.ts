@@ -1,7 +1,7 @@
 /**
- * Delays appends while a read with `follow` asks for the end of the log. An append that is called
- * after such a read must come after that end. Without this gate it might not, because reads and
- * appends use separate streams, and one may overtake the other.
+ * Delays appends while a live read or a consumer asks for the end of the log. An append that is called
+ * later must come after that end. Without this gate it might not, because appends have a stream of
+ * their own, which may overtake the others.
  */
 export class AppendGate {
   #shutCount = 0

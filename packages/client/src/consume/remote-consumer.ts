@@ -38,6 +38,7 @@ import { emptyCommand } from './consume-command.js'
 import { ConsumeStream } from './consume-stream.js'
 import { ContactWatch, contactMs } from './contact-watch.js'
 import { settlementError } from './settlement-error.js'
+import { StartAtEnd } from './start-at-end.js'
 import { DeliveryWindow } from './delivery-window.js'
 import { asThrown, closedError, isUnknownMethod } from '../connection/failures.js'
 import { Fifo } from '../append/fifo.js'
@@ -71,6 +72,7 @@ export class RemoteConsumer extends ConsumerShell {
   readonly #warn: (message: string) => void
   readonly #waiters = new Fifo<Waiter>()
   readonly #idlePolls = new IdlePolls()
+  readonly #start: StartAtEnd
   readonly #deliveries: OpenDeliveries
   /** Undefined without an order or a limit. */
   readonly #busy: BusyDeliveries<RemoteDelivery> | undefined
@@ -132,6 +134,7 @@ export class RemoteConsumer extends ConsumerShell {
     this.#warn = checked.onWarning
     this.#connection = connection
     this.#options = options
+    this.#start = new StartAtEnd(options, connection, (signal) => this.waitUntilIdle(false, signal))
     this.#deliveries = new OpenDeliveries(this.#maxInFlight)
     this.#workerId = hasLimit(checked) ? randomUUID() : undefined
     const timeoutMs = (): number => this.serverTimeoutMs
@@ -168,7 +171,9 @@ export class RemoteConsumer extends ConsumerShell {
   }
 
   protected nextDelivery(): Promise<IteratorResult<Delivery, undefined>> {
-    return this.#options.deadLetter === undefined ? this.#next() : this.#nextCounted()
+    return this.#start.watch(
+      this.#options.deadLetter === undefined ? this.#next() : this.#nextCounted(),
+    )
   }
 
   protected waitUntilIdle(

@@ -354,6 +354,7 @@ export class LogParts {
       ...time,
       limits: new SharedLimits({ ...time, store, committer, onlyReads }),
       cursors: this.cursors,
+      lastId: () => this.feed.lastId,
       follow: (topics, from, match, onCaughtUp) => {
         const begin = (): Promise<CheckedPosition> => Promise.resolve(from)
         return readers.readFrom(topics, begin, { follow: true, match, onCaughtUp })

@@ -104,7 +104,8 @@ create function goethe.keep_end(request jsonb) returns void language plpgsql as 
 declare
   c goethe.cursors := goethe.lock_cursor(request, true);
 begin
-  update goethe.cursors set kept_end = goethe.last_mark() where number = c.number and updated_at = 0 and kept_end is null;
+  update goethe.cursors set kept_end = least((request->'from'->>'id')::bigint - 1, goethe.last_mark())
+    where number = c.number and updated_at = 0 and kept_end is null;
 end $$;
 
 -- Whether an heir with this query may pass over events that the sources with these numbers have wanted.

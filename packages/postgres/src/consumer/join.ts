@@ -11,9 +11,11 @@ import {
 import { seekTargetOf, queryOf } from '../cursor/requests.js'
 import { askAgainMs, instanceSilenceMs, slotOfferMs } from '../limits.js'
 import type { InstanceRequest, Joined } from '../operations/consumers.js'
+import type { SeekTarget } from '../operations/fields.js'
 import type { AnswerOf } from '../operations/index.js'
 import type { ConsumerContext } from './consumer-context.js'
 import type { Stop } from './wake-ups.js'
+import { textOfId } from '../database/ids.js'
 import { isOutage } from '../database/outage.js'
 
 const warnings = {
@@ -47,19 +49,23 @@ export async function join(
   onAnswer?: () => void,
 ): Promise<Joined | undefined> {
   const { database, readers, watcher, wakeUps, name, settings } = context
-  const { onWarning } = settings
+  const { onWarning, from } = settings
+  let end: SeekTarget | undefined
   while (!stop.isStopped) {
     let answer: AnswerOf<'join_consumer'>
     try {
       context.lifecycle.assertOpen()
+      // The appends of this process wait for this lookup. They must not wait for the join, which takes locks.
+      if (from.type === 'end')
+        end ??= { id: textOfId((await readers.positions.startOf(undefined, from, false)).id) }
       if (settings.limitEach) await database.requireSchema(2, "The option 'limitEach'")
       if (settings.hold) await database.requireSchema(3, "The option 'hold' of a consumer")
       answer = await database.change('join_consumer', {
         ...(instance === undefined
           ? { ...name, query: queryOf(settings.match) }
           : instanceOf(context, instance)),
-        from: await seekTargetOf(readers.positions, name.topics, settings.from),
-        isFromEnd: settings.from.type === 'end' || undefined,
+        from: end ?? (await seekTargetOf(readers.positions, name.topics, from)),
+        isFromEnd: from.type === 'end' || undefined,
         inherits: settings.inheritProgress || undefined,
         hold: settings.hold,
       })

@@ -61,7 +61,7 @@ export class Positions {
     return this.#database.catchUp()
   }
 
-  /** Waits for a call that looks up the position 'end' for a read. */
+  /** Waits for a call that looks up the position 'end' for a read or a consumer. */
   async findEnd<Result>(call: Promise<Result>): Promise<Result> {
     this.#ends.add(call)
     try {
@@ -72,7 +72,7 @@ export class Positions {
   }
 
   /**
-   * Resolves when the reads from 'end' that have begun have found that end; undefined if there are none. An append
+   * Resolves when the reads and consumers from 'end' have found that end; undefined if none is looking. An append
    * waits for this, so a program that starts to follow a topic and then appends to it gets its own event.
    */
   endsFound(): Promise<unknown> | undefined {

@@ -31,6 +31,7 @@ import { type Query, type Requests, type WebRequest, pathPart } from '../request
 import { uniqueName } from '../unique-name.js'
 import { ActionSender, tokensMax } from './action-sender.js'
 import { type SendAction, WebDelivery } from './web-delivery.js'
+import { StartAtEnd } from '../../consume/start-at-end.js'
 import { IdlePolls } from '../../idle-polls.js'
 
 /** The bounds of the silence after which a request for events counts as lost. The server waits for half of it. */
@@ -84,6 +85,7 @@ export class WebConsumer extends ConsumerShell {
   /** The server finds the instance by these, so `take` and `busy` send the same. */
   readonly #settings: Query
   readonly #idlePolls = new IdlePolls()
+  readonly #start: StartAtEnd
   readonly #instance = uniqueName()
   readonly #actions: ActionSender
   /** Undefined without an order or a limit. */
@@ -158,6 +160,7 @@ export class WebConsumer extends ConsumerShell {
     this.#ackTimeoutMs = checked.ackTimeoutMs
     this.#warn = checked.onWarning
     this.#onEnd = onEnd
+    this.#start = new StartAtEnd(options, requests, (asking) => this.waitUntilIdle(false, asking))
     this.#actions = new ActionSender(requests, this.#leaving.signal, this.#ackTimeoutMs)
     this.#path = `/consumers/${pathPart(consumer)}/`
     this.#wanted = {
@@ -230,7 +233,7 @@ export class WebConsumer extends ConsumerShell {
   /** Overlapping calls are answered one after the other. */
   protected nextDelivery(): Promise<IteratorResult<Delivery, undefined>> {
     this.#awaited++
-    return this.#takes.run(() => this.#take())
+    return this.#start.watch(this.#takes.run(() => this.#take()))
   }
 
   async #take(): Promise<IteratorResult<Delivery, undefined>> {

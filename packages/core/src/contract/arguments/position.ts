@@ -19,7 +19,8 @@ export function atMostBeyond(id: bigint): bigint {
 /** A position argument that passed the checks, but was perhaps not looked up yet. */
 export type CheckedPosition =
   | { type: 'start' }
-  | { type: 'end' }
+  /** With `lastId`, it is the end that the log had at an earlier moment. */
+  | { type: 'end'; lastId?: bigint }
   /** The first event with this id or a higher one. */
   | { type: 'id'; id: bigint }
   | { type: 'sequence'; sequence: number }

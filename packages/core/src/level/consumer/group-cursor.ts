@@ -32,6 +32,7 @@ export interface GroupCursorContext {
   clock: Clock
   /** The monotonic time of the clock. */
   elapsedMs(): number
+  lastId(): bigint
   cursors: Pick<CursorStore, 'read' | 'change' | 'inTurn' | 'listen'> &
     Partial<Pick<CursorStore, 'importEnd'>>
   /** Writes the first cursor of a consumer that has no stored position. */
@@ -148,10 +149,12 @@ export class GroupCursor {
    * from.
    */
   async takeOver(from: CheckedPosition): Promise<CursorRecord> {
-    const { cursors } = this.#context
+    const { cursors, lastId } = this.#context
     for (;;) {
+      // The events that arrive during the takeover come after the end, unless an import brings them.
+      const fixesEnd = from.type === 'end' && cursors.importEnd === undefined
       try {
-        return await this.#takeOver(from)
+        return await this.#takeOver(fixesEnd ? { type: 'end', lastId: lastId() } : from)
       } catch (error) {
         if (!isGoetheError(error, 'GOETHE_IMPORT_INCOMPLETE') || cursors.importEnd === undefined)
           throw error

@@ -77,7 +77,7 @@ export class Positions {
   /** The last id before a position in the log. */
   #idBefore(position: CheckedPosition): bigint {
     const lastId = this.#context.lastId()
-    if (position.type === 'end') return lastId
+    if (position.type === 'end') return position.lastId ?? lastId
     const id = position.type === 'id' ? position.id : 0n
     return id > lastId ? lastId : id === 0n ? 0n : id - 1n
   }
@@ -111,7 +111,7 @@ export class Positions {
       case 'start':
         return 0n
       case 'end':
-        return this.#context.lastId() + 1n
+        return (position.lastId ?? this.#context.lastId()) + 1n
       case 'id':
         return position.id
       case 'sequence': {
