@@ -1,10 +1,9 @@
-import { EventLog } from 'goethe/core'
-import { MemoryLevel } from 'memory-level'
-
-const log = await EventLog.open(new MemoryLevel())
-const send = console.log
-
 //#region
+import { openLog } from 'goethe'
+
+const log = await openLog('./my-log')
+const send = console.log // stands for your mail service
+
 await log.setRetention('mails', { count: 1000 })
 const worker = log.consumer('mails', 'mailer', {
   hold: true, // the retention removes only finished events

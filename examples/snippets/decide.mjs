@@ -1,11 +1,9 @@
 // @ts-nocheck: plain JavaScript, which knows no types of events
-import { EventLog } from 'goethe/core'
-import { MemoryLevel } from 'memory-level'
-
-const log = await EventLog.open(new MemoryLevel())
-
 //#region
+import { openLog } from 'goethe'
 import { decide } from 'goethe/core'
+
+const log = await openLog('./my-log')
 
 // A course has 30 seats.
 const book = (student) =>
@@ -18,4 +16,5 @@ const book = (student) =>
 
 const results = await Promise.all(Array.from({ length: 200 }, (_, student) => book(student)))
 console.log(results.filter(({ receipt }) => receipt).length) //=> 30
+await log.close()
 //#endregion

@@ -1,15 +1,11 @@
 // @ts-nocheck
-import { EventLog } from 'goethe/core'
-import { MemoryLevel } from 'memory-level'
 //#region
+import { openPostgresLog } from 'goethe/postgres'
 import { Projection, postgresStore } from 'goethe/projections'
 import { Pool } from 'pg'
 
-//#endregion
-const log = await EventLog.open(new MemoryLevel())
-
-//#region
-const pool = new Pool()
+const log = await openPostgresLog(process.env.DATABASE_URL) // or any other log
+const pool = new Pool({ connectionString: process.env.DATABASE_URL })
 const sales = new Projection(log, 'sales', {
   store: postgresStore(pool, 'sales'),
   create: (client) => client.query('CREATE TABLE sales (item TEXT PRIMARY KEY, cents BIGINT)'),
@@ -33,6 +29,6 @@ console.log(rows) //=> [ { item: 'Faust', cents: '1200' } ]
 
 await sales.close()
 await running
-//#endregion
 await pool.end()
 await log.close()
+//#endregion

@@ -1,9 +1,6 @@
-import { EventLog } from 'goethe/core'
-import { MemoryLevel } from 'memory-level'
+import { openLog } from 'goethe'
 
-const log = await EventLog.open(new MemoryLevel())
-
-//#region
+const log = await openLog('./my-log')
 const tags = ['order:17']
 await log.schedule(
   'orders',
@@ -19,6 +16,4 @@ const scheduled = await log.scheduled('orders')
 console.log(scheduled.map(({ key }) => key)) //=> [ 'expire-17' ]
 
 await log.unschedule('orders', 'expire-17')
-//#endregion
-
 await log.close()
