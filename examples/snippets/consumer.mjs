@@ -1,7 +1,7 @@
 //#region
 import { openLog } from 'goethe'
 
-const log = await openLog('./my-log')
+const log = await openLog('./my-log', { shared: true }) // other processes append to it
 const send = console.log // stands for your mail service
 
 await log.setRetention('mails', { count: 1000 })
