@@ -25,13 +25,13 @@ export const mutants: Mutant[] = [
     title: 'uses no attempt for a handler',
   },
   {
-    name: 'a late ack of an event that went back seems to succeed',
+    name: 'a late nack of an event that went back seems to succeed',
     promise: 'A lost job is told to stop',
     file: 'packages/core/src/contract/consumer/base-delivery.ts',
     before: 'this.#isGivenUp = true',
     after: '',
-    tests: conformanceOverGrpc,
-    title: 'takes a late event',
+    tests: ['packages/core/src/contract/consumer/delivery-shell.test.ts'],
+    title: 'has given the event back',
   },
   {
     name: 'a postponement over gRPC is a nack',

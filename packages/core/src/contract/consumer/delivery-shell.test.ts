@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { LogEvent } from '../api/log-event.js'
+import { GoetheError } from '../errors.js'
 import type { SettlingAction } from './base-delivery.js'
 import { DeliveryShell } from './delivery-shell.js'
 
@@ -40,4 +41,14 @@ it('rejects a late ack, but does not end a process that ignores it', async () =>
   await setImmediate()
   expect(onUnhandled).not.toHaveBeenCalled()
   await expect(late).rejects.toMatchObject({ code: 'GOETHE_DELIVERY_EXPIRED' })
+})
+
+it('rejects every action after its worker has given the event back', async () => {
+  const delivery = new NotedDelivery()
+  delivery.giveUp(new GoetheError('GOETHE_CLOSED', 'The worker was closed'))
+  const expired = { code: 'GOETHE_DELIVERY_EXPIRED' }
+  await expect(delivery.ack()).rejects.toMatchObject(expired)
+  await expect(delivery.nack()).rejects.toMatchObject(expired)
+  await expect(delivery.postpone({ delayMs: 1 })).rejects.toMatchObject(expired)
+  expect(delivery.sent).toEqual(['postpone'])
 })
