@@ -9,7 +9,12 @@ export interface CallSite {
 
 export function callSite(): CallSite {
   const [calls, awaits]: [string[], string[]] = [[], []]
-  for (const frame of (new Error('Call site').stack ?? '').split('\n')) {
+  // Tools for source maps rewrite a stack, and can drop the word 'async' of a frame. So this takes the engine's own frames.
+  const format: unknown = Reflect.get(Error, 'prepareStackTrace')
+  Reflect.set(Error, 'prepareStackTrace', plainStack)
+  const { stack = '' } = new Error('Call site')
+  Reflect.set(Error, 'prepareStackTrace', format)
+  for (const frame of stack.split('\n')) {
     const position = /[^\s(@]+:\d+:\d+/u.exec(frame)?.[0]
     if (position === undefined || position.startsWith('node:')) continue
     ;(/\basync[ *]/u.test(frame) ? awaits : calls).push(position)
@@ -20,4 +25,8 @@ export function callSite(): CallSite {
 /** The depth of a stack depends on the function that was resumed. So only the frames that both have count. */
 export function agree(one: readonly string[] = [], other: readonly string[] = []): boolean {
   return one.every((position, depth) => position === (other[depth] ?? position))
+}
+
+function plainStack(_error: Error, frames: { isAsync(): boolean; toString(): string }[]): string {
+  return frames.map((frame) => `${frame.isAsync() ? 'async ' : ''}${frame.toString()}`).join('\n')
 }
