@@ -89,6 +89,8 @@ class Performance {
         return Promise.all(task.parts.map(each))
       case 'allSettled':
         return Promise.allSettled(task.parts.map(each))
+      case 'successes':
+        return this.#finishSuccesses(task.parts.map((part) => ('parts' in part ? part.parts : [])))
       case 'lanes': {
         const queue = task.parts.values()
         return Promise.all([this.#inTurn(queue), this.#inTurn(queue), this.#inTurn(queue)])
@@ -116,6 +118,15 @@ class Performance {
 
   async #inTurn(tasks: Iterable<Task>): Promise<void> {
     for (const task of tasks) await this.of(task)
+  }
+
+  /** Begins all items at once, finishes those whose first task has succeeded, and then throws the first error. */
+  async #finishSuccesses(items: readonly Task[][]): Promise<void> {
+    const firsts = items.map(async ([first]) => first && this.of(first))
+    const results = await Promise.allSettled(firsts)
+    const successes = items.filter((_tasks, index) => results[index]!.status === 'fulfilled')
+    await this.#inTurn(successes.flatMap((tasks) => tasks.slice(1)))
+    await Promise.all(firsts)
   }
 
   async #pay(name: string, ownItem: string, how: How): Promise<void> {

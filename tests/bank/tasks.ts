@@ -23,7 +23,7 @@ type Shape =
 export type Task = Shape & { item: string; name: string }
 
 const loops = ['loop', 'skipErrors', 'collectErrors'] as const
-const fans = ['all', 'allSettled', 'lanes'] as const
+const fans = ['all', 'allSettled', 'lanes', 'successes'] as const
 const others = ['awaitLate', 'race', 'child', 'cleanUp'] as const
 
 /** Only a run or a child can have 'stages', which `continueWith` joins. */
@@ -113,6 +113,10 @@ class Generator {
       case 'all':
       case 'allSettled':
         return this.#repeated(kind, this.#body(depth), repeatsNames === 'everywhere')
+      case 'successes': {
+        const body = this.#task({ kind: 'loop', parts: [this.#payment(), this.#body(depth + 1)] })
+        return this.#repeated(kind, body, repeatsNames !== 'nowhere')
+      }
       case 'lanes': {
         const parts = [this.#body(depth + 1), this.#task({ kind: 'note' })]
         const body = this.#task({ kind: 'loop', parts })

@@ -23,6 +23,7 @@ import { addedSteps, mismatchOfCancellation } from './replay/cancellation-mismat
 import { Compatibility } from './replay/compatibility.js'
 import type { Begun } from './replay/path.js'
 import { type Call, type Ending, Replay } from './replay/replay.js'
+import { markReturningOperations } from './replay/returning-operations.js'
 import { runObject } from './run-object.js'
 import { type RunWriter, Superseded } from './run-writer.js'
 import { type Finished, RunningOperations } from './running-operations.js'
@@ -76,6 +77,7 @@ export class Execution {
     const { signal } = this.#host
     const stopListening = onAbort(signal, () => this.#running.fail(signal.reason))
     try {
+      await markReturningOperations(this.#writer.state, this.#call)
       await this.#replay.begin()
       const isDone = await this.#drive()
       warnOfSharedEvent(this.#replay.path, this.#writer.state, this.#settings)

@@ -12,6 +12,7 @@ export class Reactions {
   readonly #began = new Map<string, string[]>()
   readonly #causes = new Map<string, string>()
   readonly #added = new Set<string>()
+  readonly #marked = new Set<string>()
 
   /** What any release has begun after this outcome. Undefined if the journal does not know. */
   to(name: string): readonly string[] | undefined {
@@ -24,7 +25,34 @@ export class Reactions {
   }
 
   isAdded(name: string): boolean {
-    return this.#added.has(name)
+    return this.#added.has(name) || this.#marked.has(name)
+  }
+
+  /** Lets an operation count as added before the journal says so. */
+  markAdded(name: string): void {
+    this.#marked.add(name)
+  }
+
+  hasUnrecordedMark(name: string): boolean {
+    return this.#marked.has(name) && !this.#added.has(name)
+  }
+
+  /** The other operations that began before the last added one. */
+  olderThanAdded(): string[] {
+    if (this.#added.size === 0) return []
+    const names = [...this.#causes.keys()]
+    const last = names.findLastIndex((name) => this.#added.has(name))
+    return names.filter((name, at) => at < last && !this.isAdded(name))
+  }
+
+  /** True if any release has begun the later operation after this one, directly or through others. */
+  leadsTo(name: string, later: string): boolean {
+    const reached = new Set(this.to(name))
+    for (const one of reached) {
+      if (one === later) return true
+      for (const next of this.to(one) ?? []) reached.add(next)
+    }
+    return false
   }
 
   add({ to, began, added = [] }: Reaction): void {

@@ -2,6 +2,7 @@
 import { RunState } from '../../journal/run-state.js'
 import type { Begun } from './path.js'
 import {
+  bypassedWinner,
   delayedWinner,
   lostCancellation,
   overtakenWinner,
@@ -60,7 +61,10 @@ export class Compatibility {
     this.#checkedStep = replay.awaited
     // The step that looks added may be the first effect of a reversed race, so the answer must come before it runs.
     const ahead = await this.#dryRun(state, ({ awaited }) => awaited)
-    const mismatch = shiftedCounter(state, ahead.path) ?? lostCancellation(state, ahead)
+    const mismatch =
+      shiftedCounter(state, ahead.path) ??
+      bypassedWinner(state, ahead) ??
+      lostCancellation(state, ahead)
     if (mismatch !== undefined || overtakenWinner(state, ahead) === undefined) return mismatch
     // That dry run may have gone astray for lack of a result.
     return overtakenWinner(
@@ -75,11 +79,19 @@ export class Compatibility {
     const paths = [replay.path]
     if (!this.#hasLookedAhead && this.#oldPaths.some((old) => old.isInDoubt(replay.path))) {
       this.#hasLookedAhead = true
-      paths.push((await this.#dryRun(state, ({ open }) => open.values().next().value)).path)
+      paths.push((await this.#lookAhead(state, this.#oldPaths)).path)
     }
     return this.#oldPaths
       .flatMap((old) => [...paths.map((path) => old.shiftedName(path)), old.reversedRace(replay)])
       .find((message) => message !== undefined)
+  }
+
+  /** The retried branches go first, because another branch could end the dry run. */
+  #lookAhead(state: RunState, oldPaths: readonly PathBeforeRetry[]): Promise<Replay> {
+    return this.#dryRun(state, ({ open }) => {
+      const all = [...open.values()]
+      return all.find((begun) => oldPaths.some((old) => old.isInRetriedBranch(begun))) ?? all[0]
+    })
   }
 
   async #replayOldPaths({ id, entries, rewinds }: RunState): Promise<PathBeforeRetry[]> {
@@ -106,7 +118,8 @@ export class Compatibility {
       if (next === undefined) return replay
       // The actual replay may have got an outcome that is not stored yet.
       const outcome = this.#replay.path.begun.get(next.name)?.ended?.outcome
-      await (outcome === undefined ? replay.pass(next) : replay.deliver(outcome))
+      const alike = this.#oldPaths?.flatMap((old) => old.outcomesLike(next))
+      await (outcome === undefined ? replay.pass(next, alike?.[0]) : replay.deliver(outcome))
     }
   }
 }

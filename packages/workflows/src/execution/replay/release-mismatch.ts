@@ -63,6 +63,22 @@ export function overtakenWinner(state: RunState, { path, ending }: Replay): stri
   return undefined
 }
 
+/** Returns a message if a former winner now leads only to added steps, and another branch has begun what followed it. */
+export function bypassedWinner({ reactions }: RunState, { path }: Replay): string | undefined {
+  const gaps = new Set(path.missing.values())
+  const firstGap = Math.min(...[...gaps].map(({ index }) => index))
+  for (const { cause: winner, began, index } of gaps) {
+    if (winner === undefined || began.length === 0 || !began.every(({ isAdded }) => isAdded))
+      continue
+    const meanwhile = path.turns.slice(firstGap, index).flatMap((turn) => turn.began)
+    if (
+      meanwhile.some((other) => other.turn.cause?.isAdded && follows(reactions, other, winner.name))
+    )
+      return `The code no longer fits this run: it went on after '${winner.name}', and another branch would now win that race. ${remedy}`
+  }
+  return undefined
+}
+
 /** Returns a message if the run had gone on from a removed wait, and now does something else after the rival of that wait. */
 export function removedWinner(
   { operations, reactions }: RunState,

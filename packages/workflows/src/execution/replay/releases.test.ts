@@ -85,6 +85,16 @@ test('a run stops if a removed step would reverse its race', async () => {
   expect(await released(program)).toEqual(['Stopped', 'refund'])
 })
 
+test('it also stops if the same release adds a step to the winner', async () => {
+  const program: Program = async (run, act, isNew) => {
+    const audit = () => run.step('audit', () => fail('busy'), { retryDelayMs: 30 * day })
+    const approved = run.sleep('approved', minute).then(() => isNew || audit())
+    const expired = run.sleep('deadline', day).then(() => isNew && act('note'))
+    await act(await Promise.race([approved.then(() => 'ship'), expired.then(() => 'refund')]))
+  }
+  expect(await released(program)).toEqual(['Stopped', 'refund'])
+})
+
 test('a run stops if the wait that has won its race is removed', async () => {
   const program: Program = async (run, act, isNew) => {
     const deadline = isNew ? [] : [run.sleep('deadline', minute).then(() => 'refund')]

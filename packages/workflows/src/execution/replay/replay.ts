@@ -172,8 +172,8 @@ export class Replay<Operation extends Traits = Traits> {
     return this.#react(outcome, () => promise.reject(thrown))
   }
 
-  /** Lets a dry run go on without executing an operation. The result of its namesake is likely to have the right shape. */
-  pass({ name, given, operation: { kind } }: Begun): Promise<void> {
+  /** Lets a dry run go on without executing an operation. The result of its namesake, or else of `alike`, is likely to have the right shape. */
+  pass({ name, given, operation: { kind } }: Begun, alike?: Turn['outcome']): Promise<void> {
     const namesake = this.#state().outcomes.find(
       (other) =>
         withoutCounter(other.name) === given && other.kind === kind && other.error === undefined,
@@ -181,7 +181,7 @@ export class Replay<Operation extends Traits = Traits> {
     return this.deliver({
       name,
       kind,
-      value: namesake?.value ?? (kind === 'decide' ? [] : undefined),
+      value: (namesake ?? alike)?.value ?? (kind === 'decide' ? [] : undefined),
     })
   }
 
@@ -194,7 +194,8 @@ export class Replay<Operation extends Traits = Traits> {
       const to = turn.cause?.name ?? ''
       const known = new Set(reactions.to(to))
       const unrecorded = turn.began.filter(
-        ({ name, isAdded }) => !known.has(name) && (isAdded || !isFormat1),
+        ({ name, isAdded }) =>
+          (!known.has(name) && (isAdded || !isFormat1)) || reactions.hasUnrecordedMark(name),
       )
       if (unrecorded.length === 0 && (isFormat1 || turn.recorded !== undefined)) return []
       const added = unrecorded.flatMap(({ name, isAdded }) => (isAdded ? name : []))

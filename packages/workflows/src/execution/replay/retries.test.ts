@@ -3,7 +3,7 @@ import { inMemory } from '../../../tests-support/logs.js'
 import { day, fail, minute, setUp } from '../../../tests-support/set-up.js'
 import type { Run } from '../../index.js'
 
-type Act = (name: string, item: string) => Promise<void>
+type Act = (name: string, item: string) => Promise<unknown>
 type Program = (act: Act, run: Run) => Promise<unknown>
 
 /** The first charge of 'a' fails. Returns how the retry ends, and its effects. */
@@ -17,7 +17,7 @@ async function retried(program: Program): Promise<[string, string[]]> {
         const work = (): unknown =>
           effects?.push(`${name} ${item}`) ??
           (name.startsWith('charge') && item === 'a' && fail('Declined'))
-        await run.step(name, work, { maxAttempts: 1 })
+        return run.step(name, work, { maxAttempts: 1 })
       }, run),
   })
   await expect(flows.run('job', 'r')).rejects.toThrow('Declined')
@@ -40,6 +40,18 @@ async function each(batches: string[], work: (item: string) => Promise<unknown>)
       batch.split('').map((item) => work(item).catch((error) => errors.push(error))),
     )
   if (errors.length > 0) throw new AggregateError(errors, 'Declined')
+}
+
+/** Charges all items at once, goes on with those that have paid, and then throws the first error. */
+function afterCharges(goOn: (act: Act, paid: string[]) => Promise<unknown>): Program {
+  return async (act) => {
+    const items = ['a', 'b', 'c']
+    const charges = items.map((item) => act('charge', item))
+    const results = await Promise.allSettled(charges)
+    const paid = items.filter((_item, at) => results[at]!.status === 'fulfilled')
+    await goOn(act, paid)
+    await Promise.all(charges)
+  }
 }
 
 test.each<[string, Program, string[]]>([
@@ -77,6 +89,23 @@ test.each<[string, Program, string[]]>([
     },
     ['charge a', 'charge c', 'unlock c'],
   ],
+  [
+    'batches with a report after each',
+    async (act) => {
+      for (const batch of ['ab', 'cd']) {
+        const charges = batch.split('').map((item) => act('charge', item))
+        await Promise.allSettled(charges)
+        await act('report', batch)
+        await Promise.all(charges)
+      }
+    },
+    ['charge a', 'charge c', 'charge d', 'report cd'],
+  ],
+  [
+    'a loop with own names over the successes of allSettled',
+    afterCharges((act, paid) => each(paid, (item) => act(`ship-${item}`, item))),
+    ['charge a', 'ship-a a'],
+  ],
 ])('a retry completes %s', async (_title, program, effects) => {
   expect(await retried(program)).toEqual(['completed', effects])
 })
@@ -113,6 +142,29 @@ test.each<[string, Program]>([
       }
       await act('mail', 'thanks')
     },
+  ],
+  [
+    'a loop over the successes of allSettled',
+    afterCharges((act, paid) => each(paid, (item) => act('ship', item))),
+  ],
+  [
+    'such a loop with one repeated name of two',
+    afterCharges((act, paid) =>
+      each(paid, (item) => act('ship', item).then(() => act(`mail-${item}`, item))),
+    ),
+  ],
+  [
+    'such a loop that needs the result of its other step',
+    afterCharges(async (act, paid) => {
+      for (const item of paid) {
+        await act('ship', item)
+        if ((await act(`mail-${item}`, item)) === undefined) fail('No receipt')
+      }
+    }),
+  ],
+  [
+    'parallel steps for the successes of allSettled',
+    afterCharges((act, paid) => Promise.all(paid.map((item) => act('ship', item)))),
   ],
 ])('a retry stops %s before an outcome goes to another call', async (_title, program) => {
   expect(await retried(program)).toEqual(['Stopped', [expect.stringMatching(/^charge.* a$/u)]])

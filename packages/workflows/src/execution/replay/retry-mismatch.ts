@@ -3,7 +3,7 @@
  * these names may mean other calls. This compares the new path with a replay of the old one.
  */
 import { agree } from './call-site.js'
-import { type Begun, type Path, hadEnded, nearestCause } from './path.js'
+import { type Begun, type Path, type Turn, hadEnded, nearestCause } from './path.js'
 import type { Replay } from './replay.js'
 
 export class PathBeforeRetry {
@@ -41,7 +41,28 @@ export class PathBeforeRetry {
 
   /** True if only the rest of the path can show whether a counter has shifted. */
   isInDoubt(path: Path): boolean {
-    return [...this.#ofLaterItems].some((name) => path.begun.has(name))
+    return [...this.#later.keys()].some((name) => {
+      const now = path.begun.get(name)
+      return (
+        now !== undefined &&
+        (this.#ofLaterItems.has(name) || this.#retriedBefore(now) !== undefined)
+      )
+    })
+  }
+
+  /** True if the retry repeats this operation, or one that has led to it. */
+  isInRetriedBranch(begun: Begun): boolean {
+    return this.#undone.has(begun.name) || this.#retriedBefore(begun) !== undefined
+  }
+
+  /** The successful outcomes that the same code had got. */
+  outcomesLike(begun: Begun): Turn['outcome'][] {
+    return this.#old.turns
+      .filter(
+        ({ cause, outcome }) =>
+          cause !== undefined && outcome?.error === undefined && isSameCode(cause, begun),
+      )
+      .map(({ outcome }) => outcome)
   }
 
   /** Returns a message if the path gives a name of the old one to another call. */
@@ -54,6 +75,8 @@ export class PathBeforeRetry {
       // The loop has more calls than before, and they may belong to the item that had failed.
       const earlier = this.#old.begun.has(now.name) ? undefined : reused.get(now.given)
       if (earlier !== undefined && isSameCode(earlier, now)) return shiftOf(earlier)
+      const displaced = this.#displacedBy(path, now)
+      if (displaced !== undefined) return shiftOf(displaced)
     }
     return undefined
   }
@@ -75,6 +98,31 @@ export class PathBeforeRetry {
         return `The retry cannot go on: '${turn.cause!.name}' would now win a race that it had lost to '${winner.name}'. Start a new run for the remaining work`
     }
     return undefined
+  }
+
+  /**
+   * A loop over the successes, as after `Promise.allSettled`, now has one more item, which need not be its last.
+   * If this new call belongs to such a loop, the result is an earlier call of it that has reused a name.
+   */
+  #displacedBy(path: Path, now: Begun): Begun | undefined {
+    const isNew = ({ name }: Begun): boolean => !this.#old.begun.has(name)
+    if (now.name === now.given || !isNew(now)) return undefined
+    const retried = this.#retriedBefore(now)
+    if (retried === undefined) return undefined
+    // If the code that had failed was called once more, a loop around both has only gone on to its next item.
+    if (nearestCause(now, (other) => isNew(other) && isSameCode(other, retried))) return undefined
+    return [...this.#later.keys()]
+      .flatMap((name) => path.begun.get(name) ?? [])
+      .find(
+        (other) =>
+          other.given === now.given &&
+          isSameCode(other, now) &&
+          this.#retriedBefore(other) === retried,
+      )
+  }
+
+  #retriedBefore(begun: Begun): Begun | undefined {
+    return nearestCause(begun, ({ name }) => this.#undone.has(name))
   }
 
   #wasAhead({ name, isAdded }: Begun, loser: Begun): boolean {
