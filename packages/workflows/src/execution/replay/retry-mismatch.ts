@@ -16,6 +16,8 @@ export class PathBeforeRetry {
 
   /** Those of them that repeat the very call that had failed. */
   readonly #repetitions = new Set<string>()
+  /** Each step checks the whole path again, so a long run would repeat these searches very often. */
+  readonly #retriedCauses = new WeakMap<Begun, Begun | undefined>()
 
   constructor({ path, ending }: Replay, undone: ReadonlySet<string>) {
     this.#old = path
@@ -122,7 +124,10 @@ export class PathBeforeRetry {
   }
 
   #retriedBefore(begun: Begun): Begun | undefined {
-    return nearestCause(begun, ({ name }) => this.#undone.has(name))
+    const isRetried = ({ name }: Begun): boolean => this.#undone.has(name)
+    if (!this.#retriedCauses.has(begun))
+      this.#retriedCauses.set(begun, nearestCause(begun, isRetried))
+    return this.#retriedCauses.get(begun)
   }
 
   #wasAhead({ name, isAdded }: Begun, loser: Begun): boolean {
