@@ -28,7 +28,7 @@ const innerMembers =
   noteTimeout notify
   nowMs onAbort onAnswer onEnd onLate onOpen onRetry open options parser part parts path pause
   query reader ready release removed renew request response selector sendExtension sendSettlement
-  sequences serverTimeoutMs shut sinceMs span stop take tell times tree turn turnOf turns until url
+  sequences serverTimeoutMs shut sinceMs span stop take tell times tree turn turnOf turns url
   usesRun wait waitUntilIdle watch withoutCopiesIn`.split(/\s+/)
 
 /** A page checks and sends queries, but matches no event against them. */

@@ -7,6 +7,7 @@ import type {
   AppendEntry,
   AppendOptions,
   ByteSink,
+  Clock,
   ConsistencyOptions,
   ConsumerDescription,
   ConsumerOptions,
@@ -29,7 +30,7 @@ import type {
   LogEvent,
   NewEvent,
   Payload,
-  Position,
+  PositionInput,
   ProjectionDescription,
   ProjectionReport,
   ReadOptions,
@@ -60,22 +61,29 @@ import {
   AppendReceipt,
   checkAppend,
   checkAppendAll,
+  checkErasureOptions,
   checkOptions,
   checkRead,
+  checkSeek,
   checkSignal,
   nameBytes,
   optionsToSchedule,
   withJson,
-  checkErasureOptions,
 } from '@goethe/core/contract'
 import {
+  type CursorOwner,
   DeclaredHolds,
-  erasing,
-  startOf,
+  FutureStarts,
   KnownRetentions,
+  erasing,
+  exactHistogram,
+  exactTrim,
+  plainTopicOf,
+  seekByReads,
   shareRetentions,
   warnOfWildcard,
   warnOfWildcardRetention,
+  watchTimes,
 } from '@goethe/core/internal'
 import {
   type ArgumentsOf,
@@ -131,12 +139,16 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   readonly #retentions = shareRetentions(this, new KnownRetentions())
   readonly #consumers = new Set<RemoteConsumer>()
   readonly #calls = new CallsInFlight()
+  readonly #clock: Clock
+  readonly #owner: CursorOwner
   readonly #holds = new DeclaredHolds((...given) => this.#operate('setHold', given))
   #closing: Promise<void> | undefined
 
   /** @internal Use `connect`. */
   constructor(addresses: readonly Address[], options: CheckedConnectOptions) {
     super()
+    this.#clock = options.clock
+    this.#owner = { log: this, starts: new FutureStarts(this.#clock) }
     this.#connection = new Connection(addresses, options, {
       connected: (address) => this.emit('connect', { address }),
       disconnected: (address, error) => this.emit('disconnect', { address, error }),
@@ -172,7 +184,8 @@ export class Client extends TypedEventEmitter implements EventLogApi {
       const signal = options?.signal
       if (signal !== undefined) checkSignal(signal)
       this.#assertOpen()
-      return this.#sender.append(appendToSend(part), signal)
+      const call = this.#sender.append(appendToSend(part), signal)
+      return part.time === undefined ? call : watchTimes(this, [part], call)
     } catch (error) {
       // Not an async function, which would cost two more promises for each append.
       return Promise.reject(error as Error)
@@ -190,7 +203,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     const parts = checkAppendAll(entries, options)
     checkSignal(options.signal)
     this.#assertOpen()
-    return this.#appendAll(parts, options.signal)
+    return watchTimes(this, parts, this.#appendAll(parts, options.signal))
   }
 
   async schedule(
@@ -218,23 +231,39 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     options: ReadOptions = {},
   ): EventReader<EventOf<Shape>> {
     if (this.#closing !== undefined) throw closedError()
-    const { selector, bounds, reverse, follow, consistency } = checkRead(topics, options)
+    const checked = checkRead(topics, options, this.#clock)
+    const {
+      selector,
+      start: from,
+      sourceLimit: limit,
+      bounds,
+      reverse,
+      follow,
+      consistency,
+    } = checked
     warnOfWildcard(this, topics)
     // The caller may change its list before the read begins.
     if (selector.type === 'list') topics = selector.topics
     const { signal } = options
-    const from = startOf(options.from)
     const open = (): ReadSource => {
       this.#assertOpen()
-      const { limit, to, match } = bounds
+      const { to, match } = bounds
       const request = { topics, match, from, to, reverse, limit, follow, consistency, signal }
       return new ReadSource(this.#connection, request)
     }
     return new RemoteReader<EventOf<Shape>>(open, bounds)
   }
 
-  seek(topic: string, position: Position, options?: SeekOptions): Promise<LogEvent | undefined> {
-    return this.#operate('seek', [topic, position, options])
+  async seek(
+    topics: ReadTopics,
+    position: PositionInput,
+    options: SeekOptions = {},
+  ): Promise<LogEvent | undefined> {
+    const seek = checkSeek(topics, position, options, this.#clock)
+    const topic = plainTopicOf(topics, seek, options)
+    // A server gets only an id, and cannot tell that it stands for a time.
+    if (topic === undefined || seek.comparesTimes) return seekByReads(this, topics, seek, options)
+    return await this.#operate('seek', [topic, seek.start, options])
   }
 
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): RemoteCursor {
@@ -246,6 +275,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
       options,
       (cursor) => grpcCursor(this.#connection, cursor),
       this.#holds,
+      this.#owner,
     )
   }
 
@@ -255,7 +285,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
       this.#consumers.delete(remote)
     })
     this.#consumers.add(remote)
-    return this.#holds.addConsumer(RemoteConsumer.checked(this, remote), options)
+    return this.#holds.addConsumer(RemoteConsumer.checked(this, remote, this.#owner), options)
   }
 
   topics(options?: TopicsOptions): Promise<string[]> {
@@ -266,16 +296,20 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     return this.#operate('describe', [topic, options])
   }
 
-  histogram(topics: TopicSelector, options?: HistogramOptions): Promise<HistogramBucket[]> {
-    return this.#operate('histogram', [topics, options])
+  async histogram(
+    topics: TopicSelector,
+    options: HistogramOptions = {},
+  ): Promise<HistogramBucket[]> {
+    return await this.#operate('histogram', [topics, exactHistogram(options, this.#clock)])
   }
 
   cursors(options?: CursorsOptions): Promise<CursorDescription[]> {
     return this.#holds.after(() => this.#operate('cursors', [options]))
   }
 
-  trim(topic: string, options: TrimOptions): Promise<TrimResult> {
-    return this.#holds.after(() => this.#operate('trim', [topic, options]))
+  async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
+    const exact = exactTrim(options, this.#clock)
+    return await this.#holds.after(() => this.#operate('trim', [topic, exact]))
   }
 
   projections(): Promise<ProjectionDescription[]> {
@@ -416,6 +450,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
 
   async #close(): Promise<void> {
     this.#holds.flush()
+    this.#owner.starts.close()
     await Promise.all([
       this.#sender.close(),
       this.#calls.ended(),

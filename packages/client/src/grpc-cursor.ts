@@ -46,6 +46,7 @@ export function grpcCursor(connection: Connection, cursor: CheckedCursor): Curso
     // The owner of a shared log changes often, and a retry would fail behind a later commit.
     keepsOrder: connection.options.local === undefined,
     assertOpen: () => assertGoingOn(connection),
+    beforeAppends: (call) => call.finally(connection.gate.shut()),
     read(begin, { limit, follow, signal }) {
       const bounds = { reverse: false, limit, match, to: undefined }
       const request = { ...bounds, topics: topicsOfCursor(topic), follow, signal }

@@ -5,7 +5,7 @@ import {
   type CursorTransport,
   checkOptions,
 } from '@goethe/core/contract'
-import type { DeclaredHolds } from '@goethe/core/internal'
+import type { CursorOwner, DeclaredHolds } from '@goethe/core/internal'
 
 /** The named position of a consumer, on a server; see `CursorApi`. */
 export interface RemoteCursor extends CursorApi {
@@ -20,7 +20,8 @@ export function remoteCursor(
   options: CursorOptions | undefined,
   transportOf: (cursor: CheckedCursor) => CursorTransport,
   holds: DeclaredHolds,
+  owner: CursorOwner,
 ): RemoteCursor {
-  checkOptions(options, ['match', 'hold'])
-  return new CursorShell(topics, consumer, options, transportOf, holds)
+  checkOptions(options, ['from', 'match', 'hold'])
+  return new CursorShell(topics, consumer, options, transportOf, holds, owner)
 }

@@ -20,9 +20,9 @@ export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
     const source = this.#open()
     this.#loading.add(source)
     try {
-      const events = (this.#bounds.limit === Infinity ? await source.load() : undefined) as
-        | Event[]
-        | undefined
+      const { limit, since, until } = this.#bounds
+      const takesAll = limit === Infinity && (since ?? until) === undefined
+      const events = (takesAll ? await source.load() : undefined) as Event[] | undefined
       return (
         events ??
         (await new Reader<Event>(() => Promise.resolve(source), this.#bounds).toArray(drain))

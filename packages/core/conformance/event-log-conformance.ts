@@ -55,6 +55,8 @@ import { consumerHoldTests } from './consumer-holds.js'
 import { warningTests } from './warnings.js'
 import { earlyRetentionTests } from './early-retention.js'
 import { lostEventTests } from './lost-events.js'
+import { positionTests } from './positions.js'
+import { startTests } from './starts.js'
 
 const parts = [
   appendTests,
@@ -73,6 +75,8 @@ const parts = [
   followTests,
   ownEventTests,
   seekTests,
+  positionTests,
+  startTests,
   cursorTests,
   cursorOfSeveralTests,
   consumerTests,

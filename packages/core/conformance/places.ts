@@ -29,11 +29,16 @@ export async function appendPlaces(log: EventLogApi): Promise<LogEvent[]> {
   return log.read(topic).toArray()
 }
 
-/** A position with the id that it stands for; `beforeIt` where it lies before that id's event. */
+/** A position with the lowest id that it stands for. */
 export interface Place {
   position: Position
   name: string
   id: bigint
+}
+
+/** The highest id that a position stands for. A Date has a whole millisecond. */
+export function lastIdOf(position: Position, id: bigint): bigint {
+  return position instanceof Date ? id + 999_999n : id
 }
 
 /** Positions at, between, before and behind these events, which may be the rest of a topic. */

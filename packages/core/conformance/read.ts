@@ -1,6 +1,6 @@
 import type { LogEvent } from '../src/contract/api/log-event.js'
 import { assert, assertEqual, assertRejects, assertThrowsArgumentError } from './assert.js'
-import { appendPlaces, placesOf, topic } from './places.js'
+import { appendPlaces, lastIdOf, placesOf, topic } from './places.js'
 import type { Suite } from './suite.js'
 import {
   abortController,
@@ -32,7 +32,7 @@ export function readTests({ group, test }: Suite): void {
       const all = await appendPlaces(log)
       for (const { position, name, id } of placesOf(all)) {
         const read = await log.read(topic, { from: position, reverse: true }).toArray()
-        const expected = all.filter((event) => event.id <= id).reverse()
+        const expected = all.filter((event) => event.id <= lastIdOf(position, id)).reverse()
         assertEqual(sequences(read), sequences(expected), name)
       }
     })
@@ -48,7 +48,7 @@ export function readTests({ group, test }: Suite): void {
           const forward = await log.read(topic, { from: position }).toArray()
           assertEqual(sequences(forward), sequences(left.filter((event) => event.id >= id)), what)
           const reverse = await log.read(topic, { from: position, reverse: true }).toArray()
-          const expected = left.filter((event) => event.id <= id).reverse()
+          const expected = left.filter((event) => event.id <= lastIdOf(position, id)).reverse()
           assertEqual(sequences(reverse), sequences(expected), `${what}, in reverse`)
         }
       }
@@ -144,7 +144,7 @@ export function readTests({ group, test }: Suite): void {
       for (const { position, name, id } of placesOf(all)) {
         if (typeof position !== 'bigint' && !(position instanceof Date)) continue
         const read = await log.read(topic, { to: position, reverse: true }).toArray()
-        const expected = all.filter((event) => event.id > id).reverse()
+        const expected = all.filter((event) => event.id > lastIdOf(position, id)).reverse()
         assertEqual(sequences(read), sequences(expected), name)
       }
     })

@@ -1,6 +1,6 @@
 import type { LogEvent } from '../src/contract/api/log-event.js'
 import { assertArgumentError, assertEqual } from './assert.js'
-import { appendPlaces, placesOf, topic } from './places.js'
+import { appendPlaces, lastIdOf, placesOf, topic } from './places.js'
 import type { Suite } from './suite.js'
 import { numbered, payload } from './support.js'
 
@@ -18,7 +18,11 @@ export function seekTests({ group, test }: Suite): void {
       const all = await appendPlaces(log)
       for (const { position, name, id } of placesOf(all)) {
         const found = await log.seek(topic, position, { nearest: 'previous' })
-        assertEqual(found?.sequence, all.filter((event) => event.id <= id).at(-1)?.sequence, name)
+        assertEqual(
+          found?.sequence,
+          all.filter((event) => event.id <= lastIdOf(position, id)).at(-1)?.sequence,
+          name,
+        )
       }
     })
 
@@ -26,7 +30,8 @@ export function seekTests({ group, test }: Suite): void {
       const all = await appendPlaces(log)
       for (const { position, name, id } of placesOf(all)) {
         const found = await log.seek(topic, position, { nearest: 'closest' })
-        assertEqual(found?.sequence, closest(all, id).sequence, name)
+        const unit = position instanceof Date ? 1_000_000n : 1n
+        assertEqual(found?.sequence, closest(all, id, unit).sequence, name)
       }
     })
 
@@ -103,7 +108,9 @@ export function seekTests({ group, test }: Suite): void {
   })
 }
 
-function closest(all: readonly LogEvent[], id: bigint): LogEvent {
-  const distance = (event: LogEvent): bigint => (event.id > id ? event.id - id : id - event.id)
-  return all.reduce((best, event) => (distance(event) <= distance(best) ? event : best))
+function closest(all: readonly LogEvent[], id: bigint, unit: bigint): LogEvent {
+  const previous = all.filter((event) => event.id < id).at(-1)
+  const next = all.find((event) => event.id >= id)
+  if (previous === undefined || next === undefined) return (previous ?? next)!
+  return next.id / unit + previous.id / unit <= 2n * (id / unit) ? next : previous
 }

@@ -1,5 +1,5 @@
 import { assertEqual, assertRejects } from './assert.js'
-import { appendPlaces, placesOf } from './places.js'
+import { appendPlaces, lastIdOf, placesOf } from './places.js'
 import type { Suite } from './suite.js'
 import {
   appendTexts,
@@ -46,7 +46,7 @@ export function severalTopicsTests({ group, test }: Suite): void {
         const forward = await log.read('*', { from: position }).toArray()
         assertEqual(ids(forward), ids(all.filter((event) => event.id >= id)), name)
         const reverse = await log.read('*', { from: position, reverse: true }).toArray()
-        const expected = all.filter((event) => event.id <= id).reverse()
+        const expected = all.filter((event) => event.id <= lastIdOf(position, id)).reverse()
         assertEqual(ids(reverse), ids(expected), `${name}, in reverse`)
       }
     })

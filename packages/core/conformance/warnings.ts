@@ -7,8 +7,7 @@ import { decide } from '../src/contract/decide/decide.js'
 import { fold } from '../src/contract/decide/fold.js'
 import { assert, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
-
-declare const console: { warn(message: string): void }
+import { codeOf, printedBy } from './printed-warnings.js'
 
 export function warningTests(suite: Suite): void {
   suite.group('warnings of mistakes', () => {
@@ -179,22 +178,4 @@ async function work(
   await worker.close()
   await running
   return codes
-}
-
-/** Returns the codes that a program prints. The program gets a promise of the first text. */
-async function printedBy(program: (first: Promise<string>) => Promise<void>): Promise<string[]> {
-  const codes: string[] = []
-  const { warn } = console
-  const first = new Promise<string>((resolve) => {
-    console.warn = (text) => {
-      codes.push(codeOf(text))
-      resolve(text)
-    }
-  })
-  await program(first).finally(() => (console.warn = warn))
-  return codes
-}
-
-function codeOf(text: string): string {
-  return text.slice(text.lastIndexOf('[') + 1, -1)
 }

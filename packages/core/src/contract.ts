@@ -127,7 +127,8 @@ export {
   positionOfText,
   trimPositionOfText,
 } from './contract/arguments/position-text.js'
-export { type CheckedRead, checkLimit, checkRead, checkSeek } from './contract/read/read-options.js'
+export { type CheckedRead, checkLimit, checkRead } from './contract/read/read-options.js'
+export { checkSeek } from './contract/read/seek-options.js'
 export { Reader } from './contract/read/reader.js'
 export type { OpenSource, RangeSource, ReaderBounds } from './contract/read/range-source.js'
 export { withJson } from './contract/api/result-json.js'

@@ -7,7 +7,7 @@ export {
   isGoetheError,
   unreachable,
 } from './contract/errors.js'
-export { LogEvent, type Redaction } from './contract/api/log-event.js'
+export { type EventObject, LogEvent, type Redaction } from './contract/api/log-event.js'
 export type { WaitingEvent } from './contract/api/waiting-event.js'
 export type {
   Occurrence,
@@ -135,7 +135,11 @@ export type {
   EventQueryItem,
   EventReader,
   EventShape,
+  CursorStart,
+  IdInput,
   Position,
+  PositionInput,
+  TimeInput,
   ReadOptions,
   ReadTopics,
   SeekOptions,

@@ -1,61 +1,70 @@
 import { EventEmitter } from 'events'
 import type TypedEmitter from 'typed-emitter'
-import type {
-  AppendAllOptions,
-  AppendEntry,
-  AppendOptions,
-  ByteSink,
-  ConsistencyOptions,
-  ConsumerApi,
-  ConsumerDescription,
-  ConsumerOptions,
-  CursorApi,
-  CursorDescription,
-  CursorOptions,
-  CursorsOptions,
-  DeadLetterAction,
-  DeclaredHolds,
-  DescribeConsumerOptions,
-  ErasureOptions,
-  EventLogApi,
-  EventOf,
-  EventReader,
-  EventShape,
-  ExportOptions,
-  GoetheError,
-  HistogramBucket,
-  HistogramOptions,
-  HistoryOptions,
-  HistoryResult,
-  ImportOptions,
-  LogEvent,
-  NewEvent,
-  Payload,
-  Position,
-  ProjectionDescription,
-  ProjectionReport,
-  ReadOptions,
-  ReadTopics,
-  Receipt,
-  RedactOptions,
-  RedactResult,
-  ReplayOptions,
-  ReplayResult,
-  ReportOptions,
-  Retention,
-  RunOutcome,
-  ScheduleOptions,
-  ScheduledOptions,
-  SeekOptions,
-  TopicDescription,
-  TopicSelector,
-  TopicsOptions,
-  TransferResult,
-  TrimOptions,
-  TrimResult,
-  VerifyOptions,
-  VerifyStep,
-  WaitingEvent,
+import {
+  type AppendAllOptions,
+  type AppendEntry,
+  type AppendOptions,
+  type ByteSink,
+  type Clock,
+  type ConsistencyOptions,
+  type ConsumerApi,
+  type ConsumerDescription,
+  type ConsumerOptions,
+  type CursorApi,
+  type CursorDescription,
+  type CursorOptions,
+  type CursorOwner,
+  type CursorsOptions,
+  type DeadLetterAction,
+  type DeclaredHolds,
+  type DescribeConsumerOptions,
+  type ErasureOptions,
+  type EventLogApi,
+  type EventOf,
+  type EventReader,
+  type EventShape,
+  type ExportOptions,
+  FutureStarts,
+  type GoetheError,
+  type HistogramBucket,
+  type HistogramOptions,
+  type HistoryOptions,
+  type HistoryResult,
+  type ImportOptions,
+  type LogEvent,
+  type NewEvent,
+  type Payload,
+  type PositionInput,
+  type ProjectionDescription,
+  type ProjectionReport,
+  type ReadOptions,
+  type ReadTopics,
+  type Receipt,
+  type RedactOptions,
+  type RedactResult,
+  type ReplayOptions,
+  type ReplayResult,
+  type ReportOptions,
+  type Retention,
+  type RunOutcome,
+  type ScheduleOptions,
+  type ScheduledOptions,
+  type SeekOptions,
+  type TopicDescription,
+  type TopicSelector,
+  type TopicsOptions,
+  type TransferResult,
+  type TrimOptions,
+  type TrimResult,
+  type VerifyOptions,
+  type VerifyStep,
+  type WaitingEvent,
+  checkSeek,
+  exactHistogram,
+  exactTrim,
+  plainTopicOf,
+  seekByReads,
+  watchTimes,
 } from '@goethe/core/engine'
 import {
   callListeners,
@@ -90,6 +99,7 @@ import { TransactionLog } from './transaction/transaction-log.js'
 import type { WithinOptions } from './transaction/within-options.js'
 import { exportLog } from './transfer/export-log.js'
 import { verifyLog } from './transfer/verify.js'
+import { checkClock } from './append/clock-check.js'
 
 const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<PostgresLogEventMap>
 
@@ -104,6 +114,8 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   /** Identifies this log; it never changes. */
   readonly id: string
   readonly #parts: LogParts
+  readonly #clock: Clock
+  readonly #owner: CursorOwner
   #closed: Promise<void> | undefined
 
   /** @internal */
@@ -118,6 +130,8 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
       else if (name === 'error') warn(values[0] as GoetheError)
     }
     this.#parts = new LogParts(database, facts, options, emit)
+    this.#clock = this.#parts.context.clock
+    this.#owner = { log: this, starts: new FutureStarts(this.#clock) }
     shareRetentions(this, this.#parts.retentions.known)
   }
 
@@ -133,13 +147,15 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   ): Promise<Receipt> {
     const { appends, context } = this.#parts
     const checked = checkOne(topic, payloads, options, context.options.eventBytesMax)
-    return this.#announced(await appends.append(checked, options?.signal))[0]!
+    const call = watchTimes(this, checked.parts, appends.append(checked, options?.signal))
+    return this.#announced(await call)[0]!
   }
 
   async appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]> {
     const { appends, context } = this.#parts
     const checked = checkAll(entries, options, context.options.eventBytesMax)
-    return this.#announced(await appends.append(checked, options?.signal))
+    const call = watchTimes(this, checked.parts, appends.append(checked, options?.signal))
+    return this.#announced(await call)
   }
 
   async schedule(
@@ -194,16 +210,19 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async seek(
-    topic: string,
-    position: Position,
+    topics: ReadTopics,
+    position: PositionInput,
     options: SeekOptions = {},
   ): Promise<LogEvent | undefined> {
-    return await this.#open.readers.seek(topic, position, options)
+    const seek = checkSeek(topics, position, options, this.#clock)
+    const topic = plainTopicOf(topics, seek, options)
+    if (topic === undefined) return seekByReads(this, topics, seek, options)
+    return await this.#open.readers.seek(topic, seek)
   }
 
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): CursorApi {
     warnOfWildcard(this, topics)
-    return this.#open.consumers.cursor(topics, consumer, options)
+    return this.#open.consumers.cursor(topics, consumer, options, this.#owner)
   }
 
   async cursors(options?: CursorsOptions): Promise<CursorDescription[]> {
@@ -211,7 +230,11 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   }
 
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ConsumerApi {
-    return ConsumerShell.checked(this, this.#open.consumers.consumer(topics, consumer, options))
+    return ConsumerShell.checked(
+      this,
+      this.#open.consumers.consumer(topics, consumer, options),
+      this.#owner,
+    )
   }
 
   async describeConsumer(
@@ -263,7 +286,12 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
     options: HistogramOptions = {},
   ): Promise<HistogramBucket[]> {
     const { context, readers } = this.#open
-    return await histogramOf(context, readers.positions, topics, options)
+    return await histogramOf(
+      context,
+      readers.positions,
+      topics,
+      exactHistogram(options, this.#clock),
+    )
   }
 
   async projections(): Promise<ProjectionDescription[]> {
@@ -282,7 +310,9 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
     const { context, readers } = this.#parts
     return await context.lifecycle.finish(() =>
-      this.#holds.after(() => trim(context, readers.positions, topic, options)),
+      this.#holds.after(() =>
+        trim(context, readers.positions, topic, exactTrim(options, this.#clock)),
+      ),
     )
   }
 
@@ -363,12 +393,14 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
   #announced(receipts: Receipt[]): Receipt[] {
     for (const receipt of receipts)
       if (receipt.count > 0 && !receipt.repeated) this.#parts.context.emit('append', receipt)
+    checkClock(this.#parts.context, receipts[0]!.firstId)
     return receipts
   }
 
   async #close(): Promise<void> {
     const { lifecycle, database } = this.#parts.context
     this.#holds.flush()
+    this.#owner.starts.close()
     await lifecycle.close()
     await database.close()
     callListeners(() => this.emit('close'))

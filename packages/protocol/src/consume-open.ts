@@ -1,6 +1,6 @@
 /** Converts the options of a consumer to the fields of ConsumeOpen and back, by the table in `consumer-options.ts`. */
 import { type DescMessage, type MessageInitShape, ScalarType, create } from '@bufbuild/protobuf'
-import type { ConsumerOptions } from '@goethe/core'
+import type { ConsumerOptions, Position } from '@goethe/core'
 import { checkQuery } from '@goethe/core/contract'
 import type { ConsumeReport } from './consume-codec.js'
 import {
@@ -28,7 +28,7 @@ const places = parameterRows.map(({ parameter, option, field, kind }) => {
   }
 })
 
-/** `instance` has the other fields of the message, and may override options. */
+/** `instance` has the other fields of the message, and may override options. `from` must not be text. */
 export function optionsToMessage(
   options: ConsumerOptions,
   instance: MessageInitShape<typeof ConsumeOpenSchema> = {},
@@ -47,7 +47,7 @@ export function optionsToMessage(
     ...fields,
     ...instance,
     match: queryToMessage(checkQuery(match)),
-    ...(from !== undefined && { from: positionToMessage(from) }),
+    ...(from !== undefined && { from: positionToMessage(from as Position) }),
   } as ConsumeOpen)
 }
 

@@ -3,13 +3,12 @@
  * from it. CONTRIBUTING.md says how to add one.
  */
 import { create } from '@bufbuild/protobuf'
-import type { HistogramOptions, TrimOptions } from '@goethe/core'
+import type { HistogramOptions, Position, TrimOptions } from '@goethe/core'
 import {
   checkConsistencyOptions,
   checkCursors,
   checkIdOrTime,
   checkOptions,
-  checkPosition,
   checkRedact,
   checkReplay,
   checkRetention,
@@ -20,7 +19,7 @@ import {
   nameBytes,
   withJson,
 } from '@goethe/core/contract'
-import { checkHistory, warnOfRedaction } from '@goethe/core/internal'
+import { checkHistory, checkTrim, warnOfRedaction } from '@goethe/core/internal'
 import {
   bucketFromMessage,
   bucketToMessage,
@@ -59,10 +58,11 @@ const table = {
   seek: operation('seek', methods.seek, {
     kind: 'read',
     request(topic, position, options = {}) {
-      const { nearest, consistency } = checkSeek(topic, position, options)
+      // A client makes reads of every seek that needs more than one topic and an exact position.
+      const { start, nearest, consistency } = checkSeek(topic, position, options)
       return create(messages.SeekRequestSchema, {
-        topic,
-        position: positionToMessage(position),
+        topic: topic as string,
+        position: positionToMessage(start),
         nearest: nearestToMessage(nearest),
         consistency: consistencyToMessage(consistency),
       })
@@ -213,12 +213,10 @@ const table = {
   trim: operation('trim', methods.trimTopic, {
     kind: 'write',
     request(topic, options) {
-      checkOptions(options, ['before'])
-      nameBytes('topic', topic)
-      checkPosition(options?.before, true)
+      checkTrim(topic, options)
       return create(messages.TrimTopicRequestSchema, {
         topic,
-        before: positionToMessage(options.before),
+        before: positionToMessage(options.before as Position),
       })
     },
     async serve(log, { topic, before }) {

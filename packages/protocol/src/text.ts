@@ -24,3 +24,4 @@ export {
 } from './json-text.js'
 export { base64Of, onOneLine, textOf } from './payload-text.js'
 export { type ShownEncoding, decodeText, encodingBytes, encodingOf } from './text-encoding.js'
+export { envelopeWarning } from './envelope-warning.js'

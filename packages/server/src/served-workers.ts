@@ -76,6 +76,8 @@ export interface WorkerStream {
   readonly caller: Identity
   readonly open: messages.ConsumeOpen
   readonly options: ConsumerOptions
+  /** What the server has to tell the program about these options. */
+  readonly warnings?: readonly string[]
   readonly first: ConsumeCommand
   /** The later commands. It rejects when the stream breaks. */
   readonly commands: AsyncIterator<ConsumeCommand>

@@ -8,8 +8,11 @@ import { type Selection, type StoredEvent, looksRedacted } from './stored-event.
 
 export type Place = Exclude<Position, { cursor: string }>
 
-export interface Question extends Selection, Pick<ReadOptions, 'to' | 'reverse' | 'limit'> {
+export interface Question extends Selection, Pick<ReadOptions, 'reverse' | 'limit'> {
   readonly from?: Place | undefined
+  readonly to?: bigint | Date | undefined
+  readonly since?: bigint | Date | undefined
+  readonly until?: bigint | Date | undefined
 }
 
 /** Checks that the events are a filter of the history: in order, none too many, and none missing. */
@@ -87,7 +90,13 @@ export function judgeCount(
   check('Counts equal the events', isRight, what, selection, span, { count, least, most })
 }
 
-function isInRange(event: StoredEvent, { from, to, reverse }: Question, span: Span): boolean {
+function isInRange(
+  event: StoredEvent,
+  { from, to, since, until, reverse }: Question,
+  span: Span,
+): boolean {
+  if (since !== undefined && compare(event, since) < 0) return false
+  if (until !== undefined && compare(event, until) >= 0) return false
   if (reverse) {
     return compare(event, from ?? 'end') <= 0 && (to === undefined || compare(event, to) > 0)
   }
@@ -100,6 +109,6 @@ export function compare(event: Pick<LogEvent, 'id' | 'sequence'>, place: Place):
   if (typeof place === 'string') return place === 'start' ? 1 : -1
   if (typeof place === 'number') return event.sequence - place
   if (typeof place === 'bigint') return Number(event.id - place)
-  if (place instanceof Date) return Number(event.id - BigInt(place.getTime()) * 1_000_000n)
+  if (place instanceof Date) return Number(event.id / 1_000_000n) - place.getTime()
   return event.id > place.after ? 1 : -1
 }

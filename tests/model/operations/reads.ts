@@ -14,6 +14,8 @@ export async function readSome(world: World): Promise<void> {
     match: choose.maybe(0.6, () => choose.query()),
     from: choose.maybe(0.5, () => choose.place(topics, reverse)),
     to: choose.maybe(0.2, () => choose.time()),
+    since: choose.maybe(0.15, () => choose.time()),
+    until: choose.maybe(0.15, () => choose.time()),
     limit: choose.maybe(0.3, () => random.int(0, 10)),
   }
   // The log keeps what is read more than once.
@@ -74,22 +76,24 @@ async function collect(world: World, reader: EventReader): Promise<LogEvent[]> {
 
 export async function seek(world: World): Promise<void> {
   const { random, choose, history } = world
-  const topics = choose.topic()
+  const topics = random.chance(0.8) ? choose.topic() : choose.readTopics()
+  const match = choose.maybe(0.2, () => choose.query())
   const nearest = random.pick(['next', 'previous', 'closest'] as const)
   const from = nearest === 'closest' ? choose.time() : choose.place(topics, nearest !== 'next')
   await world.ask(
-    ['seek', { topics, from, nearest }],
-    () => world.log.seek(topics, from, { nearest }),
+    ['seek', { topics, match, from, nearest }],
+    () => world.log.seek(topics, from, { nearest, match }),
     (found, span) => {
       const distance = found ? compare(found, from) : Infinity
       const reverse =
         nearest === 'closest' ? distance < 0 : nearest === 'previous' || from === 'end'
-      const question = { topics, from, reverse, limit: 1 }
+      const question = { topics, match, from, reverse, limit: 1 }
       judgeRead('A query equals a filter', history, question, found ? [found] : [], span)
       if (nearest !== 'closest') return
       const closer = history.events.find((event) => {
         return (
-          event.mustBeIn({ topics }, span) && Math.abs(compare(event, from)) < Math.abs(distance)
+          event.mustBeIn({ topics, match }, span) &&
+          Math.abs(compare(event, from)) < Math.abs(distance)
         )
       })
       check('A query equals a filter', closer === undefined, closer, 'is closer to', from)

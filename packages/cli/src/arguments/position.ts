@@ -31,6 +31,19 @@ export function parseStart(text: string): ReadOptions['from'] {
   return valueOfText(startOfText(withWholeId(text), nanoseconds(new Date())))
 }
 
+/**
+ * Returns a parser that only checks a time, and leaves it as text. For commands that may look backwards, because the id
+ * for which a time stands depends on the direction.
+ */
+export function withTimeAsText<Parsed>(
+  parse: (text: string) => Parsed,
+): (text: string) => Parsed | string {
+  return (text) => {
+    const parsed = parse(text)
+    return typeof parsed === 'bigint' ? text : parsed
+  }
+}
+
 /** A sequence behind `after:` would be an id of 1970, after which all events come. */
 function withWholeId(text: string): string {
   const digits = /^after:(?!0$)(\d{1,16})$/.exec(text)?.[1]

@@ -4,6 +4,7 @@ import type {
   LogEvent,
   Position,
   ReadOptions,
+  TimeInput,
   TopicSelector,
 } from '@goethe/core'
 import { type Command, InvalidArgumentError, Option } from 'commander'
@@ -23,13 +24,16 @@ import {
   parseSelector,
   parseStart,
   positionHelp,
+  withTimeAsText,
 } from '../arguments/position.js'
 import { parseCount } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
 
 interface Options extends LogCommandOptions, ConsistencyOptions, MatchOptions {
   from?: ReadOptions['from']
-  to?: bigint | Date
+  to?: TimeInput
+  since?: bigint
+  until?: bigint
   follow?: true
   reverse?: true
   limit?: number
@@ -50,9 +54,19 @@ export function readCommand(shell: Shell): Command {
     .option(
       '-f, --from <position>',
       'start position, or before:ID to read backwards (default: start; with --reverse: end)',
-      parseStart,
+      withTimeAsText(parseStart),
     )
-    .option('-t, --to <position>', 'end position: a time or an id', idOrTimeParser())
+    .option(
+      '-t, --to <position>',
+      'end position: a time or an id',
+      withTimeAsText(idOrTimeParser()),
+    )
+    .option(
+      '--since <time>',
+      'only events at or after this time, also with --reverse',
+      idOrTimeParser(),
+    )
+    .option('--until <time>', 'only events before this time, also with --reverse', idOrTimeParser())
     .option('-n, --limit <number>', 'print at most this many events', parseCount)
     .option('-r, --reverse', 'print the newest events first')
     .option('-F, --follow', 'wait for new events at the end; stop with Ctrl-C')
@@ -106,6 +120,10 @@ export function readCommand(shell: Shell): Command {
         "goethe read '*' --type OrderPlaced --type OrderPaid --tag customer:4",
         'print what customer 4 ordered and paid',
       ],
+      [
+        'goethe read orders --since 2019-05 --until 2019-06 --reverse',
+        'print a month, the newest event first',
+      ],
       ["goethe read '*' --reverse --limit 1", 'print the last event of the log'],
       ['goethe read orders --tail 10 --follow', 'print the last ten events, then new ones'],
       [
@@ -133,10 +151,19 @@ function parseSeparator(text: string): string {
 async function tailOf(
   log: EventLogApi,
   topics: TopicSelector,
-  { tail, consistency, ...options }: Options,
+  { tail, since, to, until, consistency, ...options }: Options,
 ): Promise<Position | undefined> {
   let id: bigint | undefined
-  const last = { match: matchOf(options), reverse: true, limit: tail, consistency }
+  const from = to === undefined ? undefined : { before: idOrTimeParser()(String(to)) }
+  const last = {
+    match: matchOf(options),
+    from,
+    since,
+    until,
+    reverse: true,
+    limit: tail,
+    consistency,
+  }
   for await (const events of log.read(topics, last).batches()) {
     id = events.at(-1)!.id
   }
@@ -149,9 +176,20 @@ async function printEvents(
   topics: TopicSelector,
   options: Options,
 ): Promise<number> {
-  const { from, to, limit, reverse, follow, consistency } = options
+  const { from, to, since, until, limit, reverse, follow, consistency } = options
   const match = matchOf(options)
-  const readOptions: ReadOptions = { match, from, to, limit, reverse, follow, consistency, signal }
+  const readOptions: ReadOptions = {
+    match,
+    from,
+    to,
+    since,
+    until,
+    limit,
+    reverse,
+    follow,
+    consistency,
+    signal,
+  }
   const print = printerOf(output, topics, options)
   let count = 0
   for await (const events of log.read(topics, readOptions).batches()) {

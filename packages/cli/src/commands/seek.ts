@@ -1,4 +1,11 @@
-import type { EventLogApi, LogEvent, Position, SeekOptions } from '@goethe/core'
+import type {
+  CursorStart,
+  EventLogApi,
+  LogEvent,
+  PositionInput,
+  SeekOptions,
+  TopicSelector,
+} from '@goethe/core'
 import { isOverSeveral } from '@goethe/core/contract'
 import { type Command, InvalidArgumentError } from 'commander'
 import { eventFields, eventLine } from '../output/event-view.js'
@@ -9,12 +16,20 @@ import { type LogCommandOptions, isJson, logCommand } from '../opening/log-comma
 import { withManual } from '../output/manual.js'
 import { withLog } from '../opening/open-log.js'
 import { type PayloadForm, escapeControls, parsePayloadForm } from '../output/payload.js'
-import { positionHelp, positionParser } from '../arguments/position.js'
+import {
+  isSeveral,
+  parseSelector,
+  positionHelp,
+  positionParser,
+  withTimeAsText,
+} from '../arguments/position.js'
 import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { withTimesAgo } from '../arguments/times-ago.js'
+import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
+import { checkNamedTopic } from '../arguments/named-topic.js'
 
-interface Options extends LogCommandOptions {
+interface Options extends LogCommandOptions, MatchOptions {
   consumer?: string
   hold?: boolean
   nearest?: NonNullable<SeekOptions['nearest']>
@@ -22,12 +37,14 @@ interface Options extends LogCommandOptions {
 }
 
 export function seekCommand(shell: Shell): Command {
-  const command = logCommand('seek', 'Show the event at a position, or move a consumer there.')
-    .argument('<topic>')
+  const command = withMatchOptions(
+    logCommand('seek', 'Show the event at a position, or move a consumer there.'),
+  )
+    .argument('<topic>', "a topic, 'prefix*', or '*' for all topics")
     .argument(
       '<position>',
       'a time, sequence, id or another position listed below',
-      positionParser(),
+      withTimeAsText(positionParser()),
     )
     .option('-c, --consumer <name>', 'move this consumer, and show the event that it reads next')
     .option('--hold', 'with --consumer: trim and retention keep events that it has not processed')
@@ -43,22 +60,24 @@ export function seekCommand(shell: Shell): Command {
       parsePayloadForm,
       'auto',
     )
-    .action(async (topic: string, position: Position, options: Options) => {
+    .action(async (topic: string, position: PositionInput, options: Options) => {
       const { consumer } = options
       check(position, options)
       await withLog(shell, options, { create: false }, async (log) => {
         if (consumer !== undefined) {
           return moveConsumer(shell, log, { topic, consumer, position }, options)
         }
-        await log.describe(topic)
-        const { nearest } = options
-        const event = await log.seek(topic, position, nearest === undefined ? {} : { nearest })
+        const topics = await topicsOf(log, topic)
+        await checkNamedTopic(log, topics)
+        const [nearest, match] = [options.nearest, matchOf(options)]
+        const event = await log.seek(topics, position, { nearest, match })
         if (event === undefined) {
-          throw new Failure(`The topic ${topic} has no event at this position`, {
+          const subject = isSeveral(topics) ? `The topics ${topic} have` : `The topic ${topic} has`
+          throw new Failure(`${subject} no ${match ? 'matching ' : ''}event at this position`, {
             exitCode: exitCode.notFound,
           })
         }
-        await print(shell, event, options)
+        await print(shell, event, options, isSeveral(topics))
       })
     })
   return withManual(withTimesAgo(command), {
@@ -77,6 +96,14 @@ The command first prints how many events the consumer skips or processes again.`
   })
 }
 
+/** A topic whose name ends with '*' comes before the prefix. */
+async function topicsOf(log: EventLogApi, text: string): Promise<TopicSelector> {
+  const topics = parseSelector(text)
+  if (typeof topics === 'string') return topics
+  const [first] = await log.topics({ prefix: text, limit: 1 })
+  return first === text ? text : topics
+}
+
 const nearestNames = ['next', 'previous', 'closest'] as const
 
 function parseNearest(text: string): (typeof nearestNames)[number] {
@@ -85,7 +112,13 @@ function parseNearest(text: string): (typeof nearestNames)[number] {
   throw new InvalidArgumentError(`It must be one of ${nearestNames.join(', ')}.`)
 }
 
-function check(position: Position, { consumer, hold, nearest }: Options): void {
+function check(position: PositionInput, options: Options): void {
+  const { consumer, hold, nearest } = options
+  if (consumer !== undefined && matchOf(options) !== undefined) {
+    throw new Failure('A query cannot be combined with --consumer', {
+      exitCode: exitCode.wrongUsage,
+    })
+  }
   const wrong =
     consumer === undefined
       ? hold === undefined
@@ -103,27 +136,25 @@ function check(position: Position, { consumer, hold, nearest }: Options): void {
 async function moveConsumer(
   shell: Shell,
   log: EventLogApi,
-  { topic, consumer, position }: { topic: string; consumer: string; position: Position },
+  { topic, consumer, position }: { topic: string; consumer: string; position: PositionInput },
   options: Options,
 ): Promise<void> {
   const { output, notes } = shell
   const cursor = log.cursor(topic, consumer)
   // Sequences do not tell a position in several topics.
-  const isSeveral = isOverSeveral(topic)
+  const hasSeveral = isOverSeveral(topic)
   // A caller who may consume a topic does not always have the right to read it.
-  const target = isSeveral ? undefined : await ifAllowed(targetOf(log, topic, position))
+  const target = hasSeveral ? undefined : await ifAllowed(targetOf(log, topic, position))
   const from = await cursor.position()
   if (target !== undefined && from !== undefined) {
     await notes.line(moveText(consumer, from.sequence, target.sequence))
   }
-  await log
-    .cursor(topic, consumer, { hold: options.hold })
-    .seek(position as Exclude<Position, { cursor: string }>)
+  await log.cursor(topic, consumer, { hold: options.hold }).seek(position as CursorStart)
   if (target !== undefined) return print(shell, target.next, options)
   const { id = 0n, sequence = 0 } = (await cursor.position()) ?? {}
   if (isJson(options, output))
-    return output.json({ consumer, ...(isSeveral ? { id } : { sequence }) })
-  const place = isSeveral ? `id ${id}` : `#${sequence}`
+    return output.json({ consumer, ...(hasSeveral ? { id } : { sequence }) })
+  const place = hasSeveral ? `id ${id}` : `#${sequence}`
   await output.line(`${escapeControls(consumer)} continues after ${place}`)
 }
 
@@ -133,7 +164,7 @@ async function moveConsumer(
 async function targetOf(
   log: EventLogApi,
   topic: string,
-  position: Position,
+  position: PositionInput,
 ): Promise<{ next: LogEvent | undefined; sequence: number }> {
   const { last } = await log.describe(topic)
   // `seek` would return the last event for the end, but a consumer at the end has passed that
@@ -154,6 +185,7 @@ async function print(
   { output }: Shell,
   event: LogEvent | undefined,
   options: Options,
+  withTopic = false,
 ): Promise<void> {
   const { consumer, payload: form } = options
   const { colors } = output
@@ -161,8 +193,7 @@ async function print(
     const next = event === undefined ? null : eventFields(event, form)
     return output.json(consumer === undefined ? next : { consumer, next })
   }
-  const line =
-    event === undefined ? undefined : eventLine(event, { form, withTopic: false, colors })
+  const line = event === undefined ? undefined : eventLine(event, { form, withTopic, colors })
   if (consumer === undefined) return output.line(line ?? 'no event')
   await output.line(
     line === undefined

@@ -8,9 +8,10 @@ import { randomUUID } from 'node:crypto'
 import {
   type AbortSignalLike,
   type ConsumerOptions,
+  type CursorStart,
   type Delivery,
-  type ReadTopics,
   GoetheError,
+  type ReadTopics,
 } from '@goethe/core'
 import { deliveryEndedError, hasLimit } from '@goethe/core/internal'
 import {
@@ -116,7 +117,7 @@ export class RemoteConsumer extends ConsumerShell {
     options: ConsumerOptions = {},
     onEnd: () => void = () => undefined,
   ) {
-    const checked = checkConsumerOptions(topics, options)
+    const checked = checkConsumerOptions(topics, options, connection.options.clock)
     nameBytes('consumer', consumer)
     super(
       checked.topics.name,
@@ -133,7 +134,9 @@ export class RemoteConsumer extends ConsumerShell {
     this.#maxInFlight = checked.maxInFlight
     this.#warn = checked.onWarning
     this.#connection = connection
-    this.#options = options
+    // A relative time must mean the same after each reconnect.
+    this.#options =
+      options.from === undefined ? options : { ...options, from: checked.start as CursorStart }
     this.#start = new StartAtEnd(options, connection, (signal) => this.waitUntilIdle(false, signal))
     this.#deliveries = new OpenDeliveries(this.#maxInFlight)
     this.#workerId = hasLimit(checked) ? randomUUID() : undefined

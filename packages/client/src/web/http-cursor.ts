@@ -37,6 +37,7 @@ export function httpCursor(requests: Requests, cursor: CheckedCursor): CursorTra
   return {
     keepsOrder: false,
     assertOpen: () => requests.assertGoingOn(),
+    beforeAppends: (call) => call.finally(requests.gate.shut()),
     point: () => source?.point,
     async begin(position, signal) {
       const from = position === undefined ? undefined : textOf(position)

@@ -4,6 +4,7 @@ import type {
   AppendEntry,
   AppendOptions,
   BasicLogApi,
+  Clock,
   ConsistencyOptions,
   ConsumerDescription,
   ConsumerOptions,
@@ -23,7 +24,7 @@ import type {
   LogEvent,
   NewEvent,
   Payload,
-  Position,
+  PositionInput,
   ProjectionDescription,
   ProjectionReport,
   ReadOptions,
@@ -54,7 +55,6 @@ import {
   checkErasureOptions,
   checkIdOrTime,
   checkOptions,
-  checkPosition,
   checkRead,
   checkRedact,
   checkReplay,
@@ -72,19 +72,27 @@ import {
   withJson,
 } from '@goethe/core/contract'
 import {
+  type CursorOwner,
   DeclaredHolds,
+  FutureStarts,
+  KnownRetentions,
   checkDescribeConsumer,
   checkHistory,
   checkPauseConsumer,
   checkSetHold,
   checkSettle,
+  checkTrim,
   erasing,
+  exactHistogram,
+  exactTrim,
   itemsOf,
-  KnownRetentions,
+  plainTopicOf,
+  seekByReads,
   shareRetentions,
   warnOfRedaction,
   warnOfWildcard,
   warnOfWildcardRetention,
+  watchTimes,
 } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError, deleting } from '../connection/error-kinds.js'
@@ -131,12 +139,16 @@ export class WebClient implements WebLogApi {
   readonly #retentions = shareRetentions(this, new KnownRetentions())
   readonly #consumers = new Set<WebConsumer>()
   readonly #calls = new CallsInFlight()
+  readonly #clock: Clock
+  readonly #owner: CursorOwner
   readonly #holds = new DeclaredHolds((...given) => this.#storeHold(...given))
   #closing: Promise<void> | undefined
 
   /** @internal Use `connect`. */
   constructor(urls: readonly string[], options: CheckedWebOptions) {
     this.#requests = new Requests(urls, options)
+    this.#clock = this.#requests.options.clock
+    this.#owner = { log: this, starts: new FutureStarts(this.#clock) }
     this.#sender = new AppendSender(this.#requests)
   }
 
@@ -155,7 +167,7 @@ export class WebClient implements WebLogApi {
       const part = checkAppend(topic, payloads, options as AppendConditions | undefined)
       checkSignal(options?.signal)
       this.#assertOpen()
-      return this.#sender.append(part, options?.signal)
+      return watchTimes(this, [part], this.#sender.append(part, options?.signal))
     } catch (error) {
       // Not an async function, whose promise would hide the caller in the stack of a rejection.
       return Promise.reject(error as Error)
@@ -167,7 +179,7 @@ export class WebClient implements WebLogApi {
       const parts = checkAppendAll(entries, options)
       checkSignal(options.signal)
       this.#assertOpen()
-      return this.#sender.appendAll(parts, options.signal)
+      return watchTimes(this, parts, this.#sender.appendAll(parts, options.signal))
     } catch (error) {
       return Promise.reject(error as Error)
     }
@@ -203,22 +215,26 @@ export class WebClient implements WebLogApi {
     options: ReadOptions = {},
   ): EventReader<EventOf<Shape>> {
     this.#assertOpen()
-    const { bounds, follow, ...checked } = checkRead(topics, options)
+    const { bounds, follow, ...checked } = checkRead(topics, options, this.#clock)
     warnOfWildcard(this, topics)
-    const { match, to, limit } = bounds
-    const request = { ...checked, match, to, limit, signal: options.signal }
+    const { match, to, since, until, limit } = bounds
+    const request = { ...checked, match, to, since, until, limit, signal: options.signal }
     return new WebReader<EventOf<Shape>>(
       () => new (follow ? LiveEvents : EventPages)(this.#requests, request),
     )
   }
 
   async seek(
-    topic: string,
-    position: Position,
+    topics: ReadTopics,
+    position: PositionInput,
     options: SeekOptions = {},
   ): Promise<LogEvent | undefined> {
     this.#assertOpen()
-    const { from, nearest, consistency } = checkSeek(topic, position, options)
+    const seek = checkSeek(topics, position, options, this.#clock)
+    const topic = plainTopicOf(topics, seek, options)
+    // A server gets only an id, and cannot tell that it stands for a time.
+    if (topic === undefined || seek.comparesTimes) return seekByReads(this, topics, seek, options)
+    const { from, nearest, consistency } = seek
     const { event } = await this.#call<{ event: EventJson | null }>({
       path: `/topics/${pathPart(topic)}/seek`,
       query: { at: positionText(from), nearest, consistency },
@@ -235,6 +251,7 @@ export class WebClient implements WebLogApi {
       options,
       (cursor) => httpCursor(this.#requests, cursor),
       this.#holds,
+      this.#owner,
     )
   }
 
@@ -244,7 +261,7 @@ export class WebClient implements WebLogApi {
       this.#consumers.delete(own)
     })
     this.#consumers.add(own)
-    return this.#holds.addConsumer(WebConsumer.checked(this, own), options)
+    return this.#holds.addConsumer(WebConsumer.checked(this, own, this.#owner), options)
   }
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
@@ -267,7 +284,7 @@ export class WebClient implements WebLogApi {
     this.#assertOpen()
     checkOptions(options, ['from', 'to', 'interval'])
     const selector = checkSelector(topics)
-    const { from, to, interval } = options
+    const { from, to, interval } = exactHistogram(options, this.#clock)
     if (interval !== undefined && interval !== 'month' && interval !== 'year') intervalMs(interval)
     const query: Query = {
       ...topicsQuery(selector),
@@ -291,9 +308,8 @@ export class WebClient implements WebLogApi {
 
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
     this.#assertOpen()
-    checkOptions(options, ['before'])
     const path = `${pathOf(topic)}/trim`
-    const before = positionText(checkPosition(options?.before, true))
+    const before = positionText(checkTrim(topic, exactTrim(options, this.#clock)))
     const { count, throughSequence, heldBy } = await this.#holds.after(() =>
       this.#post<TrimResult>(path, { before }),
     )
@@ -436,6 +452,7 @@ export class WebClient implements WebLogApi {
 
   async #close(): Promise<void> {
     this.#holds.flush()
+    this.#owner.starts.close()
     await Promise.all([
       this.#sender.idle(),
       this.#calls.ended(),

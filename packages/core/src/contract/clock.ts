@@ -15,7 +15,7 @@ export interface Clock {
   setTimer(callback: () => void, delayMs: number, kind?: 'background'): () => void
 }
 
-const nanosecondsPerMs = 1_000_000n
+export const nanosecondsPerMs = 1_000_000n
 
 /** Converts a Date to UNIX nanoseconds. */
 export function nanoseconds(date: Date): bigint {

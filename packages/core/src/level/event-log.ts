@@ -23,7 +23,7 @@ import type {
   ConsistencyOptions,
   EventOf,
   EventShape,
-  Position,
+  PositionInput,
   ReadOptions,
   ReadTopics,
   SeekOptions,
@@ -80,7 +80,7 @@ import { replayDeadLetters, settleDeadLetter } from './consumer/replay-dead-lett
 import type { OwnReplayOptions } from '../contract/arguments/dead-letter-options.js'
 import { storePause } from './consumer/consumer-pause.js'
 import { describeConsumer } from './consumer/consumer-description.js'
-import { checkRetention, checkTrim } from '../contract/arguments/trim-options.js'
+import { checkRetention, checkTrim, exactTrim } from '../contract/arguments/trim-options.js'
 import type { OwnErasureOptions } from './upkeep/space/erasures.js'
 import { eraseStartsIn, redactEvents, redactLettersOf } from './upkeep/erasure/redact.js'
 import type { Reader } from '../contract/read/reader.js'
@@ -103,6 +103,13 @@ import { storeHold } from './cursor/store-hold.js'
 import { warnOfWildcard, warnOfWildcardRetention } from '../contract/read/wildcard-warning.js'
 import { shareRetentions } from '../contract/removal/known-retentions.js'
 import { warnOfRemainingRuns } from '../contract/removal/remaining-runs.js'
+import type { Clock } from '../contract/clock.js'
+import type { CursorOwner } from '../contract/cursor/cursor-positions.js'
+import { FutureStarts } from '../contract/cursor/future-starts.js'
+import { checkSeek } from '../contract/read/seek-options.js'
+import { plainTopicOf, seekByReads } from '../contract/read/seek-by-reads.js'
+import { exactHistogram } from '../contract/arguments/histogram-options.js'
+import { watchTimes } from '../contract/append/moved-time.js'
 
 const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<LogEventMap>
 
@@ -122,16 +129,23 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   readonly #parts: LogParts
   readonly #indexIntervalMs: number
   readonly #lifecycle: LogLifecycle
+  readonly #clock: Clock
+  readonly #owner: CursorOwner
   readonly #holds = new DeclaredHolds((...given) => this.#storeHold(...given))
 
   private constructor(opened: OpenedLog, options: CheckedOptions) {
     super()
     this.id = opened.meta.logId
     this.#indexIntervalMs = opened.meta.index.intervalMs
+    this.#clock = options.clock
+    this.#owner = { log: this, starts: new FutureStarts(this.#clock) }
     this.#emitter = guardedEmitter(this)
     this.#parts = new LogParts(opened, options, this.#emitter)
     shareRetentions(this, this.#parts.retention)
-    this.#lifecycle = new LogLifecycle(this.#parts, () => this.#emitter.emit('close'))
+    this.#lifecycle = new LogLifecycle(this.#parts, () => {
+      this.#owner.starts.close()
+      this.#emitter.emit('close')
+    })
   }
 
   /**
@@ -157,7 +171,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     options?: AppendOptions,
   ): Promise<Receipt> {
     // Not an async function, which would cost two more promises for each append.
-    return new Promise((resolve) => {
+    const call = new Promise<Receipt>((resolve) => {
       const { validator, access, committer } = this.#parts
       const part = validator.part(topic, payloads, options as AppendConditions | undefined)
       const signal = options?.signal
@@ -174,6 +188,8 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       }
       committer.submit(new Work(parts, bytes, workOptions, end))
     })
+    const time = options?.time
+    return time === undefined ? call : watchTimes(this, [{ time }], call)
   }
 
   async appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]> {
@@ -185,9 +201,10 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const bytes = parts.reduce((sum, part) => sum + validator.queueBytes(part), 0)
     const signal = options?.signal
     const schedules = parts.some(({ changes }) => changes !== undefined)
-    return committer.commit(
+    const call = committer.commit(
       schedules ? this.#parts.scheduleWriter.work(parts, bytes, signal) : { parts, bytes, signal },
     )
+    return watchTimes(this, parts, call)
   }
 
   async schedule(
@@ -233,23 +250,26 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async seek(
-    topic: string,
-    position: Position,
+    topics: ReadTopics,
+    position: PositionInput,
     options: SeekOptions = {},
   ): Promise<LogEvent | undefined> {
     this.#assertOpen()
-    return this.#parts.readers.positions.seek(topic, position, options)
+    const seek = checkSeek(topics, position, options, this.#clock)
+    const topic = plainTopicOf(topics, seek, options)
+    if (topic === undefined) return seekByReads(this, topics, seek, options)
+    return this.#parts.readers.positions.seek(topic, seek)
   }
 
   cursor(topics: ReadTopics, consumer: string, options?: OwnCursorOptions): Cursor {
     this.#assertOpen()
     warnOfWildcard(this, topics)
-    return new Cursor(this.#parts.forCursors, this.#holds, topics, consumer, options)
+    return new Cursor(this.#parts.forCursors, this.#holds, this.#owner, topics, consumer, options)
   }
 
   consumer(selector: ReadTopics, consumer: string, options?: ConsumerOptions): Consumer {
     this.#assertOpen()
-    const { topics, from, ...settings } = checkConsumerOptions(selector, options)
+    const { topics, from, ...settings } = checkConsumerOptions(selector, options, this.#clock)
     nameBytes('consumer', consumer)
     const { groups, forCursors } = this.#parts
     const worker = new Consumer(topics.name, consumer, settings, forCursors.clock, {
@@ -264,7 +284,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
         return groups.watch(topics, consumer, from, settings)
       },
     })
-    return this.#holds.addConsumer(Consumer.checked(this, worker), options)
+    return this.#holds.addConsumer(Consumer.checked(this, worker, this.#owner), options)
   }
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
@@ -292,7 +312,13 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   ): Promise<HistogramBucket[]> {
     this.#assertOpen()
     const { store, states } = this.#parts
-    return histogramOf(store, states, this.#indexIntervalMs, topics, options)
+    return histogramOf(
+      store,
+      states,
+      this.#indexIntervalMs,
+      topics,
+      exactHistogram(options, this.#clock),
+    )
   }
 
   async cursors(options: OwnCursorsOptions = {}): Promise<CursorDescription[]> {
@@ -328,7 +354,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
     this.#assertWritable()
-    const before = checkTrim(topic, options)
+    const before = checkTrim(topic, exactTrim(options, this.#clock))
     const { access, states, readers, forTrims } = this.#parts
     const result = await access.edit(async () => {
       await existingTopic(states, topic)

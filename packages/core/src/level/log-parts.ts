@@ -51,6 +51,7 @@ import { ProjectionReports } from './cursor/projection-reports.js'
 import { inheritProgress } from './consumer/inheritance.js'
 import { LetterCounts } from './consumer/letter-counts.js'
 import { EarlyRetentions } from './store/early-retentions.js'
+import { warnOfClockBehind } from '../contract/append/moved-time.js'
 
 export class LogParts {
   readonly store: Store
@@ -310,7 +311,8 @@ export class LogParts {
       },
       onClock: (behindNs) => {
         counts.clockBehindMs = Number(behindNs / 1_000_000n)
-        if (behindNs > 0n) emitter.emit('clock', { behindMs: counts.clockBehindMs })
+        if (emitter.listenerCount('clock') === 0) warnOfClockBehind(this, counts.clockBehindMs)
+        else if (behindNs > 0n) emitter.emit('clock', { behindMs: counts.clockBehindMs })
       },
       onFailure: (error) => {
         this.#emitError(error)
@@ -329,6 +331,7 @@ export class LogParts {
       return { lastId: this.feed.lastId, time: isCurrent ? time : undefined }
     }
     return new Readers({
+      clock,
       liveEnd: (to) => new LiveEnd(to, clock, findReach),
       store: this.store,
       states: this.states,

@@ -10,23 +10,21 @@ export interface ManualClock extends Clock {
    * Sets the wall clock, in UNIX nanoseconds, as a clock correction does. No time passes, so no
    * timer fires and no deadline comes closer.
    */
-  set(now: bigint): void
+  set(now: bigint | Date): void
   /** Total milliseconds by which `advance` has moved the time. */
   elapsedMs(): number
 }
 
 /** Creates a clock that stays at `start` (UNIX nanoseconds, or a Date; default 2026-01-01) until it is moved. */
 export function manualClock(start: bigint | Date = new Date('2026-01-01')): ManualClock {
-  if (typeof start !== 'bigint' && !Number.isFinite(start?.getTime?.()))
-    throw new ArgumentError('The start must be a valid Date, or UNIX nanoseconds as a bigint')
-  let now = typeof start === 'bigint' ? start : BigInt(start.getTime()) * 1_000_000n
+  let now = nanosecondsOf(start, 'start')
   let timers: { at: number; callback: () => void }[] = []
   let elapsedMs = 0
   return {
     now: () => now,
     elapsedMs: () => elapsedMs,
     set(time) {
-      now = time
+      now = nanosecondsOf(time, 'time')
     },
     setTimer(callback, delayMs) {
       const timer = { at: elapsedMs + delayMs, callback }
@@ -54,4 +52,10 @@ export function manualClock(start: bigint | Date = new Date('2026-01-01')): Manu
       elapsedMs = until
     },
   }
+}
+
+function nanosecondsOf(time: bigint | Date, name: string): bigint {
+  if (typeof time === 'bigint') return time
+  if (Number.isFinite(time?.getTime?.())) return BigInt(time.getTime()) * 1_000_000n
+  throw new ArgumentError(`The ${name} must be a valid Date, or UNIX nanoseconds as a bigint`)
 }

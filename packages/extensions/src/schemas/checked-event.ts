@@ -1,6 +1,7 @@
 import { LogEvent } from '@goethe/core'
 import type { EventSchema } from './event-schema.js'
 import type { NewerVersionError } from './schema-error.js'
+import { allowCopies } from '@goethe/core/internal'
 
 /** A stored event whose data is checked by a schema when a program asks for it. */
 export class CheckedEvent extends LogEvent {
@@ -17,6 +18,8 @@ export class CheckedEvent extends LogEvent {
 
   /** The output of the schema. Throws SchemaError if the stored data does not match it. */
   override get data(): unknown {
+    // A test framework's copy has no private fields, and shows the stored data.
+    if (!(#schema in (this as object))) return super.data
     this.#wasAsked = true
     this.#read ??= { data: this.#schema.read(this.#stored) }
     return this.#read.data
@@ -32,3 +35,5 @@ export class CheckedEvent extends LogEvent {
     return #wasAsked in event && event.#wasAsked
   }
 }
+
+allowCopies(CheckedEvent)

@@ -17,7 +17,7 @@ import type {
   Matching,
   NewEvent,
   Payload,
-  Position,
+  PositionInput,
   ReadOptions,
   ReadTopics,
   Receipt,
@@ -265,7 +265,11 @@ export interface CheckedMethods<
     Matching<Strict extends true ? Event & EventOf<Shape> : EventOf<Shape>, Match, keyof Schemas>
   >
   /** As `seek` of the log, with a checked event. */
-  seek(topic: string, position: Position, options?: SeekOptions): Promise<Event | undefined>
+  seek<const Match extends AnyQuery = AnyQuery>(
+    topics: ReadTopics,
+    position: PositionInput,
+    options?: WithMatch<SeekOptions, KnownQuery<Match, QueryType<Schemas, Strict>>>,
+  ): Promise<Matching<Event, Match, keyof Schemas> | undefined>
   /** As `cursor` of the log, with checked events. */
   cursor<const Match extends AnyQuery = AnyQuery>(
     topics: ReadTopics,

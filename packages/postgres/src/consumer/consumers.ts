@@ -3,6 +3,7 @@ import {
   type ConsumerOptions,
   type CursorApi,
   type CursorOptions,
+  type CursorOwner,
   CursorShell,
   DeclaredHolds,
   type ReadTopics,
@@ -42,15 +43,21 @@ export class Consumers implements LocalWorkers {
     this.#heartbeat = new Heartbeat(context.database)
   }
 
-  cursor(topics: ReadTopics, consumer: string, options: CursorOptions | undefined): CursorApi {
+  cursor(
+    topics: ReadTopics,
+    consumer: string,
+    options: CursorOptions | undefined,
+    owner: CursorOwner,
+  ): CursorApi {
     // A server passes the session of its client. Only a log with a bucket needs the point.
-    checkOptions(options, ['match', 'hold', 'session', 'point'])
+    checkOptions(options, ['from', 'match', 'hold', 'session', 'point'])
     return new CursorShell(
       topics,
       consumer,
       options,
       (cursor) => new CursorCalls(this.#context, this.#readers, this, cursor),
       this.holds,
+      owner,
     )
   }
 
@@ -73,7 +80,7 @@ export class Consumers implements LocalWorkers {
     consumer: string,
     options: ConsumerOptions | undefined,
   ): ConsumerContext {
-    const settings = checkConsumerOptions(topics, options)
+    const settings = checkConsumerOptions(topics, options, this.#context.clock)
     nameBytes('consumer', consumer)
     return {
       ...this.#context,

@@ -55,8 +55,11 @@ export class CursorCalls implements CursorTransport {
     signal?: AbortSignalLike,
   ): Promise<EventReference & { session: number }> {
     if (signal?.aborted) throw abortedError(signal)
-    const begun = this.#begin(from, queryOf(this.#cursor.match))
-    return from === 'end' ? this.#readers.positions.findEnd(begun) : begun
+    return this.#begin(from, queryOf(this.#cursor.match))
+  }
+
+  beforeAppends<Result>(call: Promise<Result>): Promise<Result> {
+    return this.#readers.positions.findEnd(call)
   }
 
   async seek(position: Position): Promise<number> {

@@ -3,17 +3,17 @@ import {
   type AbortSignalLike,
   type CheckedPosition,
   type CheckedQuery,
+  type CheckedSeek,
   type CheckedTopics,
   type EventReader,
   type LogEvent,
-  type Position,
   type ReadOptions,
   type ReadTopics,
   Reader,
-  type SeekOptions,
+  type ReaderBounds,
   abortedError,
   checkRead,
-  checkSeek,
+  closerOf,
 } from '@goethe/core/engine'
 import { isOutage } from '../database/outage.js'
 import type { LogContext } from '../context.js'
@@ -24,11 +24,13 @@ import { PageSource, type SourceContext } from './page-source.js'
 import { Pages } from './pages.js'
 import { Positions, type Start } from './positions.js'
 
-export interface RangeOptions {
+export interface RangeOptions extends Pick<ReaderBounds, 'since' | 'until'> {
   readonly match?: CheckedQuery | undefined
   /** The exclusive end. */
   readonly to?: bigint | undefined
   readonly limit: number
+  /** The most events to fetch. Default: `limit`. */
+  readonly sourceLimit?: number
   readonly reverse?: boolean | undefined
   readonly follow?: boolean | undefined
   readonly signal?: AbortSignalLike | undefined
@@ -52,12 +54,19 @@ export class Readers {
   }
 
   read(topics: ReadTopics, options: ReadOptions): EventReader {
-    const { selector, from, follow, bounds } = checkRead(topics, options)
-    const { match, to, limit, reverse } = bounds
+    const { selector, from, follow, sourceLimit, bounds } = checkRead(
+      topics,
+      options,
+      this.#context.clock,
+    )
+    const { match, to, since, until, limit, reverse } = bounds
     return this.readFrom(selector, () => from, {
       match,
       to,
+      since,
+      until,
       limit,
+      sourceLimit,
       reverse,
       follow,
       signal: options.signal,
@@ -68,7 +77,17 @@ export class Readers {
   readFrom(
     topics: CheckedTopics,
     begin: () => CheckedPosition | Promise<CheckedPosition>,
-    { match, to, limit, reverse = false, follow = false, signal }: RangeOptions,
+    {
+      match,
+      to,
+      since,
+      until,
+      limit,
+      sourceLimit = limit,
+      reverse = false,
+      follow = false,
+      signal,
+    }: RangeOptions,
   ): EventReader {
     const findStart = async (): Promise<Start> => {
       this.#context.lifecycle.assertOpen()
@@ -86,7 +105,7 @@ export class Readers {
         after: reverse ? (to ?? 0n) : start.id - 1n,
         through: reverse ? start.id : to === undefined ? idMax : to - 1n,
         awaitedSequence: start.awaitedSequence,
-        limit,
+        limit: sourceLimit,
         backwards: reverse,
         follow,
         signal,
@@ -94,16 +113,14 @@ export class Readers {
       })
     }
     // The database has applied the query and `to` already.
-    const reader = new PageReader(open, { reverse, limit, to: undefined })
+    const reader = new PageReader(open, { reverse, limit, to: undefined, since, until })
     return reader
   }
 
   async seek(
     topic: string,
-    position: Position,
-    options: SeekOptions,
+    { from, nearest, comparesTimes }: CheckedSeek,
   ): Promise<LogEvent | undefined> {
-    const { from, nearest } = checkSeek(topic, position, options)
     if (from.type === 'end') return this.#neighbour(topic, idMax, true)
     const { id, awaitedSequence } = await this.positions.startOf(topic, from, false)
     if (awaitedSequence !== undefined)
@@ -114,8 +131,7 @@ export class Readers {
       return nearest === 'previous' && next?.sequence !== from.sequence ? undefined : next
     if (nearest === 'next') return next
     const previous = await this.#neighbour(topic, id, true)
-    if (next === undefined || previous === undefined) return next ?? previous
-    return next.id - id <= id - previous.id ? next : previous
+    return closerOf(previous, next, id, comparesTimes)
   }
 
   /** The event of a topic with exactly this id. */

@@ -13,6 +13,7 @@ import {
   type EventOf,
   type EventShape,
   type ExportOptions,
+  GoetheError,
   type HistogramBucket,
   type HistogramOptions,
   type HistoryOptions,
@@ -26,7 +27,7 @@ import {
   type OwnErasureOptions,
   type OwnReplayOptions,
   type Payload,
-  type Position,
+  type PositionInput,
   type ProjectionDescription,
   type ProjectionReport,
   type ReadOptions,
@@ -50,7 +51,6 @@ import {
   type VerifyOptions,
   type VerifyStep,
   type WaitingEvent,
-  GoetheError,
 } from '@goethe/core'
 import {
   type CheckedTopics,
@@ -175,13 +175,13 @@ class AuthorizedLog implements ServedLog {
   }
 
   async seek(
-    topic: string,
-    position: Position,
+    topics: ReadTopics,
+    position: PositionInput,
     options?: SeekOptions,
   ): Promise<LogEvent | undefined> {
-    this.#check('read', topic)
-    this.#checkPosition(topic, position)
-    return this.#log.seek(topic, position, options)
+    this.#checkSelector('read', checkReadTopics(topics))
+    if (typeof topics === 'string') this.#checkPosition(topics, position)
+    return this.#log.seek(topics, position, options)
   }
 
   cursor(topics: ReadTopics, consumer: string, options?: ServedCursorOptions): ServedCursor {
@@ -435,8 +435,9 @@ class AuthorizedLog implements ServedLog {
    * A position may refer to a consumer's cursor, and reading that requires the right to consume.
    */
   #checkPosition(topic: string, position: ReadOptions['from']): void {
-    if (typeof position !== 'object' || position === null || !('cursor' in position)) return
-    this.#check('consume', topic)
+    const isCursor =
+      typeof position === 'string' ? position.startsWith('cursor:') : 'cursor' in Object(position)
+    if (isCursor) this.#check('consume', topic)
   }
 }
 

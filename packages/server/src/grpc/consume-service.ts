@@ -18,6 +18,7 @@ import type { StreamedConsumers } from './streamed-consumers.js'
 import { pollIdle } from '../consume/idle-poll.js'
 import type { WorkerStream } from '../served-workers.js'
 import type { ServedLog } from '../store/served-log.js'
+import { earlyStartWarnings } from './early-start.js'
 
 /** A worker must leave a frozen server within the ten seconds that its successor waits for it. */
 const heartbeat = { intervalMs: 2000, message: { instance: '', deliveries: [], settlements: [] } }
@@ -34,8 +35,9 @@ export async function consume(
   const first = await commands.next()
   if (first.done === true) return
   const open = notEmpty(first.value.open, "The field 'open' of the first message")
+  const warnings = await earlyStartWarnings(call.log, call.context.clock, open)
   if (call.context.database !== undefined)
-    return consumeFromDatabase(call, stream, { open, first: first.value, commands })
+    return consumeFromDatabase(call, stream, { open, first: first.value, commands, warnings })
   const known = consumers.find(open.instance, open, call.identity)
   if (known === undefined && open.instance !== '' && call.context.cluster !== undefined) {
     // With a new name, the worker could not return to the instance that its leader may still have.
@@ -58,6 +60,7 @@ export async function consume(
     tellsBegun: open.tellsBegun,
     selects: open.match.length > 0 || open.orderBy !== '',
   })
+  for (const warning of warnings) onWarning(warning)
   let ended = false
   const take = async (): Promise<void> => {
     let hasLeft = false
@@ -96,7 +99,7 @@ export async function consume(
 async function consumeFromDatabase(
   call: StreamCall,
   stream: ServerDuplexStream<ConsumeCommand, ConsumeReport>,
-  received: Pick<WorkerStream, 'open' | 'first' | 'commands'>,
+  received: Pick<WorkerStream, 'open' | 'first' | 'commands' | 'warnings'>,
 ): Promise<void> {
   const { context, identity: caller } = call
   const { topic, consumer } = received.open

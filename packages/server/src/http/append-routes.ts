@@ -1,6 +1,6 @@
 /** Appends events: one event that is the whole body, or several events described in JSON. */
 import { GoetheError, type IdempotencyOptions, type UnscheduleEntry } from '@goethe/core'
-import { isBytes } from '@goethe/core/internal'
+import { isBytes, movedTimeWarning } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import { logOf, sendJson } from './call.js'
@@ -20,6 +20,8 @@ import { type ScheduleJson, scheduleOfJson } from './schedule-input.js'
 import { answers, object, topicParams } from './schemas.js'
 import { appendAllBody, appendQuery, eventInput, receiptSchema } from './append-schemas.js'
 import { idempotencyKeyOf } from './idempotency-key.js'
+import { envelopeWarning } from '@goethe/protocol/text'
+import { warnCaller, warningsProperty } from './answer-warning.js'
 
 interface AppendQuery extends QueryConditions {
   type?: string
@@ -34,6 +36,10 @@ interface EntryJson extends EntryConditions {
   schedule?: ScheduleJson[]
   unschedule?: UnscheduleEntry[]
 }
+
+const envelopeRemedy =
+  'Send a list as application/json, such as [{ "type": "Paid", "tags": [], "payloadJson": {} }]. ' +
+  'If the whole body is your payload, add raw=true'
 
 /** The parser returns the body of an append to one topic as bytes, whatever its content type. */
 export function appendRoutes(app: FastifyInstance, context: ServerContext): void {
@@ -89,7 +95,12 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
       // CloudEvents allow an empty batch. The right to append was checked before the body was read.
       if (Array.isArray(events) && events.length === 0) return reply.code(204).send()
       const receipt = await (isImplied ? appendImplied(events, append) : append(events))
-      return sendJson(reply, JSON.stringify(receiptJson(receipt)))
+      const warned = warnCaller(
+        reply,
+        isBytes(events) && query.raw !== true ? envelopeWarning(events, envelopeRemedy) : undefined,
+        movedTimeWarning([conditions], [receipt]),
+      )
+      return sendJson(reply, JSON.stringify({ ...receiptJson(receipt), ...warned }))
     },
   )
 }
@@ -104,7 +115,9 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
         summary: 'Append to several topics, all or nothing',
         tags: ['events'],
         body: appendAllBody,
-        response: answers(object({ receipts: { type: 'array', items: receiptSchema } })),
+        response: answers(
+          object({ receipts: { type: 'array', items: receiptSchema }, ...warningsProperty }),
+        ),
       },
       config: { takesEvents: true },
     },
@@ -129,7 +142,8 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
         fingerprint: request.body.fingerprint,
         signal: request.call.gone,
       })
-      return sendJson(reply, JSON.stringify({ receipts: receipts.map(receiptJson) }))
+      const warned = warnCaller(reply, movedTimeWarning(entries, receipts))
+      return sendJson(reply, JSON.stringify({ receipts: receipts.map(receiptJson), ...warned }))
     },
   )
 }

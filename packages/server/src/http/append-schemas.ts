@@ -1,5 +1,6 @@
 /** The JSON Schemas of `append-routes.ts`. */
 import { count, eventAttributes, idSchema, object, queryItem, repeated, time } from './schemas.js'
+import { warningsProperty } from './answer-warning.js'
 
 const conditionProperties = {
   expect: {
@@ -144,4 +145,5 @@ export const receiptSchema = object({
   count,
   durability: { type: 'string', enum: ['memory', 'os', 'fsync'] },
   repeated: { type: 'boolean' },
+  ...warningsProperty,
 })

@@ -33,6 +33,8 @@ import {
 } from './consumer-schemas.js'
 import { stoppingError } from './stopping.js'
 import { pollIdle } from '../consume/idle-poll.js'
+import { FutureStarts } from '@goethe/core/internal'
+import { earlyTake } from './early-take.js'
 
 interface TakeQuery extends OptionQuery {
   max: number
@@ -73,6 +75,7 @@ function localWorkers(app: FastifyInstance, context: ServerContext): Workers {
 }
 
 function takeRoutes(app: FastifyInstance, context: ServerContext, workers: Workers): void {
+  const starts = new FutureStarts(context.clock)
   app.post<{ Params: { topic: string; consumer: string }; Querystring: TakeQuery }>(
     '/topics/:topic/consumers/:consumer/take',
     {
@@ -86,7 +89,7 @@ function takeRoutes(app: FastifyInstance, context: ServerContext, workers: Worke
       },
     },
     (request, reply) => {
-      return take(context, workers, request, reply, oneTopic(request.params.topic))
+      return take(context, workers, starts, request, reply, oneTopic(request.params.topic))
     },
   )
   app.post<{
@@ -104,7 +107,7 @@ function takeRoutes(app: FastifyInstance, context: ServerContext, workers: Worke
         response: answers(deliveriesSchema),
       },
     },
-    (request, reply) => take(context, workers, request, reply, selectorOf(request.query)),
+    (request, reply) => take(context, workers, starts, request, reply, selectorOf(request.query)),
   )
 }
 
@@ -257,6 +260,7 @@ function deliveryRoutes(app: FastifyInstance, workers: Workers): void {
 async function take(
   context: ServerContext,
   workers: Workers,
+  starts: FutureStarts,
   request: TakeRequest,
   reply: FastifyReply,
   topics: TopicSelector,
@@ -276,8 +280,12 @@ async function take(
     becomeStream(request, context)
     return endOf(request, context)
   }
+  const worker = workerOf(context, request, topics)
+  const early = earlyTake({ log: logOf(request), starts }, worker, waitMs, beginWait)
+  const answer = early && (await early)
+  if (answer !== undefined) return sendJson(reply, toJson(answer))
   const { warnings, giveBack, ...taken } = await workers
-    .take(workerOf(context, request, topics), {
+    .take(worker, {
       max,
       waitMs,
       number,

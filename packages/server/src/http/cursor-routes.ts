@@ -11,7 +11,7 @@ import {
   type ReplayOptions,
 } from '@goethe/core'
 import { topicsOfCursor } from '@goethe/core/contract'
-import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { ServedCursor, ServedCursorOptions } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
 import { logOf, sendJson } from './call.js'
@@ -40,6 +40,8 @@ import {
   workQuery,
   workSchema,
 } from './cursor-schemas.js'
+import { FutureStarts } from '@goethe/core/internal'
+import { type Warnings, warnCaller } from './answer-warning.js'
 
 interface ConsumerParams {
   topic: string
@@ -240,6 +242,13 @@ function failedWorkRoutes(app: FastifyInstance): void {
 }
 
 function moveRoutes(app: FastifyInstance, context: ServerContext): void {
+  const starts = new FutureStarts(context.clock)
+  const warnOfMove = async (
+    reply: FastifyReply,
+    cursor: ServedCursor,
+    target: Position | undefined,
+  ): Promise<Warnings> =>
+    warnCaller(reply, await starts.warningOfMove(logOf(reply.request), cursor, target))
   app.post<{ Params: ConsumerParams; Body: { from?: string; hold?: boolean; match?: string } }>(
     `${path}/begin`,
     {
@@ -258,7 +267,7 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
       const position =
         from === undefined ? undefined : parsePosition('from', from, context.clock.now())
       const event = await cursor.begin(position)
-      return sendJson(reply, answerOf(cursor, event))
+      return sendJson(reply, answerOf(cursor, event, await warnOfMove(reply, cursor, position)))
     },
   )
   app.post<{
@@ -302,9 +311,11 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
       const { to, ...options } = request.body
       const { topic, consumer } = request.params
       const cursor = logOf(request).cursor(topic, consumer, options)
-      await cursor.seek(withoutCursor(parsePosition('to', to, context.clock.now())))
+      const target = withoutCursor(parsePosition('to', to, context.clock.now()))
+      await cursor.seek(target)
+      const warned = await warnOfMove(reply, cursor, target)
       const position = await cursor.position()
-      return sendJson(reply, answerOf(cursor, position ?? { id: 0n, sequence: 0 }))
+      return sendJson(reply, answerOf(cursor, position ?? { id: 0n, sequence: 0 }, warned))
     },
   )
   app.delete<{ Params: ConsumerParams }>(
@@ -328,9 +339,10 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
 function answerOf(
   cursor: ServedCursor,
   { id, sequence }: { id: bigint; sequence: number },
+  warned: Warnings = {},
 ): string {
   const { topic, consumer, session } = cursor
-  return toJson({ topic, consumer, id, sequence, session })
+  return toJson({ topic, consumer, id, sequence, session, ...warned })
 }
 
 function withoutCursor(position: Position): Exclude<Position, { cursor: string }> {

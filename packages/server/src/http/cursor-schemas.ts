@@ -1,5 +1,6 @@
 /** The JSON Schemas of `cursor-routes.ts`. */
 import { count, idSchema, matchProperty, object, position, queryItem } from './schemas.js'
+import { warningsProperty } from './answer-warning.js'
 
 export const cursorsQuery = object({
   topic: {
@@ -118,6 +119,7 @@ export const cursorSchema = object({
   failed: count,
   lastDeadLetter: object({ topic: { type: 'string' }, sequence: count }),
   session: count,
+  ...warningsProperty,
 })
 
 export const settleLetterBody = object(

@@ -30,6 +30,7 @@ import { checkHosts } from './host.js'
 import { checkOrigins } from './origin.js'
 import { buildLazyValidator } from './lazy-validation.js'
 import { readRoutes } from './read-routes.js'
+import { seekRoutes } from './seek-routes.js'
 import { repeatParameters } from './repeated-parameters.js'
 import { stoppingError } from './stopping.js'
 import { scheduleRoutes, waitingRoutes } from './schedule-routes.js'
@@ -124,6 +125,7 @@ export async function createApp(
       parseBodies(api)
       repeatParameters(api)
       readRoutes(api, context)
+      seekRoutes(api, context)
       topicRoutes(api, context)
       waitingRoutes(api)
       cursorRoutes(api, context)

@@ -2,6 +2,7 @@
 import type { LogEvent } from '@goethe/core'
 import { cloudEventOf, jsonOfCloudEvent } from '@goethe/extensions/cloudevents'
 import { type PayloadFormat, eventJson } from './event-json.js'
+import type { Warnings } from './answer-warning.js'
 
 export interface PageFormat {
   readonly mediaType: string
@@ -11,13 +12,15 @@ export interface PageFormat {
   end(next: string | undefined, point?: string): string
 }
 
-export function jsonPage(payload: PayloadFormat): PageFormat {
+export function jsonPage(payload: PayloadFormat, { warnings }: Warnings = {}): PageFormat {
   return {
     mediaType: 'application/json',
     start: '{"events":[',
     event: (event) => eventJson(event, payload),
     end: (next, point) =>
-      (next ?? point) === undefined ? ']}' : `],${JSON.stringify({ next, point }).slice(1)}`,
+      (next ?? point ?? warnings) === undefined
+        ? ']}'
+        : `],${JSON.stringify({ next, point, warnings }).slice(1)}`,
   }
 }
 

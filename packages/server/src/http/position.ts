@@ -26,7 +26,12 @@ export function parsePosition(name: string, text: string, now: bigint): Position
 
 /** Parses where a read begins. */
 export function parseStart(text: string, now: bigint): ReadOptions['from'] {
-  return valueOf('from', text, startOfText(withPlus(text), now))
+  return withTimeAsText(text, valueOf('from', text, startOfText(withPlus(text), now)))
+}
+
+/** The id for which a time stands depends on the direction. So a call that may look backwards gives the log the text. */
+export function withTimeAsText<Parsed>(text: string, parsed: Parsed): Parsed | string {
+  return typeof parsed === 'bigint' ? withPlus(text) : parsed
 }
 
 /** Parses the position before which events are removed. */

@@ -1,38 +1,32 @@
-/** Reads events as JSON pages, JSON lines or server-sent events, and finds single events. */
+/** Reads events as JSON pages, JSON lines or server-sent events. */
 import { Readable } from 'node:stream'
 import {
   type Consistency,
+  GoetheError,
   type LogEvent,
   type ReadOptions,
   type ReadTopics,
+  type TimeInput,
   type TopicSelector,
-  GoetheError,
 } from '@goethe/core'
-import { abortedError, nanoseconds } from '@goethe/core/contract'
-import { cloudEventType } from '@goethe/extensions/cloudevents'
+import { abortedError } from '@goethe/core/contract'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { continuityOf } from '../store/read-continuity.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
 import { noteFailedStream } from './answer-errors.js'
-import { becomeStream, logOf, sendJson } from './call.js'
+import { becomeStream, logOf } from './call.js'
 import { endOf } from './call-end.js'
-import { sendCloudEvent } from './cloud-event-answer.js'
 import { eventFeed, oneAhead } from './event-feed.js'
-import { type PayloadFormat, eventJson } from './event-json.js'
+import type { PayloadFormat } from './event-json.js'
 import { sendPage } from './event-page.js'
 import { matchOf } from './match.js'
 import { cloudEventsPage, jsonPage } from './page-format.js'
-import { parseEventId, parsePosition, parseStart, parseTime } from './position.js'
-import {
-  answers,
-  eventSchema,
-  object,
-  repeated,
-  selectorProperties,
-  topicParams,
-} from './schemas.js'
-import { eventsPage, readProperties, seekQuery, ticketProperty } from './read-schemas.js'
+import { parseEventId, parseStart, parseTime, withTimeAsText } from './position.js'
+import { answers, object, topicParams } from './schemas.js'
+import { eventsPage, readProperties, ticketProperty, topicsProperties } from './read-schemas.js'
+import { type ReadRange, rangeOf } from '@goethe/core/internal'
+import { type Warnings, warnCaller } from './answer-warning.js'
 
 interface ReadQuery {
   match?: string
@@ -40,6 +34,8 @@ interface ReadQuery {
   tag?: string[]
   from?: string
   to?: string
+  since?: string
+  until?: string
   limit?: number
   reverse?: boolean
   follow?: boolean
@@ -82,8 +78,7 @@ export function readRoutes(app: FastifyInstance, context: ServerContext): void {
         summary: 'Read all topics, those with a prefix, or some, in the order of the log',
         tags: ['events'],
         querystring: object({
-          ...selectorProperties,
-          topic: repeated('One topic, or several'),
+          ...topicsProperties,
           ...readProperties,
           ...ticketProperty,
         }),
@@ -91,45 +86,6 @@ export function readRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     },
     (request, reply) => read(context, request, reply, topicsOf(request.query)),
-  )
-  app.get<{
-    Params: { topic: string }
-    Querystring: {
-      at: string
-      nearest: 'next' | 'previous' | 'closest'
-      payload: PayloadFormat
-      binary?: boolean
-      consistency: Consistency
-    }
-  }>(
-    '/topics/:topic/seek',
-    {
-      schema: {
-        summary: 'Find the event that is nearest to a position',
-        tags: ['events'],
-        params: topicParams,
-        querystring: seekQuery,
-        response: answers({
-          content: {
-            'application/json': {
-              schema: object({ event: { ...eventSchema, type: ['object', 'null'] } }),
-            },
-            [cloudEventType]: { schema: { type: 'object' } },
-          },
-        }),
-      },
-    },
-    async (request, reply) => {
-      const { at, nearest, payload, binary, consistency } = request.query
-      const position = parsePosition('at', at, context.clock.now())
-      const options = { nearest, consistency }
-      const event = await logOf(request).seek(request.params.topic, position, options)
-      if (event !== undefined) countRead(context, [event])
-      if (binary === true) return sendCloudEvent(reply, event, 'binary')
-      if (accepts(request, cloudEventType)) return sendCloudEvent(reply, event, 'structured')
-      const shown = event === undefined ? 'null' : eventJson(event, payload)
-      return sendJson(reply, `{"event":${shown}}`)
-    },
   )
 }
 
@@ -173,7 +129,10 @@ async function read(
 ): Promise<FastifyReply> {
   const { query } = request
   const format = formatOf(request)
-  const options = readOptions(request, context.clock.now(), format)
+  const given = readOptions(request, context.clock.now(), format)
+  let warned: Warnings = {}
+  const onWarning = (text: string): void => void (warned = warnCaller(reply, text))
+  const options = exactOptions(given, rangeOf(given, context.clock, { scope: request, onWarning }))
   const log = logOf(request)
   const continuity = continuityOf(log, context, {
     topics,
@@ -182,7 +141,7 @@ async function read(
   })
   if (continuity !== undefined) await continuity.check()
   if (format === 'json' || format === 'cloudevents') {
-    const page = format === 'json' ? jsonPage(query.payload) : cloudEventsPage
+    const page = format === 'json' ? jsonPage(query.payload, warned) : cloudEventsPage
     return sendPage(context, request, reply, { topics, options, continuity, format: page })
   }
   const ending = new AbortController()
@@ -238,7 +197,6 @@ function sendFeed(reply: FastifyReply, format: 'sse' | 'ndjson', feed: Readable)
  */
 function idBefore(from: ReadOptions['from'], log: ServedLog): bigint | undefined {
   if (from === 'end') return log.status().lastId
-  if (from instanceof Date) return idBefore(nanoseconds(from), log)
   if (typeof from !== 'bigint') return undefined
   return from > 0n ? from - 1n : 0n
 }
@@ -260,7 +218,7 @@ function formatOf(request: FastifyRequest<{ Querystring: ReadQuery }>): ReadForm
   return follows || accepts(request, 'text/event-stream') ? 'sse' : 'json'
 }
 
-function accepts({ headers }: Pick<FastifyRequest, 'headers'>, mediaType: string): boolean {
+export function accepts({ headers }: Pick<FastifyRequest, 'headers'>, mediaType: string): boolean {
   return headers.accept?.includes(mediaType) === true
 }
 
@@ -276,16 +234,31 @@ function readOptions(
   const from =
     lastId !== undefined || query.from === undefined ? undefined : parseStart(query.from, now)
   const reverse = query.reverse ?? query.from?.startsWith('before:')
+  const timeOf = (name: 'to' | 'since' | 'until'): TimeInput | undefined => {
+    const text = query[name]
+    return text === undefined ? undefined : withTimeAsText(text, parseTime(name, text, now))
+  }
   return {
     match: matchOf(query),
     from,
-    to: query.to === undefined ? undefined : parseTime('to', query.to, now),
+    to: timeOf('to'),
+    // A time ago moves on, and a stream that continues must not skip events because of that.
+    since:
+      lastId !== undefined && !reverse && /^(-|now)/.test(query.since ?? '')
+        ? undefined
+        : timeOf('since'),
+    until: timeOf('until'),
     limit: query.limit,
     reverse,
     consistency: query.consistency,
     follow: query.follow ?? (format === 'sse' && reverse !== true),
     ...(lastId !== undefined && restAfter(lastId, reverse)),
   }
+}
+
+/** Keeps `reverse` as the caller has set it, so that the log can refuse a contradiction. */
+function exactOptions(given: ReadOptions, range: ReadRange): ReadOptions {
+  return { ...given, ...range, reverse: given.reverse }
 }
 
 /** Continues a stream after the last event that its client has received. */

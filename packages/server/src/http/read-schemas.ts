@@ -7,15 +7,29 @@ import {
   payloadProperty,
   position,
   repeated,
+  selectorProperties,
   time,
 } from './schemas.js'
+import { warningsProperty } from './answer-warning.js'
 
-export const readProperties = {
+const queryProperties = {
   match: matchProperty,
   type: repeated('Reads only events with this type, or with one of several'),
   tag: repeated('Reads only events with this tag, or with all of several'),
+}
+
+export const readProperties = {
+  ...queryProperties,
   from: { ...position, description: `${position.description}. before:<id> reads backwards` },
-  to: { ...time, description: `Reads only events before this. ${time.description}` },
+  to: { ...time, description: `The read ends before it reaches this. ${time.description}` },
+  since: {
+    ...time,
+    description: `Reads only events at or after this, in either direction. ${time.description}`,
+  },
+  until: {
+    ...time,
+    description: `Reads only events before this, in either direction. ${time.description}`,
+  },
   limit: { type: 'integer', minimum: 0, description: 'Largest number of events' },
   reverse: { type: 'boolean', description: 'Newest events first' },
   follow: {
@@ -37,23 +51,22 @@ export const ticketProperty = {
   ticket: { type: 'string', description: 'A ticket of POST /v1/tickets, in place of a token' },
 }
 
-export const seekQuery = object(
-  {
-    at: position,
-    nearest: { type: 'string', enum: ['next', 'previous', 'closest'], default: 'next' },
-    payload: payloadProperty,
-    binary: {
-      type: 'boolean',
-      description: 'Answers with the payload as it is, and with all else in headers (ce-type, …)',
-    },
-    ...consistencyProperties,
+export const seekProperties = {
+  at: position,
+  ...queryProperties,
+  nearest: { type: 'string', enum: ['next', 'previous', 'closest'], default: 'next' },
+  payload: payloadProperty,
+  binary: {
+    type: 'boolean',
+    description: 'Answers with the payload as it is, and with all else in headers (ce-type, …)',
   },
-  ['at'],
-)
+  ...consistencyProperties,
+}
 
 export const eventsPage = object(
   {
     events: { type: 'array', items: eventSchema },
+    ...warningsProperty,
     next: { type: 'string', description: "The 'from' of the next page; absent on the last page" },
     point: {
       type: 'string',
@@ -63,3 +76,5 @@ export const eventsPage = object(
   },
   ['events'],
 )
+
+export const topicsProperties = { ...selectorProperties, topic: repeated('One topic, or several') }

@@ -35,6 +35,7 @@ export async function serveStoredStream(
     knowsInheritance: true,
     knowsLimits: true,
   })
+  for (const warning of stream.warnings ?? []) onWarning(warning)
   const definition = {
     owner: caller.name,
     topic,

@@ -139,7 +139,7 @@ export class WebConsumer extends ConsumerShell {
     options: ConsumerOptions = {},
     onEnd: () => void,
   ) {
-    const checked = checkConsumerOptions(topics, options)
+    const checked = checkConsumerOptions(topics, options, requests.options.clock)
     nameBytes('consumer', consumer)
     super(
       checked.topics.name,

@@ -8,6 +8,9 @@ export interface ReadRequest {
   readonly selector: CheckedTopics
   readonly from: CheckedPosition
   readonly to?: bigint | undefined
+  /** Set only if `from` cannot express them. A server of release 0.7 or earlier refuses both. */
+  readonly since?: bigint | undefined
+  readonly until?: bigint | undefined
   readonly match: CheckedQuery | undefined
   readonly reverse?: boolean
   /** Infinity: no limit. */
@@ -18,11 +21,13 @@ export interface ReadRequest {
 
 /** The parameters of `GET /v1/events`, without its limit. */
 export function readQuery(request: ReadRequest): Query {
-  const { selector, from, to, match, reverse, consistency } = request
+  const { selector, from, to, since, until, match, reverse, consistency } = request
   return {
     ...topicsQuery(selector),
     from: positionText(from),
     to: to === undefined ? undefined : idText(to),
+    since: since === undefined ? undefined : idText(since),
+    until: until === undefined ? undefined : idText(until),
     match: matchText(match),
     reverse: reverse || undefined,
     consistency: consistency === 'local' ? undefined : consistency,

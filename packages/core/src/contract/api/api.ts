@@ -22,7 +22,7 @@ import type {
   EventOf,
   EventReader,
   EventShape,
-  Position,
+  PositionInput,
   ReadOptions,
   ReadTopics,
   SeekOptions,
@@ -119,10 +119,14 @@ export interface EventLogApi {
   /**
    * Finds the event at a position: 'next' is the first one at or after it, 'previous' the last one
    * at or before it, 'closest' the one nearer in time. Resolves to undefined if there is none. The
-   * position 'end' finds the topic's last event. Rejects with GOETHE_CORRUPT, GOETHE_READ_FAILED,
+   * position 'end' finds the last event. It takes the topics and the query of `read`. Rejects with GOETHE_CORRUPT, GOETHE_READ_FAILED,
    * GOETHE_CLOSED.
    */
-  seek(topic: string, position: Position, options?: SeekOptions): Promise<LogEvent | undefined>
+  seek(
+    topics: ReadTopics,
+    position: PositionInput,
+    options?: SeekOptions,
+  ): Promise<LogEvent | undefined>
   /**
    * A consumer's named position in a topic, or in all topics with a prefix, for one
    * reader that resumes where it stopped. Neither the topics nor the consumer need to exist.

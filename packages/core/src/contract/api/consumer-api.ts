@@ -1,6 +1,6 @@
 import type { AbortSignalLike, RuntimeAbortSignal } from './abort-signal.js'
 import type { LogEvent } from './log-event.js'
-import type { EventQuery, Position } from './read-api.js'
+import type { CursorStart, EventQuery } from './read-api.js'
 
 export interface ConsumerOptions {
   /**
@@ -16,8 +16,11 @@ export interface ConsumerOptions {
    * delivered concurrently. Default: no order.
    */
   orderBy?: string | undefined
-  /** Where a consumer without a stored position starts. Default: 'start'. */
-  from?: Exclude<Position, { cursor: string }> | undefined
+  /**
+   * Where a consumer without a stored position starts. It waits for a time that is more than a minute ahead; a nearer
+   * one means 'end'. Default: 'start'.
+   */
+  from?: CursorStart | undefined
   /**
    * Continues from the cursors that this name has with other topics, if they share a topic with this consumer. Their
    * finished events do not come again, and their backlog and dead letters move here. Added topics start at `from`. The

@@ -1,6 +1,12 @@
 import type { AbortSignalLike } from './abort-signal.js'
 import type { LimitDescription } from './consumer-api.js'
-import type { ConsistencyOptions, EventQuery, EventReader, Position } from './read-api.js'
+import type {
+  ConsistencyOptions,
+  CursorStart,
+  EventQuery,
+  EventReader,
+  PositionInput,
+} from './read-api.js'
 
 /** Identifies an event of a topic. Every LogEvent is one. */
 export interface EventReference {
@@ -9,6 +15,11 @@ export interface EventReference {
 }
 
 export interface CursorOptions {
+  /**
+   * Where a cursor without a stored position starts. Its first read stores that position. The cursor waits for a time
+   * that is more than a minute ahead; a nearer one means 'end'. Default: 'start'.
+   */
+  from?: CursorStart | undefined
   /**
    * Reads only the events that match, and counts only these in `lag()`. Each reader passes its own
    * query. Default: all events.
@@ -26,7 +37,7 @@ export interface CursorReadOptions {
   /**
    * Moves the cursor here first. Default: continue after the committed position, or from the start.
    */
-  from?: Position | undefined
+  from?: PositionInput | undefined
   /** Maximum number of events. Default: no limit. */
   limit?: number | undefined
   /** At the end, wait for new events. Default: false. */
@@ -71,9 +82,10 @@ export interface CursorApi {
   commit(event: EventReference): Promise<void>
   /**
    * Moves the cursor, so that the next read starts with the first event at or after the position.
-   * Current readers of the cursor are fenced; consumers with this name continue from there.
+   * Current readers of the cursor are fenced; consumers with this name continue from there. A time in the future
+   * moves the cursor only to the end, with a warning.
    */
-  seek(position: Exclude<Position, { cursor: string }>): Promise<void>
+  seek(position: CursorStart): Promise<void>
   /**
    * Number of events that are not handled yet. If a cursor over several topics stands among damaged events, the
    * number may include those of them that it has passed.

@@ -26,6 +26,9 @@ export class EventAttributes {
 
   get metadata(): Readonly<Record<string, unknown>> | undefined {
     if (this.metadataJson === undefined) return undefined
+    // A test framework's copy has no private fields.
+    if (!(#metadata in (this as object)))
+      return JSON.parse(this.metadataJson) as Record<string, unknown>
     return (this.#metadata ??= JSON.parse(this.metadataJson) as Record<string, unknown>)
   }
 }

@@ -2,6 +2,7 @@ import type { DeadLetterOrigin, Occurrence } from './origin-api.js'
 import { dateOf } from '../clock.js'
 import type { EventAttributes } from './event-attributes.js'
 import { base64 } from '../text/base64.js'
+import { allowCopies } from '../support/allow-copies.js'
 
 declare class TextDecoder {
   constructor(encoding: 'utf-8', options: { ignoreBOM: true; fatal?: boolean })
@@ -37,6 +38,16 @@ interface EventJson {
   payload?: string
   /** The payload in base64, if it is not UTF-8 text. */
   payloadBase64?: string
+}
+
+/** The result of `toObject`. It has the `type` and the `data` of a typed event. */
+export type EventObject<Event extends Content = Content> = Event extends { readonly type: string }
+  ? EventJson & { type: Event['type']; data: Event['data'] }
+  : EventJson & { data?: Event['data'] }
+
+interface Content {
+  readonly type: string | undefined
+  readonly data: unknown
 }
 
 /** When and why an event lost its content. */
@@ -130,34 +141,56 @@ export class LogEvent {
     return JSON.parse(text.charCodeAt(0) === 0xfeff ? text.slice(1) : text) as T
   }
 
+  /**
+   * The event as a plain object with its `data`, for responses, tests and `postMessage`. A payload that is no JSON
+   * appears as in `toJSON`.
+   */
+  toObject<Event extends LogEvent>(this: Event): EventObject<Event> {
+    const fields = this.toJSON()
+    const { payload, ...others } = fields
+    if (payload === undefined || (payload !== '' && !isJson(this)))
+      return fields as EventObject<Event>
+    const { data } = this
+    return (data === undefined ? others : { ...others, data }) as EventObject<Event>
+  }
+
   /** What `JSON.stringify` writes: the id as text, and the stored payload in place of `data`. */
   toJSON(): EventJson {
     const { topic, id, sequence, time } = this
-    const head = { topic, id: String(id), sequence, time: time.toISOString() }
-    return { ...head, ...this.#attributesJson(), ...this.#payloadJson() }
+    return { topic, id: String(id), sequence, time: time.toISOString(), ...contentJson(this) }
   }
 
   /** What `console.log` shows in Node.js. */
   [inspect](_depth: number, options: object, show: (value: unknown, options: object) => string) {
     const { topic, id, sequence, time } = this
-    const head = { topic, id, sequence, time }
-    return `LogEvent ${show({ ...head, ...this.#attributesJson(), ...this.#payloadJson() }, options)}`
+    return `LogEvent ${show({ topic, id, sequence, time, ...contentJson(this) }, options)}`
   }
+}
 
-  #attributesJson(): Pick<EventJson, 'type' | 'tags' | 'metadata'> {
-    const { type, tags, metadata } = this
-    return {
-      ...(type !== undefined && { type }),
-      ...(tags.length > 0 && { tags }),
-      ...(metadata !== undefined && { metadata }),
-    }
+allowCopies(LogEvent)
+
+function contentJson({ type, tags, metadata, payload }: LogEvent): Partial<EventJson> {
+  return {
+    ...(type !== undefined && { type }),
+    ...(tags.length > 0 && { tags }),
+    ...(metadata !== undefined && { metadata }),
+    ...payloadJson(payload),
   }
+}
 
-  #payloadJson(): Pick<EventJson, 'payload' | 'payloadBase64'> {
-    try {
-      return { payload: strictDecoder.decode(this.payload) }
-    } catch {
-      return { payloadBase64: base64(this.payload) }
-    }
+function payloadJson(payload: Uint8Array): Pick<EventJson, 'payload' | 'payloadBase64'> {
+  try {
+    return { payload: strictDecoder.decode(payload) }
+  } catch {
+    return { payloadBase64: base64(payload) }
+  }
+}
+
+function isJson(event: LogEvent): boolean {
+  try {
+    event.json()
+    return true
+  } catch {
+    return false
   }
 }

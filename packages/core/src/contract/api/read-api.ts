@@ -52,12 +52,27 @@ export type Position =
   | bigint
   /** An event's sequence (one topic only). A number that can only be a time is rejected. */
   | number
-  /** A point in time. */
+  /** A time, which the log compares with `event.time`. So it stands for its whole millisecond. */
   | Date
   /** Right after the event with this id. */
   | { readonly after: bigint }
   /** Right after the committed position of this consumer (one topic only). */
   | { readonly cursor: string }
+
+/** An event's id, that id as decimal text, or the event itself. */
+export type IdInput = bigint | string | { readonly id: bigint | string }
+
+/** A Date, an id, or one of them as text, such as '2019-05-03' or '-5m'. A date without a zone is UTC. */
+export type TimeInput = Date | bigint | string
+
+/**
+ * A `Position`, or one as text, as HTTP and the command line take it: '2019-05-03', '-5m', 'seq:42' or the digits of
+ * an id. Text that could mean two things is refused.
+ */
+export type PositionInput = Position | (string & {}) | { readonly after: IdInput }
+
+/** A position at which a cursor or a consumer can begin. */
+export type CursorStart = Exclude<PositionInput, { cursor: string }>
 
 /**
  * How recent the result of a read must be, in a cluster. An embedded log and a single server are
@@ -87,13 +102,17 @@ export interface ReadOptions extends ConsistencyOptions {
   /** Default: all events. */
   match?: EventQuery | undefined
   /** `{ before: id }` reads backwards from the event before that one. Default: 'start', or 'end' when `reverse`. */
-  from?: Position | { readonly before: bigint } | undefined
+  from?: PositionInput | { readonly before: IdInput } | undefined
   /**
    * Exclusive end: read the events whose id or time is below it (in reverse: above it). With `follow`, the read
    * ends about a second after that time, also if no further event comes. Default: no end.
    */
-  to?: bigint | Date | undefined
-  /** Newest first. Default: false, or true with `from: { before: id }`. */
+  to?: TimeInput | undefined
+  /** Only events at or after this time, in either direction. Default: no limit. */
+  since?: TimeInput | undefined
+  /** Only events before this time, in either direction. It ends a read with `follow` as `to` does. Default: no limit. */
+  until?: TimeInput | undefined
+  /** Newest first, so that `from` is later than `to`. Default: false, or true with `from: { before: id }`. */
   reverse?: boolean | undefined
   /** Maximum number of matching events. Default: no limit. */
   limit?: number | undefined
@@ -127,4 +146,6 @@ export interface EventReader<Event = LogEvent> extends AsyncIterable<Event> {
 export interface SeekOptions extends ConsistencyOptions {
   /** Default: 'next', the first event at or after the position. */
   nearest?: 'next' | 'previous' | 'closest' | undefined
+  /** Finds only an event that matches. Default: any event. */
+  match?: EventQuery | undefined
 }

@@ -1,4 +1,5 @@
 import type { BucketWidth } from './interval.js'
+import type { TimeInput } from './read-api.js'
 
 export interface TopicsOptions {
   /** Only names that start with this. Default: all. */
@@ -57,12 +58,12 @@ export interface Retention {
 
 export interface HistogramOptions {
   /** Start of the range: the interval that contains this time. Default: the first event. */
-  from?: Date | bigint | undefined
+  from?: TimeInput | undefined
   /**
    * Exclusive end of the range: the first interval that starts at or after this time. Default: the
    * last event.
    */
-  to?: Date | bigint | undefined
+  to?: TimeInput | undefined
   /**
    * Width of a bucket, in UTC; a multiple of the index interval. Weeks begin on Mondays, unless the index
    * interval is too wide for that. Default: the index interval.
@@ -81,7 +82,7 @@ export interface HistogramBucket {
 
 export interface TrimOptions {
   /** Remove the events before this id (bigint), sequence (number) or time. */
-  before: bigint | number | Date
+  before: TimeInput | number
 }
 
 export interface TrimResult {

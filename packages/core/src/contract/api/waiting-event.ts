@@ -2,6 +2,7 @@ import type { ConflictingEvents } from './append-api.js'
 import type { EventAttributes } from './event-attributes.js'
 import { type Bytes, LogEvent } from './log-event.js'
 import type { Recurrence } from './schedule-api.js'
+import { allowCopies } from '../support/allow-copies.js'
 
 interface WaitingFields {
   topic: string
@@ -32,7 +33,8 @@ export class WaitingEvent {
   readonly unless: ConflictingEvents | undefined
   /** Undefined if the event does not repeat. */
   readonly recurrence: Recurrence | undefined
-  readonly #event: LogEvent
+  /** The stored form of `type`, `tags` and `metadata`; undefined if the event has none of them. */
+  declare readonly attributes: EventAttributes | undefined
 
   constructor({
     topic,
@@ -53,32 +55,28 @@ export class WaitingEvent {
     this.payload = payload as Bytes
     this.unless = unless
     this.recurrence = recurrence
-    this.#event = new LogEvent(0n, 0, topic, payload, attributes)
-  }
-
-  /** The stored form of `type`, `tags` and `metadata`; undefined if the event has none of them. */
-  get attributes(): EventAttributes | undefined {
-    return this.#event.attributes
+    // Comparisons and spreads leave it out.
+    Object.defineProperty(this, 'attributes', { value: attributes })
   }
 
   get metadata(): LogEvent['metadata'] {
-    return this.#event.metadata
+    return contentOf(this).metadata
   }
 
   /** The payload parsed as JSON, like `LogEvent.data`. */
   get data(): unknown {
-    return this.#event.data
+    return contentOf(this).data
   }
 
   /** The payload as UTF-8 text. */
   text(): string {
-    return this.#event.text()
+    return contentOf(this).text()
   }
 
   /** What `JSON.stringify` writes. The HTTP API uses the same form. */
   toJSON(): object {
     const { topic, key, at, position, unless, recurrence } = this
-    const { type, tags, metadata, payload, payloadBase64 } = this.#event.toJSON()
+    const { type, tags, metadata, payload, payloadBase64 } = contentOf(this).toJSON()
     const condition = unless && { ...unless, after: String(unless.after) }
     return {
       topic,
@@ -94,4 +92,10 @@ export class WaitingEvent {
       payloadBase64,
     }
   }
+}
+
+allowCopies(WaitingEvent)
+
+function contentOf({ topic, payload, attributes }: WaitingEvent): LogEvent {
+  return new LogEvent(0n, 0, topic, payload, attributes)
 }

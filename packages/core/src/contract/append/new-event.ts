@@ -8,6 +8,7 @@ import { appendEventsMax, metadataBytesMax, metadataDepthMax, tagsMax } from '..
 import { describeValue } from '../arguments/names.js'
 import { isBytes } from '../support/kinds.js'
 import { PooledEncoder, bytesOfText } from '../text/utf8.js'
+import { mayHaveLoss, warnOfLoss } from './lost-in-json.js'
 
 /** Appends share it, because blocks and messages get copies of the payloads. */
 const texts = new PooledEncoder()
@@ -47,6 +48,11 @@ export function checkEvents(events: unknown, keepRecords = false): AppendedEvent
       if (type !== undefined && type !== checkedType) checkLabel("An event's type", type)
       checkedType = type
       const own = checkAttributes(type, tags, metadata, keepRecords)
+      // A search in each event would slow a large batch down, and its events are usually alike.
+      if (data !== undefined && (index === 0 || mayHaveLoss(content as string)))
+        warnOfLoss('data', data, type)
+      if (metadata !== undefined && (index === 0 || mayHaveLoss(own!.metadataJson!)))
+        warnOfLoss('metadata', metadata, type)
       if (own !== undefined) (attributes ??= new Array(list.length).fill(undefined))[index] = own
     }
   }

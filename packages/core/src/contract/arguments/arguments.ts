@@ -1,5 +1,6 @@
 import { ArgumentError } from '../errors.js'
 import { describeValue } from './names.js'
+import { kindOf } from '../support/kinds.js'
 
 /** Throws ArgumentError for an unknown option, and lists the known ones. */
 export function checkOptions(
@@ -11,7 +12,14 @@ export function checkOptions(
   if (typeof options !== 'object' || options === null) {
     throw new ArgumentError(`Options must be an object; got ${describeValue(options)}`)
   }
-  for (const name of Object.keys(options)) {
+  const names = Object.keys(options)
+  // A Date, a Map or a promise has no keys, and would pass for empty options.
+  if (names.length === 0 && kindOf(options) !== 'Object') {
+    throw new ArgumentError(
+      `Options must be a plain object; got ${describeValue(options)}. The options are ${known.join(', ')}`,
+    )
+  }
+  for (const name of names) {
     if (known.includes(name)) continue
     const hint = hints && Object.hasOwn(hints, name) ? `. ${hints[name]}` : ''
     throw new ArgumentError(`Unknown option '${name}'; the options are ${known.join(', ')}${hint}`)

@@ -5,6 +5,8 @@ import { ArgumentError } from '../errors.js'
 import { textOfDuration } from '../text/duration-text.js'
 import { checkOptions } from './arguments.js'
 import { type CheckedSelector, checkIdOrTime, checkSelector } from './position.js'
+import type { Clock } from '../clock.js'
+import { exactTime } from './exact-position.js'
 
 const dayMs = 86_400_000
 const weekMs = 7 * dayMs
@@ -36,6 +38,16 @@ export function checkHistogram(
     bucketStart: bucketStartOf(options.interval, indexIntervalMs),
     bucketMs: bucketMsOf(options.interval, indexIntervalMs),
   }
+}
+
+/** Parses the times that are text; `checkHistogram` takes the result. */
+export function exactHistogram(options: HistogramOptions, clock: Clock): HistogramOptions {
+  let exact = options
+  for (const name of ['from', 'to'] as const) {
+    const time = options?.[name]
+    if (typeof time === 'string') exact = { ...exact, [name]: exactTime(name, time, clock) }
+  }
+  return exact
 }
 
 function bucketMsOf(interval: HistogramOptions['interval'], indexIntervalMs: number): number {

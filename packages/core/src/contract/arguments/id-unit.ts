@@ -10,8 +10,9 @@ export const plainIdMin: bigint = secondsMax * units.microseconds
 
 /** Returns the error for a doubtful id. A log throws it unless one of its topics began before `plainIdMin`. */
 export function unitMistake(id: bigint | undefined): ArgumentError | undefined {
-  // Whole milliseconds come from a Date.
-  if (id === undefined || id >= plainIdMin || id % 1_000_000n === 0n) return undefined
+  if (id === undefined || id >= plainIdMin) return undefined
+  // The first and the last nanosecond of a millisecond come from a Date.
+  if (id % 1_000_000n === 0n || id % 1_000_000n === 999_999n) return undefined
   const unit = Object.entries(units).find(([, perSecond]) => {
     return id >= secondsMin * perSecond && id < secondsMax * perSecond
   })

@@ -12,8 +12,8 @@ import { calendarDatesOfDigits, datesOfDigits } from '../text/date-readings.js'
 import { mistakeInDate, timeOfText } from '../text/date-text.js'
 import { aDuration, longDurationOfText, monthsOrMinutes } from '../text/duration-text.js'
 import type { ParsedText } from '../text/parsed-text.js'
-import { beyondAllIds } from './position.js'
-import type { Position, ReadOptions } from '../api/read-api.js'
+import { type ReadStart, beyondAllIds } from './position.js'
+import type { Position } from '../api/read-api.js'
 
 /** A number with at least this many digits is an id (nanoseconds since 1970), not a sequence. */
 const idDigitsMin = 17
@@ -44,7 +44,7 @@ export function positionOfText(text: string, now: bigint): ParsedText<Position> 
 }
 
 /** Parses where a read begins: a position, or `before:ID`. */
-export function startOfText(text: string, now: bigint): ParsedText<ReadOptions['from']> {
+export function startOfText(text: string, now: bigint): ParsedText<ReadStart> {
   if (!text.startsWith('before:')) return positionOfText(text, now)
   const digits = text.slice('before:'.length)
   // A sequence would be an id of 1970, before which no event comes.
@@ -57,6 +57,15 @@ export function startOfText(text: string, now: bigint): ParsedText<ReadOptions['
   }
   const id = eventIdOfText(digits)
   return 'value' in id ? { value: { before: id.value } } : id
+}
+
+/**
+ * Parses an id that a person has given. A sequence in its place would be an id of 1970, which is before all events. So
+ * only 0 may have few digits.
+ */
+export function wholeIdOfText(digits: string): ParsedText<bigint> {
+  if (digits === '0' || digits.length >= idDigitsMin) return eventIdOfText(digits)
+  return { expected: `an event's id of ${idDigitsMin} digits or more, not a sequence or a time` }
 }
 
 /**

@@ -8,12 +8,6 @@ import { checkIdOrTime, checkPosition, checkSelector } from './position.js'
 const id = fc.bigInt({ min: 0n, max: 2n ** 64n - 3n })
 
 describe('a position', () => {
-  it.each(['after', 'before'])('with a text as %s is refused with the way to convert it', (key) => {
-    expect(() => checkPosition({ [key]: '12' } as never, true)).toThrow(
-      'An id must be a bigint, such as BigInt(text); got "12"',
-    )
-  })
-
   it('that is an id, a time, or behind an id, is an id', () => {
     fc.assert(
       fc.property(id, fc.date({ noInvalidDate: true }), (given, date) => {

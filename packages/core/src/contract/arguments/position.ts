@@ -47,12 +47,6 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
     if (keys.length === 1 && 'after' in position && typeof position.after === 'bigint') {
       return { type: 'id', id: checkId(position.after) + 1n }
     }
-    const id = (position as { after?: unknown }).after ?? (position as { before?: unknown }).before
-    if (id !== undefined && typeof id !== 'bigint') {
-      throw new ArgumentError(
-        `An id must be a bigint, such as BigInt(text); got ${describeValue(id)}`,
-      )
-    }
     if (keys.length === 1 && 'cursor' in position) {
       if (!singleTopic)
         throw new ArgumentError('{ cursor } needs a single topic; for several, use an id or a Date')
@@ -61,9 +55,16 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
     }
   }
   throw new ArgumentError(
-    "A position must be 'start', 'end', an id (bigint), a sequence (number), a Date, { after: bigint }, " +
-      `{ cursor: consumer } or, to read backwards, { before: bigint }; got ${describeValue(position)}`,
+    "A position must be 'start', 'end', an id (bigint), a sequence (number), a Date, a date as text, " +
+      `{ after: id }, { cursor: consumer } or, to read backwards, { before: id }; got ${describeValue(position)}`,
   )
+}
+
+/** Where a read begins. */
+export type ReadStart = Position | { readonly before: bigint }
+
+export function isAfter(from: ReadStart | undefined): from is { readonly after: bigint } {
+  return typeof (from as { after?: unknown } | undefined)?.after === 'bigint'
 }
 
 export function isBefore(from: ReadOptions['from']): from is { readonly before: bigint } {
@@ -74,7 +75,7 @@ export function isBefore(from: ReadOptions['from']): from is { readonly before: 
 }
 
 /** Where a read begins. `{ before: id }` becomes an id, which every server knows. No event has the id 0. */
-export function startOf(from: ReadOptions['from']): Position | undefined {
+export function startOf(from: ReadStart | undefined): Position | undefined {
   return isBefore(from) ? checkId(from.before) && from.before - 1n : from
 }
 

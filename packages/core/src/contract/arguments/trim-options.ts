@@ -4,12 +4,26 @@ import { ArgumentError } from '../errors.js'
 import { checkNumber, checkOptions } from './arguments.js'
 import { describeValue, nameBytes } from './names.js'
 import { type CheckedPosition, checkPosition } from './position.js'
+import type { Position } from '../api/read-api.js'
+import type { Clock } from '../clock.js'
+import { parsedValue } from './exact-position.js'
+import { trimPositionOfText } from './position-text.js'
 
 /** Returns the position of the first event that stays. Throws ArgumentError for wrong arguments. */
 export function checkTrim(topic: string, options: TrimOptions): CheckedPosition {
   checkOptions(options, ['before'])
   nameBytes('topic', topic)
-  return checkPosition(options?.before, true)
+  return checkPosition(options?.before as Position, true)
+}
+
+/** Parses a position that is text; `checkTrim` takes the result. A trim refuses more doubtful texts than a read. */
+export function exactTrim(options: TrimOptions, clock: Clock): TrimOptions {
+  const before = options?.before
+  if (typeof before !== 'string' || before === 'start' || before === 'end') return options
+  return {
+    ...options,
+    before: parsedValue("'before'", before, trimPositionOfText(before, clock.now())),
+  }
 }
 
 /** Throws ArgumentError for an invalid retention. */

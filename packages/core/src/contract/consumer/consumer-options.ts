@@ -9,7 +9,7 @@ import { checkBoolean, checkNumber, checkOptions, checkSignal } from '../argumen
 import { consumerHints } from '../arguments/option-hints.js'
 import { type CursorTopics, checkCursorTopics } from '../arguments/cursor-topics.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
-import type { ReadTopics } from '../api/read-api.js'
+import type { Position, ReadTopics } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { type CheckedPosition, checkPosition } from '../arguments/position.js'
@@ -24,6 +24,9 @@ import {
 import { checkKeyName } from './order-keys.js'
 import type { RetryDelays } from './retry-delay.js'
 import { withFirstLossOnly } from './consumer-warnings.js'
+import { kindOf } from '../support/kinds.js'
+import { type Clock, systemClock } from '../clock.js'
+import { exactPosition } from '../arguments/exact-position.js'
 
 export const ackTimeoutMsDefault = 30_000
 
@@ -72,6 +75,8 @@ export interface ConsumerSettings extends InstanceOptions {
   /** Reports each warning once. */
   onWarning(message: string): void
   signal: AbortSignalLike | undefined
+  /** The option `from` as an exact position. */
+  start?: Position
 }
 
 /** The checked arguments of a consumer, with their defaults. */
@@ -84,6 +89,7 @@ export interface CheckedConsumer extends ConsumerSettings {
 export function checkConsumerOptions(
   selector: ReadTopics,
   options: ConsumerOptions = {},
+  clock: Clock = systemClock(),
 ): CheckedConsumer {
   const topics = checkCursorTopics(selector)
   checkOptions(options, consumerOptionNames, consumerHints)
@@ -105,12 +111,11 @@ export function checkConsumerOptions(
         "moves to the topic 'deadLetter'",
     )
   }
+  const start = options.from === undefined ? 'start' : exactPosition(options.from, clock)
   return {
     topics,
-    from: checkPosition(
-      options.from === undefined ? 'start' : options.from,
-      topics.selector.type === 'topic',
-    ),
+    start,
+    from: checkPosition(start, topics.selector.type === 'topic'),
     inheritProgress: checkBoolean('inheritProgress', options.inheritProgress),
     hold: options.hold === undefined ? undefined : checkBoolean('hold', options.hold),
     onWarning: withFirstLossOnly(warnOnce(onWarning)),
@@ -152,8 +157,8 @@ export function checkNack(options: NackOptions): void {
 
 /** Returns the timeout, if there is one. Throws ArgumentError for invalid options of `close`. */
 export function checkClose(options: CloseConsumerOptions | undefined): number | undefined {
-  // As a listener, `close` gets the name of a signal such as 'SIGTERM'.
-  if (typeof options === 'string') return undefined
+  // As a listener, `close` gets the name of a signal such as 'SIGTERM', or an event such as 'abort'.
+  if (typeof options === 'string' || kindOf(options).endsWith('Event')) return undefined
   checkOptions(options, ['timeoutMs'])
   checkNumber('timeoutMs', options?.timeoutMs, { default: 0, min: 0 })
   return options?.timeoutMs

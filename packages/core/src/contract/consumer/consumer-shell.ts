@@ -8,7 +8,7 @@ import type {
   RunOptions,
 } from '../api/consumer-api.js'
 import type { Clock } from '../clock.js'
-import { checkClose } from './consumer-options.js'
+import { type ConsumerSettings, checkClose } from './consumer-options.js'
 import { BaseDelivery } from './base-delivery.js'
 import { permanentErrorWarning } from './consumer-warnings.js'
 import { HeldDeliveries } from './held-deliveries.js'
@@ -22,6 +22,8 @@ import { GoetheError, abortedError } from '../errors.js'
 import type { DescribingLog } from '../read/wildcard-warning.js'
 import { runAckTimeoutMsMin } from '../limits.js'
 import { type CheckedSettings, WorkerChecks } from './worker-checks.js'
+import { LateStart } from './late-start.js'
+import type { CursorOwner } from '../cursor/cursor-positions.js'
 
 /** Keeps `run` from starting a handler beside one for the same event or the same order. */
 export interface HandlerOrder {
@@ -29,6 +31,9 @@ export interface HandlerOrder {
   readonly handlers: RunningHandlers
   readonly orderBy: string | undefined
 }
+
+type ShellSettings = CheckedSettings &
+  Partial<Pick<ConsumerSettings, 'start' | 'inheritProgress' | 'signal'>>
 
 /** The methods of `ConsumerApi`, for every log. A subclass supplies the deliveries. */
 export abstract class ConsumerShell<Delivered extends Delivery = Delivery> implements ConsumerApi {
@@ -41,6 +46,9 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   readonly #onPermanent: () => void
   readonly #held: HeldDeliveries
   readonly #checks: WorkerChecks | undefined
+  readonly #settings: ShellSettings | undefined
+  /** Set if `from` is in the future. */
+  #lateStart: LateStart | undefined
   #loop: HandlerLoop | undefined
   /** Set once the consumer closes with a timeout. */
   #closing: Promise<void> | undefined
@@ -51,9 +59,10 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     clock: Clock,
     ackTimeoutMs: number,
     order?: HandlerOrder,
-    settings?: CheckedSettings,
+    settings?: ShellSettings,
   ) {
     this.#order = order
+    this.#settings = settings
     this.topic = topic
     this.consumer = consumer
     this.#clock = clock
@@ -67,16 +76,23 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     this.#checks = settings && new WorkerChecks(topic, consumer, settings, order?.orderBy)
   }
 
-  /** A log passes each new worker through this, so that the worker can warn of mistakes in its topics. */
-  static checked<Worker extends ConsumerShell<any>>(log: DescribingLog, worker: Worker): Worker {
+  /** A log passes each new worker through this, so that the worker can warn of mistakes in its topics, and wait for its start. */
+  static checked<Worker extends ConsumerShell<any>>(
+    log: DescribingLog,
+    worker: Worker,
+    owner?: CursorOwner,
+  ): Worker {
     worker.#checks?.noteLog(log)
+    const settings = worker.#settings
+    if (settings !== undefined && owner?.starts.isAhead(settings.start))
+      worker.#lateStart = new LateStart(owner, worker, settings.start as bigint, settings)
     return worker
   }
 
   [Symbol.asyncIterator](): AsyncIterableIterator<Delivered> {
     this.#checks?.checkStart()
     const iterator: AsyncIterableIterator<Delivered> = {
-      next: () => this.#closing?.then(done) ?? this.nextDelivery().then(this.#hold),
+      next: () => this.#closing?.then(done) ?? this.#next().then(this.#hold),
       return: async () => {
         await this.close()
         return done()
@@ -92,8 +108,8 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     const source = {
       clock: this.#clock,
       ackTimeoutMs: this.#ackTimeoutMs,
-      next: () => this.nextDelivery(),
-      end: () => this.closeNow(),
+      next: () => this.#next(),
+      end: () => this.#end(),
       placesMax: this.#placesMax,
       onPermanent: this.#onPermanent,
       onDelivery: (delivery: Delivery) => this.#checks?.checkDelivery(delivery),
@@ -111,6 +127,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     const { signal } = options
     checkSignal(signal)
     if (signal?.aborted) throw abortedError(signal)
+    if (this.#lateStart?.isOver === false && (await this.#lateStart.mustWait())) return
     try {
       // A handler may go on after its own ack, and append more.
       for (let isIdle = false; !isIdle;) {
@@ -132,7 +149,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     const timeoutMs = checkClose(options)
     if (this.#placesMax !== undefined) this.stopAsking?.()
     if (timeoutMs !== undefined) await (this.#closing = this.#closeWithin(timeoutMs))
-    else if (this.#loop?.stop() !== true) await this.closeNow()
+    else if (this.#loop?.stop() !== true) await this.#end()
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -201,6 +218,16 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   /** Ends the worker without waiting for handlers. It may be called again. */
   protected abstract closeNow(): Promise<void>
 
+  #next(): Promise<Next<Delivered>> {
+    if (this.#lateStart?.isOver !== false) return this.nextDelivery()
+    return this.#lateStart.untilOver().then(() => this.nextDelivery())
+  }
+
+  #end(): Promise<void> {
+    this.#lateStart?.end()
+    return this.closeNow()
+  }
+
   /** Passes a delivery to the program's own loop, unless the consumer has begun to close meanwhile. */
   readonly #hold = (next: Next<Delivered>): Next<Delivered> | Promise<Next<Delivered>> => {
     if (!(next.value instanceof BaseDelivery)) return next
@@ -217,7 +244,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     const stopTimer = this.#clock.setTimer(giveUp, timeoutMs)
     await work.drained()
     stopTimer()
-    await this.closeNow()
+    await this.#end()
   }
 }
 

@@ -14,7 +14,12 @@ export function fencedError(topics: string, consumer: string, what: string): Goe
 
 /** For a commit in an earlier session. */
 export function takenOverError(topics: string, consumer: string): GoetheError {
-  return fencedError(topics, consumer, 'taken over by another reader; to take it back, read again')
+  return fencedError(
+    topics,
+    consumer,
+    'taken over by another reader, or moved. A cursor has one reader at a time. To share the events among several ' +
+      'instances, use a consumer (log.consumer). If this is the only instance, read again',
+  )
 }
 
 /** For the workers of a consumer. */

@@ -9,19 +9,21 @@ import { LogEvent } from '../api/log-event.js'
 import type {
   Consistency,
   ConsistencyOptions,
+  CursorStart,
   EventReader,
   Position,
+  PositionInput,
   ReadTopics,
 } from '../api/read-api.js'
 import { checkBoolean, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
-import { isOverSeveral } from '../arguments/cursor-topics.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
-import { type CheckedTopics, checkPosition } from '../arguments/position.js'
+import type { CheckedTopics } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
 import { checkLimit } from '../read/read-options.js'
 import { type OwnCursorOptions, checkCursor, checkReference } from './cursor-options.js'
 import type { DeclaredHolds } from './declared-holds.js'
+import { type CursorOwner, CursorPositions } from './cursor-positions.js'
 
 /** The checked arguments of `cursor()`. */
 export interface CheckedCursor {
@@ -51,6 +53,8 @@ export interface CursorTransport extends CursorWrites {
   readonly keepsOrder: boolean
   /** Throws GOETHE_CLOSED once the transport is closed. */
   assertOpen?(): void
+  /** Delays the appends of this process until the call has ended. */
+  beforeAppends?<Result>(call: Promise<Result>): Promise<Result>
   /** The last point of the latest read, if its server sends points. */
   point?(): string | undefined
   /** Each iteration calls `begin`, and reads the events after the one that it returns. */
@@ -71,6 +75,7 @@ export class CursorShell implements CursorApi {
   readonly consumer: string
   readonly #transport: CursorTransport
   readonly #holds: DeclaredHolds | undefined
+  readonly #positions: CursorPositions
   #session: number | undefined
   /**
    * Resolves when the next commit can be sent; undefined if it can be sent now. The other changes wait for it too, so that
@@ -85,6 +90,7 @@ export class CursorShell implements CursorApi {
     options: OwnCursorOptions | undefined,
     transportOf: (cursor: CheckedCursor) => CursorTransport,
     holds?: DeclaredHolds,
+    owner?: CursorOwner,
   ) {
     const { match, hold, session } = options ?? {}
     const { name: topic, selector } = checkCursor(topics, consumer, hold)
@@ -92,6 +98,7 @@ export class CursorShell implements CursorApi {
     this.consumer = consumer
     this.#session = session
     this.#transport = transportOf({ topic, selector, consumer, match: checkQuery(match), hold })
+    this.#positions = new CursorPositions(this, options ?? {}, owner)
     this.#holds = holds
     if (hold) holds?.addCursor(this)
   }
@@ -102,10 +109,17 @@ export class CursorShell implements CursorApi {
   }
 
   /** Takes over the cursor, and resolves with the event after which reading continues. */
-  async begin(from?: Position, signal?: AbortSignalLike): Promise<EventReference> {
-    this.#holds?.leaveTo(this)
+  async begin(from?: PositionInput, signal?: AbortSignalLike): Promise<EventReference> {
     this.#transport.assertOpen?.()
-    if (from !== undefined) this.#check(from)
+    const target = from === undefined ? undefined : this.#positions.check(from)
+    const begun = this.#positions.begin(target, (position) => this.#takeOver(position, signal))
+    // A program that starts to read from the end, and then appends, must get its own event.
+    const isFromEnd = (target ?? this.#positions.from) === 'end'
+    return (isFromEnd && this.#transport.beforeAppends?.(begun)) || begun
+  }
+
+  async #takeOver(from: Position | undefined, signal?: AbortSignalLike): Promise<EventReference> {
+    this.#holds?.leaveTo(this)
     if (this.#turn && !signal?.aborted) {
       // The transport reports the abort.
       await new Promise<void>((resolve) => {
@@ -120,12 +134,12 @@ export class CursorShell implements CursorApi {
 
   read(options: CursorReadOptions = {}): EventReader {
     checkOptions(options, ['from', 'limit', 'follow', 'signal'])
-    const { from, signal } = options
-    if (from !== undefined) this.#check(from)
+    const { signal } = options
+    const from = options.from === undefined ? undefined : this.#positions.check(options.from)
     checkSignal(signal)
     const follow = checkBoolean('follow', options.follow)
     const limit = checkLimit(options.limit)
-    if (limit !== 0) this.#holds?.leaveTo(this)
+    if (limit !== 0 && this.#positions.from === undefined) this.#holds?.leaveTo(this)
     return this.#transport.read(() => this.begin(from, signal), { limit, follow, signal })
   }
 
@@ -158,17 +172,20 @@ export class CursorShell implements CursorApi {
     }
   }
 
-  async seek(position: Exclude<Position, { cursor: string }>): Promise<void> {
+  async seek(position: CursorStart): Promise<void> {
     this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
-    this.#check(position)
+    const target = this.#positions.check(position) as Exclude<Position, { cursor: string }>
     if (this.#turn) await this.#turn
-    this.#session = await this.#transport.seek(position)
+    this.#session = await this.#transport.seek(target)
+    await this.#positions.noteMove(target)
   }
 
   async lag(options?: ConsistencyOptions): Promise<number> {
     this.#transport.assertOpen?.()
-    return this.#transport.lag(checkConsistencyOptions(options))
+    const consistency = checkConsistencyOptions(options)
+    if (this.#positions.from === undefined) return this.#transport.lag(consistency)
+    return (await this.#positions.lagIfNew(consistency)) ?? this.#transport.lag(consistency)
   }
 
   async position(options?: ConsistencyOptions): Promise<CursorPosition | undefined> {
@@ -184,10 +201,6 @@ export class CursorShell implements CursorApi {
     const remove = (): Promise<void> => this.#transport.delete()
     // A hold that is on its way would create the cursor again.
     await (this.#holds?.after(remove) ?? remove())
-  }
-
-  #check(position: Position): void {
-    checkPosition(position, !isOverSeveral(this.topic))
   }
 
   /** Makes later commits wait until the returned function is called. */

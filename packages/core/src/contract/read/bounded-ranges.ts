@@ -69,8 +69,8 @@ export class BoundedRanges<Range extends EventRange<Range>> {
   }
 
   #bound(ranges: Range[]): Range[] {
-    const { to, reverse, limit, match, withoutCopiesIn } = this.#bounds
-    if (to === undefined && limit === Infinity && match === undefined) return ranges
+    const { to, since, until, reverse, limit, match, withoutCopiesIn } = this.#bounds
+    if ((to ?? since ?? until ?? match) === undefined && limit === Infinity) return ranges
     const bounded: Range[] = []
     for (const range of ranges) {
       let part =
@@ -80,6 +80,8 @@ export class BoundedRanges<Range extends EventRange<Range>> {
             ? range.within(to + 1n, range.lastId)
             : range.within(0n, to - 1n)
       if (part.count < range.count) this.#hasReachedEnd = true
+      if (since !== undefined) part = part.within(since, range.lastId)
+      if (until !== undefined) part = part.within(0n, until - 1n)
       if (match !== undefined) part = part.matching(match)
       if (withoutCopiesIn !== undefined) part = part.withoutCopies(withoutCopiesIn)
       if (part.count > this.#left) part = reverse ? part.last(this.#left) : part.first(this.#left)

@@ -17,6 +17,10 @@ export interface ReaderBounds {
    * one).
    */
   to: bigint | undefined
+  /** Skips the events below this id; see `ReadRange`. */
+  since?: bigint | undefined
+  /** Skips the events with this id or a higher one. */
+  until?: bigint | undefined
 }
 
 /** Events in ascending order, which a reader cuts to its bounds: a part of a block, or a page of rows. */

@@ -1,30 +1,28 @@
-import type {
-  Consistency,
-  Position,
-  ReadOptions,
-  SeekOptions,
-  ReadTopics,
-} from '../api/read-api.js'
+import type { Consistency, Position, ReadOptions, ReadTopics } from '../api/read-api.js'
 import { checkBoolean, checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { checkConsistency } from '../arguments/consistency.js'
 import { checkQuery } from '../arguments/event-query.js'
 import { ArgumentError } from '../errors.js'
-import { describeValue, nameBytes } from '../arguments/names.js'
 import {
   type CheckedPosition,
   type CheckedTopics,
-  checkIdOrTime,
   checkPosition,
   checkReadTopics,
-  isBefore,
+  isAfter,
   startOf,
 } from '../arguments/position.js'
 import type { ReaderBounds } from './range-source.js'
+import { type Clock, systemClock } from '../clock.js'
+import { rangeOf } from './read-range.js'
 
 /** The checked arguments of a read, with their defaults. */
 export interface CheckedRead {
   selector: CheckedTopics
   from: CheckedPosition
+  /** `from` as a server takes it; undefined for the default. */
+  start: Position | undefined
+  /** The most events that the reader needs from its source. */
+  sourceLimit: number
   reverse: boolean
   follow: boolean
   consistency: Consistency
@@ -35,6 +33,8 @@ const readOptionNames = [
   'match',
   'from',
   'to',
+  'since',
+  'until',
   'reverse',
   'limit',
   'follow',
@@ -43,16 +43,20 @@ const readOptionNames = [
 ]
 
 /** Throws ArgumentError for wrong arguments of `read`. */
-export function checkRead(topics: ReadTopics, options: ReadOptions): CheckedRead {
+export function checkRead(
+  topics: ReadTopics,
+  options: ReadOptions,
+  clock: Clock = systemClock(),
+): CheckedRead {
   checkOptions(options, readOptionNames)
   const selector = checkReadTopics(topics)
-  const goesBack = isBefore(options.from)
-  const start = startOf(options.from)
-  const reverse = checkBoolean('reverse', options.reverse) || goesBack
+  const range = rangeOf(options, clock)
+  const { to, since, until, reverse } = range
+  const start = startOf(range.from)
   const follow = checkBoolean('follow', options.follow)
   const consistency = checkConsistency(options.consistency)
   checkSignal(options.signal)
-  if (goesBack && (follow || options.reverse === false)) {
+  if (reverse && !options.reverse && (follow || options.reverse === false)) {
     throw new ArgumentError("{ before: id } reads backwards: leave out 'follow' and 'reverse'")
   }
   if (reverse && follow) throw new ArgumentError("'follow' cannot be combined with 'reverse'")
@@ -69,38 +73,16 @@ export function checkRead(topics: ReadTopics, options: ReadOptions): CheckedRead
     limit: checkLimit(options.limit),
     match,
     withoutCopiesIn: match && selector,
-    to: options.to === undefined ? undefined : checkIdOrTime('to', options.to),
+    to,
+    since,
+    until,
   }
-  return { selector, from, reverse, follow, consistency, bounds }
+  // The source cannot know how many events the reader will skip.
+  const sourceLimit = (since ?? until) === undefined ? bounds.limit : Infinity
+  return { selector, from, start, sourceLimit, reverse, follow, consistency, bounds }
 }
 
 /** Throws ArgumentError for an invalid number of events; undefined means no limit. */
 export function checkLimit(limit: number | undefined): number {
   return checkNumber('limit', limit, { default: Infinity, min: 0 })
-}
-
-/** Throws ArgumentError for wrong arguments of `seek`. */
-export function checkSeek(
-  topic: string,
-  position: Position,
-  options: SeekOptions,
-): {
-  from: CheckedPosition
-  nearest: 'next' | 'previous' | 'closest'
-  consistency: Consistency
-} {
-  checkOptions(options, ['nearest', 'consistency'])
-  nameBytes('topic', topic)
-  const { nearest = 'next' } = options
-  if (nearest !== 'next' && nearest !== 'previous' && nearest !== 'closest') {
-    throw new ArgumentError(
-      `'nearest' must be 'next', 'previous' or 'closest'; got ${describeValue(nearest)}`,
-    )
-  }
-  const consistency = checkConsistency(options.consistency)
-  return { from: checkPosition(position, true), nearest, consistency }
-}
-
-function isAfter(position: Position | undefined): boolean {
-  return typeof position === 'object' && 'after' in position
 }

@@ -30,6 +30,11 @@ export function isPromise(value: unknown): value is Promise<unknown> {
   return (value as Partial<Promise<unknown>>)[Symbol.toStringTag] === 'Promise'
 }
 
+/** The name of a built-in class, such as 'Map'. It is 'Object' for plain objects and the classes of a program. */
+export function kindOf(value: unknown): string {
+  return Object.prototype.toString.call(value).slice(8, -1)
+}
+
 function hasTag(value: unknown, tag: string): boolean {
-  return typeof value === 'object' && Object.prototype.toString.call(value).slice(8, -1) === tag
+  return typeof value === 'object' && kindOf(value) === tag
 }

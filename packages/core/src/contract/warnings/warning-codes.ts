@@ -19,6 +19,15 @@ export type WarningCode =
   | 'GOETHE_PARTIAL_REBUILD'
   // Stores
   | 'GOETHE_UNLOCKED_STORE'
+  // Appends
+  | 'GOETHE_LOST_IN_JSON'
+  | 'GOETHE_TIME_MOVED'
+  | 'GOETHE_CLOCK_BEHIND'
+  | 'GOETHE_EVENT_AS_PAYLOAD'
+  // Positions
+  | 'GOETHE_REVERSED_PERIOD'
+  | 'GOETHE_STARTS_LATER'
+  | 'GOETHE_FUTURE_POSITION'
   // Reads, commands and redactions
   | 'GOETHE_NO_WILDCARD'
   | 'GOETHE_UNREAD_TOPIC'

@@ -6,8 +6,10 @@ import type {
 } from '../../contract/api/cursor-api.js'
 import type {
   ConsistencyOptions,
+  CursorStart,
   EventReader,
   Position,
+  PositionInput,
   ReadTopics,
 } from '../../contract/api/read-api.js'
 import { LogEvent } from '../../contract/api/log-event.js'
@@ -45,6 +47,7 @@ import type { CursorContext } from './cursor-context.js'
 import { recount } from './delayed-events.js'
 import { ReadBudget } from './read-budget.js'
 import type { DeclaredHolds } from '../../contract/cursor/declared-holds.js'
+import { type CursorOwner, CursorPositions } from '../../contract/cursor/cursor-positions.js'
 
 /** The named position of a consumer; see `CursorApi`. */
 export class Cursor implements CursorApi {
@@ -54,6 +57,7 @@ export class Cursor implements CursorApi {
   readonly #holds: DeclaredHolds
   readonly #of: CursorTopics
   readonly #track: Track
+  readonly #positions: CursorPositions
   readonly #match: CheckedQuery | undefined
   readonly #hold: boolean | undefined
   readonly #point: string | undefined
@@ -64,11 +68,12 @@ export class Cursor implements CursorApi {
   constructor(
     context: CursorContext,
     holds: DeclaredHolds,
+    owner: CursorOwner,
     topics: ReadTopics,
     consumer: string,
     options?: OwnCursorOptions,
   ) {
-    checkOptions(options, ['match', 'hold', 'session', 'point'])
+    checkOptions(options, ['from', 'match', 'hold', 'session', 'point'])
     this.#of = checkCursor(topics, consumer, options?.hold)
     if (options?.session !== undefined) {
       this.#session = checkNumber('session', options.session, { default: 0, min: 0 })
@@ -80,6 +85,7 @@ export class Cursor implements CursorApi {
     this.#context = context
     this.#track = trackOf(context, this.#of)
     this.#hold = options?.hold
+    this.#positions = new CursorPositions(this, options ?? {}, owner)
     this.#holds = holds
     if (this.#hold) holds.addCursor(this)
   }
@@ -94,8 +100,7 @@ export class Cursor implements CursorApi {
    * there. Resolves with the event after which reading continues; its sequence is 0 and its id 0n
    * before the first event.
    */
-  async begin(from?: Position): Promise<EventReference> {
-    this.#holds.leaveTo(this)
+  async begin(from?: PositionInput): Promise<EventReference> {
     this.#context.assertOpen()
     const { id, sequence } = await this.#begin(this.#position(from))
     return { id, sequence }
@@ -109,7 +114,7 @@ export class Cursor implements CursorApi {
     checkOptions(options, ['from', 'limit', 'follow', 'signal'])
     const { from, limit, follow, signal } = options
     const position = this.#position(from)
-    if (limit !== 0) this.#holds.leaveTo(this)
+    if (limit !== 0 && this.#positions.from === undefined) this.#holds.leaveTo(this)
     const begin = async (): Promise<CheckedPosition> => {
       const { id } = await this.#begin(position)
       return { type: 'id', id: id + 1n }
@@ -162,14 +167,18 @@ export class Cursor implements CursorApi {
    * Moves the cursor, so that the next read starts with the first event at or after the position.
    * Current readers of the cursor are fenced; consumers with this name continue from there.
    */
-  async seek(position: Exclude<Position, { cursor: string }>): Promise<void> {
+  async seek(position: CursorStart): Promise<void> {
     this.#holds.leaveTo(this)
     this.#context.assertOpen()
-    await this.#move(checkPosition(position, this.#isOfOneTopic))
+    const target = this.#positions.check(position)
+    await this.#move(checkPosition(target, this.#isOfOneTopic))
+    await this.#positions.noteMove(target)
   }
 
   async lag(options?: ConsistencyOptions): Promise<number> {
     await this.#begins(options)
+    const lagOfNew = await this.#positions.lagIfNew('local')
+    if (lagOfNew !== undefined) return lagOfNew
     const record = await this.#context.cursors.read(this.topic, this.consumer)
     if (this.#match !== undefined) return this.#countMatching(record)
     const budget = new ReadBudget(this.#context, countedEventsMax)
@@ -207,8 +216,8 @@ export class Cursor implements CursorApi {
     return this.#of.selector.type === 'topic'
   }
 
-  #position(from: Position | undefined): CheckedPosition | undefined {
-    return from === undefined ? undefined : checkPosition(from, this.#isOfOneTopic)
+  #position(from: PositionInput | undefined): Position | undefined {
+    return from === undefined ? undefined : this.#positions.check(from)
   }
 
   /**
@@ -247,7 +256,17 @@ export class Cursor implements CursorApi {
     return count
   }
 
-  #begin(position: CheckedPosition | undefined): Promise<CursorRecord> {
+  #begin(target: Position | undefined): Promise<EventReference> {
+    // A program that starts to read from the end, and then appends, must get its own event.
+    const end = { type: 'end', lastId: this.#context.lastId() } as const
+    return this.#positions.begin(target, (position) => {
+      if (position === undefined) return this.#takeOver(undefined)
+      return this.#takeOver(position === 'end' ? end : checkPosition(position, this.#isOfOneTopic))
+    })
+  }
+
+  #takeOver(position: CheckedPosition | undefined): Promise<CursorRecord> {
+    this.#holds.leaveTo(this)
     if (position !== undefined) return this.#move(position, this.#match)
     return this.#context.cursors.takeOver(
       this.topic,

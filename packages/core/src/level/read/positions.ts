@@ -1,5 +1,4 @@
 import type { EventReference } from '../../contract/api/cursor-api.js'
-import type { Position, SeekOptions } from '../../contract/api/read-api.js'
 import type { CursorStore } from '../cursor/cursor-store.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
 import {
@@ -8,12 +7,12 @@ import {
   beyondAllIds,
   checkNoTime,
 } from '../../contract/arguments/position.js'
-import { checkSeek } from '../../contract/read/read-options.js'
 import type { Store } from '../store/store.js'
 import { findSequence, idOf } from './time-index.js'
 import { ReverseTopicScan, TopicScan, onceOf } from './topic-scan.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { checkIdUnit } from './id-units.js'
+import { type CheckedSeek, closerOf } from '../../contract/read/seek-options.js'
 
 export interface PositionsContext {
   store: Store
@@ -31,12 +30,8 @@ export class Positions {
     this.#context = context
   }
 
-  async seek(
-    topic: string,
-    position: Position,
-    options: SeekOptions,
-  ): Promise<LogEvent | undefined> {
-    const { nearest, from, consistency } = checkSeek(topic, position, options)
+  async seek(topic: string, seek: CheckedSeek): Promise<LogEvent | undefined> {
+    const { nearest, from, consistency } = seek
     if (consistency === 'linearizable') await this.#context.store.confirm()
     await this.checkUnit(from)
     if (from.type === 'end') return this.#last(topic)
@@ -51,8 +46,7 @@ export class Positions {
     if (nearest === 'next') return this.#next(state, id)
     if (nearest === 'previous') return this.#previous(state, id)
     const [next, previous] = [await this.#next(state, id), await this.#previous(state, id)]
-    if (next === undefined || previous === undefined) return next ?? previous
-    return next.id - id <= id - previous.id ? next : previous
+    return closerOf(previous, next, id, seek.comparesTimes)
   }
 
   async readOne(topic: string, id: bigint): Promise<LogEvent | undefined> {

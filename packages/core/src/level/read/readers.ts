@@ -27,8 +27,10 @@ import { withDamageLast } from './damage-detours.js'
 import { checkIdUnit } from './id-units.js'
 import type { ErasedTopics } from '../state/erased-topics.js'
 import { Positions, type PositionsContext } from './positions.js'
+import type { Clock } from '../../contract/clock.js'
 
 interface ReadersContext extends PositionsContext {
+  clock: Clock
   recent: Recent
   erased: ErasedTopics
   removals: RemovalFeed
@@ -76,10 +78,11 @@ export class Readers {
   }
 
   read(topics: ReadTopics, options: ReadOptions): Reader {
-    const { selector, from, reverse, follow, consistency, bounds } = checkRead(topics, options)
+    const checked = checkRead(topics, options, this.#context.clock)
+    const { selector, from, sourceLimit: limit, reverse, follow, consistency, bounds } = checked
     const { signal } = options
     const { store, assertOpen } = this.#context
-    const { match, limit, to } = bounds
+    const { match, to } = bounds
     const openLocal = (): Promise<BlockSource> => {
       const end = follow && to !== undefined ? this.#context.liveEnd(to) : undefined
       const source = { reverse, follow, end, signal, match, limit, usesCache: !reverse && !follow }

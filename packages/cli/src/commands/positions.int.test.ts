@@ -1,0 +1,43 @@
+import { silenceWarnings } from '@goethe/core'
+import { openLog } from '@goethe/store'
+import { expect, onTestFinished, test } from 'vitest'
+import { parametersOf, positionQuestions } from '../../../core/conformance/position-questions.js'
+import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
+import { temporaryFolder } from '../../tests-support/temporary-folder.js'
+
+async function newLog() {
+  const { folder, remove } = await temporaryFolder()
+  onTestFinished(remove)
+  return {
+    log: await openLog(folder),
+    goethe: (...args: string[]) => runGoethe([...args, '--data', folder]),
+  }
+}
+
+test('reads and seeks equal a filter over an array, in both directions', async () => {
+  onTestFinished(silenceWarnings('GOETHE_REVERSED_PERIOD'))
+  const { log, goethe } = await newLog()
+  const questions = await positionQuestions(log, 1749, 150)
+  await log.close()
+  for (const question of questions) {
+    const options = Object.entries(parametersOf(question)).map(([name, text]) =>
+      name === 'at' ? text : name === 'reverse' ? '--reverse' : `--${name}=${text}`,
+    )
+    const args = [question.call, question.topics, ...options]
+    const { stdout, stderr } = await goethe(...args)
+    expect(
+      jsonLines(stdout).map(({ id }) => id),
+      args.join(' '),
+    ).toEqual(question.answer)
+    expect(stderr).toMatch(/^$|event at this position/)
+  }
+})
+
+test.each(['--to', '--until'])('--tail counts back from %s', async (option) => {
+  const { log, goethe } = await newLog()
+  for (const day of '1357') await log.append('orders', day, { time: new Date(`2019-05-0${day}`) })
+  await log.close()
+  expect(
+    (await goethe('read', 'orders', '--tail=2', option, '2019-05-07', '--payloads')).stdout,
+  ).toBe('3\n5\n')
+})

@@ -1,0 +1,158 @@
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { LogEvent } from '../src/contract/api/log-event.js'
+import type { PositionInput } from '../src/contract/api/read-api.js'
+import { silenceWarnings } from '../src/contract/warnings/warn.js'
+import { assertArgumentError, assertEqual } from './assert.js'
+import { type Question, parametersOf, positionQuestions } from './position-questions.js'
+import { printedBy } from './printed-warnings.js'
+import type { Suite } from './suite.js'
+import { iterate, nextOf, texts } from './support.js'
+
+export function positionTests({ group, test }: Suite): void {
+  group('forms of positions', () => {
+    test('reads and seeks equal a filter over an array, in both directions', async ({ log }) => {
+      const undo = silenceWarnings('GOETHE_REVERSED_PERIOD')
+      try {
+        for (const question of await positionQuestions(log, 1749, 400)) {
+          const found = (await ask(log, question)).map(({ id }) => String(id))
+          const what = `${question.call} ${question.topics} ${JSON.stringify(parametersOf(question))}`
+          assertEqual(found, question.answer, what)
+        }
+      } finally {
+        undo()
+      }
+    })
+
+    test("'closest' prefers an event of that very time to one whose id is nearer", async ({
+      log,
+    }) => {
+      await log.append('prices', 'old', { time: 1_556_841_599_999_999_999n })
+      await log.append('prices', 'new', { time: 1_556_841_600_000_900_000n })
+      const closest = async (at: string): Promise<unknown> =>
+        (await log.seek('prices', at, { nearest: 'closest' }))?.text()
+      assertEqual(await closest('2019-05-03'), 'new')
+      assertEqual(await closest('2019-05-03T00:00:00.0000Z'), 'old')
+    })
+
+    test("'closest' with a query measures from a sequence or a cursor", async ({ log }) => {
+      await log.append(
+        'orders',
+        ['A', 'B', 'B', 'B', 'B', 'A', 'B'].map((type) => ({ type })),
+      )
+      await log.cursor('orders', 'billing').seek(5)
+      const options = { nearest: 'closest', match: { types: ['A'] } } as const
+      const found = [2, 5, 99, 'start', { cursor: 'billing' }].map(
+        async (at) => (await log.seek('orders', at, options))?.sequence,
+      )
+      assertEqual(await Promise.all(found), [1, 6, 6, 1, 6])
+    })
+
+    test(
+      "a time ago counts from the log's clock",
+      { needs: ['clock', 'inProcess'] },
+      async ({ log, clock }) => {
+        await log.append('orders', 'old')
+        clock.advance(600_000)
+        await log.append('orders', ['new', 'newest'])
+        assertEqual(texts(await log.read('orders', { from: '-5m' }).toArray()), ['new', 'newest'])
+        assertEqual((await log.seek('orders', 'now', { nearest: 'previous' }))?.text(), 'newest')
+        assertEqual(await log.cursor('orders', 'billing', { from: '-5m' }).lag(), 2)
+        assertEqual((await log.trim('orders', { before: '-5min' })).count, 1)
+      },
+    )
+
+    test("'since' and 'until' narrow a live read", async ({ log }) => {
+      await log.append('orders', '1', { time: new Date('2019-05-01') })
+      const period = { since: '2019-05-03', until: '2019-05-04', follow: true }
+      const readers = ['start', 2, 'end'].map((from) =>
+        iterate(log.read('orders', { from, ...period })),
+      )
+      const firsts = Promise.all(readers.map(nextOf))
+      for (const day of '234')
+        await log.append('orders', day, { time: new Date(`2019-05-0${day}`) })
+      assertEqual(texts(await firsts), ['3', '3', '3'])
+      for (const reader of readers) assertEqual((await reader.next()).done, true)
+    })
+
+    test('trims, histograms and consumers take a date as text', async ({ log }) => {
+      for (const day of '135')
+        await log.append('orders', day, { time: new Date(`2019-05-0${day}`) })
+      const buckets = await log.histogram('orders', { from: '2019-05-02', to: '2019-05-04' })
+      assertEqual(
+        buckets.map(({ count }) => count),
+        [1],
+      )
+      const { event } = await nextOf(
+        iterate(log.consumer('orders', 'mailer', { from: '2019-05-04' })),
+      )
+      assertEqual(event.text(), '5')
+      assertEqual((await log.trim('orders', { before: '2019-05-02' })).count, 1)
+    })
+
+    test('text that could mean two things is refused', async ({ log }) => {
+      for (const from of [
+        '2019',
+        '20190503',
+        '1556841600',
+        '01/02/2024',
+        'after:4',
+        { after: '4' },
+        '',
+      ]) {
+        await assertArgumentError(() => log.read('orders', { from }))
+        await assertArgumentError(() => log.seek('orders', from))
+        await assertArgumentError(() => log.cursor('orders', 'billing', { from }))
+        await assertArgumentError(() => log.consumer('orders', 'billing', { from }))
+      }
+      await assertArgumentError(() => log.read('orders', { since: '42' }))
+      await assertArgumentError(() => log.trim('orders', { before: '-6m' }))
+    })
+
+    test('only an object of options can stand in the place of options', async ({ log }) => {
+      for (const options of [new Date(), new Map(), Promise.resolve({}), []] as never[]) {
+        await assertArgumentError(() => log.read('orders', options))
+        await assertArgumentError(() => log.append('orders', 'Faust', options))
+        await assertArgumentError(() => log.cursor('orders', 'billing', options))
+        await assertArgumentError(() => log.cursor('orders', 'billing').read(options))
+        await assertArgumentError(() => log.consumer('orders', 'billing', options))
+        await assertArgumentError(() => log.histogram('orders', options))
+      }
+    })
+
+    test('an append warns if its time moves by more than a minute', async ({ log }) => {
+      const append = async (time: string): Promise<void> =>
+        void (await log.append('orders', time, { time: new Date(time) }))
+      await append('2019-05-03T12:00:59Z')
+      assertEqual(await printedBy(() => append('2019-05-03T12:00Z')), [])
+      // A server in this process warns too.
+      const codes = new Set(await printedBy(() => append('2019-05-03T11:59Z')))
+      assertEqual([...codes], ['GOETHE_TIME_MOVED'])
+      assertEqual(await printedBy(() => append('2019-05-01')), [])
+    })
+
+    test(
+      'an append warns if the clock is far behind the last event',
+      { needs: ['clock', 'inProcess'] },
+      async ({ log, clock }) => {
+        await log.append('orders', 'ahead')
+        clock.set(new Date('2025-01-01'))
+        const codes = await printedBy(async (warned) => {
+          await log.append('orders', 'now')
+          await warned
+        })
+        assertEqual(codes, ['GOETHE_CLOCK_BEHIND'])
+      },
+    )
+  })
+}
+
+async function ask(
+  log: EventLogApi,
+  { call, topics, type, spots, options }: Question,
+): Promise<LogEvent[]> {
+  const match = type === undefined ? undefined : { types: [type] }
+  const values = Object.fromEntries(Object.entries(spots).map(([name, { value }]) => [name, value]))
+  if (call === 'read') return log.read(topics, { match, ...values, ...options }).toArray()
+  const event = await log.seek(topics, values['at'] as PositionInput, { match, ...options })
+  return event === undefined ? [] : [event]
+}

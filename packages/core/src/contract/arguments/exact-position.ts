@@ -1,0 +1,81 @@
+/**
+ * Turns the positions of callers into exact ones: without text, and with an id in place of each time. Engines and the
+ * servers of every release understand those, so the rules for times and text exist only here.
+ *
+ * The log compares a time with `event.time`, which has whole milliseconds, and many ids share one millisecond. So a
+ * search forwards begins at the first of these ids, and a search backwards at the last.
+ */
+import type { IdInput, Position, PositionInput, TimeInput } from '../api/read-api.js'
+import { type Clock, nanosecondsPerMs } from '../clock.js'
+import { ArgumentError } from '../errors.js'
+import { isDate } from '../support/kinds.js'
+import type { ParsedText } from '../text/parsed-text.js'
+import { describeValue } from './names.js'
+import { beyondAllIds, checkIdOrTime } from './position.js'
+import { idOrTimeOfText, positionOfText, wholeIdOfText } from './position-text.js'
+
+/** Throws ArgumentError for invalid text, times and ids. It leaves all else to `checkPosition`. */
+export function exactPosition(position: PositionInput, clock: Clock, backwards = false): Position {
+  if (position === 'start' || position === 'end') return position as Position
+  if (isDate(position)) return exactTime('position', position, clock, backwards)
+  const after = idBehind('after', position)
+  if (after !== undefined) return { after }
+  if (typeof position !== 'string') return position as Position
+  const parsed = parsedValue('A position', position, positionOfText(position, clock.now()))
+  return backwards && typeof parsed === 'bigint' ? lastIdOf(position, parsed) : parsed
+}
+
+/** Throws ArgumentError unless the option with this name is a time or an id. */
+export function exactTime(name: string, time: TimeInput, clock: Clock, backwards = false): bigint {
+  const id =
+    typeof time === 'string'
+      ? parsedValue(`'${name}'`, time, idOrTimeOfText(time, clock.now()))
+      : checkIdOrTime(name, time)
+  return backwards ? lastIdOf(time, id) : id
+}
+
+/** The id of `{ after: id }` or 'after:ID', or of the same with `before`. Undefined for any other position. */
+export function idBehind(word: 'after' | 'before', position: unknown): bigint | undefined {
+  if (typeof position === 'string')
+    return position.startsWith(`${word}:`) ? idOf(word, position.slice(word.length + 1)) : undefined
+  if (typeof position !== 'object' || position === null || !(word in position)) return undefined
+  if (Object.keys(position).length > 1) return undefined
+  return idOf(word, (position as Record<typeof word, IdInput>)[word])
+}
+
+/** For a position whose exact form is an id: whether the caller has given it as a time. */
+export function isTime(position: unknown): boolean {
+  return typeof position === 'string' ? /\D/.test(position) : isDate(position)
+}
+
+/** The same for a time that stands for a whole millisecond. A date with more than three decimals is exact. */
+export function isMillisecond(position: unknown): boolean {
+  return isTime(position) && !(typeof position === 'string' && /[.,]\d{4}/.test(position))
+}
+
+/** Throws ArgumentError unless the text was valid. */
+export function parsedValue<Value>(
+  subject: string,
+  text: string,
+  parsed: ParsedText<Value>,
+): Value {
+  if ('value' in parsed) return parsed.value
+  throw new ArgumentError(`${subject} must be ${parsed.expected}; got ${describeValue(text)}`)
+}
+
+/** The highest id for which a position stands, given the lowest. */
+function lastIdOf(position: TimeInput, firstId: bigint): bigint {
+  if (!isMillisecond(position) || (isDate(position) && position.getTime() < 0)) return firstId
+  const lastId = (firstId / nanosecondsPerMs + 1n) * nanosecondsPerMs - 1n
+  return lastId < beyondAllIds ? lastId : beyondAllIds - 1n
+}
+
+function idOf(word: string, given: IdInput): bigint {
+  const id = typeof given === 'object' ? given?.id : given
+  if (typeof id === 'bigint') return checkIdOrTime(word, id)
+  if (typeof id === 'string') return parsedValue(`'${word}'`, id, wholeIdOfText(id))
+  const hint = given === undefined || given === null ? ". For the first page, leave out 'from'" : ''
+  throw new ArgumentError(
+    `'${word}' must be an event, or its id as a bigint or as text; got ${describeValue(given)}${hint}`,
+  )
+}

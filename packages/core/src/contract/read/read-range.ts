@@ -1,0 +1,64 @@
+/** Combines `from`, `to`, `since` and `until` into the start and the end of a read. */
+import type { PositionInput, ReadOptions } from '../api/read-api.js'
+import { checkBoolean } from '../arguments/arguments.js'
+import { exactPosition, exactTime, idBehind, isTime } from '../arguments/exact-position.js'
+import { type ReadStart, isAfter, isBefore } from '../arguments/position.js'
+import type { Clock } from '../clock.js'
+import { type WarnOptions, warn } from '../warnings/warn.js'
+
+/**
+ * Options of a read with exact positions. `since` or `until` remains only if it may cut a start that the log has to
+ * look up, such as a sequence. Otherwise `from` and `to` have taken them in.
+ */
+export interface ReadRange {
+  readonly from: ReadStart | undefined
+  readonly to: bigint | undefined
+  readonly since: bigint | undefined
+  readonly until: bigint | undefined
+  readonly reverse: boolean
+}
+
+/** Throws ArgumentError for invalid text, times and ids. */
+export function rangeOf(options: ReadOptions, clock: Clock, warnings?: WarnOptions): ReadRange {
+  const { from, to, since, until } = options
+  const before = idBehind('before', from)
+  const reverse = checkBoolean('reverse', options.reverse) || before !== undefined
+  let start: ReadStart | undefined
+  if (before !== undefined) start = { before }
+  else if (from !== undefined) start = exactPosition(from as PositionInput, clock, reverse)
+  const range: ReadRange = {
+    from: start,
+    to: to === undefined ? undefined : exactTime('to', to, clock, reverse),
+    since: since === undefined ? undefined : exactTime('since', since, clock),
+    until: until === undefined ? undefined : exactTime('until', until, clock),
+    reverse,
+  }
+  if (reverse && typeof start === 'bigint' && isTime(from) && isTime(to) && start < range.to!) {
+    warn(
+      'GOETHE_REVERSED_PERIOD',
+      "A read with 'reverse' goes back from 'from' to 'to'. This one is empty, because its 'from' is the earlier " +
+        "time. To read a period in either direction, pass 'since' and 'until'",
+      warnings,
+    )
+  }
+  if (since === undefined && until === undefined) return range
+  return reverse ? narrowedBackwards(range) : narrowedForwards(range)
+}
+
+function narrowedForwards({ from = 'start', to, since, until }: ReadRange): ReadRange {
+  if (until !== undefined && (to === undefined || until < to)) to = until
+  const firstId = from === 'start' ? 0n : isAfter(from) ? from.after + 1n : from
+  if (since === undefined || typeof firstId !== 'bigint')
+    return { from, to, since, until: undefined, reverse: false }
+  if (since > firstId) from = since
+  return { from, to, since: undefined, until: undefined, reverse: false }
+}
+
+function narrowedBackwards({ from = 'end', to, since, until }: ReadRange): ReadRange {
+  if (since !== undefined && since - 1n > (to ?? 0n)) to = since - 1n
+  const lastId = from === 'end' ? until : isBefore(from) ? from.before - 1n : from
+  if (until === undefined || typeof lastId !== 'bigint')
+    return { from, to, since: undefined, until, reverse: true }
+  if (until <= lastId) from = { before: until }
+  return { from, to, since: undefined, until: undefined, reverse: true }
+}

@@ -1,0 +1,67 @@
+import type {
+  Consistency,
+  Position,
+  PositionInput,
+  ReadTopics,
+  SeekOptions,
+} from '../api/read-api.js'
+import { checkOptions } from '../arguments/arguments.js'
+import { checkConsistency } from '../arguments/consistency.js'
+import { exactPosition, isMillisecond } from '../arguments/exact-position.js'
+import { describeValue } from '../arguments/names.js'
+import {
+  type CheckedPosition,
+  checkPosition,
+  checkReadTopics,
+  isAfter,
+} from '../arguments/position.js'
+import { type Clock, nanosecondsPerMs, systemClock } from '../clock.js'
+import { ArgumentError } from '../errors.js'
+
+/** The checked arguments of a seek, with their defaults. */
+export interface CheckedSeek {
+  from: CheckedPosition
+  /** `from` as a read or a server takes it. */
+  start: Position
+  nearest: 'next' | 'previous' | 'closest'
+  /** True if 'closest' compares the times of events, and not their ids. */
+  comparesTimes: boolean
+  consistency: Consistency
+}
+
+/** Throws ArgumentError for wrong arguments of `seek`. The read that uses `match` checks it. */
+export function checkSeek(
+  topics: ReadTopics,
+  position: PositionInput,
+  options: SeekOptions,
+  clock: Clock = systemClock(),
+): CheckedSeek {
+  checkOptions(options, ['nearest', 'match', 'consistency'])
+  const selector = checkReadTopics(topics)
+  const { nearest = 'next' } = options
+  if (nearest !== 'next' && nearest !== 'previous' && nearest !== 'closest') {
+    throw new ArgumentError(
+      `'nearest' must be 'next', 'previous' or 'closest'; got ${describeValue(nearest)}`,
+    )
+  }
+  const consistency = checkConsistency(options.consistency)
+  const exact = exactPosition(position, clock, nearest === 'previous')
+  // `{ after }` lies between two ids, and the previous event is at the lower one.
+  const start = nearest === 'previous' && isAfter(exact) ? exact.after : exact
+  const from = checkPosition(start, selector.type === 'topic')
+  const comparesTimes =
+    nearest === 'closest' && typeof start === 'bigint' && isMillisecond(position)
+  return { from, start, nearest, comparesTimes, consistency }
+}
+
+/** The closer of the two neighbours of an id. Of two that are equally close, it is the later one. */
+export function closerOf<Found extends { readonly id: bigint }>(
+  previous: Found | undefined,
+  next: Found | undefined,
+  id: bigint,
+  comparesTimes: boolean,
+): Found | undefined {
+  if (next === undefined || previous === undefined) return next ?? previous
+  const unit = comparesTimes ? nanosecondsPerMs : 1n
+  return next.id / unit - id / unit <= id / unit - previous.id / unit ? next : previous
+}

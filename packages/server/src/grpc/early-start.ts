@@ -1,0 +1,26 @@
+/** Goethe's client waits for a `from` in the future before it opens a stream. Other clients learn that they have to. */
+import { FutureStarts, LateStart, warnOnce, warningText } from '@goethe/core/internal'
+import { type messages, optionsFromMessage } from '@goethe/protocol'
+import type { Clock } from '@goethe/core'
+import type { ServedLog } from '../store/served-log.js'
+
+/** The warnings for a new consumer that will begin before the time of its `from`. */
+export async function earlyStartWarnings(
+  log: ServedLog,
+  clock: Clock,
+  open: messages.ConsumeOpen,
+): Promise<string[]> {
+  const { from, inheritProgress } = optionsFromMessage(open)
+  if (typeof from !== 'bigint') return []
+  const start = new LateStart({ log, starts: new FutureStarts(clock) }, open, from, {
+    inheritProgress,
+  })
+  const warnings: string[] = []
+  if (await start.mustWait()) {
+    const message =
+      `Consumer '${open.consumer}' begins at the end and gets all new events, although its 'from' is in the future. ` +
+      "Delete its cursor, and start it at that time. Goethe's own client waits by itself since release 0.8"
+    warnOnce((text) => warnings.push(text))(warningText('GOETHE_FUTURE_POSITION', message))
+  }
+  return warnings
+}

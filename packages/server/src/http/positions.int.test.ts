@@ -1,0 +1,67 @@
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { parametersOf, positionQuestions } from '../../../core/conformance/position-questions.js'
+import { type TestServer, startTestServer } from '../../tests-support/test-server.js'
+
+let server: TestServer
+beforeEach(async () => {
+  server = await startTestServer()
+})
+afterEach(() => server[Symbol.asyncDispose]())
+
+const orders = '/v1/topics/orders'
+const warned = (code: string) => [expect.stringContaining(`[GOETHE_${code}]`)]
+
+test('reads and seeks equal a filter over an array, in both directions', async () => {
+  for (const question of await positionQuestions(server.server.log, 1749, 400)) {
+    const route = `${question.topics === '*' ? '/v1' : orders}/${question.call === 'read' ? 'events' : 'seek'}`
+    const url = `${route}?${new URLSearchParams(parametersOf(question)).toString()}`
+    const { event, events = event === null ? [] : [event] } = (await server.get(url)).json
+    expect(
+      events.map(({ id }: { id: string }) => id),
+      url,
+    ).toEqual(question.answer)
+  }
+})
+
+test("a period in the wrong order warns, and 'since' and 'until' page through it", async () => {
+  for (const day of '1357')
+    await server.server.log.append('orders', day, { time: new Date(`2019-05-0${day}`) })
+  const wrong = await server.get(`${orders}/events?from=2019-05-02&to=2019-05-06&reverse=true`)
+  expect(wrong.json).toEqual({ events: [], warnings: warned('REVERSED_PERIOD') })
+  const url = `${orders}/events?since=2019-05-02&until=2019-05-06&reverse=true&limit=1`
+  const first = (await server.get(url)).json
+  expect(first['events']).toMatchObject([{ payload: '5' }])
+  const second = (await server.get(`${url}&from=${first['next']}`)).json
+  expect(second).toEqual({ events: [expect.objectContaining({ payload: '3' })] })
+})
+
+test('an event without its list warns, unless the caller means the whole body', async () => {
+  const append = async (body: object, query = '') =>
+    (await server.send('POST', `${orders}/events${query}`, body)).json['warnings']
+  const event = { type: 'Paid', tags: ['order:17'], payloadJson: { euro: 12 } }
+  expect(await append(event)).toEqual(warned('EVENT_AS_PAYLOAD'))
+  expect(await append({ type: 'Paid', data: {} })).toEqual(warned('EVENT_AS_PAYLOAD'))
+  expect((await server.server.log.seek('orders', 1))?.data).toEqual(event)
+  expect(await append([event])).toBeUndefined()
+  expect(await append(event, '?raw=true')).toBeUndefined()
+  expect(await append(event, '?type=Forwarded')).toBeUndefined()
+  expect(await append({ type: 'book', tags: [], title: 'Faust' })).toBeUndefined()
+})
+
+test('an append whose time has moved warns, whatever the name of its topic', async () => {
+  const append = (time: string) =>
+    server.send('POST', `/v1/topics/%E6%9B%B8/events?time=${time}`, {})
+  expect((await append('2024-05-01')).json['warnings']).toBeUndefined()
+  expect((await append('2019-05-01')).json['warnings']).toEqual(warned('TIME_MOVED'))
+})
+
+test('a consumer from a future time takes nothing, and a move there warns', async () => {
+  const take = async () =>
+    (await server.send('POST', `${orders}/consumers/billing/take?from=2100-01-01&waitMs=1000`, {}))
+      .json
+  await server.server.log.append('orders', 'today')
+  expect(await take()).toEqual({ deliveries: [], warnings: warned('STARTS_LATER') })
+  expect(await server.server.log.cursors()).toEqual([])
+  const moved = await server.send('POST', `${orders}/cursors/billing/seek`, { to: '2100-01-01' })
+  expect(moved.json['warnings']).toEqual(warned('FUTURE_POSITION'))
+})

@@ -1,0 +1,78 @@
+/** Finds the event that is nearest to a position. */
+import type { Consistency, ReadTopics } from '@goethe/core'
+import { cloudEventType } from '@goethe/extensions/cloudevents'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { ServerContext } from '../server-context.js'
+import { logOf, sendJson } from './call.js'
+import { sendCloudEvent } from './cloud-event-answer.js'
+import { type PayloadFormat, eventJson } from './event-json.js'
+import { matchOf } from './match.js'
+import { parsePosition, withTimeAsText } from './position.js'
+import { accepts, countRead, oneTopic, topicsOf } from './read-routes.js'
+import { seekProperties, topicsProperties } from './read-schemas.js'
+import { answers, eventSchema, object, topicParams } from './schemas.js'
+
+interface SeekQuery {
+  at: string
+  nearest: 'next' | 'previous' | 'closest'
+  match?: string
+  type?: string[]
+  tag?: string[]
+  payload: PayloadFormat
+  binary?: boolean
+  consistency: Consistency
+  topic?: string[]
+  prefix?: string
+}
+
+const response = answers({
+  content: {
+    'application/json': { schema: object({ event: { ...eventSchema, type: ['object', 'null'] } }) },
+    [cloudEventType]: { schema: { type: 'object' } },
+  },
+})
+
+export function seekRoutes(app: FastifyInstance, context: ServerContext): void {
+  app.get<{ Params: { topic: string }; Querystring: SeekQuery }>(
+    '/topics/:topic/seek',
+    {
+      schema: {
+        summary: 'Find the event that is nearest to a position',
+        tags: ['events'],
+        params: topicParams,
+        querystring: object(seekProperties, ['at']),
+        response,
+      },
+    },
+    (request, reply) => seek(context, request, reply, oneTopic(request.params.topic)),
+  )
+  app.get<{ Querystring: SeekQuery }>(
+    '/seek',
+    {
+      schema: {
+        summary: 'Find the nearest event in all topics, those with a prefix, or some',
+        tags: ['events'],
+        querystring: object({ ...topicsProperties, ...seekProperties }, ['at']),
+        response,
+      },
+    },
+    (request, reply) => seek(context, request, reply, topicsOf(request.query)),
+  )
+}
+
+async function seek(
+  context: ServerContext,
+  request: FastifyRequest<{ Querystring: SeekQuery }>,
+  reply: FastifyReply,
+  topics: ReadTopics,
+): Promise<FastifyReply> {
+  const { at, nearest, payload, binary, consistency } = request.query
+  const position = withTimeAsText(at, parsePosition('at', at, context.clock.now()))
+  const options = { nearest, match: matchOf(request.query), consistency }
+  const event = await logOf(request).seek(topics, position, options)
+  if (event !== undefined) countRead(context, [event])
+  if (binary === true) return sendCloudEvent(reply, event, 'binary')
+  if (accepts(request, cloudEventType)) return sendCloudEvent(reply, event, 'structured')
+  const shown = event === undefined ? 'null' : eventJson(event, payload)
+  return sendJson(reply, `{"event":${shown}}`)
+}
