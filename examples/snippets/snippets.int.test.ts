@@ -39,6 +39,8 @@ const pages = [
   'docs/4-deploy/deploying.md',
   'docs/5-operate/backup.md',
   'docs/2-build/events.md',
+  'docs/2-build/cursors.md',
+  'docs/2-build/opening.md',
   'docs/2-build/erasure.md',
   'docs/2-build/idempotency.md',
   'docs/3-connect/integrations.md',
