@@ -8,14 +8,17 @@ import { root } from '../support/run.mjs'
 import { cacheFolder } from '../support/unless-done.mjs'
 
 /** The commit of the last release. */
-export const lastRelease = '934ce9ae'
+export const lastRelease = 'a7220df8'
+
+/** The commit of release 0.6, which has version 2 of the schema and format 1 of the workflows' journal. */
+export const release06 = '934ce9ae'
 
 /** The commit of release 0.5, the oldest one that can use today's schema. */
 export const oldestRelease = '1d1a010d'
 
 /** False in a shallow clone, and in a copy without git. */
 export function hasLastRelease() {
-  return spawnSync('git', ['cat-file', '-e', lastRelease], { cwd: root }).status === 0
+  return spawnSync('git', ['cat-file', '-e', oldestRelease], { cwd: root }).status === 0
 }
 
 /** Resolves to the URL of a module with a release's exports of `@goethe/postgres`, and its conformance suite. */
@@ -26,9 +29,9 @@ export function buildReleasedEngine(commit = lastRelease) {
   return moduleOf('postgres', commit, contents)
 }
 
-/** Resolves to the URL of a module with the last release's exports of `@goethe/workflows`. */
-export function buildReleasedWorkflows() {
-  return moduleOf('workflows', lastRelease, `export * from './packages/workflows/src/index.js'`)
+/** Resolves to the URL of a module with a release's exports of `@goethe/workflows`. */
+export function buildReleasedWorkflows(commit = release06) {
+  return moduleOf('workflows', commit, `export * from './packages/workflows/src/index.js'`)
 }
 
 /**
@@ -57,12 +60,13 @@ async function build({ name, commit, contents, built }) {
     stdin: { contents, resolveDir: folder },
     alias: {
       '@goethe/directory-lock': join(folder, 'packages/directory-lock/src/index.ts'),
+      '@goethe/core/basics': join(folder, 'packages/core/src/basics.ts'),
       '@goethe/core/engine': join(folder, 'packages/core/src/engine.ts'),
       '@goethe/core/contract': join(folder, 'packages/core/src/contract.ts'),
       '@goethe/core/internal': join(folder, 'packages/core/src/internal.ts'),
       '@goethe/core': join(folder, 'packages/core/src/index.ts'),
     },
-    nodePaths: [join(root, 'packages/core/node_modules')],
+    nodePaths: ['core', name].map((own) => join(root, 'packages', own, 'node_modules')),
     loader: { '.sql': 'text' },
     external: ['pg', 'fs-native-extensions'],
     bundle: true,

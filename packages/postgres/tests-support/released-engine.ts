@@ -4,6 +4,7 @@ import {
   buildReleasedEngine,
   hasLastRelease,
   oldestRelease,
+  release06,
 } from '../../../scripts/programs/released-engine.mjs'
 import { openPostgresLog, schemaSql } from '../src/index.js'
 import { hasPostgres } from './postgres-server.js'
@@ -17,6 +18,11 @@ const present = { openPostgresLog, schemaSql, eventLogConformance }
 /** The last release. */
 export const released: typeof present = hasReleasedEngine
   ? await import(await buildReleasedEngine())
+  : present
+
+/** Release 0.6, which knows the schema up to version 2. */
+export const released06: typeof present = hasReleasedEngine
+  ? await import(await buildReleasedEngine(release06))
   : present
 
 /** Release 0.5, which knows only version 1 of the schema. */

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { steadyLevel } from '../../../core/tests-support/unsteady-level.js'
 import { move, problemsOf } from '../../tests-support/exports.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
-import { hasReleasedEngine, released } from '../../tests-support/released-engine.js'
+import { hasReleasedEngine, released06 } from '../../tests-support/released-engine.js'
 import { firstSchemaSql } from '../../tests-support/released-schema.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { nextOf, untilIdle } from '../../tests-support/workers.js'
@@ -135,7 +135,7 @@ describe.skipIf(!hasPostgres)('a consumer with a backlog', () => {
     'leaves its heir exactly the open jobs, also after an upgrade and a move',
     async () => {
       const schema = database.newSchema()
-      await using earlier = await released.openPostgresLog(database.pool, { schema })
+      await using earlier = await released06.openPostgresLog(database.pool, { schema })
       const open = await inherit(earlier, 470)
       await earlier.close()
       await upgradeSchema(database.pool, { schema })

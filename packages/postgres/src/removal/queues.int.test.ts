@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import type { EventLogApi } from '@goethe/core'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
-import { hasReleasedEngine, released } from '../../tests-support/released-engine.js'
+import { hasReleasedEngine, released06 } from '../../tests-support/released-engine.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { openPostgresLog, schemaSql } from '../index.js'
 
@@ -45,11 +45,11 @@ describe.skipIf(!hasPostgres)('a queue with a retention', () => {
   })
 
   test.skipIf(!hasReleasedEngine)(
-    'a hold asks for the upgrade, and the last release then obeys it',
+    'a hold asks for the upgrade, and release 0.6 then obeys it',
     async () => {
       const options = { schema: database.newSchema(), createSchema: false }
-      await database.pool.query(released.schemaSql({ schema: options.schema }))
-      await using earlier = await released.openPostgresLog(database.pool, options)
+      await database.pool.query(released06.schemaSql({ schema: options.schema }))
+      await using earlier = await released06.openPostgresLog(database.pool, options)
       await using log = await openPostgresLog(database.pool, options)
       await earlier.append('texts', ['a', 'b', 'c'])
       await finishOne(earlier, 'texts')
@@ -72,7 +72,7 @@ describe.skipIf(!hasPostgres)('a queue with a retention', () => {
   )
 
   test.skipIf(!hasReleasedEngine)(
-    'the last release imports an export with losses and early retentions',
+    'release 0.6 imports an export with losses and early retentions',
     async () => {
       const log = await database.open()
       await log.setRetention('texts', { count: 1 })
@@ -81,7 +81,7 @@ describe.skipIf(!hasPostgres)('a queue with a retention', () => {
       await log.trim('mails', { before: 3 })
       const chunks: Uint8Array[] = []
       await log.exportTo((chunk) => void chunks.push(chunk))
-      await using earlier = await released.openPostgresLog(database.pool, {
+      await using earlier = await released06.openPostgresLog(database.pool, {
         schema: database.newSchema(),
       })
       await earlier.importFrom(Readable.from(chunks))

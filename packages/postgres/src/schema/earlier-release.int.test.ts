@@ -1,7 +1,7 @@
 import type { OpenOptions, OpenedLog, TestFunctions } from '@goethe/core/conformance'
 import { afterAll, beforeAll, describe, it, vi } from 'vitest'
 import { withoutLongCases } from '../../../core/tests-support/heavy-cases.js'
-import { hasReleasedEngine, released } from '../../tests-support/released-engine.js'
+import { hasReleasedEngine, released, released06 } from '../../tests-support/released-engine.js'
 import { ReusedSchemas } from '../../tests-support/reused-schemas.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { openPostgresLog, schemaSql } from '../index.js'
@@ -23,8 +23,11 @@ function sample({ describe: group, it: declare }: TestFunctions): TestFunctions 
   }
 }
 
-// The conformance suite of the last release says what that release can do.
-describe.skipIf(!hasReleasedEngine)('the conformance suite of the last release', () => {
+// The conformance suite of a release says what that release can do.
+describe.skipIf(!hasReleasedEngine).each([
+  ['the last release', released],
+  ['release 0.6', released06],
+])('the conformance suite of %s', (release, earlier) => {
   const database = useDatabase()
   beforeAll(() => {
     const warn = console.warn.bind(console)
@@ -35,7 +38,7 @@ describe.skipIf(!hasReleasedEngine)('the conformance suite of the last release',
   afterAll(() => void vi.restoreAllMocks())
 
   function run(name: string, openLog: typeof openPostgresLog, sqlOf: typeof schemaSql): void {
-    const schemas = new ReusedSchemas(name.replaceAll(/\W/g, '-'), sqlOf)
+    const schemas = new ReusedSchemas(`${release} ${name}`.replaceAll(/\W/g, '-'), sqlOf)
     const open = async (schema: string, options: OpenOptions): Promise<OpenedLog> => {
       const { clock, eventBytesMax, index = {}, retentionIntervalMs } = options
       const own = { schema, createSchema: false, clock, eventBytesMax, index, retentionIntervalMs }
@@ -45,7 +48,7 @@ describe.skipIf(!hasReleasedEngine)('the conformance suite of the last release',
         remove: () => schemas.giveBack(database.pool, schema),
       }
     }
-    released.eventLogConformance({
+    earlier.eventLogConformance({
       name,
       ...sample({ describe, it }),
       open: async (options) => open(await schemas.takeCreated(database.pool), options),
@@ -53,6 +56,6 @@ describe.skipIf(!hasReleasedEngine)('the conformance suite of the last release',
     })
   }
 
-  run('this code on its schema', openPostgresLog, released.schemaSql)
-  run('its code on this schema', released.openPostgresLog, schemaSql)
+  run('this code on its schema', openPostgresLog, earlier.schemaSql)
+  run('its code on this schema', earlier.openPostgresLog, schemaSql)
 })

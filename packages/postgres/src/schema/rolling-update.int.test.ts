@@ -1,5 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { hasReleasedEngine, oldest, released } from '../../tests-support/released-engine.js'
+import {
+  hasReleasedEngine,
+  oldest,
+  released,
+  released06,
+} from '../../tests-support/released-engine.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { Workload } from '../../tests-support/workload.js'
 import { schemaVersion } from '../database/versions.js'
@@ -40,6 +45,8 @@ describe.skipIf(!hasReleasedEngine)('a rolling update under load', () => {
   test.each([
     ['the last release', 'migrates first', released],
     ['the last release', 'deploys first', released],
+    ['release 0.6', 'migrates first', released06],
+    ['release 0.6', 'deploys first', released06],
     ['release 0.5', 'deploys first', oldest],
   ])('%s works beside this one if a team %s', async (_, order, earlier) => {
     const schema = database.newSchema()
