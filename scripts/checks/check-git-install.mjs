@@ -1,32 +1,11 @@
 // Checks that `npm install <git URL of this repository>` installs the command and the library. npm packs the
 // clone and installs that file, so this checks the packed package too.
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { root, run, runTool } from '../support/run.mjs'
+import { readmeInstall, runReadme } from './readme.mjs'
 import { writeWrappedLogs } from './wrapped-logs.mjs'
-
-/**
- * Runs the programs in the README that import the package, and compares their output with their
- * comments. They infer all their types, so they also run as JavaScript.
- *
- * @param {string} folder
- */
-async function runReadme(folder) {
-  const readme = readFileSync(join(root, 'README.md'), 'utf8')
-  const blocks = [...readme.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, block]) => block ?? '')
-  const programs = blocks.filter((block) => block.includes("from 'goethe'"))
-  if (programs.length === 0) throw new Error('The README has no program that imports goethe')
-  for (const program of programs) {
-    writeFileSync(join(folder, 'readme.mjs'), program)
-    const printed = await run(process.execPath, ['readme.mjs'], { cwd: folder })
-    const announced = [...program.matchAll(/\/\/=> (.*)$/gm)]
-      .map(([, line]) => `${line}\n`)
-      .join('')
-    if (printed !== announced) throw new Error(`The program of the README prints: ${printed}`)
-  }
-}
 
 /**
  * Throws with the reason if the install fails. It installs the last commit, without uncommitted
@@ -37,8 +16,7 @@ export async function checkGitInstall() {
   try {
     cpSync(join(root, 'tests/git-install'), folder, { recursive: true })
     const options = ['--no-package-lock', '--no-audit', '--no-fund', '--prefer-offline']
-    const url = `git+${pathToFileURL(root).href}`
-    await run('npm', ['install', ...options, url, '@types/node@20'], { cwd: folder })
+    await run('npm', [...readmeInstall(), ...options, '@types/node@20'], { cwd: folder })
     writeWrappedLogs(folder)
     await runTool('typescript/bin/tsc', ['-p', 'tsconfig.nodenext.json'], { cwd: folder })
     await run(process.execPath, ['out/program.js'], { cwd: folder })

@@ -1,5 +1,6 @@
 // The steps of `npm run platforms`.
 import { checkBrowserLevel } from './browser-level.mjs'
+import { checkNpmInstall, checkNpmStart } from './npm.mjs'
 import { checkMissingLevelDb, checkStores } from './stores.mjs'
 import { checkJest, checkVitest } from './test-runners.mjs'
 import { checkTypeScript } from './typescript.mjs'
@@ -17,6 +18,10 @@ export const checks = {
   'jest-30': ['Testing with Jest 30', (folder) => checkJest(folder, '30.5.2')],
   typescript: ['Compiling with old and new TypeScript', checkTypeScript],
   workerd: ['Running in workerd', checkWorkerd],
+  'npm-10': ['Installing with npm 10', (folder) => checkNpmInstall(folder, '10')],
+  'npm-11': ['Installing with npm 11', (folder) => checkNpmInstall(folder, '11')],
+  'npm-latest': ['Installing with the newest npm', (folder) => checkNpmInstall(folder, 'latest')],
+  'npm-start': ['Starting a fresh clone with the newest npm', checkNpmStart],
   yarn: ["Running with Yarn's Plug'n'Play", checkYarn],
   wine: ['Running on Node.js for Windows, under Wine', checkWine],
 }

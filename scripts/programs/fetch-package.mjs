@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { npmPack } from '../support/npm-pack.mjs'
 import { Skip, run } from '../support/run.mjs'
 
 /**
@@ -19,13 +20,11 @@ export async function fetchPackage(folder, spec, integrity, prepare = async () =
   const unpacked = `${folder}.part-${process.pid}`
   mkdirSync(unpacked, { recursive: true })
   try {
-    const pack = ['pack', spec, '--json', '--pack-destination', unpacked]
-    const printed = await run('npm', pack).catch((error) => {
+    const packed = await npmPack([spec, '--pack-destination', unpacked]).catch((error) => {
       throw new Skip(`npm cannot fetch ${spec}; check the connection to the registry`, {
         cause: error,
       })
     })
-    const [packed] = JSON.parse(printed)
     if (packed.integrity !== integrity) {
       throw new Error(
         `${spec} does not match its pinned hash: its integrity is ${packed.integrity}`,

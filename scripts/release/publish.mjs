@@ -1,5 +1,6 @@
 // Packs the packages, and hands the files to npm.
 import { join } from 'node:path'
+import { npmPack } from '../support/npm-pack.mjs'
 import { run } from '../support/run.mjs'
 import { packages, pnpm } from '../build/set-up.mjs'
 import { deadLinks } from './dead-links.mjs'
@@ -19,8 +20,7 @@ export async function packAll(folder) {
     .map(({ manifest }) => `--filter=${manifest.name}`)
   // Only pnpm replaces `workspace:` in the dependencies with versions.
   const parts = JSON.parse(await run('npx', ['--yes', pnpm, '--recursive', ...chosen, ...pack]))
-  /** @type {[Tarball]} */
-  const [whole] = JSON.parse(await run('npm', pack))
+  const whole = await npmPack(['--pack-destination', folder])
   const dead = deadLinks(whole.files.map(({ path }) => path))
   if (dead.length > 0) throw new Error(`"files" in package.json lacks files: ${dead.join(', ')}`)
   return [...parts, { ...whole, filename: join(folder, whole.filename) }]

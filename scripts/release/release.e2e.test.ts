@@ -10,6 +10,7 @@ import manifest from '../../package.json' with { type: 'json' }
 import { deadLinks } from './dead-links.mjs'
 import { obstacles } from './obstacles.mjs'
 import { publish } from './publish.mjs'
+import { npmPack } from '../support/npm-pack.mjs'
 import { run } from '../support/run.mjs'
 import { packages } from '../build/set-up.mjs'
 
@@ -35,7 +36,7 @@ test('a repeated release publishes a package once', async () => {
   })
   vi.stubEnv('npm_config_loglevel', 'error')
   writeFileSync(join(cwd, 'package.json'), '{ "name": "sample", "version": "1.0.0" }')
-  const [packed] = JSON.parse(await run('npm', ['pack', '--json'], { cwd }))
+  const packed = await npmPack([], { cwd })
   const tarball = { ...packed, filename: join(cwd, packed.filename) }
   const options = [`--registry=${registry.url}`, `--${registry.url.slice(5)}:_authToken=test`]
   expect(await publish(tarball, options)).toBe('is published')

@@ -1,6 +1,7 @@
 // The project of a user who has installed the packed package.
 import { copyFileSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { npmPack } from '../support/npm-pack.mjs'
 import { root, run } from '../support/run.mjs'
 
 const snippets = join(root, 'examples/snippets')
@@ -34,7 +35,7 @@ export async function installPacked(project) {
  * @param {string} folder
  */
 export async function pack(folder) {
-  const [packed] = JSON.parse(await run('npm', ['pack', '--json', '--pack-destination', folder]))
+  const packed = await npmPack(['--pack-destination', folder])
   renameSync(join(folder, packed.filename), packedIn(folder))
   return `${Math.round(packed.size / 1000)} kB`
 }

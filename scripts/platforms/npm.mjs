@@ -1,0 +1,52 @@
+// Follows the first lines of the README with a certain npm. They get the last commit, without uncommitted changes.
+import { delimiter, dirname, join } from 'node:path'
+import { readmeInstall, runReadme } from '../checks/readme.mjs'
+import { fetchNode } from '../programs/other-node.mjs'
+import { install } from '../smoke/project.mjs'
+import { root, run } from '../support/run.mjs'
+import { emptyProject } from './project.mjs'
+
+/**
+ * Installs the package from git, and runs the README's program.
+ *
+ * @param {string} folder
+ * @param {string} version
+ */
+export async function checkNpmInstall(folder, version) {
+  const env = await environmentWith(folder, version)
+  const cwd = emptyProject(folder, `npm-${version}`)
+  await run('npm', [...readmeInstall(), '--no-audit'], { cwd, env })
+  // The README's next program needs this package.
+  await run('npm', ['install', 'memory-level', '--no-audit'], { cwd, env })
+  await runReadme(cwd)
+  return (await run('npm', ['--version'], { cwd, env })).trim()
+}
+
+/**
+ * Has `npm start` of the newest npm install and build a fresh clone, and call the command.
+ *
+ * @param {string} folder
+ */
+export async function checkNpmStart(folder) {
+  const env = await environmentWith(folder, 'latest')
+  const cwd = join(emptyProject(folder, 'npm-start'), 'clone')
+  await run('git', ['clone', root, cwd])
+  const printed = await run('npm', ['start', '--', '--help'], { cwd, env })
+  if (!printed.includes('Usage: goethe serve')) throw new Error(`npm start prints: ${printed}`)
+  return ''
+}
+
+/**
+ * Installs a version of npm, and resolves with the environment of a user who has it.
+ *
+ * @param {string} folder
+ * @param {string} version
+ */
+async function environmentWith(folder, version) {
+  const tool = emptyProject(folder, `npm-${version}-tool`)
+  // The cache may have an old answer for `latest`.
+  await install(tool, [`npm@${version}`, '--no-prefer-offline'])
+  // npm 12 does not support Node.js 20.
+  const paths = [join(tool, 'node_modules/.bin'), dirname(await fetchNode(24)), process.env['PATH']]
+  return { ...process.env, PATH: paths.join(delimiter) }
+}
