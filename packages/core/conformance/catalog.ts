@@ -71,6 +71,12 @@ export function catalogTests({ group, test }: Suite): void {
   })
 
   group('histogram', () => {
+    test('it counts no bytes of trimmed events', async ({ log }) => {
+      await log.append('a', ['Faust', 'Egmont'])
+      await log.trim('a', { before: 2 })
+      for (const topics of ['a', '*']) assertEqual((await log.histogram(topics))[0]?.bytes, 6)
+    })
+
     const hour = 3_600_000_000_000n
 
     test('counts events and bytes by interval, without empty ones', async ({ log }) => {

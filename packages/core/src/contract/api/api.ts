@@ -170,7 +170,7 @@ export interface EventLogApi {
   /** Describes a topic. Rejects with GOETHE_TOPIC_NOT_FOUND if nothing was ever appended to it. */
   describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription>
   /**
-   * Counts events and payload bytes per time bucket, from the time index alone. Buckets are
+   * Counts events and payload bytes per time bucket, from the time index. Buckets are
    * in UTC and in time order. Empty for a topic that does not exist.
    */
   histogram(topics: TopicSelector, options?: HistogramOptions): Promise<HistogramBucket[]>

@@ -75,7 +75,7 @@ export interface HistogramBucket {
   start: Date
   /** Number of events. */
   count: number
-  /** Bytes of payload. If a part of the topic was trimmed, those of the first bucket are accurate to one block. */
+  /** Bytes of payload. */
   bytes: number
 }
 

@@ -1,5 +1,5 @@
 /**
- * Counts events and bytes by time, from the time index alone: index entries are running totals, and the
+ * Counts events and bytes by time, from the time index: index entries are running totals, and the
  * counts are their differences. So the last entry of a bucket is enough, and a count skips the others if they are many.
  */
 import type { TopicSelector } from '../../contract/api/read-api.js'
@@ -7,11 +7,11 @@ import type { HistogramBucket, HistogramOptions } from '../../contract/api/topic
 import { type HistogramRange, checkHistogram } from '../../contract/arguments/histogram-options.js'
 import { dateOf } from '../../contract/clock.js'
 import { type TimeIndexEntry, intervalStart } from '../format/time-index-entry.js'
-import { nothingTrimmed } from '../../contract/format/topic-record.js'
+import { type Trimmed, nothingTrimmed } from '../../contract/format/topic-record.js'
 import { type KeyRange, trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { timeIndexEntryBefore, readTimeIndexEntry } from './time-index.js'
-import { statesOf, topicRecords } from './topic-catalog.js'
+import { firstOf, statesOf, topicRecords } from './topic-catalog.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { checkIdUnit } from './id-units.js'
 
@@ -63,7 +63,7 @@ async function addToHistogram(
   const before =
     earlier !== undefined && earlier.lastSequence > trimmed.sequence
       ? { sequence: earlier.lastSequence, bytes: earlier.bytes }
-      : trimmed
+      : await trimmedTotals(store, state, trimmed)
   const counter = new TopicCounter(before, range, buckets)
   const { lt } = within(state.timeIndexPrefix)
   const keyAt = (id: bigint): Uint8Array => (id < 2n ** 63n ? state.indexKey(id) : lt)
@@ -84,6 +84,13 @@ async function addToHistogram(
       break
     }
   }
+}
+
+/** A topic's record counts only the bytes of whole blocks, so this adds the trimmed part of the first block. */
+async function trimmedTotals(store: Store, state: TopicState, trimmed: Trimmed): Promise<Trimmed> {
+  if (trimmed.sequence === 0 || trimmed.sequence >= state.lastSequence) return trimmed
+  const first = await firstOf(store, state)
+  return { ...trimmed, bytes: trimmed.bytes + (first?.trimmedBytes ?? 0) }
 }
 
 /** Index entries whose topics are looked up together. */
@@ -109,7 +116,11 @@ async function addAllToHistogram(
     for (const { topic, key, value } of entries) {
       if (current?.topic !== topic) {
         const { trimmed = nothingTrimmed } = records.get(topic) ?? {}
-        current = { topic, counter: new TopicCounter(trimmed, range, buckets) }
+        const before =
+          trimmed.sequence === 0
+            ? trimmed
+            : await trimmedTotals(store, await states.load(topic), trimmed)
+        current = { topic, counter: new TopicCounter(before, range, buckets) }
       }
       // The topic was deleted meanwhile.
       if (!records.has(topic)) continue
