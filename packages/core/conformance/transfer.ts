@@ -35,6 +35,33 @@ export function transferTests(suite: Suite): void {
       assertEqual(await restored.log.importFrom(chunksOf(chunks)), exported)
     })
 
+    test('a full or incremental export has nothing of trimmed events', async (subject) => {
+      const { log } = subject
+      const restored = (await subject.another()).log
+      const gone = { type: 'gone!', tags: ['gone!'], metadata: { by: 'gone!' }, payload: 'gone!' }
+      let after = 0n
+      for (const before of [2, 5]) {
+        const { lastId } = await log.append('a', [gone, 'kept', 'kept'])
+        await log.trim('a', { before })
+        const chunks = await exportOf(log, after)
+        assert(!hasText(chunks, 'gone!'), 'the export has a trimmed event')
+        assertEqual((await restored.importFrom(chunksOf(chunks))).events, 2)
+        assertEqual(await everything(restored), await everything(log))
+        await assertSound(restored)
+        after = lastId
+      }
+    })
+
+    test('an incremental export does not repeat a redacted event after its trim', async ({
+      log,
+    }) => {
+      const { lastId } = await log.append('a', [{ type: 'gone!', tags: ['user:7'] }, 'kept'])
+      await log.redact('a', { match: { tags: ['user:7'] }, reason: 'asked' })
+      assert(hasText(await exportOf(log, lastId), 'gone!'), 'the export lacks the redaction')
+      await log.trim('a', { before: 2 })
+      assert(!hasText(await exportOf(log, lastId), 'gone!'), 'the export has a trimmed event')
+    })
+
     test('an import names the topics whose events it cannot bring back', async (subject) => {
       await subject.log.append('a', numbered('a', 2))
       const chunks = await exportOf(subject.log)
@@ -390,6 +417,10 @@ async function exportOf(log: EventLogApi, after?: bigint): Promise<Uint8Array[]>
   const chunks: Uint8Array[] = []
   await log.exportTo((chunk) => chunks.push(chunk), { after })
   return chunks
+}
+
+function hasText(chunks: readonly Uint8Array[], text: string): boolean {
+  return String.fromCharCode(...joined(chunks)).includes(text)
 }
 
 async function* chunksOf(chunks: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {

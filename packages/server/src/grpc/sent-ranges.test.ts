@@ -5,6 +5,7 @@ import {
   blockHeaderBytes,
   encodeAttributes,
   encodeBlock,
+  encodeEvents,
   payloadBytesInBlock,
 } from '@goethe/core/contract'
 import fc from 'fast-check'
@@ -71,7 +72,7 @@ describe('the ranges that a client gets', () => {
   })
 
   it('are stored blocks, unchanged, where all events belong to the read', () => {
-    const range = new BlockRange(blockOf(['Placed', 'Paid']), 1, 2)
+    const range = new BlockRange(blockOf(['Placed', 'Paid']), 0, 2)
     expect(sentRanges(range, { attributes: true, mergedBlocks: false, reverse: false })).toEqual([
       range,
     ])
@@ -79,6 +80,32 @@ describe('the ranges that a client gets', () => {
     expect(
       sentRanges(plain, { attributes: false, mergedBlocks: false, reverse: false })[0]!.block,
     ).toBe(plain.block)
+  })
+
+  it('have nothing of the events outside the range, whatever the client knows', () => {
+    const flag = fc.boolean()
+    const receivers = fc.record({
+      attributes: flag,
+      mergedBlocks: flag,
+      keyTags: flag,
+      reverse: flag,
+    })
+    const events = blockOf(['Trimmed', 'Placed', 'Paid', 'Unasked']).events()
+    fc.assert(
+      fc.property(receivers, flag, (receiver, isMerged) => {
+        const block = new Block('orders', encodeEvents(events, { isMerged }))
+        const sent = sentRanges(new BlockRange(block, 1, 3), receiver)
+        expect(String(Buffer.concat(sent.map((part) => part.block.bytes)))).not.toMatch(
+          /Trimmed|Unasked/,
+        )
+        expect(
+          received(sent, false).map((event) => [event.id, event.sequence, event.text()]),
+        ).toEqual([
+          [1001n, 8, 'Placed 1'],
+          [1002n, 9, 'Paid 2'],
+        ])
+      }),
+    )
   })
 
   it('are merged blocks only for a client that knows them', () => {

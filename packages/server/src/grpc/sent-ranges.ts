@@ -1,5 +1,5 @@
 /** The blocks of a read in the form in which its client gets them. */
-import { BlockRange, partsOf } from '@goethe/core/contract'
+import { Block, BlockRange, encodeEvents, partsOf } from '@goethe/core/contract'
 import { withoutKeys } from '@goethe/core/internal'
 import type { messages } from '@goethe/protocol'
 
@@ -9,23 +9,23 @@ type Receiver = Pick<messages.ReadRequest, 'attributes' | 'mergedBlocks' | 'reve
 }
 
 /**
- * Returns what to send for a range. That is the stored block, unless only some of its events match the read,
- * or it was merged and is of little use to the client. Events with consecutive ids then become a block of their
- * own, in the order of the read.
+ * Returns what to send for a range, in the order of the read. The blocks have only the events of that range,
+ * because the rest of a stored block may be trimmed.
  */
-export function sentRanges(
-  range: BlockRange,
-  { attributes, mergedBlocks, keyTags, reverse }: Receiver,
-): BlockRange[] {
-  const { block, from, to, picked, count } = range
-  // A read of several topics gets a merged block in many small parts.
-  const isUseful = !block.isMerged || (mergedBlocks && 2 * count > block.count)
-  if (picked === undefined && isUseful) {
-    if (!attributes) return [new BlockRange(block.withoutAttributes(), from, to)]
-    return keyTags ? [range] : [new BlockRange(withoutKeys(block), from, to)]
-  }
-  const blocks = partsOf(range, attributes)
+export function sentRanges(range: BlockRange, receiver: Receiver): BlockRange[] {
+  const { keyTags, reverse } = receiver
+  const blocks = blocksOf(range, receiver)
   return (reverse ? blocks.reverse() : blocks).map(
-    (part) => new BlockRange(keyTags ? part : withoutKeys(part), 0, part.count),
+    (block) => new BlockRange(keyTags ? block : withoutKeys(block), 0, block.count),
   )
+}
+
+/** Returns the stored block if the range has all its events and the client knows its form, and otherwise copies. */
+function blocksOf(range: BlockRange, { attributes, mergedBlocks }: Receiver): Block[] {
+  const { block, picked, count } = range
+  const { isMerged } = block
+  if (picked !== undefined || (isMerged && !mergedBlocks)) return partsOf(range, attributes)
+  if (count === block.count) return [attributes ? block : block.withoutAttributes()]
+  if (!isMerged || count <= 1) return partsOf(range, attributes)
+  return [new Block(block.topic, encodeEvents(range.events(), { isMerged, attributes }))]
 }

@@ -20,6 +20,7 @@ export async function redactedSince(
   store: Store,
   note: StoreEntry,
   afterId: bigint,
+  trimmedIds: ReadonlyMap<string, bigint>,
   snapshot: DatabaseSnapshot | undefined,
 ): Promise<Block[] | undefined> {
   if (afterId === 0n) return []
@@ -33,10 +34,13 @@ export async function redactedSince(
   )
   if (found === undefined) return []
   const block = decodeBlock(topic, ...found)
+  const trimmedId = trimmedIds.get(topic) ?? 0n
   const picked = block
     .events()
     .flatMap(({ id, attributes }, index) =>
-      id >= firstId && id <= lastId && id <= afterId && isRedacted(attributes) ? index : [],
+      id > trimmedId && id >= firstId && id <= lastId && id <= afterId && isRedacted(attributes)
+        ? index
+        : [],
     )
   return picked.length === 0 ? [] : partsOf(new BlockRange(block, 0, block.count, picked))
 }

@@ -116,6 +116,8 @@ class Exporter {
   /** The last id that the log had reported at the start. */
   readonly #knownId: bigint
   readonly #features: StoreFormat['features']
+  /** The last trimmed id of each topic that has one. The first stored block may still have such events. */
+  readonly #trimmedIds = new Map<string, bigint>()
   /** Stored blocks that the commits have named. */
   #blockCount = 0
 
@@ -220,6 +222,7 @@ class Exporter {
   async #topic([key, value]: StoreEntry, lastId: bigint): Promise<void> {
     const topic = this.#store.keyspaces.topics.text(key)
     const record = reading('topics', key, topic, () => decodeTopicRecord(value))
+    if (record.trimmed.id > 0n) this.#trimmedIds.set(topic, record.trimmed.id)
     const hold =
       record.retention &&
       (await firstHold(this.#log.holds, topic, lastId).catch((error: unknown) => {
@@ -258,12 +261,16 @@ class Exporter {
     for await (const note of this.#scan(within(redactionsPrefix(this.#store)))) {
       if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
       this.#writer.hash(note[1])
-      const blocks = await redactedSince(this.#store, note, this.#after, this.#snapshot).catch(
-        (error: unknown) => {
-          if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
-          throw lostRedaction(error)
-        },
-      )
+      const blocks = await redactedSince(
+        this.#store,
+        note,
+        this.#after,
+        this.#trimmedIds,
+        this.#snapshot,
+      ).catch((error: unknown) => {
+        if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+        throw lostRedaction(error)
+      })
       if (blocks === undefined) continue
       hasAny = true
       if (blocks.length > 0) await this.#writer.redacted(blocks)
@@ -304,18 +311,21 @@ class Exporter {
 
   /**
    * Merged blocks become small ones again, which every version of Goethe knows. Their commit may then
-   * need several frames, and may have events of the export before.
+   * need several frames, and may have events of the export before. Trimmed events are cut out of their block.
    */
   async #commit(id: bigint, names: BlockName[]): Promise<void> {
     const order = new RangeOrder(false)
     let blocks: Block[] = []
     for (const [index, name] of inReadOrder(names, false).entries()) {
       for (const block of name.lastId > this.#after ? await this.#blocks(name, names) : []) {
-        order.add(BlockRange.between(block, this.#after + 1n, name.lastId))
+        const trimmedId = this.#trimmedIds.get(name.topic) ?? 0n
+        const afterId = trimmedId > this.#after ? trimmedId : this.#after
+        order.add(BlockRange.between(block, afterId + 1n, name.lastId))
       }
       const next = names[index + 1]
       for (const range of order.takeBefore(next && neededAt(next, false))) {
-        for (const part of range.block.isMerged ? partsOf(range) : [range.block]) {
+        const isAsStored = !range.block.isMerged && range.count === range.block.count
+        for (const part of isAsStored ? [range.block] : partsOf(range)) {
           if (blocks.length === blocksPerEntryMax) {
             await this.#writer.commit(blocks.at(-1)!.lastId, blocks)
             blocks = []
