@@ -302,7 +302,7 @@ export const EventLog: GenService<{
     output: typeof DescribeTopicResponseSchema;
   },
   /**
-   * Counts events per time bucket, from the time-based index alone.
+   * Counts events per time bucket, from the time-based index.
    *
    * @generated from rpc goethe.v1.EventLog.Histogram
    */

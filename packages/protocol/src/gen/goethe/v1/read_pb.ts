@@ -455,7 +455,7 @@ export type BlockRange = Message<"goethe.v1.BlockRange"> & {
   topic: string;
 
   /**
-   * A stored block. For a read with `match`, it may be a part of one.
+   * A stored block, or the part of one that belongs to the read. Only servers up to 0.7 send further events.
    *
    * @generated from field: goethe.v1.EventBlock block = 2;
    */
