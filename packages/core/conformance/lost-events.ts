@@ -36,6 +36,19 @@ export function lostEventTests({ group, test }: Suite): void {
       })
     }
 
+    test('a busy worker gets no trimmed event, neither a new one nor a retry', async ({ log }) => {
+      await log.append('a', numbered('a', 4))
+      const worker = log.consumer('a', 'worker', { maxInFlight: 1, onWarning: () => undefined })
+      const seen: number[] = []
+      for await (const { event, ack, nack } of worker) {
+        seen.push(event.sequence)
+        if (seen.length === 1) await log.trim('a', { before: 4 })
+        await (seen.length === 1 ? nack({ delayMs: 0 }) : ack())
+        if (event.sequence === 4) break
+      }
+      assertEqual(seen, [1, 4])
+    })
+
     test('the next worker warns with their number, and no later one', async ({ log }) => {
       await loseTwo(log)
       assertEqual(await warningsOfOneJob(log), ['2'])

@@ -188,10 +188,10 @@ export class DeliverySource {
     await this.#upcoming?.close()
   }
 
-  /** A group with values keeps thousands of events in memory for long, so it looks for trims. */
+  /** A trim may have removed an event since it was read ahead. */
   #isGone(job: Job): boolean {
     if (job.event === undefined && this.#gone.has(job)) return true
-    return this.jobs.hasValues && this.#context.isTrimmed(job.task)
+    return this.#context.isTrimmed(job.task)
   }
 
   /** Runs a step that the next delivery needs, and then continues. */
