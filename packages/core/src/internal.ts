@@ -72,3 +72,4 @@ export {
 export { warnOfRedaction } from './contract/removal/redacted-tags.js'
 export { readableJson } from './contract/text/readable-json.js'
 export { journalOfWarning, prefixedTag, runsAbout } from './contract/removal/remaining-runs.js'
+export { PriorityQueue } from './level/priority-queue.js'
