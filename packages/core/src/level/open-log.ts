@@ -5,6 +5,7 @@ import { checkStoreReads, newFormat, prepareSegments } from './store/store-forma
 import type { CheckedOptions } from './options.js'
 import { reindex } from './upkeep/reindex.js'
 import { Store } from './store/store.js'
+import { reasonOf } from './store/store-errors.js'
 
 const indexIntervalMsDefault = 3_600_000
 
@@ -77,7 +78,7 @@ async function create(store: Store, options: CheckedOptions): Promise<LogMeta> {
     if (isGoetheError(cause)) throw cause
     throw new GoetheError(
       'GOETHE_WRITE_FAILED',
-      `The store could not be written: ${(cause as Error).message}; check the free space and the permissions`,
+      `The store could not be written: ${reasonOf(cause)}; check the free space and the permissions`,
       { cause },
     )
   }

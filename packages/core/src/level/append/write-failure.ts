@@ -1,5 +1,6 @@
 /** Errors for appends whose write failed, or that came after a failed write. */
 import { GoetheError, type GoetheErrorCode, isGoetheError } from '../../contract/errors.js'
+import { adviceOnQuota, reasonOf } from '../store/store-errors.js'
 
 /**
  * Creates the error for a commit that the store did not write. If the store reports a GoetheError,
@@ -9,8 +10,8 @@ export function writeFailure(cause: unknown): GoetheError {
   if (isGoetheError(cause)) return cause
   return new GoetheError(
     'GOETHE_WRITE_FAILED',
-    `The store could not write a commit: ${(cause as Error).message}. Its events are not ` +
-      'visible. The log rejects appends until it is closed and opened again',
+    `The store could not write a commit: ${reasonOf(cause)}. Its events are not ` +
+      `visible. The log rejects appends until it is closed and opened again${adviceOnQuota(cause)}`,
     { cause },
   )
 }

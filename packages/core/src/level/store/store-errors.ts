@@ -7,9 +7,30 @@ import {
   isGoetheError,
 } from '../../contract/errors.js'
 
+const quotaAdvice =
+  'Even a trim needs some room. So free other data of this site, or save the log with `exportTo`, close it, and ' +
+  'clear its store. A retention keeps a log small'
+
+/** Says why a store has failed. The errors of IndexedDB may have only a name. */
+export function reasonOf(error: unknown): string {
+  if (isOverQuota(error)) return 'the storage is full (QuotaExceededError)'
+  const { name, message } = (error ?? {}) as Partial<Error>
+  return message || name || String(error)
+}
+
+/** Returns the sentences to add to a message if the browser's storage is full. */
+export function adviceOnQuota(error: unknown): string {
+  return isOverQuota(error) ? `. ${quotaAdvice}` : ''
+}
+
+function isOverQuota(error: unknown): boolean {
+  return (error as Partial<Error> | null)?.name === 'QuotaExceededError'
+}
+
 /** Throws the error for a failed read. */
 export function throwReadError(error: unknown): never {
-  const { code, message } = error as { code?: unknown; message?: string }
+  const { code } = error as { code?: unknown }
+  const message = reasonOf(error)
   if (code === 'LEVEL_CORRUPTION' || code === 'GOETHE_CORRUPT') {
     throw damageError(`The store is corrupt: ${message}`, { cause: error })
   }
@@ -42,7 +63,7 @@ export function openError(error: unknown, directory: string | undefined): Goethe
     const holder = directory === undefined ? undefined : describeLockHolder(directory)
     return lockedError({ isOwn, holder }, error)
   }
-  const reason = cause?.message ?? (error as Error).message
+  const reason = reasonOf(cause?.message === undefined ? error : cause)
   return new GoetheError('GOETHE_INVALID_STORE', `The store could not be opened: ${reason}`, {
     cause: error,
   })
