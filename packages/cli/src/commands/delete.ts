@@ -1,9 +1,8 @@
-import { type CursorApi, type EventLogApi, isGoetheError } from '@goethe/core'
+import { type EventLogApi, isGoetheError } from '@goethe/core'
 import { isOverSeveral } from '@goethe/core/contract'
 import type { Command } from 'commander'
 import { confirm } from '../removal/confirm.js'
-import { exitCode } from '../output/exit-code.js'
-import { Failure } from '../output/failure.js'
+import { type NamedConsumer, namedConsumer } from '../removal/named-consumer.js'
 import { ifAllowed } from '../listing/if-allowed.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
@@ -24,7 +23,7 @@ export function deleteCommand(shell: Shell): Command {
     'delete',
     'Delete a topic with its events and consumers, or a single consumer.',
   )
-    .argument('<topic>')
+    .argument('<topic>', "a topic; with --consumer also 'prefix*', or '*' for all topics")
     .option('-c, --consumer <name>', 'delete only this consumer and keep the topic')
     .addOption(waitOption())
     .option('-y, --yes', 'do not ask for confirmation')
@@ -34,7 +33,7 @@ export function deleteCommand(shell: Shell): Command {
       const name = escapeControls(topic)
       await withLog(shell, options, { create: false }, async (log) => {
         if (consumer === undefined) await deleteTopic(shell, log, topic, options)
-        else await deleteConsumer(shell, log.cursor(topic, consumer), options)
+        else await deleteConsumer(shell, await namedConsumer(log, topic, consumer), options)
         if (isJson(options, output)) return output.json({ topic, consumer, deleted: true })
         const what = consumer === undefined ? name : `${escapeControls(consumer)} of ${name}`
         await output.line(`${what} deleted`)
@@ -90,21 +89,19 @@ async function hasWaitingEvents(log: EventLogApi, topic: string): Promise<boolea
   return (await log.scheduled(topic, { limit: 1 }).catch(() => [])).length > 0
 }
 
-async function deleteConsumer(shell: Shell, cursor: CursorApi, options: Options): Promise<void> {
+async function deleteConsumer(
+  shell: Shell,
+  { cursor, position }: NamedConsumer,
+  options: Options,
+): Promise<void> {
   const { topic } = cursor
-  const position = await cursor.position()
-  if (position === undefined) {
-    throw new Failure(`The topic ${topic} has no consumer ${cursor.consumer}`, {
-      advice: `\`goethe cursors ${topic}\` lists its consumers`,
-      exitCode: exitCode.notFound,
-    })
-  }
   const name = `${escapeControls(cursor.consumer)} of ${escapeControls(topic)}`
-  const place = isOverSeveral(topic) ? `id ${position.id}` : `#${position.sequence}`
+  const place = position && (isOverSeveral(topic) ? `id ${position.id}` : `#${position.sequence}`)
+  const progress = place ? `has processed the events up to ${place}` : 'is still at the start'
   await shell.notes.line(
-    `This deletes the consumer ${name}, which has processed the events up to ${place}. If the name is ` +
+    `This deletes the consumer ${name}, which ${progress}. If the name is ` +
       'used again, it starts at the first event. Events that it holds may be removed.',
   )
-  await confirm(shell, `Delete the consumer ${name} at ${place}?`, options)
+  await confirm(shell, `Delete the consumer ${name} at ${place ?? 'the start'}?`, options)
   await cursor.delete()
 }

@@ -40,6 +40,23 @@ test.for(['*::a:b', '*:a'])('the printed command releases the hold on %s', async
   expect(jsonLines((await goethe(['cursors'])).stdout)).toMatchObject([{ hold: false }])
 })
 
+test.for(['a', 'unborn', 'a*', '*', '*::a:b'])(
+  'a mistyped hold on %s can be deleted',
+  async (topics) => {
+    await goethe(['hold', topics, 'biling'])
+    const remove = () => goethe(['delete', topics, '--consumer', 'biling', '--yes'])
+    expect((await remove()).code).toBe(0)
+    expect((await goethe(['cursors'])).stdout).toBe('')
+    expect((await remove()).code).toBe(3)
+  },
+)
+
+test('delete tells how to name a consumer of several topics', async () => {
+  await goethe(['hold', 'a*', 'billing'])
+  const { code, stderr } = await goethe(['delete', 'a', '--consumer', 'billing', '--yes'])
+  expect([code, stderr]).toEqual([3, expect.stringContaining("pass '*:a' as the topic")])
+})
+
 test('a retention for a topic without events says so, because the name may be wrong', async () => {
   const { code, stderr } = await goethe(['retention', 'b', '--count', '5'])
   expect([code, stderr]).toEqual([0, expect.stringContaining('There is no topic b yet')])
