@@ -15,6 +15,8 @@ import { InputError } from './input-error.js'
 export interface EventOptions extends InputOptions, AttributeFieldOptions {
   topicField?: string
   timeField?: string
+  /** The events will be sorted, so they must have times. */
+  sort?: boolean
 }
 
 /** Whether an option names a field of the input. */
@@ -47,6 +49,7 @@ export class EventParser {
     const times = new FieldTimes((time) => void onNote(earlyTimeNote(time)))
     if (options.format === 'events') {
       checkNoFields(options)
+      if (!isImport) checkNoSort(options, 'To keep the times of such events, use goethe import')
       this.parse = writtenEventParser({ topic, times: isImport ? times : undefined, attributes })
       return
     }
@@ -56,6 +59,7 @@ export class EventParser {
     }
     const { topicField, timeField, dataField } = options
     checkTopic(topic ?? topicField)
+    if (timeField === undefined) checkNoSort(options, 'Pass --time-field FIELD')
     this.#fields = hasAttributeFields(options) ? new AttributeFields(options) : undefined
     const parse = recordParser({
       topic,
@@ -102,6 +106,11 @@ function checkNoFields(options: EventOptions): void {
       'Such events already have a topic, type, tags and metadata. Leave out one of the options',
     fault: 'options',
   })
+}
+
+function checkNoSort({ sort }: EventOptions, advice: string): void {
+  if (sort)
+    throw new InputError('--sort needs the times of the events', { advice, fault: 'options' })
 }
 
 function checkTopic(topicOrField: string | undefined): void {

@@ -15,6 +15,8 @@ interface ImportPlanOptions {
   add: boolean
   /** Times may be earlier than the last event. */
   allowLate: boolean
+  /** The events come sorted by their times. */
+  sort?: boolean
 }
 
 interface TopicProgress {
@@ -66,7 +68,8 @@ export class ImportPlan {
     if (there > 0 && !this.#options.resume && !this.#options.add) {
       throw new InputError(`The topic ${name} already has events, up to #${there}`, {
         advice:
-          'To continue an interrupted import, pass --resume. To append to other events, pass --add',
+          'To continue an interrupted import, pass --resume. To append to other events, pass --add' +
+          this.#adviceOnSort,
       })
     }
     const topic = { there, seen: 0 }
@@ -85,27 +88,35 @@ export class ImportPlan {
         'interrupted import',
       {
         advice:
-          'To append the whole input after the existing events, pass --add instead of --resume',
+          'To append the whole input after the existing events, pass --add instead of --resume' +
+          this.#adviceOnSort,
       },
     )
   }
 
   async #checkTime({ time }: InputEvent, where: string): Promise<void> {
     if (time === undefined || this.#options.allowLate) return
-    if (!this.#begun && this.#lastTime === undefined) this.#lastTime = await this.#lastTimeOfLog()
+    // An earlier run without sorting may have stored later events than those that this one has skipped so far.
+    const followsLog = !this.#begun && (this.#lastTime === undefined || this.#options.sort === true)
+    if (followsLog) this.#lastTime = await this.#lastTimeOfLog()
     this.#begun = true
     if (this.#lastTime !== undefined && time < this.#lastTime) {
+      const remedy = followsLog
+        ? 'The log already has that later event. Import into a new log'
+        : 'Import into a new log with --sort, which orders the input by time'
       throw new InputError(
         `${where} has the time ${dateText(time)}, which is before the previous event ` +
           `(${dateText(this.#lastTime)}), but ids always increase`,
         {
-          advice:
-            'Sort the input by time and import it into a new log, or pass --allow-late: then such ' +
-            'events get the next free id',
+          advice: `${remedy}, or pass --allow-late: then such events get the next free id`,
         },
       )
     }
     this.#lastTime = time
+  }
+
+  get #adviceOnSort(): string {
+    return this.#options.sort ? '. If the first attempt had no --sort, import into a new log' : ''
   }
 
   async #lastTimeOfLog(): Promise<bigint | undefined> {

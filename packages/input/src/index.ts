@@ -2,6 +2,7 @@
 export { namedField } from './attribute-fields.js'
 export { type Appended, BatchAppender } from './batch-appender.js'
 export { type EventOptions, EventParser, hasFields } from './event-parser.js'
+export { EventSorter } from './event-sorter.js'
 export { ImportPlan } from './import-plan.js'
 export { InputError, type InputFault } from './input-error.js'
 export { inputFormats } from './input-format.js'

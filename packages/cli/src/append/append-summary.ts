@@ -16,13 +16,16 @@ import type { Shell } from '../shell.js'
 export async function tellAppended(
   { output, notes }: Shell,
   appended: Appended,
-  options: FormatOptions,
+  options: FormatOptions & { sort?: boolean },
   more: { skipped?: number } = {},
 ): Promise<void> {
   if (isJson(options, output)) await output.json({ ...appendedFields(appended), ...more })
   else await output.line(appendedLine(appended))
   const late = lateLine(appended)
-  if (late !== undefined) await notes.line(late)
+  if (late === undefined) return
+  await notes.line(late)
+  if (!options.sort)
+    await notes.line('To keep all times, append the input to a new log with --sort')
 }
 
 /** Whether the advice of an error changes the stored part of the input, so that no command continues it. */

@@ -4,6 +4,7 @@ import {
   BatchAppender,
   type EventOptions,
   EventParser,
+  EventSorter,
   eventToAppend,
   hasFields,
   openInput,
@@ -20,6 +21,7 @@ import { refuseTagLists } from '../arguments/event-label.js'
 import { type AttributeOptions, attributesOfOptions } from '../arguments/attribute-options.js'
 import { withEventOptions } from '../arguments/event-options.js'
 import { tellAppended, tellBrokenOff } from '../append/append-summary.js'
+import { appendSorted, sortHelp } from '../append/sorted-events.js'
 import { exitCode } from '../output/exit-code.js'
 import { parseExpectation } from '../arguments/expectation.js'
 import { Failure } from '../output/failure.js'
@@ -70,6 +72,7 @@ export function appendCommand(shell: Shell): Command {
     )
     .option('--topic-field <field>', 'JSON field that holds the topic')
     .option('--time-field <field>', 'JSON field that holds the time')
+    .option('--sort', 'order the lines by --time-field first; --skip then counts in that order')
     .option(
       '--skip <count>',
       'skip this many events of the input, which are already stored',
@@ -95,6 +98,8 @@ escaped: the topic of the source https://example.com is https%3A//example.com. A
 UTC unless it has an offset) or a UNIX time; its size shows whether it is in s, ms, µs or ns. Ids
 always increase: an event that is older than the last event of the log gets the next free id. To
 append whole archives, use goethe import.
+
+${sortHelp}
 
 If the command fails midway, the log has the first events of the input and no others. The command
 prints how many it appended, and how to continue with --skip.`,
@@ -160,6 +165,12 @@ function checkWhole(
         exitCode: exitCode.wrongUsage,
       },
     )
+  }
+  if (options.sort) {
+    throw new Failure('--sort works only with lines, not with single payloads', {
+      advice,
+      exitCode: exitCode.wrongUsage,
+    })
   }
   if (lines !== undefined) {
     throw new Failure(
@@ -255,6 +266,7 @@ function appendInput(
     }
     const input = await openInput(path, shell)
     const appender = new BatchAppender(log, { expect, unless: conflictOf(options) })
+    const sorter = options.sort ? new EventSorter() : undefined
     let seen = 0
     try {
       const written = { ...options, needsJson: parser.needsJson }
@@ -263,11 +275,13 @@ function appendInput(
           seen++
           // `echo` of cmd.exe keeps single quotes too.
           if (seen === 1 && path === '-') warnOfLostQuotes(shell, record.payload)
-          if (seen > skip) await appender.add(parser.parse(record))
+          if (sorter) await sorter.add(parser.parse(record), record.place)
+          else if (seen > skip) await appender.add(parser.parse(record))
         }
         // Appends what has arrived, because the next line may take long to come.
         appender.flush()
       }
+      if (sorter) await appendSorted(shell, sorter, (event) => appender.add(event), skip)
       const appended = await appender.finish()
       await parser.end()
       return appended
@@ -275,8 +289,11 @@ function appendInput(
       // The events before the faulty line are valid, so they are appended.
       appender.flush()
       await appender.settle()
-      await tellBrokenOff(shell, appender.appended, { error, command, skip, input: input.name })
+      const name = sorter ? `${input.name}, in sorted order,` : input.name
+      await tellBrokenOff(shell, appender.appended, { error, command, skip, input: name })
       throw error
+    } finally {
+      await sorter?.close()
     }
   }
 }

@@ -3,12 +3,15 @@ import {
   BatchAppender,
   type EventOptions,
   EventParser,
+  EventSorter,
   ImportPlan,
+  type InputEvent,
   openInput,
   recordsOf,
 } from '@goethe/input'
 import { type Command, Option } from 'commander'
 import { removesStoredLines, storedLinesNote, tellAppended } from '../append/append-summary.js'
+import { appendSorted, sortHelp } from '../append/sorted-events.js'
 import { commandLineOf } from '../arguments/command-line.js'
 import { withEventOptions } from '../arguments/event-options.js'
 import { inputHelp, withInputOptions } from '../arguments/input-options.js'
@@ -29,13 +32,18 @@ interface Options extends LogCommandOptions, EventOptions, AttributeOptions {
 
 export function importCommand(shell: Shell): Command {
   const command = logCommand('import', 'Append archived events with their original times.')
-    .argument('[file...]', 'files, from oldest to newest events; - is standard input', ['-'])
+    .argument(
+      '[file...]',
+      'files, oldest events first unless you pass --sort; - is standard input',
+      ['-'],
+    )
     .option('--topic <topic>', 'topic of all events, or of events without a topic field')
     .option('--topic-field <field>', 'JSON field that holds the topic, or a path: data.source')
     .option(
       '--time-field <field>',
       'JSON field that holds the time (default: the time of the import)',
     )
+    .option('--sort', 'order the events of all files by their times first')
     .option('--resume', 'continue an interrupted import: skip events that are already imported')
     .addOption(
       new Option('--add', 'append to topics that already have other events').conflicts('resume'),
@@ -66,8 +74,10 @@ them into another topic. Otherwise, each whole line becomes a payload, or the fi
 https%3A//example.com. Two sources never share a topic.
 
 A time is a date (in UTC unless it has an offset) or a UNIX time; its size shows whether it is in s,
-ms, µs or ns. Ids are times and always increase in the whole log. Therefore, sort the lines by time,
-and import them into a new log or into one whose last event is older.
+ms, µs or ns. Ids are times and always increase in the whole log. Therefore, import into a new log or
+into one whose last event is older, and pass --sort if the lines are not in the order of their times.
+
+${sortHelp}
 
 An interrupted import has appended the first lines of each topic and no others. To continue, run the
 same command with --resume. It compares the last event with the input to detect a wrong file. Each
@@ -109,13 +119,19 @@ async function run(
     resume: options.resume ?? false,
     add: options.add ?? false,
     allowLate: options.allowLate ?? false,
+    sort: options.sort ?? false,
   })
   const appender = new BatchAppender(log)
+  const sorter = options.sort ? new EventSorter() : undefined
+  const append = async (event: InputEvent, place: string): Promise<void> => {
+    const expect = await plan.expectationFor(event, place)
+    if (expect !== undefined) await appender.add(event, expect)
+  }
   try {
     for (const file of files) {
       const input = await openInput(file, shell)
       const progress = new Progress(shell, {
-        title: `Importing ${input.name}`,
+        title: `${sorter ? 'Sorting' : 'Importing'} ${input.name}`,
         unit: 'bytes',
         total: input.sizeBytes,
       })
@@ -124,8 +140,7 @@ async function run(
         for await (const records of recordsOf(input, written, (note) => shell.notes.line(note))) {
           for (const record of records) {
             const event = parser.parse(record)
-            const expect = await plan.expectationFor(event, record.place)
-            if (expect !== undefined) await appender.add(event, expect)
+            await (sorter ? sorter.add(event, record.place) : append(event, record.place))
           }
           progress.update(input.bytesRead)
         }
@@ -133,6 +148,7 @@ async function run(
         progress.stop()
       }
     }
+    if (sorter) await appendSorted(shell, sorter, append)
     await appender.finish()
     await parser.end()
   } catch (error) {
@@ -148,6 +164,8 @@ async function run(
       ])
     }
     throw error
+  } finally {
+    await sorter?.close()
   }
   const { skipped } = plan
   if (skipped > 0 && !isJson(options, output)) {
