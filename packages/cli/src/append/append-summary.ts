@@ -9,6 +9,7 @@ import { type FormatOptions, isJson } from '../opening/log-command.js'
 import { escapeControls } from '../output/payload.js'
 import { formatCount, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
+import { silenceWarnings } from '@goethe/core'
 
 /**
  * Prints what was appended. If events did not get their own time, also says so on standard error.
@@ -26,6 +27,12 @@ export async function tellAppended(
   await notes.line(late)
   if (!options.sort)
     await notes.line('To keep all times, append the input to a new log with --sort')
+}
+
+/** Runs the appends of a command. Its summary counts the late events, so the log need not warn of them too. */
+export function countingLateEvents<Result>(append: () => Promise<Result>): Promise<Result> {
+  const undo = silenceWarnings('GOETHE_TIME_MOVED')
+  return append().finally(undo)
 }
 
 /** Whether the advice of an error changes the stored part of the input, so that no command continues it. */

@@ -20,7 +20,7 @@ import {
 import { refuseTagLists } from '../arguments/event-label.js'
 import { type AttributeOptions, attributesOfOptions } from '../arguments/attribute-options.js'
 import { withEventOptions } from '../arguments/event-options.js'
-import { tellAppended, tellBrokenOff } from '../append/append-summary.js'
+import { countingLateEvents, tellAppended, tellBrokenOff } from '../append/append-summary.js'
 import { appendSorted, sortHelp } from '../append/sorted-events.js'
 import { exitCode } from '../output/exit-code.js'
 import { parseExpectation } from '../arguments/expectation.js'
@@ -33,6 +33,7 @@ import { withLog } from '../opening/open-log.js'
 import { parseCount } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
 import { wholeFile, wholeInput } from '../append/whole-payload.js'
+import { warnOfEnvelope } from '../append/envelope.js'
 
 interface Options extends LogCommandOptions, EventOptions, AttributeOptions, ConflictOptions {
   file?: string[]
@@ -84,7 +85,7 @@ export function appendCommand(shell: Shell): Command {
         ? appendTogether(shell, topic, payloads, options)
         : appendInput(shell, topic, options, command)
       await withLog(shell, options, { create: true }, async (log) => {
-        await tellAppended(shell, await append(log), options)
+        await tellAppended(shell, await countingLateEvents(() => append(log)), options)
       })
     })
   withInputOptions(withEventOptions(withConflictOptions(refuseTagLists(command))))
@@ -223,6 +224,7 @@ function appendTogether(
     for (const typed of payloads.slice(0, texts.length)) warnOfLostQuotes(shell, typed)
     const events = payloads.map((payload) => eventToAppend(payload, attributes))
     const receipt = await log.append(topic, events, conditions)
+    if (texts.length > 0 && attributes === undefined) warnOfEnvelope(shell, payloads[0]!)
     const topics = new Set([topic])
     return { count: receipt.count, topics, first: receipt, last: receipt, late: 0 }
   }

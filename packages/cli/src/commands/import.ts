@@ -10,7 +10,12 @@ import {
   recordsOf,
 } from '@goethe/input'
 import { type Command, Option } from 'commander'
-import { removesStoredLines, storedLinesNote, tellAppended } from '../append/append-summary.js'
+import {
+  countingLateEvents,
+  removesStoredLines,
+  storedLinesNote,
+  tellAppended,
+} from '../append/append-summary.js'
 import { appendSorted, sortHelp } from '../append/sorted-events.js'
 import { commandLineOf } from '../arguments/command-line.js'
 import { withEventOptions } from '../arguments/event-options.js'
@@ -60,7 +65,7 @@ export function importCommand(shell: Shell): Command {
         onNote: (note) => shell.notes.line(note),
       })
       await withLog(shell, options, { create: true }, (log) => {
-        return run(shell, log, files, parser, options, command)
+        return countingLateEvents(() => run(shell, log, files, parser, options, command))
       })
     })
   withInputOptions(withEventOptions(command))

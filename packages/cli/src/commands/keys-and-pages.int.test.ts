@@ -43,3 +43,9 @@ test.each([
 test('the help says how a command works beside a program', async () => {
   expect((await goethe('--help')).stdout).toContain('shared: true')
 })
+
+test('a payload that looks like a whole event gets a warning, unless it has a type', async () => {
+  const event = '{"type":"Paid","data":{"euro":12}}'
+  expect((await goethe('append', 'a', event)).stderr).toContain('GOETHE_EVENT_AS_PAYLOAD')
+  expect((await goethe('append', 'a', event, '--type', 'Forwarded')).stderr).toBe('')
+})

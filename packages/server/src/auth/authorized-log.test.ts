@@ -146,6 +146,14 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
     },
   ],
   seek: (a) => [
+    { call: (log) => log.seek([a], 'end', { match: {} }), needs: [['read', a]] },
+    {
+      call: (log) => log.seek(a, 'cursor:somebody'),
+      needs: [
+        ['read', a],
+        ['consume', a],
+      ],
+    },
     { call: (log) => log.seek(a, 'start'), needs: [['read', a]] },
     {
       call: (log) => log.seek(a, { cursor: 'somebody' }),

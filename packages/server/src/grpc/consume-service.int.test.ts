@@ -76,6 +76,16 @@ describe('an instance of a consumer', () => {
     },
   )
 
+  test('warns if it begins before the time of its from', async () => {
+    const program = new Program(client)
+    const from = { at: { case: 'id', value: clock.now() + 3_600_000_000_000n } } as const
+    program.command({
+      open: create(messages.ConsumeOpenSchema, { topic: 'plays', consumer: 'reader', from }),
+    })
+    const warnings = (await program.next()).warnings ?? (await program.next()).warnings
+    expect(warnings).toEqual([expect.stringContaining('GOETHE_FUTURE_POSITION')])
+  })
+
   test('gets as many deliveries as it has granted', async () => {
     await append('Faust', 'Egmont', 'Tasso')
     const program = new Program(client)
