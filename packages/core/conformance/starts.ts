@@ -70,6 +70,14 @@ function cursorTests({ test }: Suite): void {
     },
   )
 
+  test('a later reader fences one that waits for a future time', async ({ log }) => {
+    await log.append('orders', 'noon')
+    const waiting = log.cursor('orders', 'billing', { from: midnight })
+    await printedBy(async () => assertEqual(await drain(waiting), []))
+    const [event] = await log.cursor('orders', 'billing').read().toArray()
+    await assertRejects('GOETHE_FENCED', waiting.commit(event!))
+  })
+
   test('a move to a future time warns, and its advice works', async ({ log }) => {
     const cursor = log.cursor('orders', 'billing')
     assertEqual(await printedBy(() => cursor.seek('end')), [])

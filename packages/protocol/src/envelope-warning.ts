@@ -11,7 +11,7 @@ const decoder = new TextDecoder()
 
 /** The warning for a payload that the log stores without a type and tags; undefined if it looks like any other. */
 export function envelopeWarning(payload: Uint8Array, remedy: string): string | undefined {
-  const names = fieldNamesOf(payload)
+  const names = fieldNamesOf(payload).filter((name) => name !== 'time')
   const isEnvelope =
     names.every((name) => fields.includes(name)) &&
     (names.length > 1 || names.includes('payloadJson') || names.includes('payloadBase64'))

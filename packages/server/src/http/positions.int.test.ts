@@ -40,7 +40,9 @@ test('an event without its list warns, unless the caller means the whole body', 
     (await server.send('POST', `${orders}/events${query}`, body)).json['warnings']
   const event = { type: 'Paid', tags: ['order:17'], payloadJson: { euro: 12 } }
   expect(await append(event)).toEqual(warned('EVENT_AS_PAYLOAD'))
-  expect(await append({ type: 'Paid', data: {} })).toEqual(warned('EVENT_AS_PAYLOAD'))
+  expect(await append({ type: 'Paid', data: {}, time: '2019-05-03' })).toEqual(
+    warned('EVENT_AS_PAYLOAD'),
+  )
   expect((await server.server.log.seek('orders', 1))?.data).toEqual(event)
   expect(await append([event])).toBeUndefined()
   expect(await append(event, '?raw=true')).toBeUndefined()

@@ -102,9 +102,11 @@ function checkFields(event: unknown): asserts event is NewEvent {
   }
   const unknown = names.find((name) => !newEventFields.includes(name))
   if (unknown !== undefined) {
+    const hint =
+      unknown === 'time' ? ". To set the event's time, call append(topic, event, { time })" : ''
     throw new ArgumentError(
       `An event can have only the fields ${newEventFields.join(', ')}, not '${unknown.slice(0, 60)}'; to ` +
-        'append an object as JSON, write { data: object }',
+        `append an object as JSON, write { data: object }${hint}`,
     )
   }
 }

@@ -51,7 +51,8 @@ export class CursorPositions {
     if (!(await starts.isUnreached(log, this.#cursor.topic, this.from))) return takeOver(this.from)
     const start = this.from as bigint
     this.#warn(startsLaterWarning(this.#cursor, start))
-    // The first commit stores the cursor.
+    // This stores no position, but lets a later reader fence this one.
+    await takeOver(undefined)
     return { id: start - 1n, sequence: 0 }
   }
 

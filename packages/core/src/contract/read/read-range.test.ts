@@ -11,8 +11,13 @@ function warningsOf(options: ReadOptions): string[] {
 
 const [early, late] = ['2019-05-02', new Date('2019-05-06')]
 
-test("a period in the wrong order for 'reverse' names 'since' and 'until'", () => {
-  expect(warningsOf({ from: early, to: late, reverse: true })).toEqual([
+test.each<ReadOptions>([
+  { from: early, to: late },
+  { since: early, to: late },
+  { from: early, until: late },
+  { since: late, until: early },
+])("a period in the wrong order for 'reverse' names 'since' and 'until': %o", (options) => {
+  expect(warningsOf({ reverse: true, ...options })).toEqual([
     expect.stringContaining("'since' and 'until'"),
   ])
 })
@@ -21,6 +26,7 @@ test.each<ReadOptions>([
   { since: early, until: late },
   { from: late, to: early },
   { from: late, to: late },
+  { since: early, until: late, from: '2019-05-04' },
   // The last page of a read may begin beyond its end.
   { from: 5n, to: late },
   { from: { before: 5n }, to: late },

@@ -18,6 +18,8 @@ export interface ReadRange {
   readonly reverse: boolean
 }
 
+type Bound = 'from' | 'to' | 'since' | 'until'
+
 /** Throws ArgumentError for invalid text, times and ids. */
 export function rangeOf(options: ReadOptions, clock: Clock, warnings?: WarnOptions): ReadRange {
   const { from, to, since, until } = options
@@ -33,16 +35,33 @@ export function rangeOf(options: ReadOptions, clock: Clock, warnings?: WarnOptio
     until: until === undefined ? undefined : exactTime('until', until, clock),
     reverse,
   }
-  if (reverse && typeof start === 'bigint' && isTime(from) && isTime(to) && start < range.to!) {
+  if (reverse && isReversedPeriod(options, range)) {
     warn(
       'GOETHE_REVERSED_PERIOD',
-      "A read with 'reverse' goes back from 'from' to 'to'. This one is empty, because its 'from' is the earlier " +
-        "time. To read a period in either direction, pass 'since' and 'until'",
+      "A read with 'reverse' goes back from 'from' to 'to', so this one misses the period between its two times. To " +
+        "read a period in either direction, pass its earlier and its later time as 'since' and 'until'",
       warnings,
     )
   }
   if (since === undefined && until === undefined) return range
   return reverse ? narrowedBackwards(range) : narrowedForwards(range)
+}
+
+/** Whether a read backwards has two times that would mean a period only in another order or under other names. */
+function isReversedPeriod(options: ReadOptions, range: ReadRange): boolean {
+  const isEarlier = (one: Bound, other: Bound): boolean => {
+    const id = range[one]
+    return (
+      typeof id === 'bigint' &&
+      isTime(options[one]) &&
+      isTime(options[other]) &&
+      id < (range[other] as bigint)
+    )
+  }
+  if (isEarlier('from', 'to') || isEarlier('until', 'since')) return true
+  // With a third bound, one of these pairs may be a page of a period.
+  if ((range.from ?? range.until) === undefined) return isEarlier('since', 'to')
+  return (range.since ?? range.to) === undefined && isEarlier('from', 'until')
 }
 
 function narrowedForwards({ from = 'start', to, since, until }: ReadRange): ReadRange {
