@@ -1,13 +1,16 @@
+import { Readable } from 'node:stream'
 import {
   type CursorDescription,
   EventLog,
   type EventLogApi,
   type TopicDescription,
 } from '@goethe/core'
+import { readExport } from '@goethe/core/engine'
 import { steadyLevel } from '../../../packages/core/tests-support/unsteady-level.js'
 import { check, checkEqual } from '../check.js'
 import { judgeRead } from '../history/answers.js'
 import { judgeBytes } from '../history/secrets.js'
+import { isBefore } from '../history/span.js'
 import type { Copy } from '../ways/way.js'
 import { type World, orCode } from '../world.js'
 import { verify } from './catalog.js'
@@ -123,6 +126,13 @@ export class Backups {
     await world.end(span, this.#log.exportTo(sink, { after }))
     const bytes = Buffer.concat(chunks)
     world.round.judges.push(() => judgeBytes(world.history, 'a backup', bytes, span))
+    const ids = await idsIn(bytes)
+    world.round.judges.push(() => {
+      const gone = world.history.events.find(
+        ({ id, removed }) => ids.has(id) && isBefore(removed, span),
+      )
+      check('Removals do what they say', gone === undefined, 'a backup', span, 'has', gone)
+    })
     return { bytes, span }
   }
 
@@ -185,4 +195,13 @@ function standsAtTrimmed(
   const first = topics.find((one) => one.topic === topic)?.first?.sequence ?? Infinity
   const own = cursors.find((one) => one.topic === topic && one.consumer === consumer)
   return first > 1 && own !== undefined && own.sequence < first
+}
+
+async function idsIn(backup: Buffer): Promise<Set<bigint>> {
+  const ids = new Set<bigint>()
+  for await (const part of readExport(Readable.from([backup]))) {
+    if (part.type !== 'commit') continue
+    for (const { id } of part.blocks.flatMap((block) => block.events())) ids.add(id)
+  }
+  return ids
 }
