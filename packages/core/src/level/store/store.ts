@@ -52,6 +52,20 @@ export type StoreRole = 'reader' | 'writer' | 'soleWriter'
 
 const lazyWrite = { sync: false }
 
+/**
+ * abstract-level spreads the options of a put, and then adds these properties. Unless they are there already, Node.js 20
+ * gives each operation two shapes of its own.
+ */
+const shapedViews = {
+  keyEncoding: 'view',
+  valueEncoding: 'view',
+  type: 'put',
+  key: undefined,
+  value: undefined,
+  encodedKey: undefined,
+  encodedValue: undefined,
+} as const
+
 export class Store {
   readonly root: Database
   readonly keyspaces: Keyspaces
@@ -75,6 +89,7 @@ export class Store {
   readonly #writeOptions: { sync: boolean }
   /** Encoding options for the log's operations; undefined if the database uses views by default. */
   readonly #viewOptions: typeof views | undefined
+  readonly #putOptions: typeof views | undefined
   #lastWrite: Promise<void> | undefined
   #withNextWrite: StoreOperation | undefined
   #stopListening: (() => void) | undefined
@@ -98,6 +113,7 @@ export class Store {
     this.#writeOptions = { sync: this.durability === 'fsync' }
     const usual = root.keyEncoding().name === 'view' && root.valueEncoding().name === 'view'
     this.#viewOptions = usual ? undefined : views
+    this.#putOptions = root === original && !root.writeNow ? shapedViews : this.#viewOptions
   }
 
   /**
@@ -391,7 +407,7 @@ export class Store {
 
   #add(batch: DatabaseBatch, operation: StoreOperation): void {
     const { type, key } = operation
-    const options = operation.options ?? this.#viewOptions
+    const options = operation.options ?? (type === 'put' ? this.#putOptions : this.#viewOptions)
     if (type === 'del') {
       if (options === undefined) batch.del(key)
       else batch.del(key, options)
