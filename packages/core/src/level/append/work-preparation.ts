@@ -59,27 +59,33 @@ export class WorkPreparation {
   async run(works: readonly Work[]): Promise<Work[]> {
     const parts = works.flatMap((work) => work.parts)
     if (parts.length > topicLoadsMax) await this.#loadTopics(parts)
-    const prepared = await Promise.all(
-      works.map(async (work) => {
-        try {
-          // `prepare` comes last: it may change state on which the next works build, so nothing may
-          // fail after it.
-          const loads = work.parts.map((part) => this.#load(part))
-          await Promise.all(loads).catch(async (error: unknown) => {
-            // A read that ends late would leave an outdated answer for a later commit.
-            await Promise.allSettled(loads)
-            throw error
-          })
-          await work.options?.prepare?.()
-          return true
-        } catch (error) {
-          work.settle()
-          work.reject(error)
-          return false
-        }
-      }),
-    )
+    const prepared =
+      works.length === 1
+        ? [await this.#prepare(works[0]!)]
+        : await Promise.all(works.map((work) => this.#prepare(work)))
     return works.filter((_, index) => prepared[index])
+  }
+
+  /** Resolves with false if it has rejected the work. */
+  async #prepare(work: Work): Promise<boolean> {
+    try {
+      if (work.parts.length > 0) {
+        const loads = work.parts.map((part) => this.#load(part))
+        await Promise.all(loads).catch(async (error: unknown) => {
+          // A read that ends late would leave an outdated answer for a later commit.
+          await Promise.allSettled(loads)
+          throw error
+        })
+      }
+      // `prepare` comes last: it may change state on which the next works build, so nothing may
+      // fail after it.
+      await work.options?.prepare?.()
+      return true
+    } catch (error) {
+      work.settle()
+      work.reject(error)
+      return false
+    }
   }
 
   /** Loads many topics in steps. `#load` then finds them in memory, or meets their errors again. */

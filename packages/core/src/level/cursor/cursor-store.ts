@@ -7,6 +7,7 @@ import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { AppendPart } from '../../contract/append/append-part.js'
 import type { Committer } from '../append/committer.js'
 import { isGoetheError } from '../../contract/errors.js'
+import { isPromise } from '../../contract/support/kinds.js'
 import { unsettledRows } from '../format/cursor-deltas.js'
 import {
   decodeCursor,
@@ -139,12 +140,12 @@ export class CursorStore {
   async inTurn<Found, Result>(
     topic: string,
     consumer: string,
-    lookup: Promise<Found> | undefined,
+    lookup: Found | Promise<Found> | undefined,
     queue: (found: Found) => Promise<Result>,
   ): Promise<Result> {
     const name = `${topic}:${consumer}`
     const before = this.#lookups.get(name)
-    if ((before ?? lookup) === undefined) return queue(undefined as Found)
+    if (before === undefined && !isPromise(lookup)) return await queue(lookup as Found)
     const turn = Promise.allSettled([lookup, before?.then(() => undefined)])
     this.#lookups.set(name, turn)
     const [found] = await turn

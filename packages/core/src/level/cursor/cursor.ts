@@ -205,7 +205,15 @@ export class Cursor implements CursorApi {
   }
 
   /** See `Track.find`. A log need not look up an event that it has returned itself. */
-  async #find(event: EventReference, operations: readonly StoreOperation[]): Promise<() => void> {
+  #find(event: EventReference, operations: readonly StoreOperation[]): ReturnType<Track['find']> {
+    const isPlain = operations.length === 0 && event instanceof LogEvent
+    return isPlain ? this.#track.find(event) : this.#checkAndFind(event, operations)
+  }
+
+  async #checkAndFind(
+    event: EventReference,
+    operations: readonly StoreOperation[],
+  ): Promise<() => void> {
     if (operations.length > 0) await this.#validate(operations)
     if (!(event instanceof LogEvent))
       await this.#context.guard.checkCommit(this.#of, this.consumer, event.id, this.#point)

@@ -17,14 +17,13 @@ export class LogTrack implements Track {
     this.#selector = selector
   }
 
-  find({ id }: EventReference): Promise<() => void> {
+  find({ id }: EventReference): () => void {
     // Every id up to the last one is a place in the log, also if its event was trimmed meanwhile.
-    const check = (): void => {
+    return () => {
       const lastId = this.#context.lastId()
       if (id > 0n && id <= lastId) return
       throw eventNotFoundError(allTopics, { id, sequence: 0 }, { id: lastId, sequence: 0 })
     }
-    return Promise.resolve(check)
   }
 
   isPassed(record: CursorRecord, { id }: EventReference): boolean {

@@ -17,7 +17,13 @@ export class TopicTrack implements Track {
     this.#topic = topic
   }
 
-  async find(event: EventReference): Promise<() => void> {
+  find(event: EventReference): (() => void) | Promise<() => void> {
+    const state = event instanceof LogEvent ? this.#context.states.peek(this.#topic) : undefined
+    if (state === undefined) return this.#lookUp(event)
+    return () => checkExists(state, event.id, event.sequence)
+  }
+
+  async #lookUp(event: EventReference): Promise<() => void> {
     const { id, sequence } = event
     const state = await this.#context.states.load(this.#topic)
     if (!(event instanceof LogEvent)) await this.#checkPair(state, id, sequence)

@@ -12,9 +12,9 @@ import type { LargeBlocks } from './count-after.js'
 export interface Track {
   /**
    * Rejects with GOETHE_EVENT_NOT_FOUND unless the event exists. The returned function checks that
-   * again at the moment of a commit.
+   * again at the moment of a commit. It comes without a promise if nothing must be read.
    */
-  find(event: EventReference): Promise<() => void>
+  find(event: EventReference): (() => void) | Promise<() => void>
   /** Whether the position is at or after the event. */
   isPassed(record: CursorRecord, event: EventReference): boolean
   /** Moves the position to a later event, and past those that were acknowledged right after it. */
