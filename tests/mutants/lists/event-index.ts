@@ -95,9 +95,9 @@ export const mutants: Mutant[] = [
   {
     name: 'a load loses the beginning of a merged block',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/read/direct-scan.ts',
-    before: 'match === undefined ? this.#firstUnread() : from',
-    after: 'match === undefined && reverse ? this.#firstUnread() : from',
+    file: 'packages/core/src/level/read/direct-topic-scan.ts',
+    before: 'this.#from = next',
+    after: 'this.#unread = (this.#from = next) ?? 0n',
     tests: ['packages/store/src/loads-by-topic.int.test.ts'],
     title: 'merged block',
   },

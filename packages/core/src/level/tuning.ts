@@ -70,6 +70,13 @@ export const restingTopicsMax = 262_144
 export const shortTopicEventsMax = 1000
 export const shortTopicBytesMax = 64 * 1024
 
+/** A read with a limit of at most this many events, and about this many bytes, uses the event index in any topic. */
+export const shortReadEventsMax = 128
+export const shortReadBytesMax = 256 * 1024
+
+/** What such a read of LevelDB expects for the key of a block, and for the attributes of its event. */
+export const entryExtraBytes = 256
+
 /** Bytes of one cached result, which each use copies. A longer history needs the `cache` of `decide`. */
 export const cachedResultBytesMax = 128 * 1024
 
@@ -118,6 +125,9 @@ export const matchedBlocksAtATime = 32
 /** Entries of a label that a search in the event index looks at: first few, because the reader may stop. */
 export const firstPostingsMax = 64
 export const searchedPostingsMax = 512
+
+/** The same for a read with a small limit. Its first block often has all its events. */
+export const shortReadPostingsMax = 16
 
 /** The same for the condition of an append, which mostly finds none. */
 export const conflictPostingsMax = 32

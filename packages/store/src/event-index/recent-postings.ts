@@ -128,9 +128,13 @@ export class RecentPostings implements PostingSource {
     for (; this.#listedEnd < this.#end; this.#listedEnd += postingWords) this.#list(this.#listedEnd)
     const list = this.#lists.get(label)
     if (typeof list === 'number') return [list]
-    if (this.#unsorted.size > 0 && this.#unsorted.delete(label))
-      list!.sort((one, other) => this.#compare(one, other))
-    return list
+    if (this.#unsorted.size === 0 || !this.#unsorted.delete(label)) return list
+    // A merge leaves a thousand hidden postings, which each seek would have to pass.
+    const visible = list!.filter((at) => !this.#isHidden(at))
+    visible.sort((one, other) => this.#compare(one, other))
+    if (visible.length === 0) this.#lists.delete(label)
+    else this.#lists.set(label, visible)
+    return visible
   }
 
   #isHidden(at: number): boolean {

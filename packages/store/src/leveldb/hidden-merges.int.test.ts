@@ -25,6 +25,8 @@ const reads: Record<string, (log: EventLog, firstId: bigint) => Promise<unknown>
   'a query by type': (log) => log.read('*', { match: { types: [rare.type] } }).toArray(),
   'a read from within a short topic': (log, firstId) =>
     log.read('orders', { from: { after: firstId } }).toArray(),
+  'a seek': (log, firstId) => log.seek('orders', firstId + 1n),
+  'a short read back': (log) => log.read('orders', { reverse: true, limit: 10 }).toArray(),
   'a read of all topics': (log) => log.read('*').toArray(),
   'a condition': (log) => log.append('orders', 'again', { unless: { match: { tags: rare.tags } } }),
 }

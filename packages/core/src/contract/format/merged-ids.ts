@@ -20,21 +20,26 @@ export function encodeIds(ids: readonly bigint[]): Uint8Array {
 
 /** Returns how far each id is from the first one. */
 export function decodeIds(bytes: Uint8Array, count: number): number[] {
-  const distances = [0]
+  const distances = new Array<number>(Math.min(count, bytes.length + 1))
+  const end = bytes.length
   let distance = 0
   let at = 0
+  distances[0] = 0
   for (let index = 1; index < count; index++) {
-    // One pass is a third faster than the two of varint.ts, and a replay does this for each event.
-    let scale = 1
-    distance++
-    for (;;) {
-      const part = bytes[at++]
-      if (part === undefined) throw new BlockError('its ids end before its events')
-      distance += (part & 0x7f) * scale
-      if (part < 0x80) break
-      scale *= 0x80
+    // Each seek does this for a thousand events. Shifts are faster than products, but have room for only 28 bits.
+    let low = 0
+    let part = 0x80
+    for (let shift = 0; part >= 0x80 && shift < 28 && at < end; shift += 7) {
+      part = bytes[at++]!
+      low |= (part & 0x7f) << shift
     }
-    distances.push(distance)
+    distance += low + 1
+    for (let scale = 2 ** 28; part >= 0x80; scale *= 0x80) {
+      if (at === end) throw new BlockError('its ids end before its events')
+      part = bytes[at++]!
+      distance += (part & 0x7f) * scale
+    }
+    distances[index] = distance
   }
   if (at !== bytes.length) throw new BlockError('it has more ids than events')
   return distances

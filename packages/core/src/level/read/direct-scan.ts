@@ -1,6 +1,6 @@
 /**
- * Reads what the event index finds: the blocks of a topic, or the events with a tag. Where the event index cannot tell,
- * or another scan is faster, it hands the rest of the read over to the other scan.
+ * Reads the events with a tag through the event index. Where the event index cannot tell, or another scan is faster,
+ * it hands the rest of the read over to the other scan.
  */
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import { beyondAllIds } from '../../contract/arguments/position.js'
@@ -16,7 +16,7 @@ import type { Store } from '../store/store.js'
 import type { HitBlocks, HitRanges, UnreadableBlock } from './hit-blocks.js'
 import { lostCommitError } from './listing-check.js'
 import { type SearchCost, passedHitBytes, passedPostingBytes } from './search-cost.js'
-import { type BlockScan, type TopicPlace, firstKeptId } from './topic-scan.js'
+import { type BlockScan, firstKeptId } from './topic-scan.js'
 
 export interface DirectContext {
   readonly states: TopicStates
@@ -27,7 +27,6 @@ export interface DirectContext {
 
 export interface DirectRead {
   readonly store: Store
-  /** Without a query, the scan reads a whole topic forward. */
   readonly match: CheckedQuery | undefined
   readonly reverse: boolean
   /** The reader needs the blocks as they are stored, not excerpts. */
@@ -40,13 +39,11 @@ interface DirectStart {
   readonly filter: TopicFilter
   /** The first id to read, or in reverse the last one. */
   readonly id: bigint
-  /** The event that the reader has read before. */
-  readonly last: TopicPlace | undefined
   /** True if `otherwise` is faster for anything that one search does not find. */
   readonly searchesOnce: boolean
   /** Undefined if no scan of keys can be cheaper. */
   readonly cost: SearchCost | undefined
-  otherwise(id: bigint, last: TopicPlace | undefined): BlockScan
+  otherwise(id: bigint): BlockScan
 }
 
 export class DirectScan implements BlockScan {
@@ -58,12 +55,8 @@ export class DirectScan implements BlockScan {
    * deleted and made anew. The event index also learns of a write before the log does.
    */
   readonly #endId: bigint
-  /** The last id of the topic at that time. */
-  readonly #topicEnd: bigint
   /** The next id to search; undefined at the end. */
   #from: bigint | undefined
-  /** In a scan without a query: the last event that was read, if the next block must follow it. */
-  #last: TopicPlace | undefined
   /** True once a search has ended at its limit. */
   #hasMore = false
   /** What could not be read at the last attempt. */
@@ -72,18 +65,15 @@ export class DirectScan implements BlockScan {
   #other: BlockScan | undefined
 
   constructor(context: DirectContext, read: DirectRead, start: DirectStart) {
-    const { state, id, last } = start
     this.#context = context
     this.#read = read
     this.#start = start
     this.#endId = context.lastId()
-    this.#topicEnd = state?.lastId ?? 0n
-    this.#from = this.#searchFrom(id)
-    this.#last = last ?? (state && id <= state.trimmed.id + 1n ? state.trimmed : undefined)
+    this.#from = this.#searchFrom(start.id)
   }
 
   async next(): Promise<BlockRange[]> {
-    const { store, match, reverse } = this.#read
+    const { store, reverse } = this.#read
     const { state, filter, cost, otherwise } = this.#start
     for (;;) {
       if (this.#other !== undefined) return this.#nextOf(this.#other)
@@ -94,24 +84,19 @@ export class DirectScan implements BlockScan {
         this.#other = await cost.cheaperScan(from)
         continue
       }
-      // The search of a topic may have passed the ids of small blocks that a later, merged one has now.
-      const unread = match === undefined ? this.#firstUnread() : from
       const finding = this.#find(from)
       const all = isPromise(finding) ? await finding : finding
-      const found = all && upTo(this.#endId, all, reverse)
-      const reading =
-        found && this.#context.blocks.read(store, found.hits, filter, match === undefined)
+      const found = all && hitsUpTo(this.#endId, all, reverse)
+      const reading = found && this.#context.blocks.read(store, found.hits, filter, false)
       const read = isPromise(reading) ? await reading : reading
-      if (read === undefined || (match === undefined && !this.#isWhole(found!, read))) {
-        this.#other = otherwise(unread, match === undefined ? this.#last : undefined)
+      if (read === undefined) {
+        this.#other = otherwise(from)
         continue
       }
       cost?.waste(this.#wastedBytes(found!, read))
       this.#hasMore ||= found!.next !== undefined
       this.#from = this.#searchFrom(behind(found!, read.count, from, reverse))
-      const kept = state
-        ? keptIn(read.ranges, state, unread, reverse)
-        : await this.#kept(read.ranges)
+      const kept = state ? keptIn(read.ranges, state, from, reverse) : await this.#kept(read.ranges)
       if (read.unreadable !== undefined) await this.#doubt(read.unreadable)
       if (kept.length > 0) return kept
     }
@@ -131,8 +116,7 @@ export class DirectScan implements BlockScan {
 
   async #nextOf(other: BlockScan): Promise<BlockRange[]> {
     const ranges = await other.next()
-    if (this.#read.reverse || (ranges.at(-1)?.lastId ?? 0n) <= this.#endId) return ranges
-    return ranges.map((range) => range.within(0n, this.#endId)).filter(({ count }) => count > 0)
+    return this.#read.reverse ? ranges : rangesUpTo(this.#endId, ranges)
   }
 
   /** Where a search from an id begins, if it skips the trimmed events. Their postings may still be there. */
@@ -144,18 +128,13 @@ export class DirectScan implements BlockScan {
     return id >= keptId ? id : this.#read.reverse ? undefined : keptId
   }
 
-  #firstUnread(): bigint {
-    const { id } = this.#start
-    return this.#last === undefined || this.#last.id < id ? id : this.#last.id + 1n
-  }
-
   #find(from: bigint): ReturnType<EventIndex['find']> {
     const { store, match, reverse, asStored } = this.#read
     const { state, searchesOnce } = this.#start
     if (searchesOnce && this.#hasMore) return undefined
     return store.eventIndex!.find({
       topic: state?.topic,
-      items: match?.items,
+      items: match!.items,
       from,
       reverse,
       limit: this.#postingsMax,
@@ -170,25 +149,6 @@ export class DirectScan implements BlockScan {
   #wastedBytes({ hits, next }: FoundEvents, { passed }: HitRanges): number {
     const postings = next === undefined ? 0 : Math.max(this.#postingsMax - hits.length, 0)
     return postings * passedPostingBytes + passed * passedHitBytes
-  }
-
-  /** True if the blocks of a topic have no gap. A scan of the keys finds out what a gap means. */
-  #isWhole({ hits, next }: FoundEvents, read: HitRanges): boolean {
-    if (read.unreadable !== undefined) return false
-    let last = this.#last
-    for (const { block } of read.ranges) {
-      const isFirst = last === this.#last
-      if (last !== undefined && block.firstSequence !== last.sequence + 1) {
-        // The first block may contain events that were trimmed or already read.
-        if (!isFirst || block.firstSequence > last.sequence || block.lastSequence < last.sequence)
-          return false
-      }
-      last = { id: block.lastId, sequence: block.lastSequence }
-    }
-    const isAtEnd = next === undefined && read.count === hits.length
-    if (isAtEnd && (last?.id ?? this.#start.id - 1n) < this.#topicEnd) return false
-    this.#last = last
-    return true
   }
 
   /** A trim or a merge may have come since the search. If the next one finds the same event in the same block, that is damaged. */
@@ -213,11 +173,17 @@ export class DirectScan implements BlockScan {
 }
 
 /** Leaves out the hits after an id. */
-function upTo(lastId: bigint, found: FoundEvents, reverse: boolean): FoundEvents {
+export function hitsUpTo(lastId: bigint, found: FoundEvents, reverse: boolean): FoundEvents {
   const { hits, next } = found
   const passesEnd = !reverse && next !== undefined && next > lastId
   if (!passesEnd && (hits.at(reverse ? 0 : -1)?.id ?? 0n) <= lastId) return found
   return { hits: hits.filter(({ id }) => id <= lastId), next: reverse ? next : undefined }
+}
+
+/** Leaves out the events of a forward read after an id. */
+export function rangesUpTo(lastId: bigint, ranges: BlockRange[]): BlockRange[] {
+  if ((ranges.at(-1)?.lastId ?? 0n) <= lastId) return ranges
+  return ranges.map((range) => range.within(0n, lastId)).filter(({ count }) => count > 0)
 }
 
 /** The id with which a scan goes on after so many hits; undefined at its end. */

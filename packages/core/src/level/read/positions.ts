@@ -9,10 +9,11 @@ import {
 } from '../../contract/arguments/position.js'
 import type { Store } from '../store/store.js'
 import { findSequence, idOf } from './time-index.js'
-import { ReverseTopicScan, TopicScan, onceOf } from './topic-scan.js'
+import { NearestEvents } from './nearest-events.js'
+import type { Scans } from './scans.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { checkIdUnit } from './id-units.js'
-import { type CheckedSeek, closerOf } from '../../contract/read/seek-options.js'
+import type { CheckedSeek } from '../../contract/read/seek-options.js'
 
 export interface PositionsContext {
   store: Store
@@ -25,9 +26,11 @@ export interface PositionsContext {
 /** Finds the event or the id that a position names. */
 export class Positions {
   readonly #context: PositionsContext
+  readonly #nearest: NearestEvents
 
-  constructor(context: PositionsContext) {
+  constructor(context: PositionsContext, scans: Scans) {
     this.#context = context
+    this.#nearest = new NearestEvents(context.store, scans)
   }
 
   async seek(topic: string, seek: CheckedSeek): Promise<LogEvent | undefined> {
@@ -42,15 +45,13 @@ export class Positions {
       : this.firstId(state, from))
     if (typeof id !== 'bigint') return id
     // An event that has got this id meanwhile has another sequence.
-    if (isAhead) return nearest === 'next' ? undefined : this.#previous(state, id - 1n)
-    if (nearest === 'next') return this.#next(state, id)
-    if (nearest === 'previous') return this.#previous(state, id)
-    const [next, previous] = [await this.#next(state, id), await this.#previous(state, id)]
-    return closerOf(previous, next, id, seek.comparesTimes)
+    if (isAhead) return nearest === 'next' ? undefined : this.#nearest.previous(state, id - 1n)
+    if (nearest === 'closest') return this.#nearest.closest(state, id, seek.comparesTimes)
+    return this.#nearest[nearest](state, id)
   }
 
   async readOne(topic: string, id: bigint): Promise<LogEvent | undefined> {
-    const event = await this.#next(await this.#context.states.load(topic), id)
+    const event = await this.#nearest.next(await this.#context.states.load(topic), id)
     return event?.id === id ? event : undefined
   }
 
@@ -62,7 +63,7 @@ export class Positions {
     const { lastId, lastSequence, trimmed } = state
     if (position.type === 'start') return trimmed
     const id = await this.firstId(state, position)
-    const next = id > lastId ? undefined : await this.#next(state, id)
+    const next = id > lastId ? undefined : await this.#nearest.next(state, id)
     return next === undefined
       ? { id: lastId, sequence: lastSequence }
       : { id: next.id - 1n, sequence: next.sequence - 1 }
@@ -114,7 +115,7 @@ export class Positions {
         const found = await this.#find(state, position.sequence)
         // Among damaged events, the id is only a lower bound. This reports the damage.
         const isStored = back === 0n && position.sequence > state.trimmed.sequence
-        if (reverse && isStored && typeof found === 'bigint') await this.#next(state, found)
+        if (reverse && isStored && typeof found === 'bigint') await this.#nearest.next(state, found)
         return idOf(found) - back
       }
       case 'cursor': {
@@ -130,20 +131,7 @@ export class Positions {
     return findSequence(this.#context.store, state, this.#context.intervalNs, sequence)
   }
 
-  async #next(state: TopicState, id: bigint): Promise<LogEvent | undefined> {
-    if (id > state.lastId) return undefined
-    const scan = new TopicScan(this.#context.store, state, id, { needed: 1 })
-    const [range] = await onceOf(scan)
-    return range?.first(1).events()[0]
-  }
-
-  async #previous(state: TopicState, id: bigint): Promise<LogEvent | undefined> {
-    const scan = new ReverseTopicScan(this.#context.store, state, id, { needed: 1 })
-    const [range] = await onceOf(scan)
-    return range?.last(1).events()[0]
-  }
-
   async #last(topic: string): Promise<LogEvent | undefined> {
-    return this.#previous(await this.#context.states.load(topic), beyondAllIds)
+    return this.#nearest.previous(await this.#context.states.load(topic), beyondAllIds)
   }
 }

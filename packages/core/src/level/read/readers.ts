@@ -73,8 +73,8 @@ export class Readers {
 
   constructor(context: ReadersContext) {
     this.#context = context
-    this.positions = new Positions(context)
     this.#scans = new Scans(context)
+    this.positions = new Positions(context, this.#scans)
   }
 
   read(topics: ReadTopics, options: ReadOptions): Reader {
@@ -193,7 +193,6 @@ export class Readers {
   ): Promise<BlockSource> {
     const { store, states, recent, erased, lastId, assertOpen } = this.#context
     const { reverse, follow, signal, onCaughtUp } = options
-    const needs = needsOf(options, store)
     // Events that arrive while the state loads come after the end of this read.
     const endId = reverse ? beyondAllIds : lastId() + 1n
     const state = states.peek(topic) ?? (await this.#loadState(topic))
@@ -205,9 +204,12 @@ export class Readers {
             firstId: knownId ?? (await this.positions.firstId(state, from, reverse)),
             firstSequence: undefined,
           }
+    // The source skips the events before `firstSequence`, so it may need more than the limit.
+    const isExact = start.firstSequence === undefined
+    const needs = needsOf(isExact ? options : { ...options, limit: Infinity }, store)
     return new BlockSource({
       filter: topic,
-      // A long topic is read with an iterator, whose snapshot no trim can change.
+      // A long topic is read in one step, or with an iterator, whose snapshot no trim can change.
       trimmedId:
         follow || (options.match === undefined && !isShort(state))
           ? undefined

@@ -1,14 +1,22 @@
 /** Chooses how a read finds its blocks in the store. */
 import type { CheckedTopics } from '../../contract/arguments/position.js'
+import type { Block } from '../../contract/format/block.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import { LabelSearch } from '../labels/label-search.js'
-import { scannedEventsMax, shortTopicEventsMax } from '../tuning.js'
+import {
+  entryExtraBytes,
+  scannedEventsMax,
+  shortReadBytesMax,
+  shortReadEventsMax,
+  shortTopicEventsMax,
+} from '../tuning.js'
 import type { TopicFilter } from '../state/recent.js'
-import { type TopicState, type TopicStates, isShort } from '../state/topic-state.js'
+import { type TopicState, type TopicStates, isShort, loneBlockBytes } from '../state/topic-state.js'
 import { isDirect } from '../store/event-index.js'
 import { CachedScan } from './cached-scan.js'
 import { withDetour } from './damage-detours.js'
 import { type DirectContext, type DirectRead, DirectScan } from './direct-scan.js'
+import { DirectTopicScan } from './direct-topic-scan.js'
 import { HitBlocks } from './hit-blocks.js'
 import { LogScan } from './log-scan.js'
 import { MatchScan } from './match-scan.js'
@@ -79,15 +87,35 @@ export class Scans {
     last: TopicPlace | undefined,
     needs: ScanNeeds,
   ): BlockScan {
-    const { match } = needs
-    const otherwise = (from: bigint, before: TopicPlace | undefined): BlockScan =>
-      this.#portableOfTopic(state, from, before, needs)
-    if (!goesDirect(state, needs)) return otherwise(id, last)
+    if (needs.match === undefined) return this.withoutQuery(state, id, last, needs)
+    if (!goesDirect(state, needs)) return this.#portableOfTopic(state, id, last, needs)
+    const otherwise = (from: bigint): BlockScan =>
+      this.#portableOfTopic(state, from, undefined, needs)
     // Other topics may have the same tag very often.
-    const searchesOnce = match !== undefined && isSmall(state)
-    const cost = match === undefined || searchesOnce ? undefined : this.#costInTopic(state, needs)
-    const start = { state, filter: state.topic, id, last, searchesOnce, cost, otherwise }
+    const searchesOnce = isSmall(state)
+    const cost = searchesOnce ? undefined : this.#costInTopic(state, needs)
+    const start = { state, filter: state.topic, id, searchesOnce, cost, otherwise }
     return new DirectScan(this.#direct, needs, start)
+  }
+
+  /** Like `ofTopic`, without a query and without the cache. For `after`, see `ReverseScanOptions`. */
+  withoutQuery(
+    state: TopicState,
+    id: bigint,
+    last: TopicPlace | undefined,
+    needs: ScanNeeds,
+    after?: Block,
+  ): BlockScan {
+    const isIndexed = needs.store.eventIndex !== undefined && state.record !== undefined
+    const needed = isIndexed && isShortRead(state, needs) ? needs.limit : undefined
+    if (needed === undefined && !goesDirect(state, needs))
+      return plainOfTopic(state, id, last, needs, after)
+    const otherwise = (
+      current: TopicState,
+      from: bigint,
+      before: TopicPlace | undefined,
+    ): BlockScan => plainOfTopic(current, from, before, needs)
+    return new DirectTopicScan(this.#direct, needs, { state, id, last, after, needed, otherwise })
   }
 
   /** Like `ofTopic`, for several topics. */
@@ -102,15 +130,7 @@ export class Scans {
       this.#byLabels(filter, from, needs, scan, this.#costInLog(selector, needs, firstBytes))
     if (store.eventIndex === undefined || !isDirect(match)) return otherwise(id)
     const cost = this.#costInLog(selector, needs, 0)
-    const start = {
-      state: undefined,
-      filter,
-      id,
-      last: undefined,
-      searchesOnce: false,
-      cost,
-      otherwise,
-    }
+    const start = { state: undefined, filter, id, searchesOnce: false, cost, otherwise }
     return new DirectScan(this.#direct, needs, start)
   }
 
@@ -131,7 +151,6 @@ export class Scans {
     last: TopicPlace | undefined,
     needs: ScanNeeds,
   ): BlockScan {
-    if (needs.match === undefined) return plainOfTopic(state, id, last, needs)
     if (isSmall(state)) return this.#scanForQuery(state, id, last, needs)
     const scan = (from: bigint): BlockScan => plainOfTopic(state, from, undefined, needs)
     return this.#byLabels(state.topic, id, needs, scan, this.#costInTopic(state, needs))
@@ -211,17 +230,27 @@ function plainOfTopic(
   id: bigint,
   before: TopicPlace | undefined,
   needs: ScanNeeds,
+  after?: Block,
 ): BlockScan {
   const needed = neededBlocks(needs)
+  // A short read copies its few events instead of their blocks.
+  const borrows = isShortRead(state, needs)
+  const neededBytes = borrows ? needed! * (loneBlockBytes(state) + entryExtraBytes) : undefined
   return needs.reverse
-    ? new ReverseTopicScan(needs.store, state, id, { needed })
-    : new TopicScan(needs.store, state, id, { before, needed })
+    ? new ReverseTopicScan(needs.store, state, id, { after, needed, neededBytes, borrows })
+    : new TopicScan(needs.store, state, id, { before, needed, neededBytes, borrows })
 }
 
-/** True if the event index serves a read of the topic. */
+/** True if the event index serves a read of the topic, whatever its limit. */
 function goesDirect(state: TopicState, { store, match, reverse }: ScanNeeds): boolean {
   if (store.eventIndex === undefined) return false
   return match === undefined ? !reverse && isShort(state) : isDirect(match)
+}
+
+/** True if a read has no query, and so small a limit that one step can return all its events. */
+function isShortRead(state: TopicState, { match, limit = Infinity }: ScanNeeds): boolean {
+  if (match !== undefined || limit > shortReadEventsMax) return false
+  return limit === 1 || limit * loneBlockBytes(state) <= shortReadBytesMax
 }
 
 function isWholeLog(selector: SeveralTopics): boolean {

@@ -7,7 +7,7 @@ import { BlockRange } from '../../contract/format/block-range.js'
 import { type GoetheError, damageError } from '../../contract/errors.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
-import type { StoreScan } from '../store/store-scan.js'
+import type { ScanOptions, StoreScan } from '../store/store-scan.js'
 import { decodeTopicRecord } from '../../contract/format/topic-record.js'
 import { blockAt, reading } from '../store/stored-entry.js'
 import type { TopicState } from '../state/topic-state.js'
@@ -30,13 +30,18 @@ export interface TopicPlace {
   sequence: number
 }
 
-interface TopicScanOptions {
+interface TopicScanOptions extends Pick<ScanOptions, 'neededBytes' | 'borrows'> {
   /** The last event that was read, if the scan continues an earlier one. */
   before?: TopicPlace | undefined
   /** The number of blocks after which the caller probably stops. */
   needed?: number | undefined
   /** About how many bytes to read at a time. */
   bytesAtATime?: number | undefined
+}
+
+interface ReverseScanOptions extends Omit<TopicScanOptions, 'before'> {
+  /** The first block after the scan's start, if the caller has just read it. That saves the search for it. Needs `borrows`. */
+  after?: Block | undefined
 }
 
 /** Reads the blocks of a topic from the one that contains `firstId` on. */
@@ -87,6 +92,7 @@ export class TopicScan implements BlockScan {
           this.#damage = damagedEventsError(damage, block)
           break
         }
+        block.isShared = this.#scan.isBorrowing
         const gap = this.#gapBefore(block)
         this.#damage = gap && (await gap)
         if (this.#damage !== undefined) break
@@ -127,7 +133,7 @@ export class TopicScan implements BlockScan {
 export class ReverseTopicScan implements BlockScan {
   readonly #store: Store
   readonly #state: TopicState
-  readonly #lastId: bigint
+  #lastId: bigint
   readonly #size: Omit<TopicScanOptions, 'before'>
   /** The state forgets its trim when the topic is deleted, but the scan may still see the blocks. */
   #trimmedId: bigint
@@ -140,8 +146,9 @@ export class ReverseTopicScan implements BlockScan {
     store: Store,
     state: TopicState,
     lastId: bigint,
-    size: Omit<TopicScanOptions, 'before'> = {},
+    { after, ...size }: ReverseScanOptions = {},
   ) {
+    this.#after = after
     this.#size = size
     this.#store = store
     this.#state = state
@@ -150,6 +157,14 @@ export class ReverseTopicScan implements BlockScan {
   }
 
   async next(): Promise<BlockRange[]> {
+    if (this.#scan === undefined && this.#after !== undefined) {
+      const range = await this.#rightBefore(this.#after)
+      this.#after = undefined
+      if (range !== undefined && range.count > 0) {
+        this.#lastId = range.firstId - 1n
+        return [range]
+      }
+    }
     const scan = (this.#scan ??= await this.#open())
     const ranges: BlockRange[] = []
     while (ranges.length === 0) {
@@ -173,10 +188,9 @@ export class ReverseTopicScan implements BlockScan {
           this.#damage = await gapError(this.#store, topic, before, this.#after)
           if (this.#damage !== undefined) break
         }
+        block.isShared = scan.isBorrowing
         this.#after = block
-        const { trimmed } = this.#state
-        if (trimmed.id > this.#trimmedId) this.#trimmedId = trimmed.id
-        const range = BlockRange.between(block, this.#trimmedId + 1n, this.#lastId)
+        const range = this.#rangeOf(block)
         if (range.count > 0) ranges.push(range)
       }
     }
@@ -185,6 +199,23 @@ export class ReverseTopicScan implements BlockScan {
 
   async close(): Promise<void> {
     await this.#scan?.close()
+  }
+
+  #rangeOf(block: Block): BlockRange {
+    const { trimmed } = this.#state
+    if (trimmed.id > this.#trimmedId) this.#trimmedId = trimmed.id
+    return BlockRange.between(block, this.#trimmedId + 1n, this.#lastId)
+  }
+
+  /** Undefined unless the block before this one is intact and adjacent. A merge may have joined the two meanwhile. */
+  async #rightBefore({ firstId, firstSequence }: Block): Promise<BlockRange | undefined> {
+    const state = this.#state
+    const keys = { gte: state.eventsPrefix, lt: state.eventKey(firstId) }
+    const entry = await this.#store.first(keys, { reverse: true })
+    const block = entry && blockAt(state.topic, entry[0], entry[1])
+    if (block === undefined || block instanceof Error) return undefined
+    block.isShared = this.#store.durability === 'memory'
+    return block.lastSequence + 1 === firstSequence ? this.#rangeOf(block) : undefined
   }
 
   async #gapAtStart(): Promise<GoetheError | undefined> {

@@ -1,5 +1,5 @@
 import type { EventReference } from '../../contract/api/cursor-api.js'
-import type { Block } from '../../contract/format/block.js'
+import { type Block, blockHeaderBytes, payloadBytesInBlock } from '../../contract/format/block.js'
 import { damageError } from '../../contract/errors.js'
 import {
   type TimeIndexEntry,
@@ -266,4 +266,10 @@ export function isShort({ lastSequence, bytes, trimmed }: TopicState): boolean {
     lastSequence - trimmed.sequence <= shortTopicEventsMax &&
     bytes - trimmed.bytes <= shortTopicBytesMax
   )
+}
+
+/** The size of a block that has one average payload of the topic. */
+export function loneBlockBytes({ lastSequence, bytes, trimmed }: TopicState): number {
+  const average = (bytes - trimmed.bytes) / Math.max(lastSequence - trimmed.sequence, 1)
+  return blockHeaderBytes + payloadBytesInBlock(Math.max(Math.ceil(average), 0))
 }

@@ -93,6 +93,8 @@ export class Keyspace {
 
   /** The `topic:id` keys of many blocks. They share one buffer, which saves LevelDB's binding one for each. */
   blockKeys(names: readonly { topic: string; lastId: bigint }[]): Uint8Array[] {
+    // For a single key, the buffer costs more than it saves.
+    if (names.length === 1) return [appendId(this.topicPrefix(names[0]!.topic), names[0]!.lastId)]
     const { prefix } = this
     const fixedBytes = prefix.length + 1 + idBytes
     const bytes = new Uint8Array(

@@ -28,16 +28,22 @@ export interface ScanOptions {
   keysOnly?: boolean
   /** After how many entries the caller probably stops. */
   needed?: number | undefined
+  /** After about how many bytes it then stops. LevelDB returns those in one read, whatever size its entries have. */
+  neededBytes?: number | undefined
+  /** True if the caller hands out no value without copying it. A store in memory then returns its own bytes. */
+  borrows?: boolean | undefined
   /** About how many bytes to read at a time. Default: `readAheadBytes`. */
   bytesAtATime?: number | undefined
   snapshot?: DatabaseSnapshot | undefined
 }
 
 export class StoreScan {
+  /** True if the values are the store's own bytes. See `borrows`. */
+  readonly isBorrowing: boolean
   readonly #countRead: () => void
   readonly #iterator: DatabaseIterator
   readonly #size: ReadSize
-  readonly #isInMemory: boolean
+  readonly #copies: boolean
   /** Undefined once the scan is closed. */
   #read: ReadGeneration | undefined
   /** What `peek` has read. */
@@ -52,10 +58,14 @@ export class StoreScan {
     countRead: () => void,
   ) {
     this.#countRead = countRead
-    this.#isInMemory = root.supports.permanence === false
+    const isInMemory = root.supports.permanence === false
+    this.isBorrowing = isInMemory && options.borrows === true
+    this.#copies = isInMemory && !this.isBorrowing
     this.#size = new ReadSize(options.needed, options.bytesAtATime)
-    // Keys are small, so the first read need not find out their size.
-    if (options.keysOnly === true) this.#size.expectSmall()
+    // Only LevelDB and its relatives declare `createIfMissing`.
+    const bytesMax = root.supports.createIfMissing ? options.neededBytes : undefined
+    // If the entries are small or the store limits their bytes, the first read need not find out their size.
+    if (options.keysOnly === true || bytesMax !== undefined) this.#size.expectSmall()
     const { reverse = false, limit = -1, keysOnly = false, snapshot } = options
     this.#iterator = openIterator(root, {
       reverse,
@@ -64,7 +74,7 @@ export class StoreScan {
       ...range,
       ...readViews,
       // classic-level has this option; other stores ignore it.
-      ...{ highWaterMarkBytes: readAheadBytes },
+      ...{ highWaterMarkBytes: bytesMax ?? readAheadBytes },
       ...(snapshot && { snapshot }),
     })
     this.#read = reads.begin()
@@ -86,7 +96,7 @@ export class StoreScan {
       const entries = (await this.#iterator.nextv(this.#size.next)) as StoreEntry[]
       const bytes = entries.reduce((sum, [, value]) => sum + (value?.length ?? 0), 0)
       this.#size.note(entries.length, bytes)
-      return this.#isInMemory ? entries.map(([key, value]) => [key, ownValue(value)]) : entries
+      return this.#copies ? entries.map(([key, value]) => [key, ownValue(value)]) : entries
     } catch (error) {
       return throwReadError(error)
     }
