@@ -3,6 +3,7 @@
 /** These share their code, so that a class is the same in each of them. */
 export const forNode = {
   index: 'index.ts',
+  directory: 'directory.ts',
   core: 'core.ts',
   client: '../packages/client/src/index.ts',
 }

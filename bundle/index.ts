@@ -1,6 +1,8 @@
 /** The package `goethe`: the embedded log, the client and the server. */
 export * from '@goethe/core'
-export * from '@goethe/client'
+export type * from '@goethe/client'
+// deferred-client.ts replaces this module, so that the first call loads the client.
+export { connect } from '../packages/client/src/connect.js'
 export type { Config, Server, ServerDependencies, StoreOptions } from '@goethe/server'
 // The index of the server would load all of it.
 export { ConfigError } from '../packages/server/src/config/config-error.js'

@@ -4,6 +4,7 @@ import manifest from '../package.json' with { type: 'json' }
 import { classNames } from '../build-settings/class-names.mjs'
 import { consolePage } from '../packages/console/build-page.mjs'
 import { checkedLevelDb } from './checked-leveldb.js'
+import { deferredClient } from './deferred-client.js'
 import { deferredPackages } from './deferred-packages.js'
 import { additions, forNode, postgres, web } from './entries.mjs'
 
@@ -57,7 +58,7 @@ export default defineConfig([
     // tsup would mark classic-level as external before `checkedLevelDb` sees it.
     ...except(Object.keys(manifest.dependencies).filter((name) => name !== 'classic-level')),
     entry: { ...forNode, main: '../packages/cli/src/main.ts' },
-    esbuildPlugins: [consolePage, checkedLevelDb, deferredPackages],
+    esbuildPlugins: [consolePage, checkedLevelDb, deferredPackages, deferredClient],
   },
   // By itself it loads only what it needs, as it runs every few seconds.
   { ...node, entry: { 'health-check': 'health-check.ts' }, splitting: false },

@@ -11,10 +11,11 @@ const project = process.env.GOETHE_TEST_PROJECT
 const native = ['classic-level', 'fs-native-extensions']
 
 test.each(['cjs', 'esm'] as const)(
-  'a bundle as %s opens a log with its lock, shares it, and reads a configuration',
+  'a bundle as %s opens a log with its lock, shares it, reads a configuration, and loads the client',
   async (format) => {
     const code = await bundle(
-      `import { openLog, readConfig } from 'goethe'
+      `import { connect, openLog, readConfig } from 'goethe'
+     try { connect('') } catch (error) { console.log(error.name) }
      console.log(readConfig({ file: { path: 'goethe.yaml', text: 'grpc: { port: 7 }' } }).grpc.port)
      openLog('my-log').then(async (log) => {
        console.log((await log.append('orders', 'Faust')).durability)
@@ -25,15 +26,25 @@ test.each(['cjs', 'esm'] as const)(
      })`,
       { platform: 'node', format, external: native },
     )
-    // The native packages are installed above this folder.
-    const cwd = mkdtempSync(join(project ?? root, 'node_modules/.bundle-'))
-    onTestFinished(() => rmSync(cwd, { recursive: true }))
-    const file = format === 'cjs' ? 'program.cjs' : 'program.mjs'
-    writeFileSync(join(cwd, file), code)
-    const printed = await promisify(execFile)(process.execPath, [file], { cwd })
-    expect(printed).toEqual({ stdout: '7\nfsync\nfalse Faust\n', stderr: '' })
+    const printed = await runBundle(code, format)
+    expect(printed).toEqual({ stdout: 'ArgumentError\n7\nfsync\nfalse Faust\n', stderr: '' })
   },
 )
+
+test('a bundle of goethe/directory is small, and says which entry has the other options', async () => {
+  const code = await bundle(
+    `import { openLog } from 'goethe/directory'
+     const log = await openLog('my-log', { shared: false, bucket: undefined })
+     console.log((await log.append('orders', 'Faust')).durability)
+     await log.close()
+     for (const options of [{ shared: true }, { bucket: 'orders' }])
+       await openLog('my-log', options).catch(({ message }) => console.log(message))`,
+    { platform: 'node', minify: true, external: native },
+  )
+  expect(code.length).toBeLessThan(1_000_000)
+  const { stdout } = await runBundle(code, 'esm')
+  expect(stdout).toMatch(/^fsync\n.*'shared'.* from 'goethe'.*\n.*'bucket'.* from 'goethe'/)
+})
 
 test.each([
   ['goethe', 'EventLog'],
@@ -67,6 +78,18 @@ test.each([
   const code = await bundle(`export * from '${entry}'`, { platform: 'node', external: native })
   expect(heavyParts.filter((part) => code.includes(part))).toEqual(expected)
 })
+
+function runBundle(
+  code: string,
+  format: 'cjs' | 'esm',
+): Promise<{ stdout: string; stderr: string }> {
+  // The native packages are installed above this folder.
+  const cwd = mkdtempSync(join(project ?? root, 'node_modules/.bundle-'))
+  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  const file = format === 'cjs' ? 'program.cjs' : 'program.mjs'
+  writeFileSync(join(cwd, file), code)
+  return promisify(execFile)(process.execPath, [file], { cwd })
+}
 
 async function bundle(contents: string, options: BuildOptions): Promise<string> {
   const { outputFiles = [] } = await build({

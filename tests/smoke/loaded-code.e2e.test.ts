@@ -23,7 +23,8 @@ const store = [
 /** The packages of each entry point, and a limit in kB that leaves about a fifth for growth. */
 const expected: Record<keyof typeof entries, [packages: string[], kilobytesMax: number]> = {
   // This loads only the server's configuration, and the cluster's code for repairs.
-  index: [[...core, ...client, ...store, '@goethe/cluster', '@goethe/server'], 2600],
+  index: [[...core, ...store, '@goethe/cluster', '@goethe/server'], 2300],
+  directory: [[...core, ...store], 2000],
   core: [core, 1300],
   client: [[...core, ...client], 2000],
   web: [['@goethe/client', '@goethe/core', '@goethe/protocol'], 230],
@@ -54,6 +55,20 @@ test('a program that opens a log and appends loads nothing more', async () => {
   const [packages, kilobytesMax] = expected.index
   expect(loaded.packages).toEqual(packages.toSorted())
   expect(loaded.kilobytes).toBeLessThan(kilobytesMax)
+})
+
+test('the client that `connect` loads has the classes of the entry', async () => {
+  const { packages } = await loadedByProgram(`
+    const { ok, throws } = await import('node:assert')
+    throws(() => goethe.connect(''), (error) => error.constructor === goethe.ArgumentError)
+    const flags = { 'grpc.port': 0, 'http.port': 0, 'log.level': 'silent' }
+    const server = await goethe.startServer(goethe.readConfig({ flags }))
+    const log = goethe.connect('goethe://127.0.0.1:' + server.addresses.grpc.port)
+    await log.append('orders', 'Faust')
+    ok((await log.seek('orders', 'end')).constructor === goethe.LogEvent)
+    await log.close()
+    await server.stop()`)
+  expect(packages).toEqual(expect.arrayContaining(client))
 })
 
 test('a server for a directory loads no other store', async () => {
