@@ -1,3 +1,5 @@
+import { embeddedSuite } from '../src/embedded-suite'
+import { largeReadScenarios } from '../src/scenarios/plain-reads'
 import { writtenScenario } from '../src/scenarios/written'
 import type { Suite } from '../src/suite'
 import { besideScenario } from './beside'
@@ -31,13 +33,16 @@ export const sizeSuite: Suite = {
 export const largeSuite: Suite = {
   name: 'large',
   description:
-    'The same with up to 100 million events and a million topics, and the bytes written; needs 11 GB of disk.',
+    'The same with up to 100 million events and a million topics, the bytes written, and seeks among ten million events; needs 11 GB of disk.',
   scenarios: [
     { ...batches, size: 10_000_000 },
     { ...topics, size: 100_000 },
   ]
     .map(sizeScenario)
-    .concat(writtenScenario),
-  prepare: () => Promise.resolve({}),
+    .concat(writtenScenario, largeReadScenarios),
+  prepare: async (report, selected) =>
+    selected.some((scenario) => largeReadScenarios.includes(scenario))
+      ? embeddedSuite.prepare(report, selected)
+      : {},
   results: { json: 'large.json', chart: 'large.svg' },
 }

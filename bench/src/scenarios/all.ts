@@ -2,9 +2,12 @@ import type { Scenario } from '../scenario'
 import { appendScenario } from './append'
 import { memoryScenario } from './memory'
 import { openScenario } from './open'
+import { plainReadScenarios } from './plain-reads'
+import { plainWriteScenarios } from './plain-writes'
 import { scanScenario } from './scan'
 import { seekScenario } from './seek'
 import { inFlightScenario, oneAtATimeScenario } from './single-appends'
+import { startScenario } from './start'
 import { tailsScenario } from './tails'
 
 /** All embedded scenarios, in the order in which they run. */
@@ -19,6 +22,9 @@ export const scenarios: readonly Scenario[] = [
   scanScenario,
   tailsScenario,
   seekScenario,
+  ...plainReadScenarios,
+  ...plainWriteScenarios,
   memoryScenario,
   openScenario,
+  startScenario,
 ]
