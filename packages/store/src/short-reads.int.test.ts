@@ -98,7 +98,7 @@ async function merge(log: EventLog, level: Level): Promise<void> {
   await vi.waitUntil(() => level.has(Buffer.from('!meta!merged')), 60_000)
 }
 
-it.for([1, 2, 630, 662])(
+it.for([1, 3, 630, 662])(
   'each call is right without an iterator if the topic begins at %i',
   async (first) => {
     await using opened = await openSample()

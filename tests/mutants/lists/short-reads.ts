@@ -65,7 +65,7 @@ export const mutants: Mutant[] = [
     before: 'reverse || this.#unread < keptId ? keptId',
     after: 'reverse ? 0n : this.#unread < keptId ? keptId',
     tests,
-    title: 'begins at 2',
+    title: 'begins at 3',
   },
   {
     name: 'a short read takes a block for each event',
@@ -83,7 +83,7 @@ export const mutants: Mutant[] = [
     before: 'block, firstKeptId(state), id',
     after: 'block, 0n, id',
     tests,
-    title: 'begins at 2',
+    title: 'begins at 3',
   },
   {
     name: 'the closest event misses a block that was merged meanwhile',
