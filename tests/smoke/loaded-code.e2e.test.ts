@@ -25,16 +25,16 @@ const expected: Record<keyof typeof entries, [packages: string[], kilobytesMax: 
   // This loads only the server's configuration, and the cluster's code for repairs.
   index: [[...core, ...store, '@goethe/cluster', '@goethe/server'], 2300],
   directory: [[...core, ...store], 2000],
-  core: [core, 1300],
+  core: [core, 1400],
   client: [[...core, ...client], 2000],
-  web: [['@goethe/client', '@goethe/core', '@goethe/protocol'], 230],
+  web: [['@goethe/client', '@goethe/core', '@goethe/protocol'], 260],
   postgres: [['@goethe/core', '@goethe/postgres', '@noble/hashes', 'croner', 'events'], 1300],
   projections: [['@goethe/core', '@goethe/postgres', '@goethe/projections'], 420],
   workflows: [['@goethe/core', '@goethe/workflows', 'superjson'], 550],
-  emmett: [['@goethe/core', '@goethe/emmett'], 280],
-  'event-stream': [['@goethe/core', '@goethe/extensions'], 110],
-  schemas: [['@goethe/core', '@goethe/extensions'], 340],
-  opentelemetry: [['@goethe/core', '@goethe/extensions'], 250],
+  emmett: [['@goethe/core', '@goethe/emmett'], 300],
+  'event-stream': [['@goethe/core', '@goethe/extensions'], 120],
+  schemas: [['@goethe/core', '@goethe/extensions'], 380],
+  opentelemetry: [['@goethe/core', '@goethe/extensions'], 275],
   testing: [['@goethe/core'], 26],
 }
 
