@@ -68,7 +68,12 @@ export { nextTurn } from './contract/support/next-turn.js'
 export { setSilenceTimer } from './contract/consumer/silence-timer.js'
 export { EventIterator } from './contract/read/event-iterator.js'
 export { BackgroundJob } from './level/upkeep/background-job.js'
-export { type PGliteDatabase, isPGlite, pglitePool } from './contract/deprecated.js'
+export {
+  type PGliteDatabase,
+  isPGlite,
+  journalOfWarning,
+  pglitePool,
+} from './contract/deprecated.js'
 export { emitWarning, isSilenced, warn, warnOnce, warningText } from './contract/warnings/warn.js'
 export { underlyingLog } from './contract/decide/decision-warnings.js'
 export { warnOfWildcard, warnOfWildcardRetention } from './contract/read/wildcard-warning.js'
@@ -79,6 +84,6 @@ export {
 } from './contract/removal/known-retentions.js'
 export { warnOfRedaction } from './contract/removal/redacted-tags.js'
 export { readableJson } from './contract/text/readable-json.js'
-export { journalOfWarning, prefixedTag, runsAbout } from './contract/removal/remaining-runs.js'
 export { allowCopies } from './contract/support/allow-copies.js'
 export { PriorityQueue } from './level/priority-queue.js'
+export { isOfRemainingRuns, prefixedTag, runsAbout } from './contract/removal/remaining-runs.js'

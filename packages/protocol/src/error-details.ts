@@ -40,6 +40,7 @@ export function errorToMessage({ code, message, details }: GoetheError): ErrorMe
     leader,
     leaderUrl,
     idempotencyKey: details.idempotencyKey ?? '',
+    needsNewerServer: details.needsNewerServer ?? false,
     ...(firstId !== undefined && { firstId }),
     ...(firstSequence !== undefined && { firstSequence: BigInt(firstSequence) }),
     ...(lastId !== undefined && { lastId }),
@@ -65,6 +66,9 @@ export function errorFromMessage(message: ErrorMessage): GoetheError {
     details.expectedSequence = Number(message.expectedSequence)
   }
   if (message.retryDelayMs !== undefined) details.retryDelayMs = Number(message.retryDelayMs)
+  // Servers up to release 0.7 say this only in words.
+  if (message.needsNewerServer || message.message.includes('runs an earlier version of Goethe'))
+    details.needsNewerServer = true
   if (isErrorCode(message.code)) return new GoetheError(message.code, message.message, { details })
   return new GoetheError('GOETHE_INTERNAL', `${message.code}: ${message.message}`, { details })
 }

@@ -72,6 +72,6 @@ export function unknownToServer(
   return new GoetheError(
     'GOETHE_INVALID_ARGUMENT',
     `${who} runs an earlier version of Goethe, which does not know ${what}: upgrade it`,
-    { cause },
+    { cause, details: { needsNewerServer: true } },
   )
 }

@@ -96,5 +96,6 @@ export function locked(bucket: Bucket, advice: string): GoetheError {
   return new GoetheError(
     'GOETHE_LOCKED',
     `Another log writes to the bucket ${bucket.url}: ${advice}`,
+    { details: { isBucketTaken: true } },
   )
 }

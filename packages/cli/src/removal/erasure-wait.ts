@@ -1,5 +1,5 @@
 /** Commands that redact or delete events end only when the old bytes have left the files. */
-import { type EventLogApi, isGoetheError } from '@goethe/core'
+import { ArgumentError, type EventLogApi, isGoetheError } from '@goethe/core'
 import { Option } from 'commander'
 import { parseDuration } from '../arguments/duration.js'
 import { durationInWords } from '../output/duration-text.js'
@@ -56,5 +56,7 @@ export async function awaitErasure(
 }
 
 export function isUnknownToServer(error: unknown): error is Error {
-  return error instanceof Error && error.message.includes('runs an earlier version of Goethe')
+  // A client throws an ArgumentError, whose cause is the refusal.
+  const refusal = error instanceof ArgumentError ? error.cause : error
+  return isGoetheError(refusal) && refusal.details.needsNewerServer === true
 }

@@ -1,4 +1,4 @@
-/** Names that release 0.6 exported from engine.ts and internal.ts for Goethe's own packages. Nothing uses them. */
+/** Names that earlier releases exported from engine.ts and internal.ts for Goethe's own packages. Nothing uses them. */
 import { ArgumentError } from './errors.js'
 
 /** @deprecated Use the type `PGlite` of '@electric-sql/pglite'. */
@@ -21,4 +21,9 @@ export function pglitePool(_database: PGliteDatabase): never {
     'pglitePool() is no longer part of core. Pass the PGlite database itself to openPostgresLog() or postgresStore(), ' +
       'and use the same version of all packages of Goethe',
   )
+}
+
+/** @deprecated The wording of a warning may change. Only its code is stable. */
+export function journalOfWarning(text: string): string | undefined {
+  return /^The journal '(.*)' still has runs/su.exec(text)?.[1]
 }

@@ -96,6 +96,10 @@ export interface GoetheErrorDetails {
   leader?: string
   /** GOETHE_NOT_LEADER: where the HTTP API of that member is, where it is known. */
   leaderUrl?: string
+  /** GOETHE_LOCKED: true if another log writes to the bucket. Missing if the directory is in use. */
+  isBucketTaken?: boolean
+  /** GOETHE_INVALID_ARGUMENT: true if a server must be upgraded before it knows the call or the option. */
+  needsNewerServer?: boolean
 }
 
 /** The one error class of Goethe. Branch on `code`, never on `message`. */

@@ -62,7 +62,8 @@ import {
   nameBytes,
   optionsToSchedule,
 } from '@goethe/core/contract'
-import { checkRunScheduled, journalOfWarning } from '@goethe/core/internal'
+import { warnOfRemainingRuns } from '@goethe/core/engine'
+import { checkRunScheduled, isOfRemainingRuns } from '@goethe/core/internal'
 import type { Grant, Identity, Right } from '../identity.js'
 import type {
   BlockReader,
@@ -302,13 +303,17 @@ class AuthorizedLog implements ServedLog {
     this.#checkSelector('admin', checkSelector(topics))
     const report = options?.onWarning
     if (typeof report !== 'function') return this.#log.redact(topics, options)
+    // The log, or the leader of a cluster, names all journals. So this looks again for those that the caller may see.
+    let hasRuns = false
     const onWarning = (text: string): void => {
-      const journal = journalOfWarning(text)
-      const may = (right: Right): boolean =>
-        journal === undefined || allows(this.#grants, right, journal)
-      if (may('read') || may('admin')) report(text)
+      if (isOfRemainingRuns(text)) hasRuns = true
+      else report(text)
     }
-    return this.#log.redact(topics, { ...options, onWarning })
+    const result = await this.#log.redact(topics, { ...options, onWarning })
+    const mayName = (journal: string): boolean =>
+      allows(this.#grants, 'read', journal) || allows(this.#grants, 'admin', journal)
+    if (hasRuns) await warnOfRemainingRuns(this.#log, options, mayName)
+    return result
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {

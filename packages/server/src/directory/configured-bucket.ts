@@ -49,7 +49,7 @@ export function bucketOpener(
 
 /** Whether an opening has failed for good, because another writer has the bucket. */
 export function hasSuccessor(error: unknown): boolean {
-  if (isGoetheError(error, 'GOETHE_LOCKED')) return error.message.includes('writes to the bucket')
+  if (isGoetheError(error, 'GOETHE_LOCKED')) return error.details.isBucketTaken === true
   return isGoetheError(error, 'GOETHE_DIVERGED') || isGoetheError(error, 'GOETHE_FENCED')
 }
 

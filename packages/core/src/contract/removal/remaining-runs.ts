@@ -22,6 +22,7 @@ const sampleMax = 100
 export async function warnOfRemainingRuns(
   log: Pick<EventLogApi, 'read'>,
   { match, dryRun, onWarning }: RedactOptions,
+  mayName: (journal: string) => boolean = () => true,
 ): Promise<void> {
   const items = [match].flat().filter(({ tags = [] }) => tags.some((tag) => !journalTag.test(tag)))
   if (dryRun || items.length === 0 || isSilenced(code)) return
@@ -30,6 +31,7 @@ export async function warnOfRemainingRuns(
     if (!isGoetheError(error)) throw error
   })
   for (const journal of runs?.keys() ?? []) {
+    if (!mayName(journal)) continue
     warn(
       code,
       `The journal '${journal}' still has runs of workflows about the redacted tag, with their inputs and results. Call erase(tag) of these workflows, or run goethe redact '*' --tag TAG`,
@@ -38,9 +40,9 @@ export async function warnOfRemainingRuns(
   }
 }
 
-/** The journal that such a warning names; undefined for other warnings. */
-export function journalOfWarning(text: string): string | undefined {
-  return /^The journal '(.*)' still has runs/su.exec(text)?.[1]
+/** Only the code at its end identifies a warning, also one from a server of another version. */
+export function isOfRemainingRuns(warning: string): boolean {
+  return warning.endsWith(`[${code}]`)
 }
 
 /** The ids of the runs that have all tags of one of the items, by their journals. */

@@ -10,7 +10,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/error.proto.
  */
 export const file_goethe_v1_error: GenFile = /*@__PURE__*/
-  fileDesc("ChVnb2V0aGUvdjEvZXJyb3IucHJvdG8SCWdvZXRoZS52MSKOAwoFRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEg0KBXRvcGljGAMgASgJEhAKCGNvbnN1bWVyGAQgASgJEhQKB2xhc3RfaWQYBSABKAZIAIgBARIaCg1sYXN0X3NlcXVlbmNlGAYgASgESAGIAQESHgoRZXhwZWN0ZWRfc2VxdWVuY2UYByABKARIAogBARIbCg5yZXRyeV9kZWxheV9tcxgIIAEoBEgDiAEBEg4KBmxlYWRlchgJIAEoCRISCgpsZWFkZXJfdXJsGAogASgJEhUKCGZpcnN0X2lkGAsgASgGSASIAQESGwoOZmlyc3Rfc2VxdWVuY2UYDCABKARIBYgBARIXCg9pZGVtcG90ZW5jeV9rZXkYDSABKAlCCgoIX2xhc3RfaWRCEAoOX2xhc3Rfc2VxdWVuY2VCFAoSX2V4cGVjdGVkX3NlcXVlbmNlQhEKD19yZXRyeV9kZWxheV9tc0ILCglfZmlyc3RfaWRCEQoPX2ZpcnN0X3NlcXVlbmNlYgZwcm90bzM");
+  fileDesc("ChVnb2V0aGUvdjEvZXJyb3IucHJvdG8SCWdvZXRoZS52MSKqAwoFRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEg0KBXRvcGljGAMgASgJEhAKCGNvbnN1bWVyGAQgASgJEhQKB2xhc3RfaWQYBSABKAZIAIgBARIaCg1sYXN0X3NlcXVlbmNlGAYgASgESAGIAQESHgoRZXhwZWN0ZWRfc2VxdWVuY2UYByABKARIAogBARIbCg5yZXRyeV9kZWxheV9tcxgIIAEoBEgDiAEBEg4KBmxlYWRlchgJIAEoCRISCgpsZWFkZXJfdXJsGAogASgJEhUKCGZpcnN0X2lkGAsgASgGSASIAQESGwoOZmlyc3Rfc2VxdWVuY2UYDCABKARIBYgBARIXCg9pZGVtcG90ZW5jeV9rZXkYDSABKAkSGgoSbmVlZHNfbmV3ZXJfc2VydmVyGA4gASgIQgoKCF9sYXN0X2lkQhAKDl9sYXN0X3NlcXVlbmNlQhQKEl9leHBlY3RlZF9zZXF1ZW5jZUIRCg9fcmV0cnlfZGVsYXlfbXNCCwoJX2ZpcnN0X2lkQhEKD19maXJzdF9zZXF1ZW5jZWIGcHJvdG8z");
 
 /**
  * Why something failed, for programs.
@@ -106,6 +106,13 @@ export type Error = Message<"goethe.v1.Error"> & {
    * @generated from field: string idempotency_key = 13;
    */
   idempotencyKey: string;
+
+  /**
+   * GOETHE_INVALID_ARGUMENT: another member must be upgraded before it knows the call or the option.
+   *
+   * @generated from field: bool needs_newer_server = 14;
+   */
+  needsNewerServer: boolean;
 };
 
 /**
