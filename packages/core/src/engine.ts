@@ -5,6 +5,7 @@
 
 // The API and its errors
 export type * from './contract/api/api.js'
+export { shareEngineFacts } from './contract/api/engine-facts.js'
 export type * from './contract/api/append-api.js'
 export type * from './contract/api/consumer-api.js'
 export type * from './contract/api/cursor-api.js'

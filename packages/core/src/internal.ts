@@ -75,6 +75,7 @@ export {
   pglitePool,
 } from './contract/deprecated.js'
 export { emitWarning, isSilenced, warn, warnOnce, warningText } from './contract/warnings/warn.js'
+export { type EngineFacts, engineFactsOf } from './contract/api/engine-facts.js'
 export { underlyingLog } from './contract/decide/decision-warnings.js'
 export { warnOfWildcard, warnOfWildcardRetention } from './contract/read/wildcard-warning.js'
 export {

@@ -72,6 +72,7 @@ import {
   erasing,
   withJson,
   ConsumerShell,
+  shareEngineFacts,
   shareRetentions,
   warnOfRemainingRuns,
   warnOfWildcard,
@@ -133,6 +134,8 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
     this.#clock = this.#parts.context.clock
     this.#owner = { log: this, starts: new FutureStarts(this.#clock) }
     shareRetentions(this, this.#parts.retentions.known)
+    const { givenClock: clock = database.realClock, eventBytesMax } = options
+    shareEngineFacts({ engine: 'postgres', log: this, clock, eventBytesMax })
   }
 
   /** @internal */

@@ -1,6 +1,7 @@
 import type { StoredCall } from './append/append-queue.js'
+import type { PostgresPool } from './database/pool.js'
 import type { LogParts } from './log-parts.js'
-import { PostgresLog } from './postgres-log.js'
+import type { PostgresLog } from './postgres-log.js'
 import { RemoteWorkers } from './remote/remote-workers.js'
 
 /** The numbers in a server's status that change. */
@@ -19,8 +20,13 @@ export class ServerAccess {
   readonly #parts: LogParts
 
   constructor(log: PostgresLog) {
-    this.#parts = PostgresLog.partsOf(log)
+    // The log may come from another copy of this package, as that of `goethe/postgres` does.
+    this.#parts = (log.constructor as typeof PostgresLog).partsOf(log)
     this.workers = new RemoteWorkers(this.#parts.context, this.#parts.consumers)
+  }
+
+  get database(): { readonly pool: PostgresPool; readonly schema: string } {
+    return this.#parts.context.database
   }
 
   /** A random text that all servers of the log get, and no server of a copy; see tickets.sql. */
@@ -46,8 +52,10 @@ export class ServerAccess {
     }
   }
 
-  /** Tells one listener of each call in which this process has appended events. */
-  onStored(listener: (call: StoredCall) => void): void {
-    this.#parts.appends.onStored = listener
+  /** Tells of each call in which this process has appended events, until the returned function is called. */
+  onStored(listener: (call: StoredCall) => void): () => void {
+    const { onStored } = this.#parts.appends
+    onStored.add(listener)
+    return () => void onStored.delete(listener)
   }
 }

@@ -101,6 +101,7 @@ import { describeProjections } from './cursor/projection-list.js'
 import { DeclaredHolds } from '../contract/cursor/declared-holds.js'
 import { storeHold } from './cursor/store-hold.js'
 import { warnOfWildcard, warnOfWildcardRetention } from '../contract/read/wildcard-warning.js'
+import { shareEngineFacts } from '../contract/api/engine-facts.js'
 import { shareRetentions } from '../contract/removal/known-retentions.js'
 import { warnOfRemainingRuns } from '../contract/removal/remaining-runs.js'
 import type { Clock } from '../contract/clock.js'
@@ -146,6 +147,8 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       this.#owner.starts.close()
       this.#emitter.emit('close')
     })
+    const { clock, eventBytesMax } = options
+    shareEngineFacts({ engine: 'level', log: this, clock, eventBytesMax })
   }
 
   /**

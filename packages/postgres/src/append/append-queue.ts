@@ -55,7 +55,7 @@ export interface StoredCall {
 }
 
 export class AppendQueue {
-  onStored: ((call: StoredCall) => void) | undefined
+  readonly onStored: Set<(call: StoredCall) => void> = new Set()
   readonly #context: LogContext
   readonly #notifier: Notifier | undefined
   readonly #listeners: Listeners
@@ -164,11 +164,11 @@ export class AppendQueue {
       const result = resultOf(parts, outcomes[index]!, facts.durability)
       resolve(Array.isArray(result) ? result : rejectionAtCaller(result))
       if (!Array.isArray(result)) continue
-      if (this.onStored !== undefined) count(stored, parts, result)
+      if (this.onStored.size > 0) count(stored, parts, result)
       for (const [at, { topic, attributes }] of parts.entries())
         storedParts.push({ topic, attributes, lastId: result[at]!.lastId })
     }
-    if (stored.events > 0) this.onStored?.(stored)
+    if (stored.events > 0) for (const listener of this.onStored) listener(stored)
     watcher.noteAppended(storedParts)
     this.#notifier?.notify()
     if (dueInMs !== null) this.#listeners.onDue(dueInMs)

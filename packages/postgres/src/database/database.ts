@@ -59,6 +59,10 @@ export class Database {
     this.#givenClock = givenClock
   }
 
+  get pool(): OpenedPool['pool'] {
+    return this.#pool.pool
+  }
+
   /** The version of the schema at its last review. Another process may have upgraded it since. */
   get schemaVersion(): number {
     return this.#schemaVersion
