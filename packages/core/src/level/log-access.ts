@@ -99,6 +99,6 @@ export class LogAccess {
 export function incompleteImportError(): GoetheError {
   return new GoetheError(
     'GOETHE_IMPORT_INCOMPLETE',
-    'An import into this log is incomplete; call importFrom() with the same export again',
+    'An import into this log is incomplete; import the same export again',
   )
 }

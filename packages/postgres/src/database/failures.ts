@@ -30,7 +30,7 @@ const refusals: readonly [start: string, code: GoetheErrorCode, advice: string][
   [
     'GT010',
     'GOETHE_IMPORT_INCOMPLETE',
-    'Wait for its end, or call importFrom() with the same export again',
+    'Wait for its end, or import the same export again',
   ],
   ['GT011', 'GOETHE_NOT_EMPTY', 'Run one import at a time'],
   ['GT012', 'GOETHE_CORRUPT', 'Use a complete, intact backup'],

@@ -93,7 +93,7 @@ function busyError(reason: string): GoetheError {
   return new GoetheError(
     'GOETHE_NOT_EMPTY',
     reason === 'erasing'
-      ? 'A redaction or a deletion in this log has not ended; call waitForErasure(), and import again'
+      ? 'A redaction or a deletion in this log has not ended; wait for the erasure, and import again'
       : 'Another process has just written to this log; stop it, and import again',
   )
 }

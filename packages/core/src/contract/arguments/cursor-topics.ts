@@ -39,7 +39,7 @@ export function checkCursorTopics(topics: ReadTopics): CursorTopics {
     const name = listMark + [...selector.topics].sort().join(':')
     if (bytesOfText(name).length <= listNameBytesMax) return { name, selector }
     throw new ArgumentError(
-      `A consumer's list of topics must fit in ${listNameBytesMax} bytes; use { prefix }`,
+      `A consumer's list of topics must fit in ${listNameBytesMax} bytes; use a prefix`,
     )
   }
   const { prefix } = selector

@@ -23,6 +23,6 @@ export function checkHistory(options: HistoryOptions = {}): CheckedHistory {
 export function checkPoint(option: string, text: unknown): string {
   if (typeof text === 'string' && isPointText(text)) return text
   throw new ArgumentError(
-    `'${option}' must be the 'point' that history() or an export has returned; got ${describeValue(text)}`,
+    `'${option}' must be the 'point' of the log's history or of an export; got ${describeValue(text)}`,
   )
 }

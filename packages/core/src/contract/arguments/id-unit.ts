@@ -18,6 +18,6 @@ export function unitMistake(id: bigint | undefined): ArgumentError | undefined {
   })
   if (unit === undefined) return undefined
   return new ArgumentError(
-    `A bigint must be an id in UNIX nanoseconds, but ${id} looks like ${unit[0]}; pass a time as a Date`,
+    `An id or a time must be in UNIX nanoseconds, but ${id} looks like ${unit[0]}; multiply it by ${1_000_000_000n / unit[1]}`,
   )
 }

@@ -34,7 +34,7 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
   if (isDate(position)) return { type: 'id', id: checkTime(position) }
   if (typeof position === 'number') {
     if (!singleTopic)
-      throw new ArgumentError('A sequence needs a single topic; for several, use an id or a Date')
+      throw new ArgumentError('A sequence needs a single topic; for several, use an id or a time')
     if (!Number.isSafeInteger(position) || position < 0) {
       throw new ArgumentError(
         `A sequence must be a whole number (ids are bigint, times are Date); got ${position}`,
@@ -49,7 +49,7 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
     }
     if (keys.length === 1 && 'cursor' in position) {
       if (!singleTopic)
-        throw new ArgumentError('{ cursor } needs a single topic; for several, use an id or a Date')
+        throw new ArgumentError('{ cursor } needs a single topic; for several, use an id or a time')
       nameBytes('consumer', position.cursor)
       return { type: 'cursor', consumer: position.cursor }
     }

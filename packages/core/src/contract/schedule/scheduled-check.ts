@@ -39,6 +39,6 @@ export function checkRunScheduled(topic: string, position: string): string {
   const name = isWaitingPosition(position) ? nameOfPosition(position) : ''
   if (name.startsWith(`${topic}:`)) return partsOfName(name).key
   throw new ArgumentError(
-    `The position must come from scheduled(), for a scheduled event of topic '${topic}'; got ${describeValue(position)}`,
+    `The position must come from the list of the scheduled events of topic '${topic}'; got ${describeValue(position)}`,
   )
 }

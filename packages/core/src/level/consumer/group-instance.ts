@@ -152,7 +152,7 @@ export function expiredError({ event }: Lease, consumer: string): GoetheError {
     'GOETHE_DELIVERY_EXPIRED',
     `The delivery of sequence ${event.sequence} of topic '${event.topic}' to consumer ` +
       `'${consumer}' has ended: it was returned, it timed out, a seek moved its consumer, ` +
-      'or its worker was closed. For slow work, call extend() or raise ackTimeoutMs',
+      'or its worker was closed. For slow work, extend the delivery or raise ackTimeoutMs',
     { details: { topic: event.topic, consumer } },
   )
 }
