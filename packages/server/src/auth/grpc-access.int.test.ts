@@ -57,6 +57,7 @@ const questions: Record<string, ReturnType<typeof needs>> = {
       follow: true,
     }),
   ]),
+  readEvents: needs('read', (topic) => questions['read']!.about(topic)),
   runScheduled: needs('append', (topic) => [
     create(m.RunScheduledRequestSchema, { topic, position: `${'0'.repeat(30)}:${topic}:k` }),
   ]),

@@ -31,7 +31,7 @@ import { legacyService } from './legacy-service.js'
 import { messageAdmission } from './message-admission.js'
 import { lazyDefinition, methodDefinition } from './method-definition.js'
 import type { ReceivedMessage } from './received-message.js'
-import { read } from './read-service.js'
+import { read, readEvents } from './read-service.js'
 import { readPages } from './page-service.js'
 import { addReflectionService } from './reflection-service.js'
 import { workersOf } from '../consume/worker-registry.js'
@@ -185,8 +185,9 @@ function eventLogService(context: ServerContext, consumers: StreamedConsumers): 
   unary(methods.status, status)
   unary(methods.purgeBucket, purge)
   stream(methods.appendStream, appendStream)
-  // Read takes one message, but the caller can end the request later to stop reading; see `read`.
+  // Read takes one message, but the caller can end the request later to stop reading; see `serveRead`.
   stream({ ...methods.read, requestStream: true }, read)
+  stream({ ...methods.readEvents, requestStream: true }, readEvents)
   stream(methods.readPages, readPages)
   // These calls do one task and end by themselves. If they ended when the caller's credentials
   // expire, the caller would have to start again.

@@ -1,11 +1,12 @@
-/** Read: streams the stored blocks of a range. */
-import type { ServerDuplexStream } from '@grpc/grpc-js'
+/** Read streams the stored blocks of a range, and ReadEvents its single events. */
+import type { Metadata, ServerDuplexStream } from '@grpc/grpc-js'
 import { GoetheError, type Position, type ReadOptions } from '@goethe/core'
 import type { BlockRange } from '@goethe/core/contract'
 import {
   type ReadMessage,
   consistencyFromMessage,
   endingReadsHeader,
+  eventToMessage,
   messages,
   notEmpty,
   positionFromMessage,
@@ -17,7 +18,8 @@ import { startHeartbeats } from './heartbeats.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
 import { sentRanges } from './sent-ranges.js'
-import { continuityOf } from '../store/read-continuity.js'
+import { type Continuity, continuityOf } from '../store/read-continuity.js'
+import type { BlockReader } from '../store/served-log.js'
 
 /**
  * Stored blocks are sent in messages of about this size. Smaller messages cost more time, and
@@ -25,13 +27,34 @@ import { continuityOf } from '../store/read-continuity.js'
  */
 const messageBytes = 256 * 1024
 
-type ReadStream = ServerDuplexStream<messages.ReadRequest, ReadMessage>
+type ReadStream = ServerDuplexStream<messages.ReadRequest, ReadMessage | messages.Event>
+
+/** A read that has passed the checks of rights and limits. */
+interface OpenRead {
+  readonly request: messages.ReadRequest
+  readonly reader: BlockReader
+  readonly beganAfter: bigint | undefined
+  readonly continuity: Continuity | undefined
+  /** Send them at once, because the first event may take long: the client learns that its read has begun. */
+  readonly headers: Metadata
+}
+
+/** Sends the events as fast as the caller reads them. */
+type Send = (call: StreamCall, stream: ReadStream, read: OpenRead) => Promise<void>
+
+export function read(call: StreamCall, stream: ReadStream): Promise<void> {
+  return serveRead(call, stream, sendBlocks)
+}
+
+export function readEvents(call: StreamCall, stream: ReadStream): Promise<void> {
+  return serveRead(call, stream, sendEvents)
+}
 
 /**
  * Answers the one request of a read. A client that sends `endingReadsHeader` ends its request to
  * stop the read. Other clients end their request as soon as it is complete.
  */
-export async function read(call: StreamCall, stream: ReadStream): Promise<void> {
+async function serveRead(call: StreamCall, stream: ReadStream, send: Send): Promise<void> {
   const requests = incoming<messages.ReadRequest>(stream, call.signal, admitWhileOpen(call, stream))
   const first = await requests.next()
   if (first.done === true) throw oneMessage()
@@ -47,7 +70,9 @@ export async function read(call: StreamCall, stream: ReadStream): Promise<void> 
   )
   const signal = AbortSignal.any([call.signal, leaving.signal])
   try {
-    await answerRead({ ...call, signal }, stream, first.value, (error) => leaving.abort(error))
+    await answerRead({ ...call, signal }, stream, first.value, send, (error) =>
+      leaving.abort(error),
+    )
   } catch (error) {
     if (call.signal.aborted || !leaving.signal.aborted) throw error
     if (leaving.signal.reason instanceof GoetheError) throw leaving.signal.reason
@@ -61,16 +86,16 @@ function oneMessage(): GoetheError {
   )
 }
 
-/** Sends the events in blocks, mostly as they are stored, as fast as the caller reads them. */
 async function answerRead(
-  { log, context, signal }: StreamCall,
+  call: StreamCall,
   stream: ReadStream,
   request: messages.ReadRequest,
+  send: Send,
   fail: (error: GoetheError) => void,
 ): Promise<void> {
+  const { log, context, signal } = call
   const topics = notEmpty(readTopicsFromMessage(request.topics), 'Which topics to read')
   const { follow, point } = request
-  const { clock, config } = context
   const from = positionFromMessage(request.from)
   const options = readOptions(request, from, signal)
   let reader = log.read(topics, options)
@@ -90,12 +115,31 @@ async function answerRead(
   const endTail = follow ? tailOf(context, topics) : undefined
   const headers = streamHeaders(context)
   headers.set(endingReadsHeader, '1')
-  const heartbeat = { clock, intervalMs: config.keepalive.timeMs, message: { ranges: [] } }
-  const heartbeats = follow ? startHeartbeats(stream, headers, heartbeat) : undefined
   const stopWatch = continuity?.watch(fail)
   try {
-    // Sent at once, because the first event may take long: the client learns that its read has
-    // begun.
+    await send(call, stream, { request, reader, beganAfter, continuity, headers })
+    await continuity?.check()
+  } finally {
+    stopWatch?.()
+    endTail?.()
+  }
+}
+
+const sendEvents: Send = async ({ context, signal }, stream, { reader, headers }) => {
+  stream.sendMetadata(headers)
+  for await (const event of reader) {
+    context.metrics.read('grpc', 1, event.payload.length)
+    await write(stream, eventToMessage(event), signal)
+  }
+}
+
+/** Sends the blocks mostly as they are stored. */
+const sendBlocks: Send = async ({ context, signal }, stream, open) => {
+  const { request, reader, beganAfter, continuity, headers } = open
+  const { clock, config } = context
+  const heartbeat = { clock, intervalMs: config.keepalive.timeMs, message: { ranges: [] } }
+  const heartbeats = request.follow ? startHeartbeats(stream, headers, heartbeat) : undefined
+  try {
     stream.sendMetadata(headers)
     if (beganAfter !== undefined) await write(stream, { ranges: [], beganAfter }, signal)
     for await (const ranges of reader.blocks()) {
@@ -107,11 +151,8 @@ async function answerRead(
         await write(stream, { ranges: part, beganAfter: undefined, point: reached }, signal)
       }
     }
-    await continuity?.check()
   } finally {
-    stopWatch?.()
     heartbeats?.stop()
-    endTail?.()
   }
 }
 

@@ -159,6 +159,8 @@ export const PositionSchema: GenMessage<Position> = /*@__PURE__*/
   messageDesc(file_goethe_v1_read, 3);
 
 /**
+ * The request of Read and of ReadEvents. ReadEvents needs none of the fields after `match`.
+ *
  * @generated from message goethe.v1.ReadRequest
  */
 export type ReadRequest = Message<"goethe.v1.ReadRequest"> & {
