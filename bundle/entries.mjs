@@ -5,6 +5,7 @@ export const forNode = {
   index: 'index.ts',
   core: 'core.ts',
   client: '../packages/client/src/index.ts',
+  server: 'server.ts',
 }
 
 /** What a program can use beside a log. These run everywhere. */

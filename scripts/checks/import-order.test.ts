@@ -15,7 +15,7 @@ function importsOf(pattern: RegExp): Import[] {
 }
 
 test('imports between packages, folders and files point one way', () => {
-  expect(imports).toContainEqual(['server/src/goethe', 'server/src/server-context'])
+  expect(imports).toContainEqual(['server/src/goethe', 'server/src/identity'])
   expect(imports).toContainEqual(['server/src/goethe', 'core'])
   expect(circlesOf(imports)).toEqual([])
 })
@@ -32,7 +32,12 @@ test('the engine in PostgreSQL imports no other package or entry point than core
 
 test("outside their folders, the server's stores are known only where it is put together", () => {
   const store = /^(server\/src\/(directory|cluster|postgres)\/|(store|cluster|postgres)(\/|$))/
-  const entries = ['server/src/index', 'server/src/store', 'server/src/configured-store']
+  const entries = [
+    'server/src/index',
+    'server/src/store',
+    'server/src/configured-store',
+    'server/src/given-log',
+  ]
   const others = importsOf(/^server\/src\//).filter(
     ([from]) => !store.test(from) && !entries.includes(from),
   )

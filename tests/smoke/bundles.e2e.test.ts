@@ -63,6 +63,7 @@ test.each([
   ['goethe', heavyParts],
   ['goethe/core', []],
   ['goethe/client', []],
+  ['goethe/server', []],
 ])('of LevelDB and the server, %s has %j', async (entry, expected) => {
   const code = await bundle(`export * from '${entry}'`, { platform: 'node', external: native })
   expect(heavyParts.filter((part) => code.includes(part))).toEqual(expected)

@@ -21,7 +21,10 @@ const store = [
 ]
 
 /** The packages of each entry point, and a limit in kB that leaves about a fifth for growth. */
-const expected: Record<keyof typeof entries, [packages: string[], kilobytesMax: number]> = {
+const expected: Record<
+  Exclude<keyof typeof entries, 'server'>,
+  [packages: string[], kilobytesMax: number]
+> = {
   // This loads only the server's configuration, and the cluster's code for repairs.
   index: [[...core, ...client, ...store, '@goethe/cluster', '@goethe/server'], 2600],
   core: [core, 1300],
@@ -63,6 +66,21 @@ test('a server for a directory loads no other store', async () => {
     await server.stop()`)
   expect(packages).toEqual(expect.arrayContaining(['@grpc/grpc-js', 'fastify', 'zod']))
   const others = /packages\/(bucket|postgres|cluster\/src\/(replica|serving))\/|node_modules\/pg\//
+  expect(sources.filter((path) => others.test(path))).toEqual([])
+})
+
+test('a handler loads no gRPC and no store', async () => {
+  const urlOf = (path: string): string => JSON.stringify(pathToFileURL(join(root, path)))
+  const { packages, sources } = await loadedBy(
+    '--input-type=module',
+    '--eval',
+    `import { EventLog } from ${urlOf('bundle/dist/core.js')}
+     import { createHandler } from ${urlOf('bundle/dist/server.js')}
+     import { MemoryLevel } from ${urlOf('examples/recipes/node_modules/memory-level/index.js')}
+     await createHandler(await EventLog.open(new MemoryLevel()), { authorize: () => true })`,
+  )
+  expect(packages).toContain('fastify')
+  const others = /packages\/(store|bucket|postgres|cluster|server\/src\/grpc)\/|@grpc/
   expect(sources.filter((path) => others.test(path))).toEqual([])
 })
 

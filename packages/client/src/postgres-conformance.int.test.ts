@@ -15,10 +15,11 @@ import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
 import { defaultConfig } from '../../server/src/config/read-config.js'
-import { startParts } from '../../server/src/goethe.js'
 import { startGrpc } from '../../server/src/grpc/grpc-server.js'
 import { startHttp } from '../../server/src/http/http-server.js'
 import { createLogger } from '../../server/src/observe/log-writer.js'
+import { openPostgresStore } from '../../server/src/postgres/open-postgres-store.js'
+import { type PartDependencies, startParts } from '../../server/src/server-parts.js'
 import { StepStack } from '../../server/src/step-stack.js'
 import { grpcProxy, httpProxy } from '../../server/tests-support/alternating-proxy.js'
 import { ReusedListeners } from '../../server/tests-support/reused-listeners.js'
@@ -82,12 +83,16 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
       grpcPort: 0,
       httpPort: 0,
     })
-    const dependencies = {
+    const dependencies: PartDependencies = {
       clock: clock ?? systemClock(),
       logger,
-      // A new connection would compile the functions of the schema again.
-      postgresPool: database.pool,
-      postgresOptions: { clock, retentionIntervalMs },
+      openStore: (parts) =>
+        openPostgresStore({
+          ...parts,
+          // A new connection would compile the functions of the schema again.
+          postgresPool: database.pool,
+          postgresOptions: { clock, retentionIntervalMs },
+        }),
     }
     const steps = new StepStack(logger)
     const ports: number[] = []

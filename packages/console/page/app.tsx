@@ -46,7 +46,11 @@ export function App(): JSX.Element {
     else void findJournals()
   }, [user, place])
   const hasWorkflows = Boolean(journals.use()?.length) || place === 'workflows'
-  const hidden = [isInPostgres.use() ? 'cluster' : 'database', !hasWorkflows && 'workflows']
+  const hidden = [
+    isInPostgres.use() ? 'cluster' : 'database',
+    user?.isMounted && 'cluster',
+    !hasWorkflows && 'workflows',
+  ]
   const shown = places.filter(({ name }) => !hidden.includes(name))
   return (
     <>

@@ -32,7 +32,7 @@ const stateKeptNs = 10n * 60n * 1_000_000_000n
 
 export class StreamCleaner {
   readonly #options: StreamCleanerOptions
-  #cancel = (): void => undefined
+  #cancel: (() => void) | undefined
   #isStopped = false
   /** The state topic after which the next step begins. */
   #after: string | undefined
@@ -41,23 +41,29 @@ export class StreamCleaner {
     this.#options = options
   }
 
+  async findsStreams(): Promise<boolean> {
+    return (await this.#options.log.topics({ prefix: statePrefix, limit: 1 })).length > 0
+  }
+
+  /** Idempotent. */
   start(): void {
-    if (this.#isStopped) return
-    this.#cancel = this.#options.clock.setTimer(() => {
-      void this.#step().finally(() => {
-        this.start()
-      })
-    }, stepMs)
+    if (this.#cancel === undefined) this.#plan()
   }
 
   stop(): void {
     this.#isStopped = true
-    this.#cancel()
+    this.#cancel?.()
   }
 
   /** Removes what is left of these streams, if this server can. Otherwise a later step does it. */
   clean(topics: readonly string[]): Promise<void> {
     return this.#visit(topics.flatMap((topic) => [stateTopicOf(topic), writersTopicOf(topic)]))
+  }
+
+  #plan(): void {
+    if (this.#isStopped) return
+    const step = (): void => void this.#step().finally(() => this.#plan())
+    this.#cancel = this.#options.clock.setTimer(step, stepMs, 'background')
   }
 
   /** Looks after some of the server's own topics. */

@@ -4,8 +4,8 @@ import type { PolledWorkers, WorkerStream } from './served-workers.js'
 
 /** The database of a server, as its services see it. Other servers change the log at any time. */
 export interface ServedDatabase {
-  /** All servers of the log have the same one. */
-  readonly secret: string
+  /** All servers of the log have the same one. A mounted handler has none, because it takes no tickets. */
+  readonly secret: string | undefined
   /** The database keeps the workers, so that they can change servers. */
   readonly polledWorkers: PolledWorkers
   /** Resolves when the program has left, and rejects if the stream has ended in another way. */

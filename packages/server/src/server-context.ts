@@ -1,3 +1,4 @@
+import type { IncomingMessage } from 'node:http'
 import type { Clock, GoetheError, LogBucket } from '@goethe/core'
 import type { Admission } from './limits/admission.js'
 import type { RunningCalls } from './auth/running-calls.js'
@@ -43,8 +44,19 @@ export interface ServerContext {
   bucket?(): LogBucket | undefined
   /** The harmful settings that the bucket had when the server started. */
   readonly bucketWarnings?: readonly string[] | undefined
+  /** Set if the application's own HTTP server passes the requests on. */
+  readonly mount?: Mount | undefined
   /** Fires when the server starts to stop: streams end, and new requests are refused. */
   readonly stopping: AbortSignal
+}
+
+/** Tells what the application has made of a request. The routes get only requests that it has admitted. */
+export type Mount = (request: IncomingMessage) => MountedRequest
+
+export interface MountedRequest {
+  readonly identity: Identity
+  /** What a body parser of the application has left, if one has run. */
+  readonly body: unknown
 }
 
 /** A service that listens on a port. */

@@ -2,11 +2,12 @@
 import type { Socket } from 'node:net'
 import { type Clock, type EventLog, GoetheError } from '@goethe/core'
 import { defaultConfig } from './config/read-config.js'
-import { startParts } from './goethe.js'
+import { openConfiguredStore } from './configured-store.js'
 import { createGrpc } from './grpc/grpc-server.js'
 import { createApp } from './http/http-server.js'
 import { type Identify, serverItself } from './identity.js'
 import { createLogger } from './observe/log-writer.js'
+import { type PartDependencies, startParts } from './server-parts.js'
 import { StepStack } from './step-stack.js'
 
 export interface SocketServerOptions {
@@ -50,7 +51,12 @@ export async function serveSockets(
     const message = 'Only processes that can write the directory of the log may use it'
     throw new GoetheError('GOETHE_UNAUTHENTICATED', message)
   }
-  const dependencies = { clock, logger, identify, openLog: async () => log }
+  const dependencies: PartDependencies = {
+    clock,
+    logger,
+    identify,
+    openStore: (parts) => openConfiguredStore({ ...parts, openLog: async () => log }),
+  }
   const { context, listeners } = await startParts(config, dependencies, steps)
   const grpc = createGrpc(context)
   // Only the console needs the routes, and they take a while to set up.

@@ -12,6 +12,20 @@ export class StepStack {
     this.#logger = logger
   }
 
+  /** Runs a start, and reverts its steps if it fails. */
+  static async run<Result>(
+    logger: Logger,
+    start: (steps: StepStack) => Promise<Result>,
+  ): Promise<Result> {
+    const steps = new StepStack(logger)
+    try {
+      return await start(steps)
+    } catch (error) {
+      await steps.undo(0)
+      throw error
+    }
+  }
+
   done(name: string, undo: Undo): void {
     this.#steps.push({ name, undo })
   }

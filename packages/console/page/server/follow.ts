@@ -1,5 +1,5 @@
-import type { StoredEvent } from './answers.js'
-import { ServerError, request } from './request.js'
+import type { LogStatus, StoredEvent } from './answers.js'
+import { ServerError, call, request } from './request.js'
 
 const retryMs = 1000
 
@@ -10,9 +10,11 @@ export async function follow(
   onProblem: (problem: string | undefined) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  let from = 'end'
+  let from: string | undefined
   while (!signal.aborted) {
     try {
+      // After a reconnection, 'end' would skip the events that have come meanwhile.
+      from ??= `after:${(await call<LogStatus>('v1/status', { signal })).lastId}`
       for await (const events of eventsOf(path(from), signal)) {
         onProblem(undefined)
         const last = events.at(-1)
@@ -43,11 +45,15 @@ async function* eventsOf(path: string, signal: AbortSignal): AsyncGenerator<Stor
     const items = lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Line)
     const problem = items.find((item) => 'problem' in item)
     yield items.filter((item) => !('problem' in item)) as StoredEvent[]
-    if (problem !== undefined) throw new ServerError((problem as Problem).problem.message, '')
+    if (problem === undefined) continue
+    const { message, code } = (problem as Problem).problem
+    // The server only wants to identify the user again.
+    if (code === 'GOETHE_CANCELLED') return
+    throw new ServerError(message, code)
   }
 }
 
 interface Problem {
-  readonly problem: { readonly message: string }
+  readonly problem: { readonly message: string; readonly code: string }
 }
 type Line = StoredEvent | Problem

@@ -40,6 +40,8 @@ export async function request(path: string, options: RequestOptions = {}): Promi
     if (signal?.aborted === true) throw error
     throw new ServerError('The server does not answer', 'GOETHE_UNAVAILABLE')
   })
+  // The API never redirects, but the login in front of it may.
+  if (response.redirected) throw new ServerError('Your session has ended; reload the page', '')
   if (response.ok) return response
   const problem = (await response.json().catch(() => ({}))) as { message?: string; code?: string }
   const { message = `The server answered with status ${response.status}`, code = '' } = problem

@@ -6,6 +6,8 @@ export type Right = 'read' | 'append' | 'consume' | 'admin'
 export interface Caller {
   readonly name: string
   readonly grants: readonly { readonly topics: string; readonly rights: readonly Right[] }[]
+  /** True if the login of an application identifies the user, and no token does. */
+  readonly isMounted?: boolean
 }
 
 export const caller = new Store<Caller | undefined>(undefined)

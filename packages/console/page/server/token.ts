@@ -1,5 +1,6 @@
 /** The access token of the user. The browser forgets it when the tab closes. */
 import { Store } from '../store.js'
+import { caller } from './rights.js'
 
 const key = 'goethe-token'
 
@@ -16,7 +17,7 @@ class Token extends Store<string | undefined> {
 
   /** Call this when the server does not accept the token. */
   reject(): void {
-    if (!this.isWanted.value) this.isWanted.set(true)
+    if (!this.isWanted.value && caller.value?.isMounted !== true) this.isWanted.set(true)
   }
 }
 

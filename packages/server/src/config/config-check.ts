@@ -87,7 +87,7 @@ function portProblems({ grpc, http }: Config): string[] {
 }
 
 /** Room for the rest of a message with an event: its topic, positions and tags. */
-const framingBytes = 1024
+export const framingBytes = 1024
 
 function sizeProblems({ eventBytesMax, limits }: Config): string[] {
   const problems: string[] = []

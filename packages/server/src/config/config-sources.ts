@@ -14,6 +14,8 @@ export interface ConfigSources {
   env?: Readonly<Record<string, string | undefined>> | undefined
   /** A file in YAML or JSON. */
   file?: { path: string; text: string } | undefined
+  /** An object with the structure of such a file. It takes priority only over the file. */
+  settings?: object | undefined
   /** Variables with the prefix GOETHE_ that belong to other programs, such as a client. */
   otherEnv?: readonly string[] | undefined
 }
@@ -34,6 +36,7 @@ export function rawValues(sources: ConfigSources): {
   // Later ones win.
   const values = new Map([
     ...fileValues(table, sources.file, problems),
+    ...objectValues(table, sources.settings ?? {}, () => 'the settings', problems),
     ...envValues(table, sources.env ?? {}, sources.otherEnv ?? [], problems),
     ...flagValues(table, sources.flags ?? {}, problems),
   ])
@@ -125,16 +128,26 @@ function fileValues(
     )
     return []
   }
-  const found: Found = []
   const lineOf = (path: readonly string[]): string => {
     const range = (document.getIn(path, true) as { range?: [number] } | undefined)?.range
     return range === undefined ? file.path : `${file.path}:${lines.linePos(range[0]).line}`
   }
+  return objectValues(table, document.toJS() as object, lineOf, problems)
+}
+
+function objectValues(
+  table: readonly Setting[],
+  root: object,
+  placeOf: (path: readonly string[]) => string,
+  problems: string[],
+): Found {
+  const found: Found = []
   const walk = (object: object, path: readonly string[]): void => {
     for (const [name, value] of Object.entries(object)) {
+      if (value === undefined) continue
       const here = [...path, name]
       const key = here.join('.')
-      const place = lineOf(here)
+      const place = placeOf(here)
       if (table.some((one) => one.key === key)) {
         // Ignores a key without a value, as in a file whose values are commented out.
         if (value !== null) found.push([key, { value, source: `'${key}' in ${place}` }])
@@ -157,7 +170,7 @@ function fileValues(
       }
     }
   }
-  walk(document.toJS() as object, [])
+  walk(root, [])
   return found
 }
 

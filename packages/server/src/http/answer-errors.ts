@@ -30,11 +30,14 @@ export function answerErrors(app: FastifyInstance, context: ServerContext): void
       void reply.header('connection', 'close')
     return reply.code(status).headers(headers).send(`${body}\n`)
   })
+  const hint = context.mount
+    ? ". If the handler is mounted under a path, its 'basePath' must name that"
+    : ''
   app.setNotFoundHandler((request, reply) => {
     const { status, code, headers, body } = problemOf(
       new GoetheError(
         'GOETHE_INVALID_ARGUMENT',
-        `There is no ${request.method} ${request.url.slice(0, 200)}; /openapi.json lists all paths`,
+        `There is no ${request.method} ${request.url.slice(0, 200)}; /openapi.json lists all paths${hint}`,
       ),
       404,
     )

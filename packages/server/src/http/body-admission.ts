@@ -53,7 +53,7 @@ export function admitBodies(app: FastifyInstance, context: ServerContext): void 
         done(null, payload.pipe(countedBody(request, reply, context)))
         return
       }
-      call.releaseAtEnd(admission.bytes(raw.readableLength, caller))
+      call.releaseAtEnd(admission.bytes(declared || raw.readableLength, caller))
       done()
     } catch (error) {
       done(error as Error)

@@ -129,6 +129,7 @@ export async function identityOf(
   request: FastifyRequest,
   context: ServerContext,
 ): Promise<Identity> {
+  if (context.mount !== undefined) return context.mount(request.raw).identity
   const { ticket } = request.query as { ticket?: unknown }
   const isAccepted = request.routeOptions.config.acceptsTicket === true
   if (isAccepted && typeof ticket === 'string') return context.tickets.identify(ticket)

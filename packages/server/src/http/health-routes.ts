@@ -50,6 +50,7 @@ export function healthRoutes(app: FastifyInstance, context: ServerContext): void
   app.get('/livez', hide, (_request, reply) => sendJson(reply, '{"alive":true}'))
   app.get('/readyz', hide, async (request, reply) => {
     const identity = await knownOf(request, context)
+    if (context.mount) await context.database?.refresh()
     const readiness = readinessOf(context, identity)
     const store = context.storeState().type
     void reply.code(readiness.ready ? 200 : 503).header('cache-control', 'no-store')
@@ -69,6 +70,7 @@ export async function metricsRoute(app: FastifyInstance, context: ServerContext)
   app.get('/metrics', hide, async (request, reply) => {
     const { registry } = context.metrics
     const identity = request.call.identity ?? (await knownOf(request, context))
+    if (context.mount) await context.database?.refresh()
     const totals = await registry.metrics()
     const work = await workMetrics(await workList.get(), (topics) =>
       seesWork(identity?.grants ?? [], topics),

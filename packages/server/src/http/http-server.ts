@@ -29,6 +29,8 @@ import { healthRoutes, metricsRoute } from './health-routes.js'
 import { checkHosts } from './host.js'
 import { checkOrigins } from './origin.js'
 import { buildLazyValidator } from './lazy-validation.js'
+import { restoreBodies } from './mounted/parsed-bodies.js'
+import { guardAnswers, refuseOtherSites } from './mounted/shared-origin.js'
 import { readRoutes } from './read-routes.js'
 import { seekRoutes } from './seek-routes.js'
 import { repeatParameters } from './repeated-parameters.js'
@@ -94,7 +96,7 @@ export async function createApp(
   context: ServerContext,
   tls: ServedTls | undefined,
 ): Promise<FastifyInstance> {
-  const { config } = context
+  const { config, mount } = context
   const app = fastify(serverOptions(config, tls)) as unknown as FastifyInstance
   renewCertificate(app, tls)
   hintShortKeepAlive(app.server)
@@ -106,18 +108,23 @@ export async function createApp(
   discardUnreadBodies(app, context)
   trackCalls(app, context)
   refuseManyFields(app)
+  if (mount) restoreBodies(app, mount)
   await app.register(swagger, openapi)
   healthRoutes(app, context)
   if (config.http.console) await app.register((page) => consoleRoutes(page, context))
   await app.register(async (monitoring) => {
     checkHosts(monitoring, context)
+    if (mount) refuseOtherSites(monitoring)
     await monitoring.register((metrics) => metricsRoute(metrics, context))
     await monitoring.register((cluster) => clusterRoute(cluster, context))
   })
   await app.register(
     async (api) => {
       checkHosts(api, context)
-      checkOrigins(api, context)
+      if (mount) {
+        refuseOtherSites(api)
+        guardAnswers(api)
+      } else checkOrigins(api, context)
       refuseWhileStopping(api, context)
       identifyCallers(api, context)
       admitBodies(api, context)
@@ -133,7 +140,7 @@ export async function createApp(
       projectionRoutes(api)
       statusRoutes(api, context)
       databaseRoute(api, context)
-      callerRoute(api)
+      callerRoute(api, context)
       ticketRoute(api, context)
       handOverRoute(api, context)
       await api.register(async (raw) => {
@@ -151,9 +158,17 @@ export async function createApp(
     },
     { prefix: '/v1' },
   )
-  app.get('/openapi.json', { schema: { hide: true } }, () => app.swagger())
+  app.get('/openapi.json', { schema: { hide: true } }, () => ({
+    ...app.swagger(),
+    ...(mount && { servers: [{ url: '.' }] }),
+  }))
   await app.ready()
   return app
+}
+
+/** Streams have heartbeats, so they are never quiet for this long. A client that does not read them is disconnected. */
+export function silenceMsMax({ keepalive }: Pick<Config, 'keepalive'>): number {
+  return Math.max(keepalive.idleMs, keepalive.timeMs + keepalive.timeoutMs)
 }
 
 function serverOptions(
@@ -171,9 +186,7 @@ function serverOptions(
   const options = {
     bodyLimit: limits.messageBytesMax,
     routerOptions: { maxParamLength: paramLengthMax },
-    // Streams have heartbeats, so they are never quiet for this long. A client that does not read
-    // them is disconnected.
-    connectionTimeout: Math.max(keepalive.idleMs, keepalive.timeMs + keepalive.timeoutMs),
+    connectionTimeout: silenceMsMax({ keepalive }),
     keepAliveTimeout: keepalive.idleMs,
     forceCloseConnections: 'idle',
     return503OnClosing: false,

@@ -55,7 +55,7 @@ function allow({ headers }: FastifyRequest, reply: FastifyReply, origin: string)
  * An HTTPS page may belong to this site even if the request has arrived over plain HTTP, because a
  * proxy may decrypt TLS.
  */
-function isSameOrigin({ protocol, host }: FastifyRequest, origin: string): boolean {
+export function isSameOrigin({ protocol, host }: FastifyRequest, origin: string): boolean {
   return origin === `${protocol}://${host}` || origin === `https://${host}`
 }
 

@@ -24,7 +24,7 @@ const body = object({
 })
 
 /** Gives a program a ticket for a web page, which then reads without a token. */
-export function ticketRoute(app: FastifyInstance, { clock, tickets }: ServerContext): void {
+export function ticketRoute(app: FastifyInstance, { clock, tickets, mount }: ServerContext): void {
   app.post<{ Body: { topic?: string; prefix?: string; lifetimeMs: number } }>(
     '/tickets',
     {
@@ -45,6 +45,10 @@ export function ticketRoute(app: FastifyInstance, { clock, tickets }: ServerCont
       },
     },
     (request, reply) => {
+      if (mount !== undefined) {
+        const message = 'This log takes no tickets, because its application authorizes each request'
+        throw new GoetheError('GOETHE_INVALID_ARGUMENT', message)
+      }
       const { name, grants, expiresAtMs = Infinity } = request.call.identity!
       const selector = checkSelector(selectorOf(request.body))
       const topics = selector.type === 'topic' ? selector.topic : `${selector.prefix}*`

@@ -1,4 +1,4 @@
-/** Checks the database at intervals, and tells what the server can do with it. */
+/** Checks the database, and tells what the server can do with it. */
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
 import type { DatabaseState, LogState } from '@goethe/postgres'
 import type { Logger } from '../observe/log-writer.js'
@@ -16,8 +16,6 @@ interface DatabaseWatchOptions {
   readonly clock: Clock
   readonly logger: Logger
   inspect(): Promise<Inspected>
-  /** Called after each check that the database has answered. */
-  onAnswer(): void
 }
 
 type WatchedState = Exclude<StoreState, { type: 'closed' }>
@@ -30,13 +28,13 @@ export class DatabaseWatch {
   readonly #options: DatabaseWatchOptions
   readonly #onFailure = new Set<() => void>()
   #stopTimer: (() => void) | undefined
+  #checking: Promise<void> | undefined
   #isStopped = false
 
   constructor(first: Inspected, options: DatabaseWatchOptions) {
     this.last = first
     this.state = stateOf(first)
     this.#options = options
-    this.#plan()
   }
 
   /** The log would retry a write for a long time. A refusal lets the client try another server. */
@@ -62,13 +60,24 @@ export class DatabaseWatch {
     this.#stopTimer?.()
   }
 
-  #plan(): void {
-    const check = (): void => void this.#check()
-    this.#stopTimer = this.#options.clock.setTimer(check, checkIntervalMs, 'background')
+  /** Checks at intervals, and calls `onAnswer` after each check that the database has answered. */
+  repeat(onAnswer: () => void): void {
+    const next = async (): Promise<void> => {
+      await this.check()
+      if (this.#isStopped) return
+      if (this.state.type !== 'failed') onAnswer()
+      this.repeat(onAnswer)
+    }
+    this.#stopTimer = this.#options.clock.setTimer(() => void next(), checkIntervalMs, 'background')
+  }
+
+  /** Callers share a running check. It never rejects. */
+  check(): Promise<void> {
+    return (this.#checking ??= this.#check().finally(() => (this.#checking = undefined)))
   }
 
   async #check(): Promise<void> {
-    const { inspect, logger, onAnswer } = this.#options
+    const { inspect, logger } = this.#options
     const before = this.state.reason
     try {
       // The database or a proxy may have closed the idle connection, which is no outage.
@@ -86,9 +95,7 @@ export class DatabaseWatch {
     const { type, reason, cause } = this.state
     if (reason !== before && reason === undefined) logger.info('The database takes appends again')
     else if (reason !== before) logger[type === 'failed' ? 'error' : 'warn']({ cause }, reason)
-    if (type !== 'failed') onAnswer()
-    else for (const end of this.#onFailure) end()
-    this.#plan()
+    if (type === 'failed') for (const end of this.#onFailure) end()
   }
 }
 

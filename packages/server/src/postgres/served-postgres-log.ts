@@ -21,7 +21,6 @@ interface ServedPostgresLogOptions {
   readonly first: PostgresLogStatus & LogProgress
   refusal(): GoetheError | undefined
   isWritable(): boolean
-  onCommit(commit: Commit): void
 }
 
 /** A log in PostgreSQL as the services use it. Its `status` tells what the last `confirm` has found. */
@@ -34,7 +33,7 @@ export class ServedPostgresLog extends ReopenableLog {
   #answered = 0
 
   constructor(options: ServedPostgresLogOptions) {
-    const { log, access, first, refusal, onCommit } = options
+    const { log, first, refusal } = options
     super({
       id: () => log.id,
       // Its readers and cursors have what a server needs, although their public types hide it.
@@ -47,12 +46,13 @@ export class ServedPostgresLog extends ReopenableLog {
     })
     this.#options = options
     this.#progress = first
-    access.onStored((commit) => {
-      this.#totals.commits++
-      this.#totals.appendedEvents += commit.events
-      this.#totals.appendedBytes += commit.bytes
-      onCommit(commit)
-    })
+  }
+
+  /** Adds a commit of this process to the totals of `status`. */
+  count({ events, bytes }: Commit): void {
+    this.#totals.commits++
+    this.#totals.appendedEvents += events
+    this.#totals.appendedBytes += bytes
   }
 
   override deleteTopic: ServedLog['deleteTopic'] = async (topic, options) => {

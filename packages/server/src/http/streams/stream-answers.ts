@@ -3,7 +3,7 @@ import { type LivePage, StreamRefusal, offsetOf } from '@goethe/durable-streams'
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import { problemOf } from '../problem.js'
 
-const protection = {
+export const protection = {
   // A browser must not run a stream that is a web page as a page of this server.
   'content-security-policy': "sandbox; default-src 'none'",
   // Pages of other sites get streams only as http.allowedOrigins says, not as images or scripts.

@@ -103,7 +103,9 @@ export async function streamRoutes(app: FastifyInstance, context: ServerContext)
     logger: context.logger,
     isWritable: () => context.refusal() === undefined && context.storeState().type === 'open',
   })
-  cleaner.start()
+  // A mounted handler leaves a log without streams alone.
+  if (context.mount === undefined || (await cleaner.findsStreams())) cleaner.start()
+  else app.addHook('onRequest', async () => cleaner.start())
   app.addHook('onClose', async () => {
     cleaner.stop()
   })

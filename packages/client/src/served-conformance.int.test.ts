@@ -1,0 +1,104 @@
+/** The suite through `serve` and `createHandler`. Each case starts a whole server, so CI runs a sample. */
+import { EventLog, type EventLogApi, type EventLogOptions } from '@goethe/core'
+import {
+  type OpenOptions,
+  type OpenedLog,
+  type TestFunctions,
+  eventLogConformance,
+} from '@goethe/core/conformance'
+import { openPostgresLog } from '@goethe/postgres'
+import { MemoryLevel } from 'memory-level'
+import { describe, it } from 'vitest'
+import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
+import { steadyClock } from '../../core/tests-support/steady-clock.js'
+import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
+import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
+import { useDatabase } from '../../postgres/tests-support/test-database.js'
+import type { ServableLog } from '../../server/src/given-log.js'
+import { serve } from '../../server/src/serve.js'
+import { mount } from '../../server/tests-support/mounted.js'
+import { connect } from './index.js'
+import { connect as connectWeb } from './web/index.js'
+
+interface Place {
+  open(options: OpenOptions): Promise<ServableLog>
+  remove?(): Promise<void>
+}
+
+const ways = {
+  async serve(log: ServableLog) {
+    const server = await serve(log, {
+      http: { port: 0 },
+      grpc: { port: 0 },
+      log: { level: 'silent' },
+    })
+    const address = `goethe://127.0.0.1:${server.addresses.grpc.port}`
+    return { server, client: connect(address, { clock: steadyClock() }) }
+  },
+  async createHandler(log: ServableLog) {
+    const server = await mount(log)
+    return { server, client: connectWeb(server.url, { clock: steadyClock() }) }
+  },
+}
+
+/** It has no groups, because vitest refuses an empty one. */
+function sample(offset: number): TestFunctions {
+  if (process.env['GOETHE_TEST_SERVED'] === 'all') return { describe, it }
+  let count = offset
+  return {
+    describe: (_name, body) => body(),
+    it: withoutLongCases((title, body) => count++ % 40 === 0 && it(title, body)),
+  }
+}
+
+function conformsOn(newPlace: () => Place, offset: number): void {
+  describe.each(['serve', 'createHandler'] as const)('through %s', (name) => {
+    async function open(place: Place, options: OpenOptions): Promise<OpenedLog> {
+      const log = await place.open(options)
+      const { server, client } = await ways[name](log)
+      const stop = async (): Promise<void> => {
+        await server[Symbol.asyncDispose]()
+        await log.close()
+      }
+      return {
+        log: client as EventLogApi,
+        reopen: (next) => stop().then(() => open(place, next)),
+        remove: () => stop().then(place.remove),
+      }
+    }
+    eventLogConformance({
+      name,
+      ...sample(name === 'serve' ? offset : offset + 10),
+      traits: ['clock', 'reopen'],
+      lacks: name === 'serve' ? [] : ['verify', 'transfer'],
+      open: (options) => open(newPlace(), options),
+    })
+  })
+}
+
+describe('a log in memory', () => {
+  conformsOn(() => {
+    const level = new MemoryLevel()
+    return { open: (options) => EventLog.open(level, options as EventLogOptions) }
+  }, 0)
+})
+
+describe.skipIf(!hasPostgres)('a log in PostgreSQL', () => {
+  const database = useDatabase()
+  const schemas = new ReusedSchemas()
+  conformsOn(() => {
+    const schema = schemas.take()
+    return {
+      open: ({ clock, retentionIntervalMs, eventBytesMax, index }) =>
+        openPostgresLog(database.pool, {
+          schema,
+          pollIntervalMs: 10,
+          clock,
+          retentionIntervalMs,
+          eventBytesMax,
+          index,
+        }),
+      remove: () => schemas.giveBack(database.pool, schema),
+    }
+  }, 20)
+})

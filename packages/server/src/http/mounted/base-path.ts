@@ -1,0 +1,33 @@
+/** Finds the route of a request to a handler that is mounted under a path. */
+import { ArgumentError } from '@goethe/core'
+import { describeValue } from '@goethe/core/contract'
+
+/** The URL as the routes know it, or where the browser must go instead. */
+export type Place = { url: string } | { location: string }
+
+/** Returns the path without a slash at its end. */
+export function checkBasePath(path: unknown = ''): string {
+  if (typeof path === 'string' && /^(\/[^/?#*:\s]+)*\/?$/.test(path))
+    return new URL(path, 'http://host').pathname.replace(/\/$/, '')
+  throw new ArgumentError(
+    `'basePath' must be a path such as '/admin/log'; got ${describeValue(path)}`,
+  )
+}
+
+/** Undefined outside `base`. A framework that removes its part of the path keeps the whole in `originalUrl`. */
+export function placeOf(
+  { url = '/', originalUrl = url }: { url?: string | undefined; originalUrl?: string },
+  base: string,
+): Place | undefined {
+  const isInside = (one: string): boolean => `${pathOf(one)}/`.startsWith(`${base}/`)
+  const rest = base === '' ? url : [originalUrl, url].find(isInside)?.slice(base.length)
+  if (rest === undefined) return undefined
+  const whole = pathOf(originalUrl)
+  if (!['', '/'].includes(pathOf(rest)) || whole.endsWith('/')) return { url: rest }
+  // The console's links are relative, so its page needs the slash. A relative redirect also works behind a proxy.
+  return { location: `./${whole.split('/').at(-1)}/${originalUrl.slice(whole.length)}` }
+}
+
+function pathOf(url: string): string {
+  return url.split('?', 1)[0]!
+}

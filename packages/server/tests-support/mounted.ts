@@ -1,0 +1,37 @@
+/** A handler in a server of `node:http`. */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import type { ServableLog } from '../src/given-log.js'
+import { type Handler, type HandlerOptions, createHandler } from '../src/handler.js'
+
+export interface Mounted extends AsyncDisposable {
+  readonly handler: Handler
+  readonly url: string
+  ask(path: string, init?: RequestInit): Promise<Response>
+}
+
+/** By default, it admits everybody. */
+export async function mount(
+  log: ServableLog,
+  options: Partial<HandlerOptions> = {},
+): Promise<Mounted> {
+  const handler = await createHandler(log, {
+    authorize: () => true,
+    basePath: '/log',
+    log: { level: 'silent' },
+    ...options,
+  })
+  const server = createServer({ keepAliveTimeout: 0 }, handler).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/log`
+  return {
+    handler,
+    url,
+    ask: (path, init) => fetch(url + path, init),
+    async [Symbol.asyncDispose]() {
+      server.close().closeAllConnections()
+      await handler.close()
+    },
+  }
+}
