@@ -27,6 +27,7 @@ test.for(['a directory', 'PostgreSQL'])(
         GOETHE_POSTGRES: database?.address ?? '',
         GOETHE_SERVER: '',
         WEBHOOK_URL: '',
+        CONSOLE_PASSWORD: database ? 'secret' : '',
       },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
@@ -40,6 +41,12 @@ test.for(['a directory', 'PostgreSQL'])(
     const [line] = await Promise.race([once(child.stdout, 'data'), ended])
     const response = await fetch(`${/http\S+/.exec(String(line))?.[0]}/accounts/a`)
     expect(await response.json()).toMatchObject({ message: 'There is no account a' })
+    const topicsFor = (password: string) =>
+      fetch(new URL('/admin/log/v1/topics', response.url), {
+        headers: { authorization: `Basic ${btoa(`auditor:${password}`)}` },
+      })
+    const answers = [await topicsFor('secret'), await topicsFor('wrong')]
+    expect(answers.map(({ status }) => status)).toEqual(database ? [200, 401] : [404, 404])
     child.kill('SIGTERM')
     expect(await ended).toEqual([0, null])
     expect(await readdir(cwd)).toEqual(database ? [] : ['ledger-data'])

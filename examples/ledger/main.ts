@@ -2,21 +2,27 @@ import { once } from 'node:events'
 import { type EventLogApi, openLog } from 'goethe'
 import { connect } from 'goethe/client'
 import { openPostgresLog } from 'goethe/postgres'
+import type { ServableLog } from 'goethe/server'
 import { createApi } from './api.js'
+import { mountConsole } from './console.js'
 import { withEvents } from './events.js'
 import { startStandingOrders } from './standing-orders.js'
 import { startWebhooks } from './webhooks.js'
 
-const { GOETHE_POSTGRES, GOETHE_SERVER, WEBHOOK_URL, PORT = '3000' } = process.env
+const { GOETHE_POSTGRES, GOETHE_SERVER, CONSOLE_PASSWORD, WEBHOOK_URL, PORT = '3000' } = process.env
 
 async function open(): Promise<EventLogApi> {
   if (GOETHE_POSTGRES) return await openPostgresLog(GOETHE_POSTGRES)
   if (GOETHE_SERVER) return connect(GOETHE_SERVER)
+  // Only a process that has the directory to itself can serve it.
+  if (CONSOLE_PASSWORD) return await openLog('ledger-data')
   return await openLog('ledger-data', { shared: true })
 }
 
-const log = withEvents(await open())
+const plainLog = await open()
+const log = withEvents(plainLog)
 const api = createApi(log)
+if (CONSOLE_PASSWORD) await mountConsole(api, plainLog as ServableLog, CONSOLE_PASSWORD)
 const workers = [
   startStandingOrders(log),
   ...(WEBHOOK_URL ? [startWebhooks(log, WEBHOOK_URL)] : []),

@@ -15,6 +15,7 @@ const packages = {
   'kube-apiserver': kubernetes,
   'kube-controller-manager': kubernetes,
   'node.exe': 'nodejs=22',
+  python: 'grpcio-tools=1.78.1',
 }
 
 /** @typedef {keyof typeof packages} Program */

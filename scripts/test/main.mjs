@@ -149,6 +149,14 @@ const checks = {
     },
     leftToCi: 'tests with MinIO',
   },
+  python: {
+    title: 'Looking for Python with grpcio-tools, for its example',
+    work: async () => {
+      await installCondaProgram('python')
+      return ''
+    },
+    leftToCi: 'the example in Python',
+  },
   nemesis: {
     title: 'Checking the tools that simulate several machines, for the nemesis',
     work: () => findDebian(...nemesisPackages),

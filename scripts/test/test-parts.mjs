@@ -26,7 +26,7 @@ export const parts = {
   processes: {
     title: 'Testing processes and clusters',
     paths: /\.e2e\.|cluster.*\.int\.|^tests\/deploy\//,
-    needs: ['etcd', 'postgresql', 'minio', 'nemesis', 'kubernetes'],
+    needs: ['etcd', 'postgresql', 'minio', 'python', 'nemesis', 'kubernetes'],
   },
   integration: {
     title: 'Testing stores, servers and clients',

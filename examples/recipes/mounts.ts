@@ -1,0 +1,39 @@
+// Each function mounts the console at /admin/log. `isAdmin` stands for the application's login.
+import { type IncomingHttpHeaders, type RequestListener, createServer } from 'node:http'
+import type { INestApplication } from '@nestjs/common'
+import type { Express, Request } from 'express'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { type ServableLog, createHandler } from 'goethe/server'
+
+const isAdmin = ({ headers }: { headers: IncomingHttpHeaders }): boolean =>
+  headers.cookie === 'session=admin'
+
+export async function withExpress(app: Express | INestApplication, log: ServableLog) {
+  const handler = await createHandler(log, { authorize: (request: Request) => isAdmin(request) })
+  app.use('/admin/log', handler) // after your sessions, and before your body parsers
+  return handler
+}
+
+export async function withFastify(app: FastifyInstance, log: ServableLog) {
+  const handler = await createHandler(log, {
+    basePath: '/admin/log',
+    authorize: (request: FastifyRequest) => isAdmin(request),
+  })
+  await app.register(async (routes) => {
+    // The handler reads the bodies itself.
+    routes.removeAllContentTypeParsers()
+    routes.addContentTypeParser('*', (_request, _body, done) => done(null))
+    routes.all('/admin/log', handler)
+    routes.all('/admin/log/*', handler)
+  })
+  app.addHook('preClose', () => handler.close())
+  return handler
+}
+
+export async function withNode(yourRoutes: RequestListener, log: ServableLog) {
+  const handler = await createHandler(log, { basePath: '/admin/log', authorize: isAdmin })
+  const server = createServer((request, response) => {
+    handler(request, response, () => yourRoutes(request, response))
+  })
+  return { handler, server }
+}
