@@ -947,6 +947,9 @@ importers:
       grpc-health-check:
         specifier: 2.1.0
         version: 2.1.0
+      memory-level:
+        specifier: 3.1.0
+        version: 3.1.0
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2

@@ -27,7 +27,7 @@ test('a shared log is refused with the remedy', async () => {
 })
 
 test('both clients append, read and consume on PGlite', async () => {
-  await using database = new PGlite()
+  await using database = await PGlite.create()
   await using log = await openPostgresLog(database)
   await using server = await serve(log, ports)
   await using grpc = connect(`goethe://127.0.0.1:${server.addresses.grpc.port}`)

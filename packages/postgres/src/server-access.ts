@@ -1,5 +1,5 @@
 import type { StoredCall } from './append/append-queue.js'
-import type { PostgresPool } from './database/pool.js'
+import type { Database } from './database/database.js'
 import type { LogParts } from './log-parts.js'
 import type { PostgresLog } from './postgres-log.js'
 import { RemoteWorkers } from './remote/remote-workers.js'
@@ -25,7 +25,7 @@ export class ServerAccess {
     this.workers = new RemoteWorkers(this.#parts.context, this.#parts.consumers)
   }
 
-  get database(): { readonly pool: PostgresPool; readonly schema: string } {
+  get database(): Pick<Database, 'pool' | 'schema' | 'deadlineMs'> {
     return this.#parts.context.database
   }
 

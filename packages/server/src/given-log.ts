@@ -41,7 +41,7 @@ export function prepare(
 function checkServable(log: ServableLog): EngineFacts {
   checkAwaited(log)
   const facts = engineFactsOf(log)
-  if (facts?.log === log) return facts
+  if (facts !== undefined && facts.log === log) return facts
   if (typeof log?.append !== 'function') {
     throw new ArgumentError(
       `A server needs the log that openLog(), EventLog.open() or openPostgresLog() returns; got ${typeof log}`,

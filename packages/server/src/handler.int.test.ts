@@ -151,7 +151,11 @@ test('no payload is served as a page, a script or a style', async () => {
     const stream = `/v1/stream/s${index}`
     await app.ask(stream, { method: 'PUT', body: 'Egmont', headers })
     await app.ask(events, { headers: { ...cloudEvent, ...headers }, ...post })
-    for (const path of [stream, `${stream}?offset=-1&live=long-poll`, '/v1/topics/orders/seek?at=end&binary=true']) {
+    for (const path of [
+      stream,
+      `${stream}?offset=-1&live=long-poll`,
+      '/v1/topics/orders/seek?at=end&binary=true',
+    ]) {
       const answer = await app.ask(path)
       expect(await answer.text()).toBe('Egmont')
       expect(Object.fromEntries(answer.headers)).toMatchObject({

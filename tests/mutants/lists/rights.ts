@@ -3,6 +3,24 @@ import type { Mutant } from '../mutant.js'
 
 export const mutants: Mutant[] = [
   {
+    name: 'a mounted handler admits any object with a name',
+    promise: 'Rights are checked',
+    file: 'packages/server/src/auth/application-callers.ts',
+    before: 'grants ?? null',
+    after: 'grants',
+    tests: ['packages/server/src/handler.int.test.ts'],
+    title: 'any other value',
+  },
+  {
+    name: 'a mounted handler trusts other origins of its site',
+    promise: 'Rights are checked',
+    file: 'packages/server/src/http/mounted/shared-origin.ts',
+    before: "site === 'same-origin'",
+    after: "site === 'same-origin' || site === 'same-site'",
+    tests: ['packages/server/src/handler.int.test.ts'],
+    title: 'reaches no route',
+  },
+  {
     name: 'a condition needs no right to read the topics that it names',
     promise: 'Rights are checked',
     file: 'packages/server/src/auth/authorized-log.ts',

@@ -48,7 +48,11 @@ export async function postgresStore(
   })
   steps.done('count of commits', async () => stopCounting())
   const secret = isMounted ? undefined : await access.secret()
-  const watch = new DatabaseWatch(await inspect(), { clock, logger, inspect })
+  // The application's pool may be busy, which must not fail its start.
+  const first = await inspectLog(checkPool, schema, log.id, {
+    timeoutMs: access.database.deadlineMs,
+  })
+  const watch = new DatabaseWatch(first, { clock, logger, inspect })
   const refresh = async (): Promise<void> => {
     if (isMounted) await watch.check()
     await watch.whileUsable(() => served.confirm())
@@ -72,7 +76,7 @@ export async function postgresStore(
       secret,
       refresh,
       statusFor,
-      examine: databaseChecks(place, () => inspectLog(checkPool, schema, log.id, true)),
+      examine: databaseChecks(place, () => inspectLog(checkPool, schema, log.id, { audit: true })),
       polledWorkers: new StoredPolledWorkers(access.workers, clock),
       serveWorker: (stream) => serveStoredStream(stream, access.workers, clock),
     },
@@ -99,9 +103,9 @@ async function inspectLog(
   pool: PostgresPool,
   schema: string,
   id: string,
-  audit = false,
+  { audit = false, timeoutMs = 3000 } = {},
 ): Promise<Inspected> {
-  const { log, ...database } = await inspectDatabase(pool, { schema, timeoutMs: 3000, audit })
+  const { log, ...database } = await inspectDatabase(pool, { schema, timeoutMs, audit })
   if (log?.id === id) return { log, ...database }
   const message = `Schema '${schema}' no longer has the log that the server has opened; restart the server`
   throw new GoetheError('GOETHE_INVALID_STORE', message)
