@@ -29,14 +29,14 @@ const onExpress =
 const onNest =
   (parsesFirst: boolean): Start =>
   async (log) => {
-    // oxlint-disable-next-line typescript/no-extraneous-class -- NestJS needs one
     class AppModule {}
     Module({})(AppModule)
     const options = { logger: false, rawBody: parsesFirst } as const
     const app = await NestFactory.create<NestExpressApplication>(AppModule, options)
     app.use(compression({ threshold: 0 }))
     if (parsesFirst) app.useBodyParser('json')
-    const handler = await withExpress(app, log)
+    // NestJS has the same `use`.
+    const handler = await withExpress(app as never, log)
     await app.init()
     return { server: app.getHttpServer(), handler }
   }
@@ -127,20 +127,24 @@ describe.each(Object.entries({ ...exact, ...parsed }))('%s', (name, start) => {
     expect((await send('PUT', '/v1/topics/orders/retention', body)).status).toBe(413)
   })
 
-  if (name in exact) {
-    test.each(delicate)('stores %s as it was sent, also if it is compressed', async (body) => {
+  test.each(name in exact ? delicate : [])(
+    'stores %s as it was sent, also if it is compressed',
+    async (body) => {
       expect((await append(body)).status).toBe(200)
       expect(await last()).toBe(body)
       expect((await append(gzipSync(body), { 'content-encoding': 'gzip' })).status).toBe(200)
       expect(await last()).toBe(body)
-    })
-  } else {
-    test.each(delicate)('refuses %s, and says how to mount it', async (body) => {
+    },
+  )
+
+  test.each(name in parsed ? delicate : [])(
+    'refuses %s, and says how to mount it',
+    async (body) => {
       const before = await last()
       expect(await (await append(body)).text()).toContain('before its body parsers')
       expect(await last()).toBe(before)
-    })
-  }
+    },
+  )
 
   test('names a new stream by its whole path', async () => {
     const created = await send('PUT', '/v1/stream/chat', '[]')

@@ -1,6 +1,5 @@
 // Each function mounts the console at /admin/log. `isAdmin` stands for the application's login.
 import { type IncomingHttpHeaders, type RequestListener, createServer } from 'node:http'
-import type { INestApplication } from '@nestjs/common'
 import type { Express, Request } from 'express'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { type ServableLog, createHandler } from 'goethe/server'
@@ -8,7 +7,7 @@ import { type ServableLog, createHandler } from 'goethe/server'
 const isAdmin = ({ headers }: { headers: IncomingHttpHeaders }): boolean =>
   headers.cookie === 'session=admin'
 
-export async function withExpress(app: Express | INestApplication, log: ServableLog) {
+export async function withExpress(app: Express, log: ServableLog) {
   const handler = await createHandler(log, { authorize: (request: Request) => isAdmin(request) })
   app.use('/admin/log', handler) // after your sessions, and before your body parsers
   return handler

@@ -73,11 +73,11 @@ describe.skipIf(!hasChromium)('the console in an application', () => {
     await asked
     await log.append('live', 'Faust')
     await page.getByText('Faust').waitFor()
-    await clock.advance(300_000)
+    clock.advance(300_000)
     await log.append('live', 'Egmont')
     await page.getByText('Egmont').waitFor()
     await page.context().clearCookies()
-    await clock.advance(300_000)
+    clock.advance(300_000)
     await page.getByText('does not admit').first().waitFor()
     expect(await page.locator('body').textContent()).not.toMatch(/token|Log out|Cluster/)
   })
@@ -92,6 +92,11 @@ describe.skipIf(!hasChromium)('the console in an application', () => {
     await page.getByText('Stella').first().waitFor()
     const changes = /Retry|Discard|Append|Trim|Delete|Retention/
     expect(await page.getByRole('button', { name: changes }).count()).toBe(0)
+    const places = await page
+      .getByRole('navigation', { name: 'Main' })
+      .getByRole('link')
+      .allTextContents()
+    expect(places).toEqual(['Topics', 'All events', 'Scheduled'])
     await open('admin', 'topics/mails-failed')
     await retry()
     const { event, ack } = (await deliveries.next()).value

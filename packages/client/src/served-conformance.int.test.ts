@@ -42,12 +42,12 @@ const ways = {
 }
 
 /** It has no groups, because vitest refuses an empty one. */
-function sample(offset: number): TestFunctions {
+function sample(offset: number, declare: TestFunctions['it'] = it): TestFunctions {
   if (process.env['GOETHE_TEST_SERVED'] === 'all') return { describe, it }
   let count = offset
   return {
     describe: (_name, body) => body(),
-    it: withoutLongCases((title, body) => count++ % 40 === 0 && it(title, body)),
+    it: withoutLongCases((title, body) => count++ % 40 === 0 && declare(title, body)),
   }
 }
 
@@ -89,7 +89,7 @@ describe.skipIf(!hasPostgres)('a log in PostgreSQL', () => {
   conformsOn(() => {
     const schema = schemas.take()
     return {
-      open: ({ clock, retentionIntervalMs, eventBytesMax, index }) =>
+      open: ({ clock, retentionIntervalMs, eventBytesMax, index = {} }) =>
         openPostgresLog(database.pool, {
           schema,
           pollIntervalMs: 10,

@@ -10,7 +10,7 @@ import { Empty, Problem } from './parts/notice.js'
 import { linkTo, route } from './parts/route.js'
 import { chooseZone, zone, zones } from './parts/time.js'
 import { ScheduledList } from './scheduled/scheduled-list.js'
-import { type Caller, caller } from './server/rights.js'
+import { type Caller, caller, may, maySomewhere } from './server/rights.js'
 import { call } from './server/request.js'
 import { isInPostgres, loadStatus } from './server/status.js'
 import { token } from './server/token.js'
@@ -49,6 +49,8 @@ export function App(): JSX.Element {
   const hidden = [
     isInPostgres.use() ? 'cluster' : 'database',
     user?.isMounted && 'cluster',
+    !may('read', '*') && 'events',
+    ...(maySomewhere('consume') || maySomewhere('admin') ? [] : ['consumers', 'projections']),
     !hasWorkflows && 'workflows',
   ]
   const shown = places.filter(({ name }) => !hidden.includes(name))

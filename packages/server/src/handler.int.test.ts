@@ -93,7 +93,7 @@ describe('authorize', () => {
   test('admits a stream for five minutes', async () => {
     await using app = await mount(log)
     const feed = await app.ask(`${events}?follow=true`)
-    await clock.advance(300_000)
+    clock.advance(300_000)
     expect(await feed.text()).toContain('GOETHE_CANCELLED')
   })
 
@@ -181,7 +181,7 @@ test('close cuts off an unfinished request at its deadline', async () => {
   const failed = once(upload, 'error')
   await once(upload, 'continue')
   const closed = app.handler.close()
-  await clock.advance(50)
+  clock.advance(50)
   await Promise.all([closed, failed])
   expect(await log.read('orders').toArray()).toHaveLength(1)
 })
@@ -199,19 +199,19 @@ test('callers learn that the log has closed', async () => {
 
 test('it looks for expired streams only in a log that has streams', async () => {
   const topics = vi.spyOn(log, 'topics')
-  const looks = async (): Promise<boolean> => {
+  const looks = (): boolean => {
     topics.mockClear()
-    await clock.advance(10_000)
+    clock.advance(10_000)
     return topics.mock.calls.length > 0
   }
   await using first = await mount(log)
-  expect(await looks()).toBe(false)
+  expect(looks()).toBe(false)
   await first.ask('/v1/stream/chat', { method: 'PUT', headers: { 'stream-ttl': '600' } })
-  expect(await looks()).toBe(true)
+  expect(looks()).toBe(true)
   await first.handler.close()
-  expect([await looks(), log.eventNames()]).toEqual([false, []])
+  expect([looks(), log.eventNames()]).toEqual([false, []])
   await using _second = await mount(log)
-  expect(await looks()).toBe(true)
+  expect(looks()).toBe(true)
 })
 
 test.each([
@@ -232,7 +232,7 @@ describe.skipIf(!hasPostgres)('on PostgreSQL', () => {
     const stored = await database.open({ clock }, database.newPool({ max: 1 }))
     await using app = await mount(stored)
     using check = vi.spyOn(DatabaseWatch.prototype, 'check')
-    await clock.advance(60_000)
+    clock.advance(60_000)
     expect(check).not.toHaveBeenCalled()
     const { lastId } = await stored.append('orders', 'Faust')
     expect(await (await app.ask('/v1/status')).json()).toMatchObject({
@@ -241,7 +241,7 @@ describe.skipIf(!hasPostgres)('on PostgreSQL', () => {
       postgres: { isReachable: true, schema: stored.schema },
     })
     expect((await app.ask('/v1/database')).status).toBe(200)
-    await clock.advance(60_000)
+    clock.advance(60_000)
     expect(check).toHaveBeenCalledOnce()
     await stored.close()
     expect(await (await app.ask(events)).json()).toMatchObject({ code: 'GOETHE_CLOSED' })

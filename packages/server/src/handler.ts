@@ -26,7 +26,7 @@ export interface HandlerOptions<Request = IncomingMessage> extends HandlerSettin
 
 export interface Handler<Request = IncomingMessage> extends AsyncDisposable {
   /** Answers a request. It calls `next` only for a path outside `basePath`. */
-  (request: Request, response: AnyResponse, next?: () => void): void
+  (request: Request & AnyRequest, response: AnyResponse, next?: () => void): void
   /**
    * Ends the streams, and finishes accepted requests within `shutdown.deadlineMs`. The log stays open. Call it before
    * you close your HTTP server, which would wait for the streams. Idempotent.
@@ -40,7 +40,7 @@ export interface Handler<Request = IncomingMessage> extends AsyncDisposable {
  * @example
  * app.use('/admin/log', await createHandler(log, { authorize: (request) => request.user?.isAdmin === true }))
  */
-export async function createHandler<Request extends AnyRequest = IncomingMessage>(
+export async function createHandler<Request = IncomingMessage>(
   log: ServableLog,
   options: HandlerOptions<Request>,
 ): Promise<Handler<Request>> {
@@ -64,7 +64,11 @@ export async function createHandler<Request extends AnyRequest = IncomingMessage
   })
   let closing: Promise<void> | undefined
 
-  async function answer(given: Request, response: ServerResponse, place?: Place): Promise<void> {
+  async function answer(
+    given: Request & AnyRequest,
+    response: ServerResponse,
+    place?: Place,
+  ): Promise<void> {
     const request = rawOf(given)
     // Unless the application has a timeout, a client that stops reading would keep its stream forever.
     if (!request.socket.timeout) request.socket.setTimeout?.(silenceMsMax(config))
@@ -89,7 +93,7 @@ export async function createHandler<Request extends AnyRequest = IncomingMessage
     request.url = url
   }
 
-  const handle = (request: Request, reply: AnyResponse, next?: () => void): void => {
+  const handle = (request: Request & AnyRequest, reply: AnyResponse, next?: () => void): void => {
     const place = placeOf(rawOf(request), base)
     if (place === undefined && next !== undefined) return next()
     if ('hijack' in reply) reply.hijack()

@@ -4,6 +4,7 @@ import { Empty, Problem } from '../parts/notice.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Finding, LogStatus } from '../server/answers.js'
 import { type Findings, findingsPath } from '../server/findings.js'
+import { caller } from '../server/rights.js'
 
 const refresh = { everyMs: 5000 }
 
@@ -83,8 +84,9 @@ function Checks({ findings }: Findings): JSX.Element {
         </tbody>
       </table>
       <p class="quiet">
-        These are the checks of <code>goethe doctor</code>. They use the database user of this
-        server, whose rights may differ from those of your application.
+        These are the checks of <code>goethe doctor</code>.
+        {caller.value?.isMounted !== true &&
+          ' They use the database user of this server, whose rights may differ from those of your application.'}
       </p>
     </>
   )

@@ -19,3 +19,7 @@ export function may(right: Right, topic: string): boolean {
     return topics.endsWith('*') ? topic.startsWith(topics.slice(0, -1)) : topics === topic
   })
 }
+
+export function maySomewhere(right: Right): boolean {
+  return (caller.value?.grants ?? []).some(({ rights }) => rights.includes(right))
+}
