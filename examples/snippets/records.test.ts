@@ -22,7 +22,7 @@ const withoutJobs = [
   /^bucket\/src\/(objects\/(bucket|connect-gaps|s3-connections)|writing\/tenure)/,
   /^cluster\/src\/(call-limits|member\/pause|(coordinator|discovery|etcd|kubernetes|serving|transport)\/)/,
   /^durable-streams\/src\/stream-watch/,
-  /^server\/src\/(goethe|(auth|cluster|consume|grpc|http|limits)\/)/,
+  /^server\/src\/(listening-server|(auth|cluster|consume|grpc|http|limits)\/)/,
   /^shared\/src\/(keep-alive|owner)/,
 ]
 
