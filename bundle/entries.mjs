@@ -6,6 +6,7 @@ export const forNode = {
   directory: 'directory.ts',
   core: 'core.ts',
   client: '../packages/client/src/index.ts',
+  server: 'server.ts',
 }
 
 /** What a program can use beside a log. These run everywhere. */

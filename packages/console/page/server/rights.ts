@@ -6,6 +6,8 @@ export type Right = 'read' | 'append' | 'consume' | 'admin'
 export interface Caller {
   readonly name: string
   readonly grants: readonly { readonly topics: string; readonly rights: readonly Right[] }[]
+  /** True if the login of an application identifies the user, and no token does. */
+  readonly isMounted?: boolean
 }
 
 export const caller = new Store<Caller | undefined>(undefined)
@@ -16,4 +18,8 @@ export function may(right: Right, topic: string): boolean {
     if (!rights.includes(right)) return false
     return topics.endsWith('*') ? topic.startsWith(topics.slice(0, -1)) : topics === topic
   })
+}
+
+export function maySomewhere(right: Right): boolean {
+  return (caller.value?.grants ?? []).some(({ rights }) => rights.includes(right))
 }
