@@ -6,11 +6,11 @@ import { expect, test } from 'vitest'
 
 const path = createRequire(import.meta.url).resolve('@goethe/client/web')
 
-// The client has 32 kB. The limit leaves room for a few features, but not for an engine or a library.
-test('a page can load the client as it is, in at most 36 kB', async () => {
+// The client has 39 kB, with the parsers of dates and durations. The limit leaves room for a few features, but not for an engine or a library.
+test('a page can load the client as it is, in at most 43 kB', async () => {
   const code = await readFile(path)
   expect(code.toString()).not.toMatch(/^import |\bimport\(|\brequire\(/m)
-  expect(gzipSync(code).length).toBeLessThan(36_000)
+  expect(gzipSync(code).length).toBeLessThan(43_000)
 })
 
 test('the build renames no member that programs pass as an option', async () => {

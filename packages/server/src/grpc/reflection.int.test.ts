@@ -127,12 +127,12 @@ describe.each(['v1', 'v1alpha'] as const)('grpc.reflection.%s', (version) => {
     })
     expect(receipt).toMatchObject({ topic: 'plays', first_sequence: '1', count: 2 })
     const answers = client['Read']!({ topics: { topic: 'plays' }, limit: 1 }) as AsyncIterable<{
-      blocks: { topic: string; to: number; block: { payloads: Buffer[] } }[]
+      blocks: { topic: string; block: { payloads: Buffer[] } }[]
     }>
     for await (const { blocks } of answers) {
       expect(blocks).toHaveLength(1)
-      expect(blocks[0]).toMatchObject({ topic: 'plays', to: 1 })
-      expect(String(blocks[0]?.block.payloads[0])).toBe('Faust')
+      expect(blocks[0]).toMatchObject({ topic: 'plays' })
+      expect(blocks[0]?.block.payloads.map(String)).toEqual(['Faust'])
     }
     client.close()
   })
