@@ -11,6 +11,7 @@ export function ownEventTests({ group, test }: Suite): void {
     test('changes nothing for later reads', async ({ log }) => {
       await log.append('short', [placed, { type: 'Noted' }, 'plain'])
       await log.append('long', [placed, ...numbered('m', 1100)])
+      for (const text of 'abc') await log.append('single', text)
       const match = { types: ['Placed'] }
       const reads = [
         () => log.read('short').toArray(),
@@ -18,7 +19,8 @@ export function ownEventTests({ group, test }: Suite): void {
         () => log.read('long', { match }).toArray(),
         () => log.read('*', { match }).toArray(),
         () => log.read('*', { limit: 4 }).toArray(),
-        async () => [(await log.seek('long', 1))!],
+        ...[1, 3, 1101].map((sequence) => async () => [(await log.seek('long', sequence))!]),
+        async () => [(await log.seek('single', 3))!],
       ]
       for (const read of reads) {
         const first = (await read()).map(spoil)

@@ -3,6 +3,7 @@ import { assertArgumentError, assertEqual } from './assert.js'
 import { appendPlaces, lastIdOf, placesOf, topic } from './places.js'
 import type { Suite } from './suite.js'
 import { numbered, payload } from './support.js'
+import { nextTurn } from '../src/contract/support/next-turn.js'
 
 export function seekTests({ group, test }: Suite): void {
   group('seek', () => {
@@ -84,6 +85,16 @@ export function seekTests({ group, test }: Suite): void {
         for (const nearest of ['next', 'previous', 'closest'] as const) {
           assertEqual(await log.seek('orders', position, { nearest }), undefined)
         }
+      }
+    })
+
+    test('a loop of seeks lets the event loop turn', { needs: ['embedded'] }, async ({ log }) => {
+      const { lastId } = await log.append(topic, payload('x'))
+      for (const id of [lastId, lastId + 1n]) {
+        let turns = 0
+        void nextTurn().then(() => turns++)
+        for (let count = 0; count < 300; count++) await log.seek(topic, id)
+        assertEqual(turns, 1)
       }
     })
 

@@ -4,6 +4,8 @@ import {
   GoetheError,
   type TopicSelector,
 } from '@goethe/core'
+import { parseSelector } from './position.js'
+import { isOverSeveral } from '@goethe/core/contract'
 
 /**
  * Throws GOETHE_TOPIC_NOT_FOUND if `topics` names a single topic that does not exist. Commands call
@@ -23,4 +25,12 @@ export async function checkListedTopic(log: EventLogApi, topic: string): Promise
   const [found] = await log.topics({ prefix: topic, limit: 1 })
   if (found === topic) return
   throw new GoetheError('GOETHE_TOPIC_NOT_FOUND', `There is no topic '${topic}'; check the name`)
+}
+
+/** Like `parseSelector`, but an existing topic whose name ends with '*' comes before the prefix. */
+export async function topicsOfText(log: EventLogApi, text: string): Promise<TopicSelector> {
+  const topics = parseSelector(text)
+  if (typeof topics === 'string' || isOverSeveral(text)) return text
+  const [first] = await log.topics({ prefix: text, limit: 1 })
+  return first === text ? text : topics
 }

@@ -1,6 +1,6 @@
 import { silenceWarnings } from '@goethe/core'
 import { openLog } from '@goethe/store'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { parametersOf, positionQuestions } from '../../../core/conformance/position-questions.js'
 import { jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'
@@ -40,4 +40,15 @@ test.each(['--to', '--until'])('--tail counts back from %s', async (option) => {
   expect(
     (await goethe('read', 'orders', '--tail=2', option, '2019-05-07', '--payloads')).stdout,
   ).toBe('3\n5\n')
+})
+
+test("seek and delete take 'prefix*' for a consumer, without a warning", async () => {
+  const { log, goethe } = await newLog()
+  await log.append('order-1', 'Faust')
+  await log.close()
+  using warn = vi.spyOn(console, 'warn')
+  await goethe('seek', 'order-*', 'end', '--consumer', 'billing')
+  expect(jsonLines((await goethe('cursors')).stdout)).toMatchObject([{ topic: '*:order-', lag: 0 }])
+  expect((await goethe('delete', 'order-*', '--consumer', 'billing', '--yes')).code).toBe(0)
+  expect(warn).not.toHaveBeenCalled()
 })

@@ -1,12 +1,5 @@
-import type {
-  CursorStart,
-  EventLogApi,
-  LogEvent,
-  PositionInput,
-  SeekOptions,
-  TopicSelector,
-} from '@goethe/core'
-import { isOverSeveral } from '@goethe/core/contract'
+import type { CursorStart, EventLogApi, LogEvent, PositionInput, SeekOptions } from '@goethe/core'
+import { checkCursorTopics, isOverSeveral } from '@goethe/core/contract'
 import { type Command, InvalidArgumentError } from 'commander'
 import { eventFields, eventLine } from '../output/event-view.js'
 import { exitCode } from '../output/exit-code.js'
@@ -16,18 +9,12 @@ import { type LogCommandOptions, isJson, logCommand } from '../opening/log-comma
 import { withManual } from '../output/manual.js'
 import { withLog } from '../opening/open-log.js'
 import { type PayloadForm, escapeControls, parsePayloadForm } from '../output/payload.js'
-import {
-  isSeveral,
-  parseSelector,
-  positionHelp,
-  positionParser,
-  withTimeAsText,
-} from '../arguments/position.js'
+import { isSeveral, positionHelp, positionParser, withTimeAsText } from '../arguments/position.js'
 import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { withTimesAgo } from '../arguments/times-ago.js'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
-import { checkNamedTopic } from '../arguments/named-topic.js'
+import { checkNamedTopic, topicsOfText } from '../arguments/named-topic.js'
 
 interface Options extends LogCommandOptions, MatchOptions {
   consumer?: string
@@ -64,10 +51,11 @@ export function seekCommand(shell: Shell): Command {
       const { consumer } = options
       check(position, options)
       await withLog(shell, options, { create: false }, async (log) => {
+        const topics = await topicsOfText(log, topic)
         if (consumer !== undefined) {
-          return moveConsumer(shell, log, { topic, consumer, position }, options)
+          const { name } = checkCursorTopics(topics)
+          return moveConsumer(shell, log, { topic: name, consumer, position }, options)
         }
-        const topics = await topicsOf(log, topic)
         await checkNamedTopic(log, topics)
         const [nearest, match] = [options.nearest, matchOf(options)]
         const event = await log.seek(topics, position, { nearest, match })
@@ -94,14 +82,6 @@ The command first prints how many events the consumer skips or processes again.`
       ['goethe seek orders end --consumer billing', 'skip all existing events'],
     ],
   })
-}
-
-/** A topic whose name ends with '*' comes before the prefix. */
-async function topicsOf(log: EventLogApi, text: string): Promise<TopicSelector> {
-  const topics = parseSelector(text)
-  if (typeof topics === 'string') return topics
-  const [first] = await log.topics({ prefix: text, limit: 1 })
-  return first === text ? text : topics
 }
 
 const nearestNames = ['next', 'previous', 'closest'] as const

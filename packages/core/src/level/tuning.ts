@@ -74,7 +74,10 @@ export const shortTopicBytesMax = 64 * 1024
 export const shortReadEventsMax = 128
 export const shortReadBytesMax = 256 * 1024
 
-/** What such a read of LevelDB expects for the key of a block, and for the attributes of its event. */
+/** A seek may need no input or output. So that a loop of them starves no timer, one in so many yields to the event loop. */
+export const seeksPerTurn = 256
+
+/** What a short read of LevelDB expects for the key of a block, and for the attributes of its event. */
 export const entryExtraBytes = 256
 
 /** Bytes of one cached result, which each use copies. A longer history needs the `cache` of `decide`. */

@@ -14,6 +14,9 @@ import type { Scans } from './scans.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { checkIdUnit } from './id-units.js'
 import type { CheckedSeek } from '../../contract/read/seek-options.js'
+import { ownEvents } from '../../contract/format/own-events.js'
+import { nextTurn } from '../../contract/support/next-turn.js'
+import { seeksPerTurn } from '../tuning.js'
 
 export interface PositionsContext {
   store: Store
@@ -27,13 +30,19 @@ export interface PositionsContext {
 export class Positions {
   readonly #context: PositionsContext
   readonly #nearest: NearestEvents
+  #seekCount = 0
 
   constructor(context: PositionsContext, scans: Scans) {
     this.#context = context
     this.#nearest = new NearestEvents(context.store, scans)
   }
 
-  async seek(topic: string, seek: CheckedSeek): Promise<LogEvent | undefined> {
+  seek(topic: string, seek: CheckedSeek): Promise<LogEvent | undefined> {
+    const found = this.#seek(topic, seek)
+    return ++this.#seekCount % seeksPerTurn === 0 ? found.finally(nextTurn) : found
+  }
+
+  async #seek(topic: string, seek: CheckedSeek): Promise<LogEvent | undefined> {
     const { nearest, from, consistency } = seek
     if (consistency === 'linearizable') await this.#context.store.confirm()
     await this.checkUnit(from)
@@ -43,7 +52,7 @@ export class Positions {
     const id = await (from.type === 'sequence'
       ? this.#find(state, from.sequence)
       : this.firstId(state, from))
-    if (typeof id !== 'bigint') return id
+    if (typeof id !== 'bigint') return ownEvents([id])[0]
     // An event that has got this id meanwhile has another sequence.
     if (isAhead) return nearest === 'next' ? undefined : this.#nearest.previous(state, id - 1n)
     if (nearest === 'closest') return this.#nearest.closest(state, id, seek.comparesTimes)
