@@ -17,7 +17,8 @@ export async function openPostgresLog(
   options?: PostgresLogOptions,
 ): Promise<PostgresLog> {
   const checked = checkPostgresOptions(options)
-  const database = new Database(await openPool(source), checked, schemaReview(checked.createSchema))
+  const pool = await openPool(source, options?.connectionsMax)
+  const database = new Database(pool, checked, schemaReview(checked.createSchema))
   try {
     await database.reviewSchema()
     const stored = await database.ask('describe_log')

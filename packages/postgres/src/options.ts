@@ -25,6 +25,8 @@ export interface PostgresLogOptions {
   schema?: string | undefined
   /** Creates the log, and upgrades its schema if the role owns it. Turn it off if your migrations run `schemaSql()`. Default: true. */
   createSchema?: boolean | undefined
+  /** The most connections of the pool that the log opens for an address. It keeps two while it is idle. Default: 8. */
+  connectionsMax?: number | undefined
   /** How long a call waits and retries while the database fails, up to five minutes. Default: 30,000. */
   deadlineMs?: number | undefined
   /** How often live readers and consumers ask for the events of other processes, in milliseconds. Default: 100. */
@@ -67,6 +69,7 @@ export interface CheckedOptions {
 const optionNames = [
   'schema',
   'createSchema',
+  'connectionsMax',
   'deadlineMs',
   'pollIntervalMs',
   'listen',

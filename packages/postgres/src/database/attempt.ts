@@ -2,8 +2,10 @@
 import { systemClock } from '@goethe/core/engine'
 import { type Activity, activityOf } from './activity.js'
 import { Borrowed, type Query } from './borrowed.js'
+import { isOutOfConnections } from './failures.js'
 import type { PostgresPool } from './pool.js'
 import { demandOf } from './pool-demand.js'
+import { type Turn, turnsOf } from './pool-turns.js'
 
 export type { Query, Row } from './borrowed.js'
 
@@ -23,18 +25,22 @@ const clock = systemClock()
 
 /**
  * Never rejects. A connection that has failed or is late does not go back into the pool. With `quietMs`, the attempt
- * suspects a silent connection after that time without an answer.
+ * suspects a silent connection after that time without an answer. pool-turns.ts explains `locksCursors`.
  */
 export function attempt<Result>(
   pool: PostgresPool,
   timeoutMs: number,
   work: (query: Query) => Promise<Result>,
   quietMs?: number,
+  locksCursors = false,
 ): Promise<Attempt<Result>> {
-  return new Promise((resolve) => new Running(pool, work, resolve).start(timeoutMs, quietMs))
+  return new Promise((resolve) =>
+    new Running(pool, work, locksCursors, resolve).start(timeoutMs, quietMs),
+  )
 }
 
-class Running<Result> {
+class Running<Result> implements Turn {
+  readonly locksCursors: boolean
   readonly #pool: PostgresPool
   readonly #activity: Activity
   readonly #work: (query: Query) => Promise<Result>
@@ -49,8 +55,10 @@ class Running<Result> {
   constructor(
     pool: PostgresPool,
     work: (query: Query) => Promise<Result>,
+    locksCursors: boolean,
     resolve: (outcome: Attempt<Result>) => void,
   ) {
+    this.locksCursors = locksCursors
     this.#pool = pool
     this.#activity = activityOf(pool)
     this.#work = work
@@ -60,6 +68,11 @@ class Running<Result> {
   start(timeoutMs: number, quietMs: number | undefined): void {
     this.#cancelDeadline = clock.setTimer(() => this.#giveUp('late'), timeoutMs)
     this.#quietMs = quietMs
+    turnsOf(this.#pool).ask(this)
+  }
+
+  begin(): void {
+    const quietMs = this.#quietMs
     // A connection that is still opening can go silent too. More than two requests could fill the pool while the server is away.
     if (quietMs !== undefined) this.#cancelCheck = clock.setTimer(() => void this.#run(), quietMs)
     void this.#run()
@@ -84,7 +97,9 @@ class Running<Result> {
       if (!this.#end()) return
       this.#resolve({ result })
       connection.giveBack()
+      turnsOf(this.#pool).end(this)
     } catch (error) {
+      if (isOutOfConnections(error)) turnsOf(this.#pool).noteRefusal()
       if (connection === this.#connection) this.#fail(error, undefined)
     } finally {
       demand.ownCount--
@@ -112,6 +127,9 @@ class Running<Result> {
     if (!this.#end()) return
     const connection = this.#connection
     const discarded = connection && this.#activity.discard(connection)
+    const endTurn = (): void => turnsOf(this.#pool).end(this)
+    if (discarded === undefined) endTurn()
+    else void discarded.then(endTurn)
     this.#resolve({ error, wasSent: this.#wasSent, gaveUp, discarded })
   }
 

@@ -4,6 +4,7 @@
  * the deadline. A statement that changes something must therefore be safe to repeat.
  */
 import { type Clock, systemClock } from '@goethe/core/engine'
+import { cursorLockers } from '../operations/cursor-lockers.js'
 import type { AnswerOf, Operation, RequestArgument, RequestOf } from '../operations/index.js'
 import type { Query, Row } from './attempt.js'
 import { givenTimeOf } from './given-time.js'
@@ -21,6 +22,11 @@ export interface DatabaseOptions {
   readonly deadlineMs: number
   /** Replaces the clock of the database. */
   readonly givenClock: Clock | undefined
+}
+
+interface WriteOptions {
+  readonly provesWritable?: boolean
+  readonly locksCursors?: boolean
 }
 
 /** Checks the schema, upgrades it if the process may, and resolves to what it then has. */
@@ -152,9 +158,15 @@ export class Database {
   }
 
   /** Runs a statement that changes something. Rejects with GOETHE_OUTCOME_UNKNOWN if it may have done so. */
-  async write(text: string, values: unknown[], provesWritable = true): Promise<Row[]> {
-    const rows = await this.#retries.run('write', (query) =>
-      query(inSchema(text, this.schema), values),
+  async write(
+    text: string,
+    values: unknown[],
+    { provesWritable = true, locksCursors = false }: WriteOptions = {},
+  ): Promise<Row[]> {
+    const rows = await this.#retries.run(
+      'write',
+      (query) => query(inSchema(text, this.schema), values),
+      locksCursors,
     )
     this.#retries.hasWritten ||= provesWritable
     return rows
@@ -203,11 +215,16 @@ export class Database {
     await this.#pool.end()
   }
 
-  async #change<Answer>(operation: string, call: string | null, request: object): Promise<Answer> {
+  async #change<Answer>(
+    operation: Operation,
+    call: string | null,
+    request: object,
+  ): Promise<Answer> {
     const values = [operation, call, this.textOf(request)]
     // A call without a name may find nothing to change, and then it succeeds on a replica too.
     const provesWritable = call !== null || !this.#isReplica
-    return answerOf(await this.write('call goethe.change($1, $2, $3)', values, provesWritable))
+    const options = { provesWritable, locksCursors: cursorLockers.has(operation) }
+    return answerOf(await this.write('call goethe.change($1, $2, $3)', values, options))
   }
 }
 

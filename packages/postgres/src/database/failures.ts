@@ -81,6 +81,16 @@ export function isReadOnly(error: unknown): boolean {
   return sqlStateOf(error) === '25006'
 }
 
+/** True if the server, the database or the role has reached its limit of connections. */
+export function isDatabaseFull(error: unknown): boolean {
+  return sqlStateOf(error) === '53300'
+}
+
+/** As `isDatabaseFull`, but also for the limit of pgbouncer. */
+export function isOutOfConnections(error: unknown): boolean {
+  return isDatabaseFull(error) || messageOf(error).includes('no more connections allowed')
+}
+
 /** True if the server or a proxy has not accepted the credentials, the rights or the TLS settings of a new connection. */
 export function isLoginFailure(error: unknown): boolean {
   const message = messageOf(error)

@@ -3,15 +3,22 @@ import { describe, expect, test } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 
-describe.skipIf(!hasPostgres)('handlers on a pool of two connections', () => {
+describe.skipIf(!hasPostgres)('handlers on a small pool', () => {
   const database = useDatabase()
 
   test.each([
-    ['get a warning if they take both', 2, true, [expect.stringContaining('GOETHE_SMALL_POOL')]],
-    ['get none if they leave one', 1, true, []],
-    ['get none if they call only the log', 8, false, []],
-  ])('%s', async (_, concurrency, usesPool, expected) => {
-    const pool = new Pool({ ...database.pool.options, max: 2 })
+    [
+      'get a warning if they take all connections',
+      2,
+      2,
+      true,
+      [expect.stringContaining('GOETHE_SMALL_POOL')],
+    ],
+    ["get none after the advised rise of 'max'", 3, 2, true, []],
+    ['get none if they leave one', 2, 1, true, []],
+    ['get none if they call only the log', 2, 8, false, []],
+  ])('%s', async (_, max, concurrency, usesPool, expected) => {
+    const pool = new Pool({ ...database.pool.options, max })
     const log = await database.open({}, pool)
     await log.append('jobs', Array<string>(concurrency).fill('report'))
     const warnings: string[] = []

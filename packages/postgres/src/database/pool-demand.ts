@@ -6,7 +6,7 @@ import { warn } from '@goethe/core/engine'
 import type { PostgresPool } from './pool.js'
 
 /** What a `Pool` of `pg` tells of itself. */
-interface PoolCounts {
+export interface PoolCounts {
   readonly options?: { readonly max?: number }
   readonly totalCount?: number
   readonly idleCount?: number

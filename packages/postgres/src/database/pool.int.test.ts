@@ -1,20 +1,106 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { countedClients } from '../../tests-support/connections.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { Proxy } from '../../tests-support/proxy.js'
 import { useDatabase } from '../../tests-support/test-database.js'
-import { createPool } from './pool.js'
+import { openPostgresLog } from '../open-log.js'
+import { type PostgresPool, createPool } from './pool.js'
+import { probe } from './probe.js'
 
-describe.skipIf(!hasPostgres)("the log's own pool", () => {
+describe.skipIf(!hasPostgres)('the connections of a log', () => {
   const database = useDatabase()
 
-  test('keeps a connection from one upkeep to the next, but not for ever', async () => {
+  async function sessions(condition: string): Promise<number> {
+    return (await database.pool.query(`select from pg_stat_activity where ${condition}`)).rows
+      .length
+  }
+
+  test('an idle pool keeps two', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     const pool = await createPool(database.server.address)
     onTestFinished(() => pool.end().finally(vi.useRealTimers))
-    const connection = await pool.connect()
-    connection.release()
-    vi.advanceTimersByTime(2 * 60_000)
-    expect(pool.idleCount).toBe(1)
+    await fill(pool, 5)
+    vi.advanceTimersByTime(10_000)
+    expect(pool.idleCount).toBe(2)
     vi.advanceTimersByTime(10 * 60_000)
-    expect(pool.idleCount).toBe(0)
+    expect(pool.idleCount).toBe(2)
+  })
+
+  test('no call gets one that has died in silence while it was idle', async () => {
+    using proxy = await Proxy.start(database.server.port)
+    vi.useFakeTimers({ toFake: ['Date'] })
+    const pool = await createPool(proxy.address)
+    onTestFinished(() => pool.end().finally(vi.useRealTimers))
+    await fill(pool, 2)
+    proxy.silence()
+    vi.setSystemTime(Date.now() + 10_000)
+    const connection = await pool.connect()
+    expect((await connection.query('select')).rows).toHaveLength(1)
+    connection.release()
+    expect(pool.idleCount).toBe(1)
+  })
+
+  test('a probe borrows one if the database has no room for another', async () => {
+    using proxy = await Proxy.start(database.server.port)
+    const pool = database.newPool({ connectionString: proxy.address, idleTimeoutMillis: 0 })
+    await fill(pool, 1)
+    proxy.refusal = ['53300', 'sorry, too many clients already']
+    expect(await probe(pool, ({ query }) => query('select'))).toEqual([{}])
+  })
+
+  test('connectionsMax limits them, and needs an address', async () => {
+    const options = { schema: database.newSchema(), connectionsMax: 2 }
+    await using log = await openPostgresLog(
+      `${database.server.address}?application_name=small`,
+      options,
+    )
+    await Promise.all(Array.from({ length: 10 }, () => log.topics()))
+    expect(await sessions("application_name = 'small'")).toBe(2)
+    await expect(openPostgresLog(database.pool, options)).rejects.toThrow('needs an address')
+  })
+
+  test.each([
+    [2, 1],
+    [8, 6],
+  ])(
+    'workers that wait for the lock of all cursors leave room in a pool of %i',
+    async (max, taken) => {
+      const log = await database.open({}, database.newPool({ max }))
+      const other = await database.pool.connect()
+      await other.query(`begin; select ${log.schema}.lock_cursors()`)
+      const workers = Array.from({ length: 10 }, (_, number) =>
+        log.consumer('mails', `mailer-${number}`),
+      )
+      const running = workers.map((worker) => worker.run(() => void worker.close()))
+      await expect.poll(() => sessions("wait_event = 'advisory'")).toBe(taken)
+      await log.append('mails', 'Hello')
+      expect(await log.read('mails').toArray()).toHaveLength(1)
+      await other.query('commit')
+      other.release()
+      await Promise.all(running)
+    },
+  )
+
+  test('after the database has refused one, calls take turns on the others', async () => {
+    await database.pool.query(
+      'create role few login connection limit 2; grant create on database postgres to few',
+    )
+    const clients = countedClients()
+    const connectionString = database.server.address.replace('postgres@', 'few@')
+    const log = await database.open(
+      {},
+      database.newPool({ connectionString, Client: clients.Client }),
+    )
+    const call = async (): Promise<void> => {
+      for (let round = 0; round < 30; round++)
+        await Promise.all([log.topics(), log.cursors(), log.topics()])
+    }
+    await Promise.all([call(), call(), call()])
+    expect(clients.opened).toBeLessThan(60)
   })
 })
+
+async function fill(pool: PostgresPool, length: number): Promise<void> {
+  const connections = await Promise.all(Array.from({ length }, () => pool.connect()))
+  for (const connection of connections) connection.release()
+}

@@ -6,10 +6,10 @@ import {
   checkOptions,
   describeValue,
 } from '@goethe/core/engine'
-import { keepAliveMs } from '../limits.js'
 import { type PGliteDatabase, isPGlite, pglitePool } from '../pglite/pglite-pool.js'
 import { messageOf } from './failures.js'
 import { guarded } from './guarded.js'
+import { ownPool } from './own-pool.js'
 
 /** The part of a client of `pg` that the log uses. */
 export interface PostgresConnection {
@@ -46,19 +46,15 @@ export interface OpenedPool {
 /** A process sends one append and at most four reads at a time. The rest is for consumers and upkeep. */
 const ownConnectionsMax = 8
 
-/** Without this limit, connections to a host that has vanished would fill the pool for minutes. */
-const connectTimeoutMs = 10_000
-
-/**
- * A new connection compiles the routines again. A quiet process needs several at once only when its timers meet, and the
- * slowest of those comes once a minute.
- */
-const idleTimeoutMs = 5 * 60_000
-
-export async function openPool(source: PostgresSource): Promise<OpenedPool> {
+export async function openPool(
+  source: PostgresSource,
+  connectionsMax?: number,
+): Promise<OpenedPool> {
+  if (connectionsMax !== undefined && typeof source !== 'string')
+    throw new ArgumentError("'connectionsMax' needs an address; for your own pool, set its 'max'")
   if (isPGlite(source)) return { pool: pglitePool(source), end: async () => {} }
   if (typeof source !== 'string') return { pool: guarded(checkPool(source)), end: async () => {} }
-  const pool = await createPool(source)
+  const pool = await createPool(source, { connectionsMax })
   return { pool, end: () => pool.end() }
 }
 
@@ -77,18 +73,7 @@ export async function createPool(
     min: 1,
   })
   const { Pool } = await loadDriver()
-  return guarded(
-    new Pool({
-      connectionString: address,
-      max,
-      connectionTimeoutMillis: connectTimeoutMs,
-      idleTimeoutMillis: idleTimeoutMs,
-      allowExitOnIdle: true,
-      keepAlive: true,
-      keepAliveInitialDelayMillis: keepAliveMs,
-      fallback_application_name: 'goethe',
-    }),
-  )
+  return guarded(ownPool(Pool, address, max))
 }
 
 function checkPool(pool: PostgresPool): PostgresPool {

@@ -1,9 +1,11 @@
 /**
  * The connections on which activity.ts asks the server. The pool may be full, and its idle connections may be silent too.
- * So a probe opens a connection of its own, with the settings of the pool. Only if the pool does not show those does it borrow one.
+ * So a probe opens a connection of its own, with the settings of the pool. It borrows one only if the pool does not show
+ * those, or if the database has no room for another.
  */
 import { answerMsMax, connectMsMax, probeMsMax } from '../limits.js'
 import { Borrowed } from './borrowed.js'
+import { isDatabaseFull } from './failures.js'
 import type { PostgresConnection, PostgresPool } from './pool.js'
 import { within } from './within.js'
 
@@ -28,7 +30,12 @@ const ignore = (): undefined => undefined
 
 /** Never rejects. */
 export function probe<Answer>(pool: PostgresPool, ask: Ask<Answer>): Promise<Probed<Answer>> {
-  const asked = isFactory(pool) ? askOnNew(pool, ask) : askOnPooled(pool, ask, connectMsMax)
+  const borrow = (): Promise<Probed<Answer>> => askOnPooled(pool, ask, connectMsMax)
+  const asked = isFactory(pool)
+    ? askOnNew(pool, ask).catch((error: unknown) =>
+        isDatabaseFull(error) && pool.idleCount ? borrow() : ('failed' as const),
+      )
+    : borrow()
   return asked.catch(() => 'failed')
 }
 

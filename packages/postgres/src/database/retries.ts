@@ -29,8 +29,8 @@ export class Retries {
     this.#deadlineMs = deadlineMs
   }
 
-  run<Result>(kind: CallKind, work: Work<Result>): Promise<Result> {
-    return this.#track(this.#attempts(kind, work))
+  run<Result>(kind: CallKind, work: Work<Result>, locksCursors = false): Promise<Result> {
+    return this.#track(this.#attempts(kind, work, locksCursors))
   }
 
   /** Makes one attempt, and rejects with the driver's own error. */
@@ -45,7 +45,11 @@ export class Retries {
     while (this.#running.size > 0) await Promise.allSettled(this.#running)
   }
 
-  async #attempts<Result>(kind: CallKind, work: Work<Result>): Promise<Result> {
+  async #attempts<Result>(
+    kind: CallKind,
+    work: Work<Result>,
+    locksCursors: boolean,
+  ): Promise<Result> {
     const leftMs = countdown(this.#deadlineMs)
     let patienceMs = quietMs
     let mayHaveHappened = false
@@ -53,7 +57,7 @@ export class Retries {
     let panic: unknown
     let cause: unknown
     for (let failures = 0; ; failures++) {
-      const outcome = await this.#attempt(leftMs(), work, patienceMs)
+      const outcome = await this.#attempt(leftMs(), work, patienceMs, locksCursors)
       if ('result' in outcome) {
         this.#hasConnected = true
         return outcome.result
@@ -92,8 +96,9 @@ export class Retries {
     timeoutMs: number,
     work: Work<Result>,
     patienceMs: number,
+    locksCursors = false,
   ): Promise<Attempt<Result>> {
-    const outcome = await attempt(this.#pool, timeoutMs, work, patienceMs)
+    const outcome = await attempt(this.#pool, timeoutMs, work, patienceMs, locksCursors)
     if ('error' in outcome && outcome.discarded !== undefined) void this.#track(outcome.discarded)
     return outcome
   }

@@ -3,6 +3,8 @@ import { type TableKey, readOperationTable } from '../../tests-support/operation
 import { SqlRoutines } from '../../tests-support/sql-requests.js'
 import { routinesSql } from '../schema/routines.js'
 import { schemaSql } from '../schema/schema-sql.js'
+import { cursorLockers } from './cursor-lockers.js'
+import type { Operation } from './index.js'
 
 const routines = new SqlRoutines(routinesSql())
 const allCode = schemaSql().replaceAll(/--.*/g, '')
@@ -59,6 +61,10 @@ describe.each(readOperationTable())('the operation $name', ({ name, request, ans
         .filter((key) => isOwn(key) && !isNamed(key, key.isOptional ? allCode : code))
         .map(textOf),
     }).toEqual({ unread: [], unsent: [], unreadMembers: [], unanswered: [] })
+  })
+
+  test('is listed if it takes the lock of all cursors', () => {
+    expect(cursorLockers.has(name as Operation)).toBe(/goethe\.(lock|share)_cursors\(/.test(code))
   })
 
   test('cannot get false or null in a key whose presence counts', () => {

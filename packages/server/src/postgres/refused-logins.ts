@@ -1,13 +1,20 @@
 import type { PostgresPool } from '@goethe/postgres'
 import type { Logger } from '../observe/log-writer.js'
 
+/** The log needs the size of a pool to keep connections free for appends. */
+type SizedPool = PostgresPool & { readonly options?: unknown; readonly totalCount?: unknown }
+
 /**
  * Once a pool has connected, a refused login counts as an outage, as while an operator changes the password. Otherwise
  * callers would get GOETHE_UNAUTHENTICATED although their own credentials are right, and their workers would end.
  */
-export function withLoginsAsOutages(pool: PostgresPool, logger: Logger): PostgresPool {
+export function withLoginsAsOutages(pool: SizedPool, logger: Logger): SizedPool {
   let last: 'none' | 'connected' | 'refused' = 'none'
   return {
+    options: pool.options,
+    get totalCount() {
+      return pool.totalCount
+    },
     async connect() {
       try {
         const connection = await pool.connect()

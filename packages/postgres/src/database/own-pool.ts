@@ -1,0 +1,77 @@
+/**
+ * The pool that the log opens for an address. A new connection compiles the routines again, so a quiet process keeps two.
+ * A small database needs the others back soon.
+ *
+ * A kept connection can die in silence, for example while the process is suspended. activity.ts would need seconds to
+ * prove that. An idle connection has no statement to lose, so this pool tests it first, and replaces it if in doubt.
+ */
+import { nextTurn } from '@goethe/core/engine'
+import type { Pool, PoolClient } from 'pg'
+import { answerMsMax, keepAliveMs } from '../limits.js'
+import { within } from './within.js'
+
+const keptConnections = 2
+const idleTimeoutMs = 10_000
+
+/** Without this limit, connections to a host that has vanished would fill the pool for minutes. */
+const connectTimeoutMs = 10_000
+
+/** A test waits as long as the last new connection has taken, but at least this. */
+const testMsMin = 50
+
+const ignore = (): undefined => undefined
+
+export function ownPool(DriverPool: typeof Pool, address: string, max: number): Pool {
+  const pool = new DriverPool({
+    connectionString: address,
+    max,
+    // An old `pg-pool` ignores this, and closes all idle connections.
+    min: Math.min(keptConnections, max),
+    connectionTimeoutMillis: connectTimeoutMs,
+    idleTimeoutMillis: idleTimeoutMs,
+    allowExitOnIdle: true,
+    keepAlive: true,
+    keepAliveInitialDelayMillis: keepAliveMs,
+    fallback_application_name: 'goethe',
+  })
+  const connect = pool.connect.bind(pool)
+  const connectTested = withTests(pool, connect)
+  // The pool's own `query` passes a callback.
+  return Object.assign(pool, {
+    connect: (callback?: Parameters<Pool['connect']>[0]) =>
+      callback ? connect(callback) : connectTested(),
+  })
+}
+
+function withTests(pool: Pool, connect: () => Promise<PoolClient>): () => Promise<PoolClient> {
+  // The monotonic clock may stop while a machine is suspended.
+  const idleSinceMs = new WeakMap<PoolClient, number>()
+  pool.on('release', (_, client) => idleSinceMs.set(client, Date.now()))
+  let testMs = testMsMin
+  return async () => {
+    // Idle connections usually die together, so one failed test counts for all.
+    for (let hasFailed = false; ; hasFailed = true) {
+      const askedAtMs = Date.now()
+      const client = await connect()
+      const sinceMs = idleSinceMs.get(client)
+      if (sinceMs === undefined)
+        testMs = Math.min(Math.max(Date.now() - askedAtMs, testMsMin), answerMsMax)
+      if (sinceMs === undefined || askedAtMs - sinceMs < idleTimeoutMs) return client
+      if (!hasFailed && (await answers(client, testMs))) return client
+      client.release(true)
+    }
+  }
+}
+
+async function answers(client: PoolClient, timeoutMs: number): Promise<boolean> {
+  let hasAnswered = false
+  client.on('error', ignore)
+  await within(
+    timeoutMs,
+    client.query('select').then(() => (hasAnswered = true), ignore),
+  )
+  // If the process has stood still, it reads its sockets only after its timers.
+  if (!hasAnswered) await nextTurn()
+  if (hasAnswered) client.off('error', ignore)
+  return hasAnswered
+}
