@@ -8,10 +8,12 @@ import { fold } from '../src/contract/decide/fold.js'
 import { assert, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { codeOf, printedBy } from './printed-warnings.js'
+import { iterate, takeFrom } from './support.js'
 
 export function warningTests(suite: Suite): void {
   suite.group('warnings of mistakes', () => {
     workerTests(suite)
+    holdTests(suite)
     commandTests(suite)
     redactionTests(suite)
   })
@@ -25,7 +27,7 @@ function workerTests({ test }: Suite): void {
     assertEqual(await work(log, 'b', { limit: { name: 'rate', count: 5, perMs: 1 } }), [])
   })
 
-  test('one of the first 100 events must have the tag of orderBy or limitEach', async ({ log }) => {
+  test('some event must have the tag of orderBy or limitEach', async ({ log }) => {
     const events = Array.from({ length: 100 }, (_, at) => ({ tags: at < 99 ? [] : ['customer:4'] }))
     for (const topic of ['a', 'b', 'c']) await log.append(topic, events)
     const run = { concurrency: 50 }
@@ -33,6 +35,19 @@ function workerTests({ test }: Suite): void {
     assertEqual(await work(log, 'a', { orderBy: 'customerId' }, run), ['GOETHE_MISSING_TAG'])
     assertEqual(await work(log, 'b', { limitEach }, run), ['GOETHE_MISSING_TAG'])
     assertEqual(await work(log, 'c', { orderBy: 'customer' }, run), [])
+  })
+
+  test('an optional tag may be missing after a restart, and after a trim', async ({ log }) => {
+    const untagged = Array<string>(100).fill('job')
+    const restart = (): Promise<string[]> =>
+      work(log, 'a', { orderBy: 'customer' }, { concurrency: 50 })
+    await log.append('a', { tags: ['customer:4'] })
+    await restart()
+    const { firstId } = await log.append('a', untagged)
+    assertEqual(await restart(), [])
+    await log.trim('a', { before: firstId })
+    await log.append('a', untagged)
+    assertEqual(await restart(), [])
   })
 
   test('a handler must expect redacted events', async ({ log }) => {
@@ -94,6 +109,53 @@ function workerTests({ test }: Suite): void {
   })
 }
 
+function holdTests({ test }: Suite): void {
+  const dayMs = 86_400_000
+  const setUp = {
+    needs: ['clock', 'inProcess'],
+    options: { retentionIntervalMs: 100 * dayMs },
+  } as const
+  const holders: Record<string, [isNamed: boolean, make: (log: EventLogApi) => Promise<unknown>]> =
+    {
+      'without a worker': [true, (log) => log.setHold('a', 'old', true)],
+      'on all topics': [true, (log) => log.setHold('*', 'old', true)],
+      'with an open job': [
+        true,
+        async (log) => {
+          const worker = log.consumer('a', 'old', { hold: true })
+          await takeFrom(iterate(worker), 1)
+          await worker.close()
+        },
+      ],
+      'of a paused consumer': [
+        false,
+        (log) => log.setHold('a', 'old', true).then(() => log.pauseConsumer('a', 'old')),
+      ],
+      'on a topic without a retention': [false, (log) => log.setHold('b', 'old', true)],
+    }
+  for (const [kind, [isNamed, make]] of Object.entries(holders)) {
+    test(
+      `retention ${isNamed ? 'names' : 'accepts'} an unmoved hold ${kind}`,
+      setUp,
+      async (subject) => {
+        const { log, clock } = subject
+        for (const topic of ['a', 'b']) await log.append(topic, ['1', '2', '3'])
+        await log.setRetention('a', { count: 1 })
+        await make(log)
+        const after = (days: number): Promise<string[]> =>
+          printedBy(async () => {
+            clock.advance(days * dayMs)
+            await subject.inProcess.enforceRetention()
+          })
+        assertEqual(
+          [await after(7), await after(2), await after(2)],
+          [[], isNamed ? ['GOETHE_OLD_HOLD'] : [], []],
+        )
+      },
+    )
+  }
+}
+
 function commandTests({ test }: Suite): void {
   const tags = ['course:1']
   const count = { match: { tags }, initial: () => 0, evolve: (sum: number) => sum + 1 }
@@ -108,6 +170,16 @@ function commandTests({ test }: Suite): void {
     assertEqual(await bookTwice(log, { in: ['courses', 'bookings'] }), [])
     assertEqual(await bookTwice(log, { in: ['courses'], match }), [])
     assertEqual(await bookTwice(log, { in: ['courses'] }), ['GOETHE_UNREAD_TOPIC'])
+  })
+
+  test('a command may append a mail with the tag that it reads', async ({ log }) => {
+    const codes = await printedBy(async () => {
+      for (const type of ['Opened', 'Moved']) {
+        await log.append('courses', { type, tags })
+        await decide(log, 'mails', { ...count, in: 'courses' }, () => ({ type: 'Mail', tags }))
+      }
+    })
+    assertEqual(codes, [])
   })
 
   test('a command must not read a topic with a retention', async ({ log }) => {

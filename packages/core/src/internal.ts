@@ -80,5 +80,7 @@ export {
 export { warnOfRedaction } from './contract/removal/redacted-tags.js'
 export { readableJson } from './contract/text/readable-json.js'
 export { journalOfWarning, prefixedTag, runsAbout } from './contract/removal/remaining-runs.js'
+export { warnOfUnmovedHolds } from './contract/removal/unmoved-holds.js'
+export { onlyMarksPlace } from './contract/cursor/place-markers.js'
 export { allowCopies } from './contract/support/allow-copies.js'
 export { PriorityQueue } from './level/priority-queue.js'

@@ -1,5 +1,5 @@
 /** Puts the parts of a log together. */
-import type { GoetheError } from '@goethe/core/engine'
+import type { GoetheError, HoldingLog } from '@goethe/core/engine'
 import { AppendQueue } from './append/append-queue.js'
 import { reportFailure } from './background-failures.js'
 import { Consumers } from './consumer/consumers.js'
@@ -33,7 +33,13 @@ export class LogParts {
   readonly consumers: Consumers
   readonly imports: Imports
 
-  constructor(database: Database, facts: LogFacts, options: CheckedOptions, emit: Emit) {
+  constructor(
+    database: Database,
+    facts: LogFacts,
+    options: CheckedOptions,
+    emit: Emit,
+    log: HoldingLog,
+  ) {
     const onDue = (dueInMs: number): void => this.dueEvents.note(dueInMs)
     const context = contextOf(database, facts, options, emit, onDue)
     this.context = context
@@ -48,7 +54,7 @@ export class LogParts {
       onDue,
     })
     this.erasures = new Erasures(context, this.readers)
-    this.retentions = new Retentions(context)
+    this.retentions = new Retentions(context, log)
     this.consumers = new Consumers(context, this.readers, async () => {
       await database.catchUp().catch((error: unknown) => reportFailure(context, error))
       await this.dueEvents.settle()

@@ -129,7 +129,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
         void Promise.resolve().then(() => callListeners(() => this.emit(name, ...values)))
       else if (name === 'error') warn(values[0] as GoetheError)
     }
-    this.#parts = new LogParts(database, facts, options, emit)
+    this.#parts = new LogParts(database, facts, options, emit, this)
     this.#clock = this.#parts.context.clock
     this.#owner = { log: this, starts: new FutureStarts(this.#clock) }
     shareRetentions(this, this.#parts.retentions.known)
@@ -341,7 +341,7 @@ export class PostgresLog extends TypedEventEmitter implements EventLogApi {
     const { context, erasures } = this.#parts
     const call = context.lifecycle.finish(() => erasures.redact(topics, options))
     const result = await (options?.dryRun ? call : erasing(this, topics, call))
-    await warnOfRemainingRuns(this, options)
+    await warnOfRemainingRuns(this, options, topics)
     return result
   }
 

@@ -42,9 +42,9 @@ export class Continuity {
 
   /** Warns if a new version may lack events that the earlier one has applied. */
   async checkRebuild(earlier: Progress): Promise<void> {
-    const { history, name, skipTrimmed } = this.#context
+    const { history, name, match, skipTrimmed } = this.#context
     if (skipTrimmed || earlier.lastId === 0n) return
-    const topic = await history.trimmedAfter(0n)
+    const topic = await history.trimmedSource(earlier, match)
     if (topic === undefined) return
     const message =
       `The new version of projection '${name}' lacks the events that retention or a trim has removed from topic ` +

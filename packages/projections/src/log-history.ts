@@ -2,6 +2,7 @@
 import {
   ArgumentError,
   type BasicLogApi,
+  type EventQuery,
   type HistoryResult,
   type LogEvent,
   type TopicDescription,
@@ -10,7 +11,7 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import { type CheckedSelector, checkSelector, dateOf, isTopicList } from '@goethe/core/contract'
-import { pointOfId } from '@goethe/core/internal'
+import { onlyMarksPlace, pointOfId } from '@goethe/core/internal'
 import type { Progress } from './versions.js'
 
 /** What an embedded log and a client tell beside `BasicLogApi`. */
@@ -23,6 +24,9 @@ interface Status {
 type Fate = 'known' | 'deleted' | 'foreign'
 
 const latest = { consistency: 'linearizable' } as const
+
+/** A warning is worth a look at so many trimmed topics. */
+const trimmedTopicsMax = 100
 
 export class LogHistory {
   readonly #log: BasicLogApi & { status?(): Status | Promise<Status> }
@@ -66,6 +70,31 @@ export class LogHistory {
   /** One of the topics from which an event after this id was trimmed. */
   trimmedAfter(id: bigint): Promise<string | undefined> {
     return this.#firstTopic({ trimmedAfter: id })
+  }
+
+  /** A trimmed topic that has fed a read model. '*' also covers queues and journals, which most projections ignore. */
+  async trimmedSource(
+    { last }: Progress,
+    match: EventQuery | undefined,
+  ): Promise<string | undefined> {
+    const first = await this.trimmedAfter(0n)
+    if (first === undefined || this.#topics !== '*') return first
+    for (const topic of await this.#log.topics({ trimmedAfter: 0n, limit: trimmedTopicsMax })) {
+      if (match === undefined) {
+        if (!(await this.#isJournal(topic))) return topic
+      } else if (topic === last?.topic || (await this.#hasMatch(topic, match))) return topic
+    }
+    return undefined
+  }
+
+  async #isJournal(topic: string): Promise<boolean> {
+    // A warning must not stop the projection, which may lack the right to list cursors.
+    const cursors = await this.#log.cursors({ topic }).catch(() => [])
+    return cursors.some((cursor) => cursor.hold && onlyMarksPlace(cursor))
+  }
+
+  async #hasMatch(topic: string, match: EventQuery): Promise<boolean> {
+    return (await this.#log.read(topic, { match, limit: 1 }).toArray()).length > 0
   }
 
   /** One of the topics that was deleted with an event after this id. */

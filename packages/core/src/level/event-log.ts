@@ -140,7 +140,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     this.#clock = options.clock
     this.#owner = { log: this, starts: new FutureStarts(this.#clock) }
     this.#emitter = guardedEmitter(this)
-    this.#parts = new LogParts(opened, options, this.#emitter)
+    this.#parts = new LogParts(opened, options, this.#emitter, this)
     shareRetentions(this, this.#parts.retention)
     this.#lifecycle = new LogLifecycle(this.#parts, () => {
       this.#owner.starts.close()
@@ -368,7 +368,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     const { access, forRedactions } = this.#parts
     const result = await access.edit(() => redactEvents(forRedactions, topics, options))
-    await warnOfRemainingRuns(this, options)
+    await warnOfRemainingRuns(this, options, topics)
     return this.#confirmed(result)
   }
 

@@ -31,6 +31,7 @@ import { Removals } from './read/removals.js'
 import { Recent } from './state/recent.js'
 import type { RedactContext } from './upkeep/erasure/redact.js'
 import { RemovedEvents } from './store/removed-events.js'
+import { type HoldingLog, warnOfUnmovedHolds } from '../contract/removal/unmoved-holds.js'
 import { RetentionSchedule } from './upkeep/trim/retention-schedule.js'
 import { RetentionTime } from '../contract/removal/retention-time.js'
 import { DueTimer } from './schedule/due-timer.js'
@@ -94,10 +95,17 @@ export class LogParts {
   readonly #guard = this.#newGuard()
   readonly #clock: Clock
   readonly #intervalNs: bigint
+  readonly #log: HoldingLog
   readonly #emitter: LogEmitter
 
   /** Does not read from the store. `emitter` emits the events of the log. */
-  constructor({ store, meta }: OpenedLog, options: CheckedOptions, emitter: LogEmitter) {
+  constructor(
+    { store, meta }: OpenedLog,
+    options: CheckedOptions,
+    emitter: LogEmitter,
+    log: HoldingLog,
+  ) {
+    this.#log = log
     this.store = store
     this.format = new StoreFormat(store, meta.format, options.keepFormat)
     this.history = new StoredHistory(store, () => this.feed.lastId, meta.import)
@@ -449,6 +457,7 @@ export class LogParts {
       trim: (topic, result) => {
         this.#emitter.emit('trim', { topic, ...result })
       },
+      longHeld: (topic, now) => warnOfUnmovedHolds(this.#log, topic, now),
       held: (clockAheadMs) => {
         this.#emitter.emit('retentionHeld', { clockAheadMs })
       },

@@ -1,4 +1,5 @@
 /** Finds the topics in which a run of retention may have something to remove. retention.sql explains how. */
+import { heldTopicsMax, longHeldBefore } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import type { Database } from '../database/database.js'
 import { textOfId } from '../database/ids.js'
@@ -23,6 +24,25 @@ export async function* dueTopics(
     if (page.after === null) return
     after = page.after
   }
+}
+
+/** One topic stands for all that wait for the same cursor. A topic whose first event is an open job has no `held_by`. */
+const longHeldSql = `
+  select (own.t).topic from (
+    (select distinct on (held_by) t from goethe.topics t where retention is not null and held_by > '' order by held_by, due_at)
+    union all
+    (select t from goethe.topics t where retention is not null and held_by = '' and due_at <= $1)) own,
+    goethe.first_retained(own.t, goethe.last_mark()) oldest
+  where oldest.due_at <= $1 and oldest.first_id < $2 limit $3`
+
+/** The topics in which a run has just left an old event that exceeds the retention. */
+export async function longHeldTopics(database: Database, now: bigint): Promise<string[]> {
+  if (database.schemaVersion < 2) return []
+  const rows = await database.read(
+    longHeldSql,
+    [now, longHeldBefore(now), heldTopicsMax].map(String),
+  )
+  return rows.map((row) => row['topic']!)
 }
 
 async function* allRetainedTopics(database: Database): AsyncGenerator<RetainedTopic> {

@@ -4,6 +4,7 @@ import {
   type StoredRetentionTime,
   clockStepMsMax,
   elapsedMsOf,
+  isSameDay,
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
 import type { ClockReading, ClockState } from '../operations/removals.js'
@@ -21,6 +22,8 @@ export interface RetentionRun {
   readonly lastId: string
   /** No event is due, or kept only by a doubted clock, whose id plus the retention's age is above this. */
   readonly dueBy: bigint
+  /** True if the run before, in any process, was on another day. */
+  readonly beginsDay: boolean
 }
 
 /** Timers are not exact. A run that is due a moment after a tick must not wait for the next one. */
@@ -65,7 +68,8 @@ export class RetentionClock {
         this.#tickedAtMs = askedAtMs
         if (!isStored || !isDue) return undefined
         const stored = change ?? (reading.state === null ? undefined : storedOf(reading.state))
-        return { time, lastId: reading.lastId, dueBy: BigInt(now) + leadOfIds(stored) }
+        const beginsDay = !isSameDay(BigInt(ranAt ?? reading.tickedAt ?? now), BigInt(now))
+        return { time, beginsDay, lastId: reading.lastId, dueBy: BigInt(now) + leadOfIds(stored) }
       }
     }
   }

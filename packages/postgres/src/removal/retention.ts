@@ -1,15 +1,17 @@
 /** Stores the retention of topics, and enforces it at intervals. retention.sql explains how processes share that work. */
 import {
+  type HoldingLog,
   type Retention,
   checkRetention,
   deletionNoteMs,
   nameBytes,
   topicNotFoundError,
   KnownRetentions,
+  warnOfUnmovedHolds,
 } from '@goethe/core/engine'
 import { reportFailure } from '../background-failures.js'
 import type { LogContext } from '../context.js'
-import { dueTopics } from './due-topics.js'
+import { dueTopics, longHeldTopics } from './due-topics.js'
 import { RetentionClock, type RetentionRun, type RunCause } from './retention-clock.js'
 import { trimTopic } from './trim.js'
 
@@ -20,11 +22,13 @@ export class Retentions {
   heldMs = 0
   readonly known: KnownRetentions = new KnownRetentions()
   readonly #context: LogContext
+  readonly #log: HoldingLog
   readonly #clock: RetentionClock
   #cancelTimer: (() => void) | undefined
   #running: Promise<void> | undefined
 
-  constructor(context: LogContext) {
+  constructor(context: LogContext, log: HoldingLog) {
+    this.#log = log
     this.#context = context
     this.#clock = new RetentionClock(context)
     this.#plan()
@@ -48,6 +52,9 @@ export class Retentions {
     if (run === undefined) return
     await this.#trimAll(run)
     await this.#forgetDeletions(run.time.now())
+    if (!run.beginsDay || this.#context.lifecycle.isClosed) return
+    for (const topic of await longHeldTopics(this.#context.database, run.time.now()))
+      await warnOfUnmovedHolds(this.#log, topic, run.time.now())
   }
 
   #plan(): void {

@@ -3,6 +3,7 @@
  * A copy is one conditional write, and workers read a run from its last `Started`. So a sweep can run beside workers
  * and other sweeps, and can crash at any point.
  */
+import { warnOfUnmovedHolds } from '@goethe/core/internal'
 import { type Journal, cutOf, unlessConflict } from '../journal/journal.js'
 import { RunState } from '../journal/run-state.js'
 import {
@@ -36,12 +37,14 @@ export async function sweep(journal: Journal, keepMs: number): Promise<SweepResu
   await holdJournal(journal)
   // From here on, `retry` refuses the runs that this sweep removes.
   const swept = journalEvent({ type: 'Swept', tags: [sweptTag], data: { keepMs } })
-  const before = cutOf((await log.append(topic, swept)).lastId, keepMs)
+  const { lastId } = await log.append(topic, swept)
+  const before = cutOf(lastId, keepMs)
   const job = { journal, before, workers: await workersOf(journal), carried: 0, removedRuns: 0 }
   await copyRuns(job)
   await copyTriggers(job)
   await releaseBefore(journal, before)
-  const { count: removed } = await log.trim(topic, { before })
+  const { count: removed, heldBy } = await log.trim(topic, { before })
+  if (heldBy !== undefined) await warnOfUnmovedHolds(log, topic, lastId)
   const { carried, removedRuns } = job
   return { carried, removed, ...(removed > 0 && removedRuns > 0 && { removedRuns }) }
 }

@@ -1,5 +1,5 @@
 /** The functions of `on`. Each topic has one consumer, which all workers of the journal share. */
-import { ArgumentError, type EventHandler, type LogEvent } from '@goethe/core'
+import { ArgumentError, type EventHandler, type EventLogApi, type LogEvent } from '@goethe/core'
 import { checkOptions, describeValue } from '@goethe/core/contract'
 import { warn } from '@goethe/core/internal'
 import type { Settings } from '../execution/operation.js'
@@ -31,7 +31,7 @@ export async function prepareTrigger(
   const { topic } = trigger
   const name = `${journal.topic}-starter`
   await beginIfNew(journal, trigger, name)
-  await warnOfRival(parts, topic)
+  await warnOfRival(parts, topic, name)
   const handler: EventHandler = (event) => startFrom(starter, trigger, event)
   return () => ({
     consumer: journal.log.consumer(topic, name),
@@ -58,7 +58,11 @@ async function beginIfNew(journal: Journal, { topic, from }: Trigger, name: stri
 }
 
 /** Releases of one service have a workflow in common. So the journal notes the workflows of each trigger's last worker. */
-async function warnOfRival({ journal, settings }: Parts, topic: string): Promise<void> {
+async function warnOfRival(
+  { journal, settings }: Parts,
+  topic: string,
+  name: string,
+): Promise<void> {
   const tags = [triggerTag(topic)]
   const workflows = settings.catalog.names
   const note = journalEvent({ type: triggerSet, tags, data: { workflows } })
@@ -69,9 +73,13 @@ async function warnOfRival({ journal, settings }: Parts, topic: string): Promise
   if (earlier === undefined || earlier.redacted !== undefined) return
   const others = earlier.json<{ workflows: string[] }>().workflows
   if (others.some((other) => workflows.includes(other))) return
+  // A service that has renamed its only workflow finds its own note.
+  const log: Partial<EventLogApi> = journal.log
+  const consumer = log.describeConsumer && (await ifAllowed(log.describeConsumer(topic, name)))
+  if (consumer?.instances === 0) return
   warn(
     'GOETHE_TRIGGER_SHARED',
-    `A worker with other workflows (${others.join(', ')}) also has a function for '${topic}' in 'on'. While both run, each event goes to only one of them. Give each service its own journal with the option 'topic' of workflows()`,
+    `A worker with other workflows (${others.join(', ')}) also has a function for '${topic}' in 'on'. While both run, each event goes to only one of them. That is normal during a rolling update that renames all workflows. Otherwise, give each service its own journal with the option 'topic' of workflows()`,
     { scope: journal, onWarning: (text) => settings.onError(new Error(text)) },
   )
 }

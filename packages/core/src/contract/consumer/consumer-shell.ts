@@ -19,9 +19,8 @@ import type { RunningHandlers } from './running-handlers.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import { checkBoolean, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { GoetheError, abortedError } from '../errors.js'
-import type { DescribingLog } from '../read/wildcard-warning.js'
 import { runAckTimeoutMsMin } from '../limits.js'
-import { type CheckedSettings, WorkerChecks } from './worker-checks.js'
+import { type CheckedLog, type CheckedSettings, WorkerChecks } from './worker-checks.js'
 import { LateStart } from './late-start.js'
 import type { CursorOwner } from '../cursor/cursor-positions.js'
 
@@ -78,7 +77,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
 
   /** A log passes each new worker through this, so that the worker can warn of mistakes in its topics, and wait for its start. */
   static checked<Worker extends ConsumerShell<any>>(
-    log: DescribingLog,
+    log: CheckedLog,
     worker: Worker,
     owner?: CursorOwner,
   ): Worker {
@@ -119,6 +118,7 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     this.#loop = new HandlerLoop(source, handler, options)
     this.#checks?.checkRun(options)
     await this.#loop.run()
+    if (this.#checks?.search) await this.#checks.search
   }
 
   async idle(options: IdleOptions = {}): Promise<void> {

@@ -1,10 +1,11 @@
 /** Warns of valid options that do not have the effect for which a program sets them. */
+import type { BasicLogApi } from '../api/api.js'
 import type { Delivery, RunOptions } from '../api/consumer-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import { checkCursorTopics, describeTopics, topicsOfCursor } from '../arguments/cursor-topics.js'
 import { type CheckedTopics, isTopicList, readsTopic } from '../arguments/position.js'
-import { type DescribingLog, warnOfWildcard } from '../read/wildcard-warning.js'
-import { warningText } from '../warnings/warn.js'
+import { warnOfWildcard } from '../read/wildcard-warning.js'
+import { isSilenced, warningText } from '../warnings/warn.js'
 import type { WarningCode } from '../warnings/warning-codes.js'
 import type { ConsumerSettings } from './consumer-options.js'
 import { orderKeysOf } from './order-keys.js'
@@ -14,18 +15,26 @@ export type CheckedSettings = Pick<
   'deadLetter' | 'onWarning' | 'limit' | 'limitEach' | 'maxInFlight'
 >
 
-/** Some events may rightly lack a tag. If this many do before any has it, its name is probably wrong. */
+export type CheckedLog = Pick<BasicLogApi, 'describe'> & Partial<Pick<BasicLogApi, 'read'>>
+
+/** Some events may rightly lack a tag. If a worker gets this many before any has it, it searches its topics for the tag. */
 const untaggedEventsMax = 100
+
+/** That search gives up here. A wrong name shows while the topics are still short. */
+const searchedEventsMax = 5000
+const searchedBytesMax = 8 * 1024 * 1024
 
 /** For each log, the topics from which its workers fill each dead-letter topic. */
 const letterSources = new WeakMap<object, Map<string, CheckedTopics>>()
 const letterTopicsMax = 100
 
 export class WorkerChecks {
+  /** The search for a tag, once it has begun. It never rejects. */
+  search: Promise<void> | undefined
   readonly #topics: string
   readonly #consumer: string
   readonly #settings: CheckedSettings
-  #log: DescribingLog | undefined
+  #log: CheckedLog | undefined
   /** The tag of `orderBy` or `limitEach`, until an event has had it. */
   #unseenTag: string | undefined
   #untaggedCount = 0
@@ -40,7 +49,7 @@ export class WorkerChecks {
     this.#unseenTag = orderBy ?? settings.limitEach?.by
   }
 
-  noteLog(log: DescribingLog): void {
+  noteLog(log: CheckedLog): void {
     const { deadLetter } = this.#settings
     this.#log = log
     const sources = (this.#letterSources = letterSources.get(log) ?? new Map())
@@ -100,12 +109,29 @@ export class WorkerChecks {
     this.#lastId = event.id
     if (++this.#untaggedCount < untaggedEventsMax) return
     this.#unseenTag = undefined
+    if (this.#log && !isSilenced('GOETHE_MISSING_TAG'))
+      this.search = this.#searchTag(this.#log, tag).catch(() => undefined)
+  }
+
+  /** Warns only if no event has ever had the tag. */
+  async #searchTag(log: CheckedLog, tag: string): Promise<void> {
+    const events = log.read?.(topicsOfCursor(this.#topics), { limit: searchedEventsMax })
+    const untrimmed = new Set<string>()
+    let [count, bytes] = [0, 0]
+    for await (const event of events ?? []) {
+      if (event.sequence === 1) untrimmed.add(event.topic)
+      if (!untrimmed.has(event.topic) || event.redacted || orderKeysOf(event, tag).length > 0)
+        return
+      bytes += event.payload.length
+      if (++count === searchedEventsMax || bytes > searchedBytesMax) return
+    }
+    if (count < untaggedEventsMax) return
     const harm = this.#settings.limitEach
       ? "'limitEach' puts them all under one limit"
       : "'orderBy' keeps no order"
     this.#warn(
       'GOETHE_MISSING_TAG',
-      `has got ${untaggedEventsMax} events, and none has a tag such as '${tag}:7'. So ${harm}. ` +
+      `finds no event with a tag such as '${tag}:7'. So ${harm}. ` +
         'Correct the name, or add that tag to the events',
     )
   }

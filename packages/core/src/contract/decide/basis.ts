@@ -76,6 +76,11 @@ export class Basis<State> {
     return this.#tally.last
   }
 
+  /** The id of the state's last event, even if an earlier call has read it. */
+  get lastId(): bigint {
+    return this.#tally.place.lastId
+  }
+
   get position(): string {
     return positionOf(this.#tally.place, this.#query)
   }

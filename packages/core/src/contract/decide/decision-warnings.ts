@@ -18,6 +18,10 @@ export const underlyingLog: unique symbol = Symbol.for('@goethe/core/underlying-
 /** A log with schemas has this method. It gives a new event the tags that its type declares. */
 const checkedNewEvent = Symbol.for('goethe.checkedNewEvent')
 
+/** For each log, what its last commands have read before they appended to a topic that they do not read. */
+const recentCommands = new WeakMap<object, Set<string>>()
+const recentCommandsMax = 100
+
 interface CheckedLog extends DecisionLog {
   [underlyingLog]?: CheckedLog
   [checkedNewEvent]?(event: unknown): unknown
@@ -61,8 +65,13 @@ export function warnOfUnreadTopic<State>(
   // Two commands may share `evolve`. Their tags differ for each entity, so only their types count.
   const wanted = JSON.stringify(basis.options.match, ['types'])
   for (const [type, event] of byType) {
-    if (!isFirstCheck('GOETHE_UNREAD_TOPIC', scope, `${type} ${wanted} ${subject}`)) continue
-    if (!wouldCount(basis, asStored(log, ownTopic, event))) continue
+    const command = `${type} ${wanted} ${subject}`
+    const isNamed =
+      type !== undefined && ["'", '"'].some((quote) => command.includes(quote + type + quote))
+    if (!isNamed && !repeatsItself(scope, command, basis)) continue
+    if (!isFirstCheck('GOETHE_UNREAD_TOPIC', scope, command)) continue
+    const stored = asStored(log, ownTopic, event)
+    if (stored === undefined || !matchesEvent(checkQuery(basis.options.match), stored)) continue
     warn(
       'GOETHE_UNREAD_TOPIC',
       `A command has appended an event to topic '${ownTopic}' that it also looks for, but 'in' leaves that ` +
@@ -72,17 +81,20 @@ export function warnOfUnreadTopic<State>(
   }
 }
 
-/** It does not try `evolve` on the event, because a program may rely on which events that function gets. */
-function wouldCount<State>(basis: Basis<State>, event: LogEvent | undefined): boolean {
-  if (event === undefined) return false
-  const query = checkQuery(basis.options.match)
-  if (query !== undefined) return matchesEvent(query, event)
-  // Without a query, only the code tells which events the command expects.
-  const code = nameOf(basis.definition)
-  return (
-    event.type !== undefined &&
-    ["'", '"'].some((quote) => code.includes(quote + event.type + quote))
-  )
+/**
+ * A tag alone does not show that a command looks for an event: a mail may have the tag of its order. But a command that
+ * misses its own events appends again after it has read the same ones. This does not try `evolve` on the event, because a
+ * program may rely on which events that function gets.
+ */
+function repeatsItself<State>(scope: object, command: string, basis: Basis<State>): boolean {
+  if (basis.options.match === undefined) return false
+  const recent = recentCommands.get(scope) ?? new Set<string>()
+  recentCommands.set(scope, recent)
+  const key = `${basis.lastId} ${basis.key} ${command}`
+  if (recent.has(key)) return true
+  if (recent.size >= recentCommandsMax) recent.clear()
+  recent.add(key)
+  return false
 }
 
 function asStored(log: CheckedLog, topic: string, event: unknown): LogEvent | undefined {

@@ -22,8 +22,9 @@ const sampleMax = 100
 export async function warnOfRemainingRuns(
   log: Pick<EventLogApi, 'read'>,
   { match, dryRun, onWarning }: RedactOptions,
+  topics: TopicSelector = '*',
 ): Promise<void> {
-  const items = [match].flat().filter(({ tags = [] }) => tags.some((tag) => !journalTag.test(tag)))
+  const items = [match].flat().filter((item) => mayEraseEntity(topics, item))
   if (dryRun || items.length === 0 || isSilenced(code)) return
   const runs = await runsAbout(log, '*', items, sampleMax).catch((error: unknown) => {
     // The redaction is done, even if the log has closed since.
@@ -32,10 +33,16 @@ export async function warnOfRemainingRuns(
   for (const journal of runs?.keys() ?? []) {
     warn(
       code,
-      `The journal '${journal}' still has runs of workflows about the redacted tag, with their inputs and results. Call erase(tag) of these workflows, or run goethe redact '*' --tag TAG`,
-      { scope: {}, onWarning },
+      `The journal '${journal}' still has runs of workflows about the redacted tag, with their inputs and results. To erase everything about the tag, call erase(tag) of these workflows, or run goethe redact '*' --tag TAG. Both also end unfinished runs`,
+      { scope: onWarning ?? log, onWarning },
     )
   }
+}
+
+/** A redaction of some types in one topic only withdraws these events, such as the waiting mails of a customer. */
+function mayEraseEntity(topics: TopicSelector, { types = [], tags = [] }: EventQueryItem): boolean {
+  if (types.length > 0 && typeof topics === 'string' && topics !== '*') return false
+  return tags.some((tag) => !journalTag.test(tag))
 }
 
 /** The journal that such a warning names; undefined for other warnings. */

@@ -5,12 +5,18 @@ import { queueBytesPerPayload } from '../../../contract/limits.js'
 import { retentionTimeOperation } from '../../store/meta.js'
 import { type YoungEvent, beyondRetention, isOldByClock } from './retention-bounds.js'
 import type { RetentionTime } from '../../../contract/removal/retention-time.js'
+import {
+  heldTopicsMax,
+  isSameDay,
+  longHeldBefore,
+} from '../../../contract/removal/unmoved-holds.js'
 import { reading } from '../../store/stored-entry.js'
 import { decodeTopicRecord } from '../../../contract/format/topic-record.js'
 import type { Effect } from '../../history/span-writer.js'
 import { trimTopic } from './trim.js'
 import { BackgroundJob } from '../background-job.js'
 import type { TrimContext } from '../trim-context.js'
+import { hasEventThrough } from '../trim-holds.js'
 
 interface RetentionListener {
   trim(topic: string, result: TrimResult): void
@@ -19,6 +25,8 @@ interface RetentionListener {
    * ahead.
    */
   held(clockAheadMs: number): void
+  /** Called once a day for a topic in which a hold has kept an event for long. */
+  longHeld(topic: string, now: bigint): Promise<void>
   error(error: unknown): void
 }
 
@@ -47,6 +55,8 @@ export class RetentionSchedule {
   readonly #topics = new Set<string>()
   /** An append or another retention deletes the visit of its topic. */
   readonly #visits = new Map<string, Visit>()
+  /** The topics that `longHeld` has got on the day of this time. */
+  #longHeld = { at: 0n, topics: new Set<string>() }
   #hasLooked = false
   /** The job and callers of `enforce` share a run. */
   #running: Promise<void> | undefined
@@ -159,11 +169,22 @@ export class RetentionSchedule {
       if (beyond.throughId === undefined) continue
       const result = await trimTopic(this.#context, topic, beyond.throughId, effect)
       if (result.count > 0) this.#on.trim(topic, result)
+      if (result.heldBy !== undefined) await this.#noteHold(topic)
     }
     const wasHeld = this.#heldMs > 0
     this.#heldMs = isHeld ? this.#time.aheadMs : 0
     if (isHeld && !wasHeld) this.#on.held(this.#heldMs)
     if (this.#topics.size > 0) await this.#storeTime()
+  }
+
+  async #noteHold(topic: string): Promise<void> {
+    const now = this.#time.now()
+    if (!isSameDay(this.#longHeld.at, now)) this.#longHeld = { at: now, topics: new Set() }
+    const { topics } = this.#longHeld
+    if (topics.has(topic) || topics.size >= heldTopicsMax) return
+    if (!(await hasEventThrough(this.#context, topic, longHeldBefore(now)))) return
+    topics.add(topic)
+    await this.#on.longHeld(topic, now)
   }
 
   #isWithin(topic: string): boolean {

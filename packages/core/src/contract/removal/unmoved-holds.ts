@@ -1,0 +1,58 @@
+/** Names the holds that nobody moves, such as that of a consumer's former name. They let their topics grow for ever. */
+import type { BasicLogApi, EventLogApi } from '../api/api.js'
+import type { CursorDescription } from '../api/cursor-api.js'
+import { describeTopics } from '../arguments/cursor-topics.js'
+import { isGoetheError } from '../errors.js'
+import { isSilenced, warn } from '../warnings/warn.js'
+
+export type HoldingLog = Pick<BasicLogApi, 'cursors'> &
+  Partial<Pick<EventLogApi, 'describeConsumer'>>
+
+const dayNs = 86_400_000_000_000n
+
+/** A consumer that runs once a week must cause no warning. */
+const unmovedDays = 8n
+
+/** Retention looks for such holds once a day, in at most so many topics. */
+export const heldTopicsMax = 100
+
+export function isSameDay(one: bigint, other: bigint): boolean {
+  return one / dayNs === other / dayNs
+}
+
+/** Only an event before this id can have waited long enough. */
+export function longHeldBefore(now: bigint): bigint {
+  return now - unmovedDays * dayNs
+}
+
+/** Call it when a hold has stopped the cleanup of a topic. */
+export async function warnOfUnmovedHolds(
+  log: HoldingLog,
+  topic: string,
+  now: bigint,
+): Promise<void> {
+  if (isSilenced('GOETHE_OLD_HOLD')) return
+  const before = new Date(Number(longHeldBefore(now) / 1_000_000n))
+  try {
+    for (const cursor of await log.cursors({ topic })) {
+      if (!standsStill(cursor, before)) continue
+      const { topic: topics, consumer } = cursor
+      if ((await log.describeConsumer?.(topics, consumer))?.instances) continue
+      warn(
+        'GOETHE_OLD_HOLD',
+        `Cursor '${consumer}' of ${describeTopics(topics)} has a hold, but no worker has moved it for ${unmovedDays} ` +
+          `days, so topic '${topic}' keeps its old events. Start its worker. If you have renamed or removed that ` +
+          `consumer, call log.cursor('${topics}', '${consumer}').delete()`,
+        { scope: log, subject: `${topics}:${consumer}` },
+      )
+    }
+  } catch (error) {
+    // The cleanup must go on, although its caller may lack the right to see a cursor.
+    if (!isGoetheError(error)) throw error
+  }
+}
+
+function standsStill(cursor: CursorDescription, before: Date): boolean {
+  const { hold, paused, updatedAt, oldestWaitingAt = before } = cursor
+  return hold && !paused && updatedAt < before && oldestWaitingAt < before
+}
