@@ -23,13 +23,15 @@ describe.skipIf(!hasPostgres)('work in the background that lacks a right', () =>
     ])
   })
 
-  test('warns once if nobody listens', async () => {
+  test('warns once if nobody listens, and goes on when it gets the right', async () => {
     const warn = vi.spyOn(console, 'warn').mockReturnValue()
     onTestFinished(() => warn.mockRestore())
     const log = await openWithout('update')
     // The upkeep is part of each call, and reports its own failure.
     for (let calls = 0; calls < 2; calls++) await log.appendDue().catch(() => undefined)
     expect(warn.mock.calls).toEqual([[expect.stringMatching(/background.*permission denied/)]])
+    await database.pool.query(`grant update on all tables in schema ${log.schema} to public`)
+    await expect(log.appendDue()).resolves.toBeUndefined()
   })
 
   test('is silent in a process that may only read', async () => {

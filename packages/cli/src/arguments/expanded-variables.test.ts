@@ -6,6 +6,7 @@ test.each([
   ['send "%GOETHE_EVENT_TAGS%"', 1],
   ['send %goethe_topic%', 1],
   ['send %GOETHE_EVENT_ID%', 0],
+  ['node -p process.env.GOETHE_EVENT_TAGS', 0],
   ['send "$GOETHE_EVENT_TAGS"', 0],
 ])('the command %s gets %i warnings', (command, count) => {
   const line = vi.fn<(text: string) => void>()

@@ -1,0 +1,119 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { openLog } from 'goethe'
+import { EventLog, type LogEvent, decide, fold, silenceWarnings } from 'goethe/core'
+import { Projection, levelStore } from 'goethe/projections'
+import { versions, withSchemas } from 'goethe/schemas'
+import { MemoryLevel } from 'memory-level'
+import { expect, onTestFinished } from 'vitest'
+import { z } from 'zod'
+import { follow } from './follow.js'
+
+const tags = ['course:1']
+const count = { match: { tags }, initial: () => 0, evolve: (sum: number) => sum + 1 }
+const book = (sum: number) => (sum === 0 ? { type: 'Booked', tags } : [])
+
+follow('UNREAD_TOPIC', "Add the topic to 'in'", async ({ log, follows }) => {
+  const options = { in: follows ? ['courses', 'bookings'] : ['courses'], ...count }
+  for (const _ of [1, 2]) await decide(log, 'bookings', options, book)
+  expect((await log.describe('bookings')).count).toBe(follows ? 1 : 2)
+})
+
+follow('COMMAND_ON_RETENTION', 'Remove the retention', async ({ log, follows }) => {
+  await log.setRetention('bookings', { count: 1 })
+  if (follows) await log.setRetention('bookings', null)
+  await decide(log, 'bookings', count, book)
+})
+
+follow('SHARED_CACHE', 'to its name', async ({ log, follows }) => {
+  await log.append('visits', 'home')
+  for (const page of ['home', 'shop']) {
+    const evolve = (sum: number, event: LogEvent): number => sum + Number(event.text() === page)
+    await fold(log, 'visits', { cache: follows ? page : 'page', initial: () => 0, evolve })
+  }
+})
+
+follow('REDACTED_TAGS', "in 'keepTags'", async ({ log, follows, printed }) => {
+  await log.append('bookings', { tags: ['student:1', ...tags] })
+  await log.redact('*', {
+    match: { tags: ['student:1'] },
+    reason: 'asked',
+    ...(follows && { keepTags: ['course'] }),
+  })
+  expect(printed.join().includes("named 'course'")).toBe(!follows)
+  expect((await fold(log, 'bookings', count)).state).toBe(Number(follows))
+})
+
+follow('MISLEADING_ZONE', 'Europe/London', ({ log, follows }) =>
+  log.schedule('ticks', 'tick', {
+    key: 'daily',
+    cron: '0 9 * * *',
+    timeZone: follows ? 'Europe/London' : 'BST',
+  }),
+)
+
+follow('INEXACT_DATA', '{ exact: true }', async ({ log, follows }) => {
+  const data = { cents: 1, secret: 'x' }
+  await withSchemas(
+    log,
+    { Paid: z.object({ cents: z.number() }) },
+    follows ? { exact: true } : {},
+  ).append('a', { type: 'Paid', data })
+  expect((await log.read('a').toArray())[0]!.data).toEqual(follows ? { cents: 1 } : data)
+})
+
+follow('SCHEMA_MISMATCH', 'add an upcast', async ({ log, follows }) => {
+  const [inEuros, inCents] = [z.object({ euros: z.number() }), z.object({ cents: z.number() })]
+  await withSchemas(log, { Paid: inEuros }, { exact: true }).append('a', {
+    type: 'Paid',
+    data: { euros: 1 },
+  })
+  const Paid = follows
+    ? versions(inEuros).next(inCents, ({ euros }) => ({ cents: euros * 100 }))
+    : inCents
+  const [event] = await withSchemas(log, { Paid }, { exact: true }).read('a').toArray()
+  expect(event!.data).toEqual(follows ? { cents: 100 } : { euros: 1 })
+})
+
+follow('PARTIAL_REBUILD', 'silence this warning', async ({ log, follows }) => {
+  if (follows) onTestFinished(silenceWarnings('GOETHE_PARTIAL_REBUILD'))
+  const store = levelStore(new MemoryLevel(), 'seats')
+  for (const topic of ['bookings', 'courses']) await log.append(topic, [{ tags }, { tags }])
+  for (const version of [1, 2]) {
+    await using projection = new Projection(log, '*', {
+      store,
+      version,
+      match: { tags },
+      apply() {},
+    })
+    await projection.catchUp()
+    await log.trim('bookings', { before: 2 })
+  }
+})
+
+follow('OLD_HOLD', '{ hold: false }', async ({ log, follows }) => {
+  const store = levelStore(new MemoryLevel(), 'seats')
+  for (const hold of [true, follows ? false : undefined]) {
+    await log.append('bookings', 'one')
+    await using projection = new Projection(log, 'bookings', { store, hold, apply() {} })
+    await projection.catchUp()
+  }
+  expect((await log.trim('bookings', { before: 'end' })).count).toBe(follows ? 2 : 1)
+})
+
+follow('UNLOCKED_STORE', 'soleWriter: true', async ({ follows }) => {
+  const store = new MemoryLevel()
+  Object.assign(store.supports, { permanence: true })
+  await (await EventLog.open(store, follows ? { soleWriter: true } : {})).close()
+})
+
+follow('SHARED_LOG', 'eventBytesMax', async ({ follows }) => {
+  const directory = await mkdtemp(join(tmpdir(), 'goethe-'))
+  onTestFinished(() => rm(directory, { recursive: true }))
+  await using _owner = await openLog(directory, { shared: true, eventBytesMax: 100 })
+  await using _other = await openLog(directory, {
+    shared: true,
+    eventBytesMax: follows ? 100 : 200,
+  })
+})
