@@ -122,6 +122,9 @@ export const letterOriginsMax = 8
  */
 export const reservedMsMax = 20_000
 
+/** A worker stays empty around a last attempt after a crash only until one of its jobs has run for this long. */
+export const aloneMsMax = 5000
+
 /**
  * How long an ordered consumer waits for its earlier workers after a restart of the log. Clients try again at least
  * every two seconds, and a worker that has crashed must not stop the others for long.

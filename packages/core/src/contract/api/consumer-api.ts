@@ -85,7 +85,8 @@ export interface ConsumerOptions {
   deadLetter?: string | undefined
   /**
    * After a crash, this worker gets no other event during an event's last attempt, so only the guilty event becomes a dead
-   * letter. Do not use it if you wait for more events before you acknowledge one. Default: true with `run`, false in a loop.
+   * letter. Once a job has run for five seconds, only other interrupted events and last attempts still wait. Do not use
+   * it if you wait for more events before you acknowledge one. Default: true with `run`, false in a loop.
    */
   lastAttemptAlone?: boolean | undefined
   /** Ends the consumer with GOETHE_ABORTED; other workers get its unacknowledged events. */

@@ -9,9 +9,10 @@ import { reservedMsMax } from '../../contract/limits.js'
 import { DeliveryRequests } from './delivery-requests.js'
 import type { DeliverySource } from './delivery-source.js'
 import type { GroupCursor } from './group-cursor.js'
-import { type GroupInstance, type Lease, hasRoomFor, mayTakeMore } from './group-instance.js'
+import { type GroupInstance, type Lease, mayTakeMore } from './group-instance.js'
 import type { Handover } from './handover.js'
 import type { NextDelivery } from './job.js'
+import { LoneJobs } from './lone-jobs.js'
 import type { UnsettledEvents } from './unsettled-events.js'
 import type { ValueLimits } from './value-limits.js'
 import type { WantedEvents } from './wanted-events.js'
@@ -33,12 +34,14 @@ interface GroupParts {
 
 export class Dispatcher {
   readonly #group: GroupParts
+  readonly #loneJobs: LoneJobs
   readonly #requests = new DeliveryRequests()
-  /** True if the last search has found a job that only another instance can take now. */
+  /** True if the last search has left a job that another instance may be able to take. */
   #lackedRoom = false
 
   constructor(group: GroupParts) {
     this.#group = group
+    this.#loneJobs = new LoneJobs(group.unsettled, () => group.elapsedMs())
   }
 
   /** See `ConsumerGroup.take`. */
@@ -126,7 +129,8 @@ export class Dispatcher {
   #findFor(instance: GroupInstance): NextDelivery | undefined {
     const { match, maxAttempts, deadLetter } = instance.options
     const { source, handover, wanted } = this.#group
-    this.#lackedRoom = false
+    this.#loneJobs.noteSearch(instance)
+    this.#lackedRoom = this.#group.unsettled.hasApart
     for (;;) {
       const next = source.next(this.#group.cursor())
       if (next === undefined) return undefined
@@ -137,8 +141,11 @@ export class Dispatcher {
         source.jobs.skip(next)
         this.#setAside(next, who === 'nobody', deadLetter)
       } else if (deadLetter === undefined || next.attempt <= maxAttempts) {
-        this.#lackedRoom = !hasRoomFor(next, instance)
-        return this.#lackedRoom ? undefined : next
+        const verdict = this.#loneJobs.verdictOn(next, instance)
+        this.#lackedRoom = verdict !== 'start'
+        if (verdict !== 'pass') return this.#lackedRoom ? undefined : next
+        source.jobs.skip(next)
+        this.#group.unsettled.keepApart(next)
       } else {
         source.jobs.skip(next)
         // The process ended during the last attempt. An error here ends the group.

@@ -16,6 +16,8 @@ export interface GroupInstance {
   hasWithdrawn: boolean
   /** True while it holds a job that must run alone. */
   hasLoneJob: boolean
+  /** True if it was offered the jobs that others have passed, and has got no job since. */
+  hadOffer: boolean
   /** Number of unacknowledged deliveries. */
   inFlight: number
   /** Its acknowledgements that are not stored yet, and how many of them go with the next commit. */
@@ -40,6 +42,7 @@ export function newInstance(
     usesRun: false,
     hasWithdrawn: false,
     hasLoneJob: false,
+    hadOffer: false,
     inFlight: 0,
     unstoredAcks: 0,
     nextAcks: 0,
@@ -59,10 +62,7 @@ export function mayTakeMore({ inFlight, options, hasWithdrawn }: GroupInstance):
   return inFlight < options.maxInFlight && !hasWithdrawn
 }
 
-/**
- * A crash uses an attempt of every job in its worker, and nothing tells which of them has caused it. So the last attempt
- * of such a job has its worker to itself, and only the guilty job becomes a dead letter.
- */
+/** See `lone-jobs.ts`. */
 export function mustRunAlone(
   { isSuspect, attempt }: Job,
   { options, usesRun }: GroupInstance,
@@ -70,9 +70,8 @@ export function mustRunAlone(
   return isSuspect && attempt === options.maxAttempts && (options.lastAttemptAlone ?? usesRun)
 }
 
-/** Whether the instance may get this job beside those that it holds. */
-export function hasRoomFor(job: Job, instance: GroupInstance): boolean {
-  return instance.inFlight === 0 || !(instance.hasLoneJob || mustRunAlone(job, instance))
+export function isRisky({ isSuspect, attempt }: Job, { options }: GroupInstance): boolean {
+  return isSuspect || attempt === options.maxAttempts
 }
 
 /**
@@ -93,6 +92,8 @@ export interface Lease extends NextDelivery {
    * Time at which another instance gets the event unless the delivery has ended, in monotonic time.
    */
   deadlineMs: number
+  /** When the instance has got the lease, in monotonic time. */
+  readonly leasedMs: number
   /** When the program has received the event, in monotonic time. */
   begunMs: number
   /** With a rate of `limitEach`, the event may leave only when this has resolved. */

@@ -3,7 +3,7 @@
  * they wait for a retry. One timer fires at the earliest of these times.
  */
 import type { Clock } from '../../contract/clock.js'
-import { type GroupInstance, type Lease, mustRunAlone } from './group-instance.js'
+import { type GroupInstance, type Lease, isRisky, mustRunAlone } from './group-instance.js'
 import { reservedMsMax } from '../../contract/limits.js'
 import { NumberMap } from '../../contract/consumer/number-map.js'
 import { type Job, type NextDelivery, returnedJob } from './job.js'
@@ -28,6 +28,8 @@ export class UnsettledEvents {
   readonly #retries = new RetryQueue()
   /** Events that no present instance wants. */
   #parked: Job[] = []
+  /** Jobs that wait for the end of a risky one; see `lone-jobs.ts`. */
+  #apart: Job[] = []
   readonly #timer: WakeTimer
   #stopped = false
 
@@ -46,7 +48,11 @@ export class UnsettledEvents {
 
   /** Number of events that wait for a retry or for an instance. */
   get retryCount(): number {
-    return this.#retries.size + this.#parked.length
+    return this.#retries.size + this.#parked.length + this.#apart.length
+  }
+
+  get hasApart(): boolean {
+    return this.#apart.length > 0
   }
 
   /** Deliveries that instances hold. */
@@ -69,6 +75,7 @@ export class UnsettledEvents {
       stage: 'reserved',
       deadlineMs,
       outcome: undefined,
+      leasedMs: deadlineMs - reservedMsMax,
       begunMs: 0,
       startStored: undefined,
       onLost: undefined,
@@ -76,9 +83,10 @@ export class UnsettledEvents {
       delivery: undefined,
     }
     instance.inFlight++
-    instance.hasLoneJob = mustRunAlone(next, instance)
+    instance.hadOffer = false
+    instance.hasLoneJob ||= mustRunAlone(next, instance)
     this.#leases.set(task.sequence, lease)
-    this.#timer.wakeAt(nextLookMs(lease, deadlineMs - reservedMsMax))
+    this.#timer.wakeAt(nextLookMs(lease, lease.leasedMs))
     return lease
   }
 
@@ -91,7 +99,10 @@ export class UnsettledEvents {
   /** Removes a delivery from its instance. */
   release(lease: Lease): void {
     lease.instance.inFlight--
-    lease.instance.hasLoneJob = false
+    if (isRisky(lease, lease.instance)) {
+      lease.instance.hasLoneJob = false
+      this.returnApart()
+    }
     this.#leases.delete(lease.task.sequence)
     if (this.#leases.size + this.#retries.size === 0) this.#timer.stop()
     this.#on.released(lease)
@@ -106,6 +117,21 @@ export class UnsettledEvents {
   /** Keeps an event back until `unpark`. */
   park(job: Job): void {
     this.#parked.push(returnedJob(job))
+  }
+
+  /** Keeps a job back until a risky one ends. */
+  keepApart(job: Job): void {
+    this.#apart.push(returnedJob(job))
+  }
+
+  /** Makes those jobs due. */
+  returnApart(): void {
+    for (const job of this.#apart.splice(0)) this.#retries.add(job)
+  }
+
+  /** Calls `due` at this time, or earlier. */
+  wakeAt(timeMs: number): void {
+    if (!this.#stopped) this.#timer.wakeAt(timeMs)
   }
 
   /** Makes the parked events due. */
