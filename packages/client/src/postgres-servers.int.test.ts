@@ -271,7 +271,7 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
         isReachable: true,
         address: database.server.address,
         schema,
-        schemaVersion: 3,
+        schemaVersion: 4,
         synchronousCommit: 'on',
       },
     })

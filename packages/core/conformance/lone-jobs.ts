@@ -1,6 +1,7 @@
 /** The last attempt of a job whose worker may have crashed. */
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
+import { aloneMsMax } from '../src/contract/limits.js'
 import { assertEqual } from './assert.js'
 import { HeldJobs } from './held-jobs.js'
 import type { Suite } from './suite.js'
@@ -33,6 +34,51 @@ export function loneJobTests({ group, test }: Suite): void {
           ['3', '4'],
         )
       })
+
+      test(
+        `a long last attempt keeps back only the other suspects, ${kind}`,
+        { needs: ['clock'] },
+        async ({ log, clock }) => {
+          await interrupt(log, options)
+          await log.append('a', ['3', '4'])
+          const jobs = new HeldJobs(log)
+          jobs.start('a', options, 5)
+          const long = await jobs.next()
+          await jobs.assertNone()
+          clock.advance(aloneMsMax)
+          const [third, fourth] = await jobs.take(2)
+          assertEqual([long.text, third!.text, fourth!.text], ['1', '3', '4'])
+          await third!.end()
+          // A crash of the long job would make a dead letter of this retry.
+          await fourth!.end(({ nack }) => nack({ delayMs: 0 }))
+          await jobs.assertNone()
+          await log.append('a', '5')
+          assertEqual(await jobs.finish(1), ['5'])
+          await long.end()
+          assertEqual((await jobs.finish(2)).sort(), ['2', '4'])
+        },
+      )
+
+      test(
+        `suspects take turns beside a long job, and new jobs go on, ${kind}`,
+        { needs: ['clock'] },
+        async ({ log, clock }) => {
+          const jobs = new HeldJobs(log)
+          await interrupt(log, options, async () => {
+            await log.append('a', 'long')
+            jobs.start('a', options, 5)
+            await jobs.next()
+          })
+          await jobs.assertNone()
+          clock.advance(aloneMsMax)
+          const first = await jobs.next()
+          await log.append('a', ['3', '4'])
+          assertEqual([first.text, ...(await jobs.finish(2))], ['1', '3', '4'])
+          await jobs.assertNone()
+          jobs.start('a', options, 5)
+          assertEqual(await jobs.finish(1), ['2'])
+        },
+      )
     }
 
     test('it waits for the running jobs of a worker, and another worker may take it', async ({

@@ -53,7 +53,7 @@ describe.skipIf(!hasPostgres)('the state of a database', () => {
     await log.close()
     expect(await stateOfLog()).toEqual({
       id: log.id,
-      schemaVersion: 3,
+      schemaVersion: 4,
       isImporting: false,
       lockWaiters: 0,
       lockWaitMs: 0,

@@ -4,7 +4,7 @@ import type { Mutant } from '../mutant.js'
 const alone = { promise: 'A crashing job fails alone', title: 'jobs that run alone' }
 const inDirectory = {
   ...alone,
-  file: 'packages/core/src/level/consumer/group-instance.ts',
+  file: 'packages/core/src/level/consumer/lone-jobs.ts',
   tests: ['packages/core/conformance/memory-level.int.test.ts'],
 }
 const inPostgres = {
@@ -23,7 +23,7 @@ export const mutants: Mutant[] = [
   {
     name: 'PostgreSQL gives a busy worker a job that must run alone',
     ...inPostgres,
-    before: "if found or take.ids <> '{}'",
-    after: "if take.ids <> '{}'",
+    before: 'if found and (goethe.alone_left_ms',
+    after: 'if false and (goethe.alone_left_ms',
   },
 ]

@@ -135,7 +135,7 @@ describe.skipIf(!hasPostgres)('with a log in PostgreSQL', () => {
 
   test('the printed SQL creates a log', async () => {
     await database.pool.query((await goethe('postgres schema')).stdout)
-    expect(await results('postgres status')).toMatchObject([{ schema, log: { schemaVersion: 3 } }])
+    expect(await results('postgres status')).toMatchObject([{ schema, log: { schemaVersion: 4 } }])
   })
 
   test('--apply upgrades the schema of an earlier release, and no other command does', async () => {
@@ -143,7 +143,7 @@ describe.skipIf(!hasPostgres)('with a log in PostgreSQL', () => {
     expect((await goethe('append orders one')).code).toBe(0)
     expect(await results('postgres status')).toMatchObject([{ log: { schemaVersion: 1 } }])
     expect((await goethe('postgres schema --apply')).stdout).toContain(
-      'from version 1 to version 3',
+      'from version 1 to version 4',
     )
     expect(await results('read orders')).toHaveLength(1)
   })

@@ -4,8 +4,8 @@
 -- A worker sends one call at a time, and numbers them. After a lost answer it sends the same call again. The
 -- repetition changes nothing, and gets the stored outcome and the same leases.
 
--- Leases the next events, but none during a pause, and only as many as the limit grants. `facts` is the
--- answer of `use_places`.
+-- Leases the next events, but none during a pause, and only as many as the limit grants. `facts` has the
+-- answers of `lone_wake_up` and `use_places`.
 create function goethe.lease_allowed(inout c goethe.cursors, l goethe.limits, request jsonb, mark bigint,
   out ids bigint[], out has_changed boolean, out has_more boolean, out facts jsonb) language plpgsql as $$
 declare
@@ -35,10 +35,13 @@ begin
     has_changed := has_changed or step.has_read or ids <> '{}' or take.cleared > 0;
     -- Without keys, a take that is full and empty waits for the caller's own jobs; see lone-jobs.sql.
     has_more := step.has_more or take.cleared > 0 or (take.is_full and (ids <> '{}' or c.limit_by is not null));
+    if jsonb_exists(request, 'aloneMs') and cardinality(ids) < least(wanted, count_max) then
+      facts := goethe.lone_wake_up(c, request, ids <> '{}');
+    end if;
   end if;
   if l.name is not null then
     if ids <> '{}' then c.turn := nextval('goethe.numbers'); end if;
-    facts := goethe.use_places(l, request, cardinality(ids),
+    facts := facts || goethe.use_places(l, request, cardinality(ids),
       cardinality(ids) = count_max and count_max < wanted and not c.is_paused and c.stale_keys_after is null, now);
   end if;
   if c.is_paused or jsonb_exists(facts, 'isHeldBack') then has_more := false; end if;

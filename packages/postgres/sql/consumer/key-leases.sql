@@ -121,6 +121,11 @@ begin
     -- A dropped delivery may have unblocked an earlier one than the query has seen.
     if take.cleared > 0 then visit.size := null; end if;
     d := case when visit.slots = 0 then null when visit.size is null then goethe.next_of_key(f, k, query) else visit.delivery end;
+    if d.attempts > 0 and goethe.must_stay_apart(c, request, d) then
+      d := goethe.stand_in_of_key(c, request, f, k.key);
+      visit.size := null;
+      if d.id is null then perform goethe.drop_claim(request); end if;
+    end if;
     if d.id is null then
       continue when visit.slots > 0 and goethe.has_ready_key(f, k.key);
     else

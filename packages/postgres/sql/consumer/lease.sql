@@ -82,6 +82,7 @@ declare
   e goethe.stored_events;
   verdict text;
   begins boolean;
+  has_passed boolean := false;
   leased bigint[] := '{}';
   begun bigint[] := '{}';
   after_retries bigint[] := '{}';
@@ -95,6 +96,7 @@ begin
     else fetch new_jobs into d; has_new_jobs := found;
     end if;
     continue when not found;
+    if d.attempts > 0 and goethe.must_stay_apart(c, request, d) then has_passed := true; continue; end if;
     select * into e from goethe.stored_events where id = d.id;
     if found and (query is null or goethe.matches(query, e)) then verdict := 'deliver';
     else verdict := goethe.clear_unwanted(d, e, request);
@@ -120,6 +122,7 @@ begin
   end loop;
   close retries;
   close new_jobs;
+  if has_passed and not take.is_full then perform goethe.drop_claim(request); end if;
   if leased = '{}' then return; end if;
   perform goethe.store_leases(c, request, leased, begun, after_retries, case when not is_in_order then take.ids end);
   if was_retry or after_retries <> '{}' then perform goethe.note_turn(c, was_retry); end if;

@@ -2,6 +2,7 @@
 import {
   type GoetheError,
   absentQueryMs,
+  aloneMsMax,
   deliveryEndedError,
   elapsedMsOf,
   endedByOthersError,
@@ -141,6 +142,7 @@ export function requestOf(
     absenceMs: absentQueryMs,
     maxAttempts: maxAttempts === Infinity ? undefined : maxAttempts,
     lastAttemptAlone,
+    aloneMs: lastAttemptAlone ? aloneMsMax : undefined,
     timeoutMs,
     bytesMax: pageBytesMax,
     stepsMax: consumerStepsMax,

@@ -2,7 +2,7 @@
 import { GoetheError } from '@goethe/core/engine'
 
 /** The version that `schemaSql` creates. */
-export const schemaVersion = 3
+export const schemaVersion = 4
 
 /** Processes that know this version or a later one can use the schema that `schemaSql` creates. */
 export const oldestCallerVersion = 1

@@ -98,6 +98,7 @@ export interface WorkerRequest extends InstanceRequest {
   /** Undefined for no bound. */
   readonly maxAttempts?: number | undefined
   readonly lastAttemptAlone?: boolean | undefined
+  readonly aloneMs?: number | undefined
   readonly timeoutMs: number
   readonly bytesMax: number
   readonly stepsMax: number

@@ -53,6 +53,7 @@ export const steps: readonly Step[] = [
     beforeRoutines: [retention3, loneJobs3],
     afterRoutines: [logId3, inheritance3],
   },
+  { version: 4, beforeRoutines: [], afterRoutines: [] },
 ]
 
 /** The tables that a step must lock if they exist already: those that it alters, indexes, refers to or gives a trigger. */
