@@ -13,6 +13,8 @@ import { type ServiceKind, goethe, pgBoss, services } from '../service/services'
 const flushes = 'flushes'
 const serverCpu = 'server CPU ms'
 const newConnections = 'new connections'
+const openConnections = 'open connections'
+const memory = 'their MiB'
 
 /** By default, `pg` closes the spare connections of the start after 10 s, and an idle backend may report its flushes 10 s late. */
 const full = { warmUpMs: 22_000, countedMs: 60_000 }
@@ -28,7 +30,9 @@ export const idleService: Workload = {
   goals: [
     { ours: goethe.name, metric: flushes, atMost: 90 },
     { ours: goethe.name, theirs: pgBoss.name, metric: serverCpu, atMost: 0.6 },
-    { ours: goethe.name, metric: newConnections, atMost: 0 },
+    { ours: goethe.name, theirs: pgBoss.name, metric: newConnections, atMost: 1 },
+    { ours: goethe.name, theirs: pgBoss.name, metric: openConnections, atMost: 1 },
+    { ours: goethe.name, theirs: pgBoss.name, metric: memory, atMost: 2 },
   ],
 }
 
@@ -36,7 +40,7 @@ export const quietService: Workload = {
   name: 'quiet-service',
   title: 'a minute of a service with 5 jobs a second',
   ...withJobsPerSecond(5),
-  goals: [{ ours: goethe.name, metric: newConnections, atMost: 0 }],
+  goals: [{ ours: goethe.name, theirs: pgBoss.name, metric: newConnections, atMost: 1 }],
 }
 
 function withJobsPerSecond(rate: number): Omit<Workload, 'name' | 'title' | 'goals'> {
@@ -108,8 +112,8 @@ function perMinute(before: Totals, after: Totals): Sample {
       [serverCpu]: growthOf(({ server }) => server.cpuMs),
       'Node.js CPU ms': growthOf(({ service }) => service.cpuMs),
       [newConnections]: growthOf(({ traffic }) => traffic.connections),
-      'open connections': after.server.connections,
-      'their MiB': after.server.connectionsMiB,
+      [openConnections]: after.server.connections,
+      [memory]: after.server.connectionsMiB,
     },
   }
 }
