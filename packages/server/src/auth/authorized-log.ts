@@ -312,7 +312,7 @@ class AuthorizedLog implements ServedLog {
     const result = await this.#log.redact(topics, { ...options, onWarning })
     const mayName = (journal: string): boolean =>
       allows(this.#grants, 'read', journal) || allows(this.#grants, 'admin', journal)
-    if (hasRuns) await warnOfRemainingRuns(this.#log, options, mayName)
+    if (hasRuns) await warnOfRemainingRuns(this.#log, options, topics, mayName)
     return result
   }
 
