@@ -15,9 +15,9 @@ test.each<[string, (log: EventLog) => unknown, RegExp]>([
   ['a projection of a promise', () => new Projection(opening, 'a', model), /await it/],
   ['a log as a database', (log) => levelStore(log as never, 'a'), /new ClassicLevel/],
   [
-    'an id as text',
+    'a sequence in the place of an id',
     (log) => log.read('a', { from: { after: '7' as never } }),
-    /must be a bigint, such as BigInt\(text\)/,
+    /id of 17 digits or more, not a sequence/,
   ],
   ['an export to a path', (log) => log.exportTo('file' as never), /createWriteStream/],
   ['an import from a path', (log) => log.importFrom('file' as never), /createReadStream/],

@@ -25,10 +25,8 @@ test('reads and seeks equal a filter over an array, in both directions', async (
     )
     const args = [question.call, question.topics, ...options]
     const { stdout, stderr } = await goethe(...args)
-    expect(
-      jsonLines(stdout).map(({ id }) => id),
-      args.join(' '),
-    ).toEqual(question.answer)
+    const ids = jsonLines(stdout).map(({ id }) => id)
+    expect({ args, ids }).toEqual({ args, ids: question.answer })
     expect(stderr).toMatch(/^$|event at this position/)
   }
 })

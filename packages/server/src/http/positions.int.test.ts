@@ -16,10 +16,8 @@ test('reads and seeks equal a filter over an array, in both directions', async (
     const route = `${question.topics === '*' ? '/v1' : orders}/${question.call === 'read' ? 'events' : 'seek'}`
     const url = `${route}?${new URLSearchParams(parametersOf(question)).toString()}`
     const { event, events = event === null ? [] : [event] } = (await server.get(url)).json
-    expect(
-      events.map(({ id }: { id: string }) => id),
-      url,
-    ).toEqual(question.answer)
+    const ids = events.map(({ id }: { id: string }) => id)
+    expect({ url, ids }).toEqual({ url, ids: question.answer })
   }
 })
 

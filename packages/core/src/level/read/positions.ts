@@ -39,7 +39,8 @@ export class Positions {
 
   seek(topic: string, seek: CheckedSeek): Promise<LogEvent | undefined> {
     const found = this.#seek(topic, seek)
-    return ++this.#seekCount % seeksPerTurn === 0 ? found.finally(nextTurn) : found
+    if (++this.#seekCount % seeksPerTurn !== 0) return found
+    return found.then((event) => nextTurn().then(() => event))
   }
 
   async #seek(topic: string, seek: CheckedSeek): Promise<LogEvent | undefined> {
