@@ -146,6 +146,11 @@ export interface WorkOptions<Log = BasicLogApi, Defined = Definitions<Run<Log>>>
     | undefined
   /** Where a topic of `on` begins when it is first deployed. Default: 'start', with a warning if the topic has events. */
   from?: 'start' | 'end' | undefined
+  /**
+   * Keeps retention and trims from removing the events of `on` that no worker has handled, also while none runs.
+   * `false` releases that hold. Default: unchanged, so a new trigger has none.
+   */
+  hold?: boolean | undefined
 }
 
 export interface Worker extends AsyncDisposable {

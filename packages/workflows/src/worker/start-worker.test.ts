@@ -76,6 +76,24 @@ test.each([
   },
 )
 
+test('the hold that a warning advises keeps the events of a trigger, until it is released', async () => {
+  const lines = printed('warn')
+  const { log, deploy } = await setUp(inMemory)
+  /** Returns the number of runs. After the worker has closed, an event comes, and a trim. */
+  async function runsWith(hold?: boolean): Promise<number> {
+    const { flows, worker } = await deploy({ echo }, {}, { hold, ...starting('echo') })
+    await worker.idle()
+    await worker.close()
+    const { lastId } = await log.append('users', 'joined')
+    await log.trim('users', { before: lastId + 1n })
+    return (await flows.counts()).completed
+  }
+  expect([await runsWith(), await runsWith()]).toEqual([0, 0])
+  expect(lines).toEqual([expect.stringMatching(/set \{ hold: true \}.*GOETHE_EVENTS_LOST/u)])
+  expect([await runsWith(true), await runsWith(), await runsWith(false)]).toEqual([0, 1, 2])
+  expect(await runsWith()).toBe(2)
+})
+
 test('another service on the same trigger is reported, even after a sweep, and another release is not', async () => {
   const { deploy, errors } = await setUp(inMemory)
   await deploy({ welcome: echo }, {}, starting('welcome'))

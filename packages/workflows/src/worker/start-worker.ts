@@ -1,6 +1,12 @@
 /** Puts a worker together: one consumer executes runs, one for each watched topic routes, and one for each of `on` starts. */
 import { ArgumentError, type EventHandler } from '@goethe/core'
-import { checkNumber, checkOptions, describeValue, nameBytes } from '@goethe/core/contract'
+import {
+  checkBoolean,
+  checkNumber,
+  checkOptions,
+  describeValue,
+  nameBytes,
+} from '@goethe/core/contract'
 import { checkFunction } from '../checks.js'
 import { type Journal, executorName } from '../journal/journal.js'
 import { wakeUpTypes, runIdOf } from '../journal/stored-form.js'
@@ -131,15 +137,17 @@ function checkWork(options: WorkOptions): { concurrency: number; triggers: Trigg
     'handlerTimeoutMs',
     'on',
     'from',
+    'hold',
   ])
   checkNumber('handlerTimeoutMs', options.handlerTimeoutMs, { default: 1, min: 1 })
-  const { on = {}, from } = options
+  const { on = {}, from, hold } = options
+  checkBoolean('hold', hold)
   if (![undefined, 'start', 'end'].includes(from))
     throw new ArgumentError(`'from' must be 'start' or 'end'; got ${describeValue(from)}`)
   const triggers = Object.entries<Trigger['runOf']>(on).map(([topic, runOf]) => {
     nameBytes('topic', topic)
     checkFunction(`'${topic}' in 'on'`, runOf)
-    return { topic, runOf, from }
+    return { topic, runOf, from, hold }
   })
   const concurrency = checkNumber('concurrency', options.concurrency, {
     default: 16,

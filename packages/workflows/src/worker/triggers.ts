@@ -13,6 +13,7 @@ export interface Trigger {
   readonly topic: string
   readonly runOf: (event: LogEvent) => StartArguments | undefined
   readonly from: 'start' | 'end' | undefined
+  readonly hold: boolean | undefined
 }
 
 interface Parts {
@@ -28,13 +29,13 @@ export async function prepareTrigger(
   concurrency: number,
 ): Promise<() => Member> {
   const { journal, starter } = parts
-  const { topic } = trigger
+  const { topic, hold } = trigger
   const name = `${journal.topic}-starter`
   await beginIfNew(journal, trigger, name)
   await warnOfRival(parts, topic, name)
   const handler: EventHandler = (event) => startFrom(starter, trigger, event)
   return () => ({
-    consumer: journal.log.consumer(topic, name),
+    consumer: journal.log.consumer(topic, name, { hold }),
     handler,
     options: { concurrency },
   })
