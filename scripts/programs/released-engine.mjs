@@ -30,7 +30,7 @@ export function buildReleasedEngine(commit = lastRelease) {
 }
 
 /** Resolves to the URL of a module with a release's exports of `@goethe/workflows`. */
-export function buildReleasedWorkflows(commit = release06) {
+export function buildReleasedWorkflows(commit = lastRelease) {
   return moduleOf('workflows', commit, `export * from './packages/workflows/src/index.js'`)
 }
 

@@ -3,14 +3,19 @@
 //     npm run bank                              2,000 fresh seeds
 //     npm run bank -- --from 4711 --trace       one seed, with all that happens
 //     npm run bank -- --way mixed --seeds 500   beside the last release; `--way released` runs that release alone
+//     npm run bank -- --way mixed --release 0.6
 import '../support/check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
 const { pathToFileURL } = await import('node:url')
-const { buildReleasedWorkflows, hasLastRelease } = await import('../programs/released-engine.mjs')
+const { buildReleasedWorkflows, hasLastRelease, lastRelease, release06 } =
+  await import('../programs/released-engine.mjs')
 const { setUpTools } = await import('../build/set-up.mjs')
 
 if ((await setUpTools()).result !== 'ok') process.exit(1)
-if (hasLastRelease()) process.argv.push('--released', await buildReleasedWorkflows())
+const commit = process.argv.some((word) => /^(?:--release=)?0\.6$/u.test(word))
+  ? release06
+  : lastRelease
+if (hasLastRelease()) process.argv.push('--released', await buildReleasedWorkflows(commit))
 const { bundleSources } = await import('../../tests/bundle-sources.mjs')
 await import(pathToFileURL(await bundleSources('bank')).href)

@@ -54,9 +54,9 @@ class Performance {
     const [run, call, round] = [this.#run, this.#call, this.#round]
     const { name, item } = task
     const each = (part: Task): Promise<unknown> => this.of(part)
+    if (task.releases?.includes(this.#host.release) === false) return undefined
     switch (task.kind) {
       case 'pay':
-        if (task.releases?.includes(this.#host.release) === false) return undefined
         return this.#pay(name, item, task)
       case 'note':
         return call.watch(run.append(name, 'notes', { data: [`${round}:${item}`, run.id] }))
@@ -162,7 +162,7 @@ class Performance {
   }
 }
 
-interface How extends Omit<Payment, 'kind'> {
+interface How extends Omit<Payment, 'kind'>, Pick<Task, 'releases'> {
   shielded?: true
   /** The race whose winner this payment acts on. */
   decision?: { race: string; winner: number }

@@ -4,7 +4,11 @@ import type { Run, Worker, Workflows, workflows } from '@goethe/workflows'
 import type { Machine } from '../../packages/workflows/tests-support/memory-image.js'
 import { type Host, type Input, perform } from './application.js'
 
-export type Library = typeof workflows
+export interface Library {
+  readonly define: typeof workflows
+  /** '0.6', '0.7' or 'present'. */
+  readonly release: string
+}
 
 export class Deployment {
   readonly machine: Machine
@@ -21,7 +25,7 @@ export class Deployment {
       if (this.#host.isDead || String(error).includes('leaves such runs to other workers')) return
       host.judge.findings.add('error', String((error as Error).stack))
     }
-    this.flows = libraries.map((define) =>
+    this.flows = libraries.map(({ define }) =>
       define(machine.log, definitions, { watch: ['signals'], onError }),
     )
   }

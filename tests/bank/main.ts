@@ -5,7 +5,7 @@ import { Random } from '../../packages/core/tests-support/random.js'
 import { passTurns } from './application.js'
 import type { Library } from './deployment.js'
 import { type Fault, Findings } from './findings.js'
-import { Scenario, type Way } from './scenario.js'
+import { Scenario } from './scenario.js'
 
 const { values: options } = parseArgs({
   options: {
@@ -13,16 +13,19 @@ const { values: options } = parseArgs({
     seeds: { type: 'string' },
     way: { type: 'string', default: 'present' },
     trace: { type: 'boolean', default: false },
-    /** The URL of the module of the last release. */
+    release: { type: 'string', default: '0.7' },
+    /** The URL of the module of that release. */
     released: { type: 'string' },
   },
 })
 
-async function wayOf(name: string): Promise<Way> {
-  if (name === 'present') return { libraries: [workflows], hasNewOptions: true }
-  const released = ((await import(options.released!)) as { workflows: Library }).workflows
-  if (name === 'mixed') return { libraries: [workflows, released], hasNewOptions: true }
-  if (name === 'released') return { libraries: [released], hasNewOptions: false }
+async function librariesOf(name: string): Promise<Library[]> {
+  const present = { define: workflows, release: 'present' }
+  if (name === 'present') return [present]
+  const { workflows: define } = (await import(options.released!)) as { workflows: typeof workflows }
+  const released = { define, release: options.release }
+  if (name === 'mixed') return [present, released]
+  if (name === 'released') return [released]
   throw new Error(`--way must be present, mixed or released; got ${name}`)
 }
 
@@ -31,7 +34,8 @@ function giveUp(seed: number): never {
   process.exit(1)
 }
 
-const way = await wayOf(options.way)
+const libraries = await librariesOf(options.way)
+const way = options.way === 'present' ? '' : ` --way ${options.way} --release ${options.release}`
 const first = Number(options.from ?? Math.floor(Math.random() * 2 ** 31))
 const count = Number(options.seeds ?? (options.from === undefined ? 2000 : 1))
 const ends = new Map<string, number>()
@@ -47,7 +51,7 @@ for (let seed = first; seed < first + count; seed++) {
   findings = new Findings()
   const watchdog = setTimeout(giveUp, 120_000, seed)
   try {
-    const end = await new Scenario(new Random(seed), way, findings).play()
+    const end = await new Scenario(new Random(seed), libraries, findings).play()
     ends.set(end, (ends.get(end) ?? 0) + 1)
   } catch (error) {
     findings.add('error', String((error as Error).stack))
@@ -65,7 +69,7 @@ for (let seed = first; seed < first + count; seed++) {
 for (const [fault, cases] of failures) {
   console.log(`${fault}: ${cases.length} seeds. The shortest are:`)
   for (const { seed, message } of cases.sort((a, b) => a.length - b.length).slice(0, 4)) {
-    console.log(`  npm run bank -- --way ${options.way} --from ${seed} --trace   # ${message}`)
+    console.log(`  npm run bank --${way} --from ${seed} --trace   # ${message}`)
   }
 }
 const states = [...ends].map(([end, runs]) => `${runs} ${end}`).sort()

@@ -19,22 +19,18 @@ type Action =
   | 'retry'
   | 'cancel'
   | 'release'
+  | 'fix'
   | 'sweep'
   | 'crash'
   | 'backup'
   | 'restore'
 
-export interface Way {
-  /** Each has a worker, and any of them cancels, retries and sweeps. The first starts the runs. */
-  readonly libraries: readonly Library[]
-  readonly hasNewOptions: boolean
-}
-
 const id = 'run'
 
 export class Scenario {
   readonly #random: Random
-  readonly #way: Way
+  /** Each has a worker, and any of them cancels, retries and sweeps. The first starts the runs. */
+  readonly #libraries: readonly Library[]
   readonly #findings: Findings
   readonly #judge: Judge
   readonly #style: Style
@@ -49,15 +45,15 @@ export class Scenario {
   /** More would rightly stop a run that gets no further between them. */
   #crashesLeft = 2
 
-  constructor(random: Random, way: Way, findings: Findings) {
+  constructor(random: Random, libraries: readonly Library[], findings: Findings) {
     this.#random = random
-    this.#way = way
+    this.#libraries = libraries
     this.#findings = findings
     this.#judge = new Judge(findings)
     this.#style = {
       repeatsNames: random.pick(['nowhere', 'nowhere', 'inLoops', 'inLoops', 'everywhere']),
       hasReleases: random.chance(0.4),
-      hasNewOptions: way.hasNewOptions,
+      hasNewOptions: libraries[0]!.release !== '0.6',
     }
     this.#task = generate(random, this.#style)
     const items = (fits: (task: Task) => boolean): string[] =>
@@ -72,7 +68,7 @@ export class Scenario {
     await this.#deploy(await boot())
     try {
       const end = await this.#round(1)
-      const reusesId = this.#way.hasNewOptions && this.#random.chance(0.1)
+      const reusesId = this.#style.hasNewOptions && this.#random.chance(0.1)
       return reusesId && this.#findings.faults.size === 0 ? await this.#round(2) : end
     } finally {
       if (this.#findings.faults.size > 0) await this.#traceJournal()
@@ -88,10 +84,10 @@ export class Scenario {
     const random = this.#random
     this.#judge.forgetJournal()
     // Release 0.6 does not see a run during its delay.
-    const isAlone = this.#way.libraries.length === 1
+    const mayDelay = this.#libraries.every(({ release }) => release !== '0.6')
     const options = {
       ...(round > 1 && { reuse: 'ended' as const }),
-      ...(this.#way.hasNewOptions && random.chance(0.1) && isAlone && { delayMs: 1000 }),
+      ...(random.chance(0.1) && mayDelay && { delayMs: 1000 }),
     }
     await this.#flows.start('perform', id, { round, task: this.#task }, options)
     this.#backup = this.#deployment.machine.image()
@@ -110,7 +106,7 @@ export class Scenario {
   #chooseActions(): Action[] {
     const { hasReleases, repeatsNames } = this.#style
     const actions: Action[] = ['time', 'signal', 'mend', 'retry']
-    if (hasReleases) actions.push('release')
+    if (hasReleases) actions.push('release', 'fix')
     if (this.#random.chance(0.3)) actions.push('cancel', 'cancel')
     if (this.#random.chance(0.3)) actions.push('sweep')
     if (this.#random.chance(0.2)) actions.push('crash')
@@ -123,7 +119,8 @@ export class Scenario {
     const random = this.#random
     const { machine } = this.#deployment
     const flows = random.pick(this.#deployment.flows)
-    this.#findings.trace.push(flows === this.#flows ? action : `${action} (last release)`)
+    const { release } = this.#libraries[this.#deployment.flows.indexOf(flows)]!
+    this.#findings.trace.push(release === 'present' ? action : `${action} (release ${release})`)
     switch (action) {
       case 'time':
         return machine.clock.advance(random.pick([1000, 5000, 20_000]))
@@ -135,11 +132,14 @@ export class Scenario {
         if ((await flows.retry(id)) && this.#declined.size > 0) this.#mayFailAgain = true
         return undefined
       case 'cancel':
-        return this.#judge.cancel(id, () => flows.cancel(id), flows === this.#flows)
+        return this.#judge.cancel(id, () => flows.cancel(id), release !== '0.6')
       case 'release':
         await this.#deployment.closeWorkers()
         this.#release = (this.#release + 1) % 3
         return this.#deploy(machine)
+      case 'fix':
+        for (const part of ['release', 'mend', 'retry'] as const) await this.#act(part)
+        return undefined
       case 'sweep':
         return this.#sweep(flows)
       case 'backup':
@@ -154,7 +154,7 @@ export class Scenario {
 
   async #deploy(machine: Machine): Promise<void> {
     const host = { judge: this.#judge, release: this.#release, declined: this.#declined }
-    this.#deployment = new Deployment(machine, this.#way.libraries, host)
+    this.#deployment = new Deployment(machine, this.#libraries, host)
     await this.#deployment.work()
   }
 

@@ -7,10 +7,8 @@ export interface Payment {
   trouble?: 'declined' | 'lost' | 'hangs' | undefined
   /** Turns of the event loop that the call takes. */
   turns: number
-  /** True if the function reads a field of the result, as most do. It then throws in a dry run. */
+  /** True if the function reads a field of the result, as most do. */
   readsResult?: boolean
-  /** The releases whose code has this step. Default: all. */
-  releases?: number[]
 }
 
 type Shape =
@@ -20,7 +18,12 @@ type Shape =
   | { kind: Combination; parts: Task[] }
 
 /** `item` says what a task is meant for, and is unique. `name` names its operation, and may repeat. */
-export type Task = Shape & { item: string; name: string }
+export type Task = Shape & {
+  item: string
+  name: string
+  /** The releases whose code has the task at this place. A moved task is at two places. Default: all. */
+  releases?: number[]
+}
 
 const loops = ['loop', 'skipErrors', 'collectErrors'] as const
 const fans = ['all', 'allSettled', 'lanes', 'successes'] as const
@@ -79,15 +82,42 @@ class Generator {
     const parts = [first ? this.#combination(depth + 1) : this.#payment()]
     if (this.#random.chance(0.7)) parts.push(this.#leaf())
     if (this.#random.chance(0.15)) parts.unshift(this.#leaf())
-    if (this.#style.hasReleases && this.#random.chance(0.5)) {
-      const releases = this.#random.pick([[0], [1], [1, 2], [1, 2], [2]])
-      const changed = this.#task({ kind: 'pay', turns: 1, releases })
-      parts.splice(this.#random.int(0, parts.length), 0, changed)
-    }
+    if (this.#style.hasReleases && this.#random.chance(0.5)) this.#edit(parts)
     // The run must last until a release meets it.
     if (this.#style.hasReleases && depth === 0)
       parts.push(this.#task({ kind: 'sleep', delayMs: 40_000 }))
     return parts.length === 1 ? parts[0]! : this.#task({ kind: 'loop', parts })
+  }
+
+  /** Lets a release add, remove, rename or move an operation among these parts, or in a branch of a race among them. */
+  #edit(parts: Task[]): void {
+    const random = this.#random
+    const releases = random.pick([[0], [0], [1], [1, 2], [1, 2], [2]])
+    const otherReleases = [0, 1, 2].filter((release) => !releases.includes(release))
+    const branches = parts.flatMap((part) => (part.kind === 'race' ? part.parts : []))
+    const lists = [
+      parts,
+      ...branches.flatMap((branch) => (branch.kind === 'loop' ? [branch.parts] : [])),
+    ]
+    const insert = (...tasks: Task[]): void => {
+      const list = random.pick(lists)
+      list.splice(random.int(0, list.length), 0, ...tasks)
+    }
+    const edit = random.pick(['add or remove', 'add or remove', 'rename', 'move'])
+    const isSleep = edit !== 'rename' && random.chance(0.3)
+    const changed = isSleep
+      ? this.#task({ kind: 'sleep', delayMs: 20_000 })
+      : this.#changedPayment()
+    const renamed =
+      edit === 'rename' ? [{ ...this.#changedPayment(), releases: otherReleases }] : []
+    insert({ ...changed, releases }, ...renamed)
+    if (edit === 'move') insert({ ...changed, releases: otherReleases })
+  }
+
+  /** A lost answer makes it slow enough to decide a race. */
+  #changedPayment(): Task {
+    const trouble = this.#random.chance(0.3) ? 'lost' : undefined
+    return this.#task({ kind: 'pay', turns: 1, readsResult: this.#random.chance(0.5), trouble })
   }
 
   #combination(depth: number): Task {
@@ -128,7 +158,11 @@ class Generator {
   /** The same code for several items, each with its own luck at the bank. */
   #repeated(kind: Combination, body: Task, keepsNames: boolean): Task {
     const random = this.#random
-    const numbered = new Set(tasksIn(body).filter(() => !keepsNames || random.chance(0.15)))
+    const numbered = new Set(
+      tasksIn(body)
+        .filter(() => !keepsNames || random.chance(0.15))
+        .map(({ name }) => name),
+    )
     // Some items need no gift, no reminder or no second parcel.
     const hasConditions = random.chance(0.3)
     const applies = (task: Task): boolean =>
@@ -140,7 +174,7 @@ class Generator {
         parts: task.parts.filter(() => applies(task)).map((part) => copy(part, index)),
       }),
       item: `${task.item}.${index}`,
-      name: numbered.has(task) ? `${task.name}.${index}` : task.name,
+      name: numbered.has(task.name) ? `${task.name}.${index}` : task.name,
     })
     const isSmall = tasksIn(body).length < 6
     const length = isSmall ? this.#random.int(2, kind === 'lanes' ? 8 : 3) : 2

@@ -51,6 +51,15 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
         if (run.id === 'held') await run.step('release', () => true)
       }
     },
+    async notify(run: Run) {
+      try {
+        await definitions.print(run)
+      } catch (error) {
+        await run.step('mail', () => 'sorry')
+        throw error
+      }
+      return run.step('mail', () => 'thanks')
+    },
     insist: (run: Run) => run.sleep('rest', 86_400_000).catch(() => new Set([2n])),
     sell: (run: Run) => run.child('paper', 'print'),
   }
@@ -266,5 +275,22 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
     await button('Log out').click()
     await logIn('stranger', 'workflows/clavigo')
     await page.getByText('To see runs, you need the right read').waitFor()
+  })
+
+  test('offers to force a retry that has stopped', async () => {
+    await work({ letter: 'notify' })
+    hasPaper = true
+    const flows = workflows(log, definitions)
+    await flows.retry('letter')
+    await work()
+    await logIn('admin', 'workflows')
+    await link('letter').click()
+    await button('Retry').click()
+    const dialog = page.getByRole('dialog')
+    await dialog.getByLabel('Force it').check()
+    await dialog.getByRole('button', { name: 'Retry' }).click()
+    await dialog.waitFor({ state: 'hidden' })
+    await work()
+    expect(await flows.describe('letter')).toMatchObject({ state: 'completed' })
   })
 })

@@ -8,6 +8,7 @@ export type {
   CountRunsOptions,
   FollowOptions,
   ListRunsOptions,
+  RetryOptions,
   RunCounts,
   RunDescription,
   RunOperation,

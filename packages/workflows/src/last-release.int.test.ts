@@ -1,10 +1,12 @@
-/** The real code of release 0.6 beside the present one. tests/bank does the same with generated workflows. */
+/** The real code of releases 0.6 and 0.7 beside the present one. tests/bank does the same with generated workflows. */
 import type { BasicLogApi, Clock } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
 import {
   buildReleasedWorkflows,
   hasLastRelease,
+  lastRelease,
+  release06,
 } from '../../../scripts/programs/released-engine.mjs'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
@@ -25,9 +27,14 @@ class Shop {
   new!: Workflows
   readonly #errors: unknown[] = []
 
-  static async open(open: (clock: Clock) => Promise<BasicLogApi>): Promise<Shop> {
+  static async open(
+    open: (clock: Clock) => Promise<BasicLogApi>,
+    commit = release06,
+  ): Promise<Shop> {
     const shop = new Shop()
-    const released: { workflows: typeof workflows } = await import(await buildReleasedWorkflows())
+    const released: { workflows: typeof workflows } = await import(
+      await buildReleasedWorkflows(commit)
+    )
     const options = { watch: ['payments'], onError: (error: unknown) => shop.#errors.push(error) }
     shop.log = await open(shop.clock)
     shop.old = released.workflows(shop.log, shop.#definitions('old'), options)
@@ -79,7 +86,7 @@ class Shop {
   }
 }
 
-function testBesideLastRelease(open: (clock: Clock) => Promise<BasicLogApi>): void {
+function testBeside06(open: (clock: Clock) => Promise<BasicLogApi>): void {
   test('a run of 0.6 keeps its keys and values through an upgrade, a sweep and a rollback', async () => {
     const shop = await Shop.open(open)
     const input = { json: '2026-01-01T00:00:00.000Z', types: ['Date'], meta: { values: ['Date'] } }
@@ -178,11 +185,41 @@ function testBesideLastRelease(open: (clock: Clock) => Promise<BasicLogApi>): vo
   })
 }
 
-describe.skipIf(!hasLastRelease())('beside release 0.6', () => {
+function testBeside07(open: (clock: Clock) => Promise<BasicLogApi>): void {
+  test.each<[Release, Release]>([
+    ['old', 'new'],
+    ['new', 'old'],
+  ])('both execute, sweep and retry a run that the %s release has started', async (one, other) => {
+    const shop = await Shop.open(open, lastRelease)
+    shop.isBroken = true
+    await shop[one].start('order', 'a', 5n)
+    await shop.turns(other)
+    await shop[one].sweep({ keepMs: 0 })
+    await shop.log.append('payments', paid(1))
+    await shop.turns(one)
+    shop.isBroken = false
+    await shop.new.retry('a', { force: true })
+    await shop.turns(other)
+    expect(shop.work).toEqual([`reserve by ${other}`, `ship by ${one}`, `ship by ${other}`])
+    expect(shop.steps[2]!.key).toBe(shop.steps[1]!.key)
+    expect(await shop[one].result('a')).toBe(5n)
+  })
+}
+
+function testBesideBoth(open: (clock: Clock) => Promise<BasicLogApi>): void {
+  describe('0.6', () => {
+    testBeside06(open)
+  })
+  describe('0.7', () => {
+    testBeside07(open)
+  })
+}
+
+describe.skipIf(!hasLastRelease())('beside an earlier release', () => {
   describe('in memory', () => {
-    testBesideLastRelease(inMemory)
+    testBesideBoth(inMemory)
   })
   describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
-    testBesideLastRelease(inReusedSchema(useDatabase()))
+    testBesideBoth(inReusedSchema(useDatabase()))
   })
 })

@@ -74,3 +74,9 @@ export const wholeCopyEvents = 200
 
 /** The dry runs that look for the winner of a race, before a worker warns of an operation that never ran. */
 export const checkedRivalsMax = 8
+
+/** The operations through which a dry run follows a changed branch, to see whether it gets back to the run's past. */
+export const detourLengthMax = 8
+
+/** The outcomes that the message of a stop lists. */
+export const shownOutcomesMax = 12

@@ -1,7 +1,7 @@
-import type { BasicLogApi } from '@goethe/core'
+import type { BasicLogApi, WarningCode } from '@goethe/core'
 import { nextTurn } from '@goethe/core/internal'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
-import { expect, onTestFinished } from 'vitest'
+import { expect, onTestFinished, vi } from 'vitest'
 import {
   type Definitions,
   type Run,
@@ -118,4 +118,14 @@ export async function awaitPayment(run: Run, order: number): Promise<unknown> {
 
 export function fail(message: string): never {
   throw new Error(message)
+}
+
+/** Collects the warnings with this code, until the test ends. */
+export function warningsWith(code: WarningCode): string[] {
+  const warnings: string[] = []
+  const spy = vi.spyOn(console, 'warn').mockImplementation((text: string) => {
+    if (text.endsWith(`[${code}]`)) warnings.push(text)
+  })
+  onTestFinished(() => spy.mockRestore())
+  return warnings
 }

@@ -48,7 +48,10 @@ export function workflowsCommand(shell: Shell): Command {
     )
     .option('--stacks', 'print the stack of each error in the timeline')
     .option('--cancel', 'cancel the run, whose function can then clean up')
-    .option('--force', 'with --cancel: end the run at once, without a worker and without clean-up')
+    .option(
+      '--force',
+      'with --cancel: end the run at once, without a worker and without clean-up; with --retry: overrule a stop about names',
+    )
     .addOption(
       new Option('--retry', 'continue the failed run, or all failed runs of --workflow').conflicts(
         'cancel',
@@ -66,7 +69,9 @@ it has work to do, and queued until a worker begins it. A step appears in the ti
 attempt has ended. An unknown id gives the exit code ${exitCode.notFound}.`,
       `--cancel and --retry store a request, which a worker of the application then carries out. --cancel and a
 retry of many runs ask for confirmation, unless you pass --yes. A retry repeats the operation that failed,
-and does not undo those that ran after it. A retry of many runs leaves children to their parents.`,
+and does not undo those that ran after it. A retry of many runs leaves children to their parents.
+If a run has stopped because a name could go to another call, check the outcomes that its error lists.
+--retry --force then uses them again.`,
       `On a server, you need the right to read the journal, and for --cancel and --retry to append to it.
 To see queued runs and workers, you need the right consume.`,
     ],
@@ -83,7 +88,7 @@ function checkUsage(id: string | undefined, options: Options): void {
   const given = (...names: (keyof Options)[]) => names.find((name) => options[name] !== undefined)
   const refuse = (message: string) => new Failure(message, { exitCode: exitCode.wrongUsage })
   const [forRun, forList] = [
-    given('cancel', 'stacks'),
+    given('cancel', 'stacks', 'force'),
     given('state', 'workflow', 'tag', 'limit', 'counts'),
   ]
   if (id === undefined && forRun) throw refuse(`--${forRun} needs the id of a run`)
@@ -92,7 +97,7 @@ function checkUsage(id: string | undefined, options: Options): void {
     throw refuse('--retry needs the id of a run, or --workflow')
   if (options.retry && (options.state ?? 'failed') !== 'failed')
     throw refuse('Only failed runs can be retried')
-  if (options.force && !options.cancel) throw refuse('--force needs --cancel')
+  if (options.force && !given('cancel', 'retry')) throw refuse('--force needs --cancel or --retry')
 }
 
 async function perform(
@@ -183,7 +188,7 @@ async function retry(
   const cleanUps = escapeControls(aftermathText(await runs.describe(id)))
   if (cleanUps !== '')
     await shell.notes.line(`The retry does not undo what ran after the failure: ${cleanUps}`)
-  if (await runs.retry(id))
+  if (await runs.retry(id, { force: options.force }))
     return report(shell, options, { id, retried: true }, `${name} will be continued by a worker`)
   const { state } = await runs.describe(id)
   throw new Failure(`Run ${name} is ${state}, but only a failed run can be retried`)

@@ -30,6 +30,15 @@ const definitions = {
     }
     return run.step('ticket', printer, { maxAttempts: 2, retryDelayMs: 0 })
   },
+  async notify(run: Run) {
+    try {
+      await definitions.print(run, 'faust')
+    } catch (error) {
+      await run.step('mail', () => 'sorry')
+      throw error
+    }
+    return run.step('mail', () => 'thanks')
+  },
   async collect(run: Run, order: number) {
     const payment = { types: ['Paid'], tags: [`order:${order}`] }
     await run.waitFor('paid', payment, { timeoutMs: 86_400_000 })
@@ -202,6 +211,22 @@ describe('in a directory', () => {
       stderr: expect.stringMatching(/leaves out 1 child run.*book ran after its failure: release/s),
     })
     expect(await results('--state failed')).toMatchObject([{ id: 'trip' }, { id: 'trip/seat' }])
+  })
+
+  test('--force finishes one run whose retry has stopped', async () => {
+    {
+      await using log = await place.open()
+      await workflows(log, definitions).start('notify', 'r')
+    }
+    await work()
+    hasPaper = true
+    expect(await goethe('r --retry')).toMatchObject({ code: 0 })
+    await work()
+    expect(await results('r')).toMatchObject([{ error: { name: 'Stopped' } }])
+    expect(await goethe('--workflow notify --retry --force --yes')).toMatchObject({ code: 2 })
+    await results('r --retry --force')
+    await work()
+    expect(await results('r')).toMatchObject([{ state: 'completed' }])
   })
 
   test('the timeline names the event that has ended a wait', async () => {

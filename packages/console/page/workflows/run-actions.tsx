@@ -99,12 +99,15 @@ function CancelDialog({ id, change, onClose }: ActionDialogProps): JSX.Element {
 }
 
 function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX.Element {
-  const { parent } = run
+  const { parent, error } = run
+  const [force, setForce] = useState(false)
   return (
     <Dialog
       title="Retry the run?"
       action="Retry"
-      onAction={() => change((runs) => runs.retry(id), 'Somebody has retried the run meanwhile.')}
+      onAction={() =>
+        change((runs) => runs.retry(id, { force }), 'Somebody has retried the run meanwhile.')
+      }
       onClose={onClose}
     >
       <p>
@@ -112,6 +115,18 @@ function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX
         stay.
       </p>
       <Aftermath topic={topic} run={run} />
+      {error?.name === 'Stopped' && error.message.includes("with 'force'") && (
+        <label class="choice">
+          <input
+            type="checkbox"
+            checked={force}
+            onChange={({ currentTarget }) => {
+              setForce(currentTarget.checked)
+            }}
+          />
+          Force it: give each call the outcome that is stored under its name
+        </label>
+      )}
       {parent !== undefined && (
         <p>
           This does not continue its parent <b class="name">{parent}</b>. If the parent has failed

@@ -49,7 +49,7 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
 /** A retried parent continues its child. If that has cleaned up, or the id belongs to another run, the id gets a counter. */
 async function begin(scope: Scope, startOf: (id: string) => Draft): Promise<Change | undefined> {
   const { name, writer } = scope
-  const { id } = writer.state
+  const { id, isForced } = writer.state
   for (let count = 1; ; count++) {
     const childId = childIdOf(writer.state, name, count)
     checkId(childId)
@@ -69,7 +69,7 @@ async function begin(scope: Scope, startOf: (id: string) => Draft): Promise<Chan
     // A sweep is about to remove its events. Under its old id, it keeps at least its idempotency keys.
     const isSwept = end.position < ((await writer.journal.lastSweep())?.before ?? 0n)
     if (isSwept) return merged([wait, { events: [startOf(childId)] }])
-    return merged([wait, wasCancelled ? revived(earlier) : retried(earlier)])
+    return merged([wait, wasCancelled ? revived(earlier, isForced) : retried(earlier, isForced)])
   }
 }
 

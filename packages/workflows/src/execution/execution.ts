@@ -29,6 +29,7 @@ import { type RunWriter, Superseded } from './run-writer.js'
 import { type Finished, RunningOperations } from './running-operations.js'
 import { warnOfSharedEvent } from './shared-events.js'
 import { warnOfUnawaited } from './unawaited.js'
+import { warnOfUncheckedRetry } from './unchecked-retry.js'
 
 /** The worker, as an execution sees it. */
 export interface Host {
@@ -80,7 +81,10 @@ export class Execution {
       await markReturningOperations(this.#writer.state, this.#call)
       await this.#replay.begin()
       const isDone = await this.#drive()
-      warnOfSharedEvent(this.#replay.path, this.#writer.state, this.#settings)
+      const [{ path, ending }, { state }] = [this.#replay, this.#writer]
+      warnOfSharedEvent(path, state, this.#settings)
+      if (ending === undefined || !('stop' in ending))
+        warnOfUncheckedRetry(path, this.#compatibility.oldPaths, state, this.#settings)
       return isDone
     } finally {
       stopListening()

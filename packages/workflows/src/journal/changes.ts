@@ -127,7 +127,7 @@ export function stopped(
 }
 
 /** The open waits get their timers back, with the times that they had. */
-export function retried(run: RunState): Change {
+export function retried(run: RunState, isForced = false): Change {
   const again = run.end?.type === 'Failed' ? (run.end.data?.again ?? []) : []
   const schedule = run.waits
     .filter(({ name }) => !again.includes(name))
@@ -135,15 +135,15 @@ export function retried(run: RunState): Change {
       const at = deadlineOf(wait)
       return timer(run.id, wait.name, at === undefined ? { delayMs: foreverMs } : { at })
     })
-  return { events: [draft(run.id, 'Retried', {})], schedule }
+  return { events: [draft(run.id, 'Retried', isForced ? { isForced } : {})], schedule }
 }
 
 /**
  * Continues a run that has ended after a cancellation. A cancelled run first gets a `Failed`, because readers of
  * format 1 undo no other end, and their sweeps would remove the run.
  */
-export function revived(run: RunState): Change {
-  const retry = draft(run.id, 'Retried', { isRevived: true })
+export function revived(run: RunState, isForced: boolean): Change {
+  const retry = draft(run.id, 'Retried', { isRevived: true, ...(isForced && { isForced }) })
   if (run.end?.type === 'Failed') return { ...retried(run), events: [retry] }
   const again = [...run.cancelledOperations, ...run.waits.map(({ name }) => name)]
   return { events: [draft(run.id, 'Failed', { error: cancellation, again }), retry] }

@@ -45,16 +45,6 @@ export class Reactions {
     return names.filter((name, at) => at < last && !this.isAdded(name))
   }
 
-  /** True if any release has begun the later operation after this one, directly or through others. */
-  leadsTo(name: string, later: string): boolean {
-    const reached = new Set(this.to(name))
-    for (const one of reached) {
-      if (one === later) return true
-      for (const next of this.to(one) ?? []) reached.add(next)
-    }
-    return false
-  }
-
   add({ to, began, added = [] }: Reaction): void {
     this.#began.set(to, [...new Set([...(this.#began.get(to) ?? []), ...began])])
     for (const name of began) if (!this.#causes.has(name)) this.#causes.set(name, to)

@@ -1,5 +1,6 @@
 /** What the events of one run add up to. Workers and operators' tools share this fold. */
 import { erasure } from '../errors.js'
+import { History } from './history.js'
 import { Reactions } from './reactions.js'
 import {
   type Delay,
@@ -40,11 +41,21 @@ export interface StoredOperation {
   readonly done?: Done
 }
 
+/** A retry that has undone errors after which the function had gone on. */
+export interface Rewind {
+  /** The place of its event among the entries. */
+  readonly index: number
+  readonly undone: ReadonlySet<string>
+  /** The operations that began after the first of these errors. Each may have an outcome, or have used its key. */
+  readonly later: ReadonlySet<string>
+}
+
 export class RunState {
   readonly id: string
   readonly entries: Entry[] = []
   readonly operations = new Map<string, StoredOperation>()
   readonly reactions = new Reactions()
+  readonly history = new History()
   started: Entry<'Started'> | undefined
   end: End | undefined
   progress: Entry<'Progress'> | undefined
@@ -55,8 +66,11 @@ export class RunState {
   /** True if one of its events is redacted. */
   isErased = false
   retries = 0
-  /** The retries that undid errors after which the function had gone on, with the index of each among the entries. */
-  readonly rewinds: { readonly index: number; readonly undone: ReadonlySet<string> }[] = []
+  readonly rewinds: Rewind[] = []
+  /** True if the last retry had `force`. */
+  isForced = false
+  /** The names whose doubts a retry with `force` has overruled. Undefined if there was no such retry. */
+  accepted: Set<string> | undefined
   /** The delivery attempts with which workers have resumed the run since its last progress. */
   crashes: number[] = []
   /** The id of the last event that only one of two competing workers could have written. */
@@ -141,11 +155,18 @@ export class RunState {
     return use !== undefined && this.started !== undefined && use !== this.use
   }
 
+  isUndone(name: string): boolean {
+    return this.rewinds.some(({ undone }) => undone.has(name))
+  }
+
   apply(entry: Entry): void {
     this.entries.push(entry)
     this.lastPosition = entry.position
     if (countsForSize(entry)) this.bytes += entry.bytes
-    for (const reaction of entry.reactions ?? []) this.reactions.add(reaction)
+    for (const reaction of entry.reactions ?? []) {
+      this.reactions.add(reaction)
+      this.history.add(reaction)
+    }
     if (entry.data === undefined && !this.isOtherUse(useOf(entry))) this.isErased = true
     if (wakeUpTypes.includes(entry.type)) this.lastWakeUpPosition = entry.position
     if (entry.type === 'Started' || recordTypes.includes(entry.type)) {
@@ -233,10 +254,13 @@ export class RunState {
     if (this.cancellation === undefined) this.lastOperation = name
   }
 
-  #retry({ isRevived }: RunData['Retried'] = {}): void {
+  #retry({ isRevived, isForced }: RunData['Retried'] = {}): void {
     if (this.end?.type !== 'Failed') return
     const again = this.end.data?.again ?? []
-    this.#undo(new Set(isRevived ? [...again, ...this.cancelledOperations] : again))
+    const names = [...this.history.origins.keys(), ...this.operations.keys()]
+    this.#undo(new Set(isRevived ? [...again, ...this.cancelledOperations] : again), names)
+    this.isForced = isForced === true
+    if (isForced) this.accepted = new Set(names)
     if (isRevived) this.cancellation = undefined
     this.end = undefined
     this.lastOperation = undefined
@@ -244,13 +268,17 @@ export class RunState {
   }
 
   /** The function may take another path from the first of these outcomes on. */
-  #undo(undone: ReadonlySet<string>): void {
+  #undo(undone: ReadonlySet<string>, names: readonly string[]): void {
     const { outcomes } = this
     const first = outcomes.findIndex(({ name }) => undone.has(name))
-    const later = first < 0 ? [] : outcomes.slice(first)
-    for (const { name } of later) this.reactions.forget(name)
-    if (later.length > 1) this.rewinds.push({ index: this.entries.length - 1, undone })
+    const since = first < 0 ? [] : outcomes.slice(first)
+    for (const { name } of since) this.reactions.forget(name)
     for (const name of undone) this.operations.delete(name)
+    if (since.length <= 1) return
+    const later = new Set(names.filter((name) => this.reactions.causeOf(name) === undefined))
+    for (const { name } of outcomes.slice(0, first + 1)) later.delete(name)
+    for (const name of later) this.accepted?.delete(name)
+    this.rewinds.push({ index: this.entries.length - 1, undone, later })
   }
 }
 

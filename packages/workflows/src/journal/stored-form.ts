@@ -56,8 +56,8 @@ export interface RunData {
   }
   /** The caller of `cancel` sets `isRepeated` if the function has already got a cancellation. */
   CancelRequested: { isRepeated?: true }
-  /** The retry of a parent sets `isRevived` to take the cancellation of its child back. */
-  Retried: { isRevived?: true }
+  /** The retry of a parent sets `isRevived` to take the cancellation of its child back. `force` sets `isForced`. */
+  Retried: { isRevived?: true; isForced?: true }
   /** A worker has taken the run after a crash. `attempt` is that of the wake-up's delivery. */
   Resumed: { attempt: number }
   Waiting: {

@@ -8,7 +8,7 @@ import type { RunState } from '../journal/run-state.js'
 import { draft } from '../journal/stored-form.js'
 import { findAppendedRun } from './find-run.js'
 import { endIfQueued } from './queued-cancellation.js'
-import type { CancelOptions } from './runs-api.js'
+import type { CancelOptions, RetryOptions } from './runs-api.js'
 
 export async function cancelRun(
   journal: Journal,
@@ -40,11 +40,18 @@ export function endRun(
   )
 }
 
-export function retryRun(journal: Journal, id: string): Promise<boolean> {
+export async function retryRun(
+  journal: Journal,
+  id: string,
+  options: RetryOptions = {},
+): Promise<boolean> {
+  // In `ids.map(runs.retry)`, the second argument is an index.
+  if (typeof options !== 'number') checkOptions(options, ['force'])
+  const isForced = checkBoolean('force', options.force)
   return changeRun(journal, id, (run, sweptBefore) => {
     if (run.end?.type !== 'Failed') return undefined
     if (run.end.position < sweptBefore) throw new UnknownRunError(id)
-    if (run.started !== undefined && !run.isErased) return retried(run)
+    if (run.started !== undefined && !run.isErased) return retried(run, isForced)
     throw new ArgumentError(
       `Run '${id}' cannot be retried, because its events were erased or trimmed`,
     )

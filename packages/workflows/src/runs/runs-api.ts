@@ -18,6 +18,8 @@ export interface WorkflowRuns {
   /** Makes the open steps and waits of a run reject with an error named 'Cancelled'. Returns false if the run has ended. */
   cancel(id: string, options?: CancelOptions): Promise<boolean>
   /** Continues a failed run, and repeats the operation that failed. Returns false unless the run is failed. */
+  retry(id: string, options: RetryOptions | undefined): Promise<boolean>
+  /** The same without options. */
   retry(id: string): Promise<boolean>
   /** Ends the runs that are about this tag, their children, and the parents that have got their data, and redacts their events. Returns their number. */
   erase(tag: string): Promise<number>
@@ -72,6 +74,14 @@ export interface FollowOptions {
 
 export interface CancelOptions {
   /** Ends the run at once, without a worker. Its function cannot clean up. Default: false. */
+  force?: boolean | undefined
+}
+
+export interface RetryOptions {
+  /**
+   * Overrules a stop that is about names, also in children: each call gets the outcome that is stored under its name.
+   * A run still stops if a race would get another winner. Default: false.
+   */
   force?: boolean | undefined
 }
 

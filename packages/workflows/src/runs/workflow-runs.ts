@@ -6,7 +6,7 @@ import { describeRun } from './describe-run.js'
 import { erase } from './erase.js'
 import { followRun } from './follow-run.js'
 import { listRuns } from './list-runs.js'
-import type { WorkflowRuns, WorkflowRunsOptions } from './runs-api.js'
+import type { RetryOptions, WorkflowRuns, WorkflowRunsOptions } from './runs-api.js'
 import { cancelRun, retryRun } from './cancel-and-retry.js'
 
 /** Lists, counts, describes, cancels, retries and erases the runs of a log. It needs no code of the workflows, and bundles no worker. */
@@ -19,7 +19,7 @@ export function workflowRuns(log: BasicLogApi, options: WorkflowRunsOptions = {}
     describe: (id) => describeRun(journal, id),
     follow: (id, followOptions) => followRun(journal, id, followOptions),
     cancel: (id, cancelOptions) => cancelRun(journal, id, cancelOptions),
-    retry: (id) => retryRun(journal, id),
+    retry: (id: string, retryOptions?: RetryOptions) => retryRun(journal, id, retryOptions),
     erase: (tag) => erase(journal, tag),
   }
 }

@@ -42,6 +42,7 @@ export type WarningCode =
   // Workflows
   | 'GOETHE_RUN_ID_TAKEN'
   | 'GOETHE_BUG_IN_STEP'
+  | 'GOETHE_RETRY_UNCHECKED'
   | 'GOETHE_NOT_AWAITED'
   | 'GOETHE_WAIT_SHARED'
   | 'GOETHE_REUSED_RUN_ERASED'

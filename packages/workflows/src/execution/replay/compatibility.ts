@@ -1,125 +1,140 @@
-/** Decides whether a replay may go on after a release, a retry or `continueWith`. Its dry runs execute nothing and store nothing. */
+/**
+ * After a retry or a release, a replay must keep three rules. Otherwise the run stops before its next operation.
+ *
+ * 1. Names: a name that the run has used goes to the same call again. Only this rule yields to `force`.
+ * 2. Races: the function goes on from the same winners. So it may drop an operation of its past only because the code
+ *    has lost it, and not because another outcome now comes first.
+ * 3. Cancellations: the function still gets to the operation that has told it of one.
+ *
+ * The journal tells the past. The rules assume that a name means the same work in each replay, and that the function
+ * acts on a race at once. Where the path so far leaves a doubt, a dry run looks ahead with invented results.
+ */
 import { RunState } from '../../journal/run-state.js'
-import type { Begun } from './path.js'
-import {
-  bypassedWinner,
-  delayedWinner,
-  lostCancellation,
-  overtakenWinner,
-  removedWinner,
-  shiftedCounter,
-} from './release-mismatch.js'
-import { type Call, Replay, type ReplayOptions } from './replay.js'
-import { PathBeforeRetry } from './retry-mismatch.js'
+import { placeholder } from '../../values/placeholder.js'
+import { stops } from '../stops.js'
+import { movedCounters, otherCallers, retriedCounters } from './names.js'
+import { earliestOutcome } from './order.js'
+import { type Begun, type Path, leadsOn } from './path.js'
+import { displacedBy, ignoredWinner, lostIn, lostToOrder, promotedLoser } from './races.js'
+import { type Call, Replay } from './replay.js'
 
 export class Compatibility {
+  /** For each of the run's `rewinds`: the path of the present code through the outcomes before that retry. */
+  readonly oldPaths: Path[] = []
   readonly #replay: Replay
   readonly #call: Call
-  #oldPaths: PathBeforeRetry[] | undefined
-  /** The added step before which it has last looked ahead. */
-  #checkedStep: Begun | undefined
-  #hasLookedAhead = false
+  /** The operations of the last dry run that has cleared a doubt need no further one. */
+  #cleared: Path | undefined
+  /** The operations of the past that no dry run has found in the code. */
+  readonly #removed = new Set<string>()
 
   constructor(replay: Replay, call: Call) {
     this.#replay = replay
     this.#call = call
   }
 
-  /** Returns the reason to stop the run, if the path so far would change the meaning of what has happened. */
+  /** Returns the reason to stop the run, if there is one. */
   async mismatch(state: RunState): Promise<string | undefined> {
-    if (this.#replay.isContinuing && (await this.#dropsContinuation(state)))
-      return "The function goes on after continueWith(). Write 'return run.continueWith(input)', also return that result from each helper, and retry the run"
-    const ofRetry = state.rewinds.length > 0 ? await this.#afterRetry(state) : undefined
-    return (
-      ofRetry ??
-      (this.#replay.path.hasDeviated && !state.isFormat1 ? this.#afterRelease(state) : undefined)
-    )
+    const { path, isContinuing } = this.#replay
+    if (isContinuing && (await this.#dropsContinuation())) return stops.droppedContinuation
+    if (!path.hasDeviated && state.rewinds.length === 0) return undefined
+    const ofNames = await this.#afterRetries(state)
+    if (ofNames !== undefined || state.isFormat1) return ofNames
+    const loser = promotedLoser(state, path)
+    return loser === undefined ? this.#afterChange(state) : stops.promotedLoser(loser)
   }
 
   /** Only a `finally` may follow `continueWith`. Other code would do work that belongs to the next generation. */
-  async #dropsContinuation(state: RunState): Promise<boolean> {
-    const ahead = await this.#dryRun(state, ({ open, hasDroppedContinuation }) =>
-      hasDroppedContinuation ? undefined : open.values().next().value,
+  async #dropsContinuation(): Promise<boolean> {
+    const ahead = await this.#replay.retrace()
+    await ahead.explore(() =>
+      ahead.hasDroppedContinuation || ahead.ending ? undefined : ahead.open.values().next().value,
     )
     return ahead.hasDroppedContinuation
   }
 
-  async #afterRelease(state: RunState): Promise<string | undefined> {
+  async #afterRetries(state: RunState): Promise<string | undefined> {
+    const { path } = this.#replay
+    for (const [at, rewind] of state.rewinds.entries()) {
+      const old = (this.oldPaths[at] ??= await this.#pathOf(
+        new RunState(state.id, state.entries.slice(0, rewind.index)),
+      ))
+      for (const name of [
+        ...retriedCounters(state, rewind, path),
+        ...otherCallers(rewind, old, path),
+      ])
+        if (!state.accepted?.has(name)) return stops.reusedName(state, name, rewind.later)
+    }
+    return undefined
+  }
+
+  async #pathOf(before: RunState): Promise<Path> {
+    const dryRun = new Replay(this.#call, () => before, { isDry: true, hasSites: true })
+    await dryRun.begin()
+    await dryRun.explore(() => (dryRun.ending ? undefined : dryRun.awaited), placeholder)
+    return dryRun.path
+  }
+
+  async #afterChange(state: RunState): Promise<string | undefined> {
     const replay = this.#replay
-    if (replay.awaited === undefined || replay.ending !== undefined)
-      return (
-        shiftedCounter(state, replay.path) ??
-        overtakenWinner(state, replay) ??
-        removedWinner(state, replay) ??
-        delayedWinner(replay) ??
-        lostCancellation(state, replay)
-      )
-    const isHarmless =
-      this.#checkedStep !== undefined && !replay.isHoldingBack && state.cancellation === undefined
-    if (isHarmless || this.#checkedStep === replay.awaited)
-      return shiftedCounter(state, replay.path)
-    this.#checkedStep = replay.awaited
-    // The step that looks added may be the first effect of a reversed race, so the answer must come before it runs.
-    const ahead = await this.#dryRun(state, ({ awaited }) => awaited)
-    const mismatch =
-      shiftedCounter(state, ahead.path) ??
-      bypassedWinner(state, ahead) ??
-      lostCancellation(state, ahead)
-    if (mismatch !== undefined || overtakenWinner(state, ahead) === undefined) return mismatch
-    // That dry run may have gone astray for lack of a result.
-    return overtakenWinner(
-      state,
-      await this.#dryRun(state, () => undefined, { awaitsAdded: false }),
+    const { open, path, ending } = replay
+    for (const name of path.hasDeviated ? movedCounters(state, path) : [])
+      if (!state.accepted?.has(name)) return stops.movedCounter(state, name)
+    const detourOf = (one: Replay): Begun | undefined =>
+      one.awaited ??
+      [...one.open.values()].find((begun) => this.#hasAny(displacedBy(state, one.path, begun)))
+    const isInDoubt = (open.size > 1 || ending || state.cancellation) && detourOf(replay)
+    if (!isInDoubt) return this.#judge(state, replay)
+    if (!ending && [...open.keys()].every((name) => this.#cleared?.begun.has(name)))
+      return undefined
+    // A step that looks added may be the first effect of a reversed race, so the answer must come before it runs.
+    const ahead = await replay.retrace()
+    await ahead.explore(() => detourOf(ahead), placeholder)
+    this.#cleared = ahead.path
+    return this.#judge(state, ahead)
+  }
+
+  async #judge(state: RunState, judged: Replay): Promise<string | undefined> {
+    const { path, hasThrown } = judged
+    const cancelled =
+      state.cancellation && path.hasDeviated && !hasThrown ? state.cancelledOperations : []
+    const skipped = cancelled.find(
+      (name) => !path.begun.has(name) && state.reactions.to(name)?.length !== 0,
     )
-  }
-
-  async #afterRetry(state: RunState): Promise<string | undefined> {
-    const replay = this.#replay
-    this.#oldPaths ??= await this.#replayOldPaths(state)
-    const paths = [replay.path]
-    if (!this.#hasLookedAhead && this.#oldPaths.some((old) => old.isInDoubt(replay.path))) {
-      this.#hasLookedAhead = true
-      paths.push((await this.#lookAhead(state, this.#oldPaths)).path)
+    if (skipped !== undefined) return stops.lostCancellation(skipped)
+    let winner = ignoredWinner(state, this.#replay.ending ? this.#replay : judged)
+    let lost =
+      winner && judged === this.#replay ? undefined : await this.#lostToOrder(state, judged)
+    if ((winner ?? lost) && judged !== this.#replay && !this.#replay.ending) {
+      // An invented result may have led the dry run astray, so the stored outcomes alone must confirm the doubt.
+      const plain = await this.#replay.retrace()
+      await plain.catchUp(() => earliestOutcome(state, plain.open.values()))
+      this.#cleared = plain.path
+      winner &&= ignoredWinner(state, plain)
+      if (lost && plain.hasReached(lost)) lost = undefined
     }
-    return this.#oldPaths
-      .flatMap((old) => [...paths.map((path) => old.shiftedName(path)), old.reversedRace(replay)])
-      .find((message) => message !== undefined)
+    return winner ? stops.ignoredWinner(winner) : lost && stops.lostToOrder(lost)
   }
 
-  /** The retried branches go first, because another branch could end the dry run. */
-  #lookAhead(state: RunState, oldPaths: readonly PathBeforeRetry[]): Promise<Replay> {
-    return this.#dryRun(state, ({ open }) => {
-      const all = [...open.values()]
-      return all.find((begun) => oldPaths.some((old) => old.isInRetriedBranch(begun))) ?? all[0]
+  async #lostToOrder(state: RunState, judged: Replay): Promise<string | undefined> {
+    const { path } = judged
+    const suspects = path.turns.flatMap((turn) => {
+      if (!turn.cause || leadsOn(turn)) return []
+      const names = [...lostIn(state, path, turn), ...displacedBy(state, path, turn.cause)]
+      return this.#hasAny(names) ? { turn, names } : []
     })
+    if (suspects.length === 0) return undefined
+    const lost = await lostToOrder(
+      state,
+      judged,
+      suspects.map(({ turn }) => turn),
+    )
+    if (lost === undefined)
+      for (const name of suspects.flatMap(({ names }) => names)) this.#removed.add(name)
+    return lost
   }
 
-  async #replayOldPaths({ id, entries, rewinds }: RunState): Promise<PathBeforeRetry[]> {
-    const paths: PathBeforeRetry[] = []
-    for (const { index, undone } of rewinds) {
-      const before = new RunState(id, entries.slice(0, index))
-      const replay = await this.#dryRun(before, ({ awaited }) => awaited, { hasSites: true })
-      paths.push(new PathBeforeRetry(replay, undone))
-    }
-    return paths
-  }
-
-  /** Whenever the stored outcomes are used up, `choose` names an operation to pass without its result. */
-  async #dryRun(
-    state: RunState,
-    choose: (replay: Replay) => Begun | undefined,
-    options?: ReplayOptions,
-  ): Promise<Replay> {
-    const replay = new Replay(this.#call, () => state, { isDry: true, ...options })
-    await replay.begin()
-    for (;;) {
-      await replay.catchUp()
-      const next = replay.ending === undefined ? choose(replay) : undefined
-      if (next === undefined) return replay
-      // The actual replay may have got an outcome that is not stored yet.
-      const outcome = this.#replay.path.begun.get(next.name)?.ended?.outcome
-      const alike = this.#oldPaths?.flatMap((old) => old.outcomesLike(next))
-      await (outcome === undefined ? replay.pass(next, alike?.[0]) : replay.deliver(outcome))
-    }
+  #hasAny(lost: readonly string[]): boolean {
+    return lost.some((name) => !this.#removed.has(name))
   }
 }

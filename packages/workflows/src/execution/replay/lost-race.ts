@@ -1,5 +1,5 @@
 /** A path shows neither `Promise.race` nor `Promise.all`. Dry runs with other outcomes tell the two apart. */
-import type { Begun, Turn } from './path.js'
+import { type Begun, type Turn, leadsOn } from './path.js'
 import type { Replay } from './replay.js'
 
 /** True if these finished waits have lost races, and the function has got to the turn `by` without their outcomes. */
@@ -21,7 +21,7 @@ function wasOvertaken({ turn, ended }: Begun): boolean {
 
 async function couldHaveWon(replay: Replay, { turn, ended }: Begun): Promise<boolean> {
   const dryRun = await replay.retrace([...replay.path.turns.slice(0, turn.index + 1), ended!])
-  return dryRun.ending !== undefined || dryRun.path.turn.began.length > 0
+  return leadsOn(dryRun.path.turn)
 }
 
 /** The function may still await the loser of a race, for example after a reminder. */

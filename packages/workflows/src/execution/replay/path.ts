@@ -26,6 +26,8 @@ export interface Turn {
   readonly began: Begun[]
   /** What the journal says that the function began in this turn, if it knows. */
   readonly recorded: readonly string[] | undefined
+  /** True if the function has ended in this turn. */
+  isLast: boolean
 }
 
 /** An operation that the function has begun. */
@@ -57,7 +59,7 @@ export class Path {
   }
 
   beginTurn(facts: Pick<Turn, 'cause' | 'outcome' | 'recorded'>): void {
-    this.turns.push({ index: this.turns.length, began: [], ...facts })
+    this.turns.push({ index: this.turns.length, began: [], isLast: false, ...facts })
     if (facts.cause !== undefined) facts.cause.ended = this.turn
   }
 
@@ -111,6 +113,10 @@ export function originalTurnOf(begun: Begun): Turn {
   let { turn } = begun
   while (turn.cause?.isAdded) turn = turn.cause.turn
   return turn
+}
+
+export function leadsOn(turn: Turn | undefined): boolean {
+  return turn !== undefined && (turn.began.length > 0 || turn.isLast)
 }
 
 export function hadEnded(begun: Begun | undefined, by: Turn): boolean {

@@ -9,7 +9,7 @@ type Program = (run: Run, act: Act, isNew: boolean) => Promise<unknown>
 /** Runs the old code for a while, and then the new one. Returns how the run ends, and all its effects. */
 async function released(
   program: Program,
-  { oldMs = day, format = 2, cancels = false } = {},
+  { oldMs = day, format = 2, cancels = false, forces = false } = {},
 ): Promise<string[]> {
   const { log, define, deploy } = await setUp(inMemory)
   const effects: string[] = []
@@ -27,6 +27,7 @@ async function released(
     })
     for (const ms of isNew ? [day, 3 * day, 3 * day, 3 * day] : [minute, oldMs]) await pass(ms)
     if (cancels && !isNew) await flows.cancel('r').then(() => worker.idle())
+    if (forces && isNew) await flows.retry('r', { force: true }).then(() => pass(3 * day))
     await worker.close()
   }
   const { state, error } = await define({}).describe('r')
@@ -134,3 +135,59 @@ test('parallel branches keep their counters when a release adds one step and rem
     ...['charge', 'ship', 'log', 'audit'].flatMap((name) => [`${name} a`, `${name} b`]),
   ])
 })
+
+const movedReview: Program = async (run, act, isNew) => {
+  const review = (): Promise<unknown> => run.sleep('review', 2 * day)
+  const accepted = run.sleep('approved', minute).then(() => isNew || review())
+  if (!(await Promise.race([accepted.then(() => true), run.sleep('deadline', day)])))
+    return act('refund')
+  if (isNew) await review()
+  return act('ship')
+}
+
+test.each([false, true])(
+  'a run stops if a moved wait would reverse its race, with force: %s',
+  async (forces) => {
+    expect(await released(movedReview, { forces })).toEqual(['Stopped', 'refund'])
+  },
+)
+
+test('a run stops if the deadline that has won its race now begins later', async () => {
+  const program: Program = async (run, act, isNew) => {
+    const review = run.sleep('review', 2 * day).then(() => 'ship')
+    if (isNew) await review
+    await act(await Promise.race([review, run.sleep('deadline', day).then(() => 'refund')]))
+  }
+  expect(await released(program)).toEqual(['Stopped', 'refund'])
+})
+
+test('a run goes on if a release shortens one branch of a Promise.all', async () => {
+  const program: Program = async (run, act, isNew) => {
+    const reminded = run.sleep('deadline', day).then(() => isNew || act('remind'))
+    await Promise.all([
+      run.sleep('approved', minute).then(() => run.sleep('review', 2 * day)),
+      reminded,
+    ])
+    await act('ship')
+  }
+  expect(await released(program)).toEqual(['completed', 'remind', 'ship'])
+})
+
+test.each([
+  [1, 0],
+  [30, 1],
+])(
+  'a step that is added to %i branches costs %i calls with invented results',
+  async (length, expected) => {
+    const calls = new Set<Run>()
+    const program: Program = (run, act, isNew) =>
+      Promise.all(
+        Array.from({ length }, async (_, item) => {
+          await act(`charge-${item}`)
+          if (isNew && typeof (await act(`audit-${item}`)) !== 'number') calls.add(run)
+          await act(`ship-${item}`)
+        }),
+      )
+    expect([(await released(program))[0], calls.size]).toEqual(['completed', expected])
+  },
+)

@@ -10,6 +10,7 @@ import type { RunState } from '../../journal/run-state.js'
 import { valueFor } from '../../journal/run-value.js'
 import type { RunData } from '../../journal/stored-form.js'
 import { operationsMax } from '../../limits.js'
+import { placeholder } from '../../values/placeholder.js'
 import { copyOfValue, storableValue } from '../../values/value.js'
 import { callSite } from './call-site.js'
 import { awaitedStep, earliestOutcome, isOrderAtStake, flagAdded } from './order.js'
@@ -36,8 +37,6 @@ export type Call<Operation = Traits> = (control: Control<Operation>) => unknown
 export interface ReplayOptions {
   /** True if nobody executes its operations. None of its errors counts then. Default: false. */
   readonly isDry?: boolean
-  /** If false, no outcome waits for an added step that is unfinished. Default: true. */
-  readonly awaitsAdded?: boolean
   /** Notes the call site of each operation. Default: only if a retry has changed the run's path. */
   readonly hasSites?: boolean
 }
@@ -74,41 +73,37 @@ export class Replay<Operation extends Traits = Traits> {
   #takenTurns = 0
 
   constructor(call: Call<Operation>, state: () => RunState, options: ReplayOptions = {}) {
-    const { isDry = false, awaitsAdded = true, hasSites = state().rewinds.length > 0 } = options
+    const { isDry = false, hasSites = state().rewinds.length > 0 } = options
     this.#call = call
     this.#state = state
-    this.#options = { isDry, awaitsAdded, hasSites }
+    this.#options = { isDry, hasSites }
   }
 
   /** The added step that keeps the function from the run's resume point. */
   get awaited(): Begun | undefined {
     if (!this.path.hasDeviated) return undefined
-    const state = this.#state()
-    const mayHold = ({ name }: Begun): boolean =>
-      this.#options.awaitsAdded || state.operations.get(name)?.done !== undefined
-    return awaitedStep(state, this.path, [...this.open.values()].filter(mayHold))
-  }
-
-  /** True if that step has a rival, or decides a counter. */
-  get isHoldingBack(): boolean {
-    const { awaited, path, open } = this
-    return awaited !== undefined && isOrderAtStake(this.#state(), path, open.values(), awaited)
+    return awaitedStep(this.#state(), this.path, [...this.open.values()])
   }
 
   /** The stored outcome that the function gets next. */
   get next(): RunData['Done'] | undefined {
-    const { awaited, open } = this
+    const { awaited, path, open } = this
+    const holdsBack = awaited && isOrderAtStake(this.#state(), path, open.values(), awaited)
     const mayEnd = (begun: Begun): boolean =>
       begun === awaited || (begun.isAdded && begun.operation.isWait === true)
     return earliestOutcome(
       this.#state(),
-      this.isHoldingBack ? [...open.values()].filter(mayEnd) : open.values(),
+      holdsBack ? [...open.values()].filter(mayEnd) : open.values(),
     )
   }
 
   /** True between the call of `continueWith` and the function's end. */
   get isContinuing(): boolean {
     return this.#continuation !== undefined && this.ending === undefined
+  }
+
+  get hasThrown(): boolean {
+    return this.ending !== undefined && 'thrown' in this.ending
   }
 
   /** In a dry run: the operations whose errors have ended a branch that nothing awaits. */
@@ -128,15 +123,14 @@ export class Replay<Operation extends Traits = Traits> {
         return Promise.resolve(continuing as never)
       },
     }
-    const callAndEnd = async (): Promise<void> => this.#return(await this.#call(control))
     await this.#react(undefined, () => {
-      callAndEnd().catch((thrown: unknown) => (this.ending ??= { thrown }))
+      this.callWorkflowFunction(control).catch((thrown: unknown) => (this.ending ??= { thrown }))
     })
   }
 
   /** Delivers the stored outcomes, until the function has ended or needs one that the journal lacks. */
-  async catchUp(): Promise<void> {
-    for (let { next } = this; next && !this.ending; next = this.next) await this.deliver(next)
+  async catchUp(pick = (): RunData['Done'] | undefined => this.next): Promise<void> {
+    for (let next = pick(); next && !this.ending; next = pick()) await this.deliver(next)
     if (this.open.size > 0) return
     const { name, error } = this.path.turn.outcome ?? {}
     const message =
@@ -151,13 +145,25 @@ export class Replay<Operation extends Traits = Traits> {
     }
   }
 
-  /** Returns a dry run that has got the outcomes of these turns, as far as it has asked for them. */
-  async retrace(turns: readonly Turn[]): Promise<Replay> {
+  /** Returns a dry run that has got the outcomes of these turns. It always gets the first one that it has asked for. */
+  async retrace(turns: readonly Turn[] = this.path.turns): Promise<Replay> {
     const dryRun = new Replay(this.#call, this.#state, { isDry: true, hasSites: false })
     await dryRun.begin()
-    for (const { outcome } of turns)
-      if (outcome && !dryRun.ending && dryRun.open.has(outcome.name)) await dryRun.deliver(outcome)
-    return dryRun
+    for (;;) {
+      const next = turns.find(({ outcome }) => outcome && dryRun.open.has(outcome.name))
+      if (next === undefined || dryRun.ending) return dryRun
+      await dryRun.deliver(next.outcome!)
+    }
+  }
+
+  /** Drives a dry run, even past the function's end. When no stored outcome is next, it passes what `choose` returns. */
+  async explore(choose: () => Begun | undefined, invented?: unknown): Promise<void> {
+    for (;;) {
+      for (let { next } = this; next; next = this.next) await this.deliver(next)
+      const chosen = choose()
+      if (chosen === undefined) return
+      await this.pass(chosen, invented)
+    }
   }
 
   async deliver(outcome: RunData['Done']): Promise<void> {
@@ -165,15 +171,18 @@ export class Replay<Operation extends Traits = Traits> {
     const { revive = copyOfValue } = this.open.get(name)!.operation
     const promise = this.#promises.get(name)!
     this.open.delete(name)
-    if (error === undefined) return this.#react(outcome, () => promise.resolve(revive(value)))
+    if (error === undefined)
+      return this.#react(outcome, () =>
+        promise.resolve(value === placeholder ? value : revive(value)),
+      )
     const thrown = errorOf(error)
     this.#errors.set(thrown, isCancelled ? undefined : name)
     if (!isCancelled) this.#lastFailures.push(name)
     return this.#react(outcome, () => promise.reject(thrown))
   }
 
-  /** Lets a dry run go on without executing an operation. The result of its namesake, or else of `alike`, is likely to have the right shape. */
-  pass({ name, given, operation: { kind } }: Begun, alike?: Turn['outcome']): Promise<void> {
+  /** Lets a dry run go on without executing an operation. The result of its namesake is likely to have the right shape. */
+  pass({ name, given, operation: { kind } }: Begun, invented?: unknown): Promise<void> {
     const namesake = this.#state().outcomes.find(
       (other) =>
         withoutCounter(other.name) === given && other.kind === kind && other.error === undefined,
@@ -181,7 +190,7 @@ export class Replay<Operation extends Traits = Traits> {
     return this.deliver({
       name,
       kind,
-      value: (namesake ?? alike)?.value ?? (kind === 'decide' ? [] : undefined),
+      value: namesake?.value ?? (kind === 'decide' ? [] : kind === 'sleep' ? undefined : invented),
     })
   }
 
@@ -228,7 +237,9 @@ export class Replay<Operation extends Traits = Traits> {
     return [...new Set([...causes, ...this.#lastFailures, ...unseen])]
   }
 
-  #return(result: unknown): void {
+  /** Call sites end at this name, which no minifier changes. */
+  private async callWorkflowFunction(control: Control<Operation>): Promise<void> {
+    const result = await this.#call(control)
     if (this.#continuation && result !== continuing) this.hasDroppedContinuation = true
     try {
       this.ending ??= this.#continuation
@@ -254,12 +265,14 @@ export class Replay<Operation extends Traits = Traits> {
       outcome,
       recorded: isFormat1 ? undefined : reactions.to(name),
     })
+    const { ending } = this
     this.#isReacting = true
     resume()
     await nextTurn()
     this.#isReacting = false
     this.#stopGuard?.()
     this.#stopGuard = undefined
+    path.turn.isLast = this.ending !== ending
     path.endTurn()
     flagAdded(this.#state(), path)
   }
@@ -274,7 +287,7 @@ export class Replay<Operation extends Traits = Traits> {
   }
 
   #open(given: string, create: () => Operation): Promise<never> {
-    const site = this.#options.hasSites ? callSite() : undefined
+    const site = this.#options.hasSites ? callSite('callWorkflowFunction') : undefined
     const outcome = new Promise<unknown>((resolve, reject) => {
       const begun = this.path.add(given, this.#create(given, create), site)
       const problem = this.#problemWith(begun.name, begun.operation)

@@ -1,28 +1,32 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { inMemory } from '../../../tests-support/logs.js'
-import { day, fail, minute, setUp } from '../../../tests-support/set-up.js'
+import { day, fail, minute, setUp, warningsWith } from '../../../tests-support/set-up.js'
 import type { Run } from '../../index.js'
 
 type Act = (name: string, item: string) => Promise<unknown>
-type Program = (act: Act, run: Run) => Promise<unknown>
+type Program = (act: Act, run: Run, isFixed: boolean) => Promise<unknown>
 
-/** The first charge of 'a' fails. Returns how the retry ends, and its effects. */
-async function retried(program: Program): Promise<[string, string[]]> {
+/** The first charge of 'a' fails. Returns how the retries end, and their effects. */
+async function retried(program: Program, forces = [false]): Promise<[string, string[]]> {
   let effects: string[] | undefined
-  const { flows } = await (
+  const { flows, worker } = await (
     await setUp(inMemory)
   ).deploy({
     job: (run) =>
-      program(async (name, item) => {
-        const work = (): unknown =>
-          effects?.push(`${name} ${item}`) ??
-          (name.startsWith('charge') && item === 'a' && fail('Declined'))
-        return run.step(name, work, { maxAttempts: 1 })
-      }, run),
+      program(
+        async (name, item) => {
+          const work = (): unknown =>
+            effects?.push(`${name} ${item}`) ??
+            (name.startsWith('charge') && item === 'a' && fail('Declined'))
+          return run.step(name, work, { maxAttempts: 1 })
+        },
+        run,
+        effects !== undefined,
+      ),
   })
   await expect(flows.run('job', 'r')).rejects.toThrow('Declined')
   effects = []
-  await flows.retry('r')
+  for (const force of forces) await flows.retry('r', { force }).then(() => worker.idle())
   return [
     await flows.result('r').then(
       () => 'completed',
@@ -61,11 +65,6 @@ test.each<[string, Program, string[]]>([
     ['charge a'],
   ],
   [
-    'batches with one step',
-    (act) => each(['ab', 'cd'], (item) => act('charge', item)),
-    ['charge a'],
-  ],
-  [
     'parallel branches',
     (act) => each(['abc'], (item) => act('charge', item).then(() => act('ship', item))),
     ['charge a', 'ship a'],
@@ -75,6 +74,21 @@ test.each<[string, Program, string[]]>([
     (act) =>
       each(['a', 'b'], (item) => act(`charge-${item}`, item).then(() => act(`ship-${item}`, item))),
     ['charge-a a', 'ship-a a'],
+  ],
+  [
+    'a loop with own names over the successes of allSettled',
+    afterCharges((act, paid) => each(paid, (item) => act(`ship-${item}`, item))),
+    ['charge a', 'ship-a a'],
+  ],
+])('a retry completes %s', async (_title, program, effects) => {
+  expect(await retried(program)).toEqual(['completed', effects])
+})
+
+test.each<[string, Program, string[]]>([
+  [
+    'batches with one step',
+    (act) => each(['ab', 'cd'], (item) => act('charge', item)),
+    ['charge a'],
   ],
   [
     'a loop with a finally',
@@ -101,16 +115,25 @@ test.each<[string, Program, string[]]>([
     },
     ['charge a', 'charge c', 'charge d', 'report cd'],
   ],
-  [
-    'a loop with own names over the successes of allSettled',
-    afterCharges((act, paid) => each(paid, (item) => act(`ship-${item}`, item))),
-    ['charge a', 'ship-a a'],
-  ],
-])('a retry completes %s', async (_title, program, effects) => {
-  expect(await retried(program)).toEqual(['completed', effects])
+])('a retry of %s is in doubt, and completes with force', async (_title, program, effects) => {
+  expect((await retried(program, [false, false]))[0]).toBe('Stopped')
+  expect(await retried(program, [false, true])).toEqual(['completed', effects])
 })
 
+const withFix =
+  (fix: 'fallback' | 'added step'): Program =>
+  async (act, run, isFixed) => {
+    if (isFixed && fix === 'added step') JSON.parse(await run.step('settings', () => '{}'))
+    await each(['a', 'b', 'c'], async (item) => {
+      const charge = act('charge', item)
+      await (isFixed && fix === 'fallback' ? charge.catch(String) : charge)
+      await act('ship', item)
+    })
+  }
+
 test.each<[string, Program]>([
+  ['a loop whose fix catches the error', withFix('fallback')],
+  ['a loop whose fix needs the result of an added step', withFix('added step')],
   [
     'a loop with two steps',
     (act) => each(['a', 'b', 'c'], (item) => act('charge', item).then(() => act('ship', item))),
@@ -227,4 +250,65 @@ test("a parent's retry continues a child that has only returned after its cancel
   await flows.retry('r')
   await pass(day)
   expect(await flows.result('r')).toMatchObject([[{ status: 'fulfilled' }], false])
+})
+
+test('a stop lists the outcomes in doubt, and the force of a parent reaches its child', async () => {
+  const effects: string[] = []
+  let isClosed = true
+  const { deploy } = await setUp(inMemory)
+  const { flows } = await deploy({
+    company: (run) => run.child('may', 'payroll'),
+    payroll: (run) =>
+      each(['a', 'b', 'c'], async (id) => {
+        const pay = (): unknown => (id === 'a' && isClosed ? fail('Closed') : effects.push(id))
+        await run.step(`pay-${id}`, pay, { maxAttempts: 1 })
+        await run.step('pause', () => undefined)
+      }),
+  })
+  await expect(flows.run('company', 'r')).rejects.toThrow('Declined')
+  isClosed = false
+  await Promise.all(['r'].map(flows.retry))
+  await expect(flows.result('r')).rejects.toThrow(
+    "used again: 'pay-b', 'pause', 'pay-c', 'pause~2'.",
+  )
+  await flows.retry('r', { force: true })
+  await flows.result('r')
+  expect(effects).toEqual(['b', 'c', 'a'])
+})
+
+const mailInCatch =
+  (wrap: (call: () => Promise<unknown>) => Promise<unknown>): Program =>
+  async (act) => {
+    const wrapped: Act = (name, item) => wrap(() => act(name, item))
+    try {
+      await wrapped('charge', 'a')
+    } catch (error) {
+      await wrapped('mail', 'sorry')
+      throw error
+    }
+    await wrapped('mail', 'thanks')
+  }
+
+test('neither a wrapper nor a short stack hides that another call uses a name', async () => {
+  const { stackTraceLimit } = Error
+  onTestFinished(() => void Object.assign(Error, { stackTraceLimit }))
+  Error.stackTraceLimit = 0
+  const afterHook = mailInCatch(async (call) => {
+    await Promise.resolve()
+    return call()
+  })
+  expect(await retried(afterHook)).toEqual(['Stopped', ['charge a']])
+  expect(Error.stackTraceLimit).toBe(0)
+})
+
+test('a worker warns only if a queue hides the caller of a name that a retry uses again', async () => {
+  const warnings = warningsWith('GOETHE_RETRY_UNCHECKED')
+  await retried((act) => each(['a', 'b'], (item) => act(`charge-${item}`, item)))
+  expect(warnings).toEqual([])
+  await retried(
+    mailInCatch(
+      (call) => new Promise((resolve) => void Promise.resolve().then(() => resolve(call()))),
+    ),
+  )
+  expect(warnings).toEqual([expect.stringContaining("'mail'")])
 })

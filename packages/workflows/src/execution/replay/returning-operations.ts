@@ -55,12 +55,14 @@ function nextInGap(state: RunState, { path, open }: Replay): Begun | undefined {
 }
 
 /** A missing operation is no substitute if it was a side branch, or if it only came before what the turn begins now. */
-function substitutesOf({ reactions }: RunState, { recorded = [], began }: Turn): string[] {
+function substitutesOf({ reactions, history }: RunState, { recorded = [], began }: Turn): string[] {
   return recorded.filter(
     (name) =>
       reactions.isAdded(name) &&
       reactions.to(name)?.length !== 0 &&
-      !began.some((other) => other.name === name || reactions.leadsTo(name, other.name)),
+      !began.some(
+        (other) => other.name === name || history.ledTo(name, (next) => next === other.name),
+      ),
   )
 }
 

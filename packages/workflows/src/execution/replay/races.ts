@@ -1,0 +1,106 @@
+/** The rule of races. A path shows no `Promise.race`, but only the outcomes from which the function goes on. */
+import type { RunState } from '../../journal/run-state.js'
+import { detourLengthMax } from '../../tuning.js'
+import { type Begun, type Path, type Turn, hadEnded, leadsOn, originalTurnOf } from './path.js'
+import type { Replay } from './replay.js'
+
+/** Finds a former winner that the function ignores, because it has gone on from a shortened branch. */
+export function ignoredWinner(
+  { reactions, operations, history }: RunState,
+  { path, ending }: Replay,
+): string | undefined {
+  const gaps = new Set(path.missing.values())
+  const removal = path.turns.find((turn) => gaps.has(turn))
+  for (const winner of path.begun.values()) {
+    const { name, turn, ended } = winner
+    if (!operations.get(name)?.done || !reactions.to(name)?.length || leadsOn(ended)) continue
+    const isMoved = ![turn, originalTurnOf(winner)].some(({ recorded }) => recorded?.includes(name))
+    const gap = isMoved && ended && gaps.has(ended) ? turn : removal
+    if (gap === undefined) continue
+    const meanwhile = path.turns.slice(Math.max(turn.index, gap.index), ended?.index)
+    const takesOver = (other: Begun): boolean =>
+      other.isAdded ||
+      (gap !== removal && !history.origins.has(other.name)) ||
+      history.ledTo(name, (later) => later === other.name)
+    if ((ending && !ended) || meanwhile.some(({ began }) => began.some(takesOver))) return name
+  }
+  return undefined
+}
+
+/** Finds a former loser from which the function goes on, while its winner is retried, delayed or removed. */
+export function promotedLoser(state: RunState, path: Path): string | undefined {
+  const { history, operations, reactions } = state
+  return path.turns.find((turn) => {
+    const { cause: loser, began, outcome } = turn
+    if (!loser || !leadsOn(turn) || outcome?.isCancelled) return false
+    if (history.successors.get(loser.name)?.length || state.isUndone(loser.name)) return false
+    const isAhead = (name: string): boolean =>
+      (path.begun.get(name)?.turn.index ?? Infinity) >= turn.index
+    const isNew = turn.isLast || began.some(({ name }) => !history.origins.has(name))
+    const isRetried = ({ name }: Begun): boolean =>
+      isNew && state.isUndone(name) && history.cameBefore(name, loser.name)
+    const isDelay = (one: Begun): boolean => {
+      if (!one.isAdded || !one.operation.isWait) return false
+      const { index, recorded = [] } = originalTurnOf(one)
+      return index > loser.turn.index && recorded.some(isAhead)
+    }
+    const isRemoved = ([name, gap]: [string, Turn]): boolean => {
+      const { kind, done } = operations.get(name) ?? {}
+      if (gap !== loser.turn || loser.isAdded || (kind !== 'sleep' && kind !== 'waitFor'))
+        return false
+      const hadWon =
+        done !== undefined && done.id < (operations.get(loser.name)?.done?.id ?? Infinity)
+      return (
+        hadWon &&
+        began.length > 0 &&
+        reactions.to(name)?.some((next) => !path.begun.has(next)) === true
+      )
+    }
+    const open = [...path.begun.values()].filter(
+      (one) => !hadEnded(one, turn) && !isAhead(one.name),
+    )
+    return open.some((one) => isRetried(one) || isDelay(one)) || [...path.missing].some(isRemoved)
+  })?.cause?.name
+}
+
+/** What the function once began in this turn, and has not begun on this path. */
+export function lostIn(state: RunState, path: Path, { cause }: Turn): string[] {
+  return (
+    state.history.successors.get(cause?.name ?? '')?.filter((next) => !path.begun.has(next)) ?? []
+  )
+}
+
+/** The lost operations whose place has gone to this one, or to one shortly before it. */
+export function displacedBy(state: RunState, path: Path, begun: Begun): string[] {
+  const { origins } = state.history
+  const displaced: string[] = []
+  let link: Begun | undefined = begun
+  for (let left = detourLengthMax; link && left > 0; link = link.turn.cause, left--) {
+    const time = origins.get(link.name)?.time
+    displaced.push(
+      ...lostIn(state, path, link.turn).filter((name) => origins.get(name)!.time !== time),
+    )
+  }
+  return displaced
+}
+
+/** Lets the branches of these ignored outcomes go first. Returns a lost operation to which one of them then leads. */
+export async function lostToOrder(
+  { history }: RunState,
+  replay: Replay,
+  ignored: readonly Turn[],
+): Promise<string | undefined> {
+  const { turns, begun } = replay.path
+  const order = new Set<Turn>()
+  for (const last of ignored.toReversed())
+    for (let turn = last; turn.cause; turn = turn.cause.turn) order.add(turn)
+  // A `Promise.all` within such a branch also needs the outcomes that begin nothing.
+  const { path } = await replay.retrace([
+    ...order,
+    ...turns.filter((turn) => !leadsOn(turn)),
+    ...turns,
+  ])
+  return path.turns
+    .flatMap(({ cause, began }) => (cause && !leadsOn(begun.get(cause.name)?.ended) ? began : []))
+    .find(({ name }) => history.origins.has(name) && !begun.has(name))?.name
+}
