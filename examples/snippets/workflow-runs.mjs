@@ -17,7 +17,7 @@ async function fulfil(run) {
     throw error
   }
 }
-const flows = workflows(log, { fulfil, invoice }, { onFailure() {} })
+const flows = workflows(log, { fulfil, invoice }, { strict: true, onFailure() {} })
 const worker = await flows.work()
 await flows.start('fulfil', 'fulfil-17')
 await flows.start('invoice', 'invoice-16')

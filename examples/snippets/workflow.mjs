@@ -29,7 +29,7 @@ async function fulfil(run, { order, seat }) {
   }
 }
 
-const flows = workflows(log, { fulfil }, { watch: ['payments'] })
+const flows = workflows(log, { fulfil }, { strict: true, watch: ['payments'] })
 const worker = await flows.work()
 
 await flows.start('fulfil', 'fulfil-17', { order: 17, seat: '12A' })

@@ -14,6 +14,7 @@ export interface Input {
 export interface Host {
   readonly judge: Judge
   readonly release: number
+  readonly isStrict: boolean
   readonly declined: ReadonlySet<string>
   /** A dead process reaches nobody. */
   isDead: boolean
@@ -141,6 +142,8 @@ class Performance {
       judge.findings.trace.push(`  step ${key} for ${item}${isDeclined ? ' is declined' : ''}`)
       // A cancellation waits for added steps too, because they lead back to the run's place.
       judge.checkStep(call, item, { mayIgnoreCancellation: shielded ?? releases !== undefined })
+      if (host.isStrict && call.hasGotCancellation && !shielded)
+        judge.findings.add('ignored cancellation', `a strict run began the step for ${item}`)
       if (decision) judge.checkWinner(decision.race, decision.winner)
       const receipt = isDeclined ? undefined : judge.bank.pay(key, item, call.runId)
       if (trouble === 'hangs' && attempt === 1) await new Promise(() => undefined)

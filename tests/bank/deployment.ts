@@ -25,8 +25,12 @@ export class Deployment {
       if (this.#host.isDead || String(error).includes('leaves such runs to other workers')) return
       host.judge.findings.add('error', String((error as Error).stack))
     }
-    this.flows = libraries.map(({ define }) =>
-      define(machine.log, definitions, { watch: ['signals'], onError }),
+    this.flows = libraries.map(({ define, release }) =>
+      define(machine.log, definitions, {
+        watch: ['signals'],
+        onError,
+        ...(release === 'present' && { strict: host.isStrict }),
+      }),
     )
   }
 

@@ -35,13 +35,12 @@ export class Scenario {
   readonly #judge: Judge
   readonly #style: Style
   readonly #task: Task
+  readonly #isStrict: boolean
   readonly #declined: Set<string>
   readonly #awaited: string[]
   #deployment!: Deployment
   #backup!: Image
   #release = 0
-  /** True after a retry at which the bank still declined an item. */
-  #mayFailAgain = false
   /** More would rightly stop a run that gets no further between them. */
   #crashesLeft = 2
 
@@ -56,11 +55,18 @@ export class Scenario {
       hasNewOptions: libraries[0]!.release !== '0.6',
     }
     this.#task = generate(random, this.#style)
+    this.#isStrict =
+      random.chance(0.6) &&
+      this.#style.repeatsNames === 'nowhere' &&
+      libraries[0]!.release === 'present'
     const items = (fits: (task: Task) => boolean): string[] =>
       tasksIn(this.#task).flatMap((task) => (fits(task) ? task.item : []))
     this.#declined = new Set(items((task) => task.kind === 'pay' && task.trouble === 'declined'))
     this.#awaited = items(({ kind }) => kind === 'wait' || kind === 'instalments')
-    findings.trace.push(JSON.stringify(this.#style), ...linesOf(this.#task))
+    findings.trace.push(
+      JSON.stringify({ isStrict: this.#isStrict, ...this.#style }),
+      ...linesOf(this.#task),
+    )
   }
 
   /** Returns how the last run has ended. */
@@ -129,8 +135,7 @@ export class Scenario {
       case 'mend':
         return this.#declined.delete(random.pick([...this.#declined]))
       case 'retry':
-        if ((await flows.retry(id)) && this.#declined.size > 0) this.#mayFailAgain = true
-        return undefined
+        return flows.retry(id)
       case 'cancel':
         return this.#judge.cancel(id, () => flows.cancel(id), release !== '0.6')
       case 'release':
@@ -153,7 +158,12 @@ export class Scenario {
   }
 
   async #deploy(machine: Machine): Promise<void> {
-    const host = { judge: this.#judge, release: this.#release, declined: this.#declined }
+    const host = {
+      judge: this.#judge,
+      release: this.#release,
+      isStrict: this.#isStrict,
+      declined: this.#declined,
+    }
     this.#deployment = new Deployment(machine, this.#libraries, host)
     await this.#deployment.work()
   }
@@ -244,10 +254,7 @@ export class Scenario {
       return state
     }
     const { repeatsNames, hasReleases } = this.#style
-    // If a name follows the error of another item than before, a worker cannot know that it means the same call.
-    const isInDoubt = this.#mayFailAgain && stop.message.includes('after its error')
-    if (repeatsNames === 'nowhere' && !hasReleases && !isInDoubt)
-      findings.add('needless stop', stop.message)
+    if (repeatsNames === 'nowhere' && !hasReleases) findings.add('needless stop', stop.message)
     return 'stopped'
   }
 

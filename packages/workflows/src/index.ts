@@ -23,6 +23,7 @@ export type {
 export type { SweepResult } from './upkeep/sweep.js'
 export type { Stored } from './values/stored-type.js'
 export type {
+  CheckedRun,
   Definitions,
   InputOf,
   ResultOf,

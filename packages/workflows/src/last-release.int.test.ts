@@ -25,6 +25,7 @@ class Shop {
   log!: BasicLogApi
   old!: Workflows
   new!: Workflows
+  strict!: Workflows
   readonly #errors: unknown[] = []
 
   static async open(
@@ -39,6 +40,7 @@ class Shop {
     shop.log = await open(shop.clock)
     shop.old = released.workflows(shop.log, shop.#definitions('old'), options)
     shop.new = workflows(shop.log, shop.#definitions('new'), { ...options, onFailure() {} })
+    shop.strict = workflows(shop.log, shop.#definitions('new'), { strict: true })
     return shop
   }
 
@@ -53,7 +55,7 @@ class Shop {
       await using worker = await this[release].work()
       await worker.idle()
     }
-    expect(this.#errors.filter((error) => !String(error).includes('lacks format 2'))).toEqual([])
+    expect(this.#errors.filter((error) => !String(error).includes('lacks format'))).toEqual([])
   }
 
   #definitions(by: Release) {
@@ -186,6 +188,17 @@ function testBeside06(open: (clock: Clock) => Promise<BasicLogApi>): void {
 }
 
 function testBeside07(open: (clock: Clock) => Promise<BasicLogApi>): void {
+  test('0.7 routes and sweeps a strict run, and leaves its steps to new workers', async () => {
+    const shop = await Shop.open(open, lastRelease)
+    await shop.strict.start('order', 'a', 5n)
+    await shop.turns('old', 'new')
+    await shop.old.sweep({ keepMs: 0 })
+    await shop.log.append('payments', paid(1))
+    await shop.turns('old', 'new')
+    expect(shop.work).toEqual(['reserve by new', 'ship by new'])
+    expect(await shop.old.result('a')).toBe(5n)
+  })
+
   test.each<[Release, Release]>([
     ['old', 'new'],
     ['new', 'old'],

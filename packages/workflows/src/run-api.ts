@@ -19,12 +19,18 @@ export type Run<Log = BasicLogApi> = TypedRun<EventTypeOf<Log>, StoredEventOf<Lo
 
 /**
  * Each method is an operation: the journal stores its outcome under its name, and a replay gets that outcome again.
- * A repeated name gets a counter. The function must await nothing but operations, and combinations of them.
+ * Give each its own name; only sleeps and waits may repeat theirs in a strict run.
+ * The function must await nothing but operations, and combinations of them.
  */
 export interface TypedRun<Type extends string, Received, Appended> {
   readonly id: string
   /** The version that the workflow had when the run was started. */
   readonly version: number
+  /**
+   * True while the function repeats its past, and in a dry run, which may give it invented results. Use it to keep logs
+   * and reports of errors quiet, but never to choose an operation. It is false inside a step.
+   */
+  readonly isReplaying: boolean
   /** A step whose result the journal changes, such as an instance of a class. The function gets the stored form. */
   step<Value>(
     name: IfChanged<Value, string>,
@@ -104,7 +110,8 @@ export interface WaitOptions {
   /** Milliseconds by the log's clock. Default: no timeout. */
   timeoutMs?: number | undefined
   /**
-   * Only events after this id count, or with 'start' those after the start of the run. Default: all events.
+   * Only events after this id count, or with 'start' those after the write or the event that has started the run.
+   * Default: all events.
    * Without an id, a repeated wait with the same name and query begins after the event of the one before.
    */
   after?: bigint | 'start' | undefined

@@ -7,7 +7,15 @@ import { delayed, unlessStarted, withDelayFlag } from './journal/delayed-start.j
 import { newUid } from './journal/identity.js'
 import { type Journal, unlessConflict } from './journal/journal.js'
 import type { RunState } from './journal/run-state.js'
-import { type Draft, entryOf, timerKeyOf, useTag, withUse } from './journal/stored-form.js'
+import {
+  type Draft,
+  entryOf,
+  format,
+  strictFormat,
+  timerKeyOf,
+  useTag,
+  withUse,
+} from './journal/stored-form.js'
 import type { StartOptions } from './workflows-api.js'
 
 export type StartArguments = readonly [
@@ -29,10 +37,12 @@ interface Transactional {
 export class Starter {
   readonly #journal: Journal
   readonly #catalog: Catalog
+  readonly #format: number
 
-  constructor(journal: Journal, catalog: Catalog) {
+  constructor(journal: Journal, catalog: Catalog, isStrict: boolean) {
     this.#journal = journal
     this.#catalog = catalog
+    this.#format = isStrict ? strictFormat : format
   }
 
   /**
@@ -47,8 +57,11 @@ export class Starter {
     // After a restore, the event starts its run again, which must have the same idempotency keys.
     const uid = causeId === undefined ? newUid() : uidOfTrigger(topic, causeId)
     const start = this.#catalog.startOf(workflow, id, input, {
+      format: this.#format,
       uid,
       tags,
+      ...(causeId !== undefined && { since: String(causeId) }),
+      ...(earlier?.end && { reusedAfter: String(earlier.end.id) }),
       ...(delayMs > 0 && { delayedMs: delayMs }),
       ...(earlier?.started && { generation: earlier.generation + 1 }),
     })
@@ -82,6 +95,7 @@ export class Starter {
       )
     }
     const start = this.#catalog.startOf(workflow, id, input, {
+      format: this.#format,
       tags,
       ...(delayMs > 0 && { delayedMs: delayMs }),
     })

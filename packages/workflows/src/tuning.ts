@@ -80,3 +80,6 @@ export const detourLengthMax = 8
 
 /** The outcomes that the message of a stop lists. */
 export const shownOutcomesMax = 12
+
+/** An invented result throws after this many reads, because a loop such as `while (node.next)` would never end. */
+export const placeholderReadsMax = 10_000

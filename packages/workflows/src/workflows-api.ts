@@ -22,6 +22,11 @@ export type Definitions<OwnRun = Run> = Readonly<
 export interface WorkflowsOptions extends WorkflowRunsOptions {
   /** The topics in which `waitFor` looks for events. Default: none. */
   watch?: readonly string[] | undefined
+  /**
+   * Gives the runs that this object starts two rules. Each step, append, decision and child needs its own name, or the
+   * run stops. After a cancellation, only shielded operations begin. Children and continuations inherit this. Default: false.
+   */
+  strict?: boolean | undefined
   /** How long a finished run stays, in milliseconds. `Infinity` keeps all. Default: 7 days. */
   keepMs?: number | undefined
   /** Gets the workers' own errors. Those of steps and runs go to the journal. Default: prints with `console.error`. */
@@ -125,8 +130,23 @@ export interface Workflows<
   failed(options?: Omit<ListRunsOptions, 'state'>): Promise<RunPage>
   /** Executes runs in this process, until you close the worker. */
   work(options?: WorkOptions<Log, Defined>): Promise<Worker>
+  /**
+   * Replays the unfinished runs with this code, and yields those that it would stop, or to whose past it would add
+   * operations. Call it before a release. It executes no operation, and writes nothing.
+   */
+  check(): AsyncIterableIterator<CheckedRun>
   /** Removes the runs that ended more than `keepMs` ago. Workers do this by themselves. */
   sweep(options?: { keepMs?: number | undefined }): Promise<SweepResult>
+}
+
+/** What a release would do to an unfinished run. */
+export interface CheckedRun {
+  id: string
+  workflow: string
+  /** Why the run could not go on: it would stop, the function would throw in its past, or this code lacks its workflow. */
+  stop?: string
+  /** The new operations that would begin at a place that the run has passed. A renamed step is one of them. */
+  added: string[]
 }
 
 export interface WorkOptions<Log = BasicLogApi, Defined = Definitions<Run<Log>>> {
@@ -138,7 +158,7 @@ export interface WorkOptions<Log = BasicLogApi, Defined = Definitions<Run<Log>>>
   priority?: number | undefined
   /** As for a consumer: how long the runs of a dead process may wait for another. Default: 30,000. */
   ackTimeoutMs?: number | undefined
-  /** A run that neither finishes a step nor reports progress for this long counts as crashed. Default: 30 minutes. */
+  /** A run that neither finishes a step nor reports progress for this long counts as crashed, unless the step has a longer `timeoutMs`. Default: 30 minutes. */
   handlerTimeoutMs?: number | undefined
   /** Starts runs from events. Each function gets the events of a topic, and may return the arguments of `start`. */
   on?:

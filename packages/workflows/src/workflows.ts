@@ -1,5 +1,6 @@
 import { ArgumentError, type BasicLogApi } from '@goethe/core'
 import {
+  checkBoolean,
   checkNumber,
   checkOptions,
   checkSignal,
@@ -8,6 +9,7 @@ import {
 } from '@goethe/core/contract'
 import { Catalog } from './catalog.js'
 import { checkFunction } from './checks.js'
+import { checkRuns } from './execution/check-runs.js'
 import { DecisionQueues } from './execution/decision-queues.js'
 import { Journal } from './journal/journal.js'
 import { keepMsDefault } from './limits.js'
@@ -34,7 +36,7 @@ export function workflows(
   definitions: Definitions,
   options: WorkflowsOptions = {},
 ): Workflows {
-  checkOptions(options, ['topic', 'watch', 'keepMs', 'onError', 'onFailure'])
+  checkOptions(options, ['topic', 'watch', 'strict', 'keepMs', 'onError', 'onFailure'])
   const { topic, onError = printError, onFailure = printFailure } = options
   checkFunction("'onError'", onError)
   checkFunction("'onFailure'", onFailure)
@@ -49,7 +51,7 @@ export function workflows(
     onError,
     onFailure: reportingFailures(onFailure, onError),
   }
-  const starter = new Starter(journal, catalog)
+  const starter = new Starter(journal, catalog, checkBoolean('strict', options.strict))
   const results = new Results(journal)
   const runs = workflowRuns(log, { topic })
   return {
@@ -67,6 +69,7 @@ export function workflows(
       checkSignal(resultOptions.signal)
       return results.of(id, resultOptions)
     },
+    check: () => checkRuns(journal, settings),
     historyOf: async (id) => (await runs.describe(id)).timeline,
     waiting: (listOptions) => runs.list({ ...listOptions, state: 'waiting' }),
     failed: (listOptions) => runs.list({ ...listOptions, state: 'failed' }),

@@ -156,13 +156,19 @@ function detailsOf(entry: TimelineEntry): string {
   return event ? `${event.topic} #${event.sequence} ${event.type ?? ''}` : ''
 }
 
-function waitText({ kind, until, match, child }: Partial<RunWait>): string {
+function waitText({ kind, until, match, after, skip, child }: Partial<RunWait>): string {
   const time = until && formatTime(until)
   if (kind === 'step') return `next attempt at ${time}`
   const events = match?.map(({ types = [], tags = [] }) =>
     [types.join('|'), ...tags].join(' ').trim(),
   )
-  const parts = [child && `child ${child}`, events?.join(' or '), time && `until ${time}`]
+  const parts = [
+    child && `child ${child}`,
+    events?.join(' or '),
+    after && `after id ${after}`,
+    skip && `match number ${skip + 1}`,
+    time && `until ${time}`,
+  ]
   return parts.filter(Boolean).join(', ')
 }
 

@@ -65,12 +65,13 @@ export function queryText(match: NonNullable<RunWait['match']>): string {
     .join(' or ')
 }
 
-export function waitText({ kind, until, match, child }: Partial<RunWait>): string {
+export function waitText({ kind, until, match, skip, child }: Partial<RunWait>): string {
   const time = until && agoText(until)
   if (kind === 'step') return `next attempt ${time}`
   if (kind === 'sleep') return `wakes ${time}`
   if (kind === 'child') return `waits for ${child}`
-  return `waits for ${queryText(match ?? [])}${time ? `, times out ${time}` : ''}`
+  const which = skip ? `, match number ${skip + 1}` : ''
+  return `waits for ${queryText(match ?? [])}${which}${time ? `, times out ${time}` : ''}`
 }
 
 const units = [

@@ -49,11 +49,13 @@ export async function tryWork(
   const work = (): Promise<unknown> =>
     timeoutMs === undefined ? callWith(scope.signal) : within(timeoutMs, scope, callWith)
   const step = { workflow: state.started!.data!.workflow, run: state.id, name, attempt }
+  const stopKeepingAlive = timeoutMs === undefined ? undefined : scope.keepAliveFor(timeoutMs)
   try {
     return { value: await ((journal.log as Traced)[inStepSpan]?.(step, work) ?? work()) }
   } catch (error) {
     return { error }
   } finally {
+    stopKeepingAlive?.()
     await progress.close()
   }
 }

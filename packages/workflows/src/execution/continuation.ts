@@ -14,9 +14,11 @@ export function continuation(
   if (state.cancellation === 'delivered' || state.cancellation === 'repeated')
     return endedByCancellation(state)
   const { id, data } = state.started!
-  const { workflow, tags, parent, parentUse } = data!
+  const { workflow, tags, parent, parentUse, format, reusedAfter } = data!
   const origin = {
     tags,
+    ...(state.isStrict && { format }),
+    ...(reusedAfter && { reusedAfter }),
     ...(parent && { parent }),
     ...(parentUse && { parentUse }),
     // A random one would change the idempotency keys if a restore made the run continue once more.

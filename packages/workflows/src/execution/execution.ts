@@ -15,19 +15,20 @@ import {
 import { firstStartOf } from '../journal/first-start.js'
 import { type RunData, entryOfDraft } from '../journal/stored-form.js'
 import { runBytesMax } from '../limits.js'
-import { copyOfValue } from '../values/value.js'
 import { continuation } from './continuation.js'
-import type { Operation, Settings } from './operation.js'
+import { warnOfBrokenRule } from './lenient-runs.js'
+import type { Operation, Scope, Settings } from './operation.js'
 import { receivedEvents } from './repeated-waits.js'
 import { addedSteps, mismatchOfCancellation } from './replay/cancellation-mismatch.js'
 import { Compatibility } from './replay/compatibility.js'
 import type { Begun } from './replay/path.js'
 import { type Call, type Ending, Replay } from './replay/replay.js'
 import { markReturningOperations } from './replay/returning-operations.js'
-import { runObject } from './run-object.js'
+import { callOf } from './run-object.js'
 import { type RunWriter, Superseded } from './run-writer.js'
 import { type Finished, RunningOperations } from './running-operations.js'
 import { warnOfSharedEvent } from './shared-events.js'
+import { stops } from './stops.js'
 import { warnOfUnawaited } from './unawaited.js'
 import { warnOfUncheckedRetry } from './unchecked-retry.js'
 
@@ -37,6 +38,7 @@ export interface Host {
   readonly signal: AbortSignalLike
   /** Tells the consumer that the run does not hang. */
   readonly keepAlive: () => void
+  readonly keepAliveFor: Scope['keepAliveFor']
   readonly onWrite: () => void
   /** A worker that is closing begins no further operation. */
   readonly isClosing: () => boolean
@@ -57,17 +59,10 @@ export class Execution {
   /** The steps that a cancellation waits for, because they lead back to the run's resume point. */
   #addedSteps = new Set<string>()
 
-  constructor(writer: RunWriter, { run: workflow }: Definition, settings: Settings, host: Host) {
-    const { id, started } = writer.state
-    const { input, version } = started!.data!
+  constructor(writer: RunWriter, definition: Definition, settings: Settings, host: Host) {
     this.#writer = writer
     this.#host = host
-    // The function may change its input, and a dry run calls it again.
-    this.#call = (control) =>
-      workflow(
-        runObject({ id, version }, writer.journal.log, settings, control),
-        copyOfValue(input),
-      )
+    this.#call = callOf(definition, writer.state, writer.journal.log, settings)
     this.#settings = settings
     this.#replay = new Replay(this.#call, () => writer.state)
     this.#compatibility = new Compatibility(this.#replay, this.#call)
@@ -120,7 +115,7 @@ export class Execution {
 
   #launch(): void {
     const writer = this.#writer
-    const { stopReason, keepAlive } = this.#host
+    const { stopReason, keepAlive, keepAliveFor } = this.#host
     const ready = [...this.#replay.open.values()].filter((open) => this.#isReady(open))
     if (stopReason !== undefined)
       return this.#replay.stop(stopReason(ready.map(({ name }) => name)))
@@ -131,8 +126,9 @@ export class Execution {
     }
     const stop = (message: string): void => this.#replay.stop(message)
     for (const open of ready) {
+      warnOfBrokenRule(open, writer.state, this.#settings)
       this.#triedAt.set(open.name, writer.reloads)
-      this.#running.launch(open, { writer, keepAlive, stop, replay: this.#replay })
+      this.#running.launch(open, { writer, keepAlive, keepAliveFor, stop, replay: this.#replay })
     }
   }
 
@@ -158,7 +154,7 @@ export class Execution {
 
   get #isCancelling(): boolean {
     const { state } = this.#writer
-    return state.cancellation === 'requested' || state.cancellation === 'repeated'
+    return state.cancellation === 'delivered' ? state.isStrict : state.cancellation !== undefined
   }
 
   #isSpared(name: string): boolean {
@@ -274,7 +270,8 @@ export class Execution {
       return continuation(this.#settings.catalog, state, continues!, ending.input)
     // A loop that ignores each cancellation ends at the limit of operations.
     if ('stop' in ending)
-      return state.cancellation === 'repeated'
+      return state.cancellation === 'repeated' ||
+        (this.#isCancelling && ending.stop.message === stops.tooManyOperations)
         ? endedByCancellation(state)
         : stopped(state, ending.stop, ending.again)
     const error = storedError(ending.thrown)

@@ -24,6 +24,8 @@ export interface Scope {
   readonly signal: AbortSignal
   /** Tells the consumer that the run does not hang. */
   readonly keepAlive: () => void
+  /** Does so during work with this timeout. Call the result when that work is over. */
+  readonly keepAliveFor: (timeoutMs: number) => () => void
 }
 
 /** What all runs of a process share. */

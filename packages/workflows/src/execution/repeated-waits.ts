@@ -2,22 +2,46 @@
 import type { ReceivedEvent } from '../journal/received-event.js'
 import type { RunState } from '../journal/run-state.js'
 import { continuedWaitsMax } from '../tuning.js'
-import { haveLostRace } from './replay/lost-race.js'
-import type { Begun, Path, Turn } from './replay/path.js'
+import { goesOnWithout, haveLostRace } from './replay/lost-race.js'
+import { type Begun, type Path, type Turn, leadsOn, nearestCause } from './replay/path.js'
 import type { Replay } from './replay/replay.js'
 
-/** The id after which a wait begins, and the number of events that it leaves to the equal waits of its own turn. */
+export interface Beginning {
+  /** The id after which the wait begins. */
+  readonly after: bigint
+  /** The number of events that it leaves to the equal waits of its own turn. */
+  readonly skip: number
+  /** True if it begins after the event of an equal wait in another branch. */
+  readonly followsOtherBranch: boolean
+}
+
+/** In a run of format 1, the equal waits of parallel branches share their events. */
 export async function beginningOf(
   state: RunState,
   replay: Replay,
   name: string,
-): Promise<{ after: bigint; skip: number }> {
+): Promise<Beginning> {
   const own = replay.path.begun.get(name)!
   const series = seriesOf(own)
   const skip = own.turn.began.filter((other) => seriesOf(other) === series).indexOf(own)
   const waits = answeredWaits(replay.path, own.turn).get(series) ?? []
-  const last = await lastUsedEvent(replay, waits, own.turn)
-  return { after: BigInt(last ?? inheritedEvents(state)[series] ?? 0), skip }
+  const isOwnBranch = (wait: Begun): boolean =>
+    nearestCause(own, (cause) => cause === wait) !== undefined
+  const latest = waits.at(-1)
+  const isParallel =
+    latest !== undefined &&
+    leadsOn(latest.ended) &&
+    !isOwnBranch(latest) &&
+    (await goesOnWithout(replay, [latest], own.turn))
+  const last = await lastUsedEvent(
+    replay,
+    state.isFormat1 && isParallel ? waits.filter(isOwnBranch) : waits,
+    own.turn,
+  )
+  const after = BigInt(last ?? inheritedEvents(state)[series] ?? 0)
+  return state.isFormat1
+    ? { after, skip: 0, followsOtherBranch: false }
+    : { after, skip, followsOtherBranch: isParallel }
 }
 
 /** What `continueWith` passes on: the id of the last event of each series of waits. */

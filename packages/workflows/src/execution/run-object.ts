@@ -1,22 +1,40 @@
 import type { BasicLogApi, EventQuery } from '@goethe/core'
+import type { Definition } from '../catalog.js'
+import type { RunState } from '../journal/run-state.js'
 import type { Run, WaitOptions } from '../run-api.js'
+import { copyOfValue } from '../values/value.js'
 import { append, decide } from './appends.js'
 import { child } from './child.js'
 import type { Operation, Settings } from './operation.js'
-import type { Control } from './replay/replay.js'
+import type { Call, Control } from './replay/replay.js'
 import { step } from './step.js'
 import { sleep, waitFor } from './waits.js'
 
+export function callOf(
+  { run: workflow }: Definition,
+  { id, started }: RunState,
+  log: BasicLogApi,
+  settings: Settings,
+): Call<Operation> {
+  const { input, version } = started!.data!
+  // The function may change its input, and a dry run calls it again.
+  return (control) =>
+    workflow(runObject({ id, version }, log, settings, control), copyOfValue(input))
+}
+
 /** The object that the function of a workflow gets. */
-export function runObject(
+function runObject(
   { id, version }: Pick<Run, 'id' | 'version'>,
   log: BasicLogApi,
   settings: Settings,
-  { open, continueWith }: Control<Operation>,
+  { open, continueWith, isReplaying }: Control<Operation>,
 ): Run {
   return {
     id,
     version,
+    get isReplaying() {
+      return isReplaying()
+    },
     step: (name, work, options) => open(name, () => step(settings, work, options)),
     append: (name, topic, events) => open(name, () => append(topic, events)),
     decide: (name, topic, options, callback) =>

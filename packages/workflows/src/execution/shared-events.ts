@@ -1,9 +1,9 @@
-/** Equal waits of parallel branches can get the same event. Nothing shows whether the branches are meant to share it. */
+/** Nothing shows whether two branches, or two runs with one id, are meant to share an event. So a worker only warns. */
 import { warn } from '@goethe/core/internal'
 import type { ReceivedEvent } from '../journal/received-event.js'
 import type { RunState } from '../journal/run-state.js'
 import type { Settings } from './operation.js'
-import { type Begun, type Path, hadEnded } from './replay/path.js'
+import { type Begun, type Path, hadEnded, withoutCounter } from './replay/path.js'
 
 /** Warns once for each workflow, if two such waits were open together and the function has acted on both. */
 export function warnOfSharedEvent(
@@ -25,4 +25,32 @@ export function warnOfSharedEvent(
       { scope: catalog, subject: started?.data?.workflow ?? id },
     )
   }
+}
+
+/** Call it for a wait that leaves an event to another branch. */
+export function warnOfEqualWaits(
+  name: string,
+  { id, started }: RunState,
+  { catalog }: Settings,
+): void {
+  warn(
+    'GOETHE_EQUAL_WAITS',
+    `Parallel branches of run '${id}' have the wait '${withoutCounter(name)}' with the same query, so each waits for an event of its own. If one event is meant for all, wait once before the branches, or give their waits different names. To handle each event once, wait in one loop`,
+    { scope: catalog, subject: started?.data?.workflow ?? id },
+  )
+}
+
+/** Call it when a wait without `after` gets an event. */
+export function warnOfEarlierEvent(
+  name: string,
+  eventId: bigint,
+  { id, started }: RunState,
+  { catalog }: Settings,
+): void {
+  if (eventId >= BigInt(started?.data?.reusedAfter ?? 0)) return
+  warn(
+    'GOETHE_EVENT_BEFORE_REUSE',
+    `The wait '${name}' of run '${id}' has got an event from before the end of the earlier run with this id. Pass { after: 'start' } to waitFor() to ignore such events, or { after: 0n } if you want the first event`,
+    { scope: catalog, subject: started?.data?.workflow ?? id },
+  )
 }

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { Gate, fail, minute, setUp } from '../../tests-support/set-up.js'
+import { Gate, aborted, day, fail, minute, setUp } from '../../tests-support/set-up.js'
 
 test('an attempt fails after its timeout, although its work ignores the signal', async () => {
   const gate = new Gate()
@@ -98,4 +98,49 @@ test.each([
   expect(warned.mock.calls.flat()).toEqual(
     Array(count).fill(expect.stringContaining(String(error))),
   )
+})
+
+test.each(['cancel', 'erase'] as const)('%s aborts a step that has a timeout', async (method) => {
+  const gate = new Gate()
+  const { deploy } = await setUp(inMemory)
+  const { flows } = await deploy({ job: (run) => run.step('call', gate.work, { timeoutMs: day }) })
+  await flows.start('job', 'r', undefined, { tags: ['customer:4'] })
+  const step = await gate.entered
+  await flows[method](method === 'cancel' ? 'r' : 'customer:4')
+  await aborted(step)
+  expect(step.signal.reason).not.toMatchObject({ name: 'TimeoutError' })
+  gate.open('late')
+})
+
+test('a cancellation waits for a shielded step only until its timeout', async () => {
+  const { deploy } = await setUp(inMemory)
+  const options = { timeoutMs: 1, shielded: true, maxAttempts: 2 }
+  const gate = new Gate()
+  const { flows, worker, pass } = await deploy({
+    job: (run) => run.step('call', gate.work, options).catch(() => run.sleep('rest', day)),
+  })
+  await flows.start('job', 'r')
+  await worker.idle()
+  await flows.cancel('r')
+  await pass(minute)
+  expect([(await flows.describe('r')).state, gate.calls]).toEqual(['cancelled', 2])
+})
+
+test('a step gets its whole timeout, although that of the handler is shorter', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const gate = new Gate()
+  const { clock, deploy } = await setUp(inMemory)
+  const { flows } = await deploy({
+    job: (run) => run.step('export', gate.work, { timeoutMs: day }),
+  })
+  await flows.start('job', 'r')
+  const { signal } = await gate.entered
+  for (let ms = 0; ms < 40 * minute; ms += 10_000) {
+    vi.advanceTimersByTime(10_000)
+    clock.advance(10_000)
+  }
+  expect(signal.aborted).toBe(false)
+  gate.open('done')
+  expect([await flows.result('r'), gate.calls]).toEqual(['done', 1])
 })

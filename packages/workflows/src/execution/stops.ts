@@ -1,13 +1,22 @@
 /** What an operator reads if a replay cannot go on. Each message names the way out. */
+import { type StoredError, stoppage } from '../errors.js'
 import type { RunState } from '../journal/run-state.js'
+import { operationsMax } from '../limits.js'
 import { shownOutcomesMax } from '../tuning.js'
-import { withoutCounter } from './replay/path.js'
+import { type Turn, withoutCounter } from './replay/path.js'
 
 const misfit = 'The code no longer fits this run'
 const oldCode = 'Give this run its old code, by a rollback or with run.version, and retry it'
 const raceRemedy = `${oldCode}. If the code has not changed, start a new run for the remaining work`
 
 export const stops = {
+  outsideTurn: (name: string): string =>
+    `The function began '${name}' inside a step, or after it had awaited something that is no operation of its run`,
+  tooManyOperations: `A run can have at most ${operationsMax} operations; divide the work among children, or return run.continueWith(input)`,
+  repeatedName: (name: string): string =>
+    `A strict run must give each step, append, decision and child its own name, but uses '${name}' twice. Write a name such as ${ownNameFor(name)}. A renamed step runs again, so finish this run with its present code: retry it with 'force'`,
+  otherKind: (name: string, stored: string, kind: string): string =>
+    `${misfit}: '${name}' was stored by ${stored}(), but is now used by ${kind}(). Give it a new name, and retry the run`,
   droppedContinuation:
     "The function goes on after continueWith(). Write 'return run.continueWith(input)', also return that result from each helper, and retry the run",
   reusedName: (state: RunState, name: string, later: ReadonlySet<string>): string =>
@@ -20,8 +29,22 @@ export const stops = {
     `The run cannot go on: '${name}' could now win a race that it had lost. ${raceRemedy}`,
   lostToOrder: (name: string): string =>
     `The run cannot go on: it began '${name}' after a race that another branch would now win. ${raceRemedy}`,
+  movedCancellation: (name: string, other: string): string =>
+    `${misfit}: it was cancelled at '${name}', but its function now gets the cancellation at '${other}', and may skip its clean-up. If that step comes before a try, shield it. Then retry the run, which cancels it`,
   lostCancellation: (name: string): string =>
     `${misfit}: it was cancelled at '${name}', and would now go on as if it was not. ${oldCode}`,
+}
+
+/** `last` is the last outcome that the function has got. */
+export function stopAtForeignPromise(last: Turn['outcome']): StoredError {
+  const message =
+    'The function awaits something that is no operation of its run; move that into a step'
+  if (last?.error === undefined) return stoppage(message)
+  const hint = `If it is a promise that another branch resolves, pass the error of '${last.name}' on to it`
+  return {
+    ...stoppage(`${message}. ${hint}`),
+    cause: { name: last.error.name, message: last.error.message },
+  }
 }
 
 export function ownNameFor(name: string): string {

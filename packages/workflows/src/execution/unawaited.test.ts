@@ -1,6 +1,13 @@
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { awaitPayment, fail, minute, paid, setUp } from '../../tests-support/set-up.js'
+import {
+  awaitPayment,
+  fail,
+  minute,
+  paid,
+  setUp,
+  warningsWith,
+} from '../../tests-support/set-up.js'
 import type { Run, Workflow } from '../index.js'
 
 const mail = (run: Run): Promise<void> => run.step('mail', () => fail('Down'), { maxAttempts: 1 })
@@ -95,13 +102,12 @@ test.each<[string, string[], Workflow]>([
     },
   ],
 ])('%s gives the warnings %j', async (_, expected, welcome) => {
-  const warned = vi.spyOn(console, 'warn').mockReturnValue()
-  onTestFinished(() => warned.mockRestore())
+  const warnings = warningsWith('GOETHE_NOT_AWAITED')
   const { log, deploy } = await setUp(inMemory)
   const { flows, pass } = await deploy({ welcome })
   await log.append('payments', [paid(1, 10), paid(2), paid(1, 20), paid(3)])
   await flows.start('welcome', 'r')
   await pass(minute)
   await flows.result('r')
-  expect(warned.mock.calls.flat()).toEqual(expected.map((text) => expect.stringContaining(text)))
+  expect(warnings).toEqual(expected.map((text) => expect.stringContaining(text)))
 })

@@ -7,7 +7,7 @@ import { checkedRivalsMax } from '../tuning.js'
 import type { Settings } from './operation.js'
 import { beginningOf } from './repeated-waits.js'
 import { goesOnWithout } from './replay/lost-race.js'
-import { type Begun, type Path, type Turn, hadEnded, nearestCause } from './replay/path.js'
+import { type Begun, type Path, type Turn, hadEnded, isWork, nearestCause } from './replay/path.js'
 import type { Replay } from './replay/replay.js'
 import type { RunWriter } from './run-writer.js'
 
@@ -120,8 +120,4 @@ function causeOfEnd({ entries }: RunState, { name, ended }: Begun): bigint {
 /** True if the function has neither begun anything nor returned in this turn. */
 function isIgnored(path: Path, turn: Turn): boolean {
   return turn.began.length === 0 && turn !== path.turn
-}
-
-function isWork({ operation: { kind } }: Begun): boolean {
-  return kind !== 'sleep' && kind !== 'waitFor'
 }

@@ -19,6 +19,7 @@ import { waitQueriesMax } from '../limits.js'
 import type { WaitOptions } from '../run-api.js'
 import type { Operation, Scope, Settings } from './operation.js'
 import { beginningOf } from './repeated-waits.js'
+import { warnOfEarlierEvent, warnOfEqualWaits } from './shared-events.js'
 
 export function sleep(given: number): Operation {
   const delayMs = checkDelay('The delay of a sleep', given)
@@ -36,11 +37,12 @@ export function sleep(given: number): Operation {
 
 /** It stores the wait first, and searches afterwards. So the search finds an event, or else the router does. */
 export function waitFor(
-  { watch, onError }: Settings,
+  settings: Settings,
   log: BasicLogApi,
   query: EventQuery,
   options: WaitOptions = {},
 ): Operation {
+  const { watch, onError } = settings
   const wanted = { match: checkWaitQuery(query, watch), in: watch, ...checkWaitOptions(options) }
   const { after } = options
   return {
@@ -55,15 +57,18 @@ export function waitFor(
           name,
           kind: 'waitFor',
           ...wanted,
-          ...(await rangeOf(scope, after)),
+          ...(await rangeOf(scope, after, settings)),
         })
       // A wake-up that comes during the search counts only for the next one.
       const { isRouted, dueAt, skip = 0 } = wait
+      if (skip > 0) warnOfEqualWaits(name, writer.state, settings)
       const events = await firstMatches(scope, wait, watch)
       const event = events[skip]
       if (events.length === 0 && isRouted) onError(lostEvent(scope))
-      if (event !== undefined && (await isInTime(scope, wait, event)))
+      if (event !== undefined && (await isInTime(scope, wait, event))) {
+        if (after === undefined) warnOfEarlierEvent(name, event.id, writer.state, settings)
         return { ...received(scope, event), causeId: event.id }
+      }
       if (dueAt === undefined) return undefined
       return { ...done(writer.state, { name, kind: 'waitFor', value: null }), causeId: dueAt }
     },
@@ -74,10 +79,12 @@ export function waitFor(
 async function rangeOf(
   { name, replay, writer: { state, journal } }: Scope,
   given: WaitOptions['after'],
+  settings: Settings,
 ): Promise<Pick<Wait, 'after' | 'skip'>> {
   if (typeof given === 'bigint') return { after: String(given) }
   const start = given === 'start' ? await firstStartOf(journal, state) : 0n
-  const { after: previous, skip } = await beginningOf(state, replay, name)
+  const { after: previous, skip, followsOtherBranch } = await beginningOf(state, replay, name)
+  if (followsOtherBranch) warnOfEqualWaits(name, state, settings)
   const after = previous > start ? previous : start
   return { ...(after > 0n && { after: String(after) }), ...(skip > 0 && { skip }) }
 }

@@ -24,3 +24,23 @@ test("after: 'start' counts the events that come during the delay of a run", asy
   await pass(minute)
   for (const id of ['scheduled', 'late', 'continued']) expect(await flows.result(id)).toBe(lastId)
 })
+
+test.each([0, minute])(
+  "after: 'start' begins at the event of a trigger, with a delay of %i ms",
+  async (delayMs) => {
+    const { log, deploy } = await setUp(inMemory)
+    await log.append('payments', paid(1, 'old'))
+    await log.append('orders', 'placed')
+    await log.append('payments', paid(1, 'new'))
+    const { flows, pass } = await deploy(
+      {
+        collect: async (run) =>
+          (await run.waitFor('paid', { tags: ['order:1'] }, { after: 'start' })).data,
+      },
+      {},
+      { from: 'start', on: { orders: () => ['collect', 'r', undefined, { delayMs }] } },
+    )
+    await pass(minute)
+    expect(await flows.describe('r')).toMatchObject({ result: 'new' })
+  },
+)

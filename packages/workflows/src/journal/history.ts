@@ -4,16 +4,15 @@ import type { Reaction } from './reactions.js'
 export class History {
   /** For each outcome that the function has got: all that it ever began then. */
   readonly successors = new Map<string, readonly string[]>()
-  /** For each operation: the outcome after which it first began, and the number of that reaction. */
-  readonly origins = new Map<string, { readonly cause: string; readonly time: number }>()
+  /** For each operation: the reaction in which it first began. */
+  readonly origins = new Map<string, Reaction>()
   readonly #endedAt = new Map<string, number>()
-  #time = 0
 
-  add({ to, began }: Reaction): void {
-    const origin = { cause: to, time: this.#time++ }
-    if (!this.#endedAt.has(to)) this.#endedAt.set(to, origin.time)
+  add(reaction: Reaction): void {
+    const { to, began } = reaction
+    if (!this.#endedAt.has(to)) this.#endedAt.set(to, this.#endedAt.size)
     this.successors.set(to, this.successors.get(to)?.concat(began) ?? began)
-    for (const name of began) if (!this.origins.has(name)) this.origins.set(name, origin)
+    for (const name of began) if (!this.origins.has(name)) this.origins.set(name, reaction)
   }
 
   /** True if the function has got both outcomes, at first in this order. */

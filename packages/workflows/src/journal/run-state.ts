@@ -11,6 +11,7 @@ import {
   delayName,
   wakeUpTypes,
   recordTypes,
+  strictFormat,
   subjectsOf,
   useOf,
 } from './stored-form.js'
@@ -131,6 +132,10 @@ export class RunState {
     return this.started?.data?.format === 1
   }
 
+  get isStrict(): boolean {
+    return this.started?.data?.format === strictFormat
+  }
+
   /** In the order of the journal. */
   get outcomes(): Done[] {
     const outcomes = [...this.operations.values()].flatMap(({ done }) => done ?? [])
@@ -230,6 +235,8 @@ export class RunState {
   }
 
   #wait(wait: Wait, failures: number): void {
+    // Equal waits share their event in format 1, but release 0.7 has stored a `skip` there too.
+    if (this.isFormat1) delete wait.skip
     this.#record(wait.name, { kind: wait.kind, failures, wait })
   }
 

@@ -9,6 +9,9 @@ import type { Reaction } from './reactions.js'
 /** The number of the stored form. A worker leaves the runs of a higher format to others. */
 export const format = 2
 
+/** A strict run has the same form, but its number keeps it from workers that lack its rules. */
+export const strictFormat = 3
+
 export type OperationKind = 'step' | 'append' | 'decide' | 'sleep' | 'waitFor' | 'child'
 
 /** How an operation or a run has ended. */
@@ -42,6 +45,10 @@ export interface RunData {
     delay?: Delay
     /** The `delayMs` with which the run was started. */
     delayedMs?: number
+    /** The id of the event or the write that has caused the run, if that came before this event. */
+    since?: string
+    /** After `reuse`: the id of the end of the run that had this id before. */
+    reusedAfter?: string
     /** After `continueWith`: the id of the first start, and that of the last event of each repeated wait. */
     continues?: { since: string; received: Readonly<Record<string, string>> }
   }

@@ -69,9 +69,17 @@ function flagsOf(run: RunState, queue?: Queue): Partial<RunStatus> {
 }
 
 function waitOf(wait: Wait): RunWait {
-  const { name, kind, match, child } = wait
+  const { name, kind, match, after, skip, child } = wait
   const until = deadlineOf(wait)
-  return { name, kind, ...(until && { until }), ...(match && { match }), ...(child && { child }) }
+  return {
+    name,
+    kind,
+    ...(until && { until }),
+    ...(match && { match }),
+    ...(after && { after }),
+    ...(skip && { skip }),
+    ...(child && { child }),
+  }
 }
 
 function timelineEntryOf(entry: Entry): TimelineEntry | [] {

@@ -124,6 +124,10 @@ export interface RunWait {
   /** Missing if the wait has no timeout. */
   until?: Date
   match?: readonly EventQueryItem[]
+  /** Only the events after this id count. It is in decimal digits. */
+  after?: string
+  /** The number of matching events that go to equal waits of parallel branches first. */
+  skip?: number
   /** The id of the child. */
   child?: string
 }

@@ -14,6 +14,8 @@ const codec = createCodec()
 export function encoded(value: unknown): { json: unknown; types?: Types } {
   if (isPlainJson(value)) return { json: value }
   const { json, meta } = codec.serialize(value)
+  // A copy shares no objects. SuperJSON also notes equal bigints here, and cannot follow their paths into 'entries'.
+  delete meta?.referentialEqualities
   return { json, types: meta }
 }
 

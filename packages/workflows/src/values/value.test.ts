@@ -19,6 +19,7 @@ describe.each<[string, unknown]>([
   ['a part of a Buffer', Buffer.from('Werther').subarray(2)],
   ['other bytes', [Uint8Array.of(255), Float32Array.of(0.5), Uint8Array.of(1).buffer]],
   ['reserved keys', { prototype: { ['__proto__']: at }, team: { constructor: 'Lotus' } }],
+  ['equal values beside a reserved key', { a: 1n, constructor: 2n, b: 1n, c: [NaN, NaN] }],
   ['JSON that looks encoded', { json: '1', value: '1', types: { values: ['bigint'] } }],
 ])('%s', (_, value) => {
   test('comes back from the journal as it was', () => {

@@ -17,8 +17,9 @@ export function storableValue(what: string, value: unknown, bytesMax = valueByte
   const text = JSON.stringify(json)
   const bytes = bytesOfText(types === undefined ? text : text + JSON.stringify(types)).length
   if (bytes <= bytesMax) return types === undefined ? copy : decoded(JSON.parse(text), types)
+  const notes = types === undefined ? '' : ' with the notes on its dates and other types'
   throw new ArgumentError(
-    `${what} must have at most ${bytesMax} bytes of JSON, but has ${bytes}; store it elsewhere, and pass a reference`,
+    `${what} must have at most ${bytesMax} bytes of JSON, but has ${bytes}${notes}; store it elsewhere, and pass a reference`,
   )
 }
 

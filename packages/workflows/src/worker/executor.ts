@@ -8,7 +8,7 @@ import { RunWriter, Superseded } from '../execution/run-writer.js'
 import { type Change, endedByCancellation, reopened, stopped } from '../journal/changes.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
-import { draft, format, recordTypes, runTag } from '../journal/stored-form.js'
+import { draft, recordTypes, runTag } from '../journal/stored-form.js'
 import { crashesMax, crashesUntilAlone } from '../limits.js'
 import type { Results } from '../runs/results.js'
 import { rememberedRunsMax, loneRunDelayMs, unknownRunDelayMs } from '../tuning.js'
@@ -146,14 +146,9 @@ export class Executor {
 
   /** Undefined if the run needs a newer release than this one. */
   #definitionOf({ started }: RunState): Definition | undefined {
-    const { workflow, version, format: runFormat } = started!.data!
-    const definition = this.#settings.catalog.get(workflow)
-    if (runFormat <= format && definition !== undefined && version <= definition.version)
-      return definition
-    const gap =
-      runFormat > format
-        ? `format ${runFormat} of the journal`
-        : `version ${version} of the workflow '${workflow}'`
+    const definition = this.#settings.catalog.definitionOf(started!.data!)
+    if (!('lacks' in definition)) return definition
+    const gap = definition.lacks
     if (!this.#reportedGaps.has(gap)) {
       this.#reportedGaps.add(gap)
       this.#settings.onError(

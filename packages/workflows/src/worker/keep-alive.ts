@@ -1,5 +1,6 @@
 /** Tells the consumer that a run does not hang. Each extension of a delivery costs the log a write. */
-import type { Delivery } from '@goethe/core'
+import { type Delivery, systemClock } from '@goethe/core'
+import { handlerTimeoutMsDefault } from '@goethe/core/internal'
 import type { Host } from '../execution/execution.js'
 import type { RunWriter } from '../execution/run-writer.js'
 import { extensionIntervalMs, extensionIntervalShare } from '../tuning.js'
@@ -8,8 +9,8 @@ import { extensionIntervalMs, extensionIntervalShare } from '../tuning.js'
 export function keepingAlive(
   delivery: Delivery,
   writer: RunWriter,
-  handlerTimeoutMs = Infinity,
-): Pick<Host, 'keepAlive' | 'onWrite'> {
+  handlerTimeoutMs = handlerTimeoutMsDefault,
+): Pick<Host, 'keepAlive' | 'keepAliveFor' | 'onWrite'> {
   const intervalMs = Math.min(extensionIntervalMs, handlerTimeoutMs * extensionIntervalShare)
   const now = (): { realMs: number; logMs: number } => ({
     realMs: performance.now(),
@@ -28,5 +29,22 @@ export function keepingAlive(
     const { realMs, logMs } = now()
     if (Math.max(realMs - last.realMs, logMs - last.logMs) >= intervalMs) keepAlive()
   }
-  return { keepAlive, onWrite }
+  const keepAliveFor = (timeoutMs: number): (() => void) => {
+    let cancelTimer: (() => void) | undefined
+    const extendLater = (): void => {
+      const extend = (): void => {
+        keepAlive()
+        if (!delivery.signal.aborted) extendLater()
+      }
+      cancelTimer = systemClock().setTimer(
+        extend,
+        Math.min(extensionIntervalMs, handlerTimeoutMs / 3),
+        'background',
+      )
+    }
+    // A shorter timeout fits into the time that the last extension has given.
+    if (timeoutMs > handlerTimeoutMs / 2) extendLater()
+    return () => cancelTimer?.()
+  }
+  return { keepAlive, keepAliveFor, onWrite }
 }

@@ -4,6 +4,7 @@
  * cancelled. A dry run tells the two apart: it executes nothing and stores nothing.
  */
 import type { RunState } from '../../journal/run-state.js'
+import { stops } from '../stops.js'
 import { type Call, Replay } from './replay.js'
 
 /** Returns the steps that the function must pass to get back to the run's resume point, or none if that is not known. */
@@ -42,5 +43,5 @@ export function mismatchOfCancellation(
 ): string | undefined {
   if (lastOperation === undefined || actual.hasReached(lastOperation)) return undefined
   if (open.some((name) => operations.has(name))) return undefined
-  return `The code no longer fits this run: it was cancelled at '${lastOperation}', but its function now gets the cancellation at '${open[0]}', and may skip its clean-up. If that step comes before a try, shield it. Then retry the run, which cancels it`
+  return stops.movedCancellation(lastOperation, open[0]!)
 }

@@ -14,8 +14,8 @@ import { placeholder } from '../../values/placeholder.js'
 import { stops } from '../stops.js'
 import { movedCounters, otherCallers, retriedCounters } from './names.js'
 import { earliestOutcome } from './order.js'
-import { type Begun, type Path, leadsOn } from './path.js'
-import { displacedBy, ignoredWinner, lostIn, lostToOrder, promotedLoser } from './races.js'
+import { type Begun, type Path, type Turn, leadsOn } from './path.js'
+import { gapBefore, gapsOf, ignoredWinner, lostToOrder, promotedLoser } from './races.js'
 import { type Call, Replay } from './replay.js'
 
 export class Compatibility {
@@ -80,18 +80,21 @@ export class Compatibility {
     const { open, path, ending } = replay
     for (const name of path.hasDeviated ? movedCounters(state, path) : [])
       if (!state.accepted?.has(name)) return stops.movedCounter(state, name)
-    const detourOf = (one: Replay): Begun | undefined =>
-      one.awaited ??
-      [...one.open.values()].find((begun) => this.#hasAny(displacedBy(state, one.path, begun)))
-    const isInDoubt = (open.size > 1 || ending || state.cancellation) && detourOf(replay)
+    const isInDoubt = (open.size > 1 || ending || state.cancellation) && this.#detour(state, replay)
     if (!isInDoubt) return this.#judge(state, replay)
     if (!ending && [...open.keys()].every((name) => this.#cleared?.begun.has(name)))
       return undefined
     // A step that looks added may be the first effect of a reversed race, so the answer must come before it runs.
     const ahead = await replay.retrace()
-    await ahead.explore(() => detourOf(ahead), placeholder)
+    await ahead.explore(() => this.#detour(state, ahead), placeholder)
     this.#cleared = ahead.path
     return this.#judge(state, ahead)
+  }
+
+  /** An open operation behind which the function may get back to its past. */
+  #detour(state: RunState, { awaited, path, open }: Replay): Begun | undefined {
+    const gaps = gapsOf(state, path, this.#removed)
+    return awaited ?? [...open.values()].find((begun) => gapBefore(state, gaps, begun))
   }
 
   async #judge(state: RunState, judged: Replay): Promise<string | undefined> {
@@ -103,8 +106,7 @@ export class Compatibility {
     )
     if (skipped !== undefined) return stops.lostCancellation(skipped)
     let winner = ignoredWinner(state, this.#replay.ending ? this.#replay : judged)
-    let lost =
-      winner && judged === this.#replay ? undefined : await this.#lostToOrder(state, judged)
+    let lost = await this.#lostToOrder(state, judged)
     if ((winner ?? lost) && judged !== this.#replay && !this.#replay.ending) {
       // An invented result may have led the dry run astray, so the stored outcomes alone must confirm the doubt.
       const plain = await this.#replay.retrace()
@@ -117,24 +119,16 @@ export class Compatibility {
   }
 
   async #lostToOrder(state: RunState, judged: Replay): Promise<string | undefined> {
-    const { path } = judged
-    const suspects = path.turns.flatMap((turn) => {
-      if (!turn.cause || leadsOn(turn)) return []
-      const names = [...lostIn(state, path, turn), ...displacedBy(state, path, turn.cause)]
-      return this.#hasAny(names) ? { turn, names } : []
-    })
-    if (suspects.length === 0) return undefined
-    const lost = await lostToOrder(
-      state,
-      judged,
-      suspects.map(({ turn }) => turn),
-    )
-    if (lost === undefined)
-      for (const name of suspects.flatMap(({ names }) => names)) this.#removed.add(name)
-    return lost
-  }
-
-  #hasAny(lost: readonly string[]): boolean {
-    return lost.some((name) => !this.#removed.has(name))
+    const gaps = gapsOf(state, judged.path, this.#removed)
+    const gapOf = (turn: Turn): Turn | undefined =>
+      gaps.has(turn) ? turn : gapBefore(state, gaps, turn.cause!)
+    const ignored = judged.path.turns.filter((turn) => turn.cause && !leadsOn(turn) && gapOf(turn))
+    // These branches may be rivals too, so each end of the list goes first once.
+    for (const order of [ignored.toReversed(), ignored].slice(0, ignored.length)) {
+      const lost = await lostToOrder(state, judged, order)
+      if (lost !== undefined) return lost
+    }
+    for (const turn of ignored) for (const name of gaps.get(gapOf(turn)!)!) this.#removed.add(name)
+    return undefined
   }
 }

@@ -54,7 +54,7 @@ export function* retriedCounters(
       const origin = history.origins.get(name)
       const isCounted = repeats || later.has(`${given}~2`) || path.isRepeated(given)
       if (later.has(name)) {
-        if (isCounted && !isFormat1 && origin?.cause !== to) yield name
+        if (isCounted && !isFormat1 && origin?.to !== to) yield name
       } else if (reused.has(given) && origin === undefined) yield reused.get(given)!
     }
   }

@@ -115,6 +115,10 @@ export function originalTurnOf(begun: Begun): Turn {
   return turn
 }
 
+export function isWork({ operation: { kind } }: Begun): boolean {
+  return kind !== 'sleep' && kind !== 'waitFor'
+}
+
 export function leadsOn(turn: Turn | undefined): boolean {
   return turn !== undefined && (turn.began.length > 0 || turn.isLast)
 }

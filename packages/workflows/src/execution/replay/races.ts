@@ -46,15 +46,10 @@ export function promotedLoser(state: RunState, path: Path): string | undefined {
     }
     const isRemoved = ([name, gap]: [string, Turn]): boolean => {
       const { kind, done } = operations.get(name) ?? {}
-      if (gap !== loser.turn || loser.isAdded || (kind !== 'sleep' && kind !== 'waitFor'))
-        return false
-      const hadWon =
-        done !== undefined && done.id < (operations.get(loser.name)?.done?.id ?? Infinity)
-      return (
-        hadWon &&
-        began.length > 0 &&
-        reactions.to(name)?.some((next) => !path.begun.has(next)) === true
-      )
+      const hadWon = done && done.id < (operations.get(loser.name)?.done?.id ?? Infinity)
+      if (!hadWon || gap !== loser.turn || loser.isAdded || began.length === 0) return false
+      const hasLoss = reactions.to(name)?.some((next) => !path.begun.has(next)) === true
+      return hasLoss && (kind === 'sleep' || kind === 'waitFor')
     }
     const open = [...path.begun.values()].filter(
       (one) => !hadEnded(one, turn) && !isAhead(one.name),
@@ -63,25 +58,26 @@ export function promotedLoser(state: RunState, path: Path): string | undefined {
   })?.cause?.name
 }
 
-/** What the function once began in this turn, and has not begun on this path. */
-export function lostIn(state: RunState, path: Path, { cause }: Turn): string[] {
-  return (
-    state.history.successors.get(cause?.name ?? '')?.filter((next) => !path.begun.has(next)) ?? []
+/** For some turns: the operations that the function once began there, and has not begun on this path. */
+export type Gaps = ReadonlyMap<Turn, readonly string[]>
+
+export function gapsOf({ history }: RunState, path: Path, except: ReadonlySet<string>): Gaps {
+  const isLost = (name: string): boolean => !path.begun.has(name) && !except.has(name)
+  const lostIn = ({ cause }: Turn): string[] =>
+    history.successors.get(cause?.name ?? '')?.filter(isLost) ?? []
+  return new Map(
+    path.turns.map((turn) => [turn, lostIn(turn)] as const).filter(([, lost]) => lost[0]),
   )
 }
 
-/** The lost operations whose place has gone to this one, or to one shortly before it. */
-export function displacedBy(state: RunState, path: Path, begun: Begun): string[] {
-  const { origins } = state.history
-  const displaced: string[] = []
+/** The turn in which this operation, or one shortly before it, has taken the place of a lost one. */
+export function gapBefore({ history }: RunState, gaps: Gaps, begun: Begun): Turn | undefined {
   let link: Begun | undefined = begun
   for (let left = detourLengthMax; link && left > 0; link = link.turn.cause, left--) {
-    const time = origins.get(link.name)?.time
-    displaced.push(
-      ...lostIn(state, path, link.turn).filter((name) => origins.get(name)!.time !== time),
-    )
+    const origin = history.origins.get(link.name)
+    if (gaps.get(link.turn)?.some((name) => history.origins.get(name) !== origin)) return link.turn
   }
-  return displaced
+  return undefined
 }
 
 /** Lets the branches of these ignored outcomes go first. Returns a lost operation to which one of them then leads. */
@@ -91,15 +87,12 @@ export async function lostToOrder(
   ignored: readonly Turn[],
 ): Promise<string | undefined> {
   const { turns, begun } = replay.path
-  const order = new Set<Turn>()
-  for (const last of ignored.toReversed())
-    for (let turn = last; turn.cause; turn = turn.cause.turn) order.add(turn)
+  const first = new Set<Turn>()
+  for (const last of ignored)
+    for (let turn = last; turn.cause; turn = turn.cause.turn) first.add(turn)
   // A `Promise.all` within such a branch also needs the outcomes that begin nothing.
-  const { path } = await replay.retrace([
-    ...order,
-    ...turns.filter((turn) => !leadsOn(turn)),
-    ...turns,
-  ])
+  const silent = turns.filter((turn) => !leadsOn(turn))
+  const { path } = await replay.retrace([...first, ...silent, ...turns])
   return path.turns
     .flatMap(({ cause, began }) => (cause && !leadsOn(begun.get(cause.name)?.ended) ? began : []))
     .find(({ name }) => history.origins.has(name) && !begun.has(name))?.name

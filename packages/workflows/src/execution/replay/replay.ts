@@ -10,11 +10,12 @@ import type { RunState } from '../../journal/run-state.js'
 import { valueFor } from '../../journal/run-value.js'
 import type { RunData } from '../../journal/stored-form.js'
 import { operationsMax } from '../../limits.js'
-import { placeholder } from '../../values/placeholder.js'
+import { isPlaceholder } from '../../values/placeholder.js'
 import { copyOfValue, storableValue } from '../../values/value.js'
+import { stopAtForeignPromise, stops } from '../stops.js'
 import { callSite } from './call-site.js'
 import { awaitedStep, earliestOutcome, isOrderAtStake, flagAdded } from './order.js'
-import { type Begun, Path, type Traits, type Turn, withoutCounter } from './path.js'
+import { type Begun, Path, type Traits, type Turn, isWork, withoutCounter } from './path.js'
 import { guardRejections } from './rejection-guard.js'
 
 /** How the call has ended: it has returned, it wants to continue, it has thrown, or it cannot go on. */
@@ -29,6 +30,7 @@ export interface Control<Operation> {
   /** Opens an operation, and returns the promise of its outcome. `create` throws for wrong arguments. */
   readonly open: (name: string, create: () => Operation) => Promise<never>
   readonly continueWith: (input: unknown) => Promise<never>
+  readonly isReplaying: () => boolean
 }
 
 /** Calls the function of a workflow with a run that opens its operations here. */
@@ -115,7 +117,13 @@ export class Replay<Operation extends Traits = Traits> {
 
   /** If the run only waits, its promise never settles. So no `catch` or `finally` sees a pause. */
   async begin(): Promise<void> {
+    const { lastRecordId, started } = this.#state()
+    const isPast = ({ cause }: Turn): boolean =>
+      cause
+        ? (this.#state().operations.get(cause.name)?.done?.id ?? Infinity) <= lastRecordId
+        : lastRecordId !== started?.id
     const control: Control<Operation> = {
+      isReplaying: () => this.#options.isDry || (this.#isReacting && isPast(this.path.turn)),
       open: this.#open.bind(this),
       continueWith: (input) => {
         this.hasDroppedContinuation = this.#continuation !== undefined
@@ -131,18 +139,7 @@ export class Replay<Operation extends Traits = Traits> {
   /** Delivers the stored outcomes, until the function has ended or needs one that the journal lacks. */
   async catchUp(pick = (): RunData['Done'] | undefined => this.next): Promise<void> {
     for (let next = pick(); next && !this.ending; next = pick()) await this.deliver(next)
-    if (this.open.size > 0) return
-    const { name, error } = this.path.turn.outcome ?? {}
-    const message =
-      'The function awaits something that is no operation of its run; move that into a step'
-    if (error === undefined) return this.stop(message)
-    const hint = `If it is a promise that another branch resolves, pass the error of '${name}' on to it`
-    this.ending ??= {
-      stop: {
-        ...stoppage(`${message}. ${hint}`),
-        cause: { name: error.name, message: error.message },
-      },
-    }
+    if (this.open.size === 0) this.ending ??= { stop: stopAtForeignPromise(this.path.turn.outcome) }
   }
 
   /** Returns a dry run that has got the outcomes of these turns. It always gets the first one that it has asked for. */
@@ -157,12 +154,12 @@ export class Replay<Operation extends Traits = Traits> {
   }
 
   /** Drives a dry run, even past the function's end. When no stored outcome is next, it passes what `choose` returns. */
-  async explore(choose: () => Begun | undefined, invented?: unknown): Promise<void> {
+  async explore(choose: () => Begun | undefined, invent?: () => unknown): Promise<void> {
     for (;;) {
       for (let { next } = this; next; next = this.next) await this.deliver(next)
       const chosen = choose()
       if (chosen === undefined) return
-      await this.pass(chosen, invented)
+      await this.pass(chosen, invent?.())
     }
   }
 
@@ -173,7 +170,7 @@ export class Replay<Operation extends Traits = Traits> {
     this.open.delete(name)
     if (error === undefined)
       return this.#react(outcome, () =>
-        promise.resolve(value === placeholder ? value : revive(value)),
+        promise.resolve(isPlaceholder(value) ? value : revive(value)),
       )
     const thrown = errorOf(error)
     this.#errors.set(thrown, isCancelled ? undefined : name)
@@ -290,7 +287,7 @@ export class Replay<Operation extends Traits = Traits> {
     const site = this.#options.hasSites ? callSite('callWorkflowFunction') : undefined
     const outcome = new Promise<unknown>((resolve, reject) => {
       const begun = this.path.add(given, this.#create(given, create), site)
-      const problem = this.#problemWith(begun.name, begun.operation)
+      const problem = this.#problemWith(begun)
       if (problem !== undefined) return this.stop(problem)
       this.#lastFailures = []
       this.open.set(begun.name, begun)
@@ -313,16 +310,14 @@ export class Replay<Operation extends Traits = Traits> {
     }
   }
 
-  #problemWith(name: string, { kind }: Operation): string | undefined {
-    if (!this.#isReacting) {
-      return `The function began '${name}' inside a step, or after it had awaited something that is no operation of its run`
-    }
-    if (this.path.begun.size > operationsMax) {
-      return `A run can have at most ${operationsMax} operations; divide the work among children, or return run.continueWith(input)`
-    }
-    const stored = this.#state().operations.get(name)?.kind ?? kind
-    if (stored === kind) return undefined
-    return `The code no longer fits this run: '${name}' was stored by ${stored}(), but is now used by ${kind}(). Give it a new name, and retry the run`
+  #problemWith(begun: Begun): string | undefined {
+    const { name, given, operation } = begun
+    const { operations, isStrict, accepted } = this.#state()
+    if (!this.#isReacting) return stops.outsideTurn(name)
+    if (this.path.begun.size > operationsMax) return stops.tooManyOperations
+    if (isStrict && !accepted && name !== given && isWork(begun)) return stops.repeatedName(given)
+    const stored = operations.get(name)?.kind ?? operation.kind
+    return stored === operation.kind ? undefined : stops.otherKind(name, stored, operation.kind)
   }
 }
 

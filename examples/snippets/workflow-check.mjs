@@ -1,0 +1,28 @@
+// @ts-nocheck
+import { EventLog } from 'goethe/core'
+import { workflows } from 'goethe/workflows'
+import { MemoryLevel } from 'memory-level'
+
+const log = await EventLog.open(new MemoryLevel())
+const rest = (run) => run.sleep('rest', 86_400_000)
+const earlier = workflows(log, { fulfil: rest }, { strict: true })
+const worker = await earlier.work()
+await earlier.start('fulfil', 'fulfil-17')
+await worker.idle()
+await worker.close()
+
+async function fulfil(run) {
+  await run.step('audit', () => true)
+  await rest(run)
+}
+
+//#region
+const flows = workflows(log, { fulfil }, { strict: true }) // the new code, without work()
+let stops = 0
+for await (const { id, stop, added } of flows.check()) {
+  if (stop) stops++
+  console.log(id, stop ?? added) //=> fulfil-17 [ 'audit' ]
+}
+await log.close()
+if (stops > 0) throw new Error(`This release would stop ${stops} runs`)
+//#endregion

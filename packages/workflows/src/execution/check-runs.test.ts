@@ -1,0 +1,116 @@
+import { expect, test } from 'vitest'
+import { inMemory } from '../../tests-support/logs.js'
+import { day, fail, minute, setUp } from '../../tests-support/set-up.js'
+import type { CheckedRun, Definitions, Run } from '../index.js'
+
+const sequence =
+  (...names: string[]) =>
+  async (run: Run): Promise<void> => {
+    for (const name of names) (await run.step(name, () => ({ name }))).name.trim()
+    await run.sleep('rest', 9 * day)
+  }
+
+/** What `check` says of a strict run that has waited for a day. */
+async function checked(job: Definitions[string], release: Definitions): Promise<CheckedRun[]> {
+  const { log, define, deploy } = await setUp(inMemory)
+  const { flows, worker, pass } = await deploy({ job, finished: () => 1 }, { strict: true })
+  for (const name of ['job', 'finished']) await flows.start(name, name)
+  for (const ms of [minute, day]) await pass(ms)
+  await worker.close()
+  const { point } = await log.history()
+  const found: CheckedRun[] = []
+  for await (const run of define(release).check()) found.push(run)
+  expect((await log.history()).point).toBe(point)
+  return found
+}
+
+test.each([[['a', 'b']], [['b', 'a']], [['b']]])('the steps %j need no report', async (names) => {
+  expect(await checked(sequence('a', 'b'), { job: sequence(...names) })).toEqual([])
+})
+
+test('it lists all added and renamed steps, and executes none', async () => {
+  let calls = 0
+  const job = (run: Run): Promise<void> =>
+    run.step('new', () => ++calls).then(() => sequence('a', 'renamed', 'last')(run))
+  expect(await checked(sequence('a', 'b'), { job })).toEqual([
+    { id: 'job', workflow: 'job', added: ['new', 'renamed', 'last'] },
+  ])
+  expect(calls).toBe(0)
+})
+
+test.each<[string, Definitions]>([
+  ["uses 'a' twice", { job: sequence('new', 'a', 'a') }],
+  ["'rest' was stored by sleep()", { job: sequence('a', 'rest') }],
+  ['Error: a bug', { job: (run) => run.step('a', () => 1).then(() => fail('a bug')) }],
+  ["lacks version 1 of the workflow 'job'", {}],
+])('it foretells: %s', async (text, release) => {
+  expect(await checked(sequence('a'), release)).toMatchObject([
+    { stop: expect.stringContaining(text) },
+  ])
+})
+
+const order =
+  (hasReview: boolean) =>
+  async (run: Run): Promise<void> => {
+    const accepted = run
+      .sleep('paid', minute)
+      .then(() => (hasReview ? run.sleep('review', 5 * day) : undefined))
+    const deadline = run.sleep('deadline', day)
+    await sequence(
+      await Promise.race([accepted.then(() => 'ship'), deadline.then(() => 'refund')]),
+    )(run)
+  }
+
+test.each([true, false])(
+  'it foretells a reversed race, if the old code has a review: %s',
+  async (had) => {
+    expect(await checked(order(had), { job: order(!had) })).toMatchObject([
+      { stop: expect.stringContaining('race') },
+    ])
+  },
+)
+
+test('it misses no run that a sweep moves meanwhile', async () => {
+  const { define } = await setUp(inMemory)
+  const flows = define({ job: sequence() })
+  await Promise.all(Array.from({ length: 45 }, (_, at) => flows.start('job', `r${at}`)))
+  const ids = new Set<string>()
+  for await (const { id } of define({}).check()) {
+    if (ids.size === 0) await flows.sweep({ keepMs: 0 })
+    ids.add(id)
+  }
+  expect(ids.size).toBe(45)
+})
+
+test('isReplaying lets a function log each place once, through wake-ups and checks', async () => {
+  const lines: string[] = []
+  async function job(run: Run): Promise<void> {
+    const note = (line: string): unknown => run.isReplaying || lines.push(line)
+    note('begun')
+    await run.append('note', 'out', { type: 'Noted' })
+    note('appended')
+    await run.step(
+      'call',
+      ({ attempt }) => note(`attempt ${attempt}`) && (attempt > 1 || fail('busy')),
+    )
+    await run.sleep('pause', minute)
+    note('woken')
+    await run.sleep('rest', 9 * day)
+  }
+  await checked(job, { job })
+  expect(lines).toEqual(['begun', 'appended', 'attempt 1', 'attempt 2', 'woken'])
+})
+
+test('a loop over an invented result ends', async () => {
+  interface Folder {
+    parent?: Folder
+  }
+  async function job(run: Run): Promise<void> {
+    let folder = await run.step('folder', (): Folder => ({}))
+    while (folder.parent) folder = folder.parent
+    await sequence()(run)
+  }
+  expect(await checked(sequence(), { job })).toEqual([
+    { id: 'job', workflow: 'job', added: ['folder'] },
+  ])
+})
