@@ -53,7 +53,7 @@ class Performance {
 
   async of(task: Task): Promise<unknown> {
     const [run, call, round] = [this.#run, this.#call, this.#round]
-    const { name, item } = task
+    const { name, item, isPassedByMove } = task
     const each = (part: Task): Promise<unknown> => this.of(part)
     if (task.releases?.includes(this.#host.release) === false) return undefined
     switch (task.kind) {
@@ -105,7 +105,11 @@ class Performance {
         const racers = task.parts.map((part, index) => each(part).then(() => index))
         const winner = await Promise.race(racers)
         const decision = { race: `${round}:${item} of ${run.id}`, winner }
-        return this.#pay(`${name}-won-${winner}`, `${item}-won-${winner}`, { turns: 1, decision })
+        return this.#pay(`${name}-won-${winner}`, `${item}-won-${winner}`, {
+          turns: 1,
+          decision,
+          isPassedByMove,
+        })
       }
       case 'cleanUp':
         try {
@@ -141,7 +145,9 @@ class Performance {
       const isDeclined = host.declined.has(ownItem)
       judge.findings.trace.push(`  step ${key} for ${item}${isDeclined ? ' is declined' : ''}`)
       // A cancellation waits for added steps too, because they lead back to the run's place.
-      judge.checkStep(call, item, { mayIgnoreCancellation: shielded ?? releases !== undefined })
+      judge.checkStep(call, item, {
+        mayIgnoreCancellation: shielded ?? how.isPassedByMove ?? releases !== undefined,
+      })
       if (host.isStrict && call.hasGotCancellation && !shielded)
         judge.findings.add('ignored cancellation', `a strict run began the step for ${item}`)
       if (decision) judge.checkWinner(decision.race, decision.winner)
@@ -165,7 +171,7 @@ class Performance {
   }
 }
 
-interface How extends Omit<Payment, 'kind'>, Pick<Task, 'releases'> {
+interface How extends Omit<Payment, 'kind'>, Pick<Task, 'releases' | 'isPassedByMove'> {
   shielded?: true
   /** The race whose winner this payment acts on. */
   decision?: { race: string; winner: number }

@@ -1,4 +1,5 @@
 /** More seeds: `npm run bank`. */
+import { readFile, writeFile } from 'node:fs/promises'
 import { expect, test } from 'vitest'
 import {
   buildReleasedWorkflows,
@@ -26,4 +27,13 @@ test.skipIf(!hasLastRelease()).each([
   const earlier = ['--release', release, '--released', await buildReleasedWorkflows(commit)]
   const report = await seeds(50, '--way', 'mixed', ...earlier)
   expect(report).toContain('50 seeds from 1, 0 wrong')
+})
+
+test('the bank notices if the replay does not check races', async () => {
+  const checks = /function (?:ignoredWinner|promotedLoser|lostToOrder)\(.*\{$/gmu
+  const unchecked = program.replace(/\.mjs$/u, '-unchecked.mjs')
+  await writeFile(unchecked, (await readFile(program, 'utf8')).replaceAll(checks, '$& return;'))
+  await expect(run(process.execPath, [unchecked, '--from', '1', '--seeds', '200'])).rejects.toThrow(
+    'changed winner',
+  )
 })

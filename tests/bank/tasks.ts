@@ -23,6 +23,8 @@ export type Task = Shape & {
   name: string
   /** The releases whose code has the task at this place. A moved task is at two places. Default: all. */
   releases?: number[]
+  /** True if a release moves an operation behind it. For a run that waits in that operation, it is an added step. */
+  isPassedByMove?: true | undefined
 }
 
 const loops = ['loop', 'skipErrors', 'collectErrors'] as const
@@ -111,7 +113,11 @@ class Generator {
     const renamed =
       edit === 'rename' ? [{ ...this.#changedPayment(), releases: otherReleases }] : []
     insert({ ...changed, releases }, ...renamed)
-    if (edit === 'move') insert({ ...changed, releases: otherReleases })
+    if (edit !== 'move') return
+    insert({ ...changed, releases: otherReleases })
+    const all = parts.flatMap(tasksIn)
+    const lastPlace = all.findLastIndex(({ item }) => item === changed.item)
+    for (const task of all.slice(0, lastPlace)) task.isPassedByMove = true
   }
 
   /** A lost answer makes it slow enough to decide a race. */
@@ -122,6 +128,7 @@ class Generator {
 
   #combination(depth: number): Task {
     const { repeatsNames, hasReleases } = this.#style
+    if (hasReleases && this.#random.chance(0.3)) return this.#closeRace()
     // These shapes are the likeliest to go wrong in this style.
     const risky = hasReleases ? 'race' : repeatsNames === 'nowhere' ? 'child' : 'collectErrors'
     const kinds = [...loops, ...fans, ...others, 'child', 'lanes'] as const
@@ -153,6 +160,17 @@ class Generator {
         return this.#repeated(kind, body, repeatsNames === 'everywhere')
       }
     }
+  }
+
+  /** Its branches take about the same time, so the edit of one often decides the race. */
+  #closeRace(): Task {
+    const branches = [[this.#payment()], [this.#payment(), this.#payment()]]
+    this.#edit(branches[0]!)
+    if (this.#random.chance(0.3)) this.#edit(branches[1]!)
+    return this.#task({
+      kind: 'race',
+      parts: branches.map((parts) => this.#task({ kind: 'loop', parts })),
+    })
   }
 
   /** The same code for several items, each with its own luck at the bank. */

@@ -13,10 +13,7 @@ export function warnOfUncheckedRetry(
 ): void {
   for (const [at, old] of oldPaths.entries()) {
     const { undone, later } = rewinds[at]!
-    const afterError = new Set(undone)
-    for (const name of afterError)
-      for (const next of history.successors.get(name) ?? []) afterError.add(next)
-    const unchecked = [...afterError].find((name) => {
+    const unchecked = [...history.from(undone)].find((name) => {
       const now = path.begun.get(name)
       if (!now || !later.has(name) || accepted?.has(name) || now.turn.recorded?.includes(name))
         return false

@@ -20,13 +20,10 @@ export class History {
     return (this.#endedAt.get(name) ?? NaN) < (this.#endedAt.get(other) ?? NaN)
   }
 
-  /** True if one of the operations that have followed this one, directly or through others, passes the test. */
-  ledTo(name: string, test: (later: string) => boolean): boolean {
-    const reached = new Set(this.successors.get(name))
-    for (const one of reached) {
-      if (test(one)) return true
-      for (const next of this.successors.get(one) ?? []) reached.add(next)
-    }
-    return false
+  /** These operations, and all that have followed them, directly or through others. */
+  from(names: Iterable<string>): Set<string> {
+    const reached = new Set(names)
+    for (const one of reached) for (const next of this.successors.get(one) ?? []) reached.add(next)
+    return reached
   }
 }

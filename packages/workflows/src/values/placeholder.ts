@@ -10,8 +10,8 @@ export function placeholder(): unknown {
     apply: () => proxy,
     set: () => true,
     get(_target, key) {
-      if (++reads > placeholderReadsMax) throw new Error('A dry run lacks this result')
       if (key === 'then' || key === 'toJSON') return undefined
+      if (++reads > placeholderReadsMax) throw new Error('A dry run lacks this result')
       if (key === 'length') return 0
       if (key === Symbol.toPrimitive) return () => '0'
       return key === Symbol.iterator ? () => [].values() : proxy

@@ -5,6 +5,7 @@
  */
 import type { RunState } from '../../journal/run-state.js'
 import { stops } from '../stops.js'
+import type { Begun } from './path.js'
 import { type Call, Replay } from './replay.js'
 
 /** Returns the steps that the function must pass to get back to the run's resume point, or none if that is not known. */
@@ -22,7 +23,8 @@ export async function addedSteps(
   await dryRun.begin()
   for (;;) {
     await dryRun.catchUp()
-    if (resumePoints.some((name) => dryRun.hasReached(name))) return passed
+    if (resumePoints.some((name) => dryRun.hasReached(name)))
+      return [...passed].some((name) => isNewWork(state, dryRun, name)) ? new Set() : passed
     // An added wait could delay the cancellation forever.
     const next =
       dryRun.awaited ?? [...dryRun.open.values()].find(({ operation }) => !operation.isWait)
@@ -33,6 +35,16 @@ export async function addedSteps(
     await dryRun.pass(next)
   }
   return new Set()
+}
+
+/** True if the step follows the removed resume point of its own branch, and does not lead back to the run's past. */
+function isNewWork({ operations }: RunState, { path, awaited }: Replay, name: string): boolean {
+  const step = path.begun.get(name)!
+  const leadsBack = (one: Begun): boolean =>
+    !one.isAdded || one === awaited || one.ended?.began.some(leadsBack) === true
+  const isResumePoint = (other: string): boolean =>
+    path.missing.has(other) && !operations.get(other)?.done
+  return step.turn.recorded?.some(isResumePoint) === true && !leadsBack(step)
 }
 
 /** Returns a message if these open operations are not where the run was cancelled. */

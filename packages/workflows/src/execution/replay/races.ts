@@ -6,22 +6,28 @@ import type { Replay } from './replay.js'
 
 /** Finds a former winner that the function ignores, because it has gone on from a shortened branch. */
 export function ignoredWinner(
-  { reactions, operations, history }: RunState,
-  { path, ending }: Replay,
+  { reactions, operations, history, cancellation }: RunState,
+  { path, ending, hasThrown }: Replay,
 ): string | undefined {
   const gaps = new Set(path.missing.values())
   const removal = path.turns.find((turn) => gaps.has(turn))
+  const isCutShort = ending && ('stop' in ending || (hasThrown && cancellation !== undefined))
   for (const winner of path.begun.values()) {
     const { name, turn, ended } = winner
     if (!operations.get(name)?.done || !reactions.to(name)?.length || leadsOn(ended)) continue
+    // If the winner itself has moved, its rival may be over when it begins.
     const isMoved = ![turn, originalTurnOf(winner)].some(({ recorded }) => recorded?.includes(name))
-    const gap = isMoved && ended && gaps.has(ended) ? turn : removal
-    if (gap === undefined) continue
-    const meanwhile = path.turns.slice(Math.max(turn.index, gap.index), ended?.index)
-    const takesOver = (other: Begun): boolean =>
-      other.isAdded ||
-      (gap !== removal && !history.origins.has(other.name)) ||
-      history.ledTo(name, (later) => later === other.name)
+    if (
+      isMoved &&
+      ended &&
+      gaps.has(ended) &&
+      turn.began.some((other) => !history.origins.has(other.name))
+    )
+      return name
+    if (removal === undefined || (isCutShort && !ended)) continue
+    const meanwhile = path.turns.slice(Math.max(turn.index, removal.index), ended?.index)
+    const later = history.from(reactions.to(name)!)
+    const takesOver = (other: Begun): boolean => other.isAdded || later.has(other.name)
     if ((ending && !ended) || meanwhile.some(({ began }) => began.some(takesOver))) return name
   }
   return undefined

@@ -191,3 +191,25 @@ test.each([
     expect([(await released(program))[0], calls.size]).toEqual(['completed', expected])
   },
 )
+
+test('a cancellation executes no step behind the removed wait of a parallel branch', async () => {
+  const { deploy } = await setUp(inMemory)
+  let parcels = 0
+  const jobOf = (isNew: boolean) => (run: Run) =>
+    Promise.all([
+      Promise.resolve(isNew || run.sleep('cool', day)).then(() =>
+        run.step('ship', () => ++parcels),
+      ),
+      run.step('bill', () => 1).then(() => run.sleep('rest', day)),
+    ])
+  const { flows, worker } = await deploy({ job: jobOf(false) })
+  await flows.start('job', 'r')
+  await worker.idle()
+  await worker.close()
+  await flows.cancel('r')
+  await deploy({ job: jobOf(true) })
+  await expect(flows.result('r')).rejects.toThrow("gets the cancellation at 'ship'")
+  await flows.retry('r')
+  await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
+  expect(parcels).toBe(0)
+})

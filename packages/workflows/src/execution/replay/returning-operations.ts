@@ -54,16 +54,13 @@ function nextInGap(state: RunState, { path, open }: Replay): Begun | undefined {
   return all.find(({ operation }) => !operation.isWait) ?? all[0]
 }
 
-/** A missing operation is no substitute if it was a side branch, or if it only came before what the turn begins now. */
+/** A missing operation is no substitute if it was a side branch, or if it has led to the same work as what the turn begins now. */
 function substitutesOf({ reactions, history }: RunState, { recorded = [], began }: Turn): string[] {
-  return recorded.filter(
-    (name) =>
-      reactions.isAdded(name) &&
-      reactions.to(name)?.length !== 0 &&
-      !began.some(
-        (other) => other.name === name || history.ledTo(name, (next) => next === other.name),
-      ),
-  )
+  return recorded.filter((name) => {
+    if (!reactions.isAdded(name) || reactions.to(name)?.length === 0) return false
+    const present = history.from(began.map((other) => other.name))
+    return ![...history.from([name])].some((later) => present.has(later))
+  })
 }
 
 /** The operations that follow from a turn without any wait. */

@@ -110,3 +110,12 @@ test('an unfinished step still loses its race if a release adds a step and the n
   }
   expect(await rolledBack(program)).toEqual(['completed', 'refund', 'check', 'audit'])
 })
+
+test('an unfinished step still loses its race if the step before it gets its old name back', async () => {
+  const program: Program = async (run, act, release) => {
+    const deadline = run.sleep('deadline', minute)
+    const audited = act(release === 'rolled back' ? 'test' : 'check').then(() => act('audit'))
+    await act(await Promise.race([audited.then(() => 'ship'), deadline.then(() => 'refund')]))
+  }
+  expect(await rolledBack(program)).toEqual(['completed', 'check', 'refund', 'test', 'audit'])
+})
