@@ -1,6 +1,6 @@
 import { ArgumentError, type ConflictingEvents, type ScheduleOptions } from '@goethe/core'
 import { checkOptions, crc32Of, describeValue } from '@goethe/core/contract'
-import { bytesOfText, warn } from '@goethe/core/internal'
+import { blankScheduledAfter, bytesOfText, warn } from '@goethe/core/internal'
 import type { Catalog } from './catalog.js'
 import { checkDelay, checkId } from './checks.js'
 import { delayed, unlessStarted, withDelayFlag } from './journal/delayed-start.js'
@@ -99,7 +99,8 @@ export class Starter {
       tags,
       ...(delayMs > 0 && { delayedMs: delayMs }),
     })
-    const event = delayMs > 0 ? withDelayFlag(start) : start
+    const stamped = { metadata: blankScheduledAfter, ...start }
+    const event = delayMs > 0 ? withDelayFlag(stamped) : stamped
     return {
       topic: this.#journal.topic,
       event,

@@ -37,7 +37,10 @@ begin
   select a.topic, a.key,
     -- A delay is rounded up, so that it is never shorter. An event without one is due at once.
     coalesce(a.at_ms, (now + case when a.delay_ms > 0 then 999999 else 0 end) / 1000000 + a.delay_ms),
-    now / 1000000, a.event->>0, string_to_array(a.event->>1, E'\t'), a.event->>2,
+    now / 1000000, a.event->>0, string_to_array(a.event->>1, E'\t'),
+    -- Core's scheduled-after.ts explains this field.
+    case when starts_with(a.event->>2, '{"$scheduledAfter":"00000000000000000000"')
+      then overlay(a.event->>2 placing lpad(goethe.last_id()::text, 20, '0') from 21) else a.event->>2 end,
     substr(payloads, shift + (a.event->3)::int + 1, (a.event->4)::int),
     a.unless, a.search, a.after, a.recurrence
   from jsonb_to_recordset(changes->'added') as a (

@@ -10,6 +10,7 @@ import {
   quietType,
   runTag,
   startTypes,
+  withSince,
 } from './stored-form.js'
 
 /** The condition of a start. `after` is the last position of the run that had the id before. */
@@ -30,7 +31,7 @@ export function delayed(id: string, start: Draft, delay: Delay, after?: bigint):
 
 /** Flags a scheduled start that nobody may append before its time. */
 export function withDelayFlag(start: Draft): Draft {
-  return { metadata: { isDelayed: true }, ...start }
+  return { ...start, metadata: { ...start.metadata, isDelayed: true } }
 }
 
 export function hasDelayFlag(start: WaitingEvent): boolean {
@@ -39,7 +40,8 @@ export function hasDelayFlag(start: WaitingEvent): boolean {
 
 /** Turns a start with that flag into a delayed run. It comes from `starting`, or a sweep of release 0.6 has left only this. */
 export function delayedFrom(id: string, start: WaitingEvent, after?: bigint): Change {
-  const event = journalEvent({ type: 'Started', tags: start.tags, payload: start.text() })
+  const payload = JSON.stringify(withSince(JSON.parse(start.text()), start))
+  const event = journalEvent({ type: 'Started', tags: start.tags, payload })
   const change = delayed(id, event, { at: start.at.getTime() }, after)
   return { unschedule: [{ key: timerKeyOf(id, '') }], ...change }
 }

@@ -7,7 +7,7 @@ export async function firstStartOf(journal: Journal, run: RunState): Promise<big
   const { id, data } = run.started!
   const since = data?.continues?.since ?? data?.since
   if (since !== undefined || data?.delayedMs === undefined) return BigInt(since ?? id)
-  // This is too late if the timer was. The quiet start is exact, but a run of `starting` has none.
+  // This is too late if the timer was. The quiet start is exact, but a run that an earlier release has scheduled has none.
   const estimate = id - BigInt(data.delayedMs) * 1_000_000n
   const match = { types: [quietType('Started')], tags: [runTag(run.id)] }
   const [event] = await journal.read({ match, from: { before: id }, limit: 1 }).toArray()

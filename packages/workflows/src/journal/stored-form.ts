@@ -191,8 +191,15 @@ export function entryOf(event: LogEvent): Entry {
   const type = event.type?.replace(/^Quiet/u, '')
   const origin = event.metadata?.['carriedFrom']
   const id = typeof origin === 'string' ? BigInt(origin) : position
-  const { data, reactions } = payload.length === 0 ? {} : contentOf(event.json())
+  const { data, reactions } = payload.length === 0 ? {} : contentOf(withSince(event.json(), event))
   return { type, data, reactions, id, position, sequence, tags, bytes: payload.length } as Entry
+}
+
+/** The log notes in the metadata of a scheduled start when it was written. An earlier release leaves zeros there. */
+export function withSince(json: object, { metadata }: Pick<LogEvent, 'metadata'>): object {
+  const id = metadata?.['$scheduledAfter']
+  const since = typeof id === 'string' ? /^0*([1-9]\d*)$/u.exec(id)?.[1] : undefined
+  return since === undefined ? json : { since, ...json }
 }
 
 /** The entry that a draft has become. */

@@ -6,7 +6,13 @@
 import type { ConsumerDescription, LogEvent, NewEvent } from '@goethe/core'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
-import { type Entry, journalEvent, wakeUpTypes, quietType } from '../journal/stored-form.js'
+import {
+  type Entry,
+  journalEvent,
+  wakeUpTypes,
+  quietType,
+  withSince,
+} from '../journal/stored-form.js'
 import { describeExecutor, isHandled } from '../runs/queue.js'
 import { wholeCopyEvents } from '../tuning.js'
 import { hasOnlyNewWorkers } from './sweep-timer.js'
@@ -44,10 +50,14 @@ export function copiesOf(run: RunState, events: readonly LogEvent[], workers: Wo
   return run.entries.flatMap((entry, index) => {
     if (!isNeeded(run, entry)) return []
     const isIdle = wakeUpTypes.includes(entry.type) && !(hasWork && entry === run.started)
+    const event = own[index]!
     return journalEvent({
       type: isIdle && isQuiet ? quietType(entry.type) : entry.type,
       tags: entry.tags,
-      payload: shortened(run, entry, own[index]!),
+      payload:
+        entry.type === 'Started' && entry.data?.since
+          ? JSON.stringify(withSince(event.json(), event))
+          : shortened(run, entry, event),
       metadata: { carriedFrom: String(entry.id), ...(isIdle && { isIdle }) },
     })
   })

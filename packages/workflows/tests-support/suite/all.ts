@@ -7,6 +7,7 @@ import { testQueues } from './queues.js'
 import { testReleases } from './releases.js'
 import { testRivals } from './rivals.js'
 import { testManagement } from './management.js'
+import { testStarts } from './starts.js'
 import { testUpkeep } from './upkeep.js'
 
 /** Declares the tests that workflows must pass on every kind of log. */
@@ -19,5 +20,6 @@ export function testWorkflows(open: OpenLog): void {
   testQueues(open)
   testReleases(open)
   testRivals(open)
+  testStarts(open)
   testUpkeep(open)
 }

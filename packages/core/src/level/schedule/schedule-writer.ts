@@ -1,5 +1,6 @@
 /** Adds the entries of what an append schedules and unschedules to the batch of that append. */
 import type { AbortSignalLike } from '../../contract/api/abort-signal.js'
+import type { Receipt } from '../../contract/api/append-api.js'
 import type { AppendPart, CheckedSchedule } from '../../contract/append/append-part.js'
 import type { WorkOptions } from '../append/work.js'
 import {
@@ -25,6 +26,7 @@ import { deleteWaiting, poolFor, putWaiting, waitingKey } from '../store/waiting
 import { ruleOf } from '../../contract/schedule/calendar.js'
 import type { DueTimer } from './due-timer.js'
 import { type FirstTimes, checkRecurring } from '../../contract/schedule/occurrence.js'
+import { withScheduledAfter } from '../../contract/schedule/scheduled-after.js'
 import type { ScheduleClock } from './schedule-clock.js'
 import { isFromWrongClock } from '../../contract/schedule/wrong-clock.js'
 
@@ -76,7 +78,8 @@ export class ScheduleWriter {
         return this.#load(parts, stored)
       },
       // The event of a repeated append may have been appended or unscheduled since.
-      operations: ([receipt]) => (receipt!.repeated ? [] : this.#plan(parts, stored, firstTimes)),
+      operations: (receipts) =>
+        receipts[0]!.repeated ? [] : this.#plan(parts, receipts, stored, firstTimes),
       effect: () => 'change',
     }
   }
@@ -101,7 +104,12 @@ export class ScheduleWriter {
     }
   }
 
-  #plan(parts: readonly AppendPart[], stored: Places, firstTimes: FirstTimes): StoreOperation[] {
+  #plan(
+    parts: readonly AppendPart[],
+    receipts: readonly Receipt[],
+    stored: Places,
+    firstTimes: FirstTimes,
+  ): StoreOperation[] {
     const { format, time } = this.#context
     const operations: StoreOperation[] = []
     let needed: Set<LogFeature> | undefined
@@ -110,7 +118,9 @@ export class ScheduleWriter {
     const nowMs = Number((nowNs + 999_999n) / 1_000_000n)
     // In microseconds, so that the order goes on after a restart.
     this.#lastOrder = Math.max(this.#lastOrder, Number(nowNs / 1000n))
-    for (const { changes } of parts) {
+    let lastId = this.#context.lastId()
+    for (const [at, { changes }] of parts.entries()) {
+      if (receipts[at]!.lastId > lastId) lastId = receipts[at]!.lastId
       if (changes === undefined) continue
       for (const { topic, key } of changes.removed) {
         this.#remove(waitingName(topic, key), stored, operations)
@@ -118,7 +128,8 @@ export class ScheduleWriter {
       for (const added of changes.added) {
         const name = waitingName(added.topic, added.key)
         const former = this.#remove(name, stored, operations)
-        this.#add(name, added, this.#timeOf(added, former, nowMs, firstTimes), operations)
+        const event = withScheduledAfter(added, lastId)
+        this.#add(name, event, this.#timeOf(added, former, nowMs, firstTimes), operations)
         for (const feature of featuresToWait(added))
           if (!format.has(feature)) (needed ??= new Set()).add(feature)
       }

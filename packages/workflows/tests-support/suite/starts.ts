@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import type { Run } from '../../src/index.js'
+import type { OpenLog } from '../logs.js'
+import { minute, paid, setUp } from '../set-up.js'
+
+async function collect(run: Run): Promise<unknown> {
+  await run.sleep('pause', minute)
+  return (await run.waitFor('paid', { tags: ['order:1'] }, { after: 'start' })).data
+}
+
+export function testStarts(open: OpenLog): void {
+  test("after: 'start' begins at the write that has scheduled a run, also after a delay and a sweep", async () => {
+    const { log, deploy } = await setUp(open)
+    const { flows, pass } = await deploy({ collect })
+    const schedule = [
+      flows.starting('collect', 'now'),
+      flows.starting('collect', 'later', undefined, { delayMs: 1000 }),
+    ]
+    await log.append('payments', paid(1, 'old'), { schedule })
+    await log.append('payments', paid(1, 'new'))
+    await pass(minute / 2)
+    await flows.sweep({ keepMs: 0 })
+    await pass(minute)
+    for (const id of ['now', 'later'])
+      expect(await flows.describe(id)).toMatchObject({ result: 'new' })
+  })
+}
