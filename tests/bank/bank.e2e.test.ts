@@ -1,6 +1,12 @@
 /** More seeds: `npm run bank`. */
+import { readFile, writeFile } from 'node:fs/promises'
 import { expect, test } from 'vitest'
-import { buildReleasedWorkflows, hasLastRelease } from '../../scripts/programs/released-engine.mjs'
+import {
+  buildReleasedWorkflows,
+  hasLastRelease,
+  lastRelease,
+  release06,
+} from '../../scripts/programs/released-engine.mjs'
 import { run } from '../../scripts/support/run.mjs'
 import { bundleSources } from '../bundle-sources.mjs'
 
@@ -14,10 +20,20 @@ test('generated workflows pay each item once, through retries, cancellations and
   expect(await seeds(200)).toContain('200 seeds from 1, 0 wrong')
 })
 
-test.skipIf(!hasLastRelease())(
-  'they do so beside workers and operators of the last release',
-  async () => {
-    const report = await seeds(50, '--way', 'mixed', '--released', await buildReleasedWorkflows())
-    expect(report).toContain('50 seeds from 1, 0 wrong')
-  },
-)
+test.skipIf(!hasLastRelease()).each([
+  ['0.6', release06],
+  ['0.7', lastRelease],
+])('they do so beside workers and operators of release %s', async (release, commit) => {
+  const earlier = ['--release', release, '--released', await buildReleasedWorkflows(commit)]
+  const report = await seeds(50, '--way', 'mixed', ...earlier)
+  expect(report).toContain('50 seeds from 1, 0 wrong')
+})
+
+test('the bank notices if the replay does not check races', async () => {
+  const checks = /function (?:ignoredWinner|promotedLoser|lostToOrder)\(.*\{$/gmu
+  const unchecked = program.replace(/\.mjs$/u, '-unchecked.mjs')
+  await writeFile(unchecked, (await readFile(program, 'utf8')).replaceAll(checks, '$& return;'))
+  await expect(run(process.execPath, [unchecked, '--from', '1', '--seeds', '200'])).rejects.toThrow(
+    'changed winner',
+  )
+})

@@ -8,6 +8,7 @@ export type {
   CountRunsOptions,
   FollowOptions,
   ListRunsOptions,
+  RetryOptions,
   RunCounts,
   RunDescription,
   RunOperation,
@@ -22,6 +23,7 @@ export type {
 export type { SweepResult } from './upkeep/sweep.js'
 export type { Stored } from './values/stored-type.js'
 export type {
+  CheckedRun,
   Definitions,
   InputOf,
   ResultOf,

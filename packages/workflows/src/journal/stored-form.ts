@@ -9,6 +9,9 @@ import type { Reaction } from './reactions.js'
 /** The number of the stored form. A worker leaves the runs of a higher format to others. */
 export const format = 2
 
+/** A strict run has the same form, but its number keeps it from workers that lack its rules. */
+export const strictFormat = 3
+
 export type OperationKind = 'step' | 'append' | 'decide' | 'sleep' | 'waitFor' | 'child'
 
 /** How an operation or a run has ended. */
@@ -42,6 +45,10 @@ export interface RunData {
     delay?: Delay
     /** The `delayMs` with which the run was started. */
     delayedMs?: number
+    /** The id of the event or the write that has caused the run, if that came before this event. */
+    since?: string
+    /** After `reuse`: the id of the end of the run that had this id before. */
+    reusedAfter?: string
     /** After `continueWith`: the id of the first start, and that of the last event of each repeated wait. */
     continues?: { since: string; received: Readonly<Record<string, string>> }
   }
@@ -56,8 +63,8 @@ export interface RunData {
   }
   /** The caller of `cancel` sets `isRepeated` if the function has already got a cancellation. */
   CancelRequested: { isRepeated?: true }
-  /** The retry of a parent sets `isRevived` to take the cancellation of its child back. */
-  Retried: { isRevived?: true }
+  /** The retry of a parent sets `isRevived` to take the cancellation of its child back. `force` sets `isForced`. */
+  Retried: { isRevived?: true; isForced?: true }
   /** A worker has taken the run after a crash. `attempt` is that of the wake-up's delivery. */
   Resumed: { attempt: number }
   Waiting: {
@@ -184,8 +191,15 @@ export function entryOf(event: LogEvent): Entry {
   const type = event.type?.replace(/^Quiet/u, '')
   const origin = event.metadata?.['carriedFrom']
   const id = typeof origin === 'string' ? BigInt(origin) : position
-  const { data, reactions } = payload.length === 0 ? {} : contentOf(event.json())
+  const { data, reactions } = payload.length === 0 ? {} : contentOf(withSince(event.json(), event))
   return { type, data, reactions, id, position, sequence, tags, bytes: payload.length } as Entry
+}
+
+/** The log notes in the metadata of a scheduled start when it was written. An earlier release leaves zeros there. */
+export function withSince(json: object, { metadata }: Pick<LogEvent, 'metadata'>): object {
+  const id = metadata?.['$scheduledAfter']
+  const since = typeof id === 'string' ? /^0*([1-9]\d*)$/u.exec(id)?.[1] : undefined
+  return since === undefined ? json : { since, ...json }
 }
 
 /** The entry that a draft has become. */

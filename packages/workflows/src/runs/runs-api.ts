@@ -18,6 +18,8 @@ export interface WorkflowRuns {
   /** Makes the open steps and waits of a run reject with an error named 'Cancelled'. Returns false if the run has ended. */
   cancel(id: string, options?: CancelOptions): Promise<boolean>
   /** Continues a failed run, and repeats the operation that failed. Returns false unless the run is failed. */
+  retry(id: string, options: RetryOptions | undefined): Promise<boolean>
+  /** The same without options. */
   retry(id: string): Promise<boolean>
   /** Ends the runs that are about this tag, their children, and the parents that have got their data, and redacts their events. Returns their number. */
   erase(tag: string): Promise<number>
@@ -75,6 +77,14 @@ export interface CancelOptions {
   force?: boolean | undefined
 }
 
+export interface RetryOptions {
+  /**
+   * Overrules a stop that is about names, also in children: each call gets the outcome that is stored under its name.
+   * A run still stops if a race would get another winner. Default: false.
+   */
+  force?: boolean | undefined
+}
+
 export interface RunStatus<Result = unknown> {
   id: string
   /** Undefined if the run was erased, or has lost its start. */
@@ -114,6 +124,10 @@ export interface RunWait {
   /** Missing if the wait has no timeout. */
   until?: Date
   match?: readonly EventQueryItem[]
+  /** Only the events after this id count. It is in decimal digits. */
+  after?: string
+  /** The number of matching events that go to equal waits of parallel branches first. */
+  skip?: number
   /** The id of the child. */
   child?: string
 }

@@ -4,6 +4,8 @@
  * cancelled. A dry run tells the two apart: it executes nothing and stores nothing.
  */
 import type { RunState } from '../../journal/run-state.js'
+import { stops } from '../stops.js'
+import type { Begun } from './path.js'
 import { type Call, Replay } from './replay.js'
 
 /** Returns the steps that the function must pass to get back to the run's resume point, or none if that is not known. */
@@ -21,7 +23,8 @@ export async function addedSteps(
   await dryRun.begin()
   for (;;) {
     await dryRun.catchUp()
-    if (resumePoints.some((name) => dryRun.hasReached(name))) return passed
+    if (resumePoints.some((name) => dryRun.hasReached(name)))
+      return [...passed].some((name) => isNewWork(state, dryRun, name)) ? new Set() : passed
     // An added wait could delay the cancellation forever.
     const next =
       dryRun.awaited ?? [...dryRun.open.values()].find(({ operation }) => !operation.isWait)
@@ -34,6 +37,16 @@ export async function addedSteps(
   return new Set()
 }
 
+/** True if the step follows the removed resume point of its own branch, and does not lead back to the run's past. */
+function isNewWork({ operations }: RunState, { path, awaited }: Replay, name: string): boolean {
+  const step = path.begun.get(name)!
+  const leadsBack = (one: Begun): boolean =>
+    !one.isAdded || one === awaited || one.ended?.began.some(leadsBack) === true
+  const isResumePoint = (other: string): boolean =>
+    path.missing.has(other) && !operations.get(other)?.done
+  return step.turn.recorded?.some(isResumePoint) === true && !leadsBack(step)
+}
+
 /** Returns a message if these open operations are not where the run was cancelled. */
 export function mismatchOfCancellation(
   { lastOperation, operations }: RunState,
@@ -42,5 +55,5 @@ export function mismatchOfCancellation(
 ): string | undefined {
   if (lastOperation === undefined || actual.hasReached(lastOperation)) return undefined
   if (open.some((name) => operations.has(name))) return undefined
-  return `The code no longer fits this run: it was cancelled at '${lastOperation}', but its function now gets the cancellation at '${open[0]}', and may skip its clean-up. If that step comes before a try, shield it. Then retry the run, which cancels it`
+  return stops.movedCancellation(lastOperation, open[0]!)
 }

@@ -10,10 +10,12 @@ import type { RunState } from '../../journal/run-state.js'
 import { valueFor } from '../../journal/run-value.js'
 import type { RunData } from '../../journal/stored-form.js'
 import { operationsMax } from '../../limits.js'
+import { isPlaceholder } from '../../values/placeholder.js'
 import { copyOfValue, storableValue } from '../../values/value.js'
+import { stopAtForeignPromise, stops } from '../stops.js'
 import { callSite } from './call-site.js'
 import { awaitedStep, earliestOutcome, isOrderAtStake, flagAdded } from './order.js'
-import { type Begun, Path, type Traits, type Turn, withoutCounter } from './path.js'
+import { type Begun, Path, type Traits, type Turn, isWork, withoutCounter } from './path.js'
 import { guardRejections } from './rejection-guard.js'
 
 /** How the call has ended: it has returned, it wants to continue, it has thrown, or it cannot go on. */
@@ -28,6 +30,7 @@ export interface Control<Operation> {
   /** Opens an operation, and returns the promise of its outcome. `create` throws for wrong arguments. */
   readonly open: (name: string, create: () => Operation) => Promise<never>
   readonly continueWith: (input: unknown) => Promise<never>
+  readonly isReplaying: () => boolean
 }
 
 /** Calls the function of a workflow with a run that opens its operations here. */
@@ -36,8 +39,6 @@ export type Call<Operation = Traits> = (control: Control<Operation>) => unknown
 export interface ReplayOptions {
   /** True if nobody executes its operations. None of its errors counts then. Default: false. */
   readonly isDry?: boolean
-  /** If false, no outcome waits for an added step that is unfinished. Default: true. */
-  readonly awaitsAdded?: boolean
   /** Notes the call site of each operation. Default: only if a retry has changed the run's path. */
   readonly hasSites?: boolean
 }
@@ -74,41 +75,37 @@ export class Replay<Operation extends Traits = Traits> {
   #takenTurns = 0
 
   constructor(call: Call<Operation>, state: () => RunState, options: ReplayOptions = {}) {
-    const { isDry = false, awaitsAdded = true, hasSites = state().rewinds.length > 0 } = options
+    const { isDry = false, hasSites = state().rewinds.length > 0 } = options
     this.#call = call
     this.#state = state
-    this.#options = { isDry, awaitsAdded, hasSites }
+    this.#options = { isDry, hasSites }
   }
 
   /** The added step that keeps the function from the run's resume point. */
   get awaited(): Begun | undefined {
     if (!this.path.hasDeviated) return undefined
-    const state = this.#state()
-    const mayHold = ({ name }: Begun): boolean =>
-      this.#options.awaitsAdded || state.operations.get(name)?.done !== undefined
-    return awaitedStep(state, this.path, [...this.open.values()].filter(mayHold))
-  }
-
-  /** True if that step has a rival, or decides a counter. */
-  get isHoldingBack(): boolean {
-    const { awaited, path, open } = this
-    return awaited !== undefined && isOrderAtStake(this.#state(), path, open.values(), awaited)
+    return awaitedStep(this.#state(), this.path, [...this.open.values()])
   }
 
   /** The stored outcome that the function gets next. */
   get next(): RunData['Done'] | undefined {
-    const { awaited, open } = this
+    const { awaited, path, open } = this
+    const holdsBack = awaited && isOrderAtStake(this.#state(), path, open.values(), awaited)
     const mayEnd = (begun: Begun): boolean =>
       begun === awaited || (begun.isAdded && begun.operation.isWait === true)
     return earliestOutcome(
       this.#state(),
-      this.isHoldingBack ? [...open.values()].filter(mayEnd) : open.values(),
+      holdsBack ? [...open.values()].filter(mayEnd) : open.values(),
     )
   }
 
   /** True between the call of `continueWith` and the function's end. */
   get isContinuing(): boolean {
     return this.#continuation !== undefined && this.ending === undefined
+  }
+
+  get hasThrown(): boolean {
+    return this.ending !== undefined && 'thrown' in this.ending
   }
 
   /** In a dry run: the operations whose errors have ended a branch that nothing awaits. */
@@ -120,7 +117,13 @@ export class Replay<Operation extends Traits = Traits> {
 
   /** If the run only waits, its promise never settles. So no `catch` or `finally` sees a pause. */
   async begin(): Promise<void> {
+    const { lastRecordId, started } = this.#state()
+    const isPast = ({ cause }: Turn): boolean =>
+      cause
+        ? (this.#state().operations.get(cause.name)?.done?.id ?? Infinity) <= lastRecordId
+        : lastRecordId !== started?.id
     const control: Control<Operation> = {
+      isReplaying: () => this.#options.isDry || (this.#isReacting && isPast(this.path.turn)),
       open: this.#open.bind(this),
       continueWith: (input) => {
         this.hasDroppedContinuation = this.#continuation !== undefined
@@ -128,36 +131,36 @@ export class Replay<Operation extends Traits = Traits> {
         return Promise.resolve(continuing as never)
       },
     }
-    const callAndEnd = async (): Promise<void> => this.#return(await this.#call(control))
     await this.#react(undefined, () => {
-      callAndEnd().catch((thrown: unknown) => (this.ending ??= { thrown }))
+      this.callWorkflowFunction(control).catch((thrown: unknown) => (this.ending ??= { thrown }))
     })
   }
 
   /** Delivers the stored outcomes, until the function has ended or needs one that the journal lacks. */
-  async catchUp(): Promise<void> {
-    for (let { next } = this; next && !this.ending; next = this.next) await this.deliver(next)
-    if (this.open.size > 0) return
-    const { name, error } = this.path.turn.outcome ?? {}
-    const message =
-      'The function awaits something that is no operation of its run; move that into a step'
-    if (error === undefined) return this.stop(message)
-    const hint = `If it is a promise that another branch resolves, pass the error of '${name}' on to it`
-    this.ending ??= {
-      stop: {
-        ...stoppage(`${message}. ${hint}`),
-        cause: { name: error.name, message: error.message },
-      },
+  async catchUp(pick = (): RunData['Done'] | undefined => this.next): Promise<void> {
+    for (let next = pick(); next && !this.ending; next = pick()) await this.deliver(next)
+    if (this.open.size === 0) this.ending ??= { stop: stopAtForeignPromise(this.path.turn.outcome) }
+  }
+
+  /** Returns a dry run that has got the outcomes of these turns. It always gets the first one that it has asked for. */
+  async retrace(turns: readonly Turn[] = this.path.turns): Promise<Replay> {
+    const dryRun = new Replay(this.#call, this.#state, { isDry: true, hasSites: false })
+    await dryRun.begin()
+    for (;;) {
+      const next = turns.find(({ outcome }) => outcome && dryRun.open.has(outcome.name))
+      if (next === undefined || dryRun.ending) return dryRun
+      await dryRun.deliver(next.outcome!)
     }
   }
 
-  /** Returns a dry run that has got the outcomes of these turns, as far as it has asked for them. */
-  async retrace(turns: readonly Turn[]): Promise<Replay> {
-    const dryRun = new Replay(this.#call, this.#state, { isDry: true, hasSites: false })
-    await dryRun.begin()
-    for (const { outcome } of turns)
-      if (outcome && !dryRun.ending && dryRun.open.has(outcome.name)) await dryRun.deliver(outcome)
-    return dryRun
+  /** Drives a dry run, even past the function's end. When no stored outcome is next, it passes what `choose` returns. */
+  async explore(choose: () => Begun | undefined, invent?: () => unknown): Promise<void> {
+    for (;;) {
+      for (let { next } = this; next; next = this.next) await this.deliver(next)
+      const chosen = choose()
+      if (chosen === undefined) return
+      await this.pass(chosen, invent?.())
+    }
   }
 
   async deliver(outcome: RunData['Done']): Promise<void> {
@@ -165,15 +168,18 @@ export class Replay<Operation extends Traits = Traits> {
     const { revive = copyOfValue } = this.open.get(name)!.operation
     const promise = this.#promises.get(name)!
     this.open.delete(name)
-    if (error === undefined) return this.#react(outcome, () => promise.resolve(revive(value)))
+    if (error === undefined)
+      return this.#react(outcome, () =>
+        promise.resolve(isPlaceholder(value) ? value : revive(value)),
+      )
     const thrown = errorOf(error)
     this.#errors.set(thrown, isCancelled ? undefined : name)
     if (!isCancelled) this.#lastFailures.push(name)
     return this.#react(outcome, () => promise.reject(thrown))
   }
 
-  /** Lets a dry run go on without executing an operation. The result of its namesake, or else of `alike`, is likely to have the right shape. */
-  pass({ name, given, operation: { kind } }: Begun, alike?: Turn['outcome']): Promise<void> {
+  /** Lets a dry run go on without executing an operation. The result of its namesake is likely to have the right shape. */
+  pass({ name, given, operation: { kind } }: Begun, invented?: unknown): Promise<void> {
     const namesake = this.#state().outcomes.find(
       (other) =>
         withoutCounter(other.name) === given && other.kind === kind && other.error === undefined,
@@ -181,7 +187,7 @@ export class Replay<Operation extends Traits = Traits> {
     return this.deliver({
       name,
       kind,
-      value: (namesake ?? alike)?.value ?? (kind === 'decide' ? [] : undefined),
+      value: namesake?.value ?? (kind === 'decide' ? [] : kind === 'sleep' ? undefined : invented),
     })
   }
 
@@ -228,7 +234,9 @@ export class Replay<Operation extends Traits = Traits> {
     return [...new Set([...causes, ...this.#lastFailures, ...unseen])]
   }
 
-  #return(result: unknown): void {
+  /** Call sites end at this name, which no minifier changes. */
+  private async callWorkflowFunction(control: Control<Operation>): Promise<void> {
+    const result = await this.#call(control)
     if (this.#continuation && result !== continuing) this.hasDroppedContinuation = true
     try {
       this.ending ??= this.#continuation
@@ -254,12 +262,14 @@ export class Replay<Operation extends Traits = Traits> {
       outcome,
       recorded: isFormat1 ? undefined : reactions.to(name),
     })
+    const { ending } = this
     this.#isReacting = true
     resume()
     await nextTurn()
     this.#isReacting = false
     this.#stopGuard?.()
     this.#stopGuard = undefined
+    path.turn.isLast = this.ending !== ending
     path.endTurn()
     flagAdded(this.#state(), path)
   }
@@ -274,10 +284,10 @@ export class Replay<Operation extends Traits = Traits> {
   }
 
   #open(given: string, create: () => Operation): Promise<never> {
-    const site = this.#options.hasSites ? callSite() : undefined
+    const site = this.#options.hasSites ? callSite('callWorkflowFunction') : undefined
     const outcome = new Promise<unknown>((resolve, reject) => {
       const begun = this.path.add(given, this.#create(given, create), site)
-      const problem = this.#problemWith(begun.name, begun.operation)
+      const problem = this.#problemWith(begun)
       if (problem !== undefined) return this.stop(problem)
       this.#lastFailures = []
       this.open.set(begun.name, begun)
@@ -300,16 +310,14 @@ export class Replay<Operation extends Traits = Traits> {
     }
   }
 
-  #problemWith(name: string, { kind }: Operation): string | undefined {
-    if (!this.#isReacting) {
-      return `The function began '${name}' inside a step, or after it had awaited something that is no operation of its run`
-    }
-    if (this.path.begun.size > operationsMax) {
-      return `A run can have at most ${operationsMax} operations; divide the work among children, or return run.continueWith(input)`
-    }
-    const stored = this.#state().operations.get(name)?.kind ?? kind
-    if (stored === kind) return undefined
-    return `The code no longer fits this run: '${name}' was stored by ${stored}(), but is now used by ${kind}(). Give it a new name, and retry the run`
+  #problemWith(begun: Begun): string | undefined {
+    const { name, given, operation } = begun
+    const { operations, isStrict, accepted } = this.#state()
+    if (!this.#isReacting) return stops.outsideTurn(name)
+    if (this.path.begun.size > operationsMax) return stops.tooManyOperations
+    if (isStrict && !accepted && name !== given && isWork(begun)) return stops.repeatedName(given)
+    const stored = operations.get(name)?.kind ?? operation.kind
+    return stored === operation.kind ? undefined : stops.otherKind(name, stored, operation.kind)
   }
 }
 
