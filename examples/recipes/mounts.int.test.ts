@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { type Server, createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { promisify } from 'node:util'
 import { gzipSync } from 'node:zlib'
 import fastifyCompress from '@fastify/compress'
 import { Module } from '@nestjs/common'
@@ -9,6 +10,7 @@ import { NestFactory } from '@nestjs/core'
 import type { NestExpressApplication } from '@nestjs/platform-express'
 import compression from 'compression'
 import express, { type RequestHandler } from 'express'
+import session from 'express-session'
 import { type FastifyRequest, fastify } from 'fastify'
 import { EventLog } from 'goethe/core'
 import { createHandler } from 'goethe/server'
@@ -99,7 +101,12 @@ const append = (body: string | Buffer, headers = {}) =>
 const last = async () => (await log.seek('orders', 'end'))?.text()
 
 /** `JSON.parse` changes each of these. */
-const delicate = ['{ "a": 1.0 }', '{"a":12345678901234567891}', '{"2":0,"1":0}']
+const delicate = [
+  '{ "a": 1.0 }',
+  '{"a":12345678901234567891}',
+  '{"a":99999999999999.99}',
+  '{"2":0,"1":0}',
+]
 
 describe.each(Object.entries({ ...exact, ...parsed }))('%s', (name, start) => {
   use(start)
@@ -151,6 +158,15 @@ describe.each(Object.entries({ ...exact, ...parsed }))('%s', (name, start) => {
     expect(created.headers.get('location')).toBe(`${url}/v1/stream/chat`)
   })
 
+  test('answers a live read of JSON lines before its first event', async () => {
+    const headers = { cookie, accept: 'application/x-ndjson' }
+    const feed = await fetch(`${url}/v1/topics/quiet/events?follow=true`, { headers })
+    await log.append('quiet', 'Faust')
+    const reader = feed.body!.pipeThrough(new TextDecoderStream()).getReader()
+    expect((await reader.read()).value).toMatch(/^\{.*Faust/)
+    await reader.cancel()
+  })
+
   // It must be the last test.
   test('sends live events at once, until it closes', async () => {
     const feed = await get('/v1/topics/live/events?follow=true')
@@ -176,6 +192,37 @@ describe.each<[string, RequestHandler]>([
     expect(await (await append('a=1', form)).text()).toContain('before its body parsers')
     expect((await get('/v1/topics')).status).toBe(200)
     expect((await send('POST', '/nothing', '{}')).ok).toBe(false)
+  })
+})
+
+describe('behind express-session', () => {
+  const store = new session.MemoryStore()
+  use(onExpress(session({ store, secret: 'Faust', resave: true, saveUninitialized: true })))
+
+  test('the end of a stream saves no session, which could undo a logout', async () => {
+    const count = promisify(store.length.bind(store))
+    await (await get('/v1/topics')).text()
+    expect(await count()).toBe(1)
+    const feed = await get('/v1/events?follow=true')
+    store.clear()
+    await Promise.all([started.handler.close(), feed.text()])
+    expect(await count()).toBe(0)
+  })
+})
+
+describe('behind a hook of Fastify', () => {
+  use(async (given) => {
+    const app = fastify().addHook(
+      'onRequest',
+      async (_, reply) => void reply.header('set-cookie', cookie),
+    )
+    const handler = await withFastify(app, given)
+    await app.ready()
+    return { server: app.server, handler }
+  })
+
+  test("an answer keeps the hook's headers", async () => {
+    expect((await get('/v1/topics')).headers.get('set-cookie')).toBe(cookie)
   })
 })
 

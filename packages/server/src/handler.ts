@@ -1,5 +1,5 @@
 /** The HTTP API and the console, inside the application's own HTTP server. */
-import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { IncomingMessage, OutgoingHttpHeader, ServerResponse } from 'node:http'
 import { ArgumentError, GoetheError } from '@goethe/core'
 import { type Authorize, applicationCallers } from './auth/application-callers.js'
 import type { HandlerSettings } from './config/serve-settings.js'
@@ -15,7 +15,14 @@ import { StepStack } from './step-stack.js'
 
 /** A request of `node:http` or Express, or one of Fastify. */
 type AnyRequest = IncomingMessage | { readonly raw: IncomingMessage }
-type AnyResponse = ServerResponse | { readonly raw: ServerResponse; hijack(): unknown }
+type AnyResponse = ServerResponse | Reply
+
+/** A reply of Fastify. */
+interface Reply {
+  readonly raw: ServerResponse
+  hijack(): unknown
+  getHeaders(): Record<string, OutgoingHttpHeader | undefined>
+}
 
 export interface HandlerOptions<Request = IncomingMessage> extends HandlerSettings {
   /** Decides about each request, also for the console's files. It gets the request that the handler has got. */
@@ -38,7 +45,7 @@ export interface Handler<Request = IncomingMessage> extends AsyncDisposable {
  * Returns a handler for `node:http`, Express or Fastify that serves the HTTP API and the console of an open log.
  *
  * @example
- * app.use('/admin/log', await createHandler(log, { authorize: (request) => request.user?.isAdmin === true }))
+ * app.use('/admin/log', await createHandler(log, { authorize: (request: Request) => request.user?.isAdmin === true }))
  */
 export async function createHandler<Request = IncomingMessage>(
   log: ServableLog,
@@ -96,8 +103,7 @@ export async function createHandler<Request = IncomingMessage>(
   const handle = (request: Request & AnyRequest, reply: AnyResponse, next?: () => void): void => {
     const place = placeOf(rawOf(request), base)
     if (place === undefined && next !== undefined) return next()
-    if ('hijack' in reply) reply.hijack()
-    const response = 'hijack' in reply ? reply.raw : reply
+    const response = 'hijack' in reply ? takeOver(reply) : reply
     answer(request, response, place).catch((error: unknown) => {
       logger.error({ error }, 'The handler could not answer a request')
       response.destroy()
@@ -105,6 +111,14 @@ export async function createHandler<Request = IncomingMessage>(
   }
   const close = (): Promise<void> => (closing ??= steps.undo(config.shutdown.deadlineMs))
   return Object.assign(handle, { close, [Symbol.asyncDispose]: close })
+}
+
+/** Keeps the headers that the application's hooks have set, such as a renewed cookie. */
+function takeOver(reply: Reply): ServerResponse {
+  reply.hijack()
+  for (const [name, value] of Object.entries(reply.getHeaders()))
+    if (value !== undefined) reply.raw.setHeader(name, value)
+  return reply.raw
 }
 
 function rawOf(request: AnyRequest): IncomingMessage {

@@ -1,6 +1,8 @@
 /** Requests to the server that has served this page. */
 import { token } from './token.js'
 
+const sessionEnded = 'Your session has ended; reload the page'
+
 /** An error that the server has answered. */
 export class ServerError extends Error {
   readonly code: string
@@ -41,10 +43,11 @@ export async function request(path: string, options: RequestOptions = {}): Promi
     throw new ServerError('The server does not answer', 'GOETHE_UNAVAILABLE')
   })
   // The API never redirects, but the login in front of it may.
-  if (response.redirected) throw new ServerError('Your session has ended; reload the page', '')
+  if (response.redirected) throw new ServerError(sessionEnded, '')
   if (response.ok) return response
   const problem = (await response.json().catch(() => ({}))) as { message?: string; code?: string }
   const { message = `The server answered with status ${response.status}`, code = '' } = problem
+  if (response.status === 401 && code === '') throw new ServerError(sessionEnded, '')
   if (code === 'GOETHE_UNAUTHENTICATED') token.reject()
   throw new ServerError(message, code)
 }

@@ -8,6 +8,7 @@ import type { ClientCertificate, Identity } from '../identity.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
 import type { RequestSpan } from '../observe/tracing.js'
+import { keepSessionUnsaved } from './mounted/stale-session.js'
 
 export interface Call {
   readonly span: RequestSpan
@@ -98,7 +99,8 @@ export function trackCalls(app: FastifyInstance, context: ServerContext): void {
 }
 
 /** Counts the request as a stream from now on, because its duration says nothing. */
-export function becomeStream(request: FastifyRequest, { metrics }: ServerContext): void {
+export function becomeStream(request: FastifyRequest, { metrics, mount }: ServerContext): void {
+  if (mount) keepSessionUnsaved(request.raw)
   request.call.end = metrics.stream('http', methodOf(request))
 }
 

@@ -1,4 +1,4 @@
-import type { LogEvent } from '@goethe/core'
+import { GoetheError, type LogEvent } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { expect, test, vi } from 'vitest'
 import { eventFeed } from './event-feed.js'
@@ -21,6 +21,8 @@ test('heartbeats of a quiet feed leave nothing on the promise that it waits for'
     onRead: () => undefined,
     onError: () => undefined,
   })
+  // The empty chunk sends the headers.
+  expect((await feed.next()).value).toBe('')
   for (let heartbeat = 0; heartbeat < 5; heartbeat++) {
     const next = feed.next()
     // The feed starts to wait in the next turn.
@@ -29,4 +31,24 @@ test('heartbeats of a quiet feed leave nothing on the promise that it waits for'
     expect(await next).toEqual({ done: false, value: '\n' })
   }
   expect(waits).toHaveBeenCalledOnce()
+})
+
+test.each([
+  ['GOETHE_UNAVAILABLE', AbortSignal.abort()],
+  ['GOETHE_CLOSED', new AbortController().signal],
+])('a feed that is cut short before its end says %s', async (code, stopping) => {
+  const batches: AsyncIterableIterator<LogEvent[]> = {
+    next: () => Promise.reject(new GoetheError('GOETHE_CLOSED', 'The log is closed')),
+    [Symbol.asyncIterator]: () => batches,
+  }
+  const feed = eventFeed(batches, {
+    format: 'ndjson',
+    payload: 'text',
+    clock: manualClock(),
+    heartbeatMs: undefined,
+    stopping,
+    onRead: () => undefined,
+    onError: () => undefined,
+  })
+  expect(JSON.parse((await feed.next()).value)).toMatchObject({ problem: { code } })
 })

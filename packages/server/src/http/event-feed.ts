@@ -6,6 +6,7 @@ import { type Clock, type LogEvent, isGoetheError } from '@goethe/core'
 import { type PayloadFormat, eventJson } from './event-json.js'
 import { problemOf } from './problem.js'
 import type { Continuity } from '../store/read-continuity.js'
+import { stoppingError } from './stopping.js'
 
 interface FeedOptions {
   format: 'sse' | 'ndjson'
@@ -45,9 +46,11 @@ export async function* eventFeed(
 ): AsyncGenerator<string> {
   const { format, payload, continuity, stopping, onRead, onError } = options
   const text = format === 'sse' ? sseText : lineText
+  const follows = options.heartbeatMs !== undefined
   try {
     // The client waits for the headers, which are sent with the first bytes.
     if (format === 'sse') yield headText(options)
+    else if (follows) yield ''
     for await (const events of withHeartbeats(batches, options)) {
       if (events === undefined) {
         yield format === 'sse' ? ': heartbeat\n\n' : newline
@@ -67,8 +70,9 @@ export async function* eventFeed(
     await continuity?.check()
   } catch (error) {
     if (stopping.aborted || isGoetheError(error, 'GOETHE_CLOSED')) {
-      // The client continues on another server, after the last id that it has received.
-      if (format === 'sse') yield ': the server stops\n\n'
+      // A feed that ends by itself must not look complete. A live reader continues on another server, after its last id.
+      if (!follows) yield problemText(stopping.aborted ? stoppingError() : error, format)
+      else if (format === 'sse') yield ': the server stops\n\n'
       return
     }
     const isAborted = isGoetheError(error, 'GOETHE_ABORTED')
@@ -76,9 +80,13 @@ export async function* eventFeed(
     // away.
     if (isAborted && !isGoetheError(error.cause)) return
     if (!isAborted) onError(error)
-    const { body } = problemOf(isAborted ? error.cause : error)
-    yield format === 'sse' ? `event: problem\ndata: ${body}\n\n` : `{"problem":${body}}\n`
+    yield problemText(isAborted ? error.cause : error, format)
   }
+}
+
+function problemText(error: unknown, format: FeedOptions['format']): string {
+  const { body } = problemOf(error)
+  return format === 'sse' ? `event: problem\ndata: ${body}\n\n` : `{"problem":${body}}\n`
 }
 
 /** Yields the batches, and undefined whenever none has arrived for `heartbeatMs`. */

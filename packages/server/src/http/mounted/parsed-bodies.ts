@@ -36,13 +36,21 @@ function bytesOf(body: unknown, request: FastifyRequest): Uint8Array {
   return bytes
 }
 
-/** `JSON.parse` rounds large numbers and sorts numeric keys, which the length of the text would not show. */
+/** `JSON.parse` rounds numbers of more than 15 digits and sorts numeric keys, which the length of the text would not show. */
 function jsonOf(body: unknown): string {
   return JSON.stringify(body, function check(this: unknown, key, value: unknown) {
-    const isLarge = typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER
-    if (isLarge || (!Array.isArray(this) && /^\d+$/.test(key))) throw lostBody()
+    if (
+      (typeof value === 'number' && mayBeRounded(value)) ||
+      (!Array.isArray(this) && /^\d+$/.test(key))
+    )
+      throw lostBody()
     return value
   })
+}
+
+function mayBeRounded(value: number): boolean {
+  if (Number.isInteger(value)) return !Number.isSafeInteger(value)
+  return Number(value.toPrecision(15)) !== value
 }
 
 function lostBody(): ArgumentError {
