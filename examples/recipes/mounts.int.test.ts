@@ -105,6 +105,7 @@ const delicate = [
   '{ "a": 1.0 }',
   '{"a":12345678901234567891}',
   '{"a":99999999999999.99}',
+  '{"a":1e400,"b":1e3}',
   '{"2":0,"1":0}',
 ]
 
@@ -197,13 +198,22 @@ describe.each<[string, RequestHandler]>([
 
 describe('behind express-session', () => {
   const store = new session.MemoryStore()
-  use(onExpress(session({ store, secret: 'Faust', resave: true, saveUninitialized: true })))
+  use(async (given) => {
+    const handler = await createHandler(given, { authorize: () => true })
+    const sessions = session({ store, secret: 'Faust', resave: true, saveUninitialized: true })
+    return { server: createServer(express().use('/admin/log', sessions, handler)), handler }
+  })
 
-  test('the end of a stream saves no session, which could undo a logout', async () => {
+  test('the end of a stream stores a new session, but undoes no logout', async () => {
     const count = promisify(store.length.bind(store))
-    await (await get('/v1/topics')).text()
+    const first = await fetch(`${url}/v1/events`, {
+      headers: { cookie, accept: 'application/x-ndjson' },
+    })
+    await first.text()
     expect(await count()).toBe(1)
-    const feed = await get('/v1/events?follow=true')
+    const headers = { cookie: first.headers.get('set-cookie')!.split(';')[0]! }
+    const feed = await fetch(`${url}/v1/events?follow=true`, { headers })
+    expect(feed.status).toBe(200)
     store.clear()
     await Promise.all([started.handler.close(), feed.text()])
     expect(await count()).toBe(0)
@@ -214,11 +224,16 @@ describe('behind a hook of Fastify', () => {
   use(async (given) => {
     const app = fastify().addHook(
       'onRequest',
-      async (_, reply) => void reply.header('set-cookie', cookie),
+      async ({ url: path }, reply) =>
+        void reply.header('set-cookie', path.endsWith('?invalid') ? 'Ł' : cookie),
     )
     const handler = await withFastify(app, given)
     await app.ready()
     return { server: app.server, handler }
+  })
+
+  test('an invalid header fails the request, which does not hang', async () => {
+    expect((await get('/v1/topics?invalid')).status).toBe(500)
   })
 
   test("an answer keeps the hook's headers", async () => {

@@ -113,11 +113,12 @@ export async function createHandler<Request = IncomingMessage>(
   return Object.assign(handle, { close, [Symbol.asyncDispose]: close })
 }
 
-/** Keeps the headers that the application's hooks have set, such as a renewed cookie. */
+/** Keeps the headers that the application's hooks have set so far. */
 function takeOver(reply: Reply): ServerResponse {
-  reply.hijack()
   for (const [name, value] of Object.entries(reply.getHeaders()))
     if (value !== undefined) reply.raw.setHeader(name, value)
+  // Until here, Fastify answers the error of an invalid header.
+  reply.hijack()
   return reply.raw
 }
 

@@ -28,7 +28,7 @@ function bytesOf(body: unknown, request: FastifyRequest): Uint8Array {
   if (sentLength === 0 || request.method === 'GET') return Buffer.alloc(0)
   const hasEvents = routeOptions.config.takesEvents === true
   const isJson = typeof body === 'object' && isStoredAsUtf8(contentTypeOf(request).type)
-  const text = isJson ? jsonOf(body) : body
+  const text = isJson ? jsonOf(body, hasEvents) : body
   // A decoder puts this character in the place of invalid bytes.
   if (typeof text !== 'string' || (hasEvents && text.includes('\ufffd'))) throw lostBody()
   const bytes = Buffer.from(text)
@@ -37,10 +37,10 @@ function bytesOf(body: unknown, request: FastifyRequest): Uint8Array {
 }
 
 /** `JSON.parse` rounds numbers of more than 15 digits and sorts numeric keys, which the length of the text would not show. */
-function jsonOf(body: unknown): string {
+function jsonOf(body: unknown, hasEvents: boolean): string {
   return JSON.stringify(body, function check(this: unknown, key, value: unknown) {
     if (
-      (typeof value === 'number' && mayBeRounded(value)) ||
+      (typeof value === 'number' && mayBeRounded(value, hasEvents)) ||
       (!Array.isArray(this) && /^\d+$/.test(key))
     )
       throw lostBody()
@@ -48,9 +48,9 @@ function jsonOf(body: unknown): string {
   })
 }
 
-function mayBeRounded(value: number): boolean {
-  if (Number.isInteger(value)) return !Number.isSafeInteger(value)
-  return Number(value.toPrecision(15)) !== value
+function mayBeRounded(value: number, hasEvents: boolean): boolean {
+  if (Math.abs(value) > Number.MAX_SAFE_INTEGER) return true
+  return hasEvents && !Number.isInteger(value) && Number(value.toPrecision(15)) !== value
 }
 
 function lostBody(): ArgumentError {
