@@ -55,7 +55,7 @@ export const ofBuckets = [
   'A running writer keeps its bucket',
   'The writer notices what the bucket loses',
   'A restore to a time says what it lacks',
-  'Looking changes no history',
+  'Uploads resume after offline reads',
   'A purge leaves no secret',
 ] as const
 
@@ -67,10 +67,10 @@ export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
   'Lost events are reported': 'packages/core/conformance/lost-events.ts',
   'A takeover loses nothing': 'Acknowledged events are stored',
   'A process stays with its log': 'packages/shared/src/replaced-directory.int.test.ts',
-  'Commands of root lock nobody out': 'packages/cli/src/opening/other-user.int.test.ts',
+  'The CLI leaves no root-owned files': 'packages/cli/src/opening/other-user.int.test.ts',
   'A workflow appends once': 'packages/workflows/src/generated.test.ts',
   'A replay takes the same path': 'packages/workflows/src/generated.test.ts',
-  'What has happened keeps its meaning': 'tests/bank/bank.e2e.test.ts',
+  'Stored results stay with their steps': 'tests/bank/bank.e2e.test.ts',
   'A cancellation ends the work': 'tests/bank/bank.e2e.test.ts',
   'One run harms no other': 'tests/bank/bank.e2e.test.ts',
   'Work that has succeeded does not fail': 'packages/workflows/src/misuse.test.ts',
@@ -83,5 +83,5 @@ export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
   'No single clock removes events': 'packages/cluster/src/log/majority-clock.test.ts',
   'No single clock appends a scheduled event': 'packages/server/src/cluster/scheduled.int.test.ts',
   'The cluster works without Kubernetes or etcd': 'tests/cluster/fail-over.e2e.test.ts',
-  'Strangers are refused': 'tests/cluster/joining.e2e.test.ts',
+  'Members are authenticated': 'tests/cluster/joining.e2e.test.ts',
 }

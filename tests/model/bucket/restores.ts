@@ -90,10 +90,14 @@ export async function standby(scene: Scene): Promise<void> {
     await using replica = await world.open('standby', { readOnly: true, connection, clock })
     moments.judge(await stateOf(replica))
   } catch (error) {
-    check('Looking changes no history', !isGoetheError(error, 'GOETHE_DIVERGED'), String(error))
+    check(
+      'Uploads resume after offline reads',
+      !isGoetheError(error, 'GOETHE_DIVERGED'),
+      String(error),
+    )
     return excuse(error, network)
   }
-  check('Looking changes no history', true)
+  check('Uploads resume after offline reads', true)
   if (random.chance(0.3)) return
   trace('look at the standby')
   await using log = await openLog(world.path('standby'), { create: false, clock: world.clock })

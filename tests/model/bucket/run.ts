@@ -130,7 +130,11 @@ async function open(
     return { log, directory, network, clock, durability }
   } catch (error) {
     trace('fails', String(error))
-    check('Looking changes no history', !isGoetheError(error, 'GOETHE_DIVERGED'), String(error))
+    check(
+      'Uploads resume after offline reads',
+      !isGoetheError(error, 'GOETHE_DIVERGED'),
+      String(error),
+    )
     if (earlier === undefined || !isGoetheError(error, 'GOETHE_LOCKED')) excuse(error, network)
     return undefined
   }

@@ -89,7 +89,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'an opening without the bucket insists on its erasures',
-    promise: 'Looking changes no history',
+    promise: 'Uploads resume after offline reads',
     file: 'packages/core/src/level/upkeep/space/erasures.ts',
     before: 'this.#insists = store.root.isOffline !== true',
     after: 'this.#insists = true',

@@ -80,7 +80,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: "a dialer's proof also passes as that of the acceptor",
-    promise: 'Strangers are refused',
+    promise: 'Members are authenticated',
     file: 'packages/cluster/src/transport/peer-proof.ts',
     before: '`goethe peer ${role} 1`',
     after: "'goethe peer 1'",
@@ -88,7 +88,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a dialer does not check the cluster of the acceptor',
-    promise: 'Strangers are refused',
+    promise: 'Members are authenticated',
     file: 'packages/cluster/src/transport/handshake.ts',
     before: '    checkCluster(self.clusterId, this.#peer)\n',
     after: '',

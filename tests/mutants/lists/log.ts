@@ -262,7 +262,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: "root opens the directory of another user's cluster member",
-    promise: 'Commands of root lock nobody out',
+    promise: 'The CLI leaves no root-owned files',
     file: 'packages/store/src/directory/other-user.ts',
     before: " ?? userOf(join(directory, 'store', 'CURRENT'))",
     after: '',
