@@ -19,9 +19,9 @@ async function fulfil(run) {
 //#region
 const flows = workflows(log, { fulfil }, { strict: true }) // the new code, without work()
 let stops = 0
-for await (const { id, stop, added } of flows.check()) {
+for await (const { id, stop, doubt, added } of flows.check()) {
   if (stop) stops++
-  console.log(id, stop ?? added) //=> fulfil-17 [ 'audit' ]
+  console.log(id, stop ?? doubt ?? added) //=> fulfil-17 [ 'audit' ]
 }
 await log.close()
 if (stops > 0) throw new Error(`This release would stop ${stops} runs`)

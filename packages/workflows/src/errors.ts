@@ -113,3 +113,8 @@ function textOf(thrown: unknown): string {
     return unknownObject
   }
 }
+
+/** The `TypeError` of a failed `fetch` has a cause. */
+export function looksLikeBug({ name, cause }: StoredError): boolean {
+  return name === 'ReferenceError' || (name === 'TypeError' && cause === undefined)
+}

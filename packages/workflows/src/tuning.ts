@@ -83,3 +83,6 @@ export const shownOutcomesMax = 12
 
 /** An invented result throws after this many reads, because a loop such as `while (node.next)` would never end. */
 export const placeholderReadsMax = 10_000
+
+/** A dry run towards the function's end gives up after this many invented results, because a loop may poll for a real one. */
+export const inventedResultsMax = 100

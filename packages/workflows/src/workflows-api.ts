@@ -143,8 +143,10 @@ export interface Workflows<
 export interface CheckedRun {
   id: string
   workflow: string
-  /** Why the run could not go on: it would stop, the function would throw in its past, or this code lacks its workflow. */
+  /** Why the run could not go on: it would stop, the function would end in its past, or this code lacks its workflow. */
   stop?: string
+  /** Why the check gave up on this run: what it has found may be due to the invented result of an added operation. */
+  doubt?: string
   /** The new operations that would begin at a place that the run has passed. A renamed step is one of them. */
   added: string[]
 }

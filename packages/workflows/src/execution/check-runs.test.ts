@@ -10,6 +10,9 @@ const sequence =
     await run.sleep('rest', 9 * day)
   }
 
+const audit = (run: Run, name = 'audit'): Promise<string> => run.step(name, () => 'ok')
+const bug = (): unknown => JSON.parse('{}').address.zip
+
 /** What `check` says of a strict run that has waited for a day. */
 async function checked(job: Definitions[string], release: Definitions): Promise<CheckedRun[]> {
   const { log, define, deploy } = await setUp(inMemory)
@@ -39,7 +42,10 @@ test('it lists all added and renamed steps, and executes none', async () => {
 })
 
 test.each<[string, Definitions]>([
-  ["uses 'a' twice", { job: sequence('new', 'a', 'a') }],
+  ["uses 'a' twice", { job: (run) => audit(run).then(() => sequence('a', 'a')(run)) }],
+  ['would return', { job: () => 'skipped' }],
+  ['TypeError', { job: (run) => audit(run).then(bug) }],
+  ['passed: TypeError', { job: (run) => run.step('a', () => 1).then(bug).finally(() => audit(run)) }],
   ["'rest' was stored by sleep()", { job: sequence('a', 'rest') }],
   ['Error: a bug', { job: (run) => run.step('a', () => 1).then(() => fail('a bug')) }],
   ["lacks version 1 of the workflow 'job'", {}],
@@ -111,6 +117,37 @@ test('a loop over an invented result ends', async () => {
     await sequence()(run)
   }
   expect(await checked(sequence(), { job })).toEqual([
-    { id: 'job', workflow: 'job', added: ['folder'] },
+    { id: 'job', workflow: 'job', added: ['folder'], doubt: expect.stringContaining('gave up') },
   ])
+})
+
+test.each<[string, (run: Run) => Promise<unknown>]>([
+  ['a guard', async (run) => (await audit(run)).startsWith('no') && fail('blocked')],
+  ['a comparison', async (run) => (await audit(run)) === 'ok' || fail('blocked')],
+  ['a name', async (run) => {
+    for (const name of ['audit', 'other']) await audit(run, `tell-${await run.step(name, () => name)}`)
+  }],
+  ['a polling loop', async (run) => {
+    let status = await audit(run)
+    for (let round = 0; status !== 'ok'; round++) status = await audit(run, `poll-${round}`)
+  }],
+])('it gives up and says so, if an invented result misleads %s', async (_, first) => {
+  const [found] = await checked(sequence('a'), { job: (run) => first(run).then(() => sequence('a')(run)) })
+  expect(found!.stop).toBeUndefined()
+  expect(found!.doubt).toContain("lacks the result of 'audit'")
+  expect(found!.added.length).toBeLessThanOrEqual(100)
+})
+
+test('it visits delayed runs, and those that continue meanwhile, once each', async () => {
+  const { log, define, deploy } = await setUp(inMemory)
+  const { flows, pass } = await deploy({ job: (run) => run.sleep('rest', minute).then(run.continueWith) })
+  const ids = Array.from({ length: 25 }, (_, at) => `r${at}`)
+  await Promise.all(ids.map((id) => flows.start('job', id)))
+  await pass(minute)
+  await flows.start('job', 'delayed', 1, { delayMs: minute })
+  const schedule = ['scheduled', 'r0'].map((id) => flows.starting('job', id, 1, { delayMs: day }))
+  await log.append('orders', 'placed', { schedule })
+  const found: string[] = []
+  for await (const { id } of define({}).check()) if (found.push(id) === 2) await pass(minute)
+  expect(found.sort()).toEqual([...ids, 'delayed', 'scheduled'].sort())
 })

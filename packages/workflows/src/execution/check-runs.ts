@@ -1,10 +1,9 @@
 /** Replays the unfinished runs with the code of this process. It executes nothing and stores nothing. */
-import { storedError } from '../errors.js'
+import { looksLikeBug, storedError } from '../errors.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
-import { entryOf, runIdOf, startTypes } from '../journal/stored-form.js'
-import { operationsMax } from '../limits.js'
-import { runsPerRead } from '../tuning.js'
+import { unfinishedRuns } from '../runs/unfinished-runs.js'
+import { inventedResultsMax } from '../tuning.js'
 import { placeholder } from '../values/placeholder.js'
 import type { CheckedRun } from '../workflows-api.js'
 import type { Settings } from './operation.js'
@@ -13,6 +12,8 @@ import { type Call, Replay } from './replay/replay.js'
 import { markReturningOperations } from './replay/returning-operations.js'
 import { callOf } from './run-object.js'
 
+type Verdict = Omit<CheckedRun, 'id' | 'workflow'>
+
 export async function* checkRuns(
   journal: Journal,
   settings: Settings,
@@ -20,64 +21,73 @@ export async function* checkRuns(
   for await (const state of unfinishedRuns(journal)) {
     const start = state.started!.data!
     const definition = settings.catalog.definitionOf(start)
-    const { stop, added } =
+    const verdict: Verdict =
       'lacks' in definition
         ? {
             stop: `This code lacks ${definition.lacks}, so its workers would leave the run to others`,
             added: [],
           }
         : await checkRun(state, callOf(definition, state, journal.log, settings))
-    if (stop !== undefined || added.length > 0)
-      yield { id: state.id, workflow: start.workflow, ...(stop !== undefined && { stop }), added }
+    if (verdict.stop !== undefined || verdict.added.length > 0)
+      yield { id: state.id, workflow: start.workflow, ...verdict }
   }
 }
 
-/** It reads forwards, because a sweep moves runs to the journal's end. It skips later starts, so that it comes to an end. */
-async function* unfinishedRuns(journal: Journal): AsyncGenerator<RunState> {
-  const [last] = await journal.read({ reverse: true, limit: 1 }).toArray()
-  if (last === undefined) return
-  const match = { types: startTypes }
-  for (let after = 0n; ;) {
-    const page = await journal.read({ match, from: { after }, limit: runsPerRead }).toArray()
-    const starts = page.filter((start) => entryOf(start).id <= last.id)
-    if (starts.length === 0 && page.length < runsPerRead) return
-    const positions = new Set(starts.map(({ id }) => id))
-    for (const run of (
-      await journal.loadAll(starts.flatMap((start) => runIdOf(start) ?? []))
-    ).values())
-      if (run.started && positions.has(run.started.position) && !run.end && !run.isErased) yield run
-    after = page.at(-1)!.id
-  }
-}
-
-async function checkRun(
-  state: RunState,
-  call: Call,
-): Promise<{ stop: string | undefined; added: string[] }> {
+/** A finding is a stop, unless an invented result can explain it. Then it is a doubt. */
+async function checkRun(state: RunState, call: Call): Promise<Verdict> {
   await markReturningOperations(state, call)
   const replay = new Replay(call, () => state, { isDry: true })
   const compatibility = new Compatibility(replay, call)
   const added: string[] = []
+  const read = new Set<string>()
+  const giveUp = (finding: string): Verdict => ({
+    doubt: `The check gave up, because it lacks the result of '${[...read][0] ?? added[0]}'. It found this with an invented one: ${finding}`,
+    added,
+  })
   await replay.begin()
   for (;;) {
     await replay.catchUp()
-    const stop = (await compatibility.mismatch(state)) ?? failureOf(replay, added.length > 0)
+    const stop = (await compatibility.mismatch(state)) ?? earlyEndOf(replay, state, added)
+    if (stop !== undefined)
+      return read.size > 0 || (added.length > 0 && hasChosenToEnd(replay))
+        ? giveUp(stop)
+        : { stop, added }
     const unknown = [...replay.open.values()].filter(
       ({ name, isAdded }) => isAdded && !state.operations.has(name),
     )
     const next = unknown.find(({ operation }) => !operation.isWait) ?? unknown[0]
-    if (stop !== undefined || replay.ending !== undefined || next === undefined)
-      return { stop, added }
+    if (replay.ending !== undefined || next === undefined) return { added }
+    if (added.length === inventedResultsMax)
+      return giveUp(`The function would add more than ${inventedResultsMax} operations`)
     added.push(next.name)
-    await replay.pass(next, placeholder())
+    const invented = placeholder(() => read.add(next.name))
+    await replay.pass(next, invented)
+    // The replay may have preferred a plain value, whose use nobody can see.
+    if ((next.ended!.outcome!.value ?? invented) !== invented) read.add(next.name)
   }
 }
 
-/** An error counts only at a place from which the run had gone on, and not after an invented result. */
-function failureOf({ ending, path }: Replay, hasInvented: boolean): string | undefined {
-  if (ending === undefined || (hasInvented && path.begun.size > operationsMax)) return undefined
+/** A comparison such as `status !== 'ok'` reads no field of a result, but may lead to a `return` or a `throw`. */
+function hasChosenToEnd({ ending }: Replay): boolean {
+  if (ending === undefined || 'stop' in ending) return false
+  return !('thrown' in ending && looksLikeBug(storedError(ending.thrown)))
+}
+
+/** An error or a result counts only at a place from which the run had gone on. */
+function earlyEndOf(
+  { ending, path }: Replay,
+  { isFormat1, waits }: RunState,
+  added: readonly string[],
+): string | undefined {
+  if (ending === undefined) return undefined
   if ('stop' in ending) return ending.stop.message
-  if (hasInvented || !('thrown' in ending) || path.turn.recorded === undefined) return undefined
+  const { recorded, cause } = path.turn
+  const isPassed = isFormat1
+    ? waits.some(({ name }) => !path.begun.has(name))
+    : recorded !== undefined || added.includes(cause?.name ?? '')
+  if (!isPassed) return undefined
+  if (!('thrown' in ending))
+    return 'The function would return at a place that the run has passed, and skip the rest of its work'
   const { name, message } = storedError(ending.thrown)
   return `The function would throw at a place that the run has passed: ${name}: ${message}`
 }

@@ -1,7 +1,7 @@
 import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/contract'
 import { isPermanent, warn } from '@goethe/core/internal'
 import { checkFunction } from '../checks.js'
-import { type StoredError, storedError } from '../errors.js'
+import { looksLikeBug, storedError } from '../errors.js'
 import { done, retrying } from '../journal/changes.js'
 import { attemptsMax, foreverMs } from '../limits.js'
 import type { Step, StepOptions } from '../run-api.js'
@@ -47,6 +47,7 @@ export function step(
       if (isPermanent(result) || attempt >= maxAttempts) {
         return done(writer.state, { kind: 'step', ...facts, error })
       }
+      // Retries would hide such an error, perhaps for hours.
       if (looksLikeBug(error)) {
         warn(
           'GOETHE_BUG_IN_STEP',
@@ -61,11 +62,6 @@ export function step(
       })
     },
   }
-}
-
-/** Retries would hide such an error, perhaps for hours. The `TypeError` of a failed `fetch` has a cause. */
-function looksLikeBug({ name, cause }: StoredError): boolean {
-  return name === 'ReferenceError' || (name === 'TypeError' && cause === undefined)
 }
 
 function checkRetries(
