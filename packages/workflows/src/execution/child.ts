@@ -9,6 +9,7 @@ import { type RunState, type Wait, outcomeOf } from '../journal/run-state.js'
 import type { Draft, Outcome } from '../journal/stored-form.js'
 import { storableValue } from '../values/value.js'
 import type { Operation, Scope, Settings } from './operation.js'
+import { ruleOfNames } from './stops.js'
 import { valueFor } from '../journal/run-value.js'
 
 export function child({ catalog }: Settings, workflow: unknown, given: unknown): Operation {
@@ -18,7 +19,7 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
     isWait: true,
     async advance(scope) {
       const { name, writer } = scope
-      const { id, started, operations, use } = writer.state
+      const { id, started, operations, use, mayRepeatNames } = writer.state
       const wait = operations.get(name)?.wait
       if (wait !== undefined) {
         const end = await endOfChild(scope, wait)
@@ -27,7 +28,7 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
       }
       // With the parent's `uid`, a child that a restore makes start again has the same idempotency keys.
       const { tags, format, uid } = started!.data!
-      const origin = { tags, parent: { id, name }, format, uid, ...(use && { parentUse: use }) }
+      const origin = { tags, parent: { id, name }, format, uid, ...(use && { parentUse: use }), ...(mayRepeatNames && { mayRepeatNames }) }
       try {
         return await begin(scope, (childId) =>
           catalog.startOf(
@@ -121,12 +122,11 @@ async function endOfChild({ writer }: Scope, wait: Wait): Promise<ChildEnd | und
   return end && { outcome: outcomeOf(end), id: end.id }
 }
 
-/** True if somebody has retried the parent since the child was stopped. */
-function isStopToRetry({ entries }: RunState, end: ChildEnd): boolean {
-  return (
-    isStoppage(end.outcome.error) &&
-    entries.some(({ type, id }) => type === 'Retried' && id > end.id)
-  )
+/** True if somebody has retried the parent since the child was stopped, or has overruled such a stop before. */
+function isStopToRetry({ entries, isForced }: RunState, end: ChildEnd): boolean {
+  if (!isStoppage(end.outcome.error)) return false
+  if (isForced && end.outcome.error!.message.includes(ruleOfNames)) return true
+  return entries.some(({ type, id }) => type === 'Retried' && id > end.id)
 }
 
 /** The work of a stopped child may have succeeded, so no `catch` of its parent must undo it. */

@@ -18,6 +18,7 @@ export function continuation(
   const origin = {
     tags,
     ...(state.isStrict && { format }),
+    ...(state.mayRepeatNames && { mayRepeatNames: state.mayRepeatNames }),
     ...(reusedAfter && { reusedAfter }),
     ...(parent && { parent }),
     ...(parentUse && { parentUse }),

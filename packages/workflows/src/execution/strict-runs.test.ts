@@ -92,3 +92,19 @@ test.each([
     expect([effects, warnings.length]).toEqual([expected, warningCount])
   },
 )
+
+test('one retry with force also finishes waiting and later children, and continuations', async () => {
+  const { deploy } = await setUp(inMemory)
+  const slow = (run: Run): Promise<unknown> => run.sleep('rest', day).then(() => payTwice(run))
+  async function job(run: Run, page = 0): Promise<unknown> {
+    if (page === 0) await Promise.all([run.child('slow', slow), run.child('first', payTwice)])
+    await run.child('later', payTwice)
+    await payTwice(run)
+    return page < 2 ? run.continueWith(page + 1) : page
+  }
+  const { flows, pass } = await deploy({ job, slow, payTwice }, strict)
+  await expect(flows.run('job', 'r')).rejects.toThrow("uses 'pay' twice")
+  await flows.retry('r', { force: true })
+  await pass(day)
+  expect(await flows.result('r')).toBe(2)
+})

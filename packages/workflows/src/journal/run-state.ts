@@ -136,6 +136,11 @@ export class RunState {
     return this.started?.data?.format === strictFormat
   }
 
+  /** True if `force` has lifted the rule of names from this strict run. Its children and continuations inherit that. */
+  get mayRepeatNames(): boolean {
+    return this.isStrict && (this.accepted !== undefined || this.started?.data?.mayRepeatNames === true)
+  }
+
   /** In the order of the journal. */
   get outcomes(): Done[] {
     const outcomes = [...this.operations.values()].flatMap(({ done }) => done ?? [])

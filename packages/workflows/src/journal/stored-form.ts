@@ -49,6 +49,8 @@ export interface RunData {
     since?: string
     /** After `reuse`: the id of the end of the run that had this id before. */
     reusedAfter?: string
+    /** A retry with `force` has allowed the parent or an earlier generation of this strict run to repeat names. */
+    mayRepeatNames?: true
     /** After `continueWith`: the id of the first start, and that of the last event of each repeated wait. */
     continues?: { since: string; received: Readonly<Record<string, string>> }
   }

@@ -312,10 +312,10 @@ export class Replay<Operation extends Traits = Traits> {
 
   #problemWith(begun: Begun): string | undefined {
     const { name, given, operation } = begun
-    const { operations, isStrict, accepted } = this.#state()
+    const { operations, isStrict, mayRepeatNames } = this.#state()
     if (!this.#isReacting) return stops.outsideTurn(name)
     if (this.path.begun.size > operationsMax) return stops.tooManyOperations
-    if (isStrict && !accepted && name !== given && isWork(begun)) return stops.repeatedName(given)
+    if (isStrict && !mayRepeatNames && name !== given && isWork(begun)) return stops.repeatedName(given)
     const stored = operations.get(name)?.kind ?? operation.kind
     return stored === operation.kind ? undefined : stops.otherKind(name, stored, operation.kind)
   }
