@@ -118,3 +118,11 @@ function textOf(thrown: unknown): string {
 export function looksLikeBug({ name, cause }: StoredError): boolean {
   return name === 'ReferenceError' || (name === 'TypeError' && cause === undefined)
 }
+
+/** What an operation gets that a strict run begins after its cancellation. */
+export function refusalOf(name: string): StoredError {
+  return {
+    ...cancellation,
+    message: `'${name}' did not begin, because a cancelled strict run begins only shielded steps, appends and decisions`,
+  }
+}

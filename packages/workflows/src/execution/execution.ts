@@ -2,7 +2,7 @@
 import type { AbortSignalLike } from '@goethe/core'
 import { onAbort } from '@goethe/core/contract'
 import type { Definition } from '../catalog.js'
-import { cancellation, errorOf, storedError } from '../errors.js'
+import { cancellation, errorOf, refusalOf, storedError } from '../errors.js'
 import {
   type Change,
   cancelled,
@@ -16,6 +16,7 @@ import { firstStartOf } from '../journal/first-start.js'
 import { type RunData, entryOfDraft } from '../journal/stored-form.js'
 import { runBytesMax } from '../limits.js'
 import { continuation } from './continuation.js'
+import { warnOfDroppedCleanUp } from './dropped-clean-up.js'
 import { warnOfBrokenRule } from './lenient-runs.js'
 import type { Operation, Scope, Settings } from './operation.js'
 import { receivedEvents } from './repeated-waits.js'
@@ -184,7 +185,7 @@ export class Execution {
     }
     if (this.#replay.ending === undefined)
       await this.#write(
-        open.map(({ name, operation: { kind } }) => cancelled(state, { name, kind })),
+        open.map(({ name, operation: { kind } }) => cancelled(state, { name, kind }, state.cancellation === 'delivered' ? refusalOf(name) : cancellation)),
       )
     return true
   }
@@ -251,6 +252,7 @@ export class Execution {
     const { state, journal } = this.#writer
     if ('value' in ending || 'input' in ending)
       await warnOfUnawaited(this.#replay, this.#writer, this.#settings)
+    if ('thrown' in ending) await warnOfDroppedCleanUp(this.#replay, state, this.#settings)
     const continues =
       'input' in ending
         ? {

@@ -1,6 +1,7 @@
 /** A run that is not strict may break the two rules of strict runs, and its worker only warns. */
 import { warn } from '@goethe/core/internal'
 import type { RunState } from '../journal/run-state.js'
+import { cleanUpAdvice } from './dropped-clean-up.js'
 import type { Settings } from './operation.js'
 import { type Begun, isWork } from './replay/path.js'
 import { ownNameFor } from './stops.js'
@@ -19,7 +20,7 @@ export function warnOfBrokenRule(begun: Begun, state: RunState, { catalog }: Set
   if (state.cancellation === 'delivered' && !operation.isShielded)
     warn(
       'GOETHE_WORK_AFTER_CANCEL',
-      `Run '${state.id}' begins '${name}' although it was cancelled. Give each step that cleans up { shielded: true }, and pass { strict: true } to workflows(), so that no other work begins. To end the work of this run, cancel it again`,
+      `Run '${state.id}' begins '${name}' although it was cancelled. ${cleanUpAdvice}. Then pass { strict: true } to workflows(), so that no other work begins. To end the work of this run, cancel it again`,
       once,
     )
 }

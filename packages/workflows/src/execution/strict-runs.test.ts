@@ -108,3 +108,27 @@ test('one retry with force also finishes waiting and later children, and continu
   await pass(day)
   expect(await flows.result('r')).toBe(2)
 })
+
+const rest = (run: Run): Promise<void> => run.sleep('rest', day)
+const late = (run: Run): Promise<number> => run.step('late', () => 1)
+
+test.each<[string, number, (run: Run) => Promise<unknown>]>([
+  ['a step in a finally', 1, (run) => rest(run).finally(() => late(run))],
+  ['a sleep in a finally', 1, (run) => rest(run).finally(() => run.sleep('late', 1))],
+  ['a child in a catch', 1, (run) => rest(run).catch(() => run.child('late', late))],
+  ['the work after allSettled', 0, (run) => Promise.allSettled([rest(run)]).then(() => late(run))],
+  ['a queue', 0, (run) => {
+    const first = rest(run)
+    return Promise.all([first, first.finally(() => late(run))]).finally(() => run.step('report', () => 1, { shielded: true }).then(() => run.sleep('pause', 1).catch(() => undefined)))
+  }],
+])('the timeline shows the refusal of %s, with %i warnings', async (_, count, job) => {
+  const warnings = warningsWith('GOETHE_WORK_AFTER_CANCEL')
+  const { deploy } = await setUp(inMemory)
+  const { flows, worker } = await deploy({ job, late }, strict)
+  await flows.start('job', 'r')
+  await worker.idle()
+  await flows.cancel('r')
+  await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
+  expect(JSON.stringify(await flows.historyOf('r'))).toContain("'late' did not begin")
+  expect(warnings).toHaveLength(count)
+})

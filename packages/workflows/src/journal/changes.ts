@@ -72,11 +72,10 @@ export function done(run: RunState, data: RunData['Done'], about: readonly strin
 /** Ends an operation with the error of a cancellation, and passes that on to its child. */
 export function cancelled(
   run: RunState,
-  operation: Pick<RunData['Done'], 'name' | 'kind'>,
-): Change {
+  operation: Pick<RunData['Done'], 'name' | 'kind'>, error = cancellation): Change {
   const { name, kind } = operation
   const wait = run.operations.get(name)?.wait
-  const own = done(run, { name, kind, error: cancellation, isCancelled: true })
+  const own = done(run, { name, kind, error, isCancelled: true })
   return merged([own, { events: childCancellations(wait ? [wait] : []) }])
 }
 
