@@ -28,7 +28,8 @@ export interface TypedRun<Type extends string, Received, Appended> {
   readonly version: number
   /**
    * True while the function repeats its past, and in a dry run, which may give it invented results. Use it to keep logs
-   * and reports of errors quiet, but never to choose an operation. It is false inside a step.
+   * quiet, but never to choose an operation. It is false inside a step. Report a caught error in a step, because a
+   * release may throw it for the first time during a replay.
    */
   readonly isReplaying: boolean
   /** A step whose result the journal changes, such as an instance of a class. The function gets the stored form. */

@@ -19,6 +19,7 @@ import { continuation } from './continuation.js'
 import { warnOfDroppedCleanUp } from './dropped-clean-up.js'
 import { warnOfBrokenRule } from './lenient-runs.js'
 import type { Operation, Scope, Settings } from './operation.js'
+import { warnOfQuietReturn } from './quiet-return.js'
 import { receivedEvents } from './repeated-waits.js'
 import { addedSteps, mismatchOfCancellation } from './replay/cancellation-mismatch.js'
 import { Compatibility } from './replay/compatibility.js'
@@ -250,8 +251,10 @@ export class Execution {
     // Nobody replays a completed run.
     if ('value' in ending) this.#writer.reactions.length = 0
     const { state, journal } = this.#writer
-    if ('value' in ending || 'input' in ending)
+    if ('value' in ending || 'input' in ending) {
+      warnOfQuietReturn(this.#replay.path, state, this.#settings)
       await warnOfUnawaited(this.#replay, this.#writer, this.#settings)
+}
     if ('thrown' in ending) await warnOfDroppedCleanUp(this.#replay, state, this.#settings)
     const continues =
       'input' in ending

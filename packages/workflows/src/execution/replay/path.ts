@@ -28,6 +28,8 @@ export interface Turn {
   readonly recorded: readonly string[] | undefined
   /** True if the function has ended in this turn. */
   isLast: boolean
+  /** True if the function has read `run.isReplaying` in this turn. */
+  hasAskedIfReplaying?: true
 }
 
 /** An operation that the function has begun. */

@@ -123,7 +123,10 @@ export class Replay<Operation extends Traits = Traits> {
         ? (this.#state().operations.get(cause.name)?.done?.id ?? Infinity) <= lastRecordId
         : lastRecordId !== started?.id
     const control: Control<Operation> = {
-      isReplaying: () => this.#options.isDry || (this.#isReacting && isPast(this.path.turn)),
+      isReplaying: () => {
+if (this.#isReacting) this.path.turn.hasAskedIfReplaying = true
+return this.#options.isDry || (this.#isReacting && isPast(this.path.turn))
+},
       open: this.#open.bind(this),
       continueWith: (input) => {
         this.hasDroppedContinuation = this.#continuation !== undefined
