@@ -12,6 +12,7 @@ const tags = ['user:1']
 function define(log: EventLog, definitions: Definitions, topic = 'workflows'): Workflows {
   return workflows(log, definitions, {
     topic,
+    watch: ['votes'],
     onError: (error) => console.warn(error),
   })
 }
@@ -93,6 +94,87 @@ follow('OLD_HOLD', "log.cursor('*', 'audit').delete()", async ({ log, clock, fol
   if (follows) await log.cursor('*', 'audit').delete()
   clock.advance(9 * dayMs)
   expect((await flows.sweep({ keepMs: dayMs })).removed > 0).toBe(follows)
+})
+
+follow('REPEATED_NAME', 'Write a name such as `greet-', async ({ log, follows }) => {
+  async function main(run: Run): Promise<void> {
+    for (const id of [1, 2]) await run.step(follows ? `greet-${id}` : 'greet', greet)
+  }
+  const flows = workflows(log, { main }, { strict: follows })
+  await using _worker = await flows.work()
+  await flows.run('main', 'one')
+})
+
+for (const [strict, advice] of [[false, '{ strict: true }'], [true, 'flows.start() in a shielded step']] as const)
+  follow('WORK_AFTER_CANCEL', advice, async ({ log, follows }) => {
+    const main = (run: Run): Promise<void> =>
+      run.sleep('rest', dayMs).finally(() => follows ? run.step('undo', () => flows.start('greet', 'undo'), { shielded: true }) : run.child('undo', greet))
+    const definitions: Definitions = { main, greet }
+    const flows = workflows(log, definitions, { strict: strict || follows })
+    await flows.start('main', 'one')
+    await drain(flows)
+    await flows.cancel('one')
+    await drain(flows)
+    expect(await flows.counts()).toMatchObject({ cancelled: 1, completed: Number(follows || !strict) })
+  })
+
+follow('EQUAL_WAITS', 'different names', async ({ log, follows }) => {
+  await log.append('votes', { type: 'Voted', tags })
+  const flows = await runOnce(log, (run) => Promise.all(['a', follows ? 'b' : 'a'].map((name) => run.waitFor(name, { tags }))))
+  expect((await flows.describe('one')).state).toBe(follows ? 'completed' : 'waiting')
+})
+
+follow('EVENT_BEFORE_REUSE', '{ after: previous?.id ?? 0n }', async ({ log, follows }) => {
+  for (const type of ['Yes', 'No']) await log.append('votes', { type, tags })
+  await runOnce(log, greet)
+  const flows = define(log, {
+    async main(run) {
+      const votes: { id: bigint; type: string | undefined }[] = []
+      while (votes.length < 2) votes.push(await run.waitFor('vote', { tags }, follows ? { after: votes.at(-1)?.id ?? 0n } : {}))
+      return votes.map(({ type }) => type)
+    },
+  })
+  await flows.start('main', 'one', undefined, { reuse: 'ended' })
+  await drain(flows)
+  expect(await flows.result('one')).toEqual(['Yes', 'No'])
+})
+
+follow('RETRY_UNCHECKED', 'no catch shares a name', async ({ log, follows }) => {
+  const mails: string[] = []
+  async function main(run: Run): Promise<void> {
+    const queueMail = (text: string): Promise<unknown> =>
+      new Promise((resolve) => {
+        queueMicrotask(() => resolve(run.step(follows ? text : 'mail', () => mails.push(text))))
+      })
+    try {
+      await run.step('charge', () => expect(mails).toContain('sorry'), { maxAttempts: 1 })
+    } catch (error) {
+      await queueMail('sorry')
+      throw error
+    }
+    await queueMail('thanks')
+  }
+  const flows = workflows(log, { main }, { onFailure() {} })
+  await flows.start('main', 'one')
+  await drain(flows)
+  await flows.retry('one')
+  await drain(flows)
+  expect(mails).toEqual(follows ? ['sorry', 'thanks'] : ['sorry'])
+})
+
+follow('RETURN_IN_REPLAY', 'Report a caught error in a step', async ({ log, follows }) => {
+  const reports: unknown[] = []
+  await runOnce(log, (run) => run.waitFor('vote', { tags }))
+  await log.append('votes', { type: 'Voted', tags })
+  await runOnce(log, async (run) => {
+    try {
+      await run.waitFor('vote', JSON.parse('a bug'))
+    } catch (error) {
+      if (follows) await run.step('report', () => reports.push(error))
+      else if (!run.isReplaying) reports.push(error)
+    }
+  })
+  expect(reports).toHaveLength(Number(follows))
 })
 
 test('a service may rename its only workflow', async () => {

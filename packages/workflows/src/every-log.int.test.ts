@@ -37,4 +37,20 @@ describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
     await expect(flows.result('a')).rejects.toThrow(UnknownRunError)
     expect(await flows.result('b')).toBe(2)
   })
+
+  test("after: 'start' begins at the transaction that has started a run", async () => {
+    const log = await database.open({ clock: manualClock() })
+    const tags = ['order:1']
+    const flows = workflows(log, { collect: async (run) => (await run.waitFor('paid', { tags }, { after: 'start' })).data }, { watch: ['payments'] })
+    await log.append('payments', { type: 'Paid', tags, data: 'old' })
+    const client = await database.newPool().connect()
+    await client.query('begin')
+    await flows.startWithin(client, 'collect', 'r')
+    await client.query('commit')
+    client.release()
+    await log.append('payments', { type: 'Paid', tags, data: 'new' })
+    await using worker = await flows.work()
+    await worker.idle()
+    expect(await flows.describe('r')).toMatchObject({ result: 'new' })
+  })
 })

@@ -50,7 +50,7 @@ export function warnOfEarlierEvent(
   if (eventId >= BigInt(started?.data?.reusedAfter ?? 0)) return
   warn(
     'GOETHE_EVENT_BEFORE_REUSE',
-    `The wait '${name}' of run '${id}' has got an event from before the end of the earlier run with this id. Pass { after: 'start' } to waitFor() to ignore such events, or { after: 0n } if you want the first event`,
+    `The wait '${name}' of run '${id}' has got an event from before the end of the earlier run with this id. Pass { after: 'start' } to waitFor() to ignore such events. If you want them, pass { after: previous?.id ?? 0n }, where previous is the last event that this wait has returned`,
     { scope: catalog, subject: started?.data?.workflow ?? id },
   )
 }
