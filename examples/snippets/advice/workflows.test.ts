@@ -105,22 +105,36 @@ follow('REPEATED_NAME', 'Write a name such as `greet-', async ({ log, follows })
   await flows.run('main', 'one')
 })
 
-for (const [strict, advice] of [[false, '{ strict: true }'], [true, 'flows.start() in a shielded step']] as const)
+for (const [strict, advice] of [
+  [false, '{ strict: true }'],
+  [true, 'flows.start() in a shielded step'],
+] as const)
   follow('WORK_AFTER_CANCEL', advice, async ({ log, follows }) => {
     const main = (run: Run): Promise<void> =>
-      run.sleep('rest', dayMs).finally(() => follows ? run.step('undo', () => flows.start('greet', 'undo'), { shielded: true }) : run.child('undo', greet))
+      run
+        .sleep('rest', dayMs)
+        .finally(() =>
+          follows
+            ? run.step('undo', () => flows.start('greet', 'undo'), { shielded: true })
+            : run.child('undo', greet),
+        )
     const definitions: Definitions = { main, greet }
     const flows = workflows(log, definitions, { strict: strict || follows })
     await flows.start('main', 'one')
     await drain(flows)
     await flows.cancel('one')
     await drain(flows)
-    expect(await flows.counts()).toMatchObject({ cancelled: 1, completed: Number(follows || !strict) })
+    expect(await flows.counts()).toMatchObject({
+      cancelled: 1,
+      completed: Number(follows || !strict),
+    })
   })
 
 follow('EQUAL_WAITS', 'different names', async ({ log, follows }) => {
   await log.append('votes', { type: 'Voted', tags })
-  const flows = await runOnce(log, (run) => Promise.all(['a', follows ? 'b' : 'a'].map((name) => run.waitFor(name, { tags }))))
+  const flows = await runOnce(log, (run) =>
+    Promise.all(['a', follows ? 'b' : 'a'].map((name) => run.waitFor(name, { tags }))),
+  )
   expect((await flows.describe('one')).state).toBe(follows ? 'completed' : 'waiting')
 })
 
@@ -130,7 +144,10 @@ follow('EVENT_BEFORE_REUSE', '{ after: previous?.id ?? 0n }', async ({ log, foll
   const flows = define(log, {
     async main(run) {
       const votes: { id: bigint; type: string | undefined }[] = []
-      while (votes.length < 2) votes.push(await run.waitFor('vote', { tags }, follows ? { after: votes.at(-1)?.id ?? 0n } : {}))
+      while (votes.length < 2)
+        votes.push(
+          await run.waitFor('vote', { tags }, follows ? { after: votes.at(-1)?.id ?? 0n } : {}),
+        )
       return votes.map(({ type }) => type)
     },
   })

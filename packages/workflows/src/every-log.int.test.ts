@@ -41,7 +41,11 @@ describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
   test("after: 'start' begins at the transaction that has started a run", async () => {
     const log = await database.open({ clock: manualClock() })
     const tags = ['order:1']
-    const flows = workflows(log, { collect: async (run) => (await run.waitFor('paid', { tags }, { after: 'start' })).data }, { watch: ['payments'] })
+    const flows = workflows(
+      log,
+      { collect: async (run) => (await run.waitFor('paid', { tags }, { after: 'start' })).data },
+      { watch: ['payments'] },
+    )
     await log.append('payments', { type: 'Paid', tags, data: 'old' })
     const client = await database.newPool().connect()
     await client.query('begin')

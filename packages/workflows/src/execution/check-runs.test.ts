@@ -45,7 +45,16 @@ test.each<[string, Definitions]>([
   ["uses 'a' twice", { job: (run) => audit(run).then(() => sequence('a', 'a')(run)) }],
   ['would return', { job: () => 'skipped' }],
   ['TypeError', { job: (run) => audit(run).then(bug) }],
-  ['passed: TypeError', { job: (run) => run.step('a', () => 1).then(bug).finally(() => audit(run)) }],
+  [
+    'passed: TypeError',
+    {
+      job: (run) =>
+        run
+          .step('a', () => 1)
+          .then(bug)
+          .finally(() => audit(run)),
+    },
+  ],
   ["'rest' was stored by sleep()", { job: sequence('a', 'rest') }],
   ['Error: a bug', { job: (run) => run.step('a', () => 1).then(() => fail('a bug')) }],
   ["lacks version 1 of the workflow 'job'", {}],
@@ -124,15 +133,24 @@ test('a loop over an invented result ends', async () => {
 test.each<[string, (run: Run) => Promise<unknown>]>([
   ['a guard', async (run) => (await audit(run)).startsWith('no') && fail('blocked')],
   ['a comparison', async (run) => (await audit(run)) === 'ok' || fail('blocked')],
-  ['a name', async (run) => {
-    for (const name of ['audit', 'other']) await audit(run, `tell-${await run.step(name, () => name)}`)
-  }],
-  ['a polling loop', async (run) => {
-    let status = await audit(run)
-    for (let round = 0; status !== 'ok'; round++) status = await audit(run, `poll-${round}`)
-  }],
+  [
+    'a name',
+    async (run) => {
+      for (const name of ['audit', 'other'])
+        await audit(run, `tell-${await run.step(name, () => name)}`)
+    },
+  ],
+  [
+    'a polling loop',
+    async (run) => {
+      let status = await audit(run)
+      for (let round = 0; status !== 'ok'; round++) status = await audit(run, `poll-${round}`)
+    },
+  ],
 ])('it gives up and says so, if an invented result misleads %s', async (_, first) => {
-  const [found] = await checked(sequence('a'), { job: (run) => first(run).then(() => sequence('a')(run)) })
+  const [found] = await checked(sequence('a'), {
+    job: (run) => first(run).then(() => sequence('a')(run)),
+  })
   expect(found!.stop).toBeUndefined()
   expect(found!.doubt).toContain("lacks the result of 'audit'")
   expect(found!.added.length).toBeLessThanOrEqual(100)
@@ -140,7 +158,9 @@ test.each<[string, (run: Run) => Promise<unknown>]>([
 
 test('it visits delayed runs, and those that continue meanwhile, once each', async () => {
   const { log, define, deploy } = await setUp(inMemory)
-  const { flows, pass } = await deploy({ job: (run) => run.sleep('rest', minute).then(run.continueWith) })
+  const { flows, pass } = await deploy({
+    job: (run) => run.sleep('rest', minute).then(run.continueWith),
+  })
   const ids = Array.from({ length: 25 }, (_, at) => `r${at}`)
   await Promise.all(ids.map((id) => flows.start('job', id)))
   await pass(minute)

@@ -28,7 +28,14 @@ export function child({ catalog }: Settings, workflow: unknown, given: unknown):
       }
       // With the parent's `uid`, a child that a restore makes start again has the same idempotency keys.
       const { tags, format, uid } = started!.data!
-      const origin = { tags, parent: { id, name }, format, uid, ...(use && { parentUse: use }), ...(mayRepeatNames && { mayRepeatNames }) }
+      const origin = {
+        tags,
+        parent: { id, name },
+        format,
+        uid,
+        ...(use && { parentUse: use }),
+        ...(mayRepeatNames && { mayRepeatNames }),
+      }
       try {
         return await begin(scope, (childId) =>
           catalog.startOf(

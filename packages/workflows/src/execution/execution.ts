@@ -186,7 +186,13 @@ export class Execution {
     }
     if (this.#replay.ending === undefined)
       await this.#write(
-        open.map(({ name, operation: { kind } }) => cancelled(state, { name, kind }, state.cancellation === 'delivered' ? refusalOf(name) : cancellation)),
+        open.map(({ name, operation: { kind } }) =>
+          cancelled(
+            state,
+            { name, kind },
+            state.cancellation === 'delivered' ? refusalOf(name) : cancellation,
+          ),
+        ),
       )
     return true
   }
@@ -254,7 +260,7 @@ export class Execution {
     if ('value' in ending || 'input' in ending) {
       warnOfQuietReturn(this.#replay.path, state, this.#settings)
       await warnOfUnawaited(this.#replay, this.#writer, this.#settings)
-}
+    }
     if ('thrown' in ending) await warnOfDroppedCleanUp(this.#replay, state, this.#settings)
     const continues =
       'input' in ending

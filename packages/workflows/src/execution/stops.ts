@@ -9,7 +9,8 @@ const misfit = 'The code no longer fits this run'
 const oldCode = 'Give this run its old code, by a rollback or with run.version, and retry it'
 const raceRemedy = `${oldCode}. If the code has not changed, start a new run for the remaining work`
 
-export const ruleOfNames = 'A strict run must give each step, append, decision and child its own name'
+export const ruleOfNames =
+  'A strict run must give each step, append, decision and child its own name'
 
 export const stops = {
   outsideTurn: (name: string): string =>

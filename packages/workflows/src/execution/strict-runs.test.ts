@@ -117,10 +117,18 @@ test.each<[string, number, (run: Run) => Promise<unknown>]>([
   ['a sleep in a finally', 1, (run) => rest(run).finally(() => run.sleep('late', 1))],
   ['a child in a catch', 1, (run) => rest(run).catch(() => run.child('late', late))],
   ['the work after allSettled', 0, (run) => Promise.allSettled([rest(run)]).then(() => late(run))],
-  ['a queue', 0, (run) => {
-    const first = rest(run)
-    return Promise.all([first, first.finally(() => late(run))]).finally(() => run.step('report', () => 1, { shielded: true }).then(() => run.sleep('pause', 1).catch(() => undefined)))
-  }],
+  [
+    'a queue',
+    0,
+    (run) => {
+      const first = rest(run)
+      return Promise.all([first, first.finally(() => late(run))]).finally(() =>
+        run
+          .step('report', () => 1, { shielded: true })
+          .then(() => run.sleep('pause', 1).catch(() => undefined)),
+      )
+    },
+  ],
 ])('the timeline shows the refusal of %s, with %i warnings', async (_, count, job) => {
   const warnings = warningsWith('GOETHE_WORK_AFTER_CANCEL')
   const { deploy } = await setUp(inMemory)

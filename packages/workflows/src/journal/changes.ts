@@ -72,7 +72,9 @@ export function done(run: RunState, data: RunData['Done'], about: readonly strin
 /** Ends an operation with the error of a cancellation, and passes that on to its child. */
 export function cancelled(
   run: RunState,
-  operation: Pick<RunData['Done'], 'name' | 'kind'>, error = cancellation): Change {
+  operation: Pick<RunData['Done'], 'name' | 'kind'>,
+  error = cancellation,
+): Change {
   const { name, kind } = operation
   const wait = run.operations.get(name)?.wait
   const own = done(run, { name, kind, error, isCancelled: true })

@@ -138,7 +138,9 @@ export class RunState {
 
   /** True if `force` has lifted the rule of names from this strict run. Its children and continuations inherit that. */
   get mayRepeatNames(): boolean {
-    return this.isStrict && (this.accepted !== undefined || this.started?.data?.mayRepeatNames === true)
+    return (
+      this.isStrict && (this.accepted !== undefined || this.started?.data?.mayRepeatNames === true)
+    )
   }
 
   /** In the order of the journal. */

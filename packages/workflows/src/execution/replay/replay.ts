@@ -124,9 +124,9 @@ export class Replay<Operation extends Traits = Traits> {
         : lastRecordId !== started?.id
     const control: Control<Operation> = {
       isReplaying: () => {
-if (this.#isReacting) this.path.turn.hasAskedIfReplaying = true
-return this.#options.isDry || (this.#isReacting && isPast(this.path.turn))
-},
+        if (this.#isReacting) this.path.turn.hasAskedIfReplaying = true
+        return this.#options.isDry || (this.#isReacting && isPast(this.path.turn))
+      },
       open: this.#open.bind(this),
       continueWith: (input) => {
         this.hasDroppedContinuation = this.#continuation !== undefined
@@ -318,7 +318,8 @@ return this.#options.isDry || (this.#isReacting && isPast(this.path.turn))
     const { operations, isStrict, mayRepeatNames } = this.#state()
     if (!this.#isReacting) return stops.outsideTurn(name)
     if (this.path.begun.size > operationsMax) return stops.tooManyOperations
-    if (isStrict && !mayRepeatNames && name !== given && isWork(begun)) return stops.repeatedName(given)
+    if (isStrict && !mayRepeatNames && name !== given && isWork(begun))
+      return stops.repeatedName(given)
     const stored = operations.get(name)?.kind ?? operation.kind
     return stored === operation.kind ? undefined : stops.otherKind(name, stored, operation.kind)
   }
