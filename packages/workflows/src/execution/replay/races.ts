@@ -27,7 +27,8 @@ export function ignoredWinner(
     if (removal === undefined || (isCutShort && !ended)) continue
     const meanwhile = path.turns.slice(Math.max(turn.index, removal.index), ended?.index)
     const later = history.from(reactions.to(name)!)
-    const takesOver = (other: Begun): boolean => other.isAdded || later.has(other.name)
+    const takesOver = (other: Begun): boolean =>
+      other.isAdded || (other !== winner && later.has(other.name))
     if ((ending && !ended) || meanwhile.some(({ began }) => began.some(takesOver))) return name
   }
   return undefined

@@ -213,3 +213,13 @@ test('a cancellation executes no step behind the removed wait of a parallel bran
   await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
   expect(parcels).toBe(0)
 })
+
+test('a step that moves from before a race to the end of its loser is no rival of itself', async () => {
+  const program: Program = async (run, act, isNew) => {
+    if (!isNew) await act('moved')
+    const late = run.sleep('deadline', minute).then(() => isNew && act('moved'))
+    await act(await Promise.race([act('pay').then(() => 'ship'), late.then(() => 'refund')]))
+    if (!isNew) await act('removed')
+  }
+  expect(await released(program)).toEqual(['completed', 'moved', 'pay', 'ship', 'removed'])
+})
