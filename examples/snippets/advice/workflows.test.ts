@@ -110,14 +110,14 @@ for (const [strict, advice] of [
   [true, 'flows.start() in a shielded step'],
 ] as const)
   follow('WORK_AFTER_CANCEL', advice, async ({ log, follows }) => {
-    const main = (run: Run): Promise<void> =>
-      run
-        .sleep('rest', dayMs)
-        .finally(() =>
-          follows
-            ? run.step('undo', () => flows.start('greet', 'undo'), { shielded: true })
-            : run.child('undo', greet),
-        )
+    async function main(run: Run): Promise<void> {
+      try {
+        await run.sleep('rest', dayMs)
+      } finally {
+        if (follows) await run.step('undo', () => flows.start('greet', 'undo'), { shielded: true })
+        else await run.child('undo', greet)
+      }
+    }
     const definitions: Definitions = { main, greet }
     const flows = workflows(log, definitions, { strict: strict || follows })
     await flows.start('main', 'one')
@@ -164,7 +164,9 @@ follow('RETRY_UNCHECKED', 'no catch shares a name', async ({ log, follows }) => 
         queueMicrotask(() => resolve(run.step(follows ? text : 'mail', () => mails.push(text))))
       })
     try {
-      await run.step('charge', () => expect(mails).toContain('sorry'), { maxAttempts: 1 })
+      await run.step('charge', () => mails[0] ?? Promise.reject(new Error('Declined')), {
+        maxAttempts: 1,
+      })
     } catch (error) {
       await queueMail('sorry')
       throw error

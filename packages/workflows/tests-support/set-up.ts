@@ -129,3 +129,14 @@ export function warningsWith(code: WarningCode): string[] {
   onTestFinished(() => spy.mockRestore())
   return warnings
 }
+
+export async function withFinally(
+  work: Promise<unknown>,
+  cleanUp: () => Promise<unknown>,
+): Promise<void> {
+  try {
+    await work
+  } finally {
+    await cleanUp()
+  }
+}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { day, fail, minute, setUp } from '../../tests-support/set-up.js'
+import { day, fail, minute, setUp, withFinally } from '../../tests-support/set-up.js'
 import type { CheckedRun, Definitions, Run } from '../index.js'
 
 const sequence =
@@ -45,16 +45,7 @@ test.each<[string, Definitions]>([
   ["uses 'a' twice", { job: (run) => audit(run).then(() => sequence('a', 'a')(run)) }],
   ['would return', { job: () => 'skipped' }],
   ['TypeError', { job: (run) => audit(run).then(bug) }],
-  [
-    'passed: TypeError',
-    {
-      job: (run) =>
-        run
-          .step('a', () => 1)
-          .then(bug)
-          .finally(() => audit(run)),
-    },
-  ],
+  ['passed: TypeError', { job: (run) => withFinally(audit(run, 'a').then(bug), () => audit(run)) }],
   ["'rest' was stored by sleep()", { job: sequence('a', 'rest') }],
   ['Error: a bug', { job: (run) => run.step('a', () => 1).then(() => fail('a bug')) }],
   ["lacks version 1 of the workflow 'job'", {}],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { day, minute, setUp, warningsWith } from '../../tests-support/set-up.js'
+import { day, minute, setUp, warningsWith, withFinally } from '../../tests-support/set-up.js'
 import type { Run } from '../index.js'
 
 const strict = { strict: true }
@@ -113,8 +113,8 @@ const rest = (run: Run): Promise<void> => run.sleep('rest', day)
 const late = (run: Run): Promise<number> => run.step('late', () => 1)
 
 test.each<[string, number, (run: Run) => Promise<unknown>]>([
-  ['a step in a finally', 1, (run) => rest(run).finally(() => late(run))],
-  ['a sleep in a finally', 1, (run) => rest(run).finally(() => run.sleep('late', 1))],
+  ['a step in a finally', 1, (run) => withFinally(rest(run), () => late(run))],
+  ['a sleep in a finally', 1, (run) => withFinally(rest(run), () => run.sleep('late', 1))],
   ['a child in a catch', 1, (run) => rest(run).catch(() => run.child('late', late))],
   ['the work after allSettled', 0, (run) => Promise.allSettled([rest(run)]).then(() => late(run))],
   [
@@ -122,7 +122,7 @@ test.each<[string, number, (run: Run) => Promise<unknown>]>([
     0,
     (run) => {
       const first = rest(run)
-      return Promise.all([first, first.finally(() => late(run))]).finally(() =>
+      return withFinally(Promise.all([first, withFinally(first, () => late(run))]), () =>
         run
           .step('report', () => 1, { shielded: true })
           .then(() => run.sleep('pause', 1).catch(() => undefined)),
