@@ -2,7 +2,7 @@
 import type { AbortSignalLike } from '@goethe/core'
 import { onAbort } from '@goethe/core/contract'
 import type { Definition } from '../catalog.js'
-import { cancellation, errorOf, storedError } from '../errors.js'
+import { cancellation, errorOf, refusalOf, storedError } from '../errors.js'
 import {
   type Change,
   cancelled,
@@ -16,8 +16,10 @@ import { firstStartOf } from '../journal/first-start.js'
 import { type RunData, entryOfDraft } from '../journal/stored-form.js'
 import { runBytesMax } from '../limits.js'
 import { continuation } from './continuation.js'
+import { warnOfDroppedCleanUp } from './dropped-clean-up.js'
 import { warnOfBrokenRule } from './lenient-runs.js'
 import type { Operation, Scope, Settings } from './operation.js'
+import { warnOfQuietReturn } from './quiet-return.js'
 import { receivedEvents } from './repeated-waits.js'
 import { addedSteps, mismatchOfCancellation } from './replay/cancellation-mismatch.js'
 import { Compatibility } from './replay/compatibility.js'
@@ -184,7 +186,13 @@ export class Execution {
     }
     if (this.#replay.ending === undefined)
       await this.#write(
-        open.map(({ name, operation: { kind } }) => cancelled(state, { name, kind })),
+        open.map(({ name, operation: { kind } }) =>
+          cancelled(
+            state,
+            { name, kind },
+            state.cancellation === 'delivered' ? refusalOf(name) : cancellation,
+          ),
+        ),
       )
     return true
   }
@@ -249,8 +257,11 @@ export class Execution {
     // Nobody replays a completed run.
     if ('value' in ending) this.#writer.reactions.length = 0
     const { state, journal } = this.#writer
-    if ('value' in ending || 'input' in ending)
+    if ('value' in ending || 'input' in ending) {
+      warnOfQuietReturn(this.#replay.path, state, this.#settings)
       await warnOfUnawaited(this.#replay, this.#writer, this.#settings)
+    }
+    if ('thrown' in ending) await warnOfDroppedCleanUp(this.#replay, state, this.#settings)
     const continues =
       'input' in ending
         ? {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { day, minute, setUp, warningsWith } from '../../tests-support/set-up.js'
+import { day, minute, setUp, warningsWith, withFinally } from '../../tests-support/set-up.js'
 import type { Run } from '../index.js'
 
 const strict = { strict: true }
@@ -92,3 +92,51 @@ test.each([
     expect([effects, warnings.length]).toEqual([expected, warningCount])
   },
 )
+
+test('one retry with force also finishes waiting and later children, and continuations', async () => {
+  const { deploy } = await setUp(inMemory)
+  const slow = (run: Run): Promise<unknown> => run.sleep('rest', day).then(() => payTwice(run))
+  async function job(run: Run, page = 0): Promise<unknown> {
+    if (page === 0) await Promise.all([run.child('slow', slow), run.child('first', payTwice)])
+    await run.child('later', payTwice)
+    await payTwice(run)
+    return page < 2 ? run.continueWith(page + 1) : page
+  }
+  const { flows, pass } = await deploy({ job, slow, payTwice }, strict)
+  await expect(flows.run('job', 'r')).rejects.toThrow("uses 'pay' twice")
+  await flows.retry('r', { force: true })
+  await pass(day)
+  expect(await flows.result('r')).toBe(2)
+})
+
+const rest = (run: Run): Promise<void> => run.sleep('rest', day)
+const late = (run: Run): Promise<number> => run.step('late', () => 1)
+
+test.each<[string, number, (run: Run) => Promise<unknown>]>([
+  ['a step in a finally', 1, (run) => withFinally(rest(run), () => late(run))],
+  ['a sleep in a finally', 1, (run) => withFinally(rest(run), () => run.sleep('late', 1))],
+  ['a child in a catch', 1, (run) => rest(run).catch(() => run.child('late', late))],
+  ['the work after allSettled', 0, (run) => Promise.allSettled([rest(run)]).then(() => late(run))],
+  [
+    'a queue',
+    0,
+    (run) => {
+      const first = rest(run)
+      return withFinally(Promise.all([first, withFinally(first, () => late(run))]), () =>
+        run
+          .step('report', () => 1, { shielded: true })
+          .then(() => run.sleep('pause', 1).catch(() => undefined)),
+      )
+    },
+  ],
+])('the timeline shows the refusal of %s, with %i warnings', async (_, count, job) => {
+  const warnings = warningsWith('GOETHE_WORK_AFTER_CANCEL')
+  const { deploy } = await setUp(inMemory)
+  const { flows, worker } = await deploy({ job, late }, strict)
+  await flows.start('job', 'r')
+  await worker.idle()
+  await flows.cancel('r')
+  await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
+  expect(JSON.stringify(await flows.historyOf('r'))).toContain("'late' did not begin")
+  expect(warnings).toHaveLength(count)
+})

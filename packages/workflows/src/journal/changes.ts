@@ -73,10 +73,11 @@ export function done(run: RunState, data: RunData['Done'], about: readonly strin
 export function cancelled(
   run: RunState,
   operation: Pick<RunData['Done'], 'name' | 'kind'>,
+  error = cancellation,
 ): Change {
   const { name, kind } = operation
   const wait = run.operations.get(name)?.wait
-  const own = done(run, { name, kind, error: cancellation, isCancelled: true })
+  const own = done(run, { name, kind, error, isCancelled: true })
   return merged([own, { events: childCancellations(wait ? [wait] : []) }])
 }
 

@@ -123,7 +123,10 @@ export class Replay<Operation extends Traits = Traits> {
         ? (this.#state().operations.get(cause.name)?.done?.id ?? Infinity) <= lastRecordId
         : lastRecordId !== started?.id
     const control: Control<Operation> = {
-      isReplaying: () => this.#options.isDry || (this.#isReacting && isPast(this.path.turn)),
+      isReplaying: () => {
+        if (this.#isReacting) this.path.turn.hasAskedIfReplaying = true
+        return this.#options.isDry || (this.#isReacting && isPast(this.path.turn))
+      },
       open: this.#open.bind(this),
       continueWith: (input) => {
         this.hasDroppedContinuation = this.#continuation !== undefined
@@ -312,10 +315,11 @@ export class Replay<Operation extends Traits = Traits> {
 
   #problemWith(begun: Begun): string | undefined {
     const { name, given, operation } = begun
-    const { operations, isStrict, accepted } = this.#state()
+    const { operations, isStrict, mayRepeatNames } = this.#state()
     if (!this.#isReacting) return stops.outsideTurn(name)
     if (this.path.begun.size > operationsMax) return stops.tooManyOperations
-    if (isStrict && !accepted && name !== given && isWork(begun)) return stops.repeatedName(given)
+    if (isStrict && !mayRepeatNames && name !== given && isWork(begun))
+      return stops.repeatedName(given)
     const stored = operations.get(name)?.kind ?? operation.kind
     return stored === operation.kind ? undefined : stops.otherKind(name, stored, operation.kind)
   }
