@@ -16,6 +16,7 @@ const supplied = ['@goethe/core', '@goethe/core/contract', '@goethe/core/interna
 
 const deferredConnect = `
   ${supplied.map((name, at) => `import * as module${at} from '${name}'`).join('\n')}
+  import { checkHttp2Timers } from '../packages/client/src/connection/http2-timers.js'
   import load from './load-connect.cjs'
 
   function supply(name) {
@@ -26,6 +27,7 @@ const deferredConnect = `
 
   let client
   export function connect(addresses, options) {
+    if (client === undefined) void checkHttp2Timers()
     const modules = {}
     client ??= load()((name) => (modules[name] ??= supply(name)))
     return client.connect(addresses, options)

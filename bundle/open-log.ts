@@ -3,6 +3,7 @@ import { ArgumentError, type EventLog } from '@goethe/core'
 import { checkBoolean } from '@goethe/core/contract'
 import type { SharedLog } from '@goethe/shared'
 import { type OpenLogOptions, checkDirectory, openLog as openAlone } from '@goethe/store'
+import { loadHttp2 } from '../packages/client/src/connection/http2-timers.js'
 
 /**
  * Opens the log in a directory, and copies its writes to a bucket. It first downloads what the directory lacks.
@@ -55,6 +56,7 @@ export async function openLog(
     throw new ArgumentError("This 'durability' needs the option 'bucket'")
   const options = others as OpenLogOptions
   if (!checkBoolean('shared', shared)) return openAlone(directory, options)
+  loadHttp2()
   const { openSharedLog } = await import('@goethe/shared')
   return openSharedLog(directory, options)
 }

@@ -1,4 +1,5 @@
 import type { Config, Server, ServerDependencies } from '@goethe/server'
+import { loadHttp2 } from '../packages/client/src/connection/http2-timers.js'
 
 /**
  * Starts a server. If any part cannot start, it stops the others and rejects: with GOETHE_LOCKED,
@@ -9,6 +10,7 @@ export async function startServer(
   config: Config,
   dependencies?: ServerDependencies,
 ): Promise<Server> {
+  loadHttp2()
   const server = await import('@goethe/server')
   return server.startServer(config, dependencies)
 }

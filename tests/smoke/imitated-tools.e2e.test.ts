@@ -108,13 +108,17 @@ test.for([
   expect(await outputOf(program, folder.path)).toContain(expected)
 })
 
-test('a client connects under fake timers', async () => {
+test.for([
+  ['after', ''],
+  ['before', mockTimers],
+])('a client connects under fake timers that come %s the server', async ([, early]) => {
   await using folder = await tempFolder()
   const program = `
     import { connect, readConfig, startServer } from 'goethe'
     const flags = { data: process.argv[1], 'http.port': 0, 'grpc.port': 0, 'log.level': 'error' }
+    ;${early}
     const { addresses } = await startServer(readConfig({ flags }));
-    ${mockTimers}
+    ${early ? '' : mockTimers}
     const log = connect('goethe://127.0.0.1:' + addresses.grpc.port)
     console.log((await log.append('orders', 'Faust')).firstSequence)
     process.exit()`

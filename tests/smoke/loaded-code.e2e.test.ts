@@ -25,8 +25,8 @@ const expected: Record<
   Exclude<keyof typeof entries, 'server'>,
   [packages: string[], kilobytesMax: number]
 > = {
-  // This loads only the server's configuration, and the cluster's code for repairs.
-  index: [[...core, ...store, '@goethe/cluster', '@goethe/server'], 2300],
+  // This loads only the server's configuration, the cluster's code for repairs, and the client's note of the timers.
+  index: [[...core, ...store, '@goethe/client', '@goethe/cluster', '@goethe/server'], 2300],
   directory: [[...core, ...store], 2000],
   core: [core, 1400],
   client: [[...core, ...client], 2000],

@@ -10,10 +10,13 @@ import {
   credentials,
 } from '@grpc/grpc-js'
 import { ConnectFailure } from './connect-failure.js'
-import { checkHttp2Timers } from './http2-timers.js'
+import { checkHttp2Timers, loadHttp2 } from './http2-timers.js'
 import { isThisMachine } from './local-address.js'
 import { readingAhead } from './read-ahead.js'
 import type { CheckedConnectOptions, TlsOptions } from '../options.js'
+
+// grpc-js loads later, and a server in this process may use it first.
+loadHttp2()
 
 /** How many bytes the server can send before the client has read them. */
 const windowBytes = 4 * 1024 * 1024

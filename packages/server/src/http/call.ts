@@ -8,7 +8,7 @@ import type { ClientCertificate, Identity } from '../identity.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
 import type { RequestSpan } from '../observe/tracing.js'
-import { keepSessionUnsaved } from './mounted/stale-session.js'
+import { keepSessionUnsaved } from './stale-session.js'
 
 export interface Call {
   readonly span: RequestSpan
