@@ -1,5 +1,5 @@
 /** What the events of one run add up to. Workers and operators' tools share this fold. */
-import { erasure } from '../errors.js'
+import { erasure, isStoppage } from '../errors.js'
 import { History } from './history.js'
 import { Reactions } from './reactions.js'
 import {
@@ -68,6 +68,8 @@ export class RunState {
   isErased = false
   retries = 0
   readonly rewinds: Rewind[] = []
+  /** The operations before the last retry of an error of the function itself. Any of them may belong to its `catch`. */
+  aroundOwnError: readonly string[] = []
   /** True if the last retry had `force`. */
   isForced = false
   /** The names whose doubts a retry with `force` has overruled. Undefined if there was no such retry. */
@@ -272,6 +274,9 @@ export class RunState {
     if (this.end?.type !== 'Failed') return
     const again = this.end.data?.again ?? []
     const names = [...this.history.origins.keys(), ...this.operations.keys()]
+    const hasCulprit = isRevived || again.some((name) => this.operations.get(name)?.done)
+    if (!hasCulprit && !this.isFormat1 && !isStoppage(this.end.data?.error))
+      this.aroundOwnError = names
     this.#undo(new Set(isRevived ? [...again, ...this.cancelledOperations] : again), names)
     this.isForced = isForced === true
     if (isForced) this.accepted = new Set(names)

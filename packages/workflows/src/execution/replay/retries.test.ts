@@ -1,6 +1,13 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { inMemory } from '../../../tests-support/logs.js'
-import { day, fail, minute, setUp, warningsWith } from '../../../tests-support/set-up.js'
+import {
+  day,
+  fail,
+  minute,
+  setUp,
+  warningsWith,
+  withFinally,
+} from '../../../tests-support/set-up.js'
 import type { Run } from '../../index.js'
 
 type Act = (name: string, item: string) => Promise<unknown>
@@ -311,4 +318,31 @@ test('a worker warns only if a queue hides the caller of a name that a retry use
     ),
   )
   expect(warnings).toEqual([expect.stringContaining("'mail'")])
+})
+
+test.each<[string, number, (work: Promise<unknown>, act: Act) => Promise<unknown>]>([
+  [
+    'a catch that shares a name',
+    1,
+    (work, act) =>
+      work.then(
+        () => act('mail', 'thanks'),
+        () => act('mail', 'sorry').then(() => work),
+      ),
+  ],
+  ['a finally', 1, (work, act) => withFinally(work, () => act('unlock', 'a'))],
+  [
+    'a catch with its own name',
+    0,
+    (work, act) => work.catch(() => act('mail', 'sorry').then(() => work)),
+  ],
+])('after a bug between steps, a retry completes %s with %i warnings', async (_, count, guard) => {
+  const warnings = warningsWith('GOETHE_RETRY_UNCHECKED')
+  const program: Program = (act, _run, isFixed) =>
+    guard(
+      act('pack', 'a').then(() => (isFixed ? act('ship', 'a') : fail('Declined'))),
+      act,
+    )
+  expect(await retried(program)).toEqual(['completed', ['ship a']])
+  expect(warnings).toHaveLength(count)
 })
