@@ -1,6 +1,5 @@
 /** A cancelled strict run refuses further operations. That is meant for ordinary work, but not for a `catch` or a `finally`. */
 import { warn } from '@goethe/core/internal'
-import { type StoredError, cancellation, refusalOf, storedError } from '../errors.js'
 import type { RunState } from '../journal/run-state.js'
 import { inventedResultsMax } from '../tuning.js'
 import { placeholder } from '../values/placeholder.js'
@@ -11,40 +10,58 @@ import type { Replay } from './replay/replay.js'
 export const cleanUpAdvice =
   'Give each step that cleans up { shielded: true }. Sleeps, waits and children have no shield, so make such a clean-up a workflow of its own, and call flows.start() in a shielded step'
 
-/**
- * Warns once for each workflow, if a refusal has ended the function and has hit a clean-up: the function would have
- * thrown its cancellation afterwards, or would not have begun the operation without one.
- */
+/** Warns once for each workflow. Call it when the function has ended. */
 export async function warnOfDroppedCleanUp(
   replay: Replay,
-  { id, started }: RunState,
+  { id, started, isStrict, cancellation }: RunState,
   { catalog }: Settings,
 ): Promise<void> {
-  const message = thrownBy(replay)?.message
-  const cancelled = replay.path.turns.filter(({ outcome }) => outcome?.isCancelled)
-  const refused = cancelled.find(({ cause }) => refusalOf(cause!.name).message === message)
-  if (refused === undefined) return
-  const { name } = refused.cause!
-  const isRethrown = thrownBy(await succeedFrom(replay, refused))?.name === cancellation.name
-  if (!isRethrown && (await succeedFrom(replay, cancelled[0]!)).hasReached(name)) return
+  if (!isStrict || cancellation !== 'delivered') return
+  const dropped = await refusedCleanUp(replay)
+  if (dropped === undefined) return
   warn(
     'GOETHE_WORK_AFTER_CANCEL',
-    `The clean-up of the cancelled run '${id}' has ended at '${name}', which a strict run does not begin. ${cleanUpAdvice}`,
+    `The cancelled strict run '${id}' did not begin '${dropped.cause!.name}', which looks like a clean-up. If it is ordinary work, do not shield it, but let the catch before it throw an error named 'Cancelled' again. ${cleanUpAdvice}`,
     { scope: catalog, subject: `strict ${started!.data!.workflow}` },
   )
 }
 
+/** In a `finally`, a refusal replaces the cancellation as the function's error. A `catch` is not reached without one. */
+async function refusedCleanUp(replay: Replay): Promise<Turn | undefined> {
+  const [first, ...later] = replay.path.turns.filter(({ outcome }) => outcome?.isCancelled)
+  const refused = later.filter(({ cause }) => cause!.turn.index >= first!.index)
+  if (refused.length === 0) return undefined
+  const [thrown] = thrownCancellations(replay)
+  const fatal = refused.find(({ cause }) => cause!.name === thrown)
+  if (fatal && thrownCancellations(await succeedFrom(replay, fatal)).length > 0) return fatal
+  let isRead = false
+  const usual = await succeedFrom(replay, first!, () => placeholder(() => (isRead = true)))
+  // A function that reads no result may still ask whether there is one.
+  const empty = isRead ? usual : await succeedFrom(replay, first!, () => undefined)
+  // A dry run that was cut short may have missed the later items of a queue.
+  return (usual.ending ? refused : [fatal ?? refused[0]!]).find(
+    ({ cause }) => !usual.hasReached(cause!.name) && !empty.hasReached(cause!.name),
+  )
+}
+
 /** Returns a dry run in which all operations succeed from this turn on. */
-async function succeedFrom(replay: Replay, { index }: Turn): Promise<Replay> {
+async function succeedFrom(
+  replay: Replay,
+  { index }: Turn,
+  invent: () => unknown = placeholder,
+): Promise<Replay> {
   const { turns } = replay.path
   const dryRun = await replay.retrace(turns.slice(0, index))
   for (const next of dryRun.open.values()) {
     if (dryRun.ending || dryRun.path.turns.length > turns.length + inventedResultsMax) break
-    await dryRun.pass(next, placeholder())
+    await dryRun.pass(next, invent())
   }
   return dryRun
 }
 
-function thrownBy({ ending }: Replay): StoredError | undefined {
-  return ending && 'thrown' in ending ? storedError(ending.thrown) : undefined
+/** The cancelled operations behind the function's error. */
+function thrownCancellations(replay: Replay): string[] {
+  const { ending } = replay
+  const outcomes = ending && 'thrown' in ending ? replay.outcomesBehind(ending.thrown) : []
+  return outcomes.flatMap(({ name, isCancelled }) => (isCancelled ? name : []))
 }

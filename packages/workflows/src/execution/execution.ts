@@ -261,7 +261,7 @@ export class Execution {
       warnOfQuietReturn(this.#replay.path, state, this.#settings)
       await warnOfUnawaited(this.#replay, this.#writer, this.#settings)
     }
-    if ('thrown' in ending) await warnOfDroppedCleanUp(this.#replay, state, this.#settings)
+    if (!('stop' in ending)) await warnOfDroppedCleanUp(this.#replay, state, this.#settings)
     const continues =
       'input' in ending
         ? {

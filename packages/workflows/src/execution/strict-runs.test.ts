@@ -116,6 +116,20 @@ test.each<[string, number, (run: Run) => Promise<unknown>]>([
   ['a step in a finally', 1, (run) => withFinally(rest(run), () => late(run))],
   ['a sleep in a finally', 1, (run) => withFinally(rest(run), () => run.sleep('late', 1))],
   ['a child in a catch', 1, (run) => rest(run).catch(() => run.child('late', late))],
+  [
+    'a catch that ignores the errors of its steps',
+    1,
+    (run) =>
+      rest(run).catch(async (error: unknown) => {
+        await Promise.allSettled([late(run), run.step('release', () => 1)])
+        throw error
+      }),
+  ],
+  [
+    'the fallback for a missing event',
+    0,
+    async (run) => (await run.waitFor('paid', { tags: ['a'] }).catch(() => null)) ?? late(run),
+  ],
   ['the work after allSettled', 0, (run) => Promise.allSettled([rest(run)]).then(() => late(run))],
   [
     'a queue',
@@ -139,4 +153,25 @@ test.each<[string, number, (run: Run) => Promise<unknown>]>([
   await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
   expect(JSON.stringify(await flows.historyOf('r'))).toContain("'late' did not begin")
   expect(warnings).toHaveLength(count)
+})
+
+test.each<[string, (run: Run) => Promise<unknown>]>([
+  ['completed', (run) => rest(run).catch(() => late(run).catch(() => undefined))],
+  [
+    'failed',
+    (run) =>
+      withFinally(rest(run), () => late(run)).catch((cause: unknown) => {
+        throw new Error('The order has failed', { cause })
+      }),
+  ],
+])('a refused clean-up also warns if the run ends as %s', async (state, job) => {
+  const warnings = warningsWith('GOETHE_WORK_AFTER_CANCEL')
+  const { deploy } = await setUp(inMemory)
+  const { flows, worker } = await deploy({ job }, strict)
+  await flows.start('job', 'r')
+  await worker.idle()
+  await flows.cancel('r')
+  await worker.idle()
+  expect(await flows.describe('r')).toMatchObject({ state })
+  expect(warnings).toEqual([expect.stringContaining("'late'")])
 })

@@ -62,8 +62,8 @@ export class Replay<Operation extends Traits = Traits> {
     string,
     { resolve(value: unknown): void; reject(error: unknown): void }
   >()
-  /** The errors that the function has got, each with the operation that a retry would repeat for it. */
-  readonly #errors = new Map<unknown, string | undefined>()
+  /** The errors that the function has got, each with its outcome. Wrong arguments have none. */
+  readonly #errors = new Map<unknown, RunData['Done'] | undefined>()
   /** The operations that have failed since the function last opened one. */
   #lastFailures: string[] = []
   /** The promises that nothing awaits, with their errors. Only a dry run watches all its turns for them. */
@@ -110,9 +110,7 @@ export class Replay<Operation extends Traits = Traits> {
 
   /** In a dry run: the operations whose errors have ended a branch that nothing awaits. */
   get uncaughtFailures(): string[] {
-    return [...this.#dropped.values()]
-      .flatMap(withCauses)
-      .flatMap((error) => this.#errors.get(error) ?? [])
+    return [...this.#dropped.values()].flatMap((thrown) => this.#failuresBehind(thrown))
   }
 
   /** If the run only waits, its promise never settles. So no `catch` or `finally` sees a pause. */
@@ -176,7 +174,7 @@ export class Replay<Operation extends Traits = Traits> {
         promise.resolve(isPlaceholder(value) ? value : revive(value)),
       )
     const thrown = errorOf(error)
-    this.#errors.set(thrown, isCancelled ? undefined : name)
+    this.#errors.set(thrown, outcome)
     if (!isCancelled) this.#lastFailures.push(name)
     return this.#react(outcome, () => promise.reject(thrown))
   }
@@ -229,12 +227,21 @@ export class Replay<Operation extends Traits = Traits> {
 
   /** The operations that a retry must repeat: those behind the function's error, and failures that it has not seen. */
   culpritsOf(thrown: unknown): string[] {
-    const causes = withCauses(thrown).flatMap((error) => this.#errors.get(error) ?? [])
+    const causes = this.#failuresBehind(thrown)
     const unseen = [...this.open.keys()].filter((name) => {
       const done = this.#state().operations.get(name)?.done
       return done?.error !== undefined && !done.isCancelled
     })
     return [...new Set([...causes, ...this.#lastFailures, ...unseen])]
+  }
+
+  /** The outcomes whose errors this is, or has among its causes. */
+  outcomesBehind(thrown: unknown): RunData['Done'][] {
+    return withCauses(thrown).flatMap((error) => this.#errors.get(error) ?? [])
+  }
+
+  #failuresBehind(thrown: unknown): string[] {
+    return this.outcomesBehind(thrown).flatMap(({ name, isCancelled }) => (isCancelled ? [] : name))
   }
 
   /** Call sites end at this name, which no minifier changes. */
