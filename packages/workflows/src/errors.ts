@@ -33,9 +33,16 @@ export const cancellation: StoredError = { name: 'Cancelled', message: 'The run 
 
 export const erasure: StoredError = { name: 'Cancelled', message: 'The run was erased' }
 
+/** Marks the stops that a later retry must recognize. */
+export type StopReason = 'repeatedName' | 'ignoredCancellation'
+
 /** The error of a run that cannot go on. Its function cannot catch it. */
-export function stoppage(message: string): StoredError {
-  return { name: 'Stopped', message }
+export function stoppage(message: string, reason?: StopReason): StoredError {
+  return { name: 'Stopped', message, ...(reason && { reason }) }
+}
+
+export function reasonOfStop(error: StoredError | undefined): StopReason | undefined {
+  return isStoppage(error) ? error!['reason'] : undefined
 }
 
 export function isStoppage(error: StoredError | undefined): boolean {

@@ -1,7 +1,7 @@
 /** The parent's record and the child's start are one write. So are the child's end and the parent's wake-up. */
 import { ArgumentError } from '@goethe/core'
 import { checkId } from '../checks.js'
-import { cancellation, isStoppage, storedError } from '../errors.js'
+import { cancellation, isStoppage, reasonOfStop, storedError } from '../errors.js'
 import { operationsAfterFailure } from '../journal/after-failure.js'
 import { type Change, done, merged, retried, revived, waiting } from '../journal/changes.js'
 import { childIdOf } from '../journal/identity.js'
@@ -9,7 +9,6 @@ import { type RunState, type Wait, outcomeOf } from '../journal/run-state.js'
 import type { Draft, Outcome } from '../journal/stored-form.js'
 import { storableValue } from '../values/value.js'
 import type { Operation, Scope, Settings } from './operation.js'
-import { ruleOfNames } from './stops.js'
 import { valueFor } from '../journal/run-value.js'
 
 export function child({ catalog }: Settings, workflow: unknown, given: unknown): Operation {
@@ -71,7 +70,7 @@ async function begin(scope: Scope, startOf: (id: string) => Draft): Promise<Chan
     if (end === undefined) return wasCancelled ? waiting(id, { ...data, isEnding: true }) : wait
     if (end.type === 'Completed' && !hasGivenUp(earlier)) {
       if (mayUseResult(writer.state, earlier)) return wait
-      scope.stop(`The child '${childId}' ${wentOn}`)
+      scope.stop(`The child '${childId}' ${wentOn}`, 'ignoredCancellation')
       return undefined
     }
     // A sweep is about to remove its events. Under its old id, it keeps at least its idempotency keys.
@@ -89,7 +88,7 @@ function mayUseResult(parent: RunState, { cancelledOperations, end }: RunState):
   if (parent.isFormat1 || cancelledOperations.length === 0) return true
   return parent.entries.some(
     ({ type, id, data }) =>
-      type === 'Failed' && id > end!.id && data?.error.message.endsWith(wentOn),
+      type === 'Failed' && id > end!.id && reasonOfStop(data?.error) === 'ignoredCancellation',
   )
 }
 
@@ -132,7 +131,7 @@ async function endOfChild({ writer }: Scope, wait: Wait): Promise<ChildEnd | und
 /** True if somebody has retried the parent since the child was stopped, or has overruled such a stop before. */
 function isStopToRetry({ entries, isForced }: RunState, end: ChildEnd): boolean {
   if (!isStoppage(end.outcome.error)) return false
-  if (isForced && end.outcome.error!.message.includes(ruleOfNames)) return true
+  if (isForced && reasonOfStop(end.outcome.error) === 'repeatedName') return true
   return entries.some(({ type, id }) => type === 'Retried' && id > end.id)
 }
 
@@ -144,6 +143,9 @@ function passOn(
 ): Change | undefined {
   if (state.isFormat1 || !isStoppage(outcome.error))
     return { ...done(state, { name, kind: 'child', ...outcome }), causeId: wait.outcomeAt }
-  stop(`The child '${wait.child}' was stopped: ${outcome.error!.message}`)
+  stop(
+    `The child '${wait.child}' was stopped: ${outcome.error!.message}`,
+    reasonOfStop(outcome.error),
+  )
   return undefined
 }

@@ -14,7 +14,7 @@ import {
 } from '../journal/changes.js'
 import { firstStartOf } from '../journal/first-start.js'
 import { type RunData, entryOfDraft } from '../journal/stored-form.js'
-import { runBytesMax } from '../limits.js'
+import { operationsMax, runBytesMax } from '../limits.js'
 import { continuation } from './continuation.js'
 import { warnOfDroppedCleanUp } from './dropped-clean-up.js'
 import { warnOfBrokenRule } from './lenient-runs.js'
@@ -30,7 +30,6 @@ import { callOf } from './run-object.js'
 import { type RunWriter, Superseded } from './run-writer.js'
 import { type Finished, RunningOperations } from './running-operations.js'
 import { warnOfSharedEvent } from './shared-events.js'
-import { stops } from './stops.js'
 import { warnOfUnawaited } from './unawaited.js'
 import { warnOfUncheckedRetry } from './unchecked-retry.js'
 
@@ -126,7 +125,7 @@ export class Execution {
         `The input and the results of a run can have at most ${runBytesMax} bytes; store large results elsewhere, or divide the work among children`,
       )
     }
-    const stop = (message: string): void => this.#replay.stop(message)
+    const stop = this.#replay.stop.bind(this.#replay)
     for (const open of ready) {
       warnOfBrokenRule(open, writer.state, this.#settings)
       this.#triedAt.set(open.name, writer.reloads)
@@ -282,7 +281,7 @@ export class Execution {
     // A loop that ignores each cancellation ends at the limit of operations.
     if ('stop' in ending)
       return state.cancellation === 'repeated' ||
-        (this.#isCancelling && ending.stop.message === stops.tooManyOperations)
+        (this.#isCancelling && this.#replay.path.begun.size > operationsMax)
         ? endedByCancellation(state)
         : stopped(state, ending.stop, ending.again)
     const error = storedError(ending.thrown)

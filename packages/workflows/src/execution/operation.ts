@@ -20,7 +20,7 @@ export interface Scope {
   readonly writer: RunWriter
   readonly replay: Replay
   /** Stops the run, without an error that its function could catch. */
-  readonly stop: (message: string) => void
+  readonly stop: Replay['stop']
   readonly signal: AbortSignal
   /** Tells the consumer that the run does not hang. */
   readonly keepAlive: () => void

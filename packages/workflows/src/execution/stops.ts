@@ -9,15 +9,12 @@ const misfit = 'The code no longer fits this run'
 const oldCode = 'Give this run its old code, by a rollback or with run.version, and retry it'
 const raceRemedy = `${oldCode}. If the code has not changed, start a new run for the remaining work`
 
-export const ruleOfNames =
-  'A strict run must give each step, append, decision and child its own name'
-
 export const stops = {
   outsideTurn: (name: string): string =>
     `The function began '${name}' inside a step, or after it had awaited something that is no operation of its run`,
   tooManyOperations: `A run can have at most ${operationsMax} operations; divide the work among children, or return run.continueWith(input)`,
   repeatedName: (name: string): string =>
-    `${ruleOfNames}, but uses '${name}' twice. Write a name such as ${ownNameFor(name)}. A renamed step runs again, so finish this run with its present code: retry it with 'force'`,
+    `A strict run must give each step, append, decision and child its own name, but uses '${name}' twice. Write a name such as ${ownNameFor(name)}. A renamed step runs again, so finish this run with its present code: retry it with 'force'`,
   otherKind: (name: string, stored: string, kind: string): string =>
     `${misfit}: '${name}' was stored by ${stored}(), but is now used by ${kind}(). Give it a new name, and retry the run`,
   droppedContinuation:

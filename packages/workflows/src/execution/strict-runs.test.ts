@@ -104,6 +104,7 @@ test('one retry with force also finishes waiting and later children, and continu
   }
   const { flows, pass } = await deploy({ job, slow, payTwice }, strict)
   await expect(flows.run('job', 'r')).rejects.toThrow("uses 'pay' twice")
+  await expect(flows.result('r')).rejects.toMatchObject({ reason: 'repeatedName' })
   await flows.retry('r', { force: true })
   await pass(day)
   expect(await flows.result('r')).toBe(2)

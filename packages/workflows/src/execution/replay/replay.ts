@@ -4,7 +4,7 @@
  */
 import { isError, nextTurn } from '@goethe/core/internal'
 import { checkName } from '../../checks.js'
-import { type StoredError, errorOf, stoppage, storedError } from '../../errors.js'
+import { type StopReason, type StoredError, errorOf, stoppage, storedError } from '../../errors.js'
 import type { Reaction } from '../../journal/reactions.js'
 import type { RunState } from '../../journal/run-state.js'
 import { valueFor } from '../../journal/run-value.js'
@@ -214,8 +214,8 @@ export class Replay<Operation extends Traits = Traits> {
     return this.path.begun.has(name)
   }
 
-  stop(message: string): void {
-    this.ending ??= { stop: stoppage(message) }
+  stop(message: string, reason?: StopReason): void {
+    this.ending ??= { stop: stoppage(message, reason) }
   }
 
   /** Stops the run even if the function has ended, because that end rests on a wrong path. */
@@ -298,7 +298,7 @@ export class Replay<Operation extends Traits = Traits> {
     const outcome = new Promise<unknown>((resolve, reject) => {
       const begun = this.path.add(given, this.#create(given, create), site)
       const problem = this.#problemWith(begun)
-      if (problem !== undefined) return this.stop(problem)
+      if (problem !== undefined) return this.stop(...problem)
       this.#lastFailures = []
       this.open.set(begun.name, begun)
       this.#promises.set(begun.name, { resolve, reject })
@@ -320,15 +320,15 @@ export class Replay<Operation extends Traits = Traits> {
     }
   }
 
-  #problemWith(begun: Begun): string | undefined {
+  #problemWith(begun: Begun): [message: string, reason?: StopReason] | undefined {
     const { name, given, operation } = begun
     const { operations, isStrict, mayRepeatNames } = this.#state()
-    if (!this.#isReacting) return stops.outsideTurn(name)
-    if (this.path.begun.size > operationsMax) return stops.tooManyOperations
+    if (!this.#isReacting) return [stops.outsideTurn(name)]
+    if (this.path.begun.size > operationsMax) return [stops.tooManyOperations]
     if (isStrict && !mayRepeatNames && name !== given && isWork(begun))
-      return stops.repeatedName(given)
+      return [stops.repeatedName(given), 'repeatedName']
     const stored = operations.get(name)?.kind ?? operation.kind
-    return stored === operation.kind ? undefined : stops.otherKind(name, stored, operation.kind)
+    return stored === operation.kind ? undefined : [stops.otherKind(name, stored, operation.kind)]
   }
 }
 
