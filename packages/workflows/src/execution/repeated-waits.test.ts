@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { awaitPayment, minute, paid, setUp } from '../../tests-support/set-up.js'
+import { awaitPayment, minute, paid, setUp, warningsWith } from '../../tests-support/set-up.js'
 import type { Run, WaitOptions } from '../index.js'
 
 test.each<[WaitOptions['after'], number[]]>([
@@ -24,6 +24,7 @@ test.each<[WaitOptions['after'], number[]]>([
 })
 
 test('a wait that has lost a race leaves its event to the next one', async () => {
+  const warnings = warningsWith('GOETHE_EQUAL_WAITS')
   const { log, deploy } = await setUp(inMemory)
   const { flows, pass } = await deploy({
     async remind(run) {
@@ -36,6 +37,7 @@ test('a wait that has lost a race leaves its event to the next one', async () =>
   await log.append('payments', paid(1, 'cash'))
   await pass(minute)
   expect(await flows.describe('r')).toMatchObject({ state: 'completed' })
+  expect(warnings).toEqual([])
 })
 
 test('a wait that has lost a race to a step leaves its event to the next one', async () => {

@@ -28,20 +28,17 @@ export async function beginningOf(
   const isOwnBranch = (wait: Begun): boolean =>
     nearestCause(own, (cause) => cause === wait) !== undefined
   const latest = waits.at(-1)
+  // A wait that begins nothing may end its branch. Only the first is tested, to spare a loop a dry run in each pass.
   const isParallel =
     latest !== undefined &&
-    leadsOn(latest.ended) &&
+    (leadsOn(latest.ended) || waits.length === 1) &&
     !isOwnBranch(latest) &&
     (await goesOnWithout(replay, [latest], own.turn))
-  const last = await lastUsedEvent(
-    replay,
-    state.isFormat1 && isParallel ? waits.filter(isOwnBranch) : waits,
-    own.turn,
-  )
+  const isShared = state.isFormat1 && isParallel && leadsOn(latest.ended)
+  const last = await lastUsedEvent(replay, isShared ? waits.filter(isOwnBranch) : waits, own.turn)
   const after = BigInt(last ?? inheritedEvents(state)[series] ?? 0)
-  return state.isFormat1
-    ? { after, skip: 0, followsOtherBranch: false }
-    : { after, skip, followsOtherBranch: isParallel }
+  const followsOtherBranch = isParallel && !isShared && last !== undefined
+  return { after, skip: state.isFormat1 ? 0 : skip, followsOtherBranch }
 }
 
 /** What `continueWith` passes on: the id of the last event of each series of waits. */

@@ -56,6 +56,21 @@ test.each([
   },
 )
 
+test('equal waits warn if they end their branches', async () => {
+  const warnings = warningsWith('GOETHE_EQUAL_WAITS')
+  const { log, deploy } = await setUp(inMemory)
+  const { flows, pass } = await deploy({
+    order: (run) =>
+      Promise.all(
+        [1, 2].map((item) => run.sleep('pack', item * minute).then(() => awaitPayment(run, 1))),
+      ),
+  })
+  await log.append('payments', paid(1))
+  await flows.start('order', 'r')
+  for (const ms of [minute, minute]) await pass(ms)
+  expect([(await flows.describe('r')).state, warnings.length]).toEqual(['waiting', 1])
+})
+
 test('a loop whose wait is part of a Promise.all gets no warning', async () => {
   const warnings = warningsWith('GOETHE_EQUAL_WAITS')
   const { log, deploy } = await setUp(inMemory)
