@@ -42,16 +42,25 @@ test('it lists all added and renamed steps, and executes none', async () => {
 })
 
 test.each<[string, Definitions]>([
-  ["uses 'a' twice", { job: (run) => audit(run).then(() => sequence('a', 'a')(run)) }],
+  ["uses 'a' twice", { job: sequence('a', 'a') }],
   ['would return', { job: () => 'skipped' }],
-  ['TypeError', { job: (run) => audit(run).then(bug) }],
-  ['passed: TypeError', { job: (run) => withFinally(audit(run, 'a').then(bug), () => audit(run)) }],
+  ['passed: TypeError', { job: (run) => audit(run, 'a').then(bug) }],
   ["'rest' was stored by sleep()", { job: sequence('a', 'rest') }],
   ['Error: a bug', { job: (run) => run.step('a', () => 1).then(() => fail('a bug')) }],
   ["lacks version 1 of the workflow 'job'", {}],
 ])('it foretells: %s', async (text, release) => {
   expect(await checked(sequence('a'), release)).toMatchObject([
     { stop: expect.stringContaining(text) },
+  ])
+})
+
+test.each<[string, Definitions[string]]>([
+  ["uses 'a' twice", (run) => audit(run).then(() => sequence('a', 'a')(run))],
+  ['TypeError', (run) => audit(run).then(bug)],
+  ['passed: TypeError', (run) => withFinally(audit(run, 'a').then(bug), () => audit(run))],
+])('after an added step, it reports as a doubt: %s', async (text, job) => {
+  expect(await checked(sequence('a'), { job })).toMatchObject([
+    { doubt: expect.stringContaining(text) },
   ])
 })
 
@@ -123,6 +132,16 @@ test('a loop over an invented result ends', async () => {
 
 test.each<[string, (run: Run) => Promise<unknown>]>([
   ['a guard', async (run) => (await audit(run)).startsWith('no') && fail('blocked')],
+  ['a spread', async (run) => ({ ...(await run.step('audit', () => ({ a: { b: 1 } }))) }).a.b],
+  [
+    'a list of values',
+    async (run) => Object.values(await run.step('audit', () => ({ a: 'b' })))[0]!.length,
+  ],
+  ['a search', (run) => audit(run).then((id) => ['ok'].find((one) => one === id)!.length)],
+  [
+    'a deadline',
+    (run) => Promise.race([sequence('a')(run), run.sleep('audit', day).then(() => fail('late'))]),
+  ],
   ['a comparison', async (run) => (await audit(run)) === 'ok' || fail('blocked')],
   [
     'a name',
@@ -143,7 +162,7 @@ test.each<[string, (run: Run) => Promise<unknown>]>([
     job: (run) => first(run).then(() => sequence('a')(run)),
   })
   expect(found!.stop).toBeUndefined()
-  expect(found!.doubt).toContain("lacks the result of 'audit'")
+  expect(found!.doubt).toContain("how or when 'audit' ends")
   expect(found!.added.length).toBeLessThanOrEqual(100)
 })
 

@@ -1,5 +1,5 @@
 /** Replays the unfinished runs with the code of this process. It executes nothing and stores nothing. */
-import { looksLikeBug, storedError } from '../errors.js'
+import { storedError } from '../errors.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import { unfinishedRuns } from '../runs/unfinished-runs.js'
@@ -33,25 +33,21 @@ export async function* checkRuns(
   }
 }
 
-/** A finding is a stop, unless an invented result can explain it. Then it is a doubt. */
+/** A finding after an invented outcome is only a doubt, because nobody can see whether the function has compared that. */
 async function checkRun(state: RunState, call: Call): Promise<Verdict> {
   await markReturningOperations(state, call)
   const replay = new Replay(call, () => state, { isDry: true })
   const compatibility = new Compatibility(replay, call)
   const added: string[] = []
-  const read = new Set<string>()
   const giveUp = (finding: string): Verdict => ({
-    doubt: `The check gave up, because it lacks the result of '${[...read][0] ?? added[0]}'. It found this with an invented one: ${finding}`,
+    doubt: `The check gave up, because it cannot know how or when '${added[0]}' ends. It let the added operations succeed at once, and found this: ${finding}`,
     added,
   })
   await replay.begin()
   for (;;) {
     await replay.catchUp()
     const stop = (await compatibility.mismatch(state)) ?? earlyEndOf(replay, state, added)
-    if (stop !== undefined)
-      return read.size > 0 || (added.length > 0 && hasChosenToEnd(replay))
-        ? giveUp(stop)
-        : { stop, added }
+    if (stop !== undefined) return added.length > 0 ? giveUp(stop) : { stop, added }
     const unknown = [...replay.open.values()].filter(
       ({ name, isAdded }) => isAdded && !state.operations.has(name),
     )
@@ -60,17 +56,8 @@ async function checkRun(state: RunState, call: Call): Promise<Verdict> {
     if (added.length === inventedResultsMax)
       return giveUp(`The function would add more than ${inventedResultsMax} operations`)
     added.push(next.name)
-    const invented = placeholder(() => read.add(next.name))
-    await replay.pass(next, invented)
-    // The replay may have preferred a plain value, whose use nobody can see.
-    if ((next.ended!.outcome!.value ?? invented) !== invented) read.add(next.name)
+    await replay.pass(next, placeholder())
   }
-}
-
-/** A comparison such as `status !== 'ok'` reads no field of a result, but may lead to a `return` or a `throw`. */
-function hasChosenToEnd({ ending }: Replay): boolean {
-  if (ending === undefined || 'stop' in ending) return false
-  return !('thrown' in ending && looksLikeBug(storedError(ending.thrown)))
 }
 
 /** An error or a result counts only at a place from which the run had gone on. */
