@@ -18,11 +18,11 @@ async function fulfil(run) {
 
 //#region
 const flows = workflows(log, { fulfil }, { strict: true }) // the new code, without work()
-let stops = 0
+let atRisk = 0
 for await (const { id, stop, doubt, added } of flows.check()) {
-  if (stop) stops++
+  if (stop ?? doubt) atRisk++
   console.log(id, stop ?? doubt ?? added) //=> fulfil-17 [ 'audit' ]
 }
 await log.close()
-if (stops > 0) throw new Error(`This release would stop ${stops} runs`)
+if (atRisk > 0) throw new Error(`This release could stop ${atRisk} runs`)
 //#endregion
