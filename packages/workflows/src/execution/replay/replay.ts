@@ -4,7 +4,7 @@
  */
 import { isError, nextTurn } from '@goethe/core/internal'
 import { checkName } from '../../checks.js'
-import { type StoredError, errorOf, stoppage, storedError } from '../../errors.js'
+import { type StopReason, type StoredError, errorOf, stoppage, storedError } from '../../errors.js'
 import type { Reaction } from '../../journal/reactions.js'
 import type { RunState } from '../../journal/run-state.js'
 import { valueFor } from '../../journal/run-value.js'
@@ -62,8 +62,8 @@ export class Replay<Operation extends Traits = Traits> {
     string,
     { resolve(value: unknown): void; reject(error: unknown): void }
   >()
-  /** The errors that the function has got, each with the operation that a retry would repeat for it. */
-  readonly #errors = new Map<unknown, string | undefined>()
+  /** The errors that the function has got, each with its outcome. Wrong arguments have none. */
+  readonly #errors = new Map<unknown, RunData['Done'] | undefined>()
   /** The operations that have failed since the function last opened one. */
   #lastFailures: string[] = []
   /** The promises that nothing awaits, with their errors. Only a dry run watches all its turns for them. */
@@ -110,9 +110,7 @@ export class Replay<Operation extends Traits = Traits> {
 
   /** In a dry run: the operations whose errors have ended a branch that nothing awaits. */
   get uncaughtFailures(): string[] {
-    return [...this.#dropped.values()]
-      .flatMap(withCauses)
-      .flatMap((error) => this.#errors.get(error) ?? [])
+    return [...this.#dropped.values()].flatMap((thrown) => this.#failuresBehind(thrown))
   }
 
   /** If the run only waits, its promise never settles. So no `catch` or `finally` sees a pause. */
@@ -176,7 +174,7 @@ export class Replay<Operation extends Traits = Traits> {
         promise.resolve(isPlaceholder(value) ? value : revive(value)),
       )
     const thrown = errorOf(error)
-    this.#errors.set(thrown, isCancelled ? undefined : name)
+    this.#errors.set(thrown, outcome)
     if (!isCancelled) this.#lastFailures.push(name)
     return this.#react(outcome, () => promise.reject(thrown))
   }
@@ -216,8 +214,8 @@ export class Replay<Operation extends Traits = Traits> {
     return this.path.begun.has(name)
   }
 
-  stop(message: string): void {
-    this.ending ??= { stop: stoppage(message) }
+  stop(message: string, reason?: StopReason): void {
+    this.ending ??= { stop: stoppage(message, reason) }
   }
 
   /** Stops the run even if the function has ended, because that end rests on a wrong path. */
@@ -229,12 +227,21 @@ export class Replay<Operation extends Traits = Traits> {
 
   /** The operations that a retry must repeat: those behind the function's error, and failures that it has not seen. */
   culpritsOf(thrown: unknown): string[] {
-    const causes = withCauses(thrown).flatMap((error) => this.#errors.get(error) ?? [])
+    const causes = this.#failuresBehind(thrown)
     const unseen = [...this.open.keys()].filter((name) => {
       const done = this.#state().operations.get(name)?.done
       return done?.error !== undefined && !done.isCancelled
     })
     return [...new Set([...causes, ...this.#lastFailures, ...unseen])]
+  }
+
+  /** The outcomes whose errors this is, or has among its causes. */
+  outcomesBehind(thrown: unknown): RunData['Done'][] {
+    return withCauses(thrown).flatMap((error) => this.#errors.get(error) ?? [])
+  }
+
+  #failuresBehind(thrown: unknown): string[] {
+    return this.outcomesBehind(thrown).flatMap(({ name, isCancelled }) => (isCancelled ? [] : name))
   }
 
   /** Call sites end at this name, which no minifier changes. */
@@ -291,7 +298,7 @@ export class Replay<Operation extends Traits = Traits> {
     const outcome = new Promise<unknown>((resolve, reject) => {
       const begun = this.path.add(given, this.#create(given, create), site)
       const problem = this.#problemWith(begun)
-      if (problem !== undefined) return this.stop(problem)
+      if (problem !== undefined) return this.stop(...problem)
       this.#lastFailures = []
       this.open.set(begun.name, begun)
       this.#promises.set(begun.name, { resolve, reject })
@@ -313,15 +320,15 @@ export class Replay<Operation extends Traits = Traits> {
     }
   }
 
-  #problemWith(begun: Begun): string | undefined {
+  #problemWith(begun: Begun): [message: string, reason?: StopReason] | undefined {
     const { name, given, operation } = begun
     const { operations, isStrict, mayRepeatNames } = this.#state()
-    if (!this.#isReacting) return stops.outsideTurn(name)
-    if (this.path.begun.size > operationsMax) return stops.tooManyOperations
+    if (!this.#isReacting) return [stops.outsideTurn(name)]
+    if (this.path.begun.size > operationsMax) return [stops.tooManyOperations]
     if (isStrict && !mayRepeatNames && name !== given && isWork(begun))
-      return stops.repeatedName(given)
+      return [stops.repeatedName(given), 'repeatedName']
     const stored = operations.get(name)?.kind ?? operation.kind
-    return stored === operation.kind ? undefined : stops.otherKind(name, stored, operation.kind)
+    return stored === operation.kind ? undefined : [stops.otherKind(name, stored, operation.kind)]
   }
 }
 
