@@ -4,7 +4,7 @@ import type { RunState } from '../journal/run-state.js'
 import { cleanUpAdvice } from './dropped-clean-up.js'
 import type { Settings } from './operation.js'
 import { type Begun, isWork } from './replay/path.js'
-import { ownNameFor } from './stops.js'
+import { ownNameFor } from './replay/stops.js'
 
 /** Call it before an operation begins. It warns once for each workflow and rule. */
 export function warnOfBrokenRule(begun: Begun, state: RunState, { catalog }: Settings): void {

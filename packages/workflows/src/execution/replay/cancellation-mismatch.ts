@@ -4,7 +4,7 @@
  * cancelled. A dry run tells the two apart: it executes nothing and stores nothing.
  */
 import type { RunState } from '../../journal/run-state.js'
-import { stops } from '../stops.js'
+import { stops } from './stops.js'
 import type { Begun } from './path.js'
 import { type Call, Replay } from './replay.js'
 

@@ -11,7 +11,7 @@
  */
 import { RunState } from '../../journal/run-state.js'
 import { placeholder } from '../../values/placeholder.js'
-import { stops } from '../stops.js'
+import { stops } from './stops.js'
 import { movedCounters, otherCallers, retriedCounters } from './names.js'
 import { earliestOutcome } from './order.js'
 import { type Begun, type Path, type Turn, leadsOn } from './path.js'

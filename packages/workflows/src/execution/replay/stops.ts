@@ -1,9 +1,9 @@
 /** What an operator reads if a replay cannot go on. Each message names the way out. */
-import { type StoredError, stoppage } from '../errors.js'
-import type { RunState } from '../journal/run-state.js'
-import { operationsMax } from '../limits.js'
-import { shownOutcomesMax } from '../tuning.js'
-import { type Turn, withoutCounter } from './replay/path.js'
+import { type StoredError, stoppage } from '../../errors.js'
+import type { RunState } from '../../journal/run-state.js'
+import { operationsMax } from '../../limits.js'
+import { shownOutcomesMax } from '../../tuning.js'
+import { type Turn, withoutCounter } from './path.js'
 
 const misfit = 'The code no longer fits this run'
 const oldCode = 'Give this run its old code, by a rollback or with run.version, and retry it'
