@@ -49,6 +49,10 @@ const routes: Record<string, ReturnType<typeof needs>> = {
     ['GET', `/v1/events?topic=orders-1&topic=${topic}`],
     ['GET', `/v1/events?topic=${topic}`, undefined, sse],
   ]),
+  'GET /v1/seek': needs('read', (topic) => [
+    ['GET', `/v1/seek?at=start&topic=${topic}`],
+    ['GET', `/v1/seek?at=start&topic=orders-1&topic=${topic}`],
+  ]),
   'POST /v1/tickets': needs('read', (topic) => [['POST', '/v1/tickets', { topic }]]),
   'GET /v1/topics/{topic}/seek': needs('read', (topic) => [
     ['GET', `/v1/topics/${topic}/seek?at=start`],
@@ -289,6 +293,7 @@ onEachStore(({ isPostgres, startLimitedServer }) => {
       ['/v1/events?prefix=', '*'],
       ['/v1/events?prefix=orders', 'orders*'],
       ['/v1/events?prefix=s&follow=true', 's*'],
+      ['/v1/seek?at=end', '*'],
       ['/v1/histogram', '*'],
       ['/v1/histogram?prefix=orders', 'orders*'],
     ])('GET %s is refused', async (path, topics) => {
