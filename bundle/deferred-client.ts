@@ -12,17 +12,18 @@ import { join } from 'node:path'
 import { type Plugin, build } from 'esbuild'
 import { withClassNames } from '../build-settings/class-names.mjs'
 
-const supplied = ['@goethe/core', '@goethe/core/contract', '@goethe/core/internal', '@grpc/grpc-js']
+const coreModules = ['@goethe/core', '@goethe/core/contract', '@goethe/core/internal']
+const grpc = '@grpc/grpc-js'
 
-const deferredConnect = `
-  ${supplied.map((name, at) => `import * as module${at} from '${name}'`).join('\n')}
+const deferredConnect = (client: string): string => `
+  ${coreModules.map((name, at) => `import * as module${at} from '${name}'`).join('\n')}
+  import * as grpc from '${grpc}'
   import { checkHttp2Timers } from '../packages/client/src/connection/http2-timers.js'
   import load from './load-connect.cjs'
 
   function supply(name) {
-    // A copy has plain properties, which are faster than the getters of a namespace.
-    ${supplied.map((name, at) => `if (name === '${name}') return { ...module${at} }`).join('\n')}
-    return process.getBuiltinModule(name)
+    ${coreModules.map((name, at) => `if (name === '${name}') return ${usedPart(client, name, `module${at}`)}`).join('\n')}
+    return name === '${grpc}' ? { ...grpc } : process.getBuiltinModule(name)
   }
 
   let client
@@ -33,22 +34,41 @@ const deferredConnect = `
     return client.connect(addresses, options)
   }`
 
+/**
+ * Returns the code of an object with the exports of a module that the client uses. A whole namespace would keep all of
+ * core in the bundle of each application, also of one that imports only `goethe/client`.
+ */
+function usedPart(client: string, name: string, namespace: string): string {
+  const used = new Set<string>()
+  for (const [, variable] of client.matchAll(
+    RegExp(`(?:var (\\w+) = )?require\\("${name}"\\)`, 'g'),
+  )) {
+    if (variable === undefined) throw new Error(`The client may import only names from ${name}`)
+    for (const [, member] of client.matchAll(RegExp(`\\b${variable}\\.(\\w+)`, 'g')))
+      used.add(member!)
+  }
+  return `{ ${[...used].map((member) => `${member}: ${namespace}.${member}`).join(', ')} }`
+}
+
 export const deferredClient: Plugin = {
   name: 'deferred-client',
-  setup({ initialOptions, onStart, onResolve, onLoad }) {
+  setup({ initialOptions, onResolve, onLoad }) {
     const namespace = 'deferred-client'
-    onStart(() => writeClient(initialOptions.outdir!))
     onResolve({ filter: /\/client\/src\/connect\.js$/ }, () => ({ path: 'connect', namespace }))
     onResolve({ filter: /\.cjs$/, namespace }, ({ path }) => ({ path, external: true }))
-    onLoad({ filter: /./, namespace }, () => ({ contents: deferredConnect, resolveDir: '.' }))
+    onLoad({ filter: /./, namespace }, async () => ({
+      contents: deferredConnect(await writeClient(initialOptions.outdir!)),
+      resolveDir: '.',
+    }))
   },
 }
 
-async function writeClient(folder: string): Promise<void> {
+/** Returns the code of the client. */
+async function writeClient(folder: string): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: ['../packages/client/src/connect.ts'],
     tsconfig: 'tsconfig.json',
-    external: supplied,
+    external: [...coreModules, grpc],
     bundle: true,
     write: false,
     format: 'cjs',
@@ -63,4 +83,5 @@ async function writeClient(folder: string): Promise<void> {
     join(folder, 'load-connect.cjs'),
     "module.exports = () => require('./connect.cjs')\n",
   )
+  return outputFiles[0]!.text
 }

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { build } from 'esbuild'
 import { expect, onTestFinished, test } from 'vitest'
 import { entries } from '../../bundle/entries.mjs'
 import { root, run } from '../../scripts/support/run.mjs'
@@ -73,6 +74,25 @@ test('the client that `connect` loads has the classes of the entry', async () =>
     await server.stop()`)
   expect(packages).toEqual(expect.arrayContaining(client))
 })
+
+test.each([
+  ['connect', 'client', false],
+  ['decide', 'core', false],
+  ['EventLog', 'core', true],
+])(
+  'a bundle of %s from goethe/%s has the engine only if it needs it',
+  async (name, entry, isNeeded) => {
+    const { outputFiles } = await build({
+      stdin: { contents: `export { ${name} } from './${entry}.js'`, resolveDir: dist },
+      bundle: true,
+      write: false,
+      format: 'esm',
+      platform: 'node',
+      logLevel: 'error',
+    })
+    expect(outputFiles[0]!.text.includes('new Committer(')).toBe(isNeeded)
+  },
+)
 
 test('a server for a directory loads no other store', async () => {
   const { packages, sources } = await loadedByProgram(`
