@@ -85,7 +85,7 @@ export class EventSorter {
     const enqueue = async (index: number): Promise<void> => {
       if (runs[index]!.isDone) return
       const header = await runs[index]!.peek(headerBytes, aheadBytes)
-      // Of two events with the same time, that of the earlier run comes first.
+      // If two events have the same time, the event from the earlier run comes first.
       const order = timeOfRecord(header) * BigInt(runs.length) + BigInt(index)
       queue.add({ index, size: sizeOfRecord(header), order })
     }

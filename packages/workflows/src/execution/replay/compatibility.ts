@@ -7,7 +7,7 @@
  * 3. Cancellations: the function still gets to the operation that has told it of one.
  *
  * The journal tells the past. The rules assume that a name means the same work in each replay, and that the function
- * acts on a race at once. Where the path so far leaves a doubt, a dry run looks ahead with invented results.
+ * acts on a race at once. If the replayed calls do not decide the check, a dry run continues with invented results.
  */
 import { RunState } from '../../journal/run-state.js'
 import { placeholder } from '../../values/placeholder.js'
