@@ -39,7 +39,7 @@ export class LateStart {
       !this.isOver &&
       (await starts.isUnreached(log, this.#name.topic, this.#start)) &&
       !(await this.#hasProgress())
-    if (isEarly) this.#options.onWarning?.(startsLaterWarning(this.#name, this.#start))
+    if (isEarly && !this.isOver) this.#options.onWarning?.(startsLaterWarning(this.#name, this.#start))
     else this.end()
     return !this.isOver
   }
@@ -95,6 +95,7 @@ export class LateStart {
       for (const other of page)
         if (other.consumer === consumer && (await hasPosition(other.topic))) return true
     }
-    return false
+    // Meanwhile another instance may have inherited the position, which removes the other cursor.
+    return hasPosition(topic)
   }
 }
