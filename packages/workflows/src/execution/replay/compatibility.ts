@@ -12,7 +12,7 @@
 import { RunState } from '../../journal/run-state.js'
 import { placeholder } from '../../values/placeholder.js'
 import { stops } from './stops.js'
-import { movedCounters, otherCallers, retriedCounters } from './names.js'
+import { movedCounters, otherCallers, retriedCounters, reusesName } from './names.js'
 import { earliestOutcome } from './order.js'
 import { type Begun, type Path, type Turn, leadsOn } from './path.js'
 import { gapBefore, gapsOf, ignoredWinner, lostToOrder, promotedLoser } from './races.js'
@@ -27,6 +27,8 @@ export class Compatibility {
   #cleared: Path | undefined
   /** The operations of the past that no dry run has found in the code. */
   readonly #removed = new Set<string>()
+  /** A dry run of a retry. A shifted counter shows only at the next use of its name, which would be too late. */
+  #future: Path | undefined
 
   constructor(replay: Replay, call: Call) {
     this.#replay = replay
@@ -54,18 +56,27 @@ export class Compatibility {
   }
 
   async #afterRetries(state: RunState): Promise<string | undefined> {
-    const { path } = this.#replay
+    const { path, ending } = this.#replay
     for (const [at, rewind] of state.rewinds.entries()) {
       const old = (this.oldPaths[at] ??= await this.#pathOf(
         new RunState(state.id, state.entries.slice(0, rewind.index)),
       ))
+      if (!state.isStrict && !ending && reusesName(rewind, path))
+        this.#future ??= await this.#explore()
       for (const name of [
         ...retriedCounters(state, rewind, path),
+        ...(this.#future ? retriedCounters(state, rewind, this.#future) : []),
         ...otherCallers(rewind, old, path),
       ])
         if (!state.accepted?.has(name)) return stops.reusedName(state, name, rewind.later)
     }
     return undefined
+  }
+
+  async #explore(): Promise<Path> {
+    const ahead = await this.#replay.retrace()
+    await ahead.explore(() => (ahead.ending ? undefined : [...ahead.open.values()][0]), placeholder)
+    return ahead.path
   }
 
   async #pathOf(before: RunState): Promise<Path> {

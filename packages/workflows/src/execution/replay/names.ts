@@ -60,6 +60,13 @@ export function* retriedCounters(
   }
 }
 
+/** True if a retried operation has just led to a name that the run had used after its error. */
+export function reusesName({ undone, later }: Rewind, { turns }: Path): boolean {
+  const isNewUse = (begun: Begun): boolean =>
+    later.has(begun.name) && nearestCause(begun, ({ name }) => undone.has(name)) !== undefined
+  return turns.some(({ recorded, began }) => recorded === undefined && began.some(isNewUse))
+}
+
 /** A retry must use a name in the same code and pass of a loop. `old` is the present code's path through the errors. */
 export function* otherCallers({ undone, later }: Rewind, old: Path, path: Path): Generator<string> {
   const failed = [...undone].flatMap((name) => old.begun.get(name)?.site ?? [])

@@ -193,6 +193,12 @@ test.each<[string, Program]>([
     }),
   ],
   [
+    'such a loop that had only one success',
+    afterCharges((act, paid) =>
+      each(paid.slice(0, -1), (item) => act('ship', item).then(() => act(`mail-${item}`, item))),
+    ),
+  ],
+  [
     'parallel steps for the successes of allSettled',
     afterCharges((act, paid) => Promise.all(paid.map((item) => act('ship', item)))),
   ],
