@@ -4,7 +4,7 @@ import type { RunState } from '../journal/run-state.js'
 import { inventedResultsMax } from '../tuning.js'
 import { placeholder } from '../values/placeholder.js'
 import type { Settings } from './operation.js'
-import type { Turn } from './replay/path.js'
+import { type Turn, isWork } from './replay/path.js'
 import type { Replay } from './replay/replay.js'
 
 export const cleanUpAdvice =
@@ -36,11 +36,12 @@ async function refusedCleanUp(replay: Replay): Promise<Turn | undefined> {
   if (fatal && thrownCancellations(await succeedFrom(replay, fatal)).length > 0) return fatal
   let isRead = false
   const usual = await succeedFrom(replay, first!, () => placeholder(() => (isRead = true)))
-  // A function that reads no result may still ask whether there is one.
-  const empty = isRead ? usual : await succeedFrom(replay, first!, () => undefined)
+  // The function may have rejected an invented event, and so have entered its catch in the dry run too.
+  if (isRead && first!.cause!.operation.kind === 'waitFor' && isWork(refused[0]!.cause!))
+    return refused[0]
   // A dry run that was cut short may have missed the later items of a queue.
   return (usual.ending ? refused : [fatal ?? refused[0]!]).find(
-    ({ cause }) => !usual.hasReached(cause!.name) && !empty.hasReached(cause!.name),
+    ({ cause }) => !usual.hasReached(cause!.name),
   )
 }
 

@@ -1,3 +1,4 @@
+import type { LogEvent } from '@goethe/core'
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
 import { day, minute, setUp, warningsWith, withFinally } from '../../tests-support/set-up.js'
@@ -112,6 +113,14 @@ test('one retry with force also finishes waiting and later children, and continu
 
 const rest = (run: Run): Promise<void> => run.sleep('rest', day)
 const late = (run: Run): Promise<number> => run.step('late', () => 1)
+const expecting = (isRight: (event: LogEvent | null) => boolean) => async (run: Run) => {
+  try {
+    if (!isRight(await run.waitFor('paid', { tags: ['a'] }, { timeoutMs: day })))
+      throw new Error('Unpaid')
+  } catch {
+    await late(run)
+  }
+}
 
 test.each<[string, number, (run: Run) => Promise<unknown>]>([
   ['a step in a finally', 1, (run) => withFinally(rest(run), () => late(run))],
@@ -126,9 +135,11 @@ test.each<[string, number, (run: Run) => Promise<unknown>]>([
         throw error
       }),
   ],
+  ['a catch that also handles a timeout', 1, expecting((event) => event !== null)],
+  ['a catch that also handles a wrong event', 1, expecting((event) => event?.type === 'Paid')],
   [
-    'the fallback for a missing event',
-    0,
+    'the fallback for a missing event, which looks the same',
+    1,
     async (run) => (await run.waitFor('paid', { tags: ['a'] }).catch(() => null)) ?? late(run),
   ],
   ['the work after allSettled', 0, (run) => Promise.allSettled([rest(run)]).then(() => late(run))],

@@ -61,8 +61,7 @@ export class Compatibility {
       const old = (this.oldPaths[at] ??= await this.#pathOf(
         new RunState(state.id, state.entries.slice(0, rewind.index)),
       ))
-      if (!state.isStrict && !ending && reusesName(rewind, path))
-        this.#future ??= await this.#explore()
+      if (!ending && reusesName(rewind, path)) this.#future ??= await this.#explore()
       for (const name of [
         ...retriedCounters(state, rewind, path),
         ...(this.#future ? retriedCounters(state, rewind, this.#future) : []),
@@ -91,8 +90,8 @@ export class Compatibility {
     const { open, path, ending } = replay
     for (const name of path.hasDeviated ? movedCounters(state, path) : [])
       if (!state.accepted?.has(name)) return stops.movedCounter(state, name)
-    const isInDoubt = (open.size > 1 || ending || state.cancellation) && this.#detour(state, replay)
-    if (!isInDoubt) return this.#judge(state, replay)
+    const isInDoubt = open.size > 1 || ending || state.cancellation || ignoredWinner(state, replay)
+    if (!isInDoubt || !this.#detour(state, replay)) return this.#judge(state, replay)
     if (!ending && [...open.keys()].every((name) => this.#cleared?.begun.has(name)))
       return undefined
     // A step that looks added may be the first effect of a reversed race, so the answer must come before it runs.

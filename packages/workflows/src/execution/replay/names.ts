@@ -32,7 +32,7 @@ export function* movedCounters({ reactions }: RunState, path: Path): Generator<s
   }
 }
 
-/** If a run has repeated names since its error, a retry must make these calls at the same places, and no more of them. */
+/** If a run has repeated names since its error, a retry must make no more of these calls, and move none but sleeps. */
 export function* retriedCounters(
   { history, isFormat1, operations }: RunState,
   { undone, later }: Rewind,
@@ -47,14 +47,14 @@ export function* retriedCounters(
   for (const { cause, began, recorded } of path.turns) {
     const to = cause?.name ?? ''
     isRetried ||= undone.has(to)
-    for (const { name, given } of began) {
+    for (const { name, given, operation } of began) {
       if (isRetried && later.has(name)) reused.set(given, name)
       // A worker has accepted what is recorded since the retry, perhaps by the rules of its own release.
       if (recorded?.includes(name)) continue
       const origin = history.origins.get(name)
       const isCounted = repeats || later.has(`${given}~2`) || path.isRepeated(given)
       if (later.has(name)) {
-        if (isCounted && !isFormat1 && origin?.to !== to) yield name
+        if (isCounted && !isFormat1 && origin?.to !== to && operation.kind !== 'sleep') yield name
       } else if (reused.has(given) && origin === undefined) yield reused.get(given)!
     }
   }

@@ -72,6 +72,14 @@ test('steps that are added before a race and within it leave it decided', async 
   expect(await released(program)).toEqual(['completed', 'ship', 'check', 'note', 'audit'])
 })
 
+test('a release may run passed steps in parallel, and add one to them', async () => {
+  const program: Program = async (_run, act, isNew) => {
+    await (isNew ? Promise.all([act('a'), act('b'), act('added')]) : act('a').then(() => act('b')))
+    await act('c')
+  }
+  expect(await released(program)).toEqual(['completed', 'a', 'b', 'c', 'added'])
+})
+
 test('a run stops if an added wait would reverse its race', async () => {
   expect(
     await released(racing(async (run, _act, isNew) => isNew && run.sleep('cool', day))),

@@ -83,6 +83,17 @@ test.each<[string, Program, string[]]>([
     ['charge-a a', 'ship-a a'],
   ],
   [
+    'a loop with own names that pauses after each item',
+    (act, run) =>
+      each(['a', 'b'], (item) =>
+        withFinally(
+          act(`charge-${item}`, item).then(() => act(`ship-${item}`, item)),
+          () => run.sleep('pause', 0),
+        ),
+      ),
+    ['charge-a a', 'ship-a a'],
+  ],
+  [
     'a loop with own names over the successes of allSettled',
     afterCharges((act, paid) => each(paid, (item) => act(`ship-${item}`, item))),
     ['charge a', 'ship-a a'],
@@ -153,6 +164,15 @@ test.each<[string, Program]>([
           .then(() => act('ship', item))
           .then(() => act(`mail-${item}`, item)),
       ),
+  ],
+  [
+    'a loop whose retried item would skip its sleep',
+    (act, run) =>
+      each(['a', 'b'], async (item) => {
+        await act(`charge-${item}`, item)
+        await run.sleep('notice', 0)
+        await act(`ship-${item}`, item)
+      }),
   ],
   [
     'nested loops',
