@@ -51,6 +51,18 @@ test('a running projection moves its hold after a pause, and when it closes', as
   expect(await leftByTrim()).toEqual([])
 })
 
+test('the hold moves back before the projection fills an emptied read model again', async () => {
+  const database = new MemoryLevel()
+  await using own = levelTally(database)
+  const left: string[][] = []
+  const apply = async (): Promise<void> => void left.push(await leftByTrim())
+  await using projection = holding({ ...own.projection(1), apply })
+  await projection.catchUp()
+  await database.clear()
+  await projection.catchUp({ upTo: await log.append('orders', 'c') })
+  expect(left.at(-1)).toEqual(['a', 'b', 'c'])
+})
+
 test('a call that applies nothing does not move the hold', async () => {
   await using projection = holding()
   await projection.catchUp()

@@ -63,4 +63,13 @@ export const mutants: Mutant[] = [
     before: 'isReported: true',
     after: 'isReported: false',
   },
+  {
+    name: 'a projection does not move its hold back',
+    promise: 'A hold keeps unfinished events',
+    file: 'packages/projections/src/hold.ts',
+    before: 'lastId < (this.#place?.id ?? Infinity)',
+    after: 'this.#place === undefined',
+    tests: ['packages/projections/src/hold.test.ts'],
+    title: 'moves back',
+  },
 ]

@@ -60,4 +60,13 @@ export const mutants: Mutant[] = [
     tests,
     title: 'is erased by a deletion',
   },
+  {
+    name: 'a pending event in an emptied topic forgets the trimmed bytes',
+    promise: 'No gap, no duplicate',
+    file: 'packages/postgres/sql/transaction/pending.sql',
+    before: 'coalesce(head.topic_bytes, trimmed_bytes, 0)',
+    after: 'coalesce(head.topic_bytes, 0)',
+    tests,
+    title: 'a trim has emptied',
+  },
 ]

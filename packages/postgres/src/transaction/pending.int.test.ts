@@ -92,6 +92,15 @@ describe.skipIf(!hasPostgres)('an event whose process has ended right after its 
     expect(await count(await withPending({ holdScheduled: true }))).toBe(1)
   })
 
+  test('continues the sequence and the size of a topic that a trim has emptied', async () => {
+    const log = await database.open()
+    await log.append('a', event)
+    const { bytes } = await log.describe('a')
+    await log.trim('a', { before: 2 })
+    await leaveIn(log)
+    expect(await log.describe('a')).toMatchObject({ count: 1, bytes, last: { sequence: 2 } })
+  })
+
   test('stays pending during a load of other events', async () => {
     const log = await withPending()
     await log.read('b').toArray()
