@@ -197,18 +197,20 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await logIn('narrow', '')
       await texts('.attention a.badge').toEqual(['1 dead letter'])
       await link('1 dead letter').click()
-      await page.getByText('you need the right read for their dead-letter topic').waitFor()
+      await page.getByText('you need the permission read for their dead-letter topic').waitFor()
       // Its right admin allows a hold, but neither a pause nor a retry.
       await texts('main button').toEqual(['Hold events'])
       await open('consumers/fair?of=hooks&show=busiest')
-      await page.getByText("you need the right read for the consumer's topics").waitFor()
+      await page.getByText("you need the permission read for the consumer's topics").waitFor()
       await link('Scheduled –').click()
-      await page.getByText('To see these jobs, you need the right read').waitFor()
+      await page.getByText('To see these jobs, you need the permission read').waitFor()
       await open('consumers/sender?of=mails')
       await page.getByRole('alert').waitFor()
       await open('database')
       await page
-        .getByText(database ? 'you need the right admin for all topics' : 'keeps the log alone')
+        .getByText(
+          database ? 'you need the permission admin for all topics' : 'keeps the log alone',
+        )
         .waitFor()
       expect(await page.locator('main').innerText()).not.toContain('127.0.0.1')
     })

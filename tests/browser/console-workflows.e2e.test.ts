@@ -270,11 +270,11 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
   test('says which right is missing', async () => {
     await work({ clavigo: 'collect' })
     await logIn('reader', 'workflows/clavigo')
-    await page.getByText('Cancel needs the right append for the topic workflows.').waitFor()
+    await page.getByText('Cancel needs the permission append for the topic workflows.').waitFor()
     expect(await button('Cancel').count()).toBe(0)
     await button('Log out').click()
     await logIn('stranger', 'workflows/clavigo')
-    await page.getByText('To see runs, you need the right read').waitFor()
+    await page.getByText('To see runs, you need the permission read').waitFor()
   })
 
   test('offers to force a retry that has stopped', async () => {

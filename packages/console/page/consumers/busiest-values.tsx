@@ -19,7 +19,7 @@ export function BusiestValues({
   if (limit === undefined) return <Empty>No running worker has the option limitEach.</Empty>
   const { by, busiest, concurrency, isPartial } = limit
   if (!mayInAll('read', cursor))
-    return <Empty>To see these, you need the right read for the consumer's topics.</Empty>
+    return <Empty>To see these, you need the permission read for the consumer's topics.</Empty>
   if (busiest.length === 0) return <Empty>No job is running or waiting.</Empty>
   const waitingMax = Math.max(...busiest.map(({ waiting }) => waiting), 1)
   const place = cursor.topic.startsWith('*') ? ['events'] : ['topics', cursor.topic]

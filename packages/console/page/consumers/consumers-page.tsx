@@ -78,7 +78,7 @@ function ConsumerList(): JSX.Element {
       {result !== undefined && count === 0 && (
         <Empty>
           {all.length === 0
-            ? 'No consumer has a position yet, or you lack the right consume or admin for its topics.'
+            ? 'No consumer has a position yet, or you lack the permission consume or admin for its topics.'
             : `No ${showsLimits ? 'limit' : 'consumer'} matches.`}
         </Empty>
       )}

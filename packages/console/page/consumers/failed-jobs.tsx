@@ -18,7 +18,9 @@ export function FailedJobs({ cursor, onSettled }: FailedJobsProps): JSX.Element 
   const last = cursor.lastDeadLetter
   if (!cursor.failed) return <Empty>No job has failed for good.</Empty>
   if (last === undefined)
-    return <Empty>To see these jobs, you need the right read for their dead-letter topic.</Empty>
+    return (
+      <Empty>To see these jobs, you need the permission read for their dead-letter topic.</Empty>
+    )
   return <Letters key={last.topic} cursor={cursor} last={last} onSettled={onSettled} />
 }
 

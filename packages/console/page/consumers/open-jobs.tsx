@@ -79,7 +79,7 @@ export function DelayedJobs(props: ListProps): JSX.Element {
     { title: 'Next attempt', look: 'moment' },
     { title: 'Error', look: '' },
   ]
-  const unknown = mayInAll('read', cursor) ? 'not known' : 'needs the right read'
+  const unknown = mayInAll('read', cursor) ? 'not known' : 'needs the permission read'
   return (
     <JobTable {...props} state="delayed" jobs={jobs} total={cursor.retrying ?? 0} columns={columns}>
       {(job) => (

@@ -33,7 +33,7 @@ export function ScheduledJobs({
 }): JSX.Element {
   const { result, problem, reload } = schedule
   if (!mayInAll('read', cursor))
-    return <Empty>To see these jobs, you need the right read for the consumer's topics.</Empty>
+    return <Empty>To see these jobs, you need the permission read for the consumer's topics.</Empty>
   if (result === undefined) return <Problem text={problem} />
   const [first, second] = selectorsOf(cursor)
   const all = linkTo(['scheduled'], { topic: second ? undefined : first!.topic })

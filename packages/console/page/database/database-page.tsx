@@ -40,7 +40,9 @@ export function DatabasePage(): JSX.Element {
         </dl>
       )}
       {path === undefined && (
-        <Empty>To see the checks of the database, you need the right admin for all topics.</Empty>
+        <Empty>
+          To see the checks of the database, you need the permission admin for all topics.
+        </Empty>
       )}
       {result && <Checks findings={result.findings} />}
     </main>
@@ -86,7 +88,7 @@ function Checks({ findings }: Findings): JSX.Element {
       <p class="quiet">
         These are the checks of <code>goethe doctor</code>.
         {caller.value?.isMounted !== true &&
-          ' They use the database user of this server, whose rights may differ from those of your application.'}
+          ' They use the database user of this server, whose privileges may differ from those of your application.'}
       </p>
     </>
   )

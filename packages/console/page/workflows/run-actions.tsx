@@ -46,7 +46,7 @@ export function RunActions({ topic, run, onChange }: RunActionsProps): JSX.Eleme
   if (action && !may('append', topic)) {
     return (
       <span class="quiet">
-        {action} needs the right <code>append</code> for the topic {topic}.
+        {action} needs the permission <code>append</code> for the topic {topic}.
       </span>
     )
   }

@@ -18,7 +18,7 @@ export function WorkflowsPage({ id }: { id: string | undefined }): JSX.Element {
       <main>
         <h1>Workflows</h1>
         <Empty>
-          To see runs, you need the right <code>read</code> for the topic <b>{topic}</b>.
+          To see runs, you need the permission <code>read</code> for the topic <b>{topic}</b>.
         </Empty>
       </main>
     )
