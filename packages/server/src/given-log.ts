@@ -50,7 +50,7 @@ function checkServable(log: ServableLog): EngineFacts {
   if (facts !== undefined) {
     throw new ArgumentError(
       'A server cannot apply withSchemas() or withTracing() to its callers. Pass the log that you have wrapped, and ' +
-        "give the right 'append' only to callers whose events need no check",
+        "grant the permission 'append' only to callers whose events need no check",
     )
   }
   throw new ArgumentError(

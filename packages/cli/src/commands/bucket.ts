@@ -126,7 +126,7 @@ async function askServer({ output }: Shell, place: ServerPlace, options: Options
   else {
     await output.lines(
       fieldLines([
-        ['bucket', escapeControls(url) || '(needs the right admin on *)'],
+        ['bucket', escapeControls(url) || '(needs the permission admin on *)'],
         ['role', `${escapeControls(role)}${acknowledges ? ', acknowledges after the upload' : ''}`],
         ['behind', `${formatDuration(behindMs)}, ${formatSize(behindBytes)}`],
         ['restorable from', restorableText(restorableFrom)],
@@ -218,7 +218,7 @@ function purgeCommand(shell: Shell): Command {
   return withManual(command, {
     details: [
       `Redacted and deleted events stay in a bucket for up to twice its history. This command removes them
-now, and with them all earlier restore points. A server needs the right admin on * for it.`,
+now, and with them all earlier restore points. A server needs the permission admin on * for it.`,
       credentialsHelp,
     ],
     examples: [

@@ -54,7 +54,7 @@ function statusCommand(shell: Shell): Command {
     details: [
       `The command shows what the member that you connect to knows. BEHIND is the number of entries that a
 member is missing, LAST its last entry, OF EPOCH the epoch of that entry, and SILENT the time since
-the last message from it. To see every member, you need the right admin on all topics.`,
+the last message from it. To see every member, you need the permission admin on all topics.`,
     ],
     examples: [
       ['goethe cluster status --server goethe://goethe-1:1337', 'show what goethe-1 knows'],

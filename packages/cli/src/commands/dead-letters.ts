@@ -124,7 +124,7 @@ async function replay(
   const waiting = await ifAllowed(waitingLetters(log, topic, selection))
   if (waiting === undefined) {
     const name = escapeControls(topic)
-    await notes.line(`The number of events is unknown: you have no right to read ${name}.`)
+    await notes.line(`The number of events is unknown: you have no permission to read ${name}.`)
     await confirm(shell, `Give the events of ${name} back to their consumers?`, options)
   } else if (waiting.letters.length > 0) {
     const { letters, returned } = waiting

@@ -64,7 +64,7 @@ export function redactCommand(shell: Shell): Command {
         const count = await ifAllowed(countOf(shell, log, topics, redaction))
         const runs = options.keepRuns ? undefined : await planErasure(log, topics, redaction.match)
         if (options.dryRun) {
-          if (count === undefined) throw new Failure('You have no right to read these events')
+          if (count === undefined) throw new Failure('You have no permission to read these events')
           if (json) return output.json({ wouldRedact: count, wouldEraseRuns: runs?.count })
           return output.line(`${plural(count, 'event')} would be redacted${runsText(runs?.count)}`)
         }
@@ -140,7 +140,7 @@ async function countOf(
   let count = 0
   for await (const _ of log.read(topics, { match: options.match })) count++
   await notes.line(
-    'The count leaves out dead letters: that needs the right admin and a current server.',
+    'The count leaves out dead letters: that needs the permission admin and a current server.',
   )
   return count
 }

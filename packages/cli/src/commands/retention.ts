@@ -94,7 +94,7 @@ async function announce(
     )
   if (removal === undefined) {
     await shell.notes.line(
-      `The number of events to remove is unknown: you have no right to read ${name}.`,
+      `The number of events to remove is unknown: you have no permission to read ${name}.`,
     )
     return
   }

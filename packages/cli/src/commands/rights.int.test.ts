@@ -49,7 +49,7 @@ test.each([
 test('a caller without the right to read is told that the number of removed events is unknown', async () => {
   await goethe('everything', 'append orders Faust')
   expect((await goethe('admin', 'trim orders --before now --yes')).stderr).toContain(
-    'you have no right to read',
+    'you have no permission to read',
   )
   expect((await goethe('everything', 'read orders')).stdout).toBe('')
 })

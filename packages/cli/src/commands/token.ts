@@ -52,8 +52,8 @@ export function tokenCommand(shell: Shell): Command {
   for (const option of formatOptions()) command.addOption(option)
   return withManual(command, {
     details: [
-      `The rights are ${rights.join(', ')}. Topics are a name, 'prefix*' or '*'. Without --grant, the token
-has all rights on all topics. With admin, the holder can trim, delete and set retention; with admin on
+      `The permissions are ${rights.join(', ')}. Topics are a name, 'prefix*' or '*'. Without --grant, the token
+has all permissions on all topics. With admin, the holder can trim, delete and set retention; with admin on
 '*', also back up, restore and verify the log, and manage a cluster.`,
     ],
     examples: [
@@ -78,7 +78,7 @@ function collectGrant(text: string, before: Grant[] | undefined): Grant[] {
     return [...(before ?? []), { topics, rights: named }]
   }
   throw new InvalidArgumentError(
-    `It must be rights, a colon and topics: read,append:orders. Rights are ${rights.join(', ')}.`,
+    `It must be permissions, a colon and topics: read,append:orders. Permissions are ${rights.join(', ')}.`,
   )
 }
 

@@ -43,7 +43,7 @@ export function trimCommand(shell: Shell): Command {
         const removal = await ifAllowed(removalBefore(log, topic, before))
         if (removal === undefined) {
           await notes.line(
-            `The number of events to remove is unknown: you have no right to read ${name}.`,
+            `The number of events to remove is unknown: you have no permission to read ${name}.`,
           )
           await confirm(shell, `Remove events of ${name} for good?`, options)
         } else if (removal.count > 0) {

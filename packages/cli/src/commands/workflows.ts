@@ -72,8 +72,8 @@ retry of many runs ask for confirmation, unless you pass --yes. A retry repeats 
 and does not undo those that ran after it. A retry of many runs leaves children to their parents.
 If a run has stopped because a name could go to another call, check the outcomes that its error lists.
 --retry --force then uses them again.`,
-      `On a server, you need the right to read the journal, and for --cancel and --retry to append to it.
-To see queued runs and workers, you need the right consume.`,
+      `On a server, you need permission to read the journal, and for --cancel and --retry to append to it.
+To see queued runs and workers, you need the permission consume.`,
     ],
     examples: [
       ['goethe workflows --state failed', 'list the failed runs with their errors'],

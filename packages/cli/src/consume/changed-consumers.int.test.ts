@@ -51,7 +51,7 @@ test('dead-letters says why a dead letter stays', async () => {
   expect(replayed.stderr).toContain("2 events stayed. Topic 'mails' has no consumer 'sender'")
   const retried = await goethe('dead-letters', 'unsent', '--retry', '1')
   expect(retried.code).not.toBe(0)
-  expect(retried.stderr).toContain('The dead letter stays')
+  expect(retried.stderr).toContain('Cannot retry this dead letter')
 })
 
 test('cursors and trim name a consumer that has the topic in its list', async () => {

@@ -23,7 +23,7 @@ const advices: Partial<Record<GoetheErrorCode, string>> = {
   GOETHE_UNAVAILABLE:
     'Check that the database is running, and the host and the port in its address',
   GOETHE_UNAUTHENTICATED: 'Put the password into the address, into PGPASSWORD or into ~/.pgpass',
-  GOETHE_FORBIDDEN: 'The user in the address needs those rights on the schema of the log',
+  GOETHE_FORBIDDEN: 'The user in the address needs those privileges on the schema of the log',
   GOETHE_INVALID_STORE:
     'The option --postgres names the database, and --postgres-schema the schema',
   GOETHE_CORRUPT: '`goethe restore` restores a backup into a new schema',

@@ -91,7 +91,7 @@ describe('a server with TLS and tokens', () => {
     const { code, stderr } = await goethe('read', 'orders', '--token', 'till-token')
     expect(code).toBe(1)
     expect(stderr).toMatch(
-      /^goethe: .*no right to read 'orders'; ask the operator for it \(GOETHE_FORBIDDEN\)$/m,
+      /^goethe: .*Missing permission 'read' on 'orders'; ask the operator for it \(GOETHE_FORBIDDEN\)$/m,
     )
   })
 

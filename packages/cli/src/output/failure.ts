@@ -114,7 +114,7 @@ const advices: Partial<Record<GoetheErrorCode, string>> = {
     'Pass the address of another server with --server, or open a directory with --data DIRECTORY',
   GOETHE_UNAUTHENTICATED:
     'Pass a valid token with --token, or as GOETHE_TOKEN; `goethe token` creates one',
-  GOETHE_FORBIDDEN: 'The server configuration sets the rights of the token, under grants',
+  GOETHE_FORBIDDEN: 'The server configuration sets the permissions of the token, under grants',
   GOETHE_TOPIC_NOT_FOUND: '`goethe topics` lists the existing topics',
   GOETHE_CORRUPT:
     '`goethe repair --data DIRECTORY --to NEW-DIRECTORY` lists what is lost; `goethe restore` restores a backup',

@@ -31,7 +31,7 @@ export function countLines(counts: RunCounts, workers: number | undefined): stri
   return fieldLines([
     ['running', textOf('running') + queued],
     ...others.map((state) => [state, textOf(state)] as const),
-    ['workers', String(workers ?? 'unknown without the right consume')],
+    ['workers', String(workers ?? 'unknown without the permission consume')],
   ])
 }
 

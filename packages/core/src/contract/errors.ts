@@ -28,7 +28,7 @@ export const errorCodes = {
   GOETHE_FENCED:
     'Another reader took over this cursor, or another writer took over the bucket of the log.',
   GOETHE_FORBIDDEN:
-    'This identity does not have the required right; ask the operator of the server for it.',
+    'The caller lacks a required permission; ask the operator of the server for it.',
   GOETHE_FORMAT: 'The store has a format that this version does not support; upgrade Goethe.',
   GOETHE_IMPORT_INCOMPLETE: 'An import is incomplete; run importFrom() with the same export again.',
   GOETHE_INTERNAL: 'Goethe has a bug; the server logged the details.',

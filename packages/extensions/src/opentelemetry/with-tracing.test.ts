@@ -130,7 +130,7 @@ describe('an append', () => {
   })
 
   test('that the log refuses shows the error on its span', async () => {
-    await expect(log.append('orders', placed, { expect: 5 })).rejects.toThrow('expected at')
+    await expect(log.append('orders', placed, { expect: 5 })).rejects.toThrow('expected to end at')
     expect(spans()[0]?.attributes).toMatchObject({ 'error.type': 'GOETHE_CONFLICT' })
     expect(spans()[0]?.status.message).toContain('sequence 5')
   })

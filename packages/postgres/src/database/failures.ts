@@ -10,7 +10,7 @@ const retryDelayMs = 1000
  */
 const refusals: readonly [start: string, code: GoetheErrorCode, advice: string][] = [
   ['28', 'GOETHE_UNAUTHENTICATED', 'Check the user and the password'],
-  ['42501', 'GOETHE_FORBIDDEN', 'Grant the rights that docs/4-deploy/production.md lists'],
+  ['42501', 'GOETHE_FORBIDDEN', 'Grant the privileges that docs/4-deploy/production.md lists'],
   ['25006', 'GOETHE_READ_ONLY', 'The database is a replica or read-only; connect to the primary'],
   ['53100', 'GOETHE_READ_ONLY', "The database's disk is full; make room, and try again"],
   ['3D000', 'GOETHE_INVALID_STORE', 'Create the database, or correct its name'],

@@ -35,22 +35,22 @@ export function schemaFinding(schema: string, version: number, audit: LogAudit):
 
 export function rightsFinding({ mayWrite, missingRights }: LogAudit): Finding {
   if (missingRights.length === 0)
-    return good('rights', 'The user has all rights that appends, workers and the upkeep need.')
-  const advice = 'Grant the rights that docs/4-deploy/production.md lists under "Rights".'
+    return good('rights', 'The user has all privileges that appends, workers and maintenance need.')
+  const advice = 'Grant the privileges that docs/4-deploy/production.md lists under "Rights".'
   const lacks = missingRights.filter(
     ({ right }) => mayWrite || right === 'select' || right === 'execute',
   )
   if (lacks.length === 0) {
     return warning(
       'rights',
-      'The user can only read the log, so it cannot append, consume or do the upkeep.',
+      'The user can only read the log, so it cannot append, consume or run maintenance.',
       `If it should, ${advice.replace('Grant', 'grant')}`,
     )
   }
   const subject = `The user lacks ${textOf(lacks)}`
   return lacks.every(isRarelyNeeded)
     ? warning('rights', `${subject}, which the log needs after an import or a move.`, advice)
-    : bad('rights', `${subject}, so some calls or the upkeep fail.`, advice)
+    : bad('rights', `${subject}, so some calls or maintenance tasks fail.`, advice)
 }
 
 /** These findings appear only if something is wrong. */

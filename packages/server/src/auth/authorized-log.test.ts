@@ -325,7 +325,7 @@ describe('a log restricted to the rights of an identity', () => {
             expect(calls, `${method} ${a} ${b}`).toEqual([])
             expect(error?.code).toBe('GOETHE_FORBIDDEN')
             expect(error?.message).toBe(
-              `This identity has no right to ${right} '${topics}'; ask the operator for it`,
+              `Missing permission '${right}' on '${topics}'; ask the operator for it`,
             )
             expect(error?.details).toEqual({})
           }

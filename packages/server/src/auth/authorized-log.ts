@@ -160,7 +160,7 @@ class AuthorizedLog implements ServedLog {
     if (this.#appendRefusal(topic, { unless: event.unless })) {
       throw new GoetheError(
         'GOETHE_FORBIDDEN',
-        "This identity has no right to read the topics that the scheduled event names in 'unless'; ask the operator for it",
+        "Missing permission 'read' on the topics that the scheduled event names in 'unless'; ask the operator for it",
       )
     }
     return this.#log.runScheduled(topic, position)
@@ -464,7 +464,7 @@ export function refusalOf(
 export function forbidden(right: Right, topics: string): GoetheError {
   return new GoetheError(
     'GOETHE_FORBIDDEN',
-    `This identity has no right to ${right} '${topics}'; ask the operator for it`,
+    `Missing permission '${right}' on '${topics}'; ask the operator for it`,
   )
 }
 
@@ -472,14 +472,14 @@ export function forbidden(right: Right, topics: string): GoetheError {
 export function appendsForbidden(): GoetheError {
   return new GoetheError(
     'GOETHE_FORBIDDEN',
-    'This identity has no right to append to any topic; ask the operator for it',
+    "Missing permission 'append': the caller has it on no topic; ask the operator for it",
   )
 }
 
 function recordsForbidden(): GoetheError {
   return new GoetheError(
     'GOETHE_FORBIDDEN',
-    "This identity has no right to admin '*', which it needs to import the log's own records, such " +
+    "Missing permission 'admin' on '*', which is required to import the log's own records, such " +
       'as dead letters and redacted events; `goethe import --format events` makes ordinary events of them',
   )
 }

@@ -31,7 +31,7 @@ onEachStore(({ startTestServer }) => {
     const limited = await http('wrong')
     expect(limited).toMatchObject({ status: 429, json: { code: 'GOETHE_LIMIT' } })
     expect(Number(limited.headers.get('retry-after'))).toBeGreaterThan(0)
-    expect(limited.json['message']).toContain('Callers from 127.0.0.1 that are not known')
+    expect(limited.json['message']).toContain('Too many failed logins from 127.0.0.1')
     expect(await grpc('wrong')).toMatchObject({
       code: status.RESOURCE_EXHAUSTED,
       details: limited.json['message'],

@@ -27,8 +27,8 @@ export function limitFailedAttempts(
       if (retryDelayMs === 0) throw error
       throw new GoetheError(
         'GOETHE_LIMIT',
-        `Callers from ${network} that are not known have tried more than ${failedAttemptsPerMinute} ` +
-          `times in a minute (limits.failedAttemptsPerMinute); retry later. ${error.message}`,
+        `Too many failed logins from ${network}: more than ${failedAttemptsPerMinute} ` +
+          `in a minute had credentials that are not known (limits.failedAttemptsPerMinute); retry later. ${error.message}`,
         { cause: error, details: { retryDelayMs } },
       )
     })

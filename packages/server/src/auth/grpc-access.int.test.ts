@@ -227,7 +227,7 @@ onEachStore(({ startLimitedServer }) => {
           for (const message of questions[name]!.about(topic)) {
             expect(await refusalOf(name, message)).toMatch(
               new RegExp(
-                `^7 This identity has no right to (read|append|consume|admin) '${topic}'; ask the operator for it$`,
+                `^7 Missing permission '(read|append|consume|admin)' on '${topic}'; ask the operator for it$`,
               ),
             )
           }
@@ -252,7 +252,7 @@ onEachStore(({ startLimitedServer }) => {
 
     test.each(Object.keys(whole))('%s is refused without the right to all topics', async (name) => {
       expect(await refusalOf(name, whole[name])).toBe(
-        "7 This identity has no right to admin '*'; ask the operator for it",
+        "7 Missing permission 'admin' on '*'; ask the operator for it",
       )
     })
 
@@ -264,7 +264,7 @@ onEachStore(({ startLimitedServer }) => {
       [{ prefix: 's' }, 's*'],
     ] as const)('reading %j is refused, with tails and histogram', async (selector, name) => {
       const topics = selectorToMessage(selector)
-      const refusal = `7 This identity has no right to read '${name}'; ask the operator for it`
+      const refusal = `7 Missing permission 'read' on '${name}'; ask the operator for it`
       for (const follow of [false, true]) {
         const asked = create(m.ReadRequestSchema, { topics, follow })
         expect(await refusalOf('read', asked)).toBe(refusal)
@@ -283,7 +283,7 @@ onEachStore(({ startLimitedServer }) => {
       const { code } = await root.ask(methodOf('read'), asked)
       expect(code).toBe(status.RESOURCE_EXHAUSTED)
       expect(await refusalOf('read', asked)).toBe(
-        "7 This identity has no right to read 'secret'; ask the operator for it",
+        "7 Missing permission 'read' on 'secret'; ask the operator for it",
       )
       leave()
       root.close()
@@ -316,7 +316,7 @@ onEachStore(({ startLimitedServer }) => {
         )
         expect(produced).toMatchObject({
           code: status.PERMISSION_DENIED,
-          details: `This identity has no right to append '${id}'; ask the operator for it`,
+          details: `Missing permission 'append' on '${id}'; ask the operator for it`,
         })
         const consumed = await clerk.ask(
           legacyMethods.consume as unknown as Method<never, never>,
@@ -324,7 +324,7 @@ onEachStore(({ startLimitedServer }) => {
         )
         expect(consumed).toMatchObject({
           code: status.PERMISSION_DENIED,
-          details: `This identity has no right to consume '${id}'; ask the operator for it`,
+          details: `Missing permission 'consume' on '${id}'; ask the operator for it`,
           messages: [],
         })
       }

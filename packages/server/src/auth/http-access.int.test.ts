@@ -277,7 +277,7 @@ onEachStore(({ isPostgres, startLimitedServer }) => {
                 code: 'GOETHE_FORBIDDEN',
                 message: expect.stringMatching(
                   new RegExp(
-                    `^This identity has no right to (read|append|consume|admin) '${topic}'; ask the operator for it$`,
+                    `^Missing permission '(read|append|consume|admin)' on '${topic}'; ask the operator for it$`,
                   ),
                 ) as string,
                 details: {},
@@ -300,7 +300,7 @@ onEachStore(({ isPostgres, startLimitedServer }) => {
       const { status, json } = await ask(['GET', path], limited.token)
       expect(status).toBe(403)
       expect(json['message']).toBe(
-        `This identity has no right to read '${topics}'; ask the operator for it`,
+        `Missing permission 'read' on '${topics}'; ask the operator for it`,
       )
     })
 
@@ -448,7 +448,7 @@ onEachStore(({ isPostgres, startLimitedServer }) => {
       const entries = [{ topic: 'orders-1', events }]
       const { json } = await ask(['POST', '/v1/append-all', { entries }], tokenWithout('append'))
       expect(json['message']).toBe(
-        'This identity has no right to append to any topic; ask the operator for it',
+        "Missing permission 'append': the caller has it on no topic; ask the operator for it",
       )
     })
 

@@ -90,7 +90,9 @@ onEachStore(({ isPostgres, startTestServer }) => {
     await log.cursor(['a', 'b'], 'hidden').seek('end')
     await restricted.cursor(['a', 'c1'], 'own').seek('end')
     if (!isPostgres) expect(log.status().features).toContain('lists')
-    expect(() => restricted.consumer('*::a:b', 'hidden')).toThrow("no right to consume 'b'")
+    expect(() => restricted.consumer('*::a:b', 'hidden')).toThrow(
+      "Missing permission 'consume' on 'b'",
+    )
     expect(await restricted.cursors()).toMatchObject([{ topic: '*::a:c1' }])
   })
 

@@ -71,7 +71,7 @@ onEachStore(({ startLimitedServer }) => {
     const { code, details, messages } = await ended
     expect([code, details]).toEqual([
       status.UNAVAILABLE,
-      'The rights of this caller have changed: call again',
+      'The permissions of this caller have changed: call again',
     ])
     expect(messages.length).toBeGreaterThan(0)
   })

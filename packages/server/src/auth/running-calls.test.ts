@@ -58,7 +58,7 @@ test.each<[string, Partial<Identity>]>([
 ])('a call ends when its caller %s', async (_title, change) => {
   const { recheck, caller } = begun()
   expect(await recheck(async () => ({ ...caller, ...change }))).toEqual([
-    'GOETHE_CANCELLED The rights of this caller have changed: call again',
+    'GOETHE_CANCELLED The permissions of this caller have changed: call again',
   ])
 })
 

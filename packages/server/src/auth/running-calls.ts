@@ -46,7 +46,7 @@ export class RunningCalls {
       try {
         const now = await call.identify()
         if (now.name === name && includes(now.grants, grants)) continue
-        call.end(ended('The rights of this caller have changed'))
+        call.end(ended('The permissions of this caller have changed'))
       } catch (error) {
         // The token issuer does not answer, which says nothing about the caller.
         if (isGoetheError(error, 'GOETHE_UNAVAILABLE')) continue

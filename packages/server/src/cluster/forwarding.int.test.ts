@@ -176,7 +176,7 @@ describe('a write that reaches a follower', () => {
     const within = [{ prefix: 'mails' }]
     const { id } = (await log.seek('mails-failed', 2))!
     await expect(log.settleDeadLetter('mails-failed', id, 'retry', within)).rejects.toThrow(
-      'no right',
+      'Missing permission',
     )
     expect(await log.replayDeadLetters('mails-failed', { within })).toEqual({
       count: 1,

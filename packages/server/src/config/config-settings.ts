@@ -137,7 +137,7 @@ const createRows = (): readonly Row[] => [
       expected: `a list with some of ${logFeatures.join(', ')}`,
     },
     [],
-    'Features that the log may get although its format is held. Default: none.',
+    'Features that the log may get although its format is pinned. Default: none.',
   ],
   [
     'bucket.url',
@@ -269,7 +269,7 @@ const createRows = (): readonly Row[] => [
       expected: 'a list of { name, sha256, grants: [{ topics, rights }] }',
     },
     [],
-    'Bearer tokens, each as its SHA-256 hash, and the rights that each one grants.',
+    'Bearer tokens, each as its SHA-256 hash, and the permissions that each one grants.',
     ['sha256'],
   ],
   [
@@ -291,7 +291,7 @@ const createRows = (): readonly Row[] => [
       expected: 'a list of { subject, name, grants: [{ topics, rights }] }',
     },
     [],
-    'Rights of clients, by the subject of their certificate.',
+    'Permissions of clients, by the subject of their certificate.',
   ],
   [
     'limits.messageBytesMax',

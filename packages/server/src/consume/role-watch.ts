@@ -145,7 +145,7 @@ export class RoleWatch {
 function cutOffError(cause?: unknown): GoetheError {
   return new GoetheError(
     'GOETHE_UNAVAILABLE',
-    'This server cannot reach its cluster or bucket, and may have a successor; try another server',
+    'This server cannot reach its cluster or bucket, and may have been replaced; try another server',
     { cause, details: { retryDelayMs: lookMs } },
   )
 }

@@ -17,7 +17,7 @@ export function callerRoute(app: FastifyInstance, { mount }: ServerContext): voi
     '/caller',
     {
       schema: {
-        summary: 'Get the name and the rights of the caller',
+        summary: 'Get the name and the permissions of the caller',
         tags: ['log'],
         response: answers(
           object({

@@ -19,12 +19,12 @@ const descriptions: Record<OptionParameter, string> = {
   retryDelayMsMax: 'Largest delay of retries. Default: 60000',
   delayFirstRetry: 'Makes the first retry wait too',
   limitName:
-    'Shares a limit with all workers that name it. The name needs the right `consume`, as a topic would. ' +
+    'Shares a limit with all workers that name it. The name needs the permission `consume`, as a topic would. ' +
     'Take only events that the program can start at once',
   limitConcurrency: 'Events of the limit that may run at the same time',
   limitCount: 'Deliveries of the limit that may start within `limitPerMs`',
   limitPerMs: 'The window of `limitCount`',
-  priority: 'A free place of the limit goes to the highest priority that has work. Default: 0',
+  priority: 'A free slot of the limit goes to the highest priority that has work. Default: 0',
   limitEachBy:
     "Gives each topic ('topic'), or each tag of this name, its own limit across all workers of the consumer. " +
     'Take only events that the program can start at once',

@@ -75,7 +75,8 @@ const limit = {
     priority: { type: 'integer' },
     running: { ...count, description: 'The running handlers of all consumers with this limit' },
   }),
-  description: 'Missing if the consumer has no limit, or if the caller has no right for its name',
+  description:
+    'Missing if the consumer has no limit, or if the caller has no permission for its name',
 }
 
 export const cursorSchema = object({

@@ -82,7 +82,7 @@ export class WorkingCopy {
       throw new GoetheError(
         'GOETHE_INVALID_STORE',
         `The log in ${directory} cannot be read: ${(cause as Error).message}. A read-only directory needs ` +
-          'the right to read its files, and room in the temporary directory (TMPDIR)',
+          'permission to read its files, and room in the temporary directory (TMPDIR)',
         { cause },
       )
     }

@@ -44,7 +44,7 @@ export function unmetExpectation(
 function describeExpectation(expect: Expectation): string {
   if (expect === 'empty') return 'to be empty'
   if (expect === 'exists') return 'to exist'
-  return typeof expect === 'number' ? `at sequence ${expect}` : `at event ${expect}`
+  return typeof expect === 'number' ? `to end at sequence ${expect}` : `at event ${expect}`
 }
 
 export function deletedSince(topic: string, after: bigint): GoetheError {

@@ -34,12 +34,12 @@ export function otherTopicsReason(consumer: string, topics: string): string {
 export function heldFormatReason(consumer: string): string {
   return (
     `Consumer '${consumer}' has other topics now, so its dead letter needs the feature 'fields', which the log must ` +
-    'not get while its format is held. Allow that feature and try again'
+    'not get while its format is pinned. Allow that feature and try again'
   )
 }
 
 export function refusedRetryError(topic: string, reason: string): GoetheError {
-  return new GoetheError('GOETHE_CONFLICT', `The dead letter stays. ${reason}`, {
+  return new GoetheError('GOETHE_CONFLICT', `Cannot retry this dead letter. ${reason}`, {
     details: { topic },
   })
 }
@@ -47,7 +47,7 @@ export function refusedRetryError(topic: string, reason: string): GoetheError {
 export function forbiddenLetterError(): GoetheError {
   return new GoetheError(
     'GOETHE_FORBIDDEN',
-    "This identity has no right 'admin' on the topics of the dead letter's consumer; ask the operator for it",
+    "Missing permission 'admin' on the topics of the dead letter's consumer; ask the operator for it",
   )
 }
 

@@ -102,7 +102,7 @@ export function checkNoTime(
 ): void {
   if (sequence - lastSequence < sequencesBeyondMax || !mayBeTime(sequence)) return
   throw new ArgumentError(
-    `Sequence ${sequence} is far after the last one of topic '${topic}', ${lastSequence}; pass a time as ` +
+    `Sequence ${sequence} looks like a timestamp, and topic '${topic}' ends at sequence ${lastSequence}; pass a time as ` +
       'a Date, and an id as a bigint',
   )
 }

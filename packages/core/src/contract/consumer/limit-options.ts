@@ -36,7 +36,7 @@ export function checkConsumerLimit({ limit, priority }: ConsumerOptions): Checke
   if (limit === undefined) {
     if (priority === undefined) return undefined
     throw new ArgumentError(
-      "'priority' needs a 'limit', because it decides who gets a free place of that limit",
+      "'priority' needs a 'limit', because it decides who gets a free slot of that limit",
     )
   }
   if (typeof limit !== 'object' || limit === null) {

@@ -42,7 +42,7 @@ export function alreadyCommittedError(
   return new GoetheError(
     'GOETHE_ALREADY_COMMITTED',
     `Consumer '${consumer}' of ${describeTopics(topics)} has already committed ` +
-      `${describe(position)}, which is not before ${describe(event)}; to move it back, seek the cursor`,
+      `${describe(position)}, so it cannot commit ${describe(event)}; to move it back, seek the cursor`,
     { details: { topic: topics, consumer } },
   )
 }

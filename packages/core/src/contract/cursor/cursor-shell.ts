@@ -149,7 +149,7 @@ export class CursorShell implements CursorApi {
     checkOptions(options, ['operations'])
     if ((options as { operations?: unknown } | undefined)?.operations !== undefined) {
       throw new ArgumentError(
-        "'operations' work only with a log in this process, not with a server",
+        "'operations' requires direct access to an abstract-level store; on this log, use a projection instead",
       )
     }
     const copy = checkReference(event, this.topic)

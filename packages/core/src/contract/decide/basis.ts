@@ -188,7 +188,7 @@ export class Basis<State> {
     }
     throw new GoetheError(
       'GOETHE_CONFLICT',
-      `Events were removed during each read of a state for topic '${this.#topic}' ` +
+      `Events were removed each time the state for topic '${this.#topic}' was loaded ` +
         `(attemptsMax is ${this.#readsMax}); nothing was appended. Retry after the removals`,
       { details: { topic: this.#topic } },
     )

@@ -244,7 +244,7 @@ class Command<State> {
     if (attempts < this.#limits.attemptsMax) return
     throw new GoetheError(
       'GOETHE_CONFLICT',
-      `The events of a decision for topic '${this.#topic}' changed during each of its attempts ` +
+      `Every attempt of a decision for topic '${this.#topic}' conflicted with another write ` +
         `(attemptsMax is ${attempts}); it appended nothing. Retry, narrow its 'match', or raise attemptsMax`,
       { cause, details: { topic: this.#topic } },
     )

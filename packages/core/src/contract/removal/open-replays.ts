@@ -4,7 +4,7 @@ import { GoetheError } from '../errors.js'
 export function hasOpenReplays(topic: string, consumer: string): GoetheError {
   return new GoetheError(
     'GOETHE_CONFLICT',
-    `Topic '${topic}' is not deleted, because consumer '${consumer}' has yet to handle its replayed dead ` +
+    `Cannot delete topic '${topic}', because consumer '${consumer}' has yet to handle its replayed dead ` +
       'letters; run the consumer, or delete its cursor',
     { details: { topic, consumer } },
   )

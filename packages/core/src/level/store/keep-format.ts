@@ -23,7 +23,7 @@ export function holdFormat(allowed: readonly LogFeature[] = []): KeepFormat {
       ? undefined
       : new GoetheError(
           'GOETHE_FORMAT',
-          `The format of the log is held, so it cannot store ${featureFacts[feature].content}. ` +
-            `End the hold, or allow the feature '${feature}'`,
+          `The format of the log is pinned, so it cannot store ${featureFacts[feature].content}. ` +
+            `Remove the option 'keepFormat' (on a server, format.hold), or allow the feature '${feature}'`,
         )
 }

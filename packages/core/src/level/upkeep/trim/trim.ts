@@ -153,7 +153,7 @@ async function trimUnlessReplayed(
 function hasNewEvents(topic: string, lastId: bigint): GoetheError {
   return new GoetheError(
     'GOETHE_CONFLICT',
-    `Topic '${topic}' is not deleted, because event ${lastId} was appended in the meantime; to remove that event too, delete the topic again`,
+    `Topic '${topic}' was not deleted, because event ${lastId} was appended in the meantime; to remove that event too, delete the topic again`,
     { details: { topic, lastId } },
   )
 }
