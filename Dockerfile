@@ -1,4 +1,4 @@
-# A server of a log in /goethe-data; docs/4-deploy/deploying.md tells how to run it.
+# A server of a log in /goethe-data; docs/4-deploy/server.md tells how to run it.
 
 FROM node:24-bookworm-slim AS build
 WORKDIR /build

@@ -28,7 +28,7 @@ const pages = [
 ]
 /** The same for pages whose reader has a log with events. */
 const operatorPages = [
-  'docs/4-deploy/operating.md',
+  'docs/4-deploy/server.md',
   'docs/4-deploy/security.md',
   'docs/5-operate/backup.md',
   'docs/5-operate/console.md',

@@ -36,7 +36,7 @@ const pages = [
   'docs/2-build/modelling.md',
   'docs/1-start/coming-from.md',
   'docs/1-start/from-bullmq.md',
-  'docs/4-deploy/deploying.md',
+  'docs/4-deploy/server.md',
   'docs/5-operate/backup.md',
   'docs/2-build/events.md',
   'docs/2-build/cursors.md',
@@ -50,7 +50,6 @@ const pages = [
   'docs/1-start/postgres.md',
   'docs/4-deploy/moving.md',
   'docs/4-deploy/bucket.md',
-  'docs/5-operate/history.md',
   'docs/5-operate/performance.md',
 ].map((path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'))
 

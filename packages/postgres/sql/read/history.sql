@@ -1,4 +1,4 @@
--- The history of the log, which tells it from a copy that has gone another way (docs/5-operate/history.md).
+-- The history of the log, which tells it from a copy that has gone another way (docs/5-operate/backup.md).
 --
 -- A history is a row of spans, each with a random name. The first change after a restart, a failover, a restore or
 -- a copy of the database begins a new span. So two logs with the same span agree up to the earlier of their ends of it.
