@@ -5,7 +5,7 @@ import { type Ledger, bookings } from './events.js'
 export function startWebhooks(log: Ledger, url: string) {
   const consumer = log.consumer('ledger', 'webhooks', {
     match: { types: [...bookings, 'HoldExpired', 'OrderBounced'] },
-    maxAttempts: 100, // They outlast an outage of an hour.
+    maxAttempts: 100,
     deadLetter: 'webhooks-failed',
   })
   const running = consumer.run(async ({ id, type, time, data }) => {

@@ -10,7 +10,6 @@ function render(user, { progress }) {
 }
 
 //#region
-// Twelve attempts cover about half an hour.
 const report = (run, user) =>
   run.step('render', ({ progress, signal }) => render(user, { progress, signal }), {
     maxAttempts: 12,

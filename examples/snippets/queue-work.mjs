@@ -10,7 +10,7 @@ const send = ({ to }) => sent.push(to)
 await log.setRetention('mails', { count: 1000 })
 const worker = log.consumer('mails', 'mailer', {
   hold: true, // the retention removes only finished jobs
-  maxAttempts: 20, // with the next line, the attempts cover about five hours
+  maxAttempts: 20,
   retryDelayMsMax: 3_600_000,
   deadLetter: 'mails-failed',
 })

@@ -17,7 +17,7 @@ export function startCaptioner(
     hold: true, // The retention of the queue removes only finished jobs.
     limit,
     priority: plan === 'paid' ? 1 : 0,
-    maxAttempts: 50, // They cover about half an hour.
+    maxAttempts: 50,
     delayFirstRetry: true,
     deadLetter: 'captions-failed',
   })

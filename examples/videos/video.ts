@@ -11,7 +11,7 @@ export function videoFlows(log: VideoLog, services: Services) {
     const call = (name: 'transcode' | 'publish' | 'remove', shielded = false) =>
       run.step(name, ({ signal }) => inTime(signal, (own) => services[name](video.id, own)), {
         shielded,
-        maxAttempts: 13, // They cover about an hour.
+        maxAttempts: 13,
       })
     try {
       await call('transcode')

@@ -47,7 +47,7 @@ export async function handOverJobs(
 
   const successor = knockingLog(world)
   const opening = successor.opened.then((log) => {
-    check('Consumers keep order where they are told', running.size === 0, 'still run:', running)
+    check('Ordered consumers keep the order', running.size === 0, 'still run:', running)
     return log
   })
   await Promise.race([opening, successor.knocked])

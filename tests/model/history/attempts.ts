@@ -55,7 +55,13 @@ export class Attempts {
         before.filter(({ options }) => options.limit),
       )
     if (limitEach) this.#judgeLimitEach(limitEach, attempt, before)
-    check('No job loops', delivery.attempt <= maxAttempts, came, 'has attempt', delivery.attempt)
+    check(
+      'Attempts are bounded',
+      delivery.attempt <= maxAttempts,
+      came,
+      'has attempt',
+      delivery.attempt,
+    )
     const last = before.findLast(
       (one) => one.work === work && one.delivery.event.id === delivery.event.id,
     )
@@ -65,7 +71,7 @@ export class Attempts {
       const isCounted =
         delivery.attempt > last.delivery.attempt ||
         work.mayBeReplayed(this.history.find(delivery.event))
-      return check('No job loops', isCounted, came, 'repeats the failed attempt', last.came)
+      return check('Attempts are bounded', isCounted, came, 'repeats the failed attempt', last.came)
     }
     const promise = 'A postponed event waits, and keeps its attempt'
     check(promise, came.ms >= last.dueMs, came, 'is before', last.dueMs)

@@ -97,15 +97,7 @@ export class Work {
         !this.#deliveriesOf(earlier).some(({ ack }) => mayBeBefore(ack, span)) &&
         this.#lettersOf(earlier).every((letter) => this.#isBackBefore(letter, span)),
     )
-    check(
-      'Consumers keep order where they are told',
-      !open,
-      this.consumer,
-      span,
-      event,
-      'overtakes',
-      open,
-    )
+    check('Ordered consumers keep the order', !open, this.consumer, span, event, 'overtakes', open)
   }
 
   #laneOf({ topic, content, redacted }: StoredEvent, span: Span): string | undefined {

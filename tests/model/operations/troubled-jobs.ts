@@ -53,7 +53,7 @@ export class TroubledJobs {
       trouble,
       () => this.#starts.length > startsMax || jobs.every(hasStarted),
     )
-    const promise = 'Every job gets its turn'
+    const promise = 'No job starves'
     round.judges.push(() => {
       const starved = jobs.filter((event) => event.staysIn(all, never) && !hasStarted(event))
       check(promise, starved.length === 0, starved, 'wait after', this.#starts.length, 'starts')
@@ -78,7 +78,14 @@ export class TroubledJobs {
     const trouble = random.pick(['nack', undefined, undefined] as const)
     await this.#run({ ...options, retryDelayMs: 0 }, trouble, () => this.#starts.some(loops))
     const id = this.#starts.find(loops)
-    check('No job loops', id === undefined, id, 'begins more often than', maxAttempts, 'times')
+    check(
+      'Attempts are bounded',
+      id === undefined,
+      id,
+      'begins more often than',
+      maxAttempts,
+      'times',
+    )
   }
 
   /** Runs until `isOver`, or until the consumer is idle. */

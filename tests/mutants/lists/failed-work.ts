@@ -49,7 +49,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a blocked log takes its workers for silent',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/core/src/contract/consumer/silence-timer.ts',
     before: 'Math.ceil(timeoutMs / silenceSteps)',
     after: 'Math.ceil(timeoutMs / Math.sign(silenceSteps))',

@@ -144,7 +144,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'an event with two keys waits for only one of them',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/core/src/level/consumer/lanes.ts',
     before: 'return places.every(',
     after: 'return places.some(',

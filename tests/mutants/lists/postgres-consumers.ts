@@ -15,7 +15,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'an event in PostgreSQL waits for only one of its lanes',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/postgres/sql/consumer/lanes.sql',
     before: 'd.blockers := d.blockers + found::int;',
     after: 'd.blockers := greatest(d.blockers, found::int);',

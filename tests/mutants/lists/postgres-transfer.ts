@@ -7,7 +7,7 @@ const processes = 'packages/postgres/src/transfer/processes.int.test.ts'
 export const mutants: Mutant[] = [
   {
     name: 'an imported retry in PostgreSQL waits for a clock that was set back',
-    promise: 'Every job gets its turn',
+    promise: 'No job starves',
     file: 'packages/postgres/sql/transfer/import.sql',
     before: 'coalesce(c.reported_losses, 0), c.updated_at)',
     after: 'coalesce(c.reported_losses, 0), 0)',

@@ -4,11 +4,11 @@ import type { Mutant } from '../mutant.js'
 const sql = 'packages/postgres/sql'
 const source = 'packages/postgres/src'
 const turns = {
-  promise: 'Every job gets its turn',
+  promise: 'No job starves',
   file: `${sql}/consumer/lease.sql`,
   tests: [`${source}/consumer/turns.int.test.ts`],
 }
-const lanes = { ...turns, promise: 'Consumers keep order where they are told' }
+const lanes = { ...turns, promise: 'Ordered consumers keep the order' }
 const keys = {
   promise: 'Limits hold',
   file: `${sql}/consumer/key-leases.sql`,

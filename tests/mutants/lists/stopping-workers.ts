@@ -9,7 +9,7 @@ const loop = {
 export const mutants: Mutant[] = [
   {
     name: 'a handover of a bucket waits for no handler',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/core/src/contract/consumer/running-handlers.ts',
     before: 'handlersEnded(handlers).then(cancel).then(resolve)',
     after: 'Promise.race([handlersEnded(handlers), 0]).then(cancel).then(resolve)',
@@ -41,7 +41,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a worker does not name its prefetched keys',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/client/src/consume/busy-deliveries.ts',
     before: ', ...ahead]',
     after: ', ...ahead.slice(1)]',
@@ -49,7 +49,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a worker gets events before the cursor counts it',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/core/src/level/consumer/returning-workers.ts',
     before: 'this.#missing + this.#raising > 0',
     after: 'this.#missing + this.#raising > 1',
@@ -57,7 +57,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a failed owner waits for no handler',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/shared/src/participant.ts',
     before: 'owner.close(this.handlers)',
     after: 'owner.close()',
@@ -66,7 +66,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a new owner forgets its handlers',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/shared/src/participant.ts',
     before: 'shareHandlers(owner.log,',
     after: 'shareHandlers(owner,',
@@ -75,7 +75,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a thawed server trusts a confirmation from before its stall',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/server/src/consume/role-watch.ts',
     before: 'this.#confirmed = Math.max(this.#confirmed, stalls)',
     after: 'this.#confirmed = stalls + 1',
@@ -84,7 +84,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a cut-off server keeps its gRPC workers',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/server/src/grpc/streamed-consumer.ts',
     before: '    else this.#sendsAway()\n',
     after: '',
@@ -93,7 +93,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'timeouts run while an ack waits',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/server/src/consume/outage-watch.ts',
     before: 'refuses || (',
     after: 'refuses && (',
@@ -102,7 +102,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'timeouts run while a server stops',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: 'packages/server/src/http/consumer-routes.ts',
     before: "'preClose'",
     after: "'onClose'",

@@ -12,7 +12,7 @@ const conformance = (title: string): Pick<Mutant, 'tests' | 'title'> => ({
 export const mutants: Mutant[] = [
   {
     name: 'a due retry always goes first',
-    promise: 'Every job gets its turn',
+    promise: 'No job starves',
     file: `${consumer}/turns.ts`,
     before: 'line.isRetryNext = job.dueMs === undefined',
     after: 'line.isRetryNext = true',
@@ -20,7 +20,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a due retry waits behind all new events',
-    promise: 'Every job gets its turn',
+    promise: 'No job starves',
     file: `${consumer}/turns.ts`,
     before: '(this.isRetryNext || this.news.size === 0)',
     after: 'this.news.size === 0',
@@ -28,7 +28,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'retries start in the order of the log',
-    promise: 'Every job gets its turn',
+    promise: 'No job starves',
     file: `${consumer}/retry-queue.ts`,
     before: 'job.rank ??= ++this.#lastRank',
     after: 'job.rank ??= job.task.sequence',
@@ -36,7 +36,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a value keeps its turn',
-    promise: 'Every job gets its turn',
+    promise: 'No job starves',
     file: `${consumer}/turns.ts`,
     before: 'line.turn = ++this.#lastTurn\n    if (line.next.size > 0)',
     after: 'if (line.next.size > 0)',
@@ -44,7 +44,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'the next group does not look for the retries of the last one',
-    promise: 'Every job gets its turn',
+    promise: 'No job starves',
     file: `${consumer}/delivery-source.ts`,
     before: 'this.jobs.hasValues || progress.hasUnreadRetries',
     after: 'this.jobs.hasValues && progress !== undefined',
@@ -53,7 +53,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'an attempt that outlasts its timeout does not count',
-    promise: 'No job loops',
+    promise: 'Attempts are bounded',
     file: `${consumer}/group-deliveries.ts`,
     before: "if (lease.stage === 'reserved') this.release(lease)",
     after: "if (lease.stage !== 'sent') this.release(lease)",
@@ -61,7 +61,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a replayed dead letter goes to the end of its lanes',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: `${consumer}/lanes.ts`,
     before: 'one.entry.id <= entry.id',
     after: 'one.entry.id >= 0n',
@@ -69,7 +69,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a replayed dead letter runs beside a later event of its lane',
-    promise: 'Consumers keep order where they are told',
+    promise: 'Ordered consumers keep the order',
     file: `${consumer}/lanes.ts`,
     before: 'lane.isHeld = true',
     after: 'lane.isHeld = false',

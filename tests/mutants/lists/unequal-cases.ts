@@ -31,7 +31,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'the floor of delayed tenants falls only to the latest of them',
-    promise: 'Every job gets its turn',
+    promise: 'No job starves',
     file: 'packages/postgres/sql/consumer/key-leases.sql',
     before: 'delayed_key_from => (select min(due_at) from unnest(visited))',
     after: 'delayed_key_from => (select max(due_at) from unnest(visited))',
