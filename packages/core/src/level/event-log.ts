@@ -152,7 +152,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   /**
-   * Opens a log on a database, and creates one if the database is empty. Also opens the database if
+   * Opens a log on an abstract-level database, and creates one if the database is empty. Also opens the database if
    * it is not open yet. Reads only a few entries, however large the log is, unless the index
    * interval changed. Rejects with GOETHE_LOCKED if the store is in use, also by another tab. Rejects
    * with GOETHE_INVALID_STORE if it cannot be opened or needs the option `soleWriter`, with

@@ -4,7 +4,8 @@ import type { Commit } from './append/committer.js'
 import type { GoetheError } from '../contract/errors.js'
 import { callListeners } from '../contract/support/listeners.js'
 
-/** The events that an EventLog emits. It is a type alias because typed-emitter needs an index signature. */
+// This is a type alias because typed-emitter needs an index signature.
+/** The events that an `EventLog` emits. If a listener throws, its error becomes an unhandled rejection. */
 export type LogEventMap = SharedEventMap & {
   /** A group of appends was written. */
   commit: (commit: Commit) => void
@@ -25,7 +26,7 @@ export type LogEventMap = SharedEventMap & {
    * (`retries`, 100,000 at most).
    */
   consumerFull: (full: { topic: string; consumer: string; held: number; retries: number }) => void
-  /** The log takes no more appends, or a background task such as retention failed. */
+  /** A write or a background task such as retention has failed. Without a listener, nothing is thrown. */
   error: (error: GoetheError) => void
 }
 

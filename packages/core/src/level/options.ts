@@ -15,7 +15,7 @@ import { describeValue } from '../contract/arguments/names.js'
 import type { ScheduleClock } from './schedule/schedule-clock.js'
 import type { KeepFormat } from './store/keep-format.js'
 
-/** Options for opening an EventLog. */
+/** Options of `EventLog.open` and `openLog`. */
 export interface EventLogOptions {
   /**
    * When the log acknowledges an append: 'fsync' (default) once it is on the disk, 'os' once the
@@ -23,6 +23,7 @@ export interface EventLogOptions {
    * of its own (browser-level) ignores the option; receipts tell the real durability.
    */
   durability?: 'fsync' | 'os' | undefined
+  /** Configures the time index, which `histogram` reads. */
   index?: {
     /**
      * Width of an interval of the time index. Default: the interval of the existing log, '1h'
@@ -37,8 +38,8 @@ export interface EventLogOptions {
   /** Bytes of recent commits kept for live readers. Default: 16 MiB. */
   recentBytesMax?: number | undefined
   /**
-   * Bytes that reads keep in memory. The directory store uses half for the results of repeated loads. The rest is
-   * for the label index. 0 keeps nothing. Default: 128 MiB.
+   * Size of the read caches, in bytes. A directory uses half for the results of repeated reads. The rest is
+   * for the index of types and tags. 0 turns the caches off. Default: 128 MiB.
    */
   cacheBytesMax?: number | undefined
   /**
@@ -62,12 +63,13 @@ export interface EventLogOptions {
    */
   soleWriter?: boolean | undefined
   /**
-   * Returns an error for each feature of the stored format that the log must not use yet; see `holdFormat`. The
+   * Pins the stored format, so that you can roll back to an earlier release. Pass the result of `holdFormat()`,
+   * or a function that returns an error for each feature of the format that the log must not use yet. The
    * log then rejects the calls that need the feature with this error, and does not use optional features.
    * Default: the first write that needs a feature adds it.
    */
   keepFormat?: KeepFormat | undefined
-  /** Default: the clock of the machine. */
+  /** The source of times and timers. Tests can pass a `manualClock()`. Default: the system clock. */
   clock?: Clock | undefined
   /**
    * The time by which retention measures the age of events, in UNIX nanoseconds. A cluster passes its agreed

@@ -62,11 +62,12 @@ import type { ProjectionDescription, ProjectionReport, ReportOptions } from './p
  */
 export interface EventLogApi {
   /**
-   * Appends one event or several atomically; they get consecutive ids and sequences. An event is its
-   * payload, bytes or text, or an object with a type, tags and metadata. Resolves once the events
-   * are stored with the log's durability and readers can see them. Do not change the payload bytes
-   * before that. Many appends may be in flight; appends to one topic keep the order of the calls.
-   * While more than `queueBytesMax` bytes are queued, `append` waits for room (backpressure).
+   * Appends one event or several atomically; they get consecutive ids and sequences. An event is text,
+   * bytes, or an object such as `{ type, data, tags }`. The first append creates the topic.
+   *
+   * Resolves once the events are stored with the log's durability and readers can see them. Do not
+   * change the payload bytes before that. Many appends may be in flight; appends to one topic keep the
+   * order of the calls. While more than `queueBytesMax` bytes are queued, `append` waits (backpressure).
    *
    * Rejects with GOETHE_CONFLICT, GOETHE_EVENT_TOO_LARGE, GOETHE_PRODUCER_SEQUENCE,
    * GOETHE_TIME_IN_FUTURE, GOETHE_ABORTED, GOETHE_IMPORT_INCOMPLETE, GOETHE_READ_ONLY,
@@ -117,10 +118,9 @@ export interface EventLogApi {
     options?: ReadOptions,
   ): EventReader<EventOf<Shape>>
   /**
-   * Finds the event at a position: 'next' is the first one at or after it, 'previous' the last one
-   * at or before it, 'closest' the one nearer in time. Resolves to undefined if there is none. The
-   * position 'end' finds the last event. It takes the topics and the query of `read`. Rejects with GOETHE_CORRUPT, GOETHE_READ_FAILED,
-   * GOETHE_CLOSED.
+   * Finds one event near a position: by default the first one at or after it; see the option
+   * `nearest`. Resolves to undefined if there is none. The position 'end' finds the last event. The call
+   * takes the same topics and `match` as `read`. Rejects with GOETHE_CORRUPT, GOETHE_READ_FAILED, GOETHE_CLOSED.
    */
   seek(
     topics: ReadTopics,
@@ -128,13 +128,13 @@ export interface EventLogApi {
     options?: SeekOptions,
   ): Promise<LogEvent | undefined>
   /**
-   * A consumer's named position in a topic, or in all topics with a prefix, for one
-   * reader that resumes where it stopped. Neither the topics nor the consumer need to exist.
+   * Returns the cursor with the name `consumer`: a stored position, from which one reader resumes where
+   * it stopped. It takes the same topics as `read`. Neither the topics nor the cursor need to exist.
    */
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): CursorApi
   /**
-   * A worker of a consumer of a topic, or of all topics with a prefix. All workers
-   * with the same name and topics share the events.
+   * Returns a new worker of the named consumer. It takes the same topics as `read`. All workers with the
+   * same name and topics share the events. Call `run`, or iterate over the worker, to get them.
    */
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ConsumerApi
   /**
@@ -190,7 +190,7 @@ export interface EventLogApi {
    * versions. A power failure may undo the last report. The list has at most 1,000 projections. When it is full,
    * the log makes room: it drops a projection from the topics with the most projections. If the new projection
    * reads those same topics, the call rejects with GOETHE_LIMIT. It also rejects as `append` does if the log
-   * takes no writes.
+   * is not writable.
    */
   reportProjection(
     topics: ReadTopics,
@@ -202,7 +202,7 @@ export interface EventLogApi {
    * Removes a topic's events before an id, a sequence or a time, except events that a consumer or cursor with `hold` has not
    * finished, and replayed dead letters that are not handled yet. A trim that ends among damaged events stops
    * before them, as `throughSequence` shows. Readers continue with the remaining events. Rejects with
-   * GOETHE_TOPIC_NOT_FOUND, and as `append` does if the log takes no writes.
+   * GOETHE_TOPIC_NOT_FOUND, and as `append` does if the log is not writable.
    */
   trim(topic: string, options: TrimOptions): Promise<TrimResult>
   /**
@@ -211,7 +211,7 @@ export interface EventLogApi {
    * letters of these events are redacted too, in all topics. Scheduled events that match are removed. Conditions
    * no longer find an event by its tags, except for those of `keepTags`. The old bytes leave the files in the
    * background (see `waitForErasure`); earlier backups still have them. Rejects as `append` does if the log
-   * takes no writes.
+   * is not writable.
    */
   redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult>
   /**
@@ -223,7 +223,7 @@ export interface EventLogApi {
   /**
    * Replaces a topic's retention; null keeps all events. The log enforces retention periodically,
    * by default every minute. A topic without events gets the retention with its first event. Rejects as `append` does
-   * if the log takes no writes.
+   * if the log is not writable.
    */
   setRetention(topic: string, retention: Retention | null): Promise<void>
   /**
@@ -263,7 +263,7 @@ export interface EventLogApi {
    */
   importFrom(source: AsyncIterable<Uint8Array>, options?: ImportOptions): Promise<TransferResult>
   /**
-   * Finishes the accepted work, and ends readers and consumers with GOETHE_CLOSED. All later calls
+   * Finishes the pending writes, and ends readers and consumers with GOETHE_CLOSED. All later calls
    * reject with it too. Idempotent.
    */
   close(): Promise<void>

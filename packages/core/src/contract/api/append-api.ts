@@ -61,9 +61,9 @@ export interface NewEvent {
   readonly metadata?: object | undefined
 }
 
-/** Events that would have changed the decision behind an append. */
+/** The value of `unless`: it selects the events that must not exist. */
 export interface ConflictingEvents {
-  /** Default: all events. */
+  /** The types and tags of the events that conflict. Default: all events. */
   readonly match?: EventQuery | undefined
   /** The topics to look in. Default: the topic of the append. */
   readonly in?: ReadTopics | undefined
@@ -120,16 +120,16 @@ export interface UnscheduleEntry {
   readonly key: string
 }
 
-/** Conditions of one append. */
+/** The options that `append` shares with each entry of `appendAll`. */
 export interface AppendConditions {
   /**
-   * Rejects with GOETHE_CONFLICT unless the topic is in this state when the append gets its turn,
+   * Rejects with GOETHE_CONFLICT unless the topic is in this state when the log processes the append,
    * which is after all appends that were called before it, including those in flight. Default: any
    * state.
    */
   expect?: Expectation | undefined
   /**
-   * Rejects with GOETHE_CONFLICT if a matching event exists when the append gets its turn. So appends that are
+   * Rejects with GOETHE_CONFLICT if a matching event exists when the log processes the append. So appends that are
    * based on the same events cannot contradict each other. Default: none.
    */
   unless?: ConflictingEvents | undefined
@@ -138,12 +138,12 @@ export interface AppendConditions {
   /**
    * For imports: the id of the first event becomes this time (a Date, or UNIX nanoseconds), or the
    * id after the last one of the log if that is higher. Rejects with GOETHE_TIME_IN_FUTURE if the
-   * time is more than a minute ahead of the clock. Default: the time of receipt.
+   * time is more than a minute ahead of the clock. Default: the current time.
    */
   time?: Date | bigint | undefined
   /**
    * For imports: the events keep the log's own records, such as `metadata.deadLetter` and
-   * `metadata.redacted`. A server requires the right `admin` on `*`. Default: false, which stores
+   * `metadata.redacted`. A server requires the permission `admin` on `*`. Default: false, which stores
    * them as `copiedDeadLetter` and `copiedRedacted`, without any effect.
    */
   keepRecords?: boolean | undefined
@@ -172,9 +172,10 @@ export interface IdempotencyOptions {
   fingerprint?: string | undefined
 }
 
+/** Options of `append`, such as the conditions `expect` and `unless`, `time` and `idempotencyKey`. */
 export interface AppendOptions extends AppendConditions, IdempotencyOptions {
   /**
-   * Aborts the append with GOETHE_ABORTED while it waits for its turn; nothing was appended then.
+   * Aborts the append with GOETHE_ABORTED while it is queued; nothing was appended then.
    * The signal does not stop a write that has begun. In a cluster, it does not stop an append that
    * waits behind the current commit either, because the write of that append may begin before the
    * current commit ends.
@@ -189,11 +190,13 @@ export interface AppendOptions extends AppendConditions, IdempotencyOptions {
  */
 export interface AppendEntry extends AppendConditions {
   topic: string
+  /** One event or several, as `append` takes them. */
   payloads: Payload | NewEvent | readonly (Payload | NewEvent)[]
 }
 
+/** Options of `appendAll`. */
 export interface AppendAllOptions extends IdempotencyOptions {
-  /** As for `append`. */
+  /** Aborts the call while it is queued, as in `append`. */
   signal?: AbortSignalLike | undefined
 }
 

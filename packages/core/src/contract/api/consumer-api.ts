@@ -2,6 +2,7 @@ import type { AbortSignalLike, RuntimeAbortSignal } from './abort-signal.js'
 import type { LogEvent } from './log-event.js'
 import type { CursorStart, EventQuery } from './read-api.js'
 
+/** Options of `log.consumer`. */
 export interface ConsumerOptions {
   /**
    * Delivers only the events that match, and skips the others. If workers of the same consumer have different
@@ -17,8 +18,8 @@ export interface ConsumerOptions {
    */
   orderBy?: string | undefined
   /**
-   * Where a consumer without a stored position starts. It waits for a time that is more than a minute ahead; a nearer
-   * one means 'end'. Default: 'start'.
+   * Where a consumer without a stored position starts. If it is a time more than a minute in the future, the consumer
+   * skips all earlier events. A time within the next minute means 'end'. Default: 'start'.
    */
   from?: CursorStart | undefined
   /**
@@ -56,18 +57,18 @@ export interface ConsumerOptions {
   /** Makes the first retry wait for up to `retryDelayMs`, the second twice as long, and so on. Default: false. */
   delayFirstRetry?: boolean | undefined
   /**
-   * Limits how many events run at once, or how many start in a time. All workers and consumers that name the limit
+   * Limits how many events run at once, or how many start in a period. All workers and consumers that name the limit
    * share it, in all processes. A worker with a limit does not prefetch events. Default: none.
    */
   limit?: ConsumerLimit | undefined
   /**
    * Gives each value of a tag, or each topic, its own concurrency and rate, across all workers of this consumer. Values
-   * with work take turns. A worker with this option does not prefetch events. It cannot have `orderBy`. Default: none.
+   * with work are served round-robin. A worker with this option does not prefetch events. It cannot have `orderBy`. Default: none.
    */
   limitEach?: ConsumerLimitEach | undefined
   /**
-   * A free place of the limit goes to the consumer with the highest priority that has work. Equal priorities take
-   * turns. A whole number from -1,000,000 to 1,000,000. Requires `limit`. Default: 0.
+   * A free slot of the limit goes to the consumer with the highest priority that has work. Equal priorities are
+   * served round-robin. A whole number from -1,000,000 to 1,000,000. Requires `limit`. Default: 0.
    */
   priority?: number | undefined
   /**
@@ -84,7 +85,7 @@ export interface ConsumerOptions {
    */
   deadLetter?: string | undefined
   /**
-   * After a crash, this worker gets no other event during an event's last attempt, so only the guilty event becomes a dead
+   * After a crash, this worker gets no other event during an event's last attempt, so only the event that causes the crash becomes a dead
    * letter. Once a job has run for five seconds, only other interrupted events and last attempts still wait. Do not use
    * it if you wait for more events before you acknowledge one. Default: true with `run`, false in a loop.
    */
@@ -98,7 +99,7 @@ export interface ConsumerOptions {
  * strictest definition holds, and they get a warning.
  */
 export interface ConsumerLimit {
-  /** Follows the rules of topic names. On a server, it needs the right `consume`, as a topic with this name would. */
+  /** Follows the rules of topic names. On a server, it needs the permission `consume`, as a topic with this name would. */
   name: string
   /** Maximum number of events that run at the same time, 1 to 10,000. */
   concurrency?: number | undefined
@@ -136,6 +137,7 @@ export interface ConsumerLimitEach {
 export interface ConsumerApi extends AsyncIterable<Delivery> {
   /** The topic, or a name that stands for several topics; see `CursorApi.topic`. */
   readonly topic: string
+  /** The name of the consumer. */
   readonly consumer: string
   [Symbol.asyncIterator](): AsyncIterableIterator<Delivery>
   /**
@@ -156,7 +158,7 @@ export interface ConsumerApi extends AsyncIterable<Delivery> {
    */
   idle(options?: IdleOptions): Promise<void>
   /**
-   * Gives its unacknowledged events to other workers and ends the loop over it. `run` first
+   * Stops this worker, and gives its unacknowledged events to other workers. `run` first
    * finishes the events that it is handling; wait for its promise if the program ends. With `timeoutMs`, this
    * call itself waits for them, so do not await it in a handler. Idempotent.
    */
@@ -173,14 +175,16 @@ export interface ConsumerApi extends AsyncIterable<Delivery> {
 // Parameters of methods may be narrower than declared, those of function types may not.
 export type EventHandler = { handle(event: LogEvent, delivery: Delivery): unknown }['handle']
 
+/** Options of `worker.close`. */
 export interface CloseConsumerOptions {
   /**
    * Milliseconds to wait for the events that the program is handling. After that, the worker aborts their signals and
-   * gives them back without counting an attempt. Default: `run` waits until its handlers end, and a loop does not wait.
+   * requeues them without counting an attempt. Default: `run` waits until its handlers end, and a loop does not wait.
    */
   timeoutMs?: number | undefined
 }
 
+/** Options of `worker.idle`. */
 export interface IdleOptions {
   /** Also waits for the retries that are not due yet. Default: false. */
   waitForRetries?: boolean | undefined
@@ -188,6 +192,7 @@ export interface IdleOptions {
   signal?: AbortSignalLike | undefined
 }
 
+/** Options of `worker.run`. */
 export interface RunOptions {
   /** How many events to handle at the same time. Default: 1. */
   concurrency?: number | undefined
@@ -218,18 +223,18 @@ export interface Delivery {
   readonly signal: RuntimeAbortSignal
   /**
    * Marks the event as handled; resolves when that is stored. The log stores many acknowledgements
-   * together, so there is no need to wait for one before the next. Rejects if the event has already
-   * gone back: with GOETHE_DELIVERY_EXPIRED, or with the error that has ended the consumer. After an ack, further calls
+   * together, so there is no need to wait for one before the next. Rejects if the event was already
+   * requeued: with GOETHE_DELIVERY_EXPIRED, or with the error that has ended the consumer. After an ack, further calls
    * of `ack`, `nack` and `postpone` change nothing, and end as that ack does.
    */
   ack(): Promise<void>
   /**
    * Marks the event as not handled: it is delivered again after a delay, which survives a restart.
-   * Resolves and rejects as `ack` does. If the event has already gone back, it changes nothing, but may resolve.
+   * Resolves and rejects as `ack` does. If the event was already requeued, it changes nothing, but may resolve.
    */
   nack(options?: NackOptions): Promise<void>
   /**
-   * Gives the event back without using an attempt. It is delivered again after the delay, which survives a restart.
+   * Requeues the event without using an attempt. It is delivered again after the delay, which survives a restart.
    * With `orderBy`, the events behind it wait. Resolves and rejects as `nack` does.
    */
   postpone(options: PostponeOptions): Promise<void>
@@ -240,11 +245,13 @@ export interface Delivery {
   extend(): void
 }
 
+/** Options of `delivery.postpone`. */
 export interface PostponeOptions {
   /** Milliseconds until the event may be delivered again. A fraction is rounded up. */
   delayMs: number
 }
 
+/** Options of `delivery.nack`. */
 export interface NackOptions {
   /**
    * Milliseconds until the event may be delivered again. A fraction is rounded up.
@@ -332,7 +339,7 @@ export interface LimitDescription {
   perMs?: number
   /** The priority of this consumer. */
   priority: number
-  /** Number of places that all consumers of the limit use. */
+  /** Number of slots that all consumers of the limit use. */
   running: number
 }
 

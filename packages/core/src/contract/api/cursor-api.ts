@@ -14,10 +14,12 @@ export interface EventReference {
   readonly sequence: number
 }
 
+/** Options of `log.cursor`. */
 export interface CursorOptions {
   /**
-   * Where a cursor without a stored position starts. Its first read stores that position. The cursor waits for a time
-   * that is more than a minute ahead; a nearer one means 'end'. Default: 'start'.
+   * Where a cursor without a stored position starts. Its first read stores that position. If it is a time more than
+   * a minute in the future, the cursor skips all earlier events. A time within the next minute means 'end'.
+   * Default: 'start'.
    */
   from?: CursorStart | undefined
   /**
@@ -28,11 +30,12 @@ export interface CursorOptions {
   /**
    * Keeps trim and retention from removing events that this cursor has not passed. Once it has
    * read with `match`, it keeps each topic only from the next event that matches. The log stores `true` when you
-   * create the cursor, and `false` with its next read, commit or seek. Default: unchanged.
+   * create the cursor, and `false` with its next read, commit or seek. Default: the stored value, at first false.
    */
   hold?: boolean | undefined
 }
 
+/** Options of `cursor.read`. */
 export interface CursorReadOptions {
   /**
    * Moves the cursor here first. Default: continue after the committed position, or from the start.
@@ -40,13 +43,13 @@ export interface CursorReadOptions {
   from?: PositionInput | undefined
   /** Maximum number of events. Default: no limit. */
   limit?: number | undefined
-  /** At the end, wait for new events. Default: false. */
+  /** Waits for new events after the stored ones. Default: false. */
   follow?: boolean | undefined
   /** Ends the read with GOETHE_ABORTED, also while it waits. */
   signal?: AbortSignalLike | undefined
 }
 
-/** The committed position of a consumer. */
+/** The committed position of a cursor or a consumer. */
 export interface CursorPosition {
   /** The id of the last event that was handled; 0n before the first. */
   id: bigint
@@ -57,9 +60,9 @@ export interface CursorPosition {
 }
 
 /**
- * The named position of a consumer in a topic, or in the log if it reads several topics. Reading or
+ * A cursor: the named position of one reader in a topic, or in several topics. Reading or
  * committing takes over the cursor; after that, commits of its previous owner reject with
- * GOETHE_FENCED. Methods that change the cursor reject as `append` does if the log takes no writes.
+ * GOETHE_FENCED. Methods that change the cursor reject as `append` does if the log is not writable.
  */
 export interface CursorApi {
   /**
@@ -67,6 +70,7 @@ export interface CursorApi {
    * `log.cursor` accepts it in place of the topics.
    */
   readonly topic: string
+  /** The name of the cursor. */
   readonly consumer: string
   /**
    * Reads from after the committed position, or from the start if there is none. With `from`, it
@@ -87,11 +91,11 @@ export interface CursorApi {
    */
   seek(position: CursorStart): Promise<void>
   /**
-   * Number of events that are not handled yet. If a cursor over several topics stands among damaged events, the
+   * Counts the events that are not handled yet. If a cursor over several topics is among damaged events, the
    * number may include those of them that it has passed.
    */
   lag(options?: ConsistencyOptions): Promise<number>
-  /** The committed position, or undefined when nothing was committed yet. */
+  /** Returns the stored position, or undefined if the cursor has none yet. */
   position(options?: ConsistencyOptions): Promise<CursorPosition | undefined>
   /**
    * Deletes the cursor and fences its owner. Replayed dead letters that it has not handled count as failed again. Does
@@ -100,6 +104,7 @@ export interface CursorApi {
   delete(): Promise<void>
 }
 
+/** Options of `log.cursors`. */
 export interface CursorsOptions {
   /**
    * Lists only the cursors that read this topic, including those of lists, prefixes and all topics. A name that stands
@@ -112,6 +117,7 @@ export interface CursorsOptions {
   after?: { readonly topic: string; readonly consumer: string } | undefined
 }
 
+/** The position and the counters of a cursor or a consumer, as `log.cursors` lists them. */
 export interface CursorDescription extends CursorPosition {
   /** The topic, or a name that stands for several topics; see `CursorApi.topic`. */
   topic: string
@@ -122,7 +128,7 @@ export interface CursorDescription extends CursorPosition {
    */
   lag: number
   /**
-   * Missing unless the count of `lag` has stopped at a bound, so that `lag`, `inFlight` and `retrying` may be higher.
+   * True if the count of `lag` has stopped at a bound, so that `lag`, `inFlight` and `retrying` may be higher.
    * That takes a long backlog in more than 1,000 topics, or over 100,000 begun events. `CursorApi.lag` has no bound.
    */
   isLagPartial?: true
@@ -132,7 +138,7 @@ export interface CursorDescription extends CursorPosition {
    */
   waiting?: number
   /**
-   * Missing unless more events may wait. With a query or several topics, the count stops at 1,000 waiting events, or
+   * True if `waiting` is only a lower bound. With a query or several topics, the count stops at 1,000 waiting events, or
    * after it has looked at about 10,000 others.
    */
   isWaitingPartial?: true
@@ -157,9 +163,9 @@ export interface CursorDescription extends CursorPosition {
   postponed?: number
   /** Number of events that workers are handling; missing if none. */
   running?: number
-  /** Missing unless the consumer is paused. */
+  /** True if the consumer is paused; otherwise missing. */
   paused?: true
-  /** Missing unless a worker of the consumer has a limit. */
+  /** The limit of the consumer's workers, and how full it is; missing if they have none. */
   limit?: LimitDescription
   /**
    * Number of the consumer's dead letters that were not replayed or discarded. They do not count as lag. The
@@ -167,6 +173,6 @@ export interface CursorDescription extends CursorPosition {
    * them, and the next call continues the count. Missing if none.
    */
   failed?: number
-  /** The place of the newest dead letter. Missing for callers that may not read that topic. */
+  /** The position of the newest dead letter. Missing for callers that may not read that topic. */
   lastDeadLetter?: { topic: string; sequence: number }
 }

@@ -65,11 +65,12 @@ export interface Redaction {
  * view keeps all the bytes behind it in memory.
  */
 export class LogEvent {
-  /** The time of receipt in UNIX nanoseconds, unique and ascending in the whole log. */
+  /** The time at which the log received the event, in UNIX nanoseconds, unique and ascending in the whole log. */
   readonly id: bigint
   /** 1, 2, 3 … without gaps in the topic. */
   readonly sequence: number
   readonly topic: string
+  /** The content, as a `Uint8Array`. */
   readonly payload: Bytes
   /** The stored form of `type`, `tags` and `metadata`; undefined if the event has none of them. */
   readonly attributes: EventAttributes | undefined
@@ -142,7 +143,7 @@ export class LogEvent {
   }
 
   /**
-   * The event as a plain object with its `data`, for responses, tests and `postMessage`. A payload that is no JSON
+   * The event as a plain object with its `data`, for responses, tests and `postMessage`. A payload that is not JSON
    * appears as in `toJSON`.
    */
   toObject<Event extends LogEvent>(this: Event): EventObject<Event> {

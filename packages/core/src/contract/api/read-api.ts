@@ -46,17 +46,19 @@ export type EventOf<Shape extends EventShape> = [Shape] extends [never]
  * first event after it, and a reverse read with the last event before it.
  */
 export type Position =
+  /** Before the first event. */
   | 'start'
+  /** After the last event. */
   | 'end'
   /** An event's id. */
   | bigint
-  /** An event's sequence (one topic only). A number that can only be a time is rejected. */
+  /** An event's sequence (one topic only). A number that looks like a timestamp is rejected. */
   | number
   /** A time, which the log compares with `event.time`. So it stands for its whole millisecond. */
   | Date
   /** Right after the event with this id. */
   | { readonly after: bigint }
-  /** Right after the committed position of this consumer (one topic only). */
+  /** Right after the committed position of the cursor with this name (one topic only). */
   | { readonly cursor: string }
 
 /** An event's id, that id as decimal text, or the event itself. */
@@ -67,7 +69,7 @@ export type TimeInput = Date | bigint | string
 
 /**
  * A `Position`, or one as text, as HTTP and the command line take it: '2019-05-03', '-5m', 'seq:42' or the digits of
- * an id. Text that could mean two things is refused.
+ * an id. Ambiguous text is refused.
  */
 export type PositionInput = Position | (string & {}) | { readonly after: IdInput }
 
@@ -90,7 +92,7 @@ export type Consistency = 'local' | 'linearizable'
 
 /** Options of every read that has a choice of consistency. */
 export interface ConsistencyOptions {
-  /** Default: 'local'. */
+  /** How recent the result must be in a cluster. Default: 'local'. */
   consistency?: Consistency | undefined
 }
 
@@ -99,39 +101,42 @@ export interface ConsistencyOptions {
  * begins; later events come as soon as the contacted member has them.
  */
 export interface ReadOptions extends ConsistencyOptions {
-  /** Default: all events. */
+  /** Returns only the events with these types and tags. Default: all events. */
   match?: EventQuery | undefined
-  /** `{ before: id }` reads backwards from the event before that one. Default: 'start', or 'end' when `reverse`. */
+  /**
+   * Where the read starts. It includes an event that is exactly there. `{ before: id }` reads backwards from the
+   * event before that one. Default: 'start', or 'end' with `reverse`.
+   */
   from?: PositionInput | { readonly before: IdInput } | undefined
   /**
-   * Exclusive end: read the events whose id or time is below it (in reverse: above it). With `follow`, the read
+   * The exclusive end: the read stops before it reaches this id or time, in either direction. With `follow`, the read
    * ends about a second after that time, also if no further event comes. Default: no end.
    */
   to?: TimeInput | undefined
-  /** Only events at or after this time, in either direction. Default: no limit. */
+  /** Returns only events at or after this time, in either direction. Default: no limit. */
   since?: TimeInput | undefined
-  /** Only events before this time, in either direction. It ends a read with `follow` as `to` does. Default: no limit. */
+  /** Returns only events before this time, in either direction. It ends a read with `follow` as `to` does. Default: no limit. */
   until?: TimeInput | undefined
-  /** Newest first, so that `from` is later than `to`. Default: false, or true with `from: { before: id }`. */
+  /** Reads the newest events first, so that `from` is later than `to`. Default: false, or true with `from: { before: id }`. */
   reverse?: boolean | undefined
   /** Maximum number of matching events. Default: no limit. */
   limit?: number | undefined
-  /** At the end, wait for new events. Not with `reverse`. Default: false. */
+  /** Waits for new events after the stored ones. It cannot be combined with `reverse`. Default: false. */
   follow?: boolean | undefined
   /** Ends the read with GOETHE_ABORTED, also while it waits. */
   signal?: AbortSignalLike | undefined
 }
 
 /**
- * Events in order, read only as fast as the program iterates. Each iteration starts over from the options
+ * Yields events in order to `for await`, and reads only as fast as you iterate. Each iteration starts over from the options
  * given to `read`. Rejects with GOETHE_CORRUPT if stored bytes are damaged, GOETHE_CLOSED when the log closes,
  * GOETHE_ABORTED when the signal fires.
  */
 export interface EventReader<Event = LogEvent> extends AsyncIterable<Event> {
   [Symbol.asyncIterator](): AsyncIterableIterator<Event>
-  /** The same events in arrays, as the store returns them: one or more blocks at a time. */
+  /** Yields the same events in arrays, whose length the log chooses. */
   batches(): AsyncIterableIterator<Event[]>
-  /** All events in one array; not for `follow`. */
+  /** Collects all events in one array. Do not use it with `follow`. */
   toArray(): Promise<Event[]>
   /**
    * False if a client got all events of `toArray` in one short response. Otherwise, a concurrent trim or
@@ -143,8 +148,12 @@ export interface EventReader<Event = LogEvent> extends AsyncIterable<Event> {
   close(): Promise<void>
 }
 
+/** Options of `seek`. */
 export interface SeekOptions extends ConsistencyOptions {
-  /** Default: 'next', the first event at or after the position. */
+  /**
+   * 'next' finds the first event at or after the position, and 'previous' the last one at or before it. 'closest'
+   * finds whichever of these is closer in time, or the next one if they are equally close. Default: 'next'.
+   */
   nearest?: 'next' | 'previous' | 'closest' | undefined
   /** Finds only an event that matches. Default: any event. */
   match?: EventQuery | undefined

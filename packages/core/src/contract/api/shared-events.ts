@@ -2,7 +2,7 @@ import type { Receipt } from './append-api.js'
 import type { LogEvent } from './log-event.js'
 import type { TrimResult } from './topic-api.js'
 
-/** The events that the logs of both engines emit. */
+/** The events that an `EventLog` and a log in PostgreSQL emit. Listen with `log.on(name, listener)`. */
 export type SharedEventMap = {
   /**
    * Events were appended and can be read. A log in PostgreSQL emits this only for its own `append` and `appendAll`,
@@ -27,5 +27,6 @@ export type SharedEventMap = {
    * intended, start such a worker, and move the cursor to `{ after }`.
    */
   consumerNarrowed: (narrowed: { topic: string; consumer: string; after: bigint }) => void
+  /** The log has closed. */
   close: () => void
 }

@@ -11,7 +11,7 @@ export interface TopicsOptions {
   trimmedAfter?: bigint | undefined
   /**
    * Lists the topics that were deleted with an event after this id, instead of the existing ones. The
-   * log remembers a deletion for at least 30 days. Not together with `trimmedAfter`.
+   * log remembers a deletion for at least 30 days. It cannot be combined with `trimmedAfter`.
    */
   deletedAfter?: bigint | undefined
   /** The last name of the previous page. Default: none, for the first page. */
@@ -20,7 +20,7 @@ export interface TopicsOptions {
   limit?: number | undefined
 }
 
-/** An event's place, without its payload. */
+/** An event's position and time, without its payload. */
 export interface EventPlace {
   id: bigint
   sequence: number
