@@ -1,0 +1,102 @@
+// Reads declarations with their comments. It only parses the files, so it needs no build and no type check.
+import { readFileSync } from 'node:fs'
+import ts from 'typescript'
+
+/**
+ * @typedef {object} Declaration
+ * @property {string} name
+ * @property {string} comment
+ * @property {string} code The source, without its comment, its modifiers and the body of a function.
+ * @property {boolean} isMethod
+ * @property {string[]} bases The types whose members it also has.
+ * @property {Declaration[]} members The public ones.
+ */
+
+/**
+ * Returns the exported declarations of a file. Of the overloads of a function, it returns only the last documented
+ * one, which is the most general.
+ *
+ * @param {string} path
+ * @returns {Declaration[]}
+ */
+export function declarationsIn(path) {
+  const text = readFileSync(path, 'utf8').replaceAll('\r\n', '\n')
+  const { statements } = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true)
+  const exported = statements
+    .filter(
+      (node) =>
+        ts.isInterfaceDeclaration(node) ||
+        ts.isClassDeclaration(node) ||
+        ts.isTypeAliasDeclaration(node) ||
+        ts.isFunctionDeclaration(node),
+    )
+    .filter((node) => (ts.getCombinedModifierFlags(node) & ts.ModifierFlags.Export) !== 0)
+    .filter((node) => !ts.isFunctionDeclaration(node) || commentOf(node) !== '')
+    .map(describe)
+  return [...new Map(exported.map((declaration) => [declaration.name, declaration])).values()]
+}
+
+/**
+ * @param {ts.NamedDeclaration} node
+ * @returns {Declaration}
+ */
+function describe(node) {
+  const parts = partsOf(node)
+  return {
+    name: node.name?.getText() ?? '',
+    comment: commentOf(node),
+    code: codeOf(node),
+    isMethod: ts.isMethodSignature(node) || ts.isMethodDeclaration(node),
+    bases: parts.filter((part) => !hasMembers(part)).map((part) => part.getText()),
+    members: parts
+      .filter(hasMembers)
+      .flatMap(({ members }) => [...members])
+      // This leaves out constructors, `#private` members and symbols.
+      .filter(({ name }) => name !== undefined && ts.isIdentifier(name))
+      .map(describe),
+  }
+}
+
+/**
+ * Returns the nodes from which a declaration gets its members.
+ *
+ * @param {ts.Node} node
+ * @returns {readonly ts.Node[]}
+ */
+function partsOf(node) {
+  if (ts.isInterfaceDeclaration(node) || ts.isClassDeclaration(node))
+    return [...(node.heritageClauses?.[0]?.types ?? []), node]
+  const type =
+    ts.isTypeAliasDeclaration(node) || ts.isPropertySignature(node) ? node.type : undefined
+  if (type === undefined) return []
+  if (ts.isIntersectionTypeNode(type)) return type.types
+  return ts.isTypeLiteralNode(type) ? [type] : []
+}
+
+/** @param {ts.Node} node */
+function hasMembers(node) {
+  return (
+    ts.isInterfaceDeclaration(node) || ts.isClassDeclaration(node) || ts.isTypeLiteralNode(node)
+  )
+}
+
+/** @param {ts.Node} node */
+function commentOf(node) {
+  const last = ts.getJSDocCommentsAndTags(node).findLast(ts.isJSDoc)
+  return ts.getTextOfJSDocComment(last?.comment) ?? ''
+}
+
+/** @param {ts.NamedDeclaration} node */
+function codeOf(node) {
+  if (ts.isGetAccessor(node)) return `${node.name.getText()}: ${node.type?.getText()}`
+  const file = node.getSourceFile()
+  const body =
+    ts.isMethodDeclaration(node) || ts.isFunctionDeclaration(node) ? node.body : undefined
+  const { character } = file.getLineAndCharacterOfPosition(node.getStart())
+  const code = file.text
+    .slice(node.name?.getStart(), body?.pos ?? node.end)
+    .replaceAll(`\n${' '.repeat(character)}`, '\n')
+    // The question mark of an optional field says enough.
+    .replaceAll(/(\?: .*) \| undefined(?= }|$)/gm, '$1')
+  return ts.isTypeAliasDeclaration(node) ? `type ${code}` : code
+}
