@@ -20,6 +20,7 @@ const { installDebian, nemesisPackages } = await import('../programs/install-deb
 const { inParallel } = await import('../support/in-parallel.mjs')
 const { fetchKubernetesTools } = await import('../programs/kubernetes-tools.mjs')
 const { otherMajor, otherNode } = await import('../programs/other-node.mjs')
+const { checkApiPage } = await import('../build/api-page/page.mjs')
 const { checkGenerated } = await import('../build/proto.mjs')
 const { runTool } = await import('../support/run.mjs')
 const { chosenFolder } = await import('./chosen-folder.mjs')
@@ -125,8 +126,8 @@ const checks = {
   types: { title: 'Checking types', work: checkTypes, beside: true, onSources: true },
   lint: { title: 'Linting', work: () => tool('oxlint/bin/oxlint'), beside: true, onSources: true },
   generated: {
-    title: 'Comparing generated code with the proto files',
-    work: checkGenerated,
+    title: 'Comparing generated files with their sources',
+    work: () => checkApiPage().then(checkGenerated),
     beside: true,
     leftToCi: 'the comparison of generated code',
     onSources: true,
