@@ -12,7 +12,7 @@ it('a consumer with a future start does not wait if another instance inherits it
     break
   }
   await first.close()
-  const onWarning = vi.fn()
+  const onWarning = vi.fn<(message: string) => void>()
   const options = { from: new Date('2100-01-01'), inheritProgress: true, onWarning }
   const open = () => log.consumer(['orders', 'refunds'], 'billing', options)
   const cursors = await log.cursors()
