@@ -27,31 +27,31 @@ importers:
   bench:
     devDependencies:
       '@goethe/bucket':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/bucket
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/client
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/core
       '@goethe/emmett':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/emmett
       '@goethe/postgres':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/postgres
       '@goethe/projections':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/projections
       '@goethe/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/protocol
       '@goethe/store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/store
       '@goethe/workflows':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/workflows
       '@types/node':
         specifier: 20.19.43
@@ -66,43 +66,43 @@ importers:
   bundle:
     devDependencies:
       '@goethe/bucket':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/bucket
       '@goethe/cli':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/cli
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/client
       '@goethe/cluster':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/cluster
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/core
       '@goethe/emmett':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/emmett
       '@goethe/extensions':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/extensions
       '@goethe/postgres':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/postgres
       '@goethe/projections':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/projections
       '@goethe/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/server
       '@goethe/shared':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/shared
       '@goethe/store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/store
       '@goethe/workflows':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/workflows
       '@standard-schema/spec':
         specifier: ^1.1.0
@@ -356,7 +356,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/client
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@goethe/protocol':
         specifier: workspace:*
@@ -436,10 +436,10 @@ importers:
   packages/bucket:
     dependencies:
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../store
       aws4:
         specifier: ^1.13.2
@@ -473,31 +473,31 @@ importers:
   packages/cli:
     dependencies:
       '@goethe/bucket':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../bucket
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../client
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/input':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../input
       '@goethe/postgres':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../postgres
       '@goethe/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@goethe/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../server
       '@goethe/shared':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../shared
       '@goethe/workflows':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../workflows
       cli-progress:
         specifier: ^3.12.0
@@ -513,10 +513,10 @@ importers:
         version: 1.1.1
     devDependencies:
       '@goethe/projections':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../projections
       '@goethe/store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../store
       '@types/cli-progress':
         specifier: 3.11.6
@@ -528,10 +528,10 @@ importers:
   packages/client:
     dependencies:
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@grpc/grpc-js':
         specifier: ^1.14.7
@@ -541,7 +541,7 @@ importers:
         version: 3.3.0
     devDependencies:
       '@goethe/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../server
       '@types/events':
         specifier: 3.0.3
@@ -565,16 +565,16 @@ importers:
         specifier: ^2.13.0
         version: 2.17.0
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/directory-lock':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../directory-lock
       '@goethe/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@goethe/store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../store
       '@grpc/grpc-js':
         specifier: ^1.14.7
@@ -608,13 +608,13 @@ importers:
   packages/console:
     devDependencies:
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../client
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/workflows':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../workflows
       '@types/node':
         specifier: 20.19.43
@@ -629,7 +629,7 @@ importers:
   packages/core:
     dependencies:
       '@goethe/directory-lock':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../directory-lock
       '@noble/hashes':
         specifier: ^2.5.1
@@ -679,10 +679,10 @@ importers:
   packages/durable-streams:
     dependencies:
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
     devDependencies:
       '@types/node':
@@ -692,17 +692,17 @@ importers:
   packages/emmett:
     dependencies:
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@event-driven-io/emmett':
         specifier: 0.42.0
         version: 0.42.0(@types/async-retry@1.4.9)(async-retry@1.3.3)(commander@12.1.0)(uuid@10.0.0)
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../client
       '@goethe/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../server
       '@types/async-retry':
         specifier: 1.4.9
@@ -723,10 +723,10 @@ importers:
   packages/extensions:
     dependencies:
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@standard-schema/spec':
         specifier: ^1.1.0
@@ -769,10 +769,10 @@ importers:
   packages/input:
     dependencies:
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       csv-parse:
         specifier: ^7.0.3
@@ -785,7 +785,7 @@ importers:
   packages/postgres:
     dependencies:
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       events:
         specifier: ^3.3.0
@@ -807,17 +807,17 @@ importers:
   packages/projections:
     dependencies:
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/postgres':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../postgres
     devDependencies:
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../client
       '@goethe/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../server
       '@types/better-sqlite3':
         specifier: 9.6.0
@@ -844,7 +844,7 @@ importers:
         specifier: ^2.13.0
         version: 2.17.0
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@bufbuild/buf':
@@ -863,34 +863,34 @@ importers:
         specifier: ^9.9.3
         version: 9.9.3
       '@goethe/bucket':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../bucket
       '@goethe/cluster':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../cluster
       '@goethe/console':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../console
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/durable-streams':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../durable-streams
       '@goethe/extensions':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../extensions
       '@goethe/postgres':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../postgres
       '@goethe/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@goethe/store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../store
       '@goethe/workflows':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../workflows
       '@grpc/grpc-js':
         specifier: ^1.14.7
@@ -963,16 +963,16 @@ importers:
   packages/shared:
     dependencies:
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../client
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../server
       '@goethe/store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../store
     devDependencies:
       '@types/node':
@@ -982,10 +982,10 @@ importers:
   packages/store:
     dependencies:
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@goethe/directory-lock':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../directory-lock
       abstract-level:
         specifier: ^3.1.1
@@ -1004,20 +1004,20 @@ importers:
   packages/workflows:
     dependencies:
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       superjson:
         specifier: ^2.2.7
         version: 2.2.7
     devDependencies:
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../client
       '@goethe/extensions':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../extensions
       '@goethe/store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../store
       esbuild:
         specifier: 0.27.7
@@ -1089,16 +1089,16 @@ importers:
         specifier: 0.2.7
         version: 0.2.7
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/client
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@goethe/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/server
       '@goethe/workflows':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/workflows
       '@types/compression':
         specifier: 1.8.1
@@ -1131,31 +1131,31 @@ importers:
   tests/cluster:
     dependencies:
       '@goethe/cli':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/cli
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/client
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@goethe/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/protocol
 
   tests/deploy:
     dependencies:
       '@goethe/cli':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/cli
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/client
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@goethe/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/server
     devDependencies:
       kubernetes-models:
@@ -1171,25 +1171,25 @@ importers:
   tests/nemesis:
     dependencies:
       '@goethe/cli':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/cli
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/client
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
 
   tests/server:
     dependencies:
       '@goethe/cli':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/cli
       '@goethe/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/client
       '@goethe/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
 
 packages:

@@ -10,6 +10,11 @@ test('all packages have the version of the root, which is the package `goethe`',
   expect(others.map(({ manifest }) => manifest.name)).toEqual([])
 })
 
+test('packages need exactly their own version of each other, because they share internal names', () => {
+  const ranges = JSON.stringify(packages()).match(/workspace:[^"]*/g)
+  expect(new Set(ranges)).toEqual(new Set(['workspace:*']))
+})
+
 test.each([
   'deploy/helm/goethe/Chart.yaml',
   'deploy/kubernetes/README.md',
