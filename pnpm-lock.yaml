@@ -552,9 +552,6 @@ importers:
       memory-level:
         specifier: 3.1.0
         version: 3.1.0
-      terser:
-        specifier: 5.51.4
-        version: 5.51.4
       typed-emitter:
         specifier: 2.1.0
         version: 2.1.0
@@ -1121,6 +1118,9 @@ importers:
       express:
         specifier: 5.2.1
         version: 5.2.1
+      goethe:
+        specifier: workspace:*
+        version: link:../..
       memory-level:
         specifier: 3.1.0
         version: 3.1.0
@@ -5907,6 +5907,7 @@ snapshots:
     dependencies:
       '@jridgewell/gen-mapping': 0.3.13
       '@jridgewell/trace-mapping': 0.3.31
+    optional: true
 
   '@jridgewell/sourcemap-codec@1.6.0': {}
 
@@ -6988,7 +6989,8 @@ snapshots:
     dependencies:
       abstract-level: 3.1.1
 
-  buffer-from@1.1.2: {}
+  buffer-from@1.1.2:
+    optional: true
 
   buffer@6.0.3:
     dependencies:
@@ -8959,8 +8961,10 @@ snapshots:
     dependencies:
       buffer-from: 1.1.2
       source-map: 0.6.1
+    optional: true
 
-  source-map@0.6.1: {}
+  source-map@0.6.1:
+    optional: true
 
   source-map@0.7.6: {}
 
@@ -9097,6 +9101,7 @@ snapshots:
       acorn: 8.19.0
       commander: 2.20.3
       source-map-support: 0.5.21
+    optional: true
 
   thenify-all@1.6.0:
     dependencies:

@@ -1,7 +1,7 @@
 // Runs in the browser: the conformance suite on a log behind a server, one test at a time.
 import type { EventLogApi } from '@goethe/core'
 import { type OpenedLog, collectTests, eventLogConformance } from '@goethe/core/conformance'
-import { connect } from '@goethe/client/web'
+import { connect } from 'goethe/web'
 import { callNode, runOnRequest } from './test-runner'
 
 const collected = collectTests()
