@@ -20,6 +20,7 @@ RUN apt-get update && apt-get install --yes --no-install-recommends tini \
   && ln -s /opt/goethe/bundle/goethe.mjs /usr/local/bin/goethe \
   && install -d -o node -g node /goethe-data
 COPY --from=build /usr/local/bin/node /usr/local/bin/
+COPY --from=build /usr/local/LICENSE /usr/local/share/doc/node/
 COPY LICENSE package.json /opt/goethe/
 COPY --from=build /build/node_modules /opt/goethe/node_modules
 COPY --from=build /build/bundle/goethe.mjs /opt/goethe/bundle/

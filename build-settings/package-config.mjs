@@ -1,3 +1,4 @@
+import { noteBundledFiles, writeNotices } from './bundled-files.mjs'
 import { classNames } from './class-names.mjs'
 import { writeDeclarations } from './declarations.mjs'
 
@@ -25,9 +26,10 @@ export function packageConfig(
     sourcemap: true,
     loader: { '.sql': 'text' },
     plugins: [classNames],
-    esbuildPlugins,
+    esbuildPlugins: [...esbuildPlugins, noteBundledFiles],
     removeNodeProtocol: false,
     async onSuccess() {
+      writeNotices(inlined)
       if (!declarations || dts === false) return
       await writeDeclarations(process.cwd(), entry, { inlined })
       if (Object.keys(beside).length > 0)

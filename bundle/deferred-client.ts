@@ -10,6 +10,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Plugin, build } from 'esbuild'
+import { noteBundledFiles } from '../build-settings/bundled-files.mjs'
 import { withClassNames } from '../build-settings/class-names.mjs'
 
 const coreModules = ['@goethe/core', '@goethe/core/contract', '@goethe/core/internal']
@@ -74,6 +75,7 @@ async function writeClient(folder: string): Promise<string> {
     format: 'cjs',
     platform: 'node',
     target: 'node20.19',
+    plugins: [noteBundledFiles],
     banner: { js: '"use strict";\nmodule.exports = function (require) {\nconst module = {};' },
     footer: { js: 'return module.exports;\n};' },
   })

@@ -14,6 +14,7 @@ import { writeFile } from 'node:fs/promises'
 import { createRequire, isBuiltin } from 'node:module'
 import { join } from 'node:path'
 import { type Plugin, build } from 'esbuild'
+import { noteBundledFiles } from '../build-settings/bundled-files.mjs'
 
 /** The names of their files, by package. */
 const fileNames: Record<string, string> = { '@grpc/grpc-js': 'grpc', yaml: 'yaml', zod: 'zod' }
@@ -67,7 +68,7 @@ async function writePackage(name: string, folder: string): Promise<void> {
     platform: 'node',
     target: 'node20.19',
     banner: name === '@grpc/grpc-js' ? { js: realImmediate } : {},
-    plugins: [builtinsWithoutRequire],
+    plugins: [builtinsWithoutRequire, noteBundledFiles],
   })
   await writeFile(join(folder, `load-${file}`), `module.exports = () => require('./${file}')\n`)
 }

@@ -26,3 +26,6 @@ export const postgres = { postgres: '../packages/postgres/src/index.ts' }
 export const web = { web: '../packages/client/src/web/index.ts' }
 
 export const entries = { ...forNode, ...additions, ...postgres, ...web }
+
+/** The declarations of the entries contain those of these packages. */
+export const inlinedTypes = ['@standard-schema/spec', 'typed-emitter']

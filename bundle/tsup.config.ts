@@ -1,12 +1,13 @@
 import { fileURLToPath } from 'node:url'
 import { type Options, defineConfig } from 'tsup'
 import manifest from '../package.json' with { type: 'json' }
+import { noteBundledFiles, writeNotices } from '../build-settings/bundled-files.mjs'
 import { classNames } from '../build-settings/class-names.mjs'
 import { consolePage } from '../packages/console/build-page.mjs'
 import { checkedLevelDb } from './checked-leveldb.js'
 import { deferredClient } from './deferred-client.js'
 import { deferredPackages } from './deferred-packages.js'
-import { additions, forNode, postgres, web } from './entries.mjs'
+import { additions, forNode, inlinedTypes, postgres, web } from './entries.mjs'
 
 /**
  * One character beyond Latin-1 makes V8 keep a whole file with two bytes for each character. esbuild escapes
@@ -26,6 +27,8 @@ const shared: Options = {
   plugins: [classNames, asciiComments],
   removeNodeProtocol: false,
   loader: { '.sql': 'text' },
+  esbuildPlugins: [noteBundledFiles],
+  onSuccess: async () => writeNotices(inlinedTypes),
 }
 
 const node: Options = {
@@ -40,7 +43,7 @@ const node: Options = {
   banner: {
     js: "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url ?? __filename);",
   },
-  esbuildPlugins: [consolePage],
+  esbuildPlugins: [consolePage, noteBundledFiles],
 }
 
 const portable: Options = {
@@ -58,7 +61,13 @@ export default defineConfig([
     // tsup would mark classic-level as external before `checkedLevelDb` sees it.
     ...except(Object.keys(manifest.dependencies).filter((name) => name !== 'classic-level')),
     entry: { ...forNode, main: '../packages/cli/src/main.ts' },
-    esbuildPlugins: [consolePage, checkedLevelDb, deferredPackages, deferredClient],
+    esbuildPlugins: [
+      consolePage,
+      checkedLevelDb,
+      deferredPackages,
+      deferredClient,
+      noteBundledFiles,
+    ],
   },
   // By itself it loads only what it needs, as it runs every few seconds.
   { ...node, entry: { 'health-check': 'health-check.ts' }, splitting: false },

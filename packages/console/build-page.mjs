@@ -1,4 +1,6 @@
 import { fileURLToPath } from 'node:url'
+import { noteBundledFiles, sourcesOf } from '../../build-settings/bundled-files.mjs'
+import { licenceNotices } from '../../build-settings/licence-notices.mjs'
 
 /** The module of `@goethe/console` that the build fills with the page. */
 export const pageSource = /[/\\]console[/\\]src[/\\]page-source\.ts$/
@@ -10,8 +12,10 @@ export const pageSource = /[/\\]console[/\\]src[/\\]page-source\.ts$/
 export async function pageModule() {
   // The command line starts sooner without the bundler.
   const { build } = await import('esbuild')
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     entryPoints: { page: inPage('main.tsx'), workflows: inPage('workflows/client.ts') },
+    // esbuild would keep the directory in which it was loaded, and `sourcesOf` uses the current one.
+    absWorkingDir: process.cwd(),
     // Other packages may not be built yet.
     alias: {
       '@goethe/directory-lock': fileURLToPath(
@@ -26,13 +30,21 @@ export async function pageModule() {
     jsxImportSource: 'preact',
     charset: 'utf8',
     legalComments: 'none',
+    metafile: true,
+    plugins: [noteBundledFiles],
     // Names of the files in the result; nothing is written.
     outdir: 'page',
     write: false,
     logLevel: 'silent',
   })
-  /** @param {string} ending */
-  const text = (ending) => outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? ''
+  /** @param {string} file */
+  const text = (file) => {
+    const code = outputFiles.find(({ path }) => path.endsWith(file))?.text
+    const output = metafile.outputs[`page/${file}`]
+    if (code === undefined || output === undefined) throw new Error(`The page lacks ${file}`)
+    // Each browser gets a copy, so the file itself carries the notices.
+    return `${code}/*\n${licenceNotices(sourcesOf(output)).replaceAll('*/', '* /')}*/\n`
+  }
   const files = { script: 'page.js', workflowsScript: 'workflows.js', styles: 'page.css' }
   return Object.entries(files)
     .map(([name, file]) => `export const ${name} = ${JSON.stringify(text(file))}\n`)

@@ -2,7 +2,7 @@
 // are a step of their own.
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { entries } from '../../bundle/entries.mjs'
+import { entries, inlinedTypes } from '../../bundle/entries.mjs'
 import { buildInputs } from './build-inputs.mjs'
 import { root, run } from '../support/run.mjs'
 import { cacheFolder, isDone, unlessDone } from '../support/unless-done.mjs'
@@ -39,7 +39,7 @@ export function declareBundle() {
     const config = readFileSync(join(root, 'tsconfig.base.json'), 'utf8')
     const { paths } = JSON.parse(config.replaceAll(/^ *\/\/.*$/gm, '')).compilerOptions
     await writeDeclarations(folder, entries, {
-      inlined: ['@standard-schema/spec', 'typed-emitter'],
+      inlined: inlinedTypes,
       paths: { ...paths, pino: ['bundle/pino.ts'] },
     })
     for (const file of declarationFiles) {

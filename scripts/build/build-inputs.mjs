@@ -3,8 +3,10 @@ import { root } from '../support/run.mjs'
 import { filesIn } from '../support/unless-done.mjs'
 
 const shared = [
+  'build-settings/bundled-files.mjs',
   'build-settings/class-names.mjs',
   'build-settings/declarations.mjs',
+  'build-settings/licence-notices.mjs',
   'build-settings/package-config.mjs',
   'tsconfig.base.json',
   'pnpm-lock.yaml',

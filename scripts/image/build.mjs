@@ -57,6 +57,7 @@ async function makeBases(tools) {
 
   const node = await fetchNode(24)
   cpSync(node, join(system, 'usr/local/bin/node'))
+  cpSync(join(node, '../../LICENSE'), join(system, 'usr/local/LICENSE'))
   const npmFolder = join(cacheFolder, `npm-${npm.version}`)
   await fetchPackage(npmFolder, `npm@${npm.version}`, npm.integrity)
   cpSync(npmFolder, join(system, 'usr/local/lib/node_modules/npm'), { recursive: true })
