@@ -30,7 +30,8 @@ jobs:
       - run: npm run release
 
   image:
-    needs: [test, platforms]
+    # That job also checks that the tag names the version of the packages.
+    needs: packages
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
@@ -40,11 +41,15 @@ jobs:
         with:
           username: ${{ secrets.IMAGE_REGISTRY_USER }}
           password: ${{ secrets.IMAGE_REGISTRY_TOKEN }}
+      - id: names
+        uses: docker/metadata-action@v5
+        with:
+          # The variable IMAGE of the repository is a name such as owner/goethe.
+          images: ${{ vars.IMAGE }}
+          # The chart pulls the version without its 'v'. The action adds `latest`, except for a prerelease.
+          tags: type=semver,pattern={{version}}
       - uses: docker/build-push-action@v6
         with:
           push: true
           platforms: linux/amd64,linux/arm64
-          # The variable IMAGE of the repository is a name such as owner/goethe.
-          tags: |
-            ${{ vars.IMAGE }}:${{ github.ref_name }}
-            ${{ vars.IMAGE }}:latest
+          tags: ${{ steps.names.outputs.tags }}

@@ -22,7 +22,7 @@ test.each([
   'deploy/kubernetes/overlays/trial/kustomization.yaml',
   'docs/1-start/installing.md',
 ])('%s names that version', (path) => {
-  const named = read(path).match(/(?<=goethe[:-]|ersion: |newTag: )\d+\.\d+\.\d+/g)
+  const named = read(path).match(/(?<=goethe[:-]|ersion: |newTag: )\d+\.\d+\.\d+(-\w+(\.\d+)?)?/g)
   expect(new Set(named)).toEqual(new Set([version]))
 })
 

@@ -4,7 +4,7 @@
 //     npm run release -- --dry-run              does everything but publish
 //     npm run release -- --dry-run --no-smoke   also leaves out `npm run smoke`
 //
-// `--tag`, `--otp` and `--registry` go to npm.
+// `--tag`, `--otp` and `--registry` go to npm. Without `--tag`, a prerelease gets the tag `next`.
 import '../support/check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.

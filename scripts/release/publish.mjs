@@ -40,7 +40,9 @@ export async function publish({ name, version, filename }, options) {
     },
   )
   if (known.trim() === version) return 'was published before'
+  // npm 10 would make a prerelease `latest`. A tag in the options comes later, and wins.
+  const tag = version.includes('-') ? ['--tag=next'] : []
   // npm may ask for a second factor.
-  await run('npm', ['publish', filename, '--access=public', ...options], { loud: true })
+  await run('npm', ['publish', filename, '--access=public', ...tag, ...options], { loud: true })
   return 'is published'
 }

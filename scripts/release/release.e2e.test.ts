@@ -27,7 +27,11 @@ test('a dry run packs every package, and publishes none', { timeout: 900_000 }, 
   expect(registry.uploads).toEqual([])
 })
 
-test('a repeated release publishes a package once', async () => {
+test.each([
+  ['1.0.0', 'latest', []],
+  ['1.0.0-rc.1', 'next', []],
+  ['1.0.0-rc.1', 'beta', ['--tag=beta']],
+])('a repeated release publishes %s once, as %s', async (version, tag, given) => {
   const registry = await startRegistry()
   const cwd = mkdtempSync(join(tmpdir(), 'goethe-release-'))
   onTestFinished(() => {
@@ -35,13 +39,18 @@ test('a repeated release publishes a package once', async () => {
     rmSync(cwd, { recursive: true })
   })
   vi.stubEnv('npm_config_loglevel', 'error')
-  writeFileSync(join(cwd, 'package.json'), '{ "name": "sample", "version": "1.0.0" }')
+  writeFileSync(join(cwd, 'package.json'), JSON.stringify({ name: 'sample', version }))
   const packed = await npmPack([], { cwd })
   const tarball = { ...packed, filename: join(cwd, packed.filename) }
-  const options = [`--registry=${registry.url}`, `--${registry.url.slice(5)}:_authToken=test`]
+  const options = [
+    `--registry=${registry.url}`,
+    `--${registry.url.slice(5)}:_authToken=test`,
+    ...given,
+  ]
   expect(await publish(tarball, options)).toBe('is published')
   expect(await publish(tarball, options)).toBe('was published before')
   expect(registry.uploads).toMatchObject([{ name: 'sample', access: 'public' }])
+  expect(registry.uploads[0]).toHaveProperty('dist-tags', { [tag]: version })
 })
 
 test('a link to a page that is not packed is dead', () => {
