@@ -7,4 +7,8 @@ export default defineConfig({
   format: 'esm',
   target: 'node20.19',
   noExternal: [/^@goethe\//],
+  esbuildOptions(options) {
+    // tsconfig.base.json has the paths of all other packages.
+    options.alias = { '@goethe/directory-lock': '../directory-lock/src/no-directories.ts' }
+  },
 })

@@ -56,6 +56,13 @@ export function packages() {
     .map((folder) => ({ folder, manifest: readJson(join(folder, 'package.json')) }))
 }
 
+/** Whether each package has a build, of any age. `npm pack` builds only the bundle. */
+export function arePackagesBuilt() {
+  return packages().every(({ folder, manifest }) =>
+    outputsOf(manifest).every((path) => existsSync(join(folder, path))),
+  )
+}
+
 /** Returns the tools that pnpm-workspace.yaml hoists, and that the root lacks. */
 export function missingTools() {
   const settings = readFileSync(inRoot('pnpm-workspace.yaml'), 'utf8')

@@ -17,7 +17,7 @@ const { fetchKubernetesTools } = await import('../programs/kubernetes-tools.mjs'
 const { buildElector } = await import('./client-go.mjs')
 const { ControlPlane } = await import('./control-plane.mjs')
 const { runTool } = await import('../support/run.mjs')
-const { setUpTools } = await import('../build/set-up.mjs')
+const { setUp } = await import('../build/set-up.mjs')
 const { step } = await import('../support/step.mjs')
 
 const cacheDefault = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'goethe')
@@ -33,7 +33,7 @@ let programs
 /** @type {string | undefined} */
 let elector
 const reports = [
-  await setUpTools(),
+  ...(await setUp()),
   await step('kubernetes', 'Installing Kubernetes', async () => {
     await installDebian(['etcd-server', 'openssl'])
     await fetchKubernetesTools()

@@ -6,7 +6,9 @@ import '../support/check-node.mjs'
 const { join } = await import('node:path')
 const { pathToFileURL } = await import('node:url')
 const { root, runTool } = await import('../support/run.mjs')
+const { setUpTools } = await import('../build/set-up.mjs')
 
+if ((await setUpTools()).result !== 'ok') process.exit(1)
 const cluster = join(root, 'packages/cluster')
 const build = ['--config', 'tsup.simulation.config.ts', '--silent']
 await runTool('tsup/dist/cli-default.js', build, { cwd: cluster })

@@ -1,6 +1,6 @@
 // Runs once before the tests. It serves those who start vitest directly, because `npm test` has built already.
 import { bundleState } from '../build/build-bundle.mjs'
-import { buildPackages } from '../build/set-up.mjs'
+import { arePackagesBuilt, buildPackages } from '../build/set-up.mjs'
 import { runsOnSources } from './set-up-for-tests.mjs'
 
 /**
@@ -11,7 +11,7 @@ import { runsOnSources } from './set-up-for-tests.mjs'
  */
 export default async function ensureBuild(project) {
   if (!project.isRootProject() || project.vitest.state.getPaths().every(runsOnSources)) return
-  const state = bundleState()
+  const state = arePackagesBuilt() ? bundleState() : 'missing'
   if (state === 'outdated') {
     console.warn(
       'These tests use a build that is older than the sources. To renew it, run `npm run build` in the root.',
