@@ -1,13 +1,4 @@
-// `npm test`: runs the checks that must pass before a change is merged.
-//
-//     npm test                              the quick ones, in under five minutes; see quick-tests.mjs
-//     CI=true npm test                      all of them, except the steps with a job of their own
-//     npm test -- --only types,lint         only these steps
-//     npm test -- --only postgres           one part of CI: static, or one of test-parts.mjs
-//     npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
-//     npm test -- FILE --reporter=verbose   each test, and what it prints
-//
-// In the folder of a package, it runs all tests of that package, or those that the arguments select.
+// `npm test`: runs the checks that must pass before a change is merged. `usage` below lists its arguments.
 import '../support/check-node.mjs'
 import { dirname } from 'node:path'
 
@@ -30,6 +21,16 @@ const { setUpForTests } = await import('./set-up-for-tests.mjs')
 const { seconds, step } = await import('../support/step.mjs')
 const { partOf, parts } = await import('./test-parts.mjs')
 const { startThriftyProcesses } = await import('../support/thrifty-processes.mjs')
+
+const usage = `npm test                              the quick checks, in about five minutes
+CI=true npm test                      all checks, except the steps with a job of their own
+npm test -- --only types,lint         only these steps
+npm test -- --only postgres           one part of CI; tests/README.md describes them
+npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
+npm test -- FILE --reporter=verbose   each test, and what it prints
+
+In the folder of a package, it runs all tests of that package, or those that the arguments select.
+For the options of vitest, run: npx vitest --help`
 
 const isCi = process.env.CI === 'true'
 
@@ -243,6 +244,10 @@ summarize()
 /** @param {string[]} args */
 function readArguments(args) {
   const names = Object.keys(checks)
+  if (args.includes('--help') || args.includes('-h')) {
+    console.log(`${usage}\n\nThe steps and parts are: static, ${names.join(', ')}`)
+    process.exit(0)
+  }
   const at = args.indexOf('--only')
   if (at === -1 && args.length > 0) return { chosen: ['tests'], filters: args }
   if (at === -1) {

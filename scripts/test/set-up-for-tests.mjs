@@ -25,6 +25,8 @@ async function filesOf(filters) {
   const list = await runTool('vitest/vitest.mjs', ['list', '--filesOnly', ...filters, '--json'], {
     cwd: process.cwd(),
   })
+  // With an option such as --help, vitest prints a text and runs no file.
+  if (!list.trimStart().startsWith('[')) return []
   return JSON.parse(list).map((/** @type {{ file: string }} */ { file }) => file)
 }
 
