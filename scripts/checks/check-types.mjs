@@ -9,14 +9,14 @@ import { members } from '../build/set-up.mjs'
 const checkers = availableParallelism() > 4 ? '4' : '1'
 
 /**
- * Runs tsc on the projects of the workspace, and throws with the errors of all of them. Programs that
- * use a release are also checked against its declarations.
+ * Runs tsc on the projects of the workspace, and throws with the errors of all of them. The programs of
+ * the newest release are also checked against its declarations.
  */
 export async function checkTypes() {
   const projects = members()
     .map((folder) => join(folder, 'tsconfig.json'))
     .filter((path) => existsSync(path) && !isPartOfRoot(path))
-  projects.push(...releasedFiles('tsconfig.json'))
+  projects.push(...releasedFiles('tsconfig.json').filter((path) => existsSync(path)))
   /** @type {string[]} */
   const errors = []
   for (const project of projects) {

@@ -8,7 +8,7 @@ const { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync 
   await import('node:fs')
 const { join } = await import('node:path')
 const { keepReleasedProtocol } = await import('../build/proto.mjs')
-const { releasesFolder } = await import('../support/releases.mjs')
+const { releasedFiles, releasesFolder } = await import('../support/releases.mjs')
 const { root, runTool } = await import('../support/run.mjs')
 const { packages, setUp } = await import('../build/set-up.mjs')
 
@@ -22,6 +22,7 @@ if (existsSync(release)) {
 }
 const reports = await setUp()
 if (reports.some(({ result }) => result !== 'ok')) process.exit(1)
+const earlierTypes = ['declarations', 'tsconfig.json'].flatMap(releasedFiles)
 mkdirSync(release)
 try {
   await keepReleasedProtocol(release)
@@ -33,6 +34,8 @@ try {
   rmSync(release, { recursive: true })
   throw error
 }
+// The tests have pinned the programs of the earlier releases, so these need their types no longer.
+for (const path of earlierTypes) rmSync(path, { recursive: true, force: true })
 console.log(`Now write programs that use what is new, in tests/released/uses/${commit}`)
 
 /** The project that compiles the programs of the release against its own declarations. */

@@ -1,9 +1,0 @@
-import { Clock } from "./index.js";
-interface ManualClock extends Clock {
-    advance(ms: number): void;
-    set(now: bigint): void;
-    elapsedMs(): number;
-}
-declare function manualClock(start?: bigint | Date): ManualClock;
-export { manualClock };
-export type { ManualClock };

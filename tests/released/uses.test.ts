@@ -1,0 +1,31 @@
+// The programs in `uses` guard the released types only while nobody adapts them to a change.
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { expect, test } from 'vitest'
+import { releasedFiles } from '../../scripts/support/releases.mjs'
+import { filesIn } from '../../scripts/support/unless-done.mjs'
+
+test('the programs of all releases but the newest are unchanged', () => {
+  const added = process.env['GOETHE_TEST_KEEP_RELEASED']
+  for (const file of releasedFiles('uses.sha256')) {
+    const release = dirname(file)
+    // Its declarations guard the programs of the newest release, until `npm run keep-released` adds another.
+    if (existsSync(join(release, 'declarations'))) {
+      if (added === undefined || added === release) continue
+      writeFileSync(file, checksumsOf(release))
+    }
+    expect(checksumsOf(release), `Undo the change in uses/${basename(release)}`).toBe(
+      readFileSync(file, 'utf8'),
+    )
+  }
+})
+
+function checksumsOf(release: string): string {
+  return filesIn(join(import.meta.dirname, 'uses', basename(release)))
+    .map(
+      (file) =>
+        `${createHash('sha256').update(readFileSync(file)).digest('hex')}  ${basename(file)}\n`,
+    )
+    .join('')
+}
