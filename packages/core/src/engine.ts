@@ -12,7 +12,21 @@ export type * from './contract/api/cursor-api.js'
 export type * from './contract/api/dead-letter-api.js'
 export type * from './contract/api/history-api.js'
 export type * from './contract/api/projection-api.js'
-export type * from './contract/api/read-api.js'
+export type {
+  Consistency,
+  ConsistencyOptions,
+  EventOf,
+  EventQuery,
+  EventQueryItem,
+  EventReader,
+  EventShape,
+  Position,
+  PositionInput,
+  ReadOptions,
+  ReadTopics,
+  SeekOptions,
+  TopicSelector,
+} from './contract/api/read-api.js'
 export type * from './contract/api/schedule-api.js'
 export type * from './contract/api/shared-events.js'
 export type * from './contract/api/topic-api.js'
@@ -20,7 +34,7 @@ export type * from './contract/api/upkeep-api.js'
 export * from './contract/api/abort-signal.js'
 export * from './contract/api/event-attributes.js'
 export * from './contract/api/interval.js'
-export * from './contract/api/log-event.js'
+export { type Bytes, LogEvent, type Redaction } from './contract/api/log-event.js'
 export * from './contract/api/result-json.js'
 export * from './contract/errors.js'
 export * from './contract/limits.js'
@@ -28,11 +42,11 @@ export * from './contract/limits.js'
 // Time and background work
 export * from './contract/support/backoff.js'
 export * from './contract/support/caller-stack.js'
-export * from './contract/clock.js'
+export { type Clock, dateOf, elapsedMsOf, nanoseconds, systemClock } from './contract/clock.js'
 export * from './contract/support/finding.js'
 export { formatDuration } from './contract/text/duration-text.js'
 export * from './contract/support/listeners.js'
-export * from './contract/support/kinds.js'
+export { isBytes, isDate, isError, isMap, isPromise, isSet } from './contract/support/kinds.js'
 export * from './contract/support/next-turn.js'
 
 // Checks of arguments
@@ -44,7 +58,24 @@ export * from './contract/arguments/history-options.js'
 export * from './contract/arguments/history-point.js'
 export * from './contract/arguments/id-unit.js'
 export * from './contract/arguments/names.js'
-export * from './contract/arguments/position.js'
+export {
+  type CheckedPosition,
+  type CheckedSelector,
+  type CheckedTopics,
+  atMostBeyond,
+  beyondAllIds,
+  checkIdOrTime,
+  checkNoTime,
+  checkPosition,
+  checkReadTopics,
+  checkSelector,
+  isBefore,
+  isTopicList,
+  readsTopic,
+  selects,
+  startOf,
+  topicsArgument,
+} from './contract/arguments/position.js'
 export * from './contract/arguments/topics-options.js'
 
 // Appends

@@ -149,9 +149,6 @@ export const closingErasureMs = 5000
 /** How far the clock may be behind the last id before the log reports it. */
 export const clockBehindMsDefault = 1000
 
-/** How much later than its own time the log may store an event without a warning. Concurrent writers stay below it. */
-export const movedTimeMsMax = 60_000
-
 /** How far the time of an imported event may be ahead of the clock. */
 export const futureTimeMsMax = 60_000
 

@@ -34,3 +34,6 @@ export const rereadEventsMax = 256
 
 /** The steps of a worker's timeout. `run` extends a delivery after a third of it, so it outlasts many stalls in a row. */
 export const silenceSteps = 20
+
+/** How much later than its own time the log may store an event without a warning. Concurrent writers stay below it. */
+export const movedTimeMsMax = 60_000

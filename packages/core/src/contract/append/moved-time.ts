@@ -4,7 +4,7 @@
  */
 import type { Receipt } from '../api/append-api.js'
 import { dateOf, nanoseconds, nanosecondsPerMs } from '../clock.js'
-import { movedTimeMsMax } from '../limits.js'
+import { movedTimeMsMax } from '../tuning.js'
 import { isFirstCheck, warn, warnOnce, warningText } from '../warnings/warn.js'
 import { textOfDuration } from '../text/duration-text.js'
 
