@@ -6,6 +6,21 @@ import type { Promises } from './promises.js'
 /** The source file of each module, by the name with which programs import it. */
 type Modules = Readonly<Record<string, string>>
 
+/** Only Goethe's own packages may import these. */
+const internalEntries = [
+  '@goethe/cluster/serving',
+  '@goethe/core/basics',
+  '@goethe/core/engine',
+  '@goethe/core/internal',
+  '@goethe/postgres/connections',
+  '@goethe/postgres/served',
+]
+
+/** Whether a line of `exportedNames` is meant for applications. */
+export function isPublic(line: string): boolean {
+  return !internalEntries.some((entry) => line.startsWith(`${entry} `))
+}
+
 /** Returns the entry points of the workspace in `root`, and the names that they export, including types. */
 export function exportedNames(root: string): Promises {
   const { paths } = readJson(join(root, 'tsconfig.base.json')).compilerOptions

@@ -7,17 +7,17 @@ import { startTestServer } from '../../packages/server/tests-support/test-server
 import { releasedFiles } from '../../scripts/support/releases.mjs'
 import { root } from '../../scripts/support/run.mjs'
 import { promisesOfCommand } from './command-line.js'
-import { exportedNames } from './exported-names.js'
+import { exportedNames, isPublic } from './exported-names.js'
 import { promisesOfOpenApi } from './http-api.js'
 import { type Promises, broken } from './promises.js'
 
 /**
  * Returns what the present interface breaks in any release. If `npm run keep-released` has named a
- * folder in GOETHE_TEST_KEEP_RELEASED, first records the present interface there.
+ * folder in GOETHE_TEST_KEEP_RELEASED, first records the promised part of the interface there.
  */
-function brokenIn(name: string, present: Promises): string[] {
+function brokenIn(name: string, present: Promises, promised = present): string[] {
   const folder = process.env['GOETHE_TEST_KEEP_RELEASED']
-  if (folder) writeFileSync(join(folder, name), `${[...new Set(present)].join('\n')}\n`)
+  if (folder) writeFileSync(join(folder, name), `${[...new Set(promised)].join('\n')}\n`)
   return releasedFiles(name).flatMap((file) => {
     const released = readFileSync(file, 'utf8').trimEnd().split('\n')
     return broken(released, present).map((line) => `${line} (${file})`)
@@ -46,5 +46,11 @@ test('every released path, parameter and field of the HTTP API still exists', as
 })
 
 test('every released function and type is still exported', () => {
-  expect(brokenIn('exports.txt', exportedNames(root))).toEqual([])
+  const names = exportedNames(root)
+  expect(brokenIn('exports.txt', names, names.filter(isPublic))).toEqual([])
+})
+
+test('a new release promises no name of an internal entry', () => {
+  const names = ['@goethe/core decide', '@goethe/core/engine decide', 'goethe/core']
+  expect(names.filter(isPublic)).toEqual(['@goethe/core decide', 'goethe/core'])
 })
