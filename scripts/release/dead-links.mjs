@@ -4,7 +4,7 @@ import { join, posix } from 'node:path'
 import { root } from '../support/run.mjs'
 
 /**
- * Returns the links to pages and pictures that are not packed. In the README, every link counts.
+ * Returns the links of the packed pages to files and folders that are not packed.
  *
  * @param {string[]} packed the paths of the packed files
  */
@@ -12,8 +12,7 @@ export function deadLinks(packed) {
   const pages = packed.filter((path) => path.endsWith('.md'))
   return pages.flatMap((page) =>
     [...readFileSync(join(root, page), 'utf8').matchAll(/\]\(([^)#:]+)[)#]/g)]
-      .map(([, target = '']) => posix.join(posix.dirname(page), target))
-      .filter((target) => page === 'README.md' || /\.(md|png|svg)$/.test(target))
+      .map(([, target = '']) => posix.join(posix.dirname(page), target, '.'))
       .filter((target) => !packed.some((path) => `${path}/`.startsWith(`${target}/`)))
       .map((target) => `${page} links to ${target}`),
   )
