@@ -39,7 +39,8 @@ export class LateStart {
       !this.isOver &&
       (await starts.isUnreached(log, this.#name.topic, this.#start)) &&
       !(await this.#hasProgress())
-    if (isEarly && !this.isOver) this.#options.onWarning?.(startsLaterWarning(this.#name, this.#start))
+    if (isEarly && !this.isOver)
+      this.#options.onWarning?.(startsLaterWarning(this.#name, this.#start))
     else this.end()
     return !this.isOver
   }
