@@ -53,7 +53,7 @@ export interface EventLogOptions {
    * Opens the log for reading only: it creates no log, rebuilds no index and enforces no retention.
    * Every write rejects with GOETHE_READ_ONLY, or with the error that the given function returns.
    * Use it for a store that another program writes, such as a replica; new events appear if the
-   * store emits `write`. Default: false.
+   * store emits `write`. A directory stays locked; see the option `shared`. Default: false.
    */
   readOnly?: boolean | (() => GoetheError) | undefined
   /**

@@ -179,7 +179,7 @@ export interface EventLogApi {
    */
   histogram(topics: TopicSelector, options?: HistogramOptions): Promise<HistogramBucket[]>
   /**
-   * Lists the cursors of all topics, or of one, in the order of their names, one page at a time.
+   * Lists the cursors of all topics, or of one, sorted by topic and then by name, one page at a time.
    */
   cursors(options?: CursorsOptions): Promise<CursorDescription[]>
   /** Lists the projections that have reported, in the order of their names, with their lag. */

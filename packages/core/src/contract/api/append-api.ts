@@ -26,7 +26,7 @@ export interface ProducerSequence {
   /** Names the producer, 1 to 255 bytes. */
   id: string
   /**
-   * Must increase by 1 with each append of this producer to this topic. The first sequence may be any number.
+   * Must increase by 1 with each append of this producer to this topic. The first sequence may be any whole number from 0.
    * The log recognizes repetitions of the last 64 sequences, and rejects all others with
    * GOETHE_PRODUCER_SEQUENCE.
    */

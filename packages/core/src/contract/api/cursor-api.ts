@@ -17,8 +17,8 @@ export interface EventReference {
 /** Options of `log.cursor`. */
 export interface CursorOptions {
   /**
-   * Where a cursor without a stored position starts. Its first read stores that position. If it is a time more than
-   * a minute in the future, the cursor skips all earlier events. A time within the next minute means 'end'.
+   * Where a cursor without a stored position starts. Its first read stores any position but 'start'. If it is a time
+   * more than a minute in the future, the cursor skips all earlier events. A time within the next minute means 'end'.
    * Default: 'start'.
    */
   from?: CursorStart | undefined
@@ -73,8 +73,8 @@ export interface CursorApi {
   /** The name of the cursor. */
   readonly consumer: string
   /**
-   * Reads from after the committed position, or from the start if there is none. With `from`, it
-   * first moves the cursor there. Each iteration takes over the cursor.
+   * Reads from after the committed position. A new cursor starts at the `from` of `log.cursor`. With its own `from`,
+   * the read first moves the cursor there. Each iteration takes over the cursor.
    */
   read(options?: CursorReadOptions): EventReader
   /**

@@ -56,9 +56,9 @@ export type Position =
   | number
   /** A time, which the log compares with `event.time`. So it stands for its whole millisecond. */
   | Date
-  /** Right after the event with this id. */
+  /** Right after the event with this id. A read with `reverse` takes `{ before }` instead. */
   | { readonly after: bigint }
-  /** Right after the committed position of the cursor with this name (one topic only). */
+  /** Right after the committed position of the cursor with this name (one topic only), or 'start' if it has none. */
   | { readonly cursor: string }
 
 /** An event's id, that id as decimal text, or the event itself. */

@@ -96,7 +96,7 @@ function checkFields(event: unknown): asserts event is NewEvent {
   const names = typeof event === 'object' && event !== null ? Object.keys(event) : []
   if (names.length === 0 || Array.isArray(event)) {
     throw new ArgumentError(
-      `An event must be a Uint8Array, a string, or an object such as { type, data, tags }; got ` +
+      `An event must be a Uint8Array, a string, or an object with at least one field such as { type, data, tags }; got ` +
         (Array.isArray(event) ? 'an array' : describeValue(event)),
     )
   }

@@ -107,8 +107,8 @@ export class Cursor implements CursorApi {
   }
 
   /**
-   * Reads from after the committed position, or from the start if there is none. With `from`, it
-   * first moves the cursor there. Each iteration takes over the cursor.
+   * Reads from after the committed position. A new cursor starts at the `from` of `log.cursor`. With its own `from`,
+   * the read first moves the cursor there. Each iteration takes over the cursor.
    */
   read(options: CursorReadOptions = {}): EventReader {
     checkOptions(options, ['from', 'limit', 'follow', 'signal'])
