@@ -63,6 +63,7 @@ function warningTests({ test }: Suite): void {
   })
 
   test('warns a program that first waits until it is idle', async ({ log }) => {
+    await appendTexts(log, 'videos', 'first')
     await work(log, ['videos', 'digests'])
     const warnings: string[] = []
     const onWarning = (message: string): void => void warnings.push(message)
@@ -290,6 +291,8 @@ function returnTests({ test }: Suite): void {
     test(`goes back and forth without the option, with its dead letters: ${change}`, async ({
       log,
     }) => {
+      // Without an event, a remote worker may be idle before it has stored a cursor.
+      await appendTexts(log, 'mails', 'first')
       await work(log, before)
       await appendTexts(log, 'mails', 'failed')
       await giveUp(log, after, inherits)

@@ -141,6 +141,7 @@ function consumerTests({ test }: Suite): void {
   })
 
   test('does not stop a consumer that has a position, or inherits one', async ({ log }) => {
+    await log.append('orders', 'handled')
     await work(log, 'orders', {})
     await log.append('orders', 'first')
     assertEqual(await work(log, 'orders', { from: midnight }), ['first'])
