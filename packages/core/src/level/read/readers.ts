@@ -21,7 +21,7 @@ import { topicRecords } from './topic-catalog.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import type { ResultCache } from './result-cache.js'
 import { type ScanNeeds, Scans } from './scans.js'
-import { firstKeptId } from './topic-scan.js'
+import { type BlockScan, firstKeptId } from './topic-scan.js'
 import { type TopicState, isShort } from '../state/topic-state.js'
 import { withDamageLast } from './damage-detours.js'
 import { checkIdUnit } from './id-units.js'
@@ -207,13 +207,16 @@ export class Readers {
     // The source skips the events before `firstSequence`, so it may need more than the limit.
     const isExact = start.firstSequence === undefined
     const needs = needsOf(isExact ? options : { ...options, limit: Infinity }, store)
+    // Memory may evict the state at any time. The last one that the reader has seen is then a lower bound.
+    let seen = state
+    const latest = (): TopicState => (seen = states.peek(topic) ?? seen)
     return new BlockSource({
       filter: topic,
       // A long topic is read in one step, or with an iterator, whose snapshot no trim can change.
       trimmedId:
         follow || (options.match === undefined && !isShort(state))
           ? undefined
-          : () => (states.peek(topic) ?? state).trimmed.id,
+          : () => latest().trimmed.id,
       // Without a query, the sequences show a gap.
       storedTrim:
         follow || reverse || options.match === undefined
@@ -231,16 +234,17 @@ export class Readers {
       recent,
       signal,
       onCaughtUp: () => {
-        const current = states.peek(topic)
-        if (current !== undefined) {
-          onCaughtUp?.({ id: current.lastId, sequence: current.lastSequence })
-        }
+        const { lastId: id, lastSequence: sequence } = latest()
+        onCaughtUp?.({ id, sequence })
       },
       assertOpen,
       scan: (id, last) => {
+        const scan = (loaded: TopicState): BlockScan => {
+          seen = loaded
+          return this.#scans.ofTopic(loaded, id, last, needs)
+        }
         const current = states.peek(topic)
-        if (current !== undefined) return this.#scans.ofTopic(current, id, last, needs)
-        return states.load(topic).then((loaded) => this.#scans.ofTopic(loaded, id, last, needs))
+        return current === undefined ? states.load(topic).then(scan) : scan(current)
       },
     })
   }
