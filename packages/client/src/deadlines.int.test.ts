@@ -39,6 +39,8 @@ const calls: Record<string, (client: Client, options: Case) => Promise<unknown>>
   'cursor.delete': (client) => client.cursor('t', 'c').delete(),
   consumer: (client, { signal }) =>
     client.consumer('t', 'shared', { signal })[Symbol.asyncIterator]().next(),
+  idle: (client, { signal }) => client.consumer('empty', 'idle').idle({ signal }),
+  waitForErasure: (client, { signal }) => client.waitForErasure({ signal }),
   topics: (client) => client.topics(),
   describe: (client) => client.describe('t'),
   histogram: (client) => client.histogram('t'),
@@ -56,6 +58,8 @@ const calls: Record<string, (client: Client, options: Case) => Promise<unknown>>
 
 const cases = Object.entries(calls)
 const withSignal = [
+  'idle',
+  'waitForErasure',
   'append',
   'append of much',
   'appendAll',
@@ -94,6 +98,12 @@ async function endOf(call: Promise<unknown>): Promise<string> {
   } finally {
     stop?.()
   }
+}
+
+/** A call that has missed its signal would still end, when keepalive closes the connection. */
+async function afterTurns(count: number): Promise<string> {
+  for (let turn = 0; turn < count; turn++) await new Promise((resolve) => setImmediate(resolve))
+  return 'still waits'
 }
 
 describe('every call ends', () => {
@@ -221,11 +231,15 @@ describe('every call ends', () => {
       const client = served.connect(patient)
       await client.topics()
       served.proxy.freeze()
-      const controller = new AbortController()
-      const ended = endOf(calls[name]!(client, { signal: controller.signal }))
-      await new Promise((resolve) => setImmediate(resolve))
-      controller.abort()
-      expect(await ended).toBe('GOETHE_ABORTED')
+      // The signal fires between any two steps of the call's start, and at last after the call was sent.
+      for (let steps = 0; steps <= 20; steps++) {
+        const controller = new AbortController()
+        const ended = endOf(calls[name]!(client, { signal: controller.signal }))
+        for (let step = 0; step < steps; step++) await Promise.resolve()
+        if (steps === 20) await new Promise((resolve) => setImmediate(resolve))
+        controller.abort()
+        expect(await Promise.race([ended, afterTurns(100)]), `${steps}`).toBe('GOETHE_ABORTED')
+      }
     },
   )
 })

@@ -161,7 +161,7 @@ export class ReadSource implements RangeSource {
     if (this.#isComplete) return undefined
     const page = this.#mayUsePage ? await this.#receivePage() : undefined
     if (page !== undefined || this.#ended) return page
-    const stream = (this.#stream ??= await this.#open())
+    const stream = this.#stream ?? (await this.#open())
     if (this.#follows) return stream.next()
     const stopTimer = clock.setTimer(
       () => {
@@ -217,6 +217,8 @@ export class ReadSource implements RangeSource {
         this.#follows ||= isOfServer(headers)
       })
     }
+    // No await may separate these two lines, or the read would miss a signal or a close between them.
+    this.#stream = stream
     if (this.#ended || signal?.aborted === true) stream.leave()
     return stream
   }

@@ -216,6 +216,17 @@ export function followTests({ group, test }: Suite): void {
       },
     )
 
+    test('the signal ends a read at any step of its start', async ({ log }) => {
+      for (const steps of range(0, 30)) {
+        const controller = abortController()
+        const iterator = iterate(log.read('orders', { follow, signal: controller.signal }))
+        const next = assertRejects('GOETHE_ABORTED', iterator.next())
+        for (let step = 0; step < steps; step++) await Promise.resolve()
+        controller.abort(new Error('enough'))
+        await next
+      }
+    })
+
     test('the signal ends the wait with GOETHE_ABORTED', async ({ log }) => {
       const controller = abortController()
       const iterator = iterate(log.read('orders', { follow, signal: controller.signal }))

@@ -71,6 +71,13 @@ test('a call that has spent its time in a queue does not move the client back', 
   }
 })
 
+test('a request does not wait for its answer if the signal has fired just before', async () => {
+  const fetch = () => new Promise<Response>(() => undefined)
+  const requests = new Requests(urls, checkWebOptions({ fetch, clock: manualClock() }))
+  const patience = { deadline: requests.deadline(), signal: AbortSignal.abort() }
+  await expect(requests.open({ path: '/events' }, patience)).rejects.toThrow(/aborted/)
+})
+
 /** Three servers that answer only `/refused`. */
 function silentServers() {
   const clock = manualClock()

@@ -212,6 +212,8 @@ export class Requests {
     }
     const keep = clock.setTimer(cutOff, Math.max(deadline - begunMs, 0))
     const stopListening = this.onEnd(signal, () => connection.abort())
+    // The signal may have fired while the caller waited for its turn.
+    if (signal?.aborted === true) connection.abort()
     let stopWatch: (() => void) | undefined
     const watch = (): void => {
       stopWatch?.()

@@ -342,6 +342,7 @@ export class WebConsumer extends ConsumerShell {
     this.#stopTake = stop
     const turn = await requests.turns.take(stop, signal)
     signal.addEventListener('abort', stop)
+    if (signal.aborted) stop()
     const lostMs = Math.min(Math.max(this.serverTimeoutMs / 2, lostMsMin), lostMsMax)
     const waitMs = requests.everAnswered ? Math.ceil(lostMs / 2) : firstWaitMs
     let isLost = false
