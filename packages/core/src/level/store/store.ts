@@ -53,17 +53,26 @@ export type StoreRole = 'reader' | 'writer' | 'soleWriter'
 const lazyWrite = { sync: false }
 
 /**
- * abstract-level spreads the options of a put, and then adds these properties. Unless they are there already, Node.js 20
+ * abstract-level spreads an operation's options, and then adds these properties. Unless they are there already, Node.js 20
  * gives each operation two shapes of its own.
  */
 const shapedViews = {
-  keyEncoding: 'view',
-  valueEncoding: 'view',
-  type: 'put',
-  key: undefined,
-  value: undefined,
-  encodedKey: undefined,
-  encodedValue: undefined,
+  put: {
+    keyEncoding: 'view',
+    valueEncoding: 'view',
+    type: 'put',
+    key: undefined,
+    value: undefined,
+    encodedKey: undefined,
+    encodedValue: undefined,
+  },
+  del: {
+    keyEncoding: 'view',
+    valueEncoding: 'view',
+    type: 'del',
+    key: undefined,
+    encodedKey: undefined,
+  },
 } as const
 
 export class Store {
@@ -88,8 +97,7 @@ export class Store {
   readonly #prefix: string
   readonly #writeOptions: { sync: boolean }
   /** Encoding options for the log's operations; undefined if the database uses views by default. */
-  readonly #viewOptions: typeof views | undefined
-  readonly #putOptions: typeof views | undefined
+  readonly #viewOptions: Record<StoreOperation['type'], typeof views | undefined>
   #lastWrite: Promise<void> | undefined
   #withNextWrite: StoreOperation | undefined
   #stopListening: (() => void) | undefined
@@ -112,8 +120,9 @@ export class Store {
     this.writesMax = root.supports.orderedBatches === true ? orderedWritesMax : 1
     this.#writeOptions = { sync: this.durability === 'fsync' }
     const usual = root.keyEncoding().name === 'view' && root.valueEncoding().name === 'view'
-    this.#viewOptions = usual ? undefined : views
-    this.#putOptions = root === original && !root.writeNow ? shapedViews : this.#viewOptions
+    const plain = usual ? undefined : views
+    this.#viewOptions =
+      root === original && !root.writeNow ? shapedViews : { put: plain, del: plain }
   }
 
   /**
@@ -407,7 +416,7 @@ export class Store {
 
   #add(batch: DatabaseBatch, operation: StoreOperation): void {
     const { type, key } = operation
-    const options = operation.options ?? (type === 'put' ? this.#putOptions : this.#viewOptions)
+    const options = operation.options ?? this.#viewOptions[type]
     if (type === 'del') {
       if (options === undefined) batch.del(key)
       else batch.del(key, options)
