@@ -61,7 +61,7 @@ async function create(store: Store, options: CheckedOptions): Promise<LogMeta> {
   if (options.readOnly !== undefined) {
     throw new GoetheError(
       'GOETHE_INVALID_STORE',
-      'The store contains no log, and a read-only store cannot create one; check its location, or leave out `readOnly`',
+      'The store is not initialized yet, and a read-only open cannot initialize it; check its location, or leave out `readOnly`',
     )
   }
   const meta: LogMeta = {

@@ -40,6 +40,10 @@ describe('a position', () => {
     }
   })
 
+  it('in milliseconds is refused with the remedy', () => {
+    expect(() => checkIdOrTime('since', 1.7e12)).toThrow('pass new Date(number)')
+  })
+
   it('in time is never beyond what an id can be', () => {
     const furthest = new Date(8.64e15)
     expect(checkIdOrTime('to', furthest)).toBe(2n ** 64n - 2n)

@@ -116,7 +116,11 @@ function mayBeTime(number: number): boolean {
 export function checkIdOrTime(name: string, value: unknown): bigint {
   if (typeof value === 'bigint') return checkId(value)
   if (isDate(value)) return checkTime(value)
-  throw new ArgumentError(`'${name}' must be an id (bigint) or a Date; got ${describeValue(value)}`)
+  const hint =
+    typeof value === 'number' ? '. For a time in milliseconds, pass new Date(number)' : ''
+  throw new ArgumentError(
+    `'${name}' must be an id (bigint), a Date, or a time as text such as '-5m'; got ${describeValue(value)}${hint}`,
+  )
 }
 
 function checkId(id: bigint): bigint {

@@ -37,8 +37,10 @@ export function checkCursor(topics: ReadTopics, consumer: string, hold: unknown)
 export function checkReference(event: EventReference, topics: string): EventReference {
   const { id, sequence } = (event ?? {}) as Partial<EventReference>
   if (typeof id !== 'bigint' || typeof sequence !== 'number') {
+    const got =
+      typeof id === 'string' ? 'an id as text. Convert it with BigInt(id)' : describeValue(event)
     throw new ArgumentError(
-      `commit() needs an event, or { id: bigint, sequence: number }; got ${describeValue(event)}`,
+      `commit() needs an event, or { id: bigint, sequence: number }; got ${got}`,
     )
   }
   const of = (event as { topic?: unknown }).topic
