@@ -1,10 +1,13 @@
 // `npm run bank`: runs generated workflows against a bank outside the log, and checks whom they have paid.
-//
-//     npm run bank                              2,000 fresh seeds
-//     npm run bank -- --from 4711 --trace       one seed, with all that happens
-//     npm run bank -- --way mixed --seeds 500   beside the last release; `--way released` runs that release alone
-//     npm run bank -- --way mixed --release 0.6
 import '../support/check-node.mjs'
+
+if (process.argv.includes('--help')) {
+  console.log(`npm run bank                              2,000 fresh seeds
+npm run bank -- --from 4711 --trace       one seed, with all that happens
+npm run bank -- --way mixed --seeds 500   beside the last release; \`--way released\` runs that release alone
+npm run bank -- --way mixed --release 0.6`)
+  process.exit(0)
+}
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
 const { pathToFileURL } = await import('node:url')

@@ -1,4 +1,4 @@
-// What docs/reference/log-api.md shows, and in which order.
+// This file lists the sections of docs/reference/log-api.md in their order.
 
 export const introduction = `# The API of the plain log
 
