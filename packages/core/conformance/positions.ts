@@ -127,6 +127,8 @@ export function positionTests({ group, test }: Suite): void {
       // A server in this process warns too.
       const codes = new Set(await printedBy(() => append('2019-05-03T11:59Z')))
       assertEqual([...codes], ['GOETHE_TIME_MOVED'])
+      // Each server warns once. If two take turns, this call makes the next append reach the same one.
+      await log.topics()
       assertEqual(await printedBy(() => append('2019-05-01')), [])
     })
 
