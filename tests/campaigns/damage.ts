@@ -6,10 +6,11 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { isGoetheError } from '@goethe/core'
 import { openLog, repairLog } from '@goethe/store'
+import { copyRunning } from '../../packages/core/tests-support/copy-running.js'
 import { problemsOf } from '../../packages/core/tests-support/problems.js'
 import { Random } from '../../packages/core/tests-support/random.js'
 import { type Expected, compareOne, nameOf, questions } from './expected.js'
-import { copyAtOnce, remove } from './files.js'
+import { remove } from './files.js'
 import type { Kind, Samples } from './samples.js'
 import { type Fault, kindOf, spoil } from './spoil.js'
 import type { OpenDamage } from './while-open.js'
@@ -36,7 +37,7 @@ export async function damageRound(
   const random = new Random(seed)
   const { closed, killed, expected } = await samples.for(seed, sampleOf(seed))
   const [data, repaired] = [join(folder, 'damaged'), join(folder, 'repaired')]
-  copyAtOnce(random.pick([closed, killed]), data)
+  copyRunning(random.pick([closed, killed]), data)
   remove(repaired)
   const fault = random.pick<Fault>(
     open ? ['bit', 'zeros'] : ['bit', 'bit', 'bit', 'cut', 'missing'],

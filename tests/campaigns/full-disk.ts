@@ -5,10 +5,11 @@ import { appendFileSync, mkdirSync, statfsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises'
 import { isGoetheError } from '@goethe/core'
+import { copyRunning } from '../../packages/core/tests-support/copy-running.js'
 import { problemsOf } from '../../packages/core/tests-support/problems.js'
 import { Random } from '../../packages/core/tests-support/random.js'
 import { copyOf, questions } from './expected.js'
-import { copyAtOnce, remove } from './files.js'
+import { remove } from './files.js'
 import type { Samples } from './samples.js'
 import { Workload } from './workload.js'
 
@@ -40,7 +41,7 @@ export async function fullDiskRound(
   const disk = join(folder, 'disk')
   const [data, filler, killed] = [join(disk, 'log'), join(disk, 'filler'), join(folder, 'killed')]
   remove(filler)
-  copyAtOnce(random.pick([sample.closed, sample.killed]), data)
+  copyRunning(random.pick([sample.closed, sample.killed]), data)
   const work = new Workload(data, random, { expected: copyOf(sample.expected), isPacked })
   try {
     if (moment !== 'open') {
@@ -64,11 +65,11 @@ export async function fullDiskRound(
     }
     await filled
     const isKilled = random.chance(0.5)
-    if (isKilled) copyAtOnce(data, killed)
+    if (isKilled) copyRunning(data, killed)
     await work.close().catch(checkIsOfDisk)
     if (isKilled) {
       remove(filler)
-      copyAtOnce(killed, data)
+      copyRunning(killed, data)
       fill(disk, filler, freeBytes)
     }
     // A supervisor starts the program again while the disk is still full.

@@ -1,8 +1,8 @@
 /** The logs with which rounds begin. Many rounds share one, because writing it takes longer than a round. */
 import { join } from 'node:path'
+import { copyRunning } from '../../packages/core/tests-support/copy-running.js'
 import { Random } from '../../packages/core/tests-support/random.js'
 import type { Expected } from './expected.js'
-import { copyAtOnce } from './files.js'
 import { useSmallLimits } from './sizes.js'
 import { Workload } from './workload.js'
 
@@ -45,7 +45,7 @@ async function write(closed: string, random: Random, kind: Kind): Promise<Sample
   if (kind === 'packed') await work.pack()
   for (let count = 0; count < 3; count++) await work.append()
   const killed = `${closed}-killed`
-  copyAtOnce(closed, killed)
+  copyRunning(closed, killed)
   await work.close()
   return { closed, killed, expected: work.expected }
 }

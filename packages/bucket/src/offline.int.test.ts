@@ -1,7 +1,8 @@
 /** A directory that is opened without its bucket. */
-import { cpSync, renameSync } from 'node:fs'
+import { renameSync } from 'node:fs'
 import { openLog } from '@goethe/store'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { copyRunning } from '../../core/tests-support/copy-running.js'
 import { problemsOf } from '../../core/tests-support/problems.js'
 import { filesWith } from '../../store/tests-support/files-with.js'
 import { pass } from '../tests-support/process-clock.js'
@@ -88,7 +89,7 @@ test('a snapshot with a redaction that was not shipped yet still follows after i
   await log.append('people', secret)
   await log.bucket.flush()
   await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
-  cpSync(world.path('one'), world.path('snapshot'), { recursive: true })
+  copyRunning(world.path('one'), world.path('snapshot'))
   await log.append('t', 'later')
   await log.close()
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 2 * 86_400_000 })

@@ -1,7 +1,7 @@
 /** Who writes to a bucket: knocks, handovers, copies of a directory, and writers that were replaced. */
-import { cpSync } from 'node:fs'
 import { GoetheError, decide } from '@goethe/core'
 import { expect, test } from 'vitest'
+import { copyRunning } from '../../core/tests-support/copy-running.js'
 import { type Fault, MemoryObjects } from '../tests-support/memory-objects.js'
 import { ProcessClock, pass } from '../tests-support/process-clock.js'
 import {
@@ -65,7 +65,7 @@ test('a copy of a directory does not replace its running original', async () => 
   const log = await start(world, 'one', { durability: 'bucket' })
   await log.append('t', 'a')
   await log.bucket.flush()
-  cpSync(world.path('one'), world.path('copy'), { recursive: true })
+  copyRunning(world.path('one'), world.path('copy'))
   await expect(start(world, 'copy')).rejects.toMatchObject(locked)
   await log.append('t', 'b')
 })
@@ -402,7 +402,7 @@ test('a snapshot that was refused does not ship its old writes later', async () 
   await using world = await newWorld()
   const log = await start(world, 'one', { bucket: { interval: '1h' } })
   await log.append('people', { payload: 'Gretchen', tags: ['person:1'] })
-  cpSync(world.path('one'), world.path('snapshot'), { recursive: true })
+  copyRunning(world.path('one'), world.path('snapshot'))
   await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
   const connection = world.memory.connect()
   connection.fault = async ({ method }) => void (method === 'put' && (await log.bucket.flush()))

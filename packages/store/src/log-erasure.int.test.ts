@@ -1,8 +1,8 @@
-import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Database, EventLog } from '@goethe/core'
 import { ClassicLevel } from 'classic-level'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { copyRunning } from '../../core/tests-support/copy-running.js'
 import { iterate, nextOf, noise, range, takeFrom } from '../../core/conformance/support.js'
 import { type ManualClock, manualClock } from '../../core/src/testing.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
@@ -42,7 +42,7 @@ describe.each<[string, (path: string) => Database]>([
     await crashed.redact('people', erasure)
     await crashed.deleteTopic('diary')
     const copy = `${directory}-copy`
-    cpSync(directory, copy, { recursive: true, filter: (path) => !/lock[^/\\]*$/i.test(path) })
+    copyRunning(directory, copy)
     await using log = await open(databaseAt(copy))
     expect(log.status().pendingErasures).toBe(4)
     expect(filesWith(copy, secret)).not.toEqual([])

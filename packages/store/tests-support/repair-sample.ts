@@ -1,9 +1,10 @@
 /** A small log with everything that a repair must keep or must not bring back, and ways to look at it. */
-import { cpSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { EventLog, type LogEvent } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { ClassicLevel } from 'classic-level'
+import { copyRunning } from '../../core/tests-support/copy-running.js'
 import { pick, randomOf } from '../../core/conformance/random.js'
 import { SegmentLevel } from '../src/index.js'
 import { smallSegments } from './small-segments.js'
@@ -56,24 +57,6 @@ export async function writeSample(folder: string, kind: StoreKind, seed: number)
       await log.redact('people', { match: { tags: ['user:1'] }, reason: 'asked' })
       await log.deleteTopic('drafts')
     } else copyRunning(directory, join(folder, 'crashed'))
-  }
-}
-
-/** Repeats the copy if a thread of LevelDB has changed the files meanwhile. */
-export function copyRunning(from: string, to: string): void {
-  const sizes = (): string =>
-    filesIn(from)
-      .map((name) => `${name} ${statSync(join(from, name)).size}`)
-      .join()
-  for (;;) {
-    try {
-      const before = sizes()
-      cpSync(from, to, { recursive: true })
-      if (sizes() === before) return
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
-    }
-    rmSync(to, { recursive: true, force: true })
   }
 }
 

@@ -1,6 +1,7 @@
 /** Looks at the files of a store, and damages them. */
-import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { copyRunning } from '../../core/tests-support/copy-running.js'
 import { SegmentLevel } from '../src/index.js'
 
 export const tiny = { largeBytes: 100, segmentBytes: 8 * 1024 }
@@ -27,6 +28,6 @@ export async function killedAfter(
   await using level = new SegmentLevel(directory, { largeBytes: tiny.largeBytes })
   await work(level)
   await level.has('waits for LevelDB')
-  cpSync(directory, `${directory}-killed`, { recursive: true })
+  copyRunning(directory, `${directory}-killed`)
   return `${directory}-killed`
 }

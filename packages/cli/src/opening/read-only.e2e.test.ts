@@ -1,19 +1,12 @@
 import { spawnSync } from 'node:child_process'
-import {
-  chmodSync,
-  cpSync,
-  mkdirSync,
-  readFileSync,
-  readdirSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { chmodSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { EventLog } from '@goethe/core'
 import { openSharedLog } from '@goethe/shared'
 import { logDatabase } from '@goethe/store'
 import { beforeEach, describe, expect, it } from 'vitest'
+import { copyRunning } from '../../../core/tests-support/copy-running.js'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'
 
 const main = fileURLToPath(new URL('../../dist/main.js', import.meta.url))
@@ -66,7 +59,8 @@ describe.runIf(process.platform === 'linux')('a read-only directory', () => {
 
   function expectWhole(): void {
     const before = contents()
-    expect(goethe('read', 'orders').stdout.trim().split('\n')).toHaveLength(events)
+    const { stdout, stderr } = goethe('read', 'orders')
+    expect(stdout.trim().split('\n'), stderr).toHaveLength(events)
     expect(goethe('verify')).toMatchObject({ status: 0 })
     expect(contents()).toEqual(before)
     expect(readdirSync(scratch)).toEqual([])
@@ -91,9 +85,20 @@ describe.runIf(process.platform === 'linux')('a read-only directory', () => {
 
   it.for([0o444, 0o666])('has all events of a log that was not closed (mode %i)', async (mode) => {
     await using _open = await written(join(folder, 'open'))
-    cpSync(join(folder, 'open'), data, { recursive: true })
+    copyRunning(join(folder, 'open'), data)
     protect(mode)
     expect(paths(data).filter((path) => path.endsWith('.segment')).length).toBeGreaterThan(2)
+    expectWhole()
+  })
+
+  it('has all events after a kill that has left an unfinished table', async () => {
+    await using _open = await written(join(folder, 'open'))
+    copyRunning(join(folder, 'open'), data)
+    // The recovery writes its first table under such a name.
+    const last = Math.max(...readdirSync(data).map((name) => Number.parseInt(name, 10) || 0))
+    for (const number of [last + 1, last + 2])
+      writeFileSync(join(data, `${String(number).padStart(6, '0')}.ldb`), '')
+    protect()
     expectWhole()
   })
 

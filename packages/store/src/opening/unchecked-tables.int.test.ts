@@ -1,7 +1,8 @@
 /** A damaged table can end the process if LevelDB reads it before the store has checked it. */
-import { appendFileSync, copyFileSync, cpSync } from 'node:fs'
+import { appendFileSync, copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
+import { copyRunning } from '../../../core/tests-support/copy-running.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { flip } from '../../tests-support/stored-files.js'
 import { readState } from '../format/store-state.js'
@@ -65,7 +66,7 @@ it('after a process has ended before its check, the next opening checks all tabl
   withoutCheck()
   await using level = new SegmentLevel(path)
   await level.open()
-  cpSync(path, ended, { recursive: true })
+  copyRunning(path, ended)
   await expect(new SegmentLevel(ended).open()).rejects.toMatchObject(refusal)
 })
 

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { EventLog as Log } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { afterAll, beforeEach, expect, it, vi } from 'vitest'
+import { copyRunning } from '../../../core/tests-support/copy-running.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 
 vi.resetModules()
@@ -14,7 +15,7 @@ vi.doMock('../../../core/src/level/tuning.js', async (original) => ({
 }))
 const { EventLog } = await import('@goethe/core')
 const { repairLog } = await import('../index.js')
-const { contentOf, copyRunning, databaseAt, filesIn, spoil } =
+const { contentOf, databaseAt, filesIn, spoil } =
   await import('../../tests-support/repair-sample.js')
 afterAll(() => {
   vi.doUnmock('../../../core/src/level/tuning.js')

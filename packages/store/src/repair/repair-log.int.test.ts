@@ -12,12 +12,12 @@ import { join } from 'node:path'
 import { EventLog } from '@goethe/core'
 import { ClassicLevel } from 'classic-level'
 import { beforeEach, describe, expect, it } from 'vitest'
+import { copyRunning } from '../../../core/tests-support/copy-running.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { removeIndex } from '../../tests-support/index-files.js'
 import {
   type StoreKind,
   contentOf,
-  copyRunning,
   databaseAt,
   filesIn,
   isStandIn,
