@@ -59,8 +59,9 @@ describe.runIf(process.platform === 'linux')('a read-only directory', () => {
 
   function expectWhole(): void {
     const before = contents()
-    const { stdout, stderr } = goethe('read', 'orders')
-    expect(stdout.trim().split('\n'), stderr).toHaveLength(events)
+    const { status, stdout, stderr } = goethe('read', 'orders')
+    expect({ status, stderr }).toEqual({ status: 0, stderr: expect.not.stringMatching(/^goethe:/) })
+    expect(stdout.trim().split('\n')).toHaveLength(events)
     expect(goethe('verify')).toMatchObject({ status: 0 })
     expect(contents()).toEqual(before)
     expect(readdirSync(scratch)).toEqual([])
@@ -96,6 +97,7 @@ describe.runIf(process.platform === 'linux')('a read-only directory', () => {
     copyRunning(join(folder, 'open'), data)
     // The recovery writes its first table under such a name.
     const last = Math.max(...readdirSync(data).map((name) => Number.parseInt(name, 10) || 0))
+    expect(last).toBeGreaterThan(0)
     for (const number of [last + 1, last + 2])
       writeFileSync(join(data, `${String(number).padStart(6, '0')}.ldb`), '')
     protect()
