@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { cp, readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 
@@ -18,7 +19,7 @@ export async function copyAtOnce(from: string, to: string): Promise<void> {
       await cp(from, to, { recursive: true })
       if ((await look()) === before) return
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT' || !existsSync(from)) throw error
     }
   }
 }

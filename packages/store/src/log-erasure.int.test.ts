@@ -42,7 +42,7 @@ describe.each<[string, (path: string) => Database]>([
     await crashed.redact('people', erasure)
     await crashed.deleteTopic('diary')
     const copy = `${directory}-copy`
-    copyRunning(directory, copy)
+    copyRunning(directory, copy, (path) => !/lock[^/\\]*$/i.test(path))
     await using log = await open(databaseAt(copy))
     expect(log.status().pendingErasures).toBe(4)
     expect(filesWith(copy, secret)).not.toEqual([])
