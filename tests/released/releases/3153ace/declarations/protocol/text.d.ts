@@ -1,0 +1,32 @@
+declare function bytesOfBase64(text: string): Uint8Array | undefined;
+declare function bytesOfHex(text: string): Uint8Array | undefined;
+declare function parseExactJson(body: Uint8Array, place: string, charset?: string): unknown;
+declare function parseExactText(text: string, place: string): unknown;
+declare function checkJsonText(text: string, place: string): boolean;
+declare function countValues(text: string, place: string): number;
+declare function textOfBody(body: Uint8Array, place: string, charset?: string): string;
+declare function utf8OfBody(body: Uint8Array, charset: string | undefined): Uint8Array;
+declare function isJson(text: string): boolean;
+declare function checkJson(text: string): void;
+declare function countJsonValues(text: string, depthMax?: number): number;
+type OnItem = () => void;
+declare function compactJson(text: string): string;
+declare function indentJson(text: string): string;
+declare function stringOfJson(text: string): string | undefined;
+declare function elementsOfJson(text: string, onItem?: OnItem): string[];
+declare function membersOfJson(text: string, onItem?: OnItem): Map<string, string>;
+declare function quoteJsonMembers(text: string, name: string | readonly string[], onItem?: OnItem): string;
+declare function lostNumberOfJson(text: string): string | undefined;
+declare function textOf(payload: Uint8Array): string | undefined;
+declare function base64Of({ buffer, byteOffset, byteLength }: Uint8Array): string;
+declare function onOneLine(json: string): string;
+interface ShownEncoding {
+    readonly encoding: "utf-8" | "utf-16le" | "utf-16be" | "utf-32";
+    readonly markBytes: number;
+}
+declare const encodingBytes = 4;
+declare function encodingOf(start: Uint8Array): ShownEncoding;
+declare function decodeText(bytes: Uint8Array, charset?: string): string;
+declare function envelopeWarning(payload: Uint8Array, remedy: string): string | undefined;
+export { base64Of, bytesOfBase64, bytesOfHex, checkJson, checkJsonText, compactJson, countJsonValues, countValues, decodeText, elementsOfJson, encodingBytes, encodingOf, envelopeWarning, indentJson, isJson, lostNumberOfJson, membersOfJson, onOneLine, parseExactJson, parseExactText, quoteJsonMembers, stringOfJson, textOf, textOfBody, utf8OfBody };
+export type { ShownEncoding };
