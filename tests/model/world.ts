@@ -45,6 +45,8 @@ export class Round {
   hasLostFile = false
   /** The first error of this opening that has reported the damage. */
   damageReport: string | undefined
+  /** The events that the damage has destroyed. Only judges know them, because the repair ends the round. */
+  lost: readonly { topic: string; firstSequence: number; lastSequence: number }[] = []
   beforeReopening: (() => Promise<void>) | undefined
   /** End the work that runs beside the callers, when these are done. */
   readonly stops: (() => Promise<unknown>)[] = []

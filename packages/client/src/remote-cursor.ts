@@ -1,4 +1,4 @@
-import type { CursorApi, CursorOptions, EventReference, ReadTopics } from '@goethe/core'
+import type { CommittedEvent, CursorApi, CursorOptions, ReadTopics } from '@goethe/core'
 import {
   type CheckedCursor,
   CursorShell,
@@ -10,7 +10,7 @@ import type { CursorOwner, DeclaredHolds } from '@goethe/core/internal'
 /** The named position of a consumer, on a server; see `CursorApi`. */
 export interface RemoteCursor extends CursorApi {
   /** As in `CursorApi`. Rejects the option `operations` of an embedded log with ArgumentError. */
-  commit(event: EventReference, ...rest: unknown[]): Promise<void>
+  commit(event: CommittedEvent, ...rest: unknown[]): Promise<void>
 }
 
 /** Creates the cursor of a client. */

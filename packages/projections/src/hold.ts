@@ -150,9 +150,7 @@ export class ProjectionHold {
       hold: true,
       match: isOwn ? match : undefined,
     })
-    // Unlike a seek, a read also stores the query.
-    if (isOwn && match !== undefined) await cursor.read({ from: { after: id }, limit: 1 }).toArray()
-    else await cursor.seek({ after: id })
+    await cursor.seek({ after: id })
     if (isOwn) await this.#releaseEarlier()
     else this.succeeds(current)
     this.#place = { id, isOwn }

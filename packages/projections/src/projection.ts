@@ -28,6 +28,7 @@ import {
 } from '@goethe/core/contract'
 import { checkAwaited } from '@goethe/core/internal'
 import { Attempts } from './attempts.js'
+import { checkAddedTopics } from './added-topics.js'
 import { Backlog } from './backlog.js'
 import { Continuity } from './continuity.js'
 import { firstAborted } from './first-aborted.js'
@@ -81,6 +82,7 @@ export class Projection<
 > {
   readonly #log: BasicLogApi
   readonly #source: Source
+  #hasCheckedTopics = false
   readonly #selector: CheckedTopics
   readonly #options: CheckedProjection<Transaction>
   readonly #model: ReadModel<Transaction>
@@ -324,6 +326,10 @@ export class Projection<
   #begin(): Promise<Standing> {
     return this.#model.begin(this.#history, async (current, isRebuild) => {
       await this.#hold.checkEarlier(current)
+      if (!this.#hasCheckedTopics && current.version === this.#options.version) {
+        this.#hasCheckedTopics = true
+        await checkAddedTopics(this.#log, this.#options.store.name, current, this.#source)
+      }
       if (!isRebuild) return
       this.#hold.succeeds(current)
       await this.#continuity.checkRebuild(current)

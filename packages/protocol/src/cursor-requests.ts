@@ -38,6 +38,7 @@ export function cursorWrites(cursor: CheckedCursor, send: Send): CursorWrites {
         ownSession === undefined ? ownSession : BigInt(ownSession),
       )
       if (point !== undefined) request.point = point
+      if (ownSession === undefined) request.match = queryToMessage(cursor.match)
       request.refusePassed = true
       const { session } = await send(methods.commitCursor, request)
       return Number(session)

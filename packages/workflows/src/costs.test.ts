@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import type { BasicLogApi, Delivery, EventReader } from '@goethe/core'
+import type { BasicLogApi, Delivery, DisposableReader } from '@goethe/core'
 import { nextTurn } from '@goethe/core/internal'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { inMemory } from '../tests-support/logs.js'
@@ -24,7 +24,7 @@ function counting(
         counts.events += events.length
         return events
       }
-      return Object.assign(reader, { toArray }) as EventReader<never>
+      return Object.assign(reader, { toArray }) as DisposableReader<never>
     },
   })
   return [counted, counts]

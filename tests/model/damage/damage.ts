@@ -99,7 +99,7 @@ export async function runDamage(
   const looksWhole = isSound && round.damageReport === undefined
   // Nothing may fail on the repaired log.
   world.round = new Round(1)
-  await repair(world, place, to, { looksWhole, records })
+  round.lost = await repair(world, place, to, { looksWhole, records })
   await place.stop('close')
   rmSync(to, { recursive: true })
   world.round = round

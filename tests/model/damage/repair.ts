@@ -7,7 +7,7 @@ import { judgeContent } from '../history/answers.js'
 import { isBefore } from '../history/span.js'
 import { verify } from '../operations/catalog.js'
 import type { Damageable } from '../ways/way.js'
-import type { World } from '../world.js'
+import type { Round, World } from '../world.js'
 
 const promise = 'A repair accounts for what is missing'
 
@@ -29,13 +29,16 @@ export async function recordsOf(log: EventLogApi): Promise<unknown[]> {
   return [...cursors, ...waiting]
 }
 
-/** Opens the repaired log in the place of the closed one, and lets the history take in the round from it. */
+/**
+ * Opens the repaired log in the place of the closed one, and lets the history take in the round from it. Returns the
+ * ranges of events that the damage has destroyed.
+ */
 export async function repair(
   world: World,
   { directory, open }: Damageable,
   to: string,
   { looksWhole, records }: BeforeRepair,
-): Promise<void> {
+): Promise<Round['lost']> {
   const { history } = world
   const span = world.begin('repair')
   const report = await world.end(span, store.repairLog(directory, { to }))
@@ -73,4 +76,5 @@ export async function repair(
       await recordsOf(world.log),
       records,
     )
+  return report.lost
 }

@@ -83,9 +83,10 @@ export function judgeCount(
   events: readonly StoredEvent[],
   selection: Selection,
   span: Span,
+  surplusMax = 0,
 ): void {
   const least = events.filter((event) => event.mustBeIn(selection, span)).length
-  const most = events.filter((event) => event.mayBeIn(selection, span)).length
+  const most = events.filter((event) => event.mayBeIn(selection, span)).length + surplusMax
   const isRight = least <= count && count <= most
   check('Counts equal the events', isRight, what, selection, span, { count, least, most })
 }

@@ -114,10 +114,26 @@ export class Cursors {
       const { history } = world
       checkEqual(promise, 'the list', listed?.id ?? 0n, id)
       const ahead = history.events.filter((event) => event.id > id)
-      judgeCount('lag', lag, ahead, { topics, match }, span)
+      const unsure = isOneTopic(topics) ? 0 : this.#destroyedUpTo(id, topics)
+      judgeCount('lag', lag, ahead, { topics, match }, span, unsure)
       if (next) judgeRead(promise, history, { topics, from: { after: id }, limit: 1 }, next, span)
     })
     return id
+  }
+
+  /**
+   * A cursor of several topics stores only an id. If it stands among destroyed events, their ids are gone, so the log
+   * cannot tell how many of them it has passed. This returns that number.
+   */
+  #destroyedUpTo(id: bigint, topics: KnownCursor['topics']): number {
+    const { history, round } = this.world
+    return round.lost.flatMap(({ topic, firstSequence, lastSequence }) => {
+      const events = history
+        .of(topic)
+        .filter(({ sequence }) => sequence >= firstSequence && sequence <= lastSequence)
+      const isAmong = selects(topics, topic) && events.some((event) => event.id > id)
+      return isAmong ? events.filter((event) => event.id <= id) : []
+    }).length
   }
 
   /** Reads on or from another place, and commits. Returns the new position. */
@@ -147,6 +163,12 @@ export class Cursors {
     await commit(event)
     if (random.chance(0.3)) {
       await commit(events[0]!, events[0] === event ? undefined : 'GOETHE_ALREADY_COMMITTED')
+    }
+    if (event !== events.at(-1) && random.chance(0.3)) {
+      // The cursor stays where it is, but asks for the rest of the events again.
+      await cursor.seek({ after: event.id })
+      await commit(events.at(-1)!, 'GOETHE_FENCED')
+      return (await cursor.position({ consistency: 'linearizable' }))?.id ?? 0n
     }
     if (random.chance(0.3)) {
       await this.#open(known).read({ limit: 1 }).toArray()

@@ -15,7 +15,7 @@ import type {
   DescribeConsumerOptions,
   ErasureOptions,
   EventOf,
-  EventReader,
+  DisposableReader,
   EventShape,
   HistogramBucket,
   HistogramOptions,
@@ -74,7 +74,7 @@ import {
 import {
   type CursorOwner,
   DeclaredHolds,
-  FutureStarts,
+  cursorOwner,
   KnownRetentions,
   checkDescribeConsumer,
   checkHistory,
@@ -148,7 +148,7 @@ export class WebClient implements WebLogApi {
   constructor(urls: readonly string[], options: CheckedWebOptions) {
     this.#requests = new Requests(urls, options)
     this.#clock = this.#requests.options.clock
-    this.#owner = { log: this, starts: new FutureStarts(this.#clock) }
+    this.#owner = cursorOwner(this, this.#clock)
     this.#sender = new AppendSender(this.#requests)
   }
 
@@ -213,7 +213,7 @@ export class WebClient implements WebLogApi {
   read<Shape extends EventShape = never>(
     topics: ReadTopics,
     options: ReadOptions = {},
-  ): EventReader<EventOf<Shape>> {
+  ): DisposableReader<EventOf<Shape>> {
     this.#assertOpen()
     const { bounds, follow, ...checked } = checkRead(topics, options, this.#clock)
     warnOfWildcard(this, topics)
@@ -221,6 +221,7 @@ export class WebClient implements WebLogApi {
     const request = { ...checked, match, to, since, until, limit, signal: options.signal }
     return new WebReader<EventOf<Shape>>(
       () => new (follow ? LiveEvents : EventPages)(this.#requests, request),
+      options.signal,
     )
   }
 

@@ -30,6 +30,11 @@ export class CheckedEvent extends LogEvent {
     return #schema in event ? event.#schema.newerVersionErrorOf(event.#stored) : undefined
   }
 
+  /** The object that the wrapped log has returned for an event. Any other value stays as it is. */
+  static storedOf<Value>(event: Value): Value | LogEvent {
+    return event instanceof CheckedEvent && #stored in event ? event.#stored : event
+  }
+
   /** Whether the program has asked for `data` of an event. */
   static wasAsked(event: LogEvent): boolean {
     return #wasAsked in event && event.#wasAsked

@@ -1,13 +1,13 @@
-import type { EventReader, LogEvent } from '@goethe/core'
+import type { DisposableReader, LogEvent } from '@goethe/core'
 import type { Reader } from '@goethe/core/contract'
 import type { Drain } from '@goethe/core/internal'
 import { withMembers } from '../with-members.js'
 
 /** Returns a reader whose events are replaced by what a function returns for them. */
 export function mappedReader(
-  reader: EventReader,
+  reader: DisposableReader,
   replace: (event: LogEvent) => LogEvent,
-): EventReader {
+): DisposableReader {
   return withMembers(reader, {
     [Symbol.asyncIterator]: () => mappedIterator(reader[Symbol.asyncIterator](), replace),
     batches: () => mappedIterator(reader.batches(), (events) => events.map(replace)),

@@ -10,7 +10,7 @@ import type {
   CursorReadOptions,
   Delivery,
   EventOf,
-  EventReader,
+  DisposableReader,
   EventShape,
   KnownQuery,
   LogEvent,
@@ -185,7 +185,7 @@ type CheckedEntry<Schemas extends EventSchemas> = Omit<AppendEntry, 'payloads'> 
 export type CheckedDelivery<Event> = Omit<Delivery, 'event'> & { readonly event: Event }
 
 type CheckedCursor<Cursor extends CursorApi, Event> = Omit<Cursor, 'read'> & {
-  read(options?: CursorReadOptions): EventReader<Event>
+  read(options?: CursorReadOptions): DisposableReader<Event>
 }
 
 type CheckedConsumer<Consumer extends ConsumerApi, Event> = Omit<
@@ -261,7 +261,7 @@ export interface CheckedMethods<
   >(
     topics: ReadTopics,
     options?: WithMatch<ReadOptions, KnownQuery<Match, QueryType<Schemas, Strict>>>,
-  ): EventReader<
+  ): DisposableReader<
     Matching<Strict extends true ? Event & EventOf<Shape> : EventOf<Shape>, Match, keyof Schemas>
   >
   /** As `seek` of the log, with a checked event. */

@@ -1,7 +1,7 @@
 import {
   ArgumentError,
   type BasicLogApi,
-  type EventReader,
+  type DisposableReader,
   LogEvent,
   type NewEvent,
   type Payload,
@@ -89,7 +89,7 @@ export function withSchemas<
       })
     },
     read: (topics, options) =>
-      mappedReader(log.read(topics, options), checked) as EventReader<never>,
+      mappedReader(log.read(topics, options), checked) as DisposableReader<never>,
     async seek(topic, position, options) {
       const event = await log.seek(topic, position, options)
       return event && checked(event)
@@ -98,6 +98,8 @@ export function withSchemas<
       const cursor = log.cursor(...args)
       return withMembers(cursor, {
         read: (options) => mappedReader(cursor.read(options), checked),
+        // The cursor recognizes an event of a fenced read by its object.
+        commit: (event, ...rest) => cursor.commit(CheckedEvent.storedOf(event), ...rest),
       })
     },
     consumer: (topics, name, options) =>

@@ -12,6 +12,7 @@ import {
   storedAttributes,
   withJson,
 } from '@goethe/core/engine'
+import { backlogByQuery } from '../cursor/plain-cursors.js'
 import type { Database } from '../database/database.js'
 import type {
   DelayedDelivery,
@@ -30,6 +31,8 @@ export async function describeConsumer(
   const { topics, limit, backlog } = checkDescribeConsumer(selector, consumer, options)
   const request = { topics: topics.name, consumer, limit, backlog: backlog || undefined }
   const answer = await database.askCurrent(undefined, 'describe_consumer', request)
+  const mayBePlain = answer.instances === 0 && (answer.backlog?.waiting.length ?? 0) > 0
+  const found = (mayBePlain && (await backlogByQuery(database, request, limit))) || answer.backlog
   return withJson({
     instances: answer.instances,
     running: answer.running.map(runningOf),
@@ -37,7 +40,7 @@ export async function describeConsumer(
     ...(answer.handled && { handled: answer.handled }),
     ...(answer.isPaused && { paused: true as const }),
     ...(answer.limit && { limit: answer.limit }),
-    ...(answer.backlog && { backlog: backlogOf(foundOf(answer.backlog), limit) }),
+    ...(found && { backlog: backlogOf(foundOf(found), limit) }),
   })
 }
 

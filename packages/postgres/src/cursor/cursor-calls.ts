@@ -3,6 +3,7 @@ import {
   type AbortSignalLike,
   type CheckedCursor,
   type CursorPosition,
+  type CursorReadBounds,
   type CursorTransport,
   type EventReader,
   type EventReference,
@@ -22,6 +23,7 @@ import { textOfId } from '../database/ids.js'
 import type { StoredPosition } from '../operations/cursors.js'
 import type { CursorName, Query } from '../operations/fields.js'
 import type { Readers } from '../read/readers.js'
+import { startsAnew } from './plain-cursors.js'
 import { seekTargetOf, queryOf } from './requests.js'
 
 /** The workers of this process, which must see the changes of their cursor in the order of the program's calls. */
@@ -70,7 +72,8 @@ export class CursorCalls implements CursorTransport {
     const { database } = this.#context
     const { topic, consumer, hold } = this.#cursor
     const id = textOfId(event.id < 0n ? 0n : event.id)
-    const request = { ...this.#name, id, sequence: event.sequence, session, hold }
+    const query = queryOf(this.#cursor.match)
+    const request = { ...this.#name, id, sequence: event.sequence, session, hold, query }
     return this.#change(async () => {
       // A repeated takeover would fence a reader that has come since. Any other commit is safe to repeat.
       const answer = await (session === undefined
@@ -87,10 +90,7 @@ export class CursorCalls implements CursorTransport {
     await this.#change(() => this.#context.database.changeOnce('delete_cursor', this.#name))
   }
 
-  read(
-    begin: () => Promise<EventReference>,
-    options: { limit: number; follow: boolean; signal: AbortSignalLike | undefined },
-  ): EventReader {
+  read(begin: () => Promise<EventReference>, options: CursorReadBounds): EventReader {
     const { selector, match } = this.#cursor
     const start = async () => ({ type: 'id', id: (await begin()).id + 1n }) as const
     return this.#readers.readFrom(selector, start, { ...options, match })
@@ -99,6 +99,10 @@ export class CursorCalls implements CursorTransport {
   lag(): Promise<number> {
     const query = queryOf(this.#cursor.match)
     return this.#context.database.askCurrent(undefined, 'cursor_lag', { ...this.#name, query })
+  }
+
+  startsAnew(): Promise<boolean> {
+    return startsAnew(this.#context.database, this.#name)
   }
 
   async position(): Promise<CursorPosition | undefined> {

@@ -37,10 +37,16 @@ export function forwardingCursor(
     delete: () => change((leader) => leader.delete()),
     lag: (consistency) => own().lag({ consistency }),
     position: (consistency) => own().position({ consistency }),
-    read(begin, { limit, follow, signal }) {
+    startsAnew: async () => (await own().startsAnew?.()) === true,
+    read(begin, { limit, follow, signal, to }) {
       const open = async (): Promise<RangeSource> => {
         const { id } = await begin()
-        const blocks = read(topicsOfCursor(topic), { from: { after: id }, follow, signal }).blocks()
+        const blocks = read(topicsOfCursor(topic), {
+          from: { after: id },
+          to,
+          follow,
+          signal,
+        }).blocks()
         return {
           next: async () => {
             const next = await blocks.next()
@@ -50,7 +56,7 @@ export function forwardingCursor(
         }
       }
       const withoutCopiesIn = match && selector
-      return new Reader(open, { reverse: false, limit, match, withoutCopiesIn, to: undefined })
+      return new Reader(open, { reverse: false, limit, match, withoutCopiesIn, to, signal })
     },
   }
 }

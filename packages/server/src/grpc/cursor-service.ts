@@ -29,7 +29,7 @@ export async function openCursor(
 
 export async function getCursor(
   log: ServedLog,
-  { topic, consumer, consistency, match }: messages.GetCursorRequest,
+  { topic, consumer, consistency, match, checkStart }: messages.GetCursorRequest,
 ): Promise<messages.GetCursorResponse> {
   const cursor = log.cursor(topic, consumer)
   const matching = match.length === 0 ? undefined : { match: queryFromMessage(match) }
@@ -38,6 +38,7 @@ export async function getCursor(
   const matchingLag = matching && (await log.cursor(topic, consumer, matching).lag())
   return create(messages.GetCursorResponseSchema, {
     lag: BigInt(lag),
+    startsAnew: checkStart && (await cursor.startsAnew?.()) === true,
     ...(matchingLag !== undefined && { matchingLag: BigInt(matchingLag) }),
     ...(position !== undefined && { position: cursorPositionToMessage(position) }),
   })
@@ -54,6 +55,7 @@ export async function commitCursor(
     hold,
     point,
     refusePassed,
+    match,
   }: messages.CommitCursorRequest,
   keepsOrder = true,
 ): Promise<messages.CommitCursorResponse> {
@@ -61,6 +63,7 @@ export async function commitCursor(
     hold,
     point,
     session: session === undefined ? undefined : Number(session),
+    ...(match.length > 0 && { match: queryFromMessage(match) }),
   })
   const mayBeOvertaken = !keepsOrder && session !== undefined && !refusePassed
   await cursor.commit({ id, sequence: Number(sequence) }).catch((error: unknown) => {

@@ -96,14 +96,17 @@ function lookRoutes(app: FastifyInstance): void {
       return sendJson(reply, toJson({ cursors }))
     },
   )
-  app.get<{ Params: ConsumerParams; Querystring: ConsistencyQuery }>(
+  app.get<{ Params: ConsumerParams; Querystring: ConsistencyQuery & { checkStart?: boolean } }>(
     path,
     {
       schema: {
         summary: 'Get the position of a consumer, and how many events it has not handled',
         tags,
         params: consumerParams,
-        querystring: object(consistencyProperties),
+        querystring: object({
+          checkStart: { type: 'boolean', description: 'Asks for `startsAnew` too' },
+          ...consistencyProperties,
+        }),
         response: answers(cursorSchema),
       },
     },
@@ -112,7 +115,8 @@ function lookRoutes(app: FastifyInstance): void {
       const cursor = await lookedAt(request)
       const [position, lag] = await Promise.all([cursor.position(), cursor.lag()])
       const none = { id: 0n, sequence: 0 }
-      return sendJson(reply, toJson({ topic, consumer, ...(position ?? none), lag }))
+      const startsAnew = request.query.checkStart ? await cursor.startsAnew?.() : undefined
+      return sendJson(reply, toJson({ topic, consumer, ...(position ?? none), lag, startsAnew }))
     },
   )
   app.get<{ Params: ConsumerParams; Querystring: ConsistencyQuery & { match?: string } }>(
@@ -272,7 +276,7 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
   )
   app.post<{
     Params: ConsumerParams
-    Querystring: { point?: string }
+    Querystring: { point?: string; match?: string }
     Body: { id: string; sequence: number } & ServedCursorOptions
   }>(
     `${path}/commit`,
@@ -290,7 +294,11 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
       const { id, sequence, ...options } = request.body
       const { topic, consumer } = request.params
       const { point } = request.query
-      const cursor = logOf(request).cursor(topic, consumer, { ...options, point })
+      const cursor = logOf(request).cursor(topic, consumer, {
+        ...options,
+        point,
+        match: matchOf(request.query),
+      })
       const event = { id: BigInt(id), sequence }
       await cursor.commit(event)
       return sendJson(reply, answerOf(cursor, event))

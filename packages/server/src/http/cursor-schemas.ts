@@ -33,6 +33,7 @@ export const commitBody = object({ id: idSchema, sequence: count, session, hold 
 export const commitQuery = {
   type: 'object',
   properties: {
+    match: matchProperty,
     point: {
       type: 'string',
       description:
@@ -86,6 +87,11 @@ export const cursorSchema = object({
   sequence: count,
   updatedAt: { type: 'string', format: 'date-time' },
   lag: count,
+  startsAnew: {
+    type: 'boolean',
+    description:
+      'With `checkStart`: whether the cursor has no position, although its name has one in other topics that overlap with its own',
+  },
   isLagPartial: {
     type: 'boolean',
     description: 'Missing unless the count of `lag` has stopped at a bound',

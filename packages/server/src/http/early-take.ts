@@ -9,7 +9,7 @@ interface EmptyAnswer {
 
 /** Resolves with the answer to a take that comes too early, after its wait. Undefined means that the consumer may begin. */
 export function earlyTake(
-  owner: CursorOwner,
+  owner: Pick<CursorOwner, 'log' | 'starts'>,
   worker: PolledWorker<unknown>,
   waitMs: number,
   beginWait: () => AbortSignal,

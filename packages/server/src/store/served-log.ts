@@ -8,7 +8,7 @@ import type {
   DeadLetterAction,
   EventLogApi,
   EventOf,
-  EventReader,
+  DisposableReader,
   EventReference,
   EventShape,
   LogBucket,
@@ -56,7 +56,7 @@ export interface ServedLog extends EventLogApi {
 }
 
 /** A reader that can also return the stored blocks unchanged. */
-export interface BlockReader<Event = LogEvent> extends EventReader<Event> {
+export interface BlockReader<Event = LogEvent> extends DisposableReader<Event> {
   blocks(): AsyncIterableIterator<BlockRange[]>
   /** See `Reader.hasTornBlocks`. */
   readonly hasTornBlocks?: boolean
@@ -77,6 +77,8 @@ export interface ServedCursor extends CursorApi {
    * Takes over the cursor, as reading does; resolves with the event after which reading continues.
    */
   begin(from?: Position): Promise<EventReference>
+  /** Whether the cursor has no position, although its name has one in other topics that overlap with its own. */
+  startsAnew?(): Promise<boolean>
 }
 
 /** A consumer that can also release deliveries that the program never received. */

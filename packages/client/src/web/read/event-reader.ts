@@ -1,5 +1,6 @@
 /** Iterates over events that come from a server in batches. */
-import type { EventReader, LogEvent } from '@goethe/core'
+import type { AbortSignalLike, DisposableReader, LogEvent } from '@goethe/core'
+import { abortedError } from '@goethe/core/contract'
 import { EventIterator } from '@goethe/core/internal'
 
 /** The events of one iteration. */
@@ -10,16 +11,18 @@ export interface EventSource {
   close(): void
 }
 
-export class WebReader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
+export class WebReader<Event extends LogEvent = LogEvent> implements DisposableReader<Event> {
   readonly #open: () => EventSource | Promise<EventSource>
+  readonly #signal: AbortSignalLike | undefined
   readonly #running = new Set<Batches | EventIterator>()
 
-  constructor(open: () => EventSource | Promise<EventSource>) {
+  constructor(open: () => EventSource | Promise<EventSource>, signal: AbortSignalLike | undefined) {
+    this.#signal = signal
     this.#open = open
   }
 
   [Symbol.asyncIterator](): AsyncIterableIterator<Event> {
-    const events: EventIterator = new EventIterator(new Batches(this.#open), () =>
+    const events: EventIterator = new EventIterator(new Batches(this.#open, this.#signal), () =>
       this.#running.delete(events),
     )
     this.#running.add(events)
@@ -27,7 +30,9 @@ export class WebReader<Event extends LogEvent = LogEvent> implements EventReader
   }
 
   batches(): AsyncIterableIterator<Event[]> {
-    const batches: Batches = new Batches(this.#open, () => this.#running.delete(batches))
+    const batches: Batches = new Batches(this.#open, this.#signal, () =>
+      this.#running.delete(batches),
+    )
     this.#running.add(batches)
     return batches as AsyncIterableIterator<Event[]>
   }
@@ -41,10 +46,15 @@ export class WebReader<Event extends LogEvent = LogEvent> implements EventReader
   async close(): Promise<void> {
     await Promise.all([...this.#running].map((iterator) => iterator.return()))
   }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
 }
 
 class Batches implements AsyncIterableIterator<LogEvent[]> {
   readonly #open: () => EventSource | Promise<EventSource>
+  readonly #signal: AbortSignalLike | undefined
   readonly #onEnd: (() => void) | undefined
   #source: EventSource | undefined
   #isOver = false
@@ -53,7 +63,12 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
   /** Overlapping calls of `next` are answered one after the other. */
   #turn: Promise<unknown> | undefined
 
-  constructor(open: () => EventSource | Promise<EventSource>, onEnd?: () => void) {
+  constructor(
+    open: () => EventSource | Promise<EventSource>,
+    signal: AbortSignalLike | undefined,
+    onEnd?: () => void,
+  ) {
+    this.#signal = signal
     this.#open = open
     this.#onEnd = onEnd
   }
@@ -81,9 +96,15 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
     return Promise.resolve({ done: true, value: undefined })
   }
 
+  /** Makes `EventIterator` drop the rest of its array after an abort. */
+  get isStale(): boolean {
+    return this.#signal?.aborted === true
+  }
+
   async #take(): Promise<IteratorResult<LogEvent[], undefined>> {
     if (this.#isOver) return { done: true, value: undefined }
     try {
+      if (this.isStale) throw abortedError(this.#signal!)
       const source = (this.#source ??= await this.#open())
       // Left while the source opened.
       if (this.#isOver) source.close()
@@ -91,6 +112,7 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
         this.#leave = resolve
         source.next().then(resolve, reject)
       })
+      if (this.isStale && !this.#isOver) throw abortedError(this.#signal!)
       return events === undefined ? await this.return() : { done: false, value: events }
     } catch (error) {
       await this.return()

@@ -20,7 +20,7 @@ import type { LogEvent } from './log-event.js'
 import type {
   ConsistencyOptions,
   EventOf,
-  EventReader,
+  DisposableReader,
   EventShape,
   PositionInput,
   ReadOptions,
@@ -116,7 +116,7 @@ export interface EventLogApi {
   read<Shape extends EventShape = never>(
     topics: ReadTopics,
     options?: ReadOptions,
-  ): EventReader<EventOf<Shape>>
+  ): DisposableReader<EventOf<Shape>>
   /**
    * Finds one event near a position: by default the first one at or after it; see the option
    * `nearest`. Resolves to undefined if there is none. The position 'end' finds the last event. The call

@@ -3,9 +3,10 @@ import type { LimitDescription } from './consumer-api.js'
 import type {
   ConsistencyOptions,
   CursorStart,
+  DisposableReader,
   EventQuery,
-  EventReader,
   PositionInput,
+  TimeInput,
 } from './read-api.js'
 
 /** Identifies an event of a topic. Every LogEvent is one. */
@@ -14,10 +15,13 @@ export interface EventReference {
   readonly sequence: number
 }
 
+/** An event, the result of its `toObject()`, or its id and sequence. */
+export type CommittedEvent = EventReference | { readonly id: string; readonly sequence: number }
+
 /** Options of `log.cursor`. */
 export interface CursorOptions {
   /**
-   * Where a cursor without a stored position starts. Its first read stores any position but 'start'. If it is a time
+   * Where a cursor without a stored position starts. Its first read or `lag()` stores any position but 'start'. If it is a time
    * more than a minute in the future, the cursor skips all earlier events. A time within the next minute means 'end'.
    * Default: 'start'.
    */
@@ -28,8 +32,8 @@ export interface CursorOptions {
    */
   match?: EventQuery | undefined
   /**
-   * Keeps trim and retention from removing events that this cursor has not passed. Once it has
-   * read with `match`, it keeps each topic only from the next event that matches. The log stores `true` when you
+   * Keeps trim and retention from removing events that this cursor has not passed. With
+   * `match`, it keeps each topic only from the next event that matches. The log stores `true` when you
    * create the cursor, and `false` with its next read, commit or seek. Default: the stored value, at first false.
    */
   hold?: boolean | undefined
@@ -41,11 +45,13 @@ export interface CursorReadOptions {
    * Moves the cursor here first. Default: continue after the committed position, or from the start.
    */
   from?: PositionInput | undefined
+  /** Returns only events before this time or id. With `follow`, the read ends about a second after it. Default: no end. */
+  until?: TimeInput | undefined
   /** Maximum number of events. Default: no limit. */
   limit?: number | undefined
   /** Waits for new events after the stored ones. Default: false. */
   follow?: boolean | undefined
-  /** Ends the read with GOETHE_ABORTED, also while it waits. */
+  /** Ends the read with GOETHE_ABORTED before its next event, also while it waits. */
   signal?: AbortSignalLike | undefined
 }
 
@@ -74,19 +80,21 @@ export interface CursorApi {
   readonly consumer: string
   /**
    * Reads from after the committed position. A new cursor starts at the `from` of `log.cursor`. With its own `from`,
-   * the read first moves the cursor there. Each iteration takes over the cursor.
+   * the read first moves the cursor there. Each iteration takes over the cursor, and an earlier iteration of this object
+   * rejects with GOETHE_FENCED in place of its next event.
    */
-  read(options?: CursorReadOptions): EventReader
+  read(options?: CursorReadOptions): DisposableReader
   /**
    * Commits the position: all events up to and including this one are handled. Resolves when that
    * is stored, also if it repeats the last commit. Rejects with GOETHE_FENCED if somebody else took
-   * over the cursor, GOETHE_ALREADY_COMMITTED if the cursor is already past this event,
+   * over the cursor or the commit would undo a seek, GOETHE_ALREADY_COMMITTED if the cursor is already past this event,
    * GOETHE_EVENT_NOT_FOUND if the topic has no such event.
    */
-  commit(event: EventReference): Promise<void>
+  commit(event: CommittedEvent): Promise<void>
   /**
    * Moves the cursor, so that the next read starts with the first event at or after the position.
-   * Current readers of the cursor are fenced; consumers with this name continue from there. A time in the future
+   * Current readers of the cursor are fenced, but a read of this object goes on after a seek that only skips events.
+   * Consumers with this name continue from there. A time in the future
    * moves the cursor only to the end, with a warning.
    */
   seek(position: CursorStart): Promise<void>

@@ -3,11 +3,23 @@ import type { AbortSignalLike } from './abort-signal.js'
 import type { BasicLogApi } from './api.js'
 import type { NewEvent, Payload, Receipt, ScheduleEntry, UnscheduleEntry } from './append-api.js'
 import type { LogEvent } from './log-event.js'
-import type { EventQuery, ReadTopics } from './read-api.js'
+import type {
+  EventOf,
+  EventQuery,
+  EventReader,
+  EventShape,
+  ReadOptions,
+  ReadTopics,
+} from './read-api.js'
 import type { WithUnless } from './typed-log.js'
 
 /** What `fold` needs of a log. Without `history`, each call folds all events. */
-export type FoldLog = Pick<BasicLogApi, 'read'> & Partial<Pick<BasicLogApi, 'history'>>
+export type FoldLog = {
+  read<Shape extends EventShape = never>(
+    topics: ReadTopics,
+    options?: ReadOptions,
+  ): EventReader<EventOf<Shape>>
+} & Partial<Pick<BasicLogApi, 'history'>>
 
 /** What `decide` needs of a log. */
 export type DecisionLog = FoldLog &

@@ -123,7 +123,7 @@ export interface ReadOptions extends ConsistencyOptions {
   limit?: number | undefined
   /** Waits for new events after the stored ones. It cannot be combined with `reverse`. Default: false. */
   follow?: boolean | undefined
-  /** Ends the read with GOETHE_ABORTED, also while it waits. */
+  /** Ends the read with GOETHE_ABORTED before its next event, also while it waits. */
   signal?: AbortSignalLike | undefined
 }
 
@@ -146,6 +146,12 @@ export interface EventReader<Event = LogEvent> extends AsyncIterable<Event> {
   readonly mayBeTorn?: boolean
   /** Ends the running iterations without an error, also while they wait for new events. */
   close(): Promise<void>
+}
+
+/** The reader that a log returns. `await using` closes it. */
+export interface DisposableReader<Event = LogEvent> extends EventReader<Event> {
+  /** Calls `close()`. */
+  [Symbol.asyncDispose](): Promise<void>
 }
 
 /** Options of `seek`. */

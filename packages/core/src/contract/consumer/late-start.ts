@@ -2,8 +2,9 @@
 import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
 import type { ConsumerOptions } from '../api/consumer-api.js'
 import { nanosecondsPerMs } from '../clock.js'
-import type { CursorOwner } from '../cursor/cursor-positions.js'
-import { type CursorName, startsLaterWarning } from '../cursor/future-starts.js'
+import type { CursorOwner } from '../cursor/cursor-owner.js'
+import type { CursorName } from '../cursor/cursor-name.js'
+import { startsLaterWarning } from '../cursor/future-starts.js'
 import { isGoetheError } from '../errors.js'
 
 /** This often, a waiting consumer checks whether somebody has moved its cursor or set the clock. */
@@ -12,7 +13,7 @@ const checkIntervalMs = 10_000
 type StartOptions = Pick<ConsumerOptions, 'inheritProgress' | 'onWarning' | 'signal'>
 
 export class LateStart {
-  readonly #owner: CursorOwner
+  readonly #owner: Pick<CursorOwner, 'log' | 'starts'>
   readonly #name: CursorName
   readonly #start: bigint
   readonly #options: StartOptions
@@ -20,7 +21,12 @@ export class LateStart {
   #waiting: Promise<void> | undefined
   #wake: (() => void) | undefined
 
-  constructor(owner: CursorOwner, name: CursorName, start: bigint, options: StartOptions) {
+  constructor(
+    owner: Pick<CursorOwner, 'log' | 'starts'>,
+    name: CursorName,
+    start: bigint,
+    options: StartOptions,
+  ) {
     this.#owner = owner
     this.#name = name
     this.#start = start

@@ -2,6 +2,7 @@
 import type { EventReference } from '../api/cursor-api.js'
 import { describeTopics, isOverSeveral } from '../arguments/cursor-topics.js'
 import { GoetheError } from '../errors.js'
+import type { CursorName } from './cursor-name.js'
 
 /** `what` says what somebody else did to the cursor. */
 export function fencedError(topics: string, consumer: string, what: string): GoetheError {
@@ -20,6 +21,19 @@ export function takenOverError(topics: string, consumer: string): GoetheError {
     'taken over by another reader, or moved. A cursor has one reader at a time. To share the events among several ' +
       'instances, use a consumer (log.consumer). If this is the only instance, read again',
   )
+}
+
+/** For a read whose own cursor object has begun another read, or has moved. */
+export function overtakenReadError(
+  { topic, consumer }: CursorName,
+  by: 'read' | 'move',
+): GoetheError {
+  const what =
+    by === 'move'
+      ? 'moved back or deleted after this read had begun. Leave the loop, and call cursor.read() again'
+      : 'taken over by a later read of the same object. Let each read end before the next one begins. To look at ' +
+        'events without taking over, use log.read()'
+  return fencedError(topic, consumer, what)
 }
 
 /** For the workers of a consumer. */

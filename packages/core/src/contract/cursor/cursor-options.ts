@@ -1,4 +1,4 @@
-import type { CursorOptions, EventReference } from '../api/cursor-api.js'
+import type { CommittedEvent, CursorOptions, EventReference } from '../api/cursor-api.js'
 import { checkBoolean } from '../arguments/arguments.js'
 import { ArgumentError } from '../errors.js'
 import {
@@ -7,6 +7,8 @@ import {
   describeTopics,
   topicsOfCursor,
 } from '../arguments/cursor-topics.js'
+import { parsedValue } from '../arguments/exact-position.js'
+import { eventIdOfText } from '../arguments/position-text.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { selects } from '../arguments/position.js'
 import type { ReadTopics } from '../api/read-api.js'
@@ -34,13 +36,12 @@ export function checkCursor(topics: ReadTopics, consumer: string, hold: unknown)
  * Throws ArgumentError unless the value can be an event of the cursor's topics; `topics` is their
  * name (see cursor-topics.ts).
  */
-export function checkReference(event: EventReference, topics: string): EventReference {
-  const { id, sequence } = (event ?? {}) as Partial<EventReference>
+export function checkReference(event: CommittedEvent, topics: string): EventReference {
+  const { id: given, sequence } = (event ?? {}) as Partial<CommittedEvent>
+  const id = typeof given === 'string' ? parsedValue("'id'", given, eventIdOfText(given)) : given
   if (typeof id !== 'bigint' || typeof sequence !== 'number') {
-    const got =
-      typeof id === 'string' ? 'an id as text. Convert it with BigInt(id)' : describeValue(event)
     throw new ArgumentError(
-      `commit() needs an event, or { id: bigint, sequence: number }; got ${got}`,
+      `commit() needs an event, the result of its toObject(), or { id: bigint, sequence: number }; got ${describeValue(event)}`,
     )
   }
   const of = (event as { topic?: unknown }).topic

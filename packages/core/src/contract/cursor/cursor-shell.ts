@@ -1,5 +1,6 @@
-import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
+import { type AbortSignalLike, unlessAborted } from '../api/abort-signal.js'
 import type {
+  CommittedEvent,
   CursorApi,
   CursorPosition,
   CursorReadOptions,
@@ -10,20 +11,23 @@ import type {
   Consistency,
   ConsistencyOptions,
   CursorStart,
+  DisposableReader,
   EventReader,
   Position,
   PositionInput,
   ReadTopics,
 } from '../api/read-api.js'
-import { checkBoolean, checkOptions, checkSignal } from '../arguments/arguments.js'
+import { checkOptions } from '../arguments/arguments.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
 import type { CheckedTopics } from '../arguments/position.js'
-import { ArgumentError } from '../errors.js'
-import { checkLimit } from '../read/read-options.js'
+import { ArgumentError, abortedError } from '../errors.js'
 import { type OwnCursorOptions, checkCursor, checkReference } from './cursor-options.js'
 import type { DeclaredHolds } from './declared-holds.js'
-import { type CursorOwner, CursorPositions } from './cursor-positions.js'
+import type { CursorOwner } from './cursor-owner.js'
+import { CursorPositions } from './cursor-positions.js'
+import { type CursorReadBounds, readCursor } from './cursor-reads.js'
+import { ReadFence } from './read-fence.js'
 
 /** The checked arguments of `cursor()`. */
 export interface CheckedCursor {
@@ -58,12 +62,11 @@ export interface CursorTransport extends CursorWrites {
   /** The last point of the latest read, if its server sends points. */
   point?(): string | undefined
   /** Each iteration calls `begin`, and reads the events after the one that it returns. */
-  read(
-    begin: () => Promise<EventReference>,
-    options: { limit: number; follow: boolean; signal: AbortSignalLike | undefined },
-  ): EventReader
+  read(begin: () => Promise<EventReference>, options: CursorReadBounds): EventReader
   lag(consistency: Consistency): Promise<number>
   position(consistency: Consistency): Promise<CursorPosition | undefined>
+  /** Whether the cursor has no position, although its name has one in other topics that overlap with its own. */
+  startsAnew?(): Promise<boolean>
 }
 
 /**
@@ -76,10 +79,13 @@ export class CursorShell implements CursorApi {
   readonly #transport: CursorTransport
   readonly #holds: DeclaredHolds | undefined
   readonly #positions: CursorPositions
+  readonly #owner: CursorOwner | undefined
+  readonly #fence = new ReadFence(this)
+  readonly #hasQuery: boolean
   #session: number | undefined
   /**
-   * Resolves when the next commit can be sent; undefined if it can be sent now. The other changes wait for it too, so that
-   * they go out in the order of their calls.
+   * Resolves when the next change can be sent; undefined if it can be sent now. So changes go out in the order of their
+   * calls, and the object ends up with the session of the last one.
    */
   #turn: Promise<void> | undefined
 
@@ -97,7 +103,10 @@ export class CursorShell implements CursorApi {
     this.topic = topic
     this.consumer = consumer
     this.#session = session
-    this.#transport = transportOf({ topic, selector, consumer, match: checkQuery(match), hold })
+    const query = checkQuery(match)
+    this.#hasQuery = query !== undefined
+    this.#owner = owner
+    this.#transport = transportOf({ topic, selector, consumer, match: query, hold })
     this.#positions = new CursorPositions(this, options ?? {}, owner)
     this.#holds = holds
     if (hold) holds?.addCursor(this)
@@ -120,30 +129,39 @@ export class CursorShell implements CursorApi {
 
   async #takeOver(from: Position | undefined, signal?: AbortSignalLike): Promise<EventReference> {
     this.#holds?.leaveTo(this)
-    if (this.#turn && !signal?.aborted) {
-      // The transport reports the abort.
-      await new Promise<void>((resolve) => {
-        const stopListening = signal && onAbort(signal, resolve)
-        void this.#turn!.then(resolve).then(stopListening)
-      })
-    }
-    const { session, ...event } = await this.#transport.begin(from, signal)
-    this.#session = session
-    return event
+    if (signal?.aborted) throw abortedError(signal)
+    const begun = this.#inTurn(async () => {
+      const { session, ...event } = await this.#transport.begin(from, signal)
+      this.#session = session
+      return event
+    })
+    return signal === undefined ? begun : unlessAborted(begun, signal)
   }
 
-  read(options: CursorReadOptions = {}): EventReader {
-    checkOptions(options, ['from', 'limit', 'follow', 'signal'])
-    const { signal } = options
-    const from = options.from === undefined ? undefined : this.#positions.check(options.from)
-    checkSignal(signal)
-    const follow = checkBoolean('follow', options.follow)
-    const limit = checkLimit(options.limit)
-    if (limit !== 0 && this.#positions.from === undefined) this.#holds?.leaveTo(this)
-    return this.#transport.read(() => this.begin(from, signal), { limit, follow, signal })
+  read(options: CursorReadOptions = {}): DisposableReader {
+    const reader = readCursor(
+      {
+        cursor: this,
+        owner: this.#owner,
+        positions: this.#positions,
+        fence: this.#fence,
+        hasQuery: this.#hasQuery,
+        assertOpen: () => this.#transport.assertOpen?.(),
+        begin: (from, signal) => this.begin(from, signal),
+        open: (begin, bounds) => this.#transport.read(begin, bounds),
+      },
+      options,
+    )
+    if (options.limit !== 0 && this.#positions.from === undefined) this.#holds?.leaveTo(this)
+    return reader
   }
 
-  async commit(event: EventReference, options?: unknown): Promise<void> {
+  /** See `CursorTransport.startsAnew`. */
+  async startsAnew(): Promise<boolean> {
+    return (await this.#transport.startsAnew?.()) === true
+  }
+
+  async commit(event: CommittedEvent, options?: unknown): Promise<void> {
     this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
     checkOptions(options, ['operations'])
@@ -153,6 +171,7 @@ export class CursorShell implements CursorApi {
       )
     }
     const copy = checkReference(event, this.topic)
+    this.#fence.checkCommit(copy, event)
     // A log need not look up an event that it has returned itself.
     const reference = event instanceof LogEvent ? event : copy
     // Another read may have begun when the turn comes.
@@ -176,8 +195,12 @@ export class CursorShell implements CursorApi {
     this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
     const target = this.#positions.check(position) as Exclude<Position, { cursor: string }>
-    if (this.#turn) await this.#turn
-    this.#session = await this.#transport.seek(target)
+    // Only `begin` carries the query, by which the log counts and holds events.
+    const move = this.#hasQuery
+      ? this.#takeOver(target)
+      : this.#inTurn(async () => (this.#session = await this.#transport.seek(target)))
+    this.#fence.noteMove(target, move)
+    await move
     await this.#positions.noteMove(target)
   }
 
@@ -196,14 +219,28 @@ export class CursorShell implements CursorApi {
   async delete(): Promise<void> {
     this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
-    if (this.#turn) await this.#turn
-    this.#session = undefined
     const remove = (): Promise<void> => this.#transport.delete()
-    // A hold that is on its way would create the cursor again.
-    await (this.#holds?.after(remove) ?? remove())
+    const deletion = this.#inTurn(() => {
+      this.#session = undefined
+      // A hold that is on its way would create the cursor again.
+      return this.#holds?.after(remove) ?? remove()
+    })
+    this.#fence.noteMove('start', deletion)
+    await deletion
   }
 
-  /** Makes later commits wait until the returned function is called. */
+  async #inTurn<Result>(change: () => Promise<Result>): Promise<Result> {
+    const before = this.#turn
+    const endTurn = this.#takeTurn()
+    try {
+      if (before !== undefined) await before
+      return await change()
+    } finally {
+      endTurn()
+    }
+  }
+
+  /** Makes later changes wait until the returned function is called. */
   #takeTurn(): () => void {
     let end: () => void
     const turn = new Promise<void>((resolve) => {

@@ -4,14 +4,16 @@ import type { LogEvent } from '../api/log-event.js'
 export interface EventBatches {
   next(): Promise<IteratorResult<LogEvent[], undefined>>
   return(): Promise<unknown>
-  /** True if the last array may have events that were erased since. */
+  /** True if the last array must not be handed out further, as after an erasure or an abort. */
   readonly isStale?: boolean
-  /** Reads the rest of the last array again. Needed with `isStale`. */
+  /** Reads the rest of the last array again. */
   rewind?(unread: readonly LogEvent[]): void
 }
 
 /** Returns single events. Only the first event of each array waits for a read. */
 export class EventIterator implements AsyncIterableIterator<LogEvent> {
+  /** The event that it has returned last. */
+  last: LogEvent | undefined
   readonly #batches: EventBatches
   readonly #onEnd: () => void
   #events: LogEvent[] = []
@@ -30,7 +32,7 @@ export class EventIterator implements AsyncIterableIterator<LogEvent> {
   next(): Promise<IteratorResult<LogEvent, undefined>> {
     if (this.#refill === undefined && this.#at < this.#events.length) {
       if (!this.#batches.isStale) {
-        return Promise.resolve({ done: false, value: this.#events[this.#at++]! })
+        return Promise.resolve({ done: false, value: (this.last = this.#events[this.#at++]!) })
       }
       this.#batches.rewind?.(this.#events.slice(this.#at))
       this.#events = []
@@ -56,7 +58,7 @@ export class EventIterator implements AsyncIterableIterator<LogEvent> {
       }
       this.#events = batch.value
       this.#at = 1
-      return { done: false, value: batch.value[0]! }
+      return { done: false, value: (this.last = batch.value[0]!) }
     })
     this.#refill = taken.catch(() => {
       this.#refill = undefined

@@ -1,4 +1,4 @@
-import type { CursorReadOptions } from '../../contract/api/cursor-api.js'
+import type { CursorReadBounds } from '../../contract/cursor/cursor-reads.js'
 import type { EventReader } from '../../contract/api/read-api.js'
 import type { Clock } from '../../contract/clock.js'
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
@@ -16,7 +16,11 @@ export interface CursorContext extends PlacementContext, TrackContext {
   readFrom(
     topics: CheckedTopics,
     begin: () => Promise<CheckedPosition>,
-    options: Omit<CursorReadOptions, 'from'> & { match?: CheckedQuery | undefined; store?: Store },
+    options: Partial<Omit<CursorReadBounds, 'limit'>> & {
+      limit?: number | undefined
+      match?: CheckedQuery | undefined
+      store?: Store
+    },
   ): EventReader
   /** Throws GOETHE_CLOSED once the log is closed. */
   assertOpen(): void

@@ -1,4 +1,4 @@
-/** The queries that a cursor with `hold` stores for a new owner. */
+/** The queries that a cursor stores for a new owner. They tell which events it holds, and which wait for it. */
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import { isInterruptedQuery } from '../../contract/format/cursor-queries.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
@@ -35,6 +35,11 @@ export function heldQueries(
   }
   starts.addTo(kept, id)
   return kept
+}
+
+/** Only workers store queries that wait. */
+export function hasHadWorkers({ queries = [] }: CursorRecord): boolean {
+  return queries.some(({ waitMs }) => waitMs > 0)
 }
 
 /** Whether a consumer of one topic has delivered events that are not settled. */

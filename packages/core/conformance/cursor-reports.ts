@@ -1,0 +1,142 @@
+/** What the log tells about a plain cursor: its warnings, its lag and its waiting events. */
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { CursorApi } from '../src/contract/api/cursor-api.js'
+import { assertEqual } from './assert.js'
+import { printedBy } from './printed-warnings.js'
+import type { Suite } from './suite.js'
+import { numbered, sequences } from './support.js'
+
+const lost = ['GOETHE_EVENTS_LOST']
+const match = { types: ['Refunded'] }
+
+export function cursorReportTests({ group, test }: Suite): void {
+  for (const [kind, topics] of [
+    ['one topic', 'orders'],
+    ['a list', ['orders', 'refunds']],
+    ['a prefix', { prefix: 'ord' }],
+  ] as const) {
+    group(`cursor of ${kind}`, () => {
+      test('warns of a trim that has left nothing', async ({ log }) => {
+        await log.append('orders', numbered('o', 2))
+        await drain(log.cursor(topics, 'job'))
+        await appendAndTrim(log, 0)
+        assertEqual(await warningsOf(log.cursor(topics, 'job')), lost)
+      })
+
+      test('warns once of trims between its frequent reads', async ({ log }) => {
+        await log.append('orders', numbered('o', 2))
+        const cursor = log.cursor(topics, 'job')
+        assertEqual(await warningsOf(cursor, cursor, cursor), [])
+        for (const expected of [lost, []]) {
+          await appendAndTrim(log, 1)
+          assertEqual(await warningsOf(log.cursor(topics, 'job')), expected)
+        }
+      })
+
+      test('does not warn if it is new, was moved, has caught up or has a query', async ({
+        log,
+      }) => {
+        await log.append('orders', { type: 'Refunded' })
+        const open = (name: string, options = {}): CursorApi => log.cursor(topics, name, options)
+        const [picky, moved, dated, skipped] = [
+          open('picky', { match }),
+          open('moved'),
+          open('dated'),
+          open('skipped'),
+        ] as const
+        await warningsOf(picky, moved, dated, skipped)
+        await log.append('orders', numbered('o', 3))
+        await drain(open('caught up'))
+        await log.trim('orders', { before: 5 })
+        await log.append('orders', [{ type: 'Placed' }, { type: 'Refunded' }])
+        await moved.seek('start')
+        await dated.seek('2019-05-03')
+        await skipped.seek('end')
+        await log.append('orders', 'last')
+        const late = open('late', { from: '2019-05-03' })
+        await late.lag()
+        const others = [open('caught up'), open('new'), open('early', { from: '2019-05-03' })]
+        assertEqual(await warningsOf(picky, moved, dated, skipped, late, ...others), [])
+      })
+
+      test('warns if it starts anew, unless the program says where to continue', async ({
+        log,
+      }) => {
+        const { lastId } = await log.append('orders', 'Faust')
+        for (const name of 'abcde') await drain(log.cursor('*', name))
+        const anew = ['GOETHE_STARTS_ANEW']
+        assertEqual(await warningsOf(log.cursor(topics, 'a')), anew)
+        assertEqual(await warningsOf(log.cursor(topics, 'b', { from: 'end' })), anew)
+        assertEqual(
+          await printedBy(async () => void (await log.cursor(topics, 'c', { from: 'end' }).lag())),
+          anew,
+        )
+        await log.cursor(topics, 'd').seek('start')
+        await log.cursor('others', 'f').seek('end')
+        const told = log.cursor(topics, 'e', { from: { after: lastId } })
+        assertEqual(await warningsOf(log.cursor(topics, 'd'), told, log.cursor(topics, 'f')), [])
+      })
+
+      test("the first lag() stores from: 'end', and fences no reader", async ({ log }) => {
+        await log.append('orders', 'old')
+        const open = (name: string): CursorApi => log.cursor(topics, name, { from: 'end' })
+        const [badge, reader] = [open('badge'), open('job')]
+        await Promise.all([badge.lag(), reader.read().toArray(), open('job').lag()])
+        const { lastId: id } = await log.append('orders', numbered('o', 2))
+        assertEqual([await open('badge').lag(), await drain(open('badge'))], [2, [2, 3]])
+        for (const cursor of [badge, reader]) await cursor.commit({ id, sequence: 3 })
+      })
+
+      test(
+        'lag() counts from `from` in a log that takes no writes',
+        { needs: ['embedded', 'reopen'] },
+        async (subject) => {
+          const { firstId } = await subject.log.append('orders', numbered('o', 3))
+          await subject.reopen({ readOnly: true })
+          const cursor = subject.log.cursor(topics, 'job', { from: { after: firstId } })
+          assertEqual([await cursor.lag(), await cursor.position()], [2, undefined])
+        },
+      )
+
+      test('only the events that match wait for it, whichever call has taken it over', async ({
+        log,
+      }) => {
+        const { lastId: id } = await log.append('orders', { type: 'Refunded' })
+        await log.append('orders', numbered('o', 5))
+        await drain(log.cursor(topics, 'read', { match }))
+        await log.cursor(topics, 'seek', { match }).seek({ after: id })
+        await log.cursor(topics, 'commit', { match }).commit({ id, sequence: 1 })
+        for (const count of [0, 1]) {
+          const listed = await log.cursors()
+          assertEqual(
+            listed.map(({ waiting }) => waiting),
+            [count, count, count],
+          )
+          assertEqual(listed.filter(({ oldestWaitingAt }) => oldestWaitingAt).length, 3 * count)
+          const { backlog } = await log.describeConsumer(topics, 'read', { backlog: true })
+          assertEqual(backlog!.waiting.length, count)
+          await log.append('orders', { type: 'Refunded' })
+        }
+        await log.cursor(topics, 'commit').read().toArray()
+        assertEqual((await log.cursors())[0]!.waiting, 7)
+      })
+    })
+  }
+}
+
+async function drain(cursor: CursorApi): Promise<number[]> {
+  const events = await cursor.read().toArray()
+  if (events.length > 0) await cursor.commit(events.at(-1)!)
+  return sequences(events)
+}
+
+function warningsOf(...cursors: CursorApi[]): Promise<string[]> {
+  return printedBy(async () => {
+    for (const cursor of cursors) await drain(cursor)
+  })
+}
+
+async function appendAndTrim(log: EventLogApi, keptCount: number): Promise<void> {
+  const { lastSequence } = await log.append('orders', numbered('o', 3))
+  await log.trim('orders', { before: lastSequence + 1 - keptCount })
+}

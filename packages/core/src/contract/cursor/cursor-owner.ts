@@ -1,0 +1,25 @@
+import type { BasicLogApi } from '../api/api.js'
+import type { Clock } from '../clock.js'
+import { FutureStarts, type StartsLog } from './future-starts.js'
+import { MissedEvents } from './missed-events.js'
+import { NewCursors } from './new-cursors.js'
+
+/** The log that has made a cursor, and the state that its cursors share. Many programs make a new object for each read. */
+export interface CursorOwner {
+  readonly log: StartsLog
+  readonly starts: FutureStarts
+  readonly newCursors: NewCursors
+  readonly missed: MissedEvents
+}
+
+export function cursorOwner(
+  log: StartsLog & Pick<BasicLogApi, 'topics'>,
+  clock: Clock,
+): CursorOwner {
+  return {
+    log,
+    starts: new FutureStarts(clock),
+    newCursors: new NewCursors(),
+    missed: new MissedEvents(log, clock),
+  }
+}

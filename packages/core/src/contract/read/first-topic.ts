@@ -1,0 +1,20 @@
+import type { BasicLogApi } from '../api/api.js'
+import type { ReadTopics } from '../api/read-api.js'
+import type { TopicsOptions } from '../api/topic-api.js'
+import { checkSelector, isTopicList } from '../arguments/position.js'
+
+/** Finds one of a read's topics that passes a filter of `log.topics`, such as `trimmedAfter`. */
+export async function firstTopic(
+  log: Pick<BasicLogApi, 'topics'>,
+  topics: ReadTopics,
+  filter: TopicsOptions,
+): Promise<string | undefined> {
+  for (const one of isTopicList(topics) ? topics : [topics]) {
+    const selector = checkSelector(one)
+    const prefix = selector.type === 'topic' ? selector.topic : selector.prefix
+    // A topic sorts before the longer names that start with its name.
+    const [topic] = await log.topics({ ...filter, prefix, limit: 1 })
+    if (selector.type === 'prefix' || topic === prefix) return topic
+  }
+  return undefined
+}

@@ -1,0 +1,54 @@
+/**
+ * Questions about plain cursors that the schema's entry points answer only for consumers. These statements call the functions
+ * behind those entry points, so they need no upgrade of the schema.
+ */
+import type { Database } from '../database/database.js'
+import type { StoredBacklog } from '../operations/cursors.js'
+import type { CursorName, Id } from '../operations/fields.js'
+
+/** `query_of_cursor` ignores the stored query of these cursors, unless it gets a copy with a hold. */
+const hasIgnoredQuery = 'c.query is not null and c.team is null and not c.hold'
+const withQuery = `jsonb_populate_record(c, '{"hold": true}')`
+
+export interface StoredQueue {
+  waiting?: number
+  isWaitingPartial?: true
+  oldestWaitingAt?: Id
+}
+
+/** The waiting events of those cursors that read with a query, by 'TOPICS:CONSUMER'. It needs version 2 of the schema. */
+export async function queuesByQuery(
+  database: Database,
+  names: readonly string[],
+): Promise<Map<string, StoredQueue>> {
+  if (names.length === 0) return new Map()
+  const rows = await database.read(
+    `select c.name, goethe.describe_cursor(${withQuery}, goethe.last_mark(), goethe.now($1))::text as queue
+      from jsonb_array_elements_text($1::jsonb->'names') wanted, goethe.cursor_named(wanted) c where ${hasIgnoredQuery}`,
+    [database.textOf({ names })],
+  )
+  return new Map(rows.map((row) => [row['name']!, JSON.parse(row['queue']!) as StoredQueue]))
+}
+
+/** The same for the backlog of one cursor; undefined if it has no such query. */
+export async function backlogByQuery(
+  database: Database,
+  name: CursorName,
+  limit: number,
+): Promise<StoredBacklog | undefined> {
+  const [row] = await database.read(
+    `select goethe.describe_backlog(${withQuery}, goethe.now($1), $2)::text as backlog
+      from goethe.cursor_of($1) c where ${hasIgnoredQuery}`,
+    [database.textOf(name), limit],
+  )
+  return row && (JSON.parse(row['backlog']!) as StoredBacklog)
+}
+
+/** See `CursorTransport.startsAnew`. */
+export async function startsAnew(database: Database, name: CursorName): Promise<boolean> {
+  const rows = await database.read(
+    `select 'found' from goethe.namesakes($2, $3) where goethe.describe_position($1) is null limit 1`,
+    [database.textOf(name), name.topics, name.consumer],
+  )
+  return rows.length > 0
+}
