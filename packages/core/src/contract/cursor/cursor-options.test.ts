@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { checkReference } from './cursor-options.js'
 
-test('a commit of an event that has come through JSON is refused with the remedy', () => {
-  const event = { id: '7', sequence: 1 }
-  expect(() => checkReference(event as never, 'orders')).toThrow('Convert it with BigInt(id)')
+test('a commit takes an event that has come through JSON, but no other text as its id', () => {
+  expect(checkReference({ id: '7', sequence: 1 }, 'orders')).toEqual({ id: 7n, sequence: 1 })
+  expect(() => checkReference({ id: 'seven', sequence: 1 }, 'orders')).toThrow("'id' must be")
 })
