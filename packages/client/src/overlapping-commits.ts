@@ -9,6 +9,7 @@ export function withOverlappingCommits(writes: CursorWrites): CursorWrites {
   const afterCommits = <Result>(change: () => Promise<Result>): Promise<Result> =>
     running.size === 0 ? change() : Promise.allSettled(running).then(change)
   return {
+    ...writes,
     begin: (from, signal) => afterCommits(() => writes.begin(from, signal)),
     seek: (position) => afterCommits(() => writes.seek(position)),
     delete: () => afterCommits(() => writes.delete()),

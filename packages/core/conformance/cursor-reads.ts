@@ -16,6 +16,11 @@ const loops: Record<string, Loop> = {
   async batches(reader, handle) {
     for await (const events of reader.batches()) for (const event of events) await handle(event)
   },
+  async 'events that it reads ahead'(reader, handle) {
+    const ahead: LogEvent[] = []
+    for await (const event of reader) if (ahead.push(event) > 2) await handle(ahead.shift()!)
+    for (const event of ahead) await handle(event)
+  },
   async 'an array'(reader, handle) {
     for (const event of await reader.toArray()) await handle(event)
   },
@@ -54,6 +59,32 @@ export function cursorReadTests({ group, test }: Suite): void {
           const again = await cursor.read().toArray()
           await cursor.commit(again.at(-1)!)
           assertEqual([again[0]!.sequence, await cursor.lag()], [next, 0], `move ${index}`)
+        }
+      })
+
+      test(`a loop over ${form} commits neither its failed event nor a later one`, async ({
+        log,
+      }) => {
+        await sixOrders(log)
+        for (const failed of [2, 3]) {
+          const [each, once] = [
+            log.cursor('orders', `each-${failed}`),
+            log.cursor('orders', `once-${failed}`),
+          ]
+          const committing = loop(each.read(), async (event) => {
+            if (event.sequence === failed) await each.seek(event.id)
+            await each.commit(event)
+          })
+          await assertRejects('GOETHE_FENCED', committing)
+          let good: LogEvent
+          const looping = loop(once.read(), async (event) =>
+            event.sequence === failed ? once.seek({ after: good }) : (good = event),
+          )
+          await assertRejects(
+            'GOETHE_FENCED',
+            looping.then(() => once.commit(good)),
+          )
+          assertEqual([await each.lag(), await once.lag()], [7 - failed, 7 - failed])
         }
       })
 
@@ -118,6 +149,19 @@ export function cursorReadTests({ group, test }: Suite): void {
       await cursor.commit(event)
       assertEqual(event.sequence, 7)
       await reader.close()
+    })
+
+    test('skipped events use none of the limit, and a later seek gets them back', async ({
+      log,
+    }) => {
+      const cursor = await sixOrders(log)
+      const events = iterate(cursor.read({ follow: true, limit: 3 }))
+      await nextOf(events)
+      await cursor.seek('end')
+      const waiting = takeFrom(events, 2)
+      await cursor.lag()
+      await cursor.seek(2)
+      assertEqual([sequences(await waiting), (await events.next()).done], [[2, 3], true])
     })
 
     test('a loop that seeks back at its last event ends as usual', async ({ log }) => {

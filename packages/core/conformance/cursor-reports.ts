@@ -23,6 +23,25 @@ export function cursorReportTests({ group, test }: Suite): void {
         assertEqual(await warningsOf(log.cursor(topics, 'job')), lost)
       })
 
+      test('warns of a trim after a move, and of one in its backlog', async ({ log }) => {
+        const past = { time: new Date('2019-06-01') }
+        const { firstId: id } = await log.append('orders', numbered('o', 3), past)
+        await log.cursor(topics, 'behind').commit({ id, sequence: 1 })
+        await log.trim('orders', { before: 3 })
+        assertEqual(await warningsOf(log.cursor(topics, 'behind')), lost)
+        await log.cursor(topics, 'moved').seek('start')
+        await appendAndTrim(log, 1)
+        assertEqual(await warningsOf(log.cursor(topics, 'moved')), lost)
+      })
+
+      test('lag() leaves a cursor to a reader that has not committed yet', async ({ log }) => {
+        await log.append('orders', numbered('o', 2))
+        const reader = log.cursor(topics, 'job')
+        const [event] = await reader.read().toArray()
+        assertEqual(await log.cursor(topics, 'job', { from: 'end' }).lag(), 2)
+        await reader.commit(event!)
+      })
+
       test('warns once of trims between its frequent reads', async ({ log }) => {
         await log.append('orders', numbered('o', 2))
         const cursor = log.cursor(topics, 'job')
@@ -36,7 +55,8 @@ export function cursorReportTests({ group, test }: Suite): void {
       test('does not warn if it is new, was moved, has caught up or has a query', async ({
         log,
       }) => {
-        await log.append('orders', { type: 'Refunded' })
+        const past = { time: new Date('2019-06-01') }
+        await log.append('orders', { type: 'Refunded' }, past)
         const open = (name: string, options = {}): CursorApi => log.cursor(topics, name, options)
         const [picky, moved, dated, skipped] = [
           open('picky', { match }),
@@ -45,12 +65,12 @@ export function cursorReportTests({ group, test }: Suite): void {
           open('skipped'),
         ] as const
         await warningsOf(picky, moved, dated, skipped)
-        await log.append('orders', numbered('o', 3))
+        await log.append('orders', numbered('o', 3), past)
         await drain(open('caught up'))
         await log.trim('orders', { before: 5 })
         await log.append('orders', [{ type: 'Placed' }, { type: 'Refunded' }])
         await moved.seek('start')
-        await dated.seek('2019-05-03')
+        await dated.seek('-5000d')
         await skipped.seek('end')
         await log.append('orders', 'last')
         const late = open('late', { from: '2019-05-03' })

@@ -47,6 +47,11 @@ export function cursorWrites(cursor: CheckedCursor, send: Send): CursorWrites {
       const { session } = await send(methods.seekCursor, seekCursorRequest(cursor, position))
       return Number(session)
     },
+    async saveStart(from) {
+      const request = openCursorRequest(cursor, from, cursor.match)
+      request.ifUnused = true
+      await send(methods.openCursor, request)
+    },
     async delete() {
       const { topic, consumer } = cursor
       const request = create(messages.DeleteCursorRequestSchema, { topic, consumer })

@@ -46,3 +46,6 @@ export const watchedTopicsMax = 256
 
 /** The least time between two searches for trims in a cursor's topics. A search may visit each of them. */
 export const trimCheckMs = 10_000
+
+/** A log makes this many further searches for trims without delay, so that a short job or a test gets its warning at once. */
+export const freeTrimChecks = 20

@@ -23,7 +23,7 @@ import { textOfId } from '../database/ids.js'
 import type { StoredPosition } from '../operations/cursors.js'
 import type { CursorName, Query } from '../operations/fields.js'
 import type { Readers } from '../read/readers.js'
-import { startsAnew } from './plain-cursors.js'
+import { beginIfUnused, startsAnew } from './plain-cursors.js'
 import { seekTargetOf, queryOf } from './requests.js'
 
 /** The workers of this process, which must see the changes of their cursor in the order of the program's calls. */
@@ -99,6 +99,23 @@ export class CursorCalls implements CursorTransport {
   lag(): Promise<number> {
     const query = queryOf(this.#cursor.match)
     return this.#context.database.askCurrent(undefined, 'cursor_lag', { ...this.#name, query })
+  }
+
+  saveStart(from: Position): Promise<void> {
+    const { topic, hold, match } = this.#cursor
+    return this.#context.lifecycle.finish(async () => {
+      const to = await seekTargetOf(
+        this.#readers.positions,
+        topic,
+        checkPosition(from, !isOverSeveral(topic)),
+      )
+      await beginIfUnused(this.#context.database, {
+        ...this.#name,
+        to,
+        hold,
+        query: queryOf(match),
+      })
+    })
   }
 
   startsAnew(): Promise<boolean> {

@@ -1,10 +1,11 @@
 /**
- * Questions about plain cursors that the schema's entry points answer only for consumers. These statements call the functions
+ * What plain cursors need beyond the schema's entry points. These statements call the functions
  * behind those entry points, so they need no upgrade of the schema.
  */
 import type { Database } from '../database/database.js'
 import type { StoredBacklog } from '../operations/cursors.js'
 import type { CursorName, Id } from '../operations/fields.js'
+import type { RequestOf } from '../operations/index.js'
 
 /** `query_of_cursor` ignores the stored query of these cursors, unless it gets a copy with a hold. */
 const hasIgnoredQuery = 'c.query is not null and c.team is null and not c.hold'
@@ -51,4 +52,19 @@ export async function startsAnew(database: Database, name: CursorName): Promise<
     [database.textOf(name), name.topics, name.consumer],
   )
   return rows.length > 0
+}
+
+/** Runs `begin_cursor`, unless the cursor has had a position or an owner. A repetition changes nothing. */
+export async function beginIfUnused(
+  database: Database,
+  request: RequestOf<'begin_cursor'>,
+): Promise<void> {
+  // This makes the checks that precede each change, such as that of the log's id.
+  await database.change('cursor_position', { topics: request.topics, consumer: request.consumer })
+  await database.write(
+    `select goethe.commit_durably()::text, goethe.begin_cursor($1)::text
+      from goethe.lock_cursor($1, true) c where c.session is null and c.updated_at = 0`,
+    [database.textOf(request)],
+    { locksCursors: true },
+  )
 }

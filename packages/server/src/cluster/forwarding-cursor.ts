@@ -35,6 +35,7 @@ export function forwardingCursor(
     commit: (event, session) => change((leader) => leader.commit(event, session)),
     seek: (position) => change((leader) => leader.seek(position)),
     delete: () => change((leader) => leader.delete()),
+    saveStart: (from) => change(async (leader) => leader.saveStart?.(from)),
     lag: (consistency) => own().lag({ consistency }),
     position: (consistency) => own().position({ consistency }),
     startsAnew: async () => (await own().startsAnew?.()) === true,
@@ -80,5 +81,6 @@ function ownWrites(own: ForwardingCursorContext['own']): CursorWrites {
       return cursor.session!
     },
     delete: () => own().delete(),
+    saveStart: async (from) => own().saveStart?.(from),
   }
 }

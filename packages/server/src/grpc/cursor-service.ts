@@ -13,13 +13,18 @@ import type { ServedLog } from '../store/served-log.js'
 
 export async function openCursor(
   log: ServedLog,
-  { topic, consumer, from, hold, match }: messages.OpenCursorRequest,
+  { topic, consumer, from, hold, match, ifUnused }: messages.OpenCursorRequest,
 ): Promise<messages.OpenCursorResponse> {
   const cursor = log.cursor(topic, consumer, {
     hold,
     ...(match.length > 0 && { match: queryFromMessage(match) }),
   })
-  const { id, sequence } = await cursor.begin(positionFromMessage(from))
+  const position = positionFromMessage(from)
+  if (ifUnused && position !== undefined) {
+    await cursor.saveStart?.(position)
+    return create(messages.OpenCursorResponseSchema)
+  }
+  const { id, sequence } = await cursor.begin(position)
   return create(messages.OpenCursorResponseSchema, {
     session: BigInt(cursor.session ?? 0),
     id,

@@ -27,6 +27,7 @@ import {
   topicParams,
 } from './schemas.js'
 import {
+  beginQuery,
   commitBody,
   commitQuery,
   cursorBeginBody,
@@ -253,13 +254,18 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
     target: Position | undefined,
   ): Promise<Warnings> =>
     warnCaller(reply, await starts.warningOfMove(logOf(reply.request), cursor, target))
-  app.post<{ Params: ConsumerParams; Body: { from?: string; hold?: boolean; match?: string } }>(
+  app.post<{
+    Params: ConsumerParams
+    Querystring: { ifUnused?: boolean }
+    Body: { from?: string; hold?: boolean; match?: string }
+  }>(
     `${path}/begin`,
     {
       schema: {
         summary: 'Take over a cursor, to read after it and to commit with the returned session',
         tags,
         params: consumerParams,
+        querystring: beginQuery,
         body: cursorBeginBody,
         response: answers(cursorSchema),
       },
@@ -270,6 +276,10 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
       const cursor = logOf(request).cursor(topic, consumer, { hold, match: matchOf(request.body) })
       const position =
         from === undefined ? undefined : parsePosition('from', from, context.clock.now())
+      if (request.query.ifUnused && position !== undefined) {
+        await cursor.saveStart?.(position)
+        return sendJson(reply, toJson({ topic, consumer }))
+      }
       const event = await cursor.begin(position)
       return sendJson(reply, answerOf(cursor, event, await warnOfMove(reply, cursor, position)))
     },

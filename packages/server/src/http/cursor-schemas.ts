@@ -43,6 +43,16 @@ export const commitQuery = {
   },
 }
 
+export const beginQuery = {
+  type: 'object',
+  properties: {
+    ifUnused: {
+      type: 'boolean',
+      description: 'With `from`: only moves the cursor, and only if nobody has used it',
+    },
+  },
+}
+
 export const cursorSeekBody = object({ to: position, session, hold }, ['to'])
 
 export const holdBody = object({ hold: { type: 'boolean' } }, ['hold'])

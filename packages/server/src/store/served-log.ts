@@ -79,6 +79,8 @@ export interface ServedCursor extends CursorApi {
   begin(from?: Position): Promise<EventReference>
   /** Whether the cursor has no position, although its name has one in other topics that overlap with its own. */
   startsAnew?(): Promise<boolean>
+  /** Moves the cursor, unless somebody has used it. */
+  saveStart?(from: Position): Promise<void>
 }
 
 /** A consumer that can also release deliveries that the program never received. */

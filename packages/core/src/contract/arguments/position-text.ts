@@ -132,7 +132,7 @@ function placeOf(text: string, now: bigint, expected: string): ParsedText<bigint
   const ago = /^(?:now)?-(.*)$/.exec(text)?.[1]
   if (ago !== undefined) {
     const duration = longDurationOfText(ago)
-    if ('value' in duration) return { value: now - duration.value * 1_000_000n }
+    if ('value' in duration) return { value: (now / 1_000_000n - duration.value) * 1_000_000n }
     return duration.expected === aDuration
       ? { expected }
       : { expected: `a time ago in ${duration.expected}` }

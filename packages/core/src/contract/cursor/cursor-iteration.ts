@@ -1,24 +1,30 @@
 /** One iteration of a cursor's reader. It passes on the events of a plain reader, and obeys the object's `ReadFence`. */
-import type { CursorApi, EventReference } from '../api/cursor-api.js'
+import type { EventReference } from '../api/cursor-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { EventReader, Position } from '../api/read-api.js'
 import { type EventBatches, EventIterator } from '../read/event-iterator.js'
 import { overtakenReadError } from './cursor-errors.js'
+import type { CursorName } from './cursor-name.js'
 import type { GapWatch } from './missed-events.js'
 import { type FencedRead, isBefore } from './read-fence.js'
 
+export interface ReadStart {
+  /** Reading continues after this event. */
+  readonly start: EventReference
+  readonly watch: GapWatch | undefined
+}
+
 /** What the iterations of one `cursor.read` have in common. */
 export interface CursorRead {
-  readonly cursor: CursorApi
+  readonly cursor: CursorName
   readonly limit: number
   readonly follow: boolean
   /** Returns a reader of the events after the one that `begin` returns. */
-  open(begin: () => Promise<EventReference>): EventReader
+  open(begin: () => Promise<EventReference>, limit: number): EventReader
   /** Takes over the cursor. A reader repeats that after an outage, or if a trim has torn its result. */
-  begin(
-    iteration: FencedRead,
-    isRepeated: boolean,
-  ): Promise<{ start: EventReference; watch: GapWatch | undefined }>
+  begin(iteration: FencedRead, isRepeated: boolean): Promise<ReadStart>
+  /** Finds where a seek beyond this event has ended. */
+  resume(last: EventReference): Promise<ReadStart>
   isClosed(): boolean
   /** Throws GOETHE_CLOSED or GOETHE_ABORTED. */
   assertGoingOn(): void
@@ -27,44 +33,60 @@ export interface CursorRead {
 type Step = IteratorResult<LogEvent[], undefined>
 
 export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEvent[]> {
-  arrayStartId: bigint | undefined
   hasEnded = false
   readonly #read: CursorRead
-  readonly #reader: EventReader
   readonly #onEnd: () => void
+  #reader: EventReader
   #batches: EventBatches | undefined
   #singles: EventIterator | undefined
   #last: EventReference | undefined
   #watch: GapWatch | undefined
   #hasBegun = false
   #fencedBy: 'read' | 'move' | undefined
-  #skip: { target: Position; move: Promise<unknown> } | undefined
-  /** The position after the last seek that has skipped events. */
-  #skippedId = 0n
+  /** A seek ahead, after which the iteration needs a new reader. */
+  #skip: Promise<unknown> | undefined
+  /** True from such a seek until the next event. */
+  #isAhead = false
+  #decision: Promise<unknown> | undefined
   #unread: LogEvent[] = []
-  #fetchedCount = 0
-  #isWaiting = false
+  /** How many more events the limit allows. */
+  #left: number
   /** Overlapping calls of `next` are answered one after the other. */
   #turn: Promise<unknown> | undefined
 
   constructor(read: CursorRead, onEnd: () => void) {
     this.#read = read
     this.#onEnd = onEnd
-    this.#reader = read.open(() => this.#begin())
+    this.#left = read.limit
+    this.#reader = read.open(() => this.#begin(), read.limit)
   }
 
   get last(): EventReference | undefined {
     return this.#singles?.last ?? this.#last
   }
 
-  fence(by: 'read' | 'move' | undefined): void {
-    if (by !== 'read' || this.#fencedBy === undefined) this.#fencedBy = by
-    // The loop must learn of it now, because its next event may never come.
-    if (this.#isWaiting && this.#isCutOff) void this.#batches!.return().catch(() => undefined)
+  get givesArrays(): boolean {
+    return this.#singles === undefined
+  }
+
+  fence(by: 'read' | 'move'): void {
+    if (this.#fencedBy !== 'move') this.#fencedBy = by
+    // A waiting loop must learn of it now, because its next event may never come.
+    if (this.#read.follow) this.#stopReader()
   }
 
   skipTo(target: Position, move: Promise<unknown>): void {
-    this.#skip = { target, move }
+    const { id, sequence } = this.last!
+    // The usual skip of the present event keeps the reader.
+    if (!this.#isAhead && !isBefore({ id: id + 1n, sequence: sequence + 1 }, target)) return
+    this.#isAhead = true
+    // The caller of `seek` gets its error.
+    this.#skip = move.catch(() => undefined)
+    this.#stopReader()
+  }
+
+  waitFor(decision: Promise<void>): void {
+    this.#decision = Promise.all([this.#decision, decision]).then(() => undefined)
   }
 
   singleEvents(): AsyncIterableIterator<LogEvent> {
@@ -73,11 +95,15 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
 
   async toArray(): Promise<LogEvent[]> {
     try {
-      const all = await this.#reader.toArray()
-      await this.#watch?.(all)
-      const events = await this.#withoutSkipped(all)
-      // Two reads of one page do no harm.
-      if (this.#fencedBy === 'move' && events.length > 0) this.#assertNotFenced()
+      const events = await this.#reader.toArray()
+      if (this.#skip !== undefined && !this.hasEnded) {
+        this.#reopen()
+        return await this.toArray()
+      }
+      await this.#watch?.(events)
+      await this.#decision
+      // Two reads of one page do no harm, so only a move fences an array that does not wait.
+      if (this.#fencedBy === 'move' || this.#read.follow) this.#assertNotFenced()
       return this.#handOut(events)
     } finally {
       this.hasEnded = true
@@ -106,17 +132,17 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
   /** If this is true, `EventIterator` gives back the rest of its array. */
   get isStale(): boolean {
     return (
-      this.#batches!.isStale ||
+      this.#batches?.isStale ||
       this.hasEnded ||
-      (this.#fencedBy ?? this.#skip) !== undefined ||
+      (this.#fencedBy ?? this.#skip ?? this.#decision) !== undefined ||
       this.#read.isClosed()
     )
   }
 
   rewind(unread: readonly LogEvent[]): void {
-    if (!this.#batches!.isStale) return void (this.#unread = unread.slice())
-    this.#fetchedCount -= unread.length
-    this.#batches!.rewind?.(unread)
+    this.#left += unread.length
+    if (this.#batches?.isStale) this.#batches.rewind?.(unread)
+    else this.#unread = unread.slice()
   }
 
   async #begin(): Promise<EventReference> {
@@ -127,64 +153,59 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
     return (this.#last = start)
   }
 
-  /** A fenced read that has no further event ends as usual. */
+  /** A fenced read that can have no further event ends as usual. */
   async #take(): Promise<Step> {
     try {
-      while (!this.hasEnded) {
-        const fetched = this.#unread.length > 0 ? this.#unread.splice(0) : await this.#fetch()
-        if (fetched.length === 0) break
-        const events = await this.#withoutSkipped(fetched)
-        if (events.length === 0 || this.hasEnded) continue
-        this.#read.assertGoingOn()
-        this.#assertNotFenced()
-        return { done: false, value: this.#handOut(events) }
-      }
-      if (!this.hasEnded && this.#isCutOff) this.#assertNotFenced()
+      const events = await this.#fetch()
+      if (this.hasEnded) return { done: true, value: undefined }
+      if (events.length > 0 || (this.#read.follow && this.#left > 0)) this.#assertNotFenced()
+      if (events.length === 0) return await this.return()
+      this.#read.assertGoingOn()
+      return { done: false, value: this.#handOut(events) }
     } catch (error) {
       await this.return()
       throw error
     }
-    return this.return()
   }
 
   /** Returns no events at the end. */
   async #fetch(): Promise<LogEvent[]> {
-    if (this.#isCutOff) return []
-    this.#batches ??= this.#reader.batches() as EventBatches
-    this.#isWaiting = true
-    const { value: events = [] } = await this.#batches.next()
-    this.#isWaiting = false
-    this.#fetchedCount += events.length
-    if (!this.hasEnded) await this.#watch?.(events)
-    return events
-  }
-
-  /** True for a fenced read that would wait for further events. */
-  get #isCutOff(): boolean {
-    const { follow, limit } = this.#read
-    return this.#fencedBy !== undefined && follow && this.#fetchedCount < limit
-  }
-
-  async #withoutSkipped(events: LogEvent[]): Promise<LogEvent[]> {
-    const [first] = events
-    if (first === undefined) return events
-    while (this.#skip !== undefined) {
-      const { target, move } = this.#skip
-      this.#skip = undefined
-      this.#skippedId = 0n
-      if (!isBefore(first, target)) continue
-      // Only the log knows where the move has ended. The caller of `seek` gets its error.
-      await move.catch(() => undefined)
-      const position = await this.#read.cursor.position({ consistency: 'linearizable' })
-      this.#skippedId = position?.id ?? 0n
+    while (!this.hasEnded && !(this.#read.follow && this.#fencedBy)) {
+      if (this.#skip !== undefined) this.#reopen()
+      let events = this.#unread.splice(0)
+      if (events.length === 0) {
+        this.#batches ??= this.#reader.batches() as EventBatches
+        events = (await this.#batches.next()).value ?? []
+        if (!this.isStale || events.length > 0) await this.#watch?.(events)
+      }
+      const decision = this.#decision
+      this.#decision = undefined
+      if (decision !== undefined) await decision
+      if (this.#skip === undefined) return events
     }
-    return first.id > this.#skippedId ? events : events.filter(({ id }) => id > this.#skippedId)
+    return []
+  }
+
+  #reopen(): void {
+    const move = this.#skip
+    this.#skip = this.#batches = undefined
+    this.#unread = []
+    this.#reader = this.#read.open(async () => {
+      await move
+      const { start, watch } = await this.#read.resume(this.last!)
+      this.#watch = watch
+      return start
+    }, this.#left)
+  }
+
+  #stopReader(): void {
+    this.#reader.close().catch(() => undefined)
   }
 
   #handOut(events: LogEvent[]): LogEvent[] {
-    if (this.#singles !== undefined || events.length === 0) return events
-    this.arrayStartId = events[0]!.id
-    this.#last = events.at(-1)
+    this.#left -= events.length
+    this.#isAhead = false
+    if (this.givesArrays) this.#last = events.at(-1) ?? this.#last
     return events
   }
 

@@ -49,6 +49,8 @@ export interface CursorWrites {
   commit(event: EventReference, session: number | undefined, point?: string): Promise<number>
   seek(position: Exclude<Position, { cursor: string }>): Promise<number>
   delete(): Promise<void>
+  /** Moves the cursor, unless somebody has used it. Default: `begin`. */
+  saveStart?(from: Position): Promise<void>
 }
 
 /** Carries the calls of one cursor to its log. All arguments are checked. */
@@ -80,7 +82,7 @@ export class CursorShell implements CursorApi {
   readonly #holds: DeclaredHolds | undefined
   readonly #positions: CursorPositions
   readonly #owner: CursorOwner | undefined
-  readonly #fence = new ReadFence(this)
+  readonly #fence: ReadFence = new ReadFence(this, (from) => this.#positions.readTwo(from))
   readonly #hasQuery: boolean
   #session: number | undefined
   /**
@@ -156,6 +158,12 @@ export class CursorShell implements CursorApi {
     return reader
   }
 
+  /** See `CursorWrites.saveStart`. */
+  async saveStart(from: Position): Promise<void> {
+    const start = this.#positions.check(from)
+    await (this.#transport.saveStart?.(start) ?? this.#transport.begin(start))
+  }
+
   /** See `CursorTransport.startsAnew`. */
   async startsAnew(): Promise<boolean> {
     return (await this.#transport.startsAnew?.()) === true
@@ -199,8 +207,7 @@ export class CursorShell implements CursorApi {
     const move = this.#hasQuery
       ? this.#takeOver(target)
       : this.#inTurn(async () => (this.#session = await this.#transport.seek(target)))
-    this.#fence.noteMove(target, move)
-    await move
+    await Promise.all([move, this.#fence.noteMove(target, move)])
     await this.#positions.noteMove(target)
   }
 
@@ -225,7 +232,7 @@ export class CursorShell implements CursorApi {
       // A hold that is on its way would create the cursor again.
       return this.#holds?.after(remove) ?? remove()
     })
-    this.#fence.noteMove('start', deletion)
+    void this.#fence.noteMove('start', deletion)
     await deletion
   }
 

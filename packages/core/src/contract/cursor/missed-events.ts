@@ -8,13 +8,12 @@
 import type { BasicLogApi } from '../api/api.js'
 import type { CursorApi, EventReference } from '../api/cursor-api.js'
 import type { LogEvent } from '../api/log-event.js'
-import type { Position } from '../api/read-api.js'
 import { describeTopics, isOverSeveral, topicsOfCursor } from '../arguments/cursor-topics.js'
-import { type Clock, elapsedMsOf } from '../clock.js'
+import { type Clock, elapsedMsOf, nanosecondsPerMs } from '../clock.js'
 import { firstTopic } from '../read/first-topic.js'
 import { BoundedCache } from '../support/bounded-cache.js'
-import { trimCheckMs, watchedCursorsMax, watchedTopicsMax } from '../tuning.js'
-import { isFirstCheck, isSilenced, warn } from '../warnings/warn.js'
+import { freeTrimChecks, trimCheckMs, watchedCursorsMax, watchedTopicsMax } from '../tuning.js'
+import { isSilenced, warn } from '../warnings/warn.js'
 import { type CursorName, keyOf } from './cursor-name.js'
 
 /** Gets the events of one read in their order, and an empty array at its end. It returns a promise if it asks the log. */
@@ -26,33 +25,30 @@ interface Seen {
   readonly sequences: Map<string, number>
   lastId: bigint
   nextCheckMs: number
-  /** The position that a move to a time has chosen. Events after it may have gone before the move. */
-  readonly movedToId: bigint | undefined
 }
 
 export class MissedEvents {
-  readonly #log: Pick<BasicLogApi, 'topics'>
+  readonly #log: Pick<BasicLogApi, 'topics' | 'read'>
   readonly #elapsedMs: () => number
   readonly #seen = new BoundedCache<Seen>(watchedCursorsMax)
+  #freeChecks = freeTrimChecks
 
-  constructor(log: Pick<BasicLogApi, 'topics'>, clock: Clock) {
+  constructor(log: Pick<BasicLogApi, 'topics' | 'read'>, clock: Clock) {
     this.#log = log
     this.#elapsedMs = elapsedMsOf(clock)
   }
 
-  noteMove(cursor: CursorName, target: Position): void {
-    if (!isOverSeveral(cursor.topic)) return
-    this.#reset(cursor, typeof target === 'bigint' ? target - 1n : undefined)
+  noteMove(cursor: CursorName): void {
+    this.#seen.get(keyOf(cursor), 0)?.sequences.clear()
   }
 
   /** Watches a read that continues after `start`. A read that has chosen its start itself has missed nothing yet. */
   async watch(cursor: CursorApi, start: EventReference, isChosen: boolean): Promise<GapWatch> {
     if (!isOverSeveral(cursor.topic)) return this.#watchTopic(cursor, start)
-    const seen = this.#seen.get(keyOf(cursor), 0) ?? this.#reset(cursor)
+    const seen = this.#seen.get(keyOf(cursor), 0) ?? this.#add(cursor)
     // Somebody else has handled or skipped the events in between, or the cursor is new again.
     if (start.id > seen.lastId || start.id === 0n) seen.sequences.clear()
-    const isResumed = !isChosen && start.id > 0n && start.id !== seen.movedToId
-    if (isResumed && this.#elapsedMs() >= seen.nextCheckMs && !isSilenced('GOETHE_EVENTS_LOST')) {
+    if (!isChosen && (this.#elapsedMs() >= seen.nextCheckMs || this.#freeChecks-- > 0)) {
       seen.nextCheckMs = this.#elapsedMs() + trimCheckMs
       await this.#checkTrims(cursor, start)
     }
@@ -64,11 +60,7 @@ export class MissedEvents {
     return (events) => {
       const last = events.at(-1)
       if (last === undefined) {
-        const subject = `${keyOf(cursor)}:${sequence}`
-        const isDue =
-          sequence > 0 &&
-          sequence === start.sequence &&
-          isFirstCheck('GOETHE_EVENTS_LOST', this, subject)
+        const isDue = sequence === start.sequence && this.#freeChecks-- > 0
         return isDue ? this.#checkTrims(cursor, start) : undefined
       }
       const before = sequence
@@ -81,11 +73,28 @@ export class MissedEvents {
 
   /** A failed check must not fail the read. */
   async #checkTrims(cursor: CursorApi, { id }: EventReference): Promise<void> {
-    const found = firstTopic(this.#log, topicsOfCursor(cursor.topic), { trimmedAfter: id })
-    if ((await found.catch(() => undefined)) !== undefined) await this.#warnUnlessNew(cursor)
+    if (isSilenced('GOETHE_EVENTS_LOST')) return
+    if (await this.#isOvertaken(cursor, id).catch(() => false)) this.#warn(cursor)
   }
 
-  async #warnUnlessNew(cursor: CursorApi, count?: number): Promise<void> {
+  /** Whether a trim has removed events after the position since the cursor got there. */
+  async #isOvertaken(cursor: CursorApi, id: bigint): Promise<boolean> {
+    const topics = topicsOfCursor(cursor.topic)
+    const isTrimmedAfter = async (trimmedAfter: bigint): Promise<boolean> =>
+      (await firstTopic(this.#log, topics, { trimmedAfter })) !== undefined
+    if (!(await isTrimmedAfter(id))) return false
+    const position = await cursor.position()
+    if (position === undefined) return false
+    // A move puts the cursor of one topic behind the trimmed events.
+    if (!isOverSeveral(cursor.topic)) return true
+    // Among several topics, the trim may be the older of the two. It is not if it has removed a younger event, or the
+    // committed event itself. A move to a time ends right before a whole millisecond, and at no event.
+    if (await isTrimmedAfter(BigInt(position.updatedAt.getTime()) * nanosecondsPerMs)) return true
+    if (id === 0n || (id + 1n) % nanosecondsPerMs === 0n) return false
+    return (await this.#log.read(topics, { from: id, to: id + 1n }).toArray()).length === 0
+  }
+
+  async #warnUnlessNew(cursor: CursorApi, count: number): Promise<void> {
     if (await cursor.position().catch(() => undefined)) this.#warn(cursor, count)
   }
 
@@ -99,8 +108,8 @@ export class MissedEvents {
     )
   }
 
-  #reset(cursor: CursorName, movedToId?: bigint): Seen {
-    const seen: Seen = { sequences: new Map(), lastId: 0n, nextCheckMs: -Infinity, movedToId }
+  #add(cursor: CursorName): Seen {
+    const seen: Seen = { sequences: new Map(), lastId: 0n, nextCheckMs: -Infinity }
     this.#seen.set(keyOf(cursor), seen, Infinity)
     return seen
   }
