@@ -1,5 +1,6 @@
 import type { HistogramBucket, HistogramOptions, TopicSelector } from '@goethe/core'
 import { bucketWidthOfText } from '@goethe/core/contract'
+import { TimeZone } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'
@@ -19,22 +20,29 @@ export function histogramCommand(shell: Shell): Command {
     .argument('<topics>', "a topic, 'prefix*', or '*' for all topics", parseSelector)
     .option(
       '-i, --interval <width>',
-      'bucket width, in UTC: 15min, 1h, 1d, 1w, month, year',
+      'bucket width: 15min, 1h, 1d, 1w, month, year',
       (text) => valueOfText(bucketWidthOfText(text)),
       'month',
     )
+    .option('--since <time>', 'count only events at or after this time', idOrTimeParser())
+    .option('--until <time>', 'count only events before this time', idOrTimeParser())
+    .option('--time-zone <zone>', 'the zone of the buckets, such as Europe/Berlin (default: UTC)')
     .option(
       '-f, --from <time>',
-      'start with the bucket that contains this time or id',
+      'like --since, but rounded down to an interval of the index',
       idOrTimeParser(),
     )
-    .option('-t, --to <time>', 'end at this time or id', idOrTimeParser())
+    .option(
+      '-t, --to <time>',
+      'like --until, but rounded up to an interval of the index',
+      idOrTimeParser(),
+    )
     .option('--size', 'show the size of the payloads instead of the number of events')
     .action(async (topics: TopicSelector, options: Options) => {
       const { output, signal } = shell
-      const { interval, from, to } = options
+      const { interval, from, to, since, until, timeZone } = options
       await withLog(shell, options, { create: false }, async (log) => {
-        const buckets = await log.histogram(topics, { interval, from, to })
+        const buckets = await log.histogram(topics, { interval, from, to, since, until, timeZone })
         const isTopic = typeof topics === 'string' && topics !== '*'
         if (buckets.length === 0 && isTopic) await log.describe(topics)
         if (isJson(options, output)) {
@@ -54,7 +62,8 @@ bucket of that index (one hour, unless the log was created with another width). 
 out. Weeks start on Monday. For the formats of widths and times, see docs/reference/values.md.`,
     ],
     examples: [
-      ['goethe histogram orders --interval 1d --from -30d', 'show the last 30 days by day'],
+      ['goethe histogram orders --interval 1d --since -30d', 'show the last 30 days by day'],
+      ['goethe histogram orders -i 1d --time-zone Europe/Berlin', 'show the days of Berlin'],
       ["goethe histogram '*' --interval year", 'show the whole log by year'],
     ],
   })
@@ -65,13 +74,14 @@ const eighths = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉']
 
 function barsOf(
   buckets: readonly HistogramBucket[],
-  { interval, size }: Options,
+  { interval, size, timeZone }: Options,
   { width, colors }: Output,
 ): string[] {
   const valueOf = ({ count, bytes }: HistogramBucket): number => (size ? bytes : count)
   const most = buckets.reduce((max, bucket) => Math.max(max, valueOf(bucket)), 1)
+  const zone = timeZone === undefined ? undefined : new TimeZone(timeZone)
   const rows = buckets.map((bucket) => ({
-    time: startText(bucket.start, interval),
+    time: startText(bucket.start, interval, zone),
     value: size ? formatSize(bucket.bytes) : formatCount(bucket.count),
     share: valueOf(bucket) / most,
   }))
@@ -86,8 +96,9 @@ function barsOf(
 }
 
 /** Formats the start of a bucket as precisely as the width of the bucket needs. */
-function startText(start: Date, interval: string | undefined): string {
-  const text = start.toISOString()
+function startText(start: Date, interval: string | undefined, zone: TimeZone | undefined): string {
+  const ms = start.getTime()
+  const text = new Date(ms + (zone?.offsetAt(ms) ?? 0)).toISOString()
   if (interval === 'year') return text.slice(0, 4)
   if (interval === 'month') return text.slice(0, 7)
   return /[dw]$/.test(interval ?? '')

@@ -65,7 +65,6 @@ import {
   checkSelector,
   checkSignal,
   checkTopics,
-  intervalMs,
   nameBytes,
   optionsToSchedule,
   topicsArgument,
@@ -283,15 +282,12 @@ export class WebClient implements WebLogApi {
     options: HistogramOptions = {},
   ): Promise<HistogramBucket[]> {
     this.#assertOpen()
-    checkOptions(options, ['from', 'to', 'interval'])
-    const selector = checkSelector(topics)
-    const { from, to, interval } = exactHistogram(options, this.#clock)
-    if (interval !== undefined && interval !== 'month' && interval !== 'year') intervalMs(interval)
+    const { interval, timeZone, ...times } = exactHistogram(options, this.#clock)
     const query: Query = {
-      ...topicsQuery(selector),
-      from: from === undefined ? undefined : idText(checkIdOrTime('from', from)),
-      to: to === undefined ? undefined : idText(checkIdOrTime('to', to)),
       interval,
+      timeZone,
+      ...topicsQuery(checkSelector(topics)),
+      ...Object.fromEntries(Object.entries(times).map(([name, id]) => [name, idText(id)])),
     }
     const { buckets } = await this.#call<{ buckets: BucketJson[] }>({ path: '/histogram', query })
     return buckets.map(bucketOfJson)

@@ -39,7 +39,10 @@ interface TopicParams {
 interface HistogramQuery {
   from?: string
   to?: string
+  since?: string
+  until?: string
   interval?: string
+  timeZone?: string
 }
 
 /** Durations and sizes may be texts with units. */
@@ -310,10 +313,13 @@ function histogramOptions(
   { clock }: ServerContext,
 ): HistogramOptions {
   const now = clock.now()
-  const { from, to, interval } = query
+  const { from, to, since, until, interval, timeZone } = query
   return {
     from: from === undefined ? undefined : parseTime('from', from, now),
     to: to === undefined ? undefined : parseTime('to', to, now),
+    since: since === undefined ? undefined : parseTime('since', since, now),
+    until: until === undefined ? undefined : parseTime('until', until, now),
+    timeZone,
     interval: interval === undefined ? undefined : parseBucketWidth('interval', interval),
   }
 }

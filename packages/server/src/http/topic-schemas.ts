@@ -21,6 +21,12 @@ export const topicsQuery = object({
 export const histogramQuery = object({
   from: time,
   to: time,
+  since: { ...time, description: `Counts only events at or after this. ${time.description}` },
+  until: { ...time, description: `Counts only events before this. ${time.description}` },
+  timeZone: {
+    type: 'string',
+    description: "Buckets that are wider than an hour follow this zone, such as 'Europe/Berlin'",
+  },
   interval: { type: 'string', description: "Such as '1h', '1d', 'month' or 'year'" },
 })
 

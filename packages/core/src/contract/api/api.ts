@@ -175,7 +175,7 @@ export interface EventLogApi {
   describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription>
   /**
    * Counts events and payload bytes per time bucket, from the time index. Buckets are
-   * in UTC and in time order. Empty for a topic that does not exist.
+   * in time order. Empty for a topic that does not exist.
    */
   histogram(topics: TopicSelector, options?: HistogramOptions): Promise<HistogramBucket[]>
   /**

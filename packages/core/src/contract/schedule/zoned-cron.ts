@@ -2,7 +2,7 @@
 import { Cron } from 'croner'
 import { describeValue } from '../arguments/names.js'
 import { ArgumentError } from '../errors.js'
-import { cronPatternsMax } from '../limits.js'
+import { TimeZone } from '../arguments/time-zone.js'
 
 /** No zone changes its offset twice within this time, or by more. */
 const nearMs = 2 * 24 * 60 * 60_000
@@ -13,11 +13,8 @@ const skippedMatchesMax = 16
 /** The library's search ends in the year 9999, and the 28 years before have every possible month. */
 const lastYearsMs = Date.UTC(9971, 0)
 
-/** A format is slow to make, and its memory lies outside of the heap. */
-const zones = new Map<string, Intl.DateTimeFormat>()
-
 export class ZonedCron {
-  readonly #zone: Intl.DateTimeFormat
+  readonly #zone: TimeZone
   /**
    * The pattern in wall time; undefined if no date matches. With a zone, the library would try each second of each
    * skipped hour for 400 years.
@@ -28,7 +25,7 @@ export class ZonedCron {
 
   /** Throws ArgumentError for a wrong pattern or an unknown time zone. */
   constructor(cron: string, timeZone: string) {
-    this.#zone = zoneOf(timeZone)
+    this.#zone = new TimeZone(timeZone)
     const parsed = parse(cron)
     this.#cron = parsed.nextRun(new Date(lastYearsMs)) ? parsed : undefined
     const timeOfDay = cron.trim().split(/\s+/).slice(0, -3).join(',')
@@ -37,14 +34,14 @@ export class ZonedCron {
 
   /** The first match after a time, or Infinity. */
   next(afterMs: number): number {
-    let offsetMs = this.#offsetAt(afterMs)
+    let offsetMs = this.#zone.offsetAt(afterMs)
     let wallMs = this.#matchAfter(afterMs + offsetMs)
     for (let fromMs = afterMs, skipped = 0; wallMs < Infinity && skipped < skippedMatchesMax;) {
       const matchMs = wallMs - offsetMs
       const untilMs = Math.min(matchMs, fromMs + nearMs)
-      if (this.#offsetAt(untilMs) !== offsetMs) {
-        fromMs = this.#changeIn(fromMs, untilMs)
-        offsetMs = this.#offsetAt(fromMs)
+      if (this.#zone.offsetAt(untilMs) !== offsetMs) {
+        fromMs = this.#zone.changeIn(fromMs, untilMs)
+        offsetMs = this.#zone.offsetAt(fromMs)
         if (wallMs < fromMs + offsetMs) {
           if (this.#isFixed) return fromMs
           skipped++
@@ -53,7 +50,7 @@ export class ZonedCron {
       } else if (untilMs < matchMs) {
         // A change that is far from both ends neither skips nor repeats a match.
         fromMs = Math.max(untilMs, matchMs - nearMs)
-        offsetMs = this.#offsetAt(fromMs)
+        offsetMs = this.#zone.offsetAt(fromMs)
       } else {
         const shownMs = this.#isFixed ? this.#latestWallBefore(matchMs) : -Infinity
         if (wallMs > shownMs) return matchMs
@@ -69,27 +66,9 @@ export class ZonedCron {
 
   /** What the clocks have shown before they went back; -Infinity if they have not done so of late. */
   #latestWallBefore(timeMs: number): number {
-    const formerMs = this.#offsetAt(timeMs - nearMs)
-    if (formerMs <= this.#offsetAt(timeMs)) return -Infinity
-    return this.#changeIn(timeMs - nearMs, timeMs) - 1 + formerMs
-  }
-
-  /** The first time in a range that has the offset of its end. */
-  #changeIn(fromMs: number, untilMs: number): number {
-    const offsetMs = this.#offsetAt(untilMs)
-    let [lowMs, highMs] = [fromMs, untilMs]
-    while (highMs - lowMs > 1) {
-      const middleMs = Math.floor((lowMs + highMs) / 2)
-      if (this.#offsetAt(middleMs) === offsetMs) highMs = middleMs
-      else lowMs = middleMs
-    }
-    return highMs
-  }
-
-  #offsetAt(timeMs: number): number {
-    const [, sign, hours = 0, minutes = 0] =
-      /GMT([+-])(\d+):(\d+)/.exec(this.#zone.format(timeMs)) ?? []
-    return (sign === '-' ? -60_000 : 60_000) * (60 * Number(hours) + Number(minutes))
+    const formerMs = this.#zone.offsetAt(timeMs - nearMs)
+    if (formerMs <= this.#zone.offsetAt(timeMs)) return -Infinity
+    return this.#zone.changeIn(timeMs - nearMs, timeMs) - 1 + formerMs
   }
 }
 
@@ -103,20 +82,5 @@ function parse(cron: string): Cron {
     // The library's message for a wrong number of fields allows seven.
     const hasFields = [5, 6].includes(cron.trim().split(/\s+/).length)
     throw new ArgumentError(hasFields ? `${wrong} (${(cause as Error).message})` : wrong, { cause })
-  }
-}
-
-function zoneOf(timeZone: string): Intl.DateTimeFormat {
-  try {
-    const zone =
-      zones.get(timeZone) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
-    if (zones.size === cronPatternsMax) zones.clear()
-    zones.set(timeZone, zone)
-    return zone
-  } catch (cause) {
-    throw new ArgumentError(
-      `'timeZone' must be a known time zone, such as 'Europe/Berlin'; got ${describeValue(timeZone)}`,
-      { cause },
-    )
   }
 }
