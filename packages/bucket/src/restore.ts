@@ -1,5 +1,5 @@
-import { GoetheError } from '@goethe/core'
-import { isDate } from '@goethe/core/internal'
+import { GoetheError, type TemporalTime } from '@goethe/core'
+import { conversionHint, isDate, isTemporal } from '@goethe/core/internal'
 import { LogDirectory } from './directory/log-directory.js'
 import { openDirectory } from './directory/open-directory.js'
 import { unusable } from './objects/object-store.js'
@@ -11,7 +11,7 @@ import { type BucketCallOptions, withBucket } from './with-bucket.js'
 
 export interface RestoreOptions extends BucketCallOptions {
   /** Restores the log as it was at this time; see `mayLackFrom`. Default: the latest state. */
-  at?: Date | undefined
+  at?: Date | TemporalTime | undefined
   /**
    * Detaches the directory from the bucket, so that its uploads need a new prefix. If false, the restored log
    * can go on writing to the same bucket. Default: false, but always true with `at`.
@@ -40,10 +40,14 @@ export interface RestoreResult {
 export async function restoreLog(
   place: string | BucketOptions,
   directory: string,
-  { at, independent, onProgress, ...call }: RestoreOptions = {},
+  { at: given, independent, onProgress, ...call }: RestoreOptions = {},
 ): Promise<RestoreResult> {
+  const at = isTemporal(given) ? new Date(Number(given.epochNanoseconds / 1_000_000n)) : given
   if (at !== undefined && !(isDate(at) && at.getTime() >= 0))
-    throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'at' must be a valid Date")
+    throw new GoetheError(
+      'GOETHE_INVALID_ARGUMENT',
+      `'at' must be a valid Date${isDate(at) ? '' : conversionHint(at)}`,
+    )
   return withBucket(place, call, async (bucket) => {
     if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')
     const level = await openDirectory(directory, {})

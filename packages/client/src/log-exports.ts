@@ -66,6 +66,7 @@ export type {
   IdInput,
   Position,
   PositionInput,
+  TemporalTime,
   TimeInput,
   ProjectionDescription,
   ProjectionError,

@@ -5,6 +5,10 @@ import { timeOfField } from './field-time.js'
 test.each([
   ['2019-05-05T15:21:34Z', 1_557_069_694_000_000_000n],
   ['2019-05-05T15:21:34.123456789Z', 1_557_069_694_123_456_789n],
+  ['Sun Dec 04 04:47:44 2005', 1_133_671_664_000_000_000n],
+  ['Sun Dec  4 04:47:44 UTC 2005', 1_133_671_664_000_000_000n],
+  ['Sun Dec 4 05:47:44.25 2005 +0100', 1_133_671_664_250_000_000n],
+  ['2005-12-04T05:47:44+01:00[Europe/Berlin]', 1_133_671_664_000_000_000n],
   ['2019-05-05', 1_557_014_400_000_000_000n],
   ['2019-05-05 15:21:34.123456+00', 1_557_069_694_123_456_000n],
   ['1557069694.123456789', 1_557_069_694_123_456_789n],
@@ -24,6 +28,9 @@ test.each([
   null,
   '',
   'yesterday',
+  'Mon Dec 04 04:47:44 2005',
+  'Sun Dec  4 04:47:44 CET 2005',
+  '2005-12-04T05:47:44[Europe/Berlin]',
   '2019-02-30',
   '20190503',
   20190503,
@@ -72,4 +79,19 @@ describe.each<EventOptions>([{ timeField: 'time' }, { format: 'events' }])('with
       notes: [],
     })
   })
+})
+
+test('a date and a time of day may come from two fields', () => {
+  const parser = new EventParser(
+    { timeField: 'day,clock' },
+    { topic: 'jobs', isImport: true, onNote: async () => undefined },
+  )
+  const timeOf = (record: object): unknown =>
+    parser.parse({ payload: Buffer.from(JSON.stringify(record)), place: 'Line' }).time
+  expect(timeOf({ day: '2005-12-04', clock: '04:47:44,250' })).toBe(1_133_671_664_250_000_000n)
+  expect(timeOf({ day: '2005/12/4', clock: '5:47:44+01' })).toBe(1_133_671_664_000_000_000n)
+  expect(timeOf({ 'day,clock': 1_133_671_664 })).toBe(1_133_671_664_000_000_000n)
+  for (const clock of [undefined, '', null])
+    expect(() => timeOf({ day: '2005-12-04', clock })).toThrow("its field 'clock'")
+  expect(() => timeOf({ day: '051204', clock: '044744' })).toThrow('should be a date')
 })

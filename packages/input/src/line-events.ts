@@ -23,7 +23,7 @@ interface RecordFormat {
   topic?: string | undefined
   /** The JSON field that holds the topic of a record. */
   topicField?: string | undefined
-  /** The JSON field that holds the time of a record. */
+  /** The JSON field that holds the time of a record, or two with its date and its time of day: 'day,clock'. */
   timeField?: string | undefined
   times: FieldTimes
   /** The JSON field that holds the payload. Default: the whole record. */
@@ -87,10 +87,23 @@ function topicOf(
 }
 
 function timeOf(json: JsonObject, field: string, times: FieldTimes, place: string): bigint {
-  const found = fieldOf(json, field)
+  const own = fieldOf(json, field)
+  const found = own === undefined && field.includes(',') ? joinedFields(json, field, place) : own
   const time = times.of(found)
   if ('value' in time) return time.value
   throw new InputError(
     `${place} has no time: its field '${field}' is ${describeField(found)}, but should be ${time.expected}`,
   )
+}
+
+/** Joins the parts of a time, such as a date and a time of day, whose fields have commas between their names. */
+function joinedFields(json: JsonObject, fields: string, place: string): string {
+  const parts = fields.split(',').map((field) => {
+    const found = fieldOf(json, field.trim())
+    if (typeof found === 'string' && found.trim() !== '') return found.trim()
+    throw new InputError(
+      `${place} has no time: its field '${field.trim()}' is ${describeField(found)}, but should be text such as 2026-01-31 or 12:30:15`,
+    )
+  })
+  return parts.join(' ')
 }

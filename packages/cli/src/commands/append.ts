@@ -72,7 +72,7 @@ export function appendCommand(shell: Shell): Command {
       ).helpGroup(conditionsHeading),
     )
     .option('--topic-field <field>', 'JSON field that holds the topic')
-    .option('--time-field <field>', 'JSON field that holds the time')
+    .option('--time-field <field>', 'JSON field that holds the time, or two: date,time')
     .option('--sort', 'order the lines by --time-field first; --skip then counts in that order')
     .option(
       '--skip <count>',

@@ -46,7 +46,7 @@ export function importCommand(shell: Shell): Command {
     .option('--topic-field <field>', 'JSON field that holds the topic, or a path: data.source')
     .option(
       '--time-field <field>',
-      'JSON field that holds the time (default: the time of the import)',
+      'JSON field that holds the time, or two: date,time (default: the present)',
     )
     .option('--sort', 'order the events of all files by their times first')
     .option('--resume', 'continue an interrupted import: skip events that are already imported')

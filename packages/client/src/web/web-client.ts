@@ -163,7 +163,12 @@ export class WebClient implements WebLogApi {
   ): Promise<Receipt> {
     try {
       nameBytes('topic', topic)
-      const part = checkAppend(topic, payloads, options as AppendConditions | undefined)
+      const part = checkAppend(
+        topic,
+        payloads,
+        options as AppendConditions | undefined,
+        this.#clock,
+      )
       checkSignal(options?.signal)
       this.#assertOpen()
       return watchTimes(this, [part], this.#sender.append(part, options?.signal))
@@ -175,7 +180,7 @@ export class WebClient implements WebLogApi {
 
   appendAll(entries: readonly AppendEntry[], options: AppendAllOptions = {}): Promise<Receipt[]> {
     try {
-      const parts = checkAppendAll(entries, options)
+      const parts = checkAppendAll(entries, options, this.#clock)
       checkSignal(options.signal)
       this.#assertOpen()
       return watchTimes(this, parts, this.#sender.appendAll(parts, options.signal))

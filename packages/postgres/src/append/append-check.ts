@@ -4,6 +4,7 @@ import {
   type AppendEntry,
   type AppendOptions,
   type AppendPart,
+  type Clock,
   GoetheError,
   addKeys,
   bytesOfPart,
@@ -27,9 +28,10 @@ export function checkOne(
   events: AppendEntry['payloads'],
   options: AppendOptions | undefined,
   eventBytesMax: number,
+  clock?: Clock,
 ): CheckedAppend {
   nameBytes('topic', topic)
-  const part = checkAppend(topic, events, options)
+  const part = checkAppend(topic, events, options, clock)
   checkSignal(options?.signal)
   return checkParts([part], eventBytesMax)
 }
@@ -38,8 +40,9 @@ export function checkAll(
   entries: readonly AppendEntry[],
   options: AppendAllOptions | undefined,
   eventBytesMax: number,
+  clock?: Clock,
 ): CheckedAppend {
-  const parts = checkAppendAll(entries, options)
+  const parts = checkAppendAll(entries, options, clock)
   checkSignal(options?.signal)
   return checkParts(parts, eventBytesMax)
 }

@@ -64,14 +64,19 @@ export type Position =
 /** An event's id, that id as decimal text, or the event itself. */
 export type IdInput = bigint | string | { readonly id: bigint | string }
 
-/** A Date, an id, or one of them as text, such as '2019-05-03' or '-5m'. A date without a zone is UTC. */
-export type TimeInput = Date | bigint | string
+/** A `Temporal.Instant` or a `Temporal.ZonedDateTime`. It means what its ISO text means. */
+export interface TemporalTime {
+  readonly epochNanoseconds: bigint
+}
+
+/** A time, an id, or one of them as text, such as '2019-05-03' or '-5m'. A date without a zone is UTC. */
+export type TimeInput = Date | TemporalTime | bigint | string
 
 /**
  * A `Position`, or one as text, as HTTP and the command line take it: '2019-05-03', '-5m', 'seq:42' or the digits of
  * an id. Ambiguous text is refused.
  */
-export type PositionInput = Position | (string & {}) | { readonly after: IdInput }
+export type PositionInput = Position | TemporalTime | (string & {}) | { readonly after: IdInput }
 
 /** A position at which a cursor or a consumer can begin. */
 export type CursorStart = Exclude<PositionInput, { cursor: string }>

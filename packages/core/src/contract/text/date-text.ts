@@ -6,6 +6,8 @@
  *     2019/05/03 12:30, 2019/5/3 9:30       as Go, nginx and many spreadsheets write a time
  *     20190503T1230Z                        ISO 8601 without separators
  *     Fri, 03 May 2019 12:30:15 GMT         as mails and HTTP write a time
+ *     Fri May  3 12:30:15 2019              as ctime, git and Apache's error log write a time
+ *     2019-05-03T12:30+02:00[Europe/Rome]   as Temporal and Java write a time; the offset decides
  *
  * Seconds with up to nine decimal places and a time zone may follow: Z, UTC, GMT, +02, +0200 or
  * +02:00. A time without a zone is UTC, because the author of the date may not know the zone of
@@ -23,12 +25,17 @@ const clock = (colon: string, hour = String.raw`\d\d`): string =>
   String.raw`(?<hour>${hour})${colon}(?<minute>\d\d)` +
   String.raw`(${colon}(?<second>\d\d)([.,](?<fraction>\d{1,9}))?)?`
 
+/** RFC 9557 adds the names of a zone and of a calendar in brackets. */
+const suffixes = String.raw`(\[!?[\w/+:=-]+\]){0,2}`
+
 const patterns = [
-  String.raw`(?<year>\d{4})-(?<month>\d\d)(-(?<day>\d\d)([T ]${clock(':')}${zone}?)?)?`,
+  String.raw`(?<year>\d{4})-(?<month>\d\d)(-(?<day>\d\d)([T ]${clock(':')}(${zone}${suffixes})?)?)?`,
   String.raw`(?<year>\d{4})/(?<month>\d\d?)/(?<day>\d\d?)([T ]${clock(':', String.raw`\d\d?`)}${zone}?)?`,
   String.raw`(?<year>\d{4})(?<month>\d\d)(?<day>\d\d)T${clock('')}${zone}?`,
   `((?<weekday>${weekdays.join('|')}), )?` +
     String.raw`(?<day>\d\d?) (?<month>${months.join('|')}) (?<year>\d{4}) ${clock(':')}${zone}`,
+  `(?<weekday>${weekdays.join('|')}) (?<month>${months.join('|')})  ?` +
+    String.raw`(?<day>\d\d?) ${clock(':')}( (UTC|GMT)(?= \d{4}$))? (?<year>\d{4})${zone}?`,
 ].map((pattern) => new RegExp(`^${pattern}$`, 'i'))
 
 /** UNIX nanoseconds of a date; they are negative before 1970. */
