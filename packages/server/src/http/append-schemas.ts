@@ -37,7 +37,8 @@ export const eventInput = {
   ...object({
     ...eventAttributes,
     payload: { type: 'string', description: 'As UTF-8 text' },
-    payloadJson: { description: 'As any JSON value' },
+    data: { description: 'As any JSON value' },
+    payloadJson: { description: "The same as 'data'" },
     payloadBase64: { type: 'string', description: 'As bytes in base64' },
   }),
   minProperties: 1,

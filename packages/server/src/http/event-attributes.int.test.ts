@@ -99,7 +99,7 @@ describe('events with type, tags and metadata', () => {
       "The event [0]'s metadata contains the number 1769860800000000001, which would lose digits",
     ],
     ['{}', 'The event [0] has 0 of these fields'],
-    ['{"data":1}', "The event [0] has an unknown field 'data'"],
+    ['{"body":1}', "The event [0] has an unknown field 'body'"],
   ])('%s is refused and appends nothing', async (event, message) => {
     const headers = { 'content-type': 'application/json' }
     const { status, json } = await server.send('POST', path, `[${event}]`, headers)

@@ -16,6 +16,8 @@ interface FeedOptions {
   heartbeatMs: number | undefined
   /** The id after which the feed begins, if it is known. Clients that reconnect continue there. */
   beginsAfter?: bigint | undefined
+  /** The id that the feed sends if it is complete without any event. */
+  closingId?: bigint | undefined
   /** Adds the field `point` before each batch of server-sent events. Browsers skip it. */
   continuity?: Continuity | undefined
   /** Fires when the server stops. The feed then says so and ends. */
@@ -47,6 +49,7 @@ export async function* eventFeed(
   const { format, payload, continuity, stopping, onRead, onError } = options
   const text = format === 'sse' ? sseText : lineText
   const follows = options.heartbeatMs !== undefined
+  let { closingId } = options
   try {
     // The client waits for the headers, which are sent with the first bytes.
     if (format === 'sse') yield headText(options)
@@ -56,6 +59,7 @@ export async function* eventFeed(
         yield format === 'sse' ? ': heartbeat\n\n' : newline
         continue
       }
+      closingId = undefined
       onRead(events)
       const point = continuity && (await continuity.pointOf(events.at(-1)!.id))
       let chunk = point !== undefined && format === 'sse' ? `point: ${point}\n\n` : ''
@@ -68,6 +72,7 @@ export async function* eventFeed(
       if (chunk !== '') yield chunk
     }
     await continuity?.check()
+    if (closingId !== undefined) yield `id: ${closingId}\n\n`
   } catch (error) {
     if (stopping.aborted || isGoetheError(error, 'GOETHE_CLOSED')) {
       // A feed that ends by itself must not look complete. A live reader continues on another server, after its last id.

@@ -1,6 +1,7 @@
 /**
  * Events to append, as JSON describes them: `{ "type": "OrderPlaced", "tags": ["order:17"],
- * "metadata": {}, "payloadJson": {} }`. `payload` has text instead, and `payloadBase64` bytes.
+ * "metadata": {}, "data": {} }`. `payloadJson` means the same as `data`.
+ * `payload` has text instead, and `payloadBase64` bytes.
  */
 import { ArgumentError, GoetheError, type NewEvent } from '@goethe/core'
 import { checkAppend } from '@goethe/core/contract'
@@ -17,7 +18,7 @@ import type { Spend } from './body-cost.js'
 
 const encoder = new TextEncoder()
 
-const payloadFields = ['payload', 'payloadJson', 'payloadBase64']
+const payloadFields = ['data', 'payload', 'payloadJson', 'payloadBase64']
 const attributeFields = ['type', 'tags', 'metadata']
 
 /** More than an event has, so that the error can name the unknown field of a usual object. */
@@ -63,7 +64,7 @@ export function eventOfJson(json: string, place: string, spend: Spend): Uint8Arr
 
 function payloadOf(field: string, json: string, place: string): Uint8Array {
   // Keeps the original text, because the parsed value would lose digits of its numbers.
-  if (field === 'payloadJson') return encoder.encode(compactJson(json))
+  if (field === 'data' || field === 'payloadJson') return encoder.encode(compactJson(json))
   const text = stringOfJson(json)
   if (field === 'payload') {
     if (typeof text !== 'string') throw wrong(place, 'has a payload that is not text')
@@ -79,7 +80,8 @@ function payloadOf(field: string, json: string, place: string): Uint8Array {
 /** Has the log check the event now, while its place in the request is known. */
 export function checkedEvent(event: NewEvent, place: string): NewEvent {
   try {
-    checkAppend('', event, undefined)
+    // In an array, the check does not copy the payload.
+    checkAppend('', [event], undefined)
     return event
   } catch (error) {
     if (!(error instanceof ArgumentError)) throw error
@@ -92,7 +94,7 @@ export function checkedEvent(event: NewEvent, place: string): NewEvent {
 function wrong(place: string, what: string): GoetheError {
   return new GoetheError(
     'GOETHE_INVALID_ARGUMENT',
-    `${place} ${what}; an event must be { "payload": "text" }, { "payloadJson": … } or { ` +
+    `${place} ${what}; an event must be { "payload": "text" }, { "data": … } or { ` +
       '"payloadBase64": "…" }, and may also have "type", "tags" and "metadata"',
   )
 }

@@ -93,7 +93,7 @@ async function* pageText(
 /** Returns the position at which the next page begins. */
 function nextOf({ id }: LogEvent, { from, reverse }: ReadOptions): string {
   if (isBefore(from)) return `before:${digitsOf(id)}`
-  return reverse === true ? digitsOf(id - 1n) : `after:${id}`
+  return reverse === true ? digitsOf(id - 1n) : `after:${digitsOf(id)}`
 }
 
 /** A number with few digits would count as a sequence. Imported events of early 1970 have such short ids. */

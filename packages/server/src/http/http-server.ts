@@ -45,6 +45,7 @@ import { streamRoutes } from './streams/stream-routes.js'
 import { hintShortKeepAlive } from './keep-alive-hint.js'
 import swagger from '@fastify/swagger'
 import { projectionRoutes } from './projection-routes.js'
+import { refuseShortIds } from './short-ids.js'
 
 /** Names have at most 255 bytes, and each may be encoded as %xx. */
 const paramLengthMax = 255 * 3
@@ -131,6 +132,7 @@ export async function createApp(
       unpackBodies(api, context)
       parseBodies(api)
       repeatParameters(api)
+      refuseShortIds(api)
       readRoutes(api, context)
       seekRoutes(api, context)
       topicRoutes(api, context)

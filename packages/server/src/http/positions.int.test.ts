@@ -65,3 +65,66 @@ test('a consumer from a future time takes nothing, and a move there warns', asyn
   const moved = await server.send('POST', `${orders}/cursors/billing/seek`, { to: '2100-01-01' })
   expect(moved.json['warnings']).toEqual(warned('FUTURE_POSITION'))
 })
+
+test("each route refuses a sequence behind 'after:', unless the topic has such early ids", async () => {
+  await server.server.log.append('early', ['a', 'b', 'c'], { time: 1n })
+  await server.server.log.append('orders', ['a', 'b', 'c'])
+  const statuses = async (topic: string, position: string): Promise<number[]> => {
+    const path = `/v1/topics/${topic}`
+    const answers = [
+      await server.get(`${path}/events?from=${position}`),
+      await server.get(`/v1/events?prefix=${topic}&from=${position}`),
+      await server.get(`${path}/seek?at=${position}`),
+      await server.send('POST', `${path}/cursors/billing/seek`, { to: position }),
+      await server.send('POST', `${path}/consumers/mails/take?from=${position}&waitMs=0`, {}),
+    ]
+    return answers.map(({ status }) => status)
+  }
+  expect(await statuses('orders', 'after:2')).toEqual([400, 400, 400, 400, 400])
+  expect(await statuses('orders', 'after:0')).toEqual([200, 200, 200, 200, 200])
+  expect(await statuses('early', 'after:2')).toEqual([200, 200, 200, 200, 200])
+  expect(JSON.stringify((await server.get(`${orders}/events?from=after:2`)).json)).toContain(
+    'pass seq:3',
+  )
+})
+
+test("each route that takes events takes 'data'", async () => {
+  const event = { type: 'Paid', data: { euro: 12 } }
+  await server.send('POST', `${orders}/events`, [event])
+  const schedule = [{ key: 'later', delayMs: 3_600_000, event }]
+  await server.send('POST', '/v1/events', {
+    entries: [{ topic: 'orders', events: [event], schedule }],
+  })
+  const { log } = server.server
+  const stored = [...(await log.read('orders').toArray()), ...(await log.scheduled('orders'))]
+  expect(stored.map(({ type, data }) => ({ type, data }))).toEqual([event, event, event])
+  expect((await server.send('POST', `${orders}/events`, [{ payload: '', ...event }])).status).toBe(
+    400,
+  )
+})
+
+test.each([
+  ['until=2019-05-04', ['13', 204]],
+  ['to=2019-05-04&limit=1', ['1', '3', 204]],
+  ['until=2019-04', ['', 204]],
+  ['since=2019-05-02&until=2019-05-03', ['', 204]],
+  ['until=2019-06&follow=false', ['135', '', 204]],
+  ['reverse=true', ['531', 204]],
+  ['reverse=true&type=None', ['', 204]],
+  ['follow=false', ['135', '', '', '']],
+  ['until=2100-01&follow=false', ['135', '', '', '']],
+])('an EventSource with %s stops only when no event can follow', async (query, expected) => {
+  for (const day of '135')
+    await server.server.log.append('orders', day, { time: `2019-05-0${day}` })
+  const headers = { accept: 'text/event-stream', 'last-event-id': '' }
+  const answers: (string | number)[] = []
+  while (answers.length < 4 && answers.at(-1) !== 204) {
+    const answer = await fetch(`${server.url}${orders}/events?${query}`, { headers })
+    const text = await answer.text()
+    answers.push(
+      answer.status === 200 ? (text.match(/(?<="payload":")\d/g) ?? []).join('') : answer.status,
+    )
+    headers['last-event-id'] = text.match(/(?<=^id: ).*/gm)?.at(-1) ?? headers['last-event-id']
+  }
+  expect(answers).toEqual(expected)
+})

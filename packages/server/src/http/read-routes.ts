@@ -27,6 +27,7 @@ import { answers, object, topicParams } from './schemas.js'
 import { eventsPage, readProperties, ticketProperty, topicsProperties } from './read-schemas.js'
 import { type ReadRange, rangeOf } from '@goethe/core/internal'
 import { type Warnings, warnCaller } from './answer-warning.js'
+import { closingId, isFinished } from './finished-streams.js'
 
 interface ReadQuery {
   match?: string
@@ -144,6 +145,9 @@ async function read(
     const page = format === 'json' ? jsonPage(query.payload, warned) : cloudEventsPage
     return sendPage(context, request, reply, { topics, options, continuity, format: page })
   }
+  const isRepeated = format === 'sse' && Boolean(request.headers['last-event-id'])
+  if (isRepeated && (await isFinished(log, topics, { ...options, signal: request.call.gone })))
+    return reply.code(204).header('cache-control', 'no-store').send()
   const ending = new AbortController()
   const signal = endOf(request, context, ending)
   const { consistency, ...rest } = options
@@ -169,6 +173,7 @@ async function read(
   const feed = eventFeed(reader.batches(), {
     format,
     beginsAfter,
+    closingId: format === 'sse' ? closingId(options, context.clock.now()) : undefined,
     continuity,
     payload: query.payload,
     clock: context.clock,
