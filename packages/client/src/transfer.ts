@@ -167,8 +167,9 @@ async function* chunksOf(
   for await (const bytes of source) {
     for (let at = 0; at < bytes.length; at += chunkBytes) {
       const part = bytes.subarray(at, at + chunkBytes)
-      parts.push(part)
       size += part.length
+      // The source may fill the same buffer again, so a part that waits for more is a copy.
+      parts.push(size < chunkBytes ? new Uint8Array(part) : part)
       if (size < chunkBytes) continue
       yield Buffer.concat(parts)
       parts = []

@@ -80,8 +80,8 @@ function payloadOf(field: string, json: string, place: string): Uint8Array {
 /** Has the log check the event now, while its place in the request is known. */
 export function checkedEvent(event: NewEvent, place: string): NewEvent {
   try {
-    // In an array, the check does not copy the payload.
-    checkAppend('', [event], undefined)
+    // The payload is bytes, which the check would only copy.
+    checkAppend('', { type: event.type, tags: event.tags, metadata: event.metadata }, undefined)
     return event
   } catch (error) {
     if (!(error instanceof ArgumentError)) throw error

@@ -92,7 +92,7 @@ test("each route that takes events takes 'data'", async () => {
   const event = { type: 'Paid', data: { euro: 12 } }
   await server.send('POST', `${orders}/events`, [event])
   const schedule = [{ key: 'later', delayMs: 3_600_000, event }]
-  await server.send('POST', '/v1/events', {
+  await server.send('POST', '/v1/append-all', {
     entries: [{ topic: 'orders', events: [event], schedule }],
   })
   const { log } = server.server

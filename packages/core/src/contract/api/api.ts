@@ -65,8 +65,9 @@ export interface EventLogApi {
    * Appends one event or several atomically; they get consecutive ids and sequences. An event is text,
    * bytes, or an object such as `{ type, data, tags }`. The first append creates the topic.
    *
-   * Resolves once the events are stored with the log's durability and readers can see them. Do not
-   * change the payload bytes before that. Many appends may be in flight; appends to one topic keep the
+   * Resolves once the events are stored with the log's durability and readers can see them. The log copies
+   * the bytes of a single event at the call; do not change those of an array of several before it resolves.
+   * Many appends may be in flight; appends to one topic keep the
    * order of the calls. While more than `queueBytesMax` bytes are queued, `append` waits (backpressure).
    *
    * Rejects with GOETHE_CONFLICT, GOETHE_EVENT_TOO_LARGE, GOETHE_PRODUCER_SEQUENCE,

@@ -59,7 +59,8 @@ export async function* decodeFrames(source: AsyncIterable<Uint8Array>): AsyncGen
     if (!isBytes(chunk)) {
       throw new ArgumentError('An export must be read from an async iterable of Uint8Array')
     }
-    buffer.push(chunk)
+    // The source may fill the same buffer again, while its frames still wait for their write.
+    buffer.push(new Uint8Array(chunk))
     for (let frame = nextFrame(buffer, at); frame !== undefined; frame = nextFrame(buffer, at)) {
       at += headBytes + frame.content.length + checksumBytes
       yield frame
