@@ -91,7 +91,7 @@ export const sections = {
     'ConsistencyOptions',
     'Consistency',
   ],
-  Positions: ['Position', 'PositionInput', 'CursorStart', 'TimeInput', 'IdInput'],
+  Positions: ['Position', 'PositionInput', 'CursorStart', 'TimeInput', 'TemporalTime', 'IdInput'],
   Cursors: [
     'EventLogApi.cursor',
     'CursorOptions',

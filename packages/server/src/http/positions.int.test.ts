@@ -76,7 +76,7 @@ test("each route refuses a sequence behind 'after:', unless the topic has such e
       await server.get(`/v1/events?prefix=${topic}&from=${position}`),
       await server.get(`${path}/seek?at=${position}`),
       await server.send('POST', `${path}/cursors/billing/seek`, { to: position }),
-      await server.send('POST', `${path}/consumers/mails/take?from=${position}&waitMs=0`, {}),
+      await server.send('POST', `${path}/consumers/mails/take?from=${position}`, {}),
     ]
     return answers.map(({ status }) => status)
   }

@@ -3,6 +3,7 @@
  * a cursor would begin anew. Topics that do begin that early keep their short ids.
  */
 import { GoetheError } from '@goethe/core'
+import { topicsOfCursor } from '@goethe/core/contract'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { logOf } from './call.js'
 import { topicsOf } from './read-routes.js'
@@ -32,7 +33,8 @@ function shortIdIn(fields: Fields): string | undefined {
 
 async function hasOnlyLongIds(request: FastifyRequest): Promise<boolean> {
   const { topic } = request.params as { topic?: string }
-  const first = await logOf(request).seek(topic ?? topicsOf(request.query as object), 'start')
+  const topics = topic === undefined ? topicsOf(request.query as object) : topicsOfCursor(topic)
+  const first = await logOf(request).seek(topics, 'start')
   return first !== undefined && first.id >= longIdMin
 }
 
