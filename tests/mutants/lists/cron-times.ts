@@ -38,7 +38,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the offset of a time zone loses its minutes',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/contract/schedule/zoned-cron.ts',
+    file: 'packages/core/src/contract/arguments/time-zone.ts',
     before: '+ Number(minutes))',
     after: '+ 0 * Number(minutes))',
     tests,

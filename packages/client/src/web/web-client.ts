@@ -53,8 +53,6 @@ import {
   checkConsistencyOptions,
   checkCursors,
   checkErasureOptions,
-  checkIdOrTime,
-  checkOptions,
   checkRead,
   checkRedact,
   checkReplay,
