@@ -67,6 +67,7 @@ const calls: Record<string, [Call, unknown, unknown]> = {
     'bcde',
     'cde',
   ],
+  'cursor until': [(log, until, name) => joined(log.cursor('t', name).read({ until })), 'a', 'ab'],
   'cursor seek': [
     async (log, to, name) => {
       const cursor = log.cursor('t', name)
