@@ -20,7 +20,9 @@ export class Proxy {
   passesCancels = true
   /** So many of the next connections get no answer at all. */
   mutedLogins = 0
-  readonly #listener: Server = createServer((client) => this.#accept(client))
+  readonly #listener: Server = createServer({ allowHalfOpen: true }, (client) =>
+    this.#accept(client),
+  )
   readonly #sockets = new Set<Socket>()
   readonly #pairs = new Set<Pair>()
   readonly #target: number
@@ -69,6 +71,8 @@ export class Proxy {
   }
 
   #accept(client: Socket): void {
+    // A silent connection does not even confirm its end.
+    client.on('end', () => [...this.#pairs].some(({ lost }) => lost.has(client)) || client.end())
     this.#keep(client).once('data', (first: Buffer) => {
       if (first.readInt32BE(4) === cancelCode) {
         if (!this.passesCancels) return void client.end()

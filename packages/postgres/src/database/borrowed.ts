@@ -2,14 +2,13 @@
 import { requestCancel } from './cancel-request.js'
 import { endsStatement, foreignDriver } from './failures.js'
 import type { PostgresConnection } from './pool.js'
+import { type Socket, skipWaitAtEnd, socketOf } from './socket.js'
 import { within } from './within.js'
 
 /** Each statement returns only columns of type text, so the application's type parsers change nothing. */
 export type Row = Readonly<Record<string, string | null>>
 
 export type Query = (text: string, values?: unknown[]) => Promise<Row[]>
-
-type Socket = Pick<PostgresConnection, 'on' | 'off'>
 
 let chosenName: string | undefined
 
@@ -52,7 +51,7 @@ export class Borrowed {
       throw foreignDriver()
     }
     this.#connection = connection
-    this.#socket = (connection as { connection?: { stream?: Socket } }).connection?.stream
+    this.#socket = socketOf(connection)
     this.#socket?.on?.('data', this.#onData)
     connection.on?.('error', this.#onError)
     connection.on?.('notice', this.#onNotice)
@@ -113,6 +112,7 @@ export class Borrowed {
     this.#connection.off?.('notice', this.#onNotice)
     // A broken connection may report more errors, and one without a listener would end the process.
     if (!closes) this.#connection.off?.('error', this.#onError)
+    else skipWaitAtEnd(this.#connection)
     this.#connection.release(closes)
   }
 

@@ -8,6 +8,7 @@
 import { nextTurn } from '@goethe/core/engine'
 import type { Pool, PoolClient } from 'pg'
 import { answerMsMax, keepAliveMs } from '../limits.js'
+import { skipWaitAtEnd } from './socket.js'
 import { within } from './within.js'
 
 const keptConnections = 2
@@ -34,6 +35,7 @@ export function ownPool(DriverPool: typeof Pool, address: string, max: number): 
     keepAliveInitialDelayMillis: keepAliveMs,
     fallback_application_name: 'goethe',
   })
+  pool.on('connect', skipWaitAtEnd)
   const connect = pool.connect.bind(pool)
   const connectTested = withTests(pool, connect)
   // The pool's own `query` passes a callback.

@@ -7,6 +7,7 @@ import { answerMsMax, connectMsMax, probeMsMax } from '../limits.js'
 import { Borrowed } from './borrowed.js'
 import { isDatabaseFull } from './failures.js'
 import type { PostgresConnection, PostgresPool } from './pool.js'
+import { skipWaitAtEnd } from './socket.js'
 import { within } from './within.js'
 
 /** 'queued': the login has worked, but no answer has come, as behind a pooler that is paused or saturated. */
@@ -66,6 +67,7 @@ async function askOnNew<Answer>(
   try {
     await client.connect()
     unref(client)
+    skipWaitAtEnd(client)
     const connection = new Borrowed(Object.assign(client, { release }))
     const answered = await within(
       probeMsMax,
