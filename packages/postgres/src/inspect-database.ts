@@ -1,6 +1,6 @@
 /** Reports the state of a database and of its log, for health checks and metrics. */
 import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/engine'
-import { type Query, attempt } from './database/attempt.js'
+import { type Query, attemptInTurn } from './database/attempt.js'
 import { refusalOf, unreachableError } from './database/failures.js'
 import { type PostgresSource, openPool } from './database/pool.js'
 import { checkSchemaName, inSchema } from './database/schema-name.js'
@@ -92,7 +92,9 @@ export async function inspectDatabase(
     max: deadlineMsMax,
   })
   const opened = await openPool(source)
-  const outcome = await attempt(opened.pool, timeoutMs, (query) => stateOf(query, schema, audits))
+  const outcome = await attemptInTurn(opened.pool, timeoutMs, (query) =>
+    stateOf(query, schema, audits),
+  )
   // The end of a pool waits for a connection that is still opening.
   void opened.end()
   if ('result' in outcome) return outcome.result

@@ -4,10 +4,19 @@ import { type Activity, activityOf } from './activity.js'
 import { Borrowed, type Query } from './borrowed.js'
 import { isOutOfConnections } from './failures.js'
 import type { PostgresPool } from './pool.js'
-import { demandOf } from './pool-demand.js'
-import { type Turn, turnsOf } from './pool-turns.js'
+import { type PoolCounts, demandOf } from './pool-demand.js'
+import { type Turn, type TurnKind, turnsOf } from './pool-turns.js'
+import { pause } from './within.js'
 
 export type { Query, Row } from './borrowed.js'
+
+/** After a successful 'snapshot', the connection stays with the work, which must free it and end its turn. */
+export type Work<Result> = (query: Query, loan: Loan) => Promise<Result>
+
+export interface Loan {
+  readonly connection: Borrowed
+  readonly turn: Turn
+}
 
 export type Attempt<Result> = { readonly result: Result } | Failure
 
@@ -21,29 +30,44 @@ export interface Failure {
   readonly discarded: Promise<void> | undefined
 }
 
+const refusedPauseMs = 100
+
 const clock = systemClock()
 
 /**
  * Never rejects. A connection that has failed or is late does not go back into the pool. With `quietMs`, the attempt
- * suspects a silent connection after that time without an answer. pool-turns.ts explains `locksCursors`.
+ * suspects a silent connection after that time without an answer.
  */
 export function attempt<Result>(
   pool: PostgresPool,
   timeoutMs: number,
-  work: (query: Query) => Promise<Result>,
+  work: Work<Result>,
   quietMs?: number,
-  locksCursors = false,
+  kind: TurnKind = 'urgent',
 ): Promise<Attempt<Result>> {
-  return new Promise((resolve) =>
-    new Running(pool, work, locksCursors, resolve).start(timeoutMs, quietMs),
-  )
+  return new Promise((resolve) => new Running(pool, work, kind, resolve).start(timeoutMs, quietMs))
+}
+
+/** For a call without retries. If the database refuses a further connection, it waits for one that the pool has. */
+export async function attemptInTurn<Result>(
+  pool: PostgresPool & PoolCounts,
+  timeoutMs: number,
+  work: Work<Result>,
+): Promise<Attempt<Result>> {
+  const endMs = performance.now() + timeoutMs
+  for (let leftMs = timeoutMs; ; await pause(refusedPauseMs)) {
+    const outcome = await attempt(pool, leftMs, work)
+    if ('result' in outcome || outcome.wasSent || !isOutOfConnections(outcome.error)) return outcome
+    leftMs = endMs - performance.now() - refusedPauseMs
+    if (!pool.totalCount || leftMs < refusedPauseMs) return outcome
+  }
 }
 
 class Running<Result> implements Turn {
-  readonly locksCursors: boolean
+  readonly kind: TurnKind
   readonly #pool: PostgresPool
   readonly #activity: Activity
-  readonly #work: (query: Query) => Promise<Result>
+  readonly #work: Work<Result>
   readonly #resolve: (outcome: Attempt<Result>) => void
   #connection: Borrowed | undefined
   #wasSent = false
@@ -54,11 +78,11 @@ class Running<Result> implements Turn {
 
   constructor(
     pool: PostgresPool,
-    work: (query: Query) => Promise<Result>,
-    locksCursors: boolean,
+    work: Work<Result>,
+    kind: TurnKind,
     resolve: (outcome: Attempt<Result>) => void,
   ) {
-    this.locksCursors = locksCursors
+    this.kind = kind
     this.#pool = pool
     this.#activity = activityOf(pool)
     this.#work = work
@@ -91,11 +115,12 @@ class Running<Result> implements Turn {
       this.#watch(connection)
       if (this.#activity.hasAbandoned) await this.#activity.look(connection)
       this.#wasSent = true
-      const result = await this.#work(connection.query)
+      const result = await this.#work(connection.query, { connection, turn: this })
       if (connection.isUnreplicated)
         throw new Error('no synchronous standby has confirmed the commit')
       if (!this.#end()) return
       this.#resolve({ result })
+      if (this.kind === 'snapshot') return
       connection.giveBack()
       turnsOf(this.#pool).end(this)
     } catch (error) {

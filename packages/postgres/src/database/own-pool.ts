@@ -7,12 +7,9 @@
  */
 import { nextTurn } from '@goethe/core/engine'
 import type { Pool, PoolClient } from 'pg'
-import { answerMsMax, keepAliveMs } from '../limits.js'
+import { answerMsMax, idleConnectionMs, keepAliveMs, keptConnections } from '../limits.js'
 import { skipWaitAtEnd } from './socket.js'
 import { within } from './within.js'
-
-const keptConnections = 2
-const idleTimeoutMs = 10_000
 
 /** Without this limit, connections to a host that has vanished would fill the pool for minutes. */
 const connectTimeoutMs = 10_000
@@ -29,7 +26,7 @@ export function ownPool(DriverPool: typeof Pool, address: string, max: number): 
     // An old `pg-pool` ignores this, and closes all idle connections.
     min: Math.min(keptConnections, max),
     connectionTimeoutMillis: connectTimeoutMs,
-    idleTimeoutMillis: idleTimeoutMs,
+    idleTimeoutMillis: idleConnectionMs,
     allowExitOnIdle: true,
     keepAlive: true,
     keepAliveInitialDelayMillis: keepAliveMs,
@@ -58,7 +55,7 @@ function withTests(pool: Pool, connect: () => Promise<PoolClient>): () => Promis
       const sinceMs = idleSinceMs.get(client)
       if (sinceMs === undefined)
         testMs = Math.min(Math.max(Date.now() - askedAtMs, testMsMin), answerMsMax)
-      if (sinceMs === undefined || askedAtMs - sinceMs < idleTimeoutMs) return client
+      if (sinceMs === undefined || askedAtMs - sinceMs < idleConnectionMs) return client
       if (!hasFailed && (await answers(client, testMs))) return client
       client.release(true)
     }

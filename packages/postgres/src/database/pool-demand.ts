@@ -7,7 +7,7 @@ import type { PostgresPool } from './pool.js'
 
 /** What a `Pool` of `pg` tells of itself. */
 export interface PoolCounts {
-  readonly options?: { readonly max?: number }
+  readonly options?: { readonly max?: number; readonly maxUses?: number }
   readonly totalCount?: number
   readonly idleCount?: number
   readonly waitingCount?: number

@@ -1,9 +1,12 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { countedClients } from '../../tests-support/connections.js'
+import { exportOf, problemsOf } from '../../tests-support/exports.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { Proxy } from '../../tests-support/proxy.js'
 import { useDatabase } from '../../tests-support/test-database.js'
+import { inspectDatabase } from '../inspect-database.js'
 import { openPostgresLog } from '../open-log.js'
+import { upgradeSchema } from '../schema/upgrade-schema.js'
 import { type PostgresPool, createPool } from './pool.js'
 import { probe } from './probe.js'
 
@@ -98,6 +101,52 @@ describe.skipIf(!hasPostgres)('the connections of a log', () => {
     await Promise.all([call(), call(), call()])
     expect(clients.opened).toBeLessThan(60)
   })
+
+  type Call = (
+    log: Awaited<ReturnType<typeof database.open>>,
+    pool: PostgresPool,
+  ) => Promise<unknown>
+
+  test.each<[string, number, Call]>([
+    ['exportTo', 6, (log) => exportOf(log)],
+    ['verify', 4, (log) => problemsOf(log)],
+    ['openPostgresLog', 4, ({ schema }, pool) => database.open({ schema }, pool)],
+    [
+      'inspectDatabase',
+      4,
+      ({ schema }, pool) => inspectDatabase(pool, { schema, timeoutMs: 30_000 }),
+    ],
+    ['upgradeSchema', 2, ({ schema }, pool) => upgradeSchema(pool, { schema })],
+  ])('%s takes its turn in a full database', async (_, length, call) => {
+    using proxy = await Proxy.start(database.server.port)
+    const pool = database.newPool({ connectionString: proxy.address })
+    const log = await database.open({ schema: 'shared' }, pool)
+    proxy.refusal = ['53300', 'too many connections for role "app"']
+    const outcomes = await Promise.allSettled(Array.from({ length }, () => call(log, pool)))
+    expect(outcomes.filter(({ status }) => status === 'rejected')).toEqual([])
+    await log.close()
+  })
+
+  test.each(['GOETHE_ABORTED', 'GOETHE_CLOSED'])(
+    'an export that waits for one ends with %s, and keeps none',
+    async (code) => {
+      const pool = database.newPool({ max: 1 })
+      const log = await database.open({ schema: 'shared' }, pool)
+      const taken = await pool.connect()
+      const controller = new AbortController()
+      const failed = exportOf(log, { signal: controller.signal }).catch((error: unknown) => error)
+      if (code === 'GOETHE_ABORTED') {
+        controller.abort()
+        await failed
+      }
+      const closed = log.close()
+      taken.release()
+      await closed
+      expect(await failed).toMatchObject({ code })
+      await expect.poll(() => pool.idleCount).toBe(1)
+      expect(await sessions("state = 'idle in transaction'")).toBe(0)
+    },
+  )
 })
 
 async function fill(pool: PostgresPool, length: number): Promise<void> {

@@ -1,15 +1,14 @@
 /** Repeats the attempts of a call until one succeeds, the database refuses it, or its deadline has come. */
 import { backoffMs } from '@goethe/core/engine'
 import { quietMs } from '../limits.js'
-import { type Attempt, type Failure, type Query, attempt } from './attempt.js'
+import { type Attempt, type Failure, type Work, attempt } from './attempt.js'
 import { isLoginFailure, isPanic, isReadOnly, lateError, refusalOf } from './failures.js'
+import type { TurnKind } from './pool-turns.js'
 import type { PostgresPool } from './pool.js'
 import { pause } from './within.js'
 
 /** A 'script' may commit, but it is safe to run again later, so its failure is no unknown outcome. */
 export type CallKind = 'read' | 'write' | 'script'
-
-type Work<Result> = (query: Query) => Promise<Result>
 
 const retryDelayMsMax = 1000
 
@@ -29,8 +28,8 @@ export class Retries {
     this.#deadlineMs = deadlineMs
   }
 
-  run<Result>(kind: CallKind, work: Work<Result>, locksCursors = false): Promise<Result> {
-    return this.#track(this.#attempts(kind, work, locksCursors))
+  run<Result>(kind: CallKind, work: Work<Result>, turn?: TurnKind): Promise<Result> {
+    return this.#track(this.#attempts(kind, work, turn))
   }
 
   /** Makes one attempt, and rejects with the driver's own error. */
@@ -48,7 +47,7 @@ export class Retries {
   async #attempts<Result>(
     kind: CallKind,
     work: Work<Result>,
-    locksCursors: boolean,
+    turn: TurnKind | undefined,
   ): Promise<Result> {
     const leftMs = countdown(this.#deadlineMs)
     let patienceMs = quietMs
@@ -57,7 +56,7 @@ export class Retries {
     let panic: unknown
     let cause: unknown
     for (let failures = 0; ; failures++) {
-      const outcome = await this.#attempt(leftMs(), work, patienceMs, locksCursors)
+      const outcome = await this.#attempt(leftMs(), work, patienceMs, turn)
       if ('result' in outcome) {
         this.#hasConnected = true
         return outcome.result
@@ -96,9 +95,9 @@ export class Retries {
     timeoutMs: number,
     work: Work<Result>,
     patienceMs: number,
-    locksCursors = false,
+    turn?: TurnKind,
   ): Promise<Attempt<Result>> {
-    const outcome = await attempt(this.#pool, timeoutMs, work, patienceMs, locksCursors)
+    const outcome = await attempt(this.#pool, timeoutMs, work, patienceMs, turn)
     if ('error' in outcome && outcome.discarded !== undefined) void this.#track(outcome.discarded)
     return outcome
   }

@@ -1,5 +1,5 @@
 import { checkOptions } from '@goethe/core/engine'
-import { attempt } from '../database/attempt.js'
+import { attemptInTurn } from '../database/attempt.js'
 import { refusalOf, unreachableError } from '../database/failures.js'
 import { type PostgresSource, openPool } from '../database/pool.js'
 import { checkSchemaName } from '../database/schema-name.js'
@@ -38,7 +38,7 @@ export async function upgradeSchema(
     return true
   }
   const opened = await openPool(source)
-  const outcome = await attempt(opened.pool, deadlineMsMax, (query) =>
+  const outcome = await attemptInTurn(opened.pool, deadlineMsMax, (query) =>
     runScript(query, schema, always, otherUpgradeMs),
   )
   await opened.end()
