@@ -5,6 +5,7 @@ import { withPool } from './database'
 import { distant } from './distant'
 import { type PostgresScenario, near, slow } from './scenario'
 import { batches, loneAppends, servedAppends, transactionsReaching } from './scenarios/appends'
+import { busyService } from './scenarios/busy-service'
 import { manyClients, manyProcesses, oneClient } from './scenarios/commands'
 import { costs } from './scenarios/costs'
 import { disk } from './scenarios/disk'
@@ -21,7 +22,7 @@ import {
 } from './scenarios/jobs'
 import { appendMemory, readMemory } from './scenarios/memory'
 import { roundTrips } from './scenarios/round-trips'
-import { idleService, quietService } from './scenarios/service'
+import { idleService, quietService, sparseService } from './scenarios/service'
 import { upgrade } from './scenarios/upgrade'
 import { serve } from './server'
 import { sizesOf } from './sizes'
@@ -35,7 +36,7 @@ const scenarios: readonly PostgresScenario[] = [
     near(workload),
     slow(workload),
   ]),
-  ...[oneClient, manyClients, singleJobs, bullMqJobs].map(distant),
+  ...[oneClient, manyClients, singleJobs, bullMqJobs, busyService].map(distant),
   near(transactionsReaching(1.1)),
   slow(transactionsReaching(0.9)),
   ...[
@@ -49,7 +50,17 @@ const scenarios: readonly PostgresScenario[] = [
     batches,
     imports,
   ].flatMap((workload) => [near(workload), slow(workload)]),
-  ...[bullMqJobs, bullMqBatches, idleService, quietService, disk, upgrade, costs].map(near),
+  ...[
+    bullMqJobs,
+    bullMqBatches,
+    idleService,
+    sparseService,
+    quietService,
+    busyService,
+    disk,
+    upgrade,
+    costs,
+  ].map(near),
 ]
 
 /** Measures the log in PostgreSQL against other stores and queues on the same server. */

@@ -1,6 +1,7 @@
 import type * as Core from '@goethe/core'
 import type * as Emmett from '@goethe/emmett'
 import type * as Postgres from '@goethe/postgres'
+import type * as Projections from '@goethe/projections'
 import type * as Store from '@goethe/store'
 import type * as Workflows from '@goethe/workflows'
 import { resolve } from 'node:path'
@@ -13,6 +14,7 @@ export interface Packages {
   store(): Promise<typeof Store>
   emmett(): Promise<typeof Emmett>
   postgres(): Promise<typeof Postgres>
+  projections(): Promise<typeof Projections>
   workflows(): Promise<typeof Workflows>
 }
 
@@ -21,6 +23,7 @@ export const ownPackages: Packages = {
   store: () => import('@goethe/store'),
   emmett: () => import('@goethe/emmett'),
   postgres: () => import('@goethe/postgres'),
+  projections: () => import('@goethe/projections'),
   workflows: () => import('@goethe/workflows'),
 }
 
@@ -39,6 +42,7 @@ export function earlierPackages(checkout: string): Packages {
     store: () => load('store'),
     emmett: () => load('emmett'),
     postgres: () => load('postgres'),
+    projections: () => load('projections'),
     workflows: () => load('workflows'),
   }
 }

@@ -2,19 +2,21 @@
 import { startPostgreSql } from '../../events/postgresql-server'
 import { newerNode } from '../../src/newer-node'
 import type { Run, Sample } from '../../src/scenario'
+import { median } from '../../src/statistics'
 import { type Traffic, startCountingProxy } from '../counting-proxy'
 import { newPool, serverVariable } from '../database'
 import type { Workload } from '../scenario'
-import { RunningService } from '../service/running-service'
+import { type Load, RunningService } from '../service/running-service'
 import { type ServerUsage, serverUsage } from '../service/server-usage'
 import type { Report } from '../service/service-process'
-import { type ServiceKind, goethe, pgBoss, services } from '../service/services'
+import { type ServiceKind, earlierGoethe, goethe, pgBoss, services } from '../service/services'
 
 const flushes = 'flushes'
 const serverCpu = 'server CPU ms'
 const newConnections = 'new connections'
 const openConnections = 'open connections'
 const memory = 'their MiB'
+const waitTime = 'ms until a job starts'
 
 /** By default, `pg` closes the spare connections of the start after 10 s, and an idle backend may report its flushes 10 s late. */
 const full = { warmUpMs: 22_000, countedMs: 60_000 }
@@ -26,7 +28,7 @@ const settings = { shared_buffers: '128MB', random_page_cost: '4', jit: 'on' }
 export const idleService: Workload = {
   name: 'idle-service',
   title: 'a minute of a service without jobs',
-  ...withJobsPerSecond(0),
+  ...withLoad(undefined),
   goals: [
     { ours: goethe.name, metric: flushes, atMost: 90 },
     { ours: goethe.name, theirs: pgBoss.name, metric: serverCpu, atMost: 0.6 },
@@ -36,21 +38,33 @@ export const idleService: Workload = {
   ],
 }
 
+/** The pauses are longer than a pool keeps its spare connections. */
+export const sparseService: Workload = {
+  name: 'sparse-service',
+  title: 'a minute of a service with 6 jobs at once every 12 s',
+  ...withLoad({ jobs: 6, everyMs: 12_000 }),
+  goals: [
+    { ours: goethe.name, theirs: pgBoss.name, metric: newConnections, atMost: 1 },
+    { ours: goethe.name, theirs: pgBoss.name, metric: waitTime, atMost: 1 },
+  ],
+}
+
 export const quietService: Workload = {
   name: 'quiet-service',
   title: 'a minute of a service with 5 jobs a second',
-  ...withJobsPerSecond(5),
+  ...withLoad({ jobs: 1, everyMs: 200 }),
   goals: [{ ours: goethe.name, theirs: pgBoss.name, metric: newConnections, atMost: 1 }],
 }
 
-function withJobsPerSecond(rate: number): Omit<Workload, 'name' | 'title' | 'goals'> {
+function withLoad(load: Load | undefined): Omit<Workload, 'name' | 'title' | 'goals'> {
   return {
     unit: 'statements',
     stocks: [],
     node: newerNode,
     contestants: services.map((kind) => ({
       name: kind.name,
-      run: (run) => measure(kind, rate, run),
+      isEarlier: kind === earlierGoethe,
+      run: (run) => measure(kind, load, run),
     })),
     charted: [serverCpu],
   }
@@ -66,8 +80,8 @@ interface Totals {
 /** Each contestant has its own server, because flushes and CPU time belong to no single database. */
 async function measure(
   kind: ServiceKind,
-  jobsPerSecond: number,
-  { directory, scale, pause }: Run,
+  load: Load | undefined,
+  { directory, scale, pause, earlier }: Run,
 ): Promise<Sample> {
   const { warmUpMs, countedMs } = scale.isQuick ? quick : full
   const server = await startPostgreSql(directory, {}, settings)
@@ -76,7 +90,7 @@ async function measure(
   const proxy = await startCountingProxy(server.url)
   const service = new RunningService()
   async function totalsAfter(durationMs: number): Promise<Totals> {
-    await service.runFor(durationMs, jobsPerSecond)
+    await service.runFor(durationMs, load)
     return {
       service: await service.report(),
       server: await serverUsage(admin, server.pid),
@@ -86,7 +100,7 @@ async function measure(
   }
   const count = async () => perMinute(await totalsAfter(warmUpMs), await totalsAfter(countedMs))
   try {
-    await service.start(kind, proxy.url)
+    await service.start(kind, proxy.url, earlier)
     // Otherwise autovacuum would work on the new catalog during the measurement.
     await admin.query('vacuum analyze')
     await pause()
@@ -105,6 +119,7 @@ async function measure(
 function perMinute(before: Totals, after: Totals): Sample {
   const growthOf = (valueOf: (totals: Totals) => number): number =>
     ((valueOf(after) - valueOf(before)) * 60_000) / (after.atMs - before.atMs)
+  const { waitsMs } = after.service
   return {
     rate: growthOf(({ traffic }) => traffic.statements),
     metrics: {
@@ -114,6 +129,10 @@ function perMinute(before: Totals, after: Totals): Sample {
       [newConnections]: growthOf(({ traffic }) => traffic.connections),
       [openConnections]: after.server.connections,
       [memory]: after.server.connectionsMiB,
+      ...(waitsMs.length > 0 && {
+        [waitTime]: median(waitsMs),
+        'ms at most': Math.max(...waitsMs),
+      }),
     },
   }
 }

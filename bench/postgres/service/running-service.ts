@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { mustEqual } from '../../src/measure'
 import { sum } from '../../src/statistics'
 import { answerOf } from '../answer-of'
+import { numbers } from '../laps'
 import type { Report, Request } from './service-process'
 import { type ServiceKind, queues } from './services'
 
@@ -14,29 +15,41 @@ const lastJobTimeoutMs = 30_000
 /** It has no common divisor with the number of queues, so each queue gets its turn. */
 const queueStride = 7
 
+/** At each interval, one process sends so many jobs at once, each to another queue. */
+export interface Load {
+  jobs: number
+  everyMs: number
+}
+
 /** Controls the processes of a service. */
 export class RunningService {
   readonly #children: ChildProcess[] = []
   #sent = 0
+  #bursts = 0
 
-  async start({ name }: ServiceKind, url: string): Promise<void> {
+  async start({ name }: ServiceKind, url: string, earlier: string | undefined): Promise<void> {
     while (this.#children.length < processes) {
-      const child = fork(processPath, [name, url], { execArgv: [] })
+      const child = fork(processPath, [name, url, ...(earlier ? [earlier] : [])], { execArgv: [] })
       this.#children.push(child)
       await answerOf(child)
     }
   }
 
-  /** Lets the processes send jobs in turn, at even intervals. */
-  async runFor(durationMs: number, jobsPerSecond: number): Promise<void> {
+  /** Lets the processes send jobs in turn, at even intervals. It also waits for the end of the last interval. */
+  async runFor(durationMs: number, load: Load | undefined): Promise<void> {
     const start = performance.now()
     const until = (elapsedMs: number) => delay(Math.max(0, start + elapsedMs - performance.now()))
-    for (let job = 0; job < (durationMs * jobsPerSecond) / 1000; job++, this.#sent++) {
-      await until((job * 1000) / jobsPerSecond)
-      const sendTo = queues[(this.#sent * queueStride) % queues.length]!
-      tell(this.#children[this.#sent % processes]!, { sendTo })
+    if (load === undefined) return until(durationMs)
+    let atMs = 0
+    for (; atMs < durationMs; atMs += load.everyMs) {
+      await until(atMs)
+      const sendTo = numbers(load.jobs, this.#sent).map(
+        (job) => queues[(job * queueStride) % queues.length]!,
+      )
+      this.#sent += load.jobs
+      tell(this.#children[this.#bursts++ % processes]!, { sendTo })
     }
-    await until(durationMs)
+    await until(atMs)
   }
 
   /** Resolves with the totals of all processes. */
@@ -50,12 +63,13 @@ export class RunningService {
     return {
       jobs: sum(reports.map(({ jobs }) => jobs)),
       cpuMs: sum(reports.map(({ cpuMs }) => cpuMs)),
+      waitsMs: reports.flatMap(({ waitsMs }) => waitsMs),
     }
   }
 
   /** First sends a job to each queue, because a service whose workers have stopped would seem cheap. */
   async mustHandleAllJobs(): Promise<void> {
-    await this.runFor(1000, queues.length)
+    await this.runFor(1000, { jobs: 1, everyMs: 1000 / queues.length })
     const deadline = performance.now() + lastJobTimeoutMs
     while ((await this.report()).jobs < this.#sent && performance.now() < deadline) await delay(100)
     mustEqual('Jobs that started', (await this.report()).jobs, this.#sent)

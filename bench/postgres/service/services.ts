@@ -1,5 +1,6 @@
 /** One process of an ordinary service with each library. All have their default settings and make their own pools. */
 import type { PostgresClient, PostgresPool } from '@goethe/projections'
+import { type Packages, earlierPackages, ownPackages } from '../../src/earlier-version'
 import { peerModule } from '../../src/stores/peer-module'
 import { numbers } from '../laps'
 import { loadGraphileWorker } from '../queues/graphile-worker'
@@ -9,8 +10,10 @@ import { startPgBoss } from '../queues/pg-boss'
 export interface ServiceKind {
   name: string
   /** Starts the workers, and resolves with the function that sends a job. */
-  start(url: string, handle: () => Promise<void>): Promise<Send>
+  start(url: string, handle: Handle, earlier: string | undefined): Promise<Send>
 }
+
+type Handle = (data: unknown) => Promise<void>
 
 type Send = (queue: string, data: object) => Promise<unknown>
 
@@ -26,30 +29,44 @@ const dailyJobs = queues.slice(0, 5).map((queue, minute) => ({
 
 export const goethe: ServiceKind = {
   name: 'Goethe',
-  async start(url, handle) {
-    const { openPostgresLog } = await import('@goethe/postgres')
-    const { Projection, postgresStore } = await import('@goethe/projections')
-    const { workflows } = await import('@goethe/workflows')
-    const pg = peerModule<{ Pool: new (options: object) => PostgresPool<PostgresClient> }>('pg')
-    const log = await openPostgresLog(url)
-    const pool = new pg.Pool({ connectionString: url })
-    for (const queue of queues) log.consumer(queue, 'worker').run(handle).catch(crash)
-    for (const number of numbers(projections)) {
-      const table = `model_${number}`
-      const projection = new Projection(log, queues[number]!, {
-        store: postgresStore(pool, table),
-        create: (client) => client.query(`create table ${table} (count int)`),
-        apply: (events, client) =>
-          client.query(`insert into ${table} values ($1)`, [events.length]),
-      })
-      projection.run().catch(crash)
-    }
-    await workflows(log, { job: (run) => run.step('work', handle) }, { onError: crash }).work()
-    for (const { queue, cron } of dailyJobs) {
-      await log.schedule(queue, { type: 'Daily' }, { key: 'daily', cron })
-    }
-    return (queue, data) => log.append(queue, { type: 'Job', data })
-  },
+  start: (url, handle) => startGoethe(ownPackages, url, handle),
+}
+
+export const earlierGoethe: ServiceKind = {
+  name: 'earlier version',
+  start: (url, handle, earlier) => startGoethe(earlierPackages(earlier!), url, handle),
+}
+
+async function startGoethe(packages: Packages, url: string, handle: Handle): Promise<Send> {
+  const { openPostgresLog } = await packages.postgres()
+  const { Projection, postgresStore } = await packages.projections()
+  const { workflows } = await packages.workflows()
+  const pg = peerModule<{ Pool: new (options: object) => PostgresPool<PostgresClient> }>('pg')
+  const log = await openPostgresLog(url)
+  const pool = new pg.Pool({ connectionString: url })
+  for (const queue of queues)
+    log
+      .consumer(queue, 'worker')
+      .run(({ data }) => handle(data))
+      .catch(crash)
+  for (const number of numbers(projections)) {
+    const table = `model_${number}`
+    const projection = new Projection(log, queues[number]!, {
+      store: postgresStore(pool, table),
+      create: (client) => client.query(`create table ${table} (count int)`),
+      apply: (events, client) => client.query(`insert into ${table} values ($1)`, [events.length]),
+    })
+    projection.run().catch(crash)
+  }
+  await workflows(
+    log,
+    { job: (run, data: unknown) => run.step('work', () => handle(data)) },
+    { onError: crash },
+  ).work()
+  for (const { queue, cron } of dailyJobs) {
+    await log.schedule(queue, { type: 'Daily' }, { key: 'daily', cron })
+  }
+  return (queue, data) => log.append(queue, { type: 'Job', data })
 }
 
 export const pgBoss: ServiceKind = {
@@ -58,7 +75,7 @@ export const pgBoss: ServiceKind = {
     const boss = await startPgBoss({ connectionString })
     for (const queue of queues) {
       await boss.createQueue(queue)
-      await boss.work(queue, {}, handle)
+      await boss.work(queue, {}, ([job]) => handle(job!.data))
     }
     for (const { queue, cron } of dailyJobs) await boss.schedule(queue, cron)
     return (queue, data) => boss.send(queue, data, {})
@@ -82,4 +99,4 @@ const graphileWorker: ServiceKind = {
   },
 }
 
-export const services: readonly ServiceKind[] = [goethe, pgBoss, graphileWorker]
+export const services: readonly ServiceKind[] = [goethe, earlierGoethe, pgBoss, graphileWorker]
