@@ -147,6 +147,19 @@ describe.skipIf(!hasPostgres)('the connections of a log', () => {
       expect(await sessions("state = 'idle in transaction'")).toBe(0)
     },
   )
+
+  test('an export that waits for the end of an outage does not delay close()', async () => {
+    using proxy = await Proxy.start(database.server.port)
+    const pool = database.newPool({ connectionString: proxy.address })
+    const log = await database.open({ schema: 'shared' }, pool)
+    proxy.refusal = ['57P03', 'the database system is starting up']
+    proxy.cut()
+    const failed = exportOf(log).catch((error: unknown) => error)
+    const closed = log.close()
+    expect(await failed).toMatchObject({ code: 'GOETHE_CLOSED' })
+    proxy.refusal = undefined
+    await closed
+  })
 })
 
 async function fill(pool: PostgresPool, length: number): Promise<void> {

@@ -28,8 +28,14 @@ export class Retries {
     this.#deadlineMs = deadlineMs
   }
 
-  run<Result>(kind: CallKind, work: Work<Result>, turn?: TurnKind): Promise<Result> {
-    return this.#track(this.#attempts(kind, work, turn))
+  /** `assertWanted` runs before each attempt, and ends the call if it throws. A write must not have it. */
+  run<Result>(
+    kind: CallKind,
+    work: Work<Result>,
+    turn?: TurnKind,
+    assertWanted?: () => void,
+  ): Promise<Result> {
+    return this.#track(this.#attempts(kind, work, turn, assertWanted))
   }
 
   /** Makes one attempt, and rejects with the driver's own error. */
@@ -48,6 +54,7 @@ export class Retries {
     kind: CallKind,
     work: Work<Result>,
     turn: TurnKind | undefined,
+    assertWanted: (() => void) | undefined,
   ): Promise<Result> {
     const leftMs = countdown(this.#deadlineMs)
     let patienceMs = quietMs
@@ -56,6 +63,7 @@ export class Retries {
     let panic: unknown
     let cause: unknown
     for (let failures = 0; ; failures++) {
+      assertWanted?.()
       const outcome = await this.#attempt(leftMs(), work, patienceMs, turn)
       if ('result' in outcome) {
         this.#hasConnected = true
