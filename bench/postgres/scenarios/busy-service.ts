@@ -45,6 +45,7 @@ async function measure(packages: Packages, run: Run): Promise<Sample[]> {
     mustEqual('Jobs that started', jobs, events * consumers)
     return { rate }
   })
+  await Promise.all(workers.map((worker) => worker.close()))
   await log.close()
   return samples
 }
