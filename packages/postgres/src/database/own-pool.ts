@@ -8,6 +8,7 @@
 import { nextTurn } from '@goethe/core/engine'
 import type { Pool, PoolClient } from 'pg'
 import { answerMsMax, idleConnectionMs, keepAliveMs, keptConnections } from '../limits.js'
+import { replaceFirstConnections } from './first-connections.js'
 import { skipWaitAtEnd } from './socket.js'
 import { within } from './within.js'
 
@@ -33,6 +34,7 @@ export function ownPool(DriverPool: typeof Pool, address: string, max: number): 
     fallback_application_name: 'goethe',
   })
   pool.on('connect', skipWaitAtEnd)
+  replaceFirstConnections(pool)
   const connect = pool.connect.bind(pool)
   const connectTested = withTests(pool, connect)
   // The pool's own `query` passes a callback.

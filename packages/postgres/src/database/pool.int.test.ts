@@ -1,3 +1,4 @@
+import { type EventEmitter, once } from 'node:events'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { countedClients } from '../../tests-support/connections.js'
 import { exportOf, problemsOf } from '../../tests-support/exports.js'
@@ -27,6 +28,23 @@ describe.skipIf(!hasPostgres)('the connections of a log', () => {
     expect(pool.idleCount).toBe(2)
     vi.advanceTimersByTime(10 * 60_000)
     expect(pool.idleCount).toBe(2)
+  })
+
+  test.each([
+    ['replaces its first two once', undefined, 0],
+    ['keeps its first two in a full database', ['53300', 'too many clients'], 2],
+  ] as const)('an idle pool %s', async (_, refusal, kept) => {
+    using proxy = await Proxy.start(database.server.port)
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    const pool = await createPool(proxy.address)
+    onTestFinished(() => pool.end().finally(vi.useRealTimers))
+    const first = await fill(pool, 2)
+    proxy.refusal = refusal
+    const released = once(pool as unknown as EventEmitter, 'release')
+    vi.advanceTimersByTime(15_000)
+    await released
+    expect((await fill(pool, 2)).filter((later) => first.includes(later))).toHaveLength(kept)
+    expect(vi.getTimerCount()).toBe(0)
   })
 
   test('no call gets one that has died in silence while it was idle', async () => {
@@ -162,7 +180,8 @@ describe.skipIf(!hasPostgres)('the connections of a log', () => {
   })
 })
 
-async function fill(pool: PostgresPool, length: number): Promise<void> {
+async function fill(pool: PostgresPool, length: number): Promise<unknown[]> {
   const connections = await Promise.all(Array.from({ length }, () => pool.connect()))
   for (const connection of connections) connection.release()
+  return connections
 }
