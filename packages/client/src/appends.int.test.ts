@@ -1,6 +1,9 @@
+import { once } from 'node:events'
+import { constants, createServer } from 'node:http2'
+import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { type EventLog, GoetheError, type Receipt, systemClock } from '@goethe/core'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { Admission } from '../../server/src/limits/admission.js'
 import { defaultConfig } from '../../server/src/config/read-config.js'
 import { everybody } from '../../server/src/identity.js'
@@ -43,26 +46,51 @@ it('append and appendAll keep the order of their calls in each topic', async () 
   }
 })
 
-it.each(['GOETHE_FORBIDDEN', 'GOETHE_READ_ONLY', 'GOETHE_UNAUTHENTICATED'] as const)(
-  'a stored append whose retry meets %s has an unknown outcome',
+it.each([
+  'GOETHE_EVENT_TOO_LARGE',
+  'GOETHE_FORBIDDEN',
+  'GOETHE_INVALID_ARGUMENT',
+  'GOETHE_PRODUCER_SEQUENCE',
+  'GOETHE_READ_ONLY',
+  'GOETHE_UNAUTHENTICATED',
+] as const)(
+  'a stored append whose retry meets %s has an unknown outcome, and the next one is stored',
   async (code) => {
-    let isStored = false
+    let refuses = false
     const refuse = () => Promise.reject(new GoetheError(code, 'Not now'))
     const identify = async () =>
-      isStored && code === 'GOETHE_UNAUTHENTICATED' ? refuse() : everybody
+      refuses && code === 'GOETHE_UNAUTHENTICATED' ? refuse() : everybody
     await using served = await Served.start({ context: { identify } })
+    const append = served.log.append.bind(served.log)
+    served.log.append = (...given) => (refuses ? refuse() : append(...given))
     served.log.once('append', () => {
-      isStored = true
-      served.log.append = refuse
+      refuses = true
       served.proxy.cut()
     })
-    const appended = served.connect().append('t', 'stored')
-    await expect(appended).rejects.toMatchObject({
-      code: 'GOETHE_OUTCOME_UNKNOWN',
-      cause: { code },
-    })
+    const client = served.connect()
+    const unknown = { reason: { code: 'GOETHE_OUTCOME_UNKNOWN', cause: { code } } }
+    const together = ['1', '2'].map((text) => client.append('t', text))
+    expect(await Promise.allSettled(together)).toMatchObject([unknown, unknown])
+    refuses = false
+    await client.append('t', '3')
+    expect(await textsOf(served.log, 't')).toEqual(['1', '2', '3'])
   },
 )
+
+it('a sent append has an unknown outcome if an overloaded gateway resets its stream', async () => {
+  const gateway = createServer().on('stream', (stream) => {
+    stream.on('error', () => undefined)
+    stream.respond({ 'content-type': 'application/grpc' }, { waitForTrailers: true })
+    stream.once('data', () => stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM))
+  })
+  await once(gateway.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void gateway.close())
+  await using client = connect(`goethe://127.0.0.1:${(gateway.address() as AddressInfo).port}`)
+  await expect(client.append('t', 'perhaps stored')).rejects.toMatchObject({
+    code: 'GOETHE_OUTCOME_UNKNOWN',
+    cause: { code: 'GOETHE_LIMIT' },
+  })
+})
 
 it('an append whose write has failed keeps its unknown outcome if the retry is refused', async () => {
   await using served = await Served.start()

@@ -2,6 +2,7 @@
  * Tells what an error means for the appends that were sent, and creates the client's own errors.
  */
 import { GoetheError, type GoetheErrorCode } from '@goethe/core'
+import { isError } from '@goethe/core/internal'
 import type { NumberedAppend } from './producer-pool.js'
 
 /** Errors that guarantee that nothing was appended. */
@@ -68,25 +69,21 @@ export function answerLost(cause: GoetheError | undefined): GoetheError {
   )
 }
 
-/** Refusals that prove that no earlier attempt was stored either. */
-const ofAllAttempts: ReadonlySet<GoetheErrorCode> = new Set([
-  'GOETHE_CONFLICT',
-  'GOETHE_EVENT_TOO_LARGE',
-  'GOETHE_INVALID_ARGUMENT',
-  'GOETHE_PRODUCER_SEQUENCE',
-])
-
-/**
- * Returns the error for a refused append of which an earlier attempt got no answer. The server checks rights,
- * room and times before it looks for that attempt.
- */
-export function refusedAfterLostAnswer(refusal: GoetheError): GoetheError {
-  if (ofAllAttempts.has(refusal.code)) return refusal
+/** Creates the error for an append of which an attempt got no answer. `cause` has ended the retries. */
+export function unknownOutcome(cause: unknown): GoetheError {
   return new GoetheError(
     'GOETHE_OUTCOME_UNKNOWN',
-    `The append was sent, and its outcome is unknown. ${refusal.message}`,
-    { cause: refusal },
+    `The append was sent, and its outcome is unknown. ${isError(cause) ? cause.message : String(cause)}`,
+    { cause },
   )
+}
+
+/**
+ * True if a refusal proves that no earlier attempt was stored either. The server looks for such an attempt before it
+ * checks a condition, but after it checks rights, room, sizes and times. These can change between two attempts.
+ */
+export function isOfAllAttempts({ code }: GoetheError): boolean {
+  return code === 'GOETHE_CONFLICT'
 }
 
 /** Creates the error for an append that was never sent. */

@@ -5,7 +5,7 @@
  */
 import type { GoetheError } from '@goethe/core'
 import type { AppendOutcome } from '@goethe/protocol'
-import { refusedAfterLostAnswer } from './append-errors.js'
+import { unknownOutcome } from './append-errors.js'
 import type { Group } from './append-group.js'
 import { isUndone } from '../connection/failures.js'
 import { Fifo } from './fifo.js'
@@ -95,7 +95,7 @@ export class AppendsUnderWay {
     let at = 0
     for (const group of this.#groups) {
       const lostAnswers = group.sends - (at++ < this.#sent ? 1 : 0)
-      group.reject(lostAnswers > 0 ? refusedAfterLostAnswer(error) : error)
+      group.reject(lostAnswers > 0 ? unknownOutcome(error) : error)
     }
     this.#groups.filter(() => false)
     this.#sent = 0

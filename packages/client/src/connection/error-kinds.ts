@@ -37,6 +37,8 @@ const unknownOutcomes: ReadonlySet<GoetheErrorCode> = new Set([
   'GOETHE_CANCELLED',
   'GOETHE_OUTCOME_UNKNOWN',
   'GOETHE_WRITE_FAILED',
+  'GOETHE_DEADLINE',
+  'GOETHE_INTERNAL',
 ])
 
 /** True if the server answered that nothing was done. */

@@ -29,6 +29,11 @@ export function errorOf(failure: unknown): GoetheError {
   return new GoetheError(known.code, known.message, { cause: failure, details: known.details })
 }
 
+/** True for an error of `errorOf` that a Goethe server has sent, and not a gateway or grpc-js. */
+export function isFromServer({ cause }: GoetheError): boolean {
+  return isBytes((cause as Partial<ServiceError> | undefined)?.metadata?.get(detailsTrailer)[0])
+}
+
 /** True if the server is too old to know the method. */
 export function isUnknownMethod(failure: unknown): boolean {
   if (!isError(failure)) return false

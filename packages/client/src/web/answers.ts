@@ -50,7 +50,9 @@ const unsentCodes = [
 
 /** True if the request has certainly not reached the server. Browsers never tell. */
 function isUnsent(error: unknown): boolean {
-  const { code, cause } = (error ?? {}) as { code?: unknown; cause?: unknown }
+  const { code, cause, syscall } = (error ?? {}) as Record<string, unknown>
+  // An open connection fails with some of these codes too, if its route disappears.
+  if (syscall === 'read' || syscall === 'write') return false
   return unsentCodes.includes(code as string) || (cause !== undefined && isUnsent(cause))
 }
 

@@ -375,6 +375,17 @@ describe.skipIf(!hasPostgres)('within a transaction', () => {
       },
     )
 
+    test('has an unknown outcome if the log closes, and ends a loop of retries', async () => {
+      const log = await database.open()
+      const client = await begin()
+      const { receipt } = await log.within(client).append('a', 'one')
+      await client.query('commit')
+      await log.close()
+      const cause = { code: 'GOETHE_CLOSED' }
+      expect(await failureOf(receipt())).toMatchObject({ code: 'GOETHE_OUTCOME_UNKNOWN', cause })
+      expect(await failureOf(receipt())).toMatchObject(cause)
+    })
+
     test('settles a COMMIT whose connection is lost', async () => {
       const log = await database.open()
       const [holder, client] = [await begin(), await begin()]

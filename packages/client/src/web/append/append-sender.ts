@@ -11,7 +11,13 @@ import {
   onAbort,
   rejectionAtCaller,
 } from '@goethe/core/contract'
-import { harmless, isProducerForgotten, noAnswerInTime } from '../../append/append-errors.js'
+import {
+  harmless,
+  isOfAllAttempts,
+  isProducerForgotten,
+  noAnswerInTime,
+  unknownOutcome,
+} from '../../append/append-errors.js'
 import { ProducerPool } from '../../append/producer-pool.js'
 import { asThrown, isUndone } from '../../connection/error-kinds.js'
 import { isUnanswered } from '../answers.js'
@@ -204,7 +210,7 @@ export class AppendSender {
           for (const half of batch.halves()) await this.#deliver(new Batch(half))
           return
         }
-        const reason = error === undefined ? failure : lastError(error, mayBeStored)
+        const reason = lastError(failure, mayBeStored)
         for (const { reject } of calls) reject(reason)
         return
       }
@@ -217,15 +223,13 @@ export class AppendSender {
 }
 
 /** Returns what the callers get when there is no further attempt. */
-function lastError(error: GoetheError, mayBeStored: boolean): Error {
-  // The server looks for an earlier attempt before it checks a condition.
-  if (!mayBeStored || error.code === 'GOETHE_CONFLICT') return asThrown(error)
-  if (error.code === 'GOETHE_DEADLINE') return noAnswerInTime(error)
-  return new GoetheError(
-    'GOETHE_OUTCOME_UNKNOWN',
-    `The append was sent, and its outcome is unknown. ${error.message}`,
-    { cause: error },
-  )
+function lastError(failure: unknown, mayBeStored: boolean): unknown {
+  if (failure instanceof GoetheError) {
+    if (!mayBeStored || isOfAllAttempts(failure)) return asThrown(failure)
+    if (failure.code === 'GOETHE_INTERNAL') return failure
+    if (failure.code === 'GOETHE_DEADLINE') return noAnswerInTime(failure)
+  }
+  return mayBeStored ? unknownOutcome(failure) : failure
 }
 
 /** True if an append may share the request of others. */
