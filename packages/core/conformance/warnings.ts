@@ -154,6 +154,24 @@ function holdTests({ test }: Suite): void {
       },
     )
   }
+
+  for (const [kind, topics, isRunning, codes] of [
+    ['that runs', ['b', 'a'], true, []],
+    ['that has stopped', ['b', 'a'], false, ['GOETHE_OLD_HOLD']],
+    ['that runs with other topics', 'a', true, ['GOETHE_OLD_HOLD']],
+  ] as const) {
+    const verb = codes.length > 0 ? 'names' : 'accepts'
+    test(`retention ${verb} an unmoved hold of a projection ${kind}`, setUp, async (subject) => {
+      const { log, clock } = subject
+      await log.append('a', ['1', '2'])
+      await log.setRetention('a', { count: 1 })
+      await log.setHold(['a', 'b'], 'projection-sums', true)
+      clock.advance(9 * dayMs)
+      const instance = { id: '1', isRunning, isHeartbeat: false }
+      await log.reportProjection(topics, 'sums', { version: 1, state: 'ok', instance })
+      assertEqual(await printedBy(() => subject.inProcess.enforceRetention()), [...codes])
+    })
+  }
 }
 
 function commandTests({ test }: Suite): void {

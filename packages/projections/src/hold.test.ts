@@ -179,3 +179,37 @@ test('the hold stays without the option, and false deletes its cursor', async ()
   await released.catchUp()
   expect(await log.cursors()).toEqual([])
 })
+
+test.each([
+  ['runs', 0],
+  ['runs through a client, which has no id', 0],
+  ['is closed', 1],
+  ['runs only on another log', 1],
+])('a test that skips months while a projection %s gets %i warnings', async (kind, count) => {
+  const printed = vi.spyOn(console, 'warn').mockImplementation(() => undefined)
+  onTestFinished(() => printed.mockRestore())
+  const time = manualClock()
+  await using kept = await EventLog.open(new MemoryLevel(), { clock: time })
+  await kept.setRetention('orders', { count: 1 })
+  await kept.setHold('orders', 'projection-tally', true)
+  const client = new Proxy(kept, {
+    get: (_, key) => (key === 'id' ? undefined : Reflect.get(kept, key)?.bind?.(kept)),
+  })
+  const source = kind.includes('another') ? log : kind.includes('client') ? client : kept
+  await using projection = new Projection(source, 'orders', {
+    ...tally.projection(1),
+    clock,
+    hold: true,
+  })
+  const running = projection.run()
+  await projection.catchUp()
+  if (kind === 'is closed') await projection.close()
+  for (let month = 0; month < 2; month++) {
+    await kept.append('orders', ['a', 'b'])
+    if (kind !== 'is closed') await projection.catchUp()
+    time.advance(30 * 86_400_000)
+    await kept.enforceRetention()
+  }
+  await Promise.all([projection.close(), running])
+  expect(printed.mock.calls.filter(([text]) => /OLD_HOLD/.test(text))).toHaveLength(count)
+})

@@ -4,7 +4,7 @@
  */
 import { type BasicLogApi, isGoetheError } from '@goethe/core'
 import { Serial, checkCursorTopics } from '@goethe/core/contract'
-import { warn } from '@goethe/core/internal'
+import { excuseHold, holdOfProjection, warn } from '@goethe/core/internal'
 import type { CheckedProjection } from './projection-options.js'
 import { type Progress, type Source, activeProgress, decodeVersions } from './versions.js'
 
@@ -40,9 +40,15 @@ export class ProjectionHold {
     this.#log = log
     this.#source = source
     this.#options = options
-    this.#name = `projection-${options.store.name.replaceAll(':', '%3A')}`
+    this.#name = holdOfProjection(options.store.name)
     // A new cursor holds all events, also before the projection runs.
     if (options.hold) log.cursor(source.topics, this.#name, { hold: true })
+  }
+
+  /** Retention does not take the hold for a forgotten one until the returned function is called. */
+  excuse(): (() => void) | undefined {
+    if (!this.#options.hold) return undefined
+    return excuseHold(this.#log, checkCursorTopics(this.#source.topics).name, this.#name)
   }
 
   /** Call this before a read of the events after this id. Rejects if the log cannot do what the option says. */

@@ -189,9 +189,11 @@ export class Projection<
     checkOptions(options, ['signal'])
     await this.#call(options, async (signal) => {
       if (this.#runs++ === 0) this.#reporter.started()
+      const endExcuse = this.#hold.excuse()
       try {
         await this.#follow(signal)
       } finally {
+        endExcuse?.()
         if (--this.#runs === 0) this.#reporter.stopped()
       }
     })

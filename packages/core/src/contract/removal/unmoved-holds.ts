@@ -1,12 +1,12 @@
 /** Names the holds that nobody moves, such as that of a consumer's former name. They let their topics grow for ever. */
 import type { BasicLogApi, EventLogApi } from '../api/api.js'
 import type { CursorDescription } from '../api/cursor-api.js'
-import { describeTopics } from '../arguments/cursor-topics.js'
+import { checkCursorTopics, describeTopics } from '../arguments/cursor-topics.js'
 import { isGoetheError } from '../errors.js'
-import { isSilenced, warn } from '../warnings/warn.js'
+import { excuse, isExcused, isSilenced, warn } from '../warnings/warn.js'
 
 export type HoldingLog = Pick<BasicLogApi, 'cursors'> &
-  Partial<Pick<EventLogApi, 'describeConsumer'>>
+  Partial<Pick<EventLogApi, 'describeConsumer' | 'projections'>> & { readonly id?: string }
 
 const dayNs = 86_400_000_000_000n
 
@@ -25,6 +25,19 @@ export function longHeldBefore(now: bigint): bigint {
   return now - unmovedDays * dayNs
 }
 
+/** The name of the cursor that holds events for a projection. */
+export function holdOfProjection(name: string): string {
+  return `projection-${name.replaceAll(':', '%3A')}`
+}
+
+/**
+ * Says that this process moves a hold, until the returned function is called. Heartbeats cannot show that in a test
+ * which turns the log's clock by days. A client has no id of its log, so its excuse counts for every log.
+ */
+export function excuseHold(log: HoldingLog, topics: string, consumer: string): () => void {
+  return excuse('GOETHE_OLD_HOLD', subjectOf(log.id, topics, consumer))
+}
+
 /** Call it when a hold has stopped the cleanup of a topic. */
 export async function warnOfUnmovedHolds(
   log: HoldingLog,
@@ -35,9 +48,8 @@ export async function warnOfUnmovedHolds(
   const before = new Date(Number(longHeldBefore(now) / 1_000_000n))
   try {
     for (const cursor of await log.cursors({ topic })) {
-      if (!standsStill(cursor, before)) continue
+      if (!standsStill(cursor, before) || (await hasWorker(log, cursor))) continue
       const { topic: topics, consumer } = cursor
-      if ((await log.describeConsumer?.(topics, consumer))?.instances) continue
       warn(
         'GOETHE_OLD_HOLD',
         `Cursor '${consumer}' of ${describeTopics(topics)} has a hold, but no worker has moved it for ${unmovedDays} ` +
@@ -55,4 +67,22 @@ export async function warnOfUnmovedHolds(
 function standsStill(cursor: CursorDescription, before: Date): boolean {
   const { hold, paused, updatedAt, oldestWaitingAt = before } = cursor
   return hold && !paused && updatedAt < before && oldestWaitingAt < before
+}
+
+async function hasWorker(
+  log: HoldingLog,
+  { topic, consumer }: CursorDescription,
+): Promise<boolean> {
+  const subjects = [log.id, undefined].map((id) => subjectOf(id, topic, consumer))
+  if (subjects.some((subject) => isExcused('GOETHE_OLD_HOLD', subject))) return true
+  if ((await log.describeConsumer?.(topic, consumer))?.instances) return true
+  if (!consumer.startsWith(holdOfProjection(''))) return false
+  return ((await log.projections?.()) ?? []).some(
+    ({ name, topics, isRunning }) =>
+      isRunning && holdOfProjection(name) === consumer && checkCursorTopics(topics).name === topic,
+  )
+}
+
+function subjectOf(logId: string | undefined, topics: string, consumer: string): string {
+  return JSON.stringify([logId, topics, consumer])
 }

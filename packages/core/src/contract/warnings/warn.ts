@@ -61,6 +61,15 @@ export function silenceWarnings(...codes: WarningCode[]): () => void {
   return () => void silenced.delete(list)
 }
 
+/** Turns off one subject of a warning, for checks that ask `isExcused`. Returns a function that undoes the call. */
+export function excuse(code: WarningCode, subject: string): () => void {
+  return silenceWarnings(`${code} ${subject}` as WarningCode)
+}
+
+export function isExcused(code: WarningCode, subject: string): boolean {
+  return isSilenced(`${code} ${subject}` as WarningCode)
+}
+
 /** A check that costs something asks this first. */
 export function isSilenced(code: WarningCode): boolean {
   return [...sharedState().silenced, silencedByEnvironment()].some((list) => list.includes(code))
