@@ -60,6 +60,30 @@ export function loneJobTests({ group, test }: Suite): void {
       )
 
       test(
+        `with the option, a last attempt is alone however long the jobs take, ${kind}`,
+        { needs: ['clock'] },
+        async ({ log, clock }) => {
+          const jobs = new HeldJobs(log)
+          let job!: Awaited<ReturnType<HeldJobs['next']>>
+          await interrupt(log, options, async () => {
+            await log.append('a', 'long')
+            jobs.start('a', { lastAttemptAlone: true, ...options }, 5)
+            job = await jobs.next()
+          })
+          await log.append('a', '3')
+          for (const text of ['1', '2']) {
+            clock.advance(aloneMsMax)
+            await jobs.assertNone()
+            await job.end()
+            job = await jobs.next()
+            assertEqual(job.text, text)
+          }
+          await job.end()
+          assertEqual(await jobs.finish(1), ['3'])
+        },
+      )
+
+      test(
         `suspects take turns beside a long job, and new jobs go on, ${kind}`,
         { needs: ['clock'] },
         async ({ log, clock }) => {
@@ -77,6 +101,24 @@ export function loneJobTests({ group, test }: Suite): void {
           await jobs.assertNone()
           jobs.start('a', options, 5)
           assertEqual(await jobs.finish(1), ['2'])
+        },
+      )
+    }
+
+    for (const lastAttemptAlone of [true, undefined]) {
+      test(
+        `aloneMs says when other jobs go on, with lastAttemptAlone: ${lastAttemptAlone}`,
+        { needs: ['clock'] },
+        async ({ log, clock }) => {
+          await interrupt(log, twice)
+          await log.append('a', '3')
+          const jobs = new HeldJobs(log)
+          jobs.start('a', { lastAttemptAlone, aloneMs: aloneMsMax + 2000, ...twice }, 5)
+          await jobs.next()
+          clock.advance(aloneMsMax)
+          await jobs.assertNone()
+          clock.advance(2000)
+          assertEqual(await jobs.finish(1), ['3'])
         },
       )
     }

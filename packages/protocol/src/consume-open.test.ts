@@ -41,6 +41,10 @@ it('options that are left out stay so', () => {
   expect(overGrpc({ limitEach })).toEqual({ limitEach })
 })
 
+it('lastAttemptAlone keeps its limit for a client that sends no aloneMs', () => {
+  expect(checkConsumerOptions('jobs', overGrpc({ lastAttemptAlone: true })).aloneMs).toBe(5000)
+})
+
 it.each(['limit', 'limitEach'])('an empty message for %s is refused, and not ignored', (name) => {
   const options = optionsFromMessage(create(ConsumeOpenSchema, { [name]: {} }))
   expect(() => checkConsumerOptions('jobs', options)).toThrow(`'${name}.`)

@@ -36,6 +36,7 @@ const table = {
   maxAttempts: { kind: 'positive' },
   deadLetter: { kind: 'text' },
   lastAttemptAlone: { kind: 'flag' },
+  aloneMs: { kind: 'positive' },
 } as const satisfies Record<OptionName, OptionRow>
 
 export const optionRows = Object.entries(table) as [OptionName, OptionRow][]

@@ -2,7 +2,6 @@
 import {
   type GoetheError,
   absentQueryMs,
-  aloneMsMax,
   deliveryEndedError,
   elapsedMsOf,
   endedByOthersError,
@@ -136,13 +135,13 @@ export function requestOf(
   instance: string,
   timeoutMs: number,
 ): WorkerRequest {
-  const { maxAttempts, lastAttemptAlone } = context.settings
+  const { maxAttempts, lastAttemptAlone, aloneMs } = context.settings
   return {
     ...instanceOf(context, instance),
     absenceMs: absentQueryMs,
     maxAttempts: maxAttempts === Infinity ? undefined : maxAttempts,
     lastAttemptAlone,
-    aloneMs: lastAttemptAlone ? aloneMsMax : undefined,
+    aloneMs: lastAttemptAlone ? aloneMs : undefined,
     timeoutMs,
     bytesMax: pageBytesMax,
     stepsMax: consumerStepsMax,

@@ -2,7 +2,7 @@
  * A crash uses an attempt of every job in its worker, and nothing tells which of them has caused it. So the last attempt
  * of such a job has its worker to itself, and only the guilty job becomes a dead letter.
  *
- * A long job would then stop the whole queue. So a worker with a job older than `aloneMsMax` only keeps the lone job
+ * A long job would then stop the whole queue. So a worker with a job older than its `aloneMs` only keeps the lone job
  * apart from the risky ones: those that may have caused the crash, and those that another crash would bury.
  */
 import { matchesEvent } from '../../contract/arguments/event-match.js'
@@ -38,7 +38,7 @@ export class LoneJobs {
       return 'start'
     const held = this.#unsettled.leases.filter((lease) => lease.instance === instance)
     const oldestMs = held.reduce((oldest, { leasedMs }) => Math.min(oldest, leasedMs), Infinity)
-    if (this.#waitsUntil(oldestMs + aloneMsMax)) return 'wait'
+    if (this.#waitsUntil(oldestMs + instance.options.aloneMs)) return 'wait'
     if (!isRisky(job, instance) || !held.some((lease) => isRisky(lease, instance))) return 'start'
     const offer = this.#offer
     const isOffered =
