@@ -34,6 +34,9 @@ const descriptions: Record<OptionParameter, string> = {
   maxAttempts: "Deliveries of an event before it goes to 'deadLetter'",
   deadLetter: 'The topic for events that nobody could handle',
   lastAttemptAlone: "After a crash, the worker gets no other event during an event's last attempt",
+  aloneMs:
+    'Limits `lastAttemptAlone`: once a job of the worker has run for this long, only other interrupted events and ' +
+    'last attempts still wait. Default: 5000',
 }
 
 const types: Record<ValueKind, object> = {
