@@ -71,7 +71,11 @@ describe.each([true, false])('with idempotent: %s', (idempotent) => {
     const server = await TestServer.start(log)
     onTestFinished(() => server.stop(0).then(() => log.close()))
     const trap = await AnswerTrap.atPort(server.port)
-    return { log, trap, open: () => connect(`goethe://${trap.address}`, { idempotent }) }
+    return {
+      log,
+      trap,
+      open: () => connect(`goethe://${trap.address}`, { idempotent, connectTimeoutMs: 30_000 }),
+    }
   })
 
   lostAnswerTests('the web client', async () => {
