@@ -89,6 +89,7 @@ export type {
   ScheduleEntry,
   ScheduleOptions,
   ScheduledOptions,
+  SchemaIssue,
   SeekOptions,
   TopicDescription,
   TopicSelector,

@@ -7,7 +7,7 @@ import { ArgumentError, GoetheError, type GoetheErrorCode } from '@goethe/core'
  */
 export function asThrown(error: GoetheError): Error {
   if (error.code !== 'GOETHE_INVALID_ARGUMENT') return error
-  return new ArgumentError(error.message, { cause: error })
+  return new ArgumentError(error.message, { cause: error, issues: error.details.issues })
 }
 
 /** Temporary errors: the server is not available, is about to stop, or no longer leads. */

@@ -100,6 +100,15 @@ export interface GoetheErrorDetails {
   isBucketTaken?: boolean
   /** GOETHE_INVALID_ARGUMENT: true if a server must be upgraded before it knows the call or the option. */
   needsNewerServer?: boolean
+  /** GOETHE_INVALID_ARGUMENT: the first faults of an event that does not match its schema. */
+  issues?: readonly SchemaIssue[]
+}
+
+/** A fault that a schema has found in the data of an event. */
+export interface SchemaIssue {
+  readonly message: string
+  /** The keys that lead from `data` to the wrong value, such as `['seats', 0]`. */
+  readonly path: readonly (string | number)[]
 }
 
 /** The one error class of Goethe. Branch on `code`, never on `message`. */
@@ -138,6 +147,16 @@ const argumentBrand = Symbol.for('@goethe/core/argument-error')
  */
 export class ArgumentError extends TypeError {
   override readonly name = 'ArgumentError'
+  /** The faults of an appended event that does not match its schema. Other errors lack this. */
+  declare readonly issues?: readonly SchemaIssue[]
+
+  constructor(
+    message?: string,
+    options?: { cause?: unknown; issues?: readonly SchemaIssue[] | undefined },
+  ) {
+    super(message, options)
+    if (options?.issues !== undefined) this.issues = options.issues
+  }
 
   /** @internal */
   readonly [argumentBrand] = true

@@ -3,7 +3,7 @@ import { describeValue } from '@goethe/core/contract'
 import { plainEvent, withMetadata } from '../new-events.js'
 import { dataOfJson } from './data-fields.js'
 import type { EventSchema } from './event-schema.js'
-import { SchemaError } from './schema-error.js'
+import { SchemaError, plainIssue } from './schema-error.js'
 import type { CheckedData, StoredForm } from './stored-form.js'
 
 declare class TextDecoder {
@@ -39,7 +39,10 @@ export function checkedNewEvent(
     data = schema.validate(input, subject)
   } catch (error) {
     if (!(error instanceof SchemaError)) throw error
-    throw new ArgumentError(error.message, { cause: error })
+    throw new ArgumentError(error.message, {
+      cause: error,
+      issues: Array.from(error.issues, plainIssue),
+    })
   }
   const validate = (other: unknown): unknown => schema.validate(other, subject)
   const form = formOf({

@@ -1,3 +1,4 @@
+import type { SchemaIssue } from '@goethe/core'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 
 /** Issues that a message names; `issues` has all of them. */
@@ -33,6 +34,13 @@ export class NewerVersionError extends SchemaError {
     this.type = type
     this.newerVersion = newerVersion
   }
+}
+
+/** Leaves out what a library adds to an issue, such as the data itself. */
+export function plainIssue({ message, path = [] }: StandardSchemaV1.Issue): SchemaIssue {
+  // The path of arktype is a subclass of Array, which `map` cannot construct.
+  const keys = Array.from(path, (segment) => (typeof segment === 'object' ? segment.key : segment))
+  return { message, path: keys.map((key) => (typeof key === 'number' ? key : String(key))) }
 }
 
 function describeIssue({ message, path = [] }: StandardSchemaV1.Issue): string {

@@ -30,7 +30,7 @@ export function problemOf(error: unknown, givenStatus?: number): Problem {
  * Converts any error to a GoetheError. An unexpected error becomes GOETHE_INTERNAL without details.
  */
 function knownError(error: unknown): GoetheError {
-  if (isGoetheError(error)) return goetheError(error)
+  if (isGoetheError(error) || error instanceof ArgumentError) return goetheError(error)
   const { message, statusCode, code } = error as Partial<{
     message: string
     statusCode: number
@@ -50,7 +50,7 @@ function knownError(error: unknown): GoetheError {
       { cause: error },
     )
   }
-  if (framework || error instanceof ArgumentError) {
+  if (framework) {
     return new GoetheError('GOETHE_INVALID_ARGUMENT', message ?? 'The request is invalid', {
       cause: error,
     })

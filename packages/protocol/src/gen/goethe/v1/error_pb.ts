@@ -10,7 +10,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/error.proto.
  */
 export const file_goethe_v1_error: GenFile = /*@__PURE__*/
-  fileDesc("ChVnb2V0aGUvdjEvZXJyb3IucHJvdG8SCWdvZXRoZS52MSKqAwoFRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEg0KBXRvcGljGAMgASgJEhAKCGNvbnN1bWVyGAQgASgJEhQKB2xhc3RfaWQYBSABKAZIAIgBARIaCg1sYXN0X3NlcXVlbmNlGAYgASgESAGIAQESHgoRZXhwZWN0ZWRfc2VxdWVuY2UYByABKARIAogBARIbCg5yZXRyeV9kZWxheV9tcxgIIAEoBEgDiAEBEg4KBmxlYWRlchgJIAEoCRISCgpsZWFkZXJfdXJsGAogASgJEhUKCGZpcnN0X2lkGAsgASgGSASIAQESGwoOZmlyc3Rfc2VxdWVuY2UYDCABKARIBYgBARIXCg9pZGVtcG90ZW5jeV9rZXkYDSABKAkSGgoSbmVlZHNfbmV3ZXJfc2VydmVyGA4gASgIQgoKCF9sYXN0X2lkQhAKDl9sYXN0X3NlcXVlbmNlQhQKEl9leHBlY3RlZF9zZXF1ZW5jZUIRCg9fcmV0cnlfZGVsYXlfbXNCCwoJX2ZpcnN0X2lkQhEKD19maXJzdF9zZXF1ZW5jZWIGcHJvdG8z");
+  fileDesc("ChVnb2V0aGUvdjEvZXJyb3IucHJvdG8SCWdvZXRoZS52MSK/AwoFRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEg0KBXRvcGljGAMgASgJEhAKCGNvbnN1bWVyGAQgASgJEhQKB2xhc3RfaWQYBSABKAZIAIgBARIaCg1sYXN0X3NlcXVlbmNlGAYgASgESAGIAQESHgoRZXhwZWN0ZWRfc2VxdWVuY2UYByABKARIAogBARIbCg5yZXRyeV9kZWxheV9tcxgIIAEoBEgDiAEBEg4KBmxlYWRlchgJIAEoCRISCgpsZWFkZXJfdXJsGAogASgJEhUKCGZpcnN0X2lkGAsgASgGSASIAQESGwoOZmlyc3Rfc2VxdWVuY2UYDCABKARIBYgBARIXCg9pZGVtcG90ZW5jeV9rZXkYDSABKAkSGgoSbmVlZHNfbmV3ZXJfc2VydmVyGA4gASgIEhMKC2lzc3Vlc19qc29uGA8gASgJQgoKCF9sYXN0X2lkQhAKDl9sYXN0X3NlcXVlbmNlQhQKEl9leHBlY3RlZF9zZXF1ZW5jZUIRCg9fcmV0cnlfZGVsYXlfbXNCCwoJX2ZpcnN0X2lkQhEKD19maXJzdF9zZXF1ZW5jZWIGcHJvdG8z");
 
 /**
  * Why something failed, for programs.
@@ -113,6 +113,14 @@ export type Error = Message<"goethe.v1.Error"> & {
    * @generated from field: bool needs_newer_server = 14;
    */
   needsNewerServer: boolean;
+
+  /**
+   * GOETHE_INVALID_ARGUMENT: the first faults of an event that does not match its schema, as JSON:
+   * `[{"message": "Required", "path": ["seats", 0]}]`.
+   *
+   * @generated from field: string issues_json = 15;
+   */
+  issuesJson: string;
 };
 
 /**
