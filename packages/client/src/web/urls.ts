@@ -15,10 +15,22 @@ export function parseUrls(urls: string | readonly string[]): string[] {
 
 const example = "the URL of a server's HTTP API, such as 'http://127.0.0.1:1338'"
 
+/** A page or its worker resolves a path as `fetch` does. Other text, such as 'localhost', is a mistake and no path. */
+function baseOf(text: unknown): string | undefined {
+  if (typeof text !== 'string' || !/^\s*\.{0,2}\//.test(text)) return undefined
+  const scope = globalThis as { document?: { baseURI?: string }; location?: { href?: string } }
+  const base = scope.document?.baseURI ?? scope.location?.href
+  if (base !== undefined) return base
+  throw new ArgumentError(
+    `Only a page can connect to a path. Elsewhere, connect() needs ${example}; got ${describeValue(text)}`,
+  )
+}
+
 function parseUrl(text: unknown): string {
+  const base = baseOf(text)
   let url: URL
   try {
-    url = new URL((text as string).trim())
+    url = new URL((text as string).trim(), base)
   } catch (cause) {
     throw new ArgumentError(`connect() needs ${example}; got ${describeValue(text)}`, { cause })
   }
