@@ -11,7 +11,7 @@ export type {
   HandlerSettings,
   ServeSettings,
 } from '../packages/server/src/config/serve-settings.js'
-export type { ServableLog } from '../packages/server/src/given-log.js'
+export type { ServableLog, WrappedLog } from '../packages/server/src/given-log.js'
 export { type Handler, type HandlerOptions, createHandler } from '../packages/server/src/handler.js'
 export type { Grant, Right } from '../packages/server/src/identity.js'
 export { type LogServer, serve } from '../packages/server/src/serve.js'

@@ -11,6 +11,8 @@ import { MemoryLevel } from 'memory-level'
 import { describe, it } from 'vitest'
 import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
+import { withTracing } from '../../extensions/src/opentelemetry/with-tracing.js'
+import { withSchemas } from '../../extensions/src/schemas/with-schemas.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
@@ -39,7 +41,15 @@ const ways = {
     const server = await mount(log)
     return { server, client: connectWeb(server.url, { clock: steadyClock() }) }
   },
+  async 'fetch, with wrappers'(log: ServableLog) {
+    const server = await mount(withSchemas(withTracing(log), {}))
+    const fetch: typeof globalThis.fetch = (url, init) =>
+      server.handler.fetch(new Request(url, init))
+    return { server, client: connectWeb(server.url, { fetch, clock: steadyClock() }) }
+  },
 }
+
+const wayNames = Object.keys(ways) as (keyof typeof ways)[]
 
 /** It has no groups, because vitest refuses an empty one. */
 function sample(offset: number, declare: TestFunctions['it'] = it): TestFunctions {
@@ -52,7 +62,7 @@ function sample(offset: number, declare: TestFunctions['it'] = it): TestFunction
 }
 
 function conformsOn(newPlace: () => Place, offset: number): void {
-  describe.each(['serve', 'createHandler'] as const)('through %s', (name) => {
+  describe.each(wayNames)('through %s', (name) => {
     async function open(place: Place, options: OpenOptions): Promise<OpenedLog> {
       const log = await place.open(options)
       const { server, client } = await ways[name](log)
@@ -68,7 +78,7 @@ function conformsOn(newPlace: () => Place, offset: number): void {
     }
     eventLogConformance({
       name,
-      ...sample(name === 'serve' ? offset : offset + 10),
+      ...sample(offset + 10 * wayNames.indexOf(name)),
       traits: ['clock', 'reopen'],
       lacks: name === 'serve' ? [] : ['verify', 'transfer'],
       open: (options) => open(newPlace(), options),

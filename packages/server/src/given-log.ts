@@ -9,17 +9,31 @@ import { createLogger } from './observe/log-writer.js'
 import type { Mount } from './server-context.js'
 import type { PartDependencies } from './server-parts.js'
 import { givenLevelStore } from './store/given-level-store.js'
+import type { ServedLog } from './store/served-log.js'
 
-/** A log on any store or in PostgreSQL, without wrappers such as `withSchemas`. */
+/** A log on any store or in PostgreSQL. */
 export type ServableLog = EventLog | PostgresLog
+
+/** What `withSchemas` or `withTracing` returns for a `ServableLog`. Schemas change the types of its other methods. */
+export type WrappedLog =
+  | Pick<EventLog, 'id' | 'status' | 'close'>
+  | Pick<PostgresLog, 'id' | 'schema' | 'status' | 'close'>
+
+/** How a wrapper describes itself; see served-layer.ts of the extensions. */
+interface Layer {
+  readonly wrapper: object
+  readonly inner: object
+  wrap(log: ServedLog): ServedLog
+}
 
 /** @internal */
 export function prepare(
-  log: ServableLog,
+  given: ServableLog | WrappedLog,
   settings: ServeSettings,
   mount?: Mount,
 ): { config: Config; dependencies: PartDependencies } {
-  const { engine, clock, eventBytesMax } = checkServable(log)
+  const { log, engine, clock, eventBytesMax } = checkServable(given as ServableLog)
+  const wrap = wrappersOf(given, log)
   const isMounted = mount !== undefined
   const read = readServeSettings(settings, isMounted)
   const bucket = (log as EventLog).bucket?.status()
@@ -35,22 +49,33 @@ export function prepare(
     const { postgresStore } = await import('./postgres/postgres-store.js')
     return postgresStore(log as PostgresLog, parts, { isMounted })
   }
-  return { config, dependencies: { clock, logger: createLogger(config.log), openStore, mount } }
+  return {
+    config,
+    dependencies: { clock, logger: createLogger(config.log), openStore, mount, wrap },
+  }
+}
+
+/** Returns a function that puts the application's wrappers around the log of callers, in the same order. */
+function wrappersOf(given: object, plain: object): Layer['wrap'] {
+  if (given === plain) return (log) => log
+  const layer = Reflect.get(given, Symbol.for('goethe.servedLayer')) as Layer | undefined
+  if (layer?.wrapper !== given) {
+    throw new ArgumentError(
+      'A server can apply only withSchemas() and withTracing() to its callers, and this log has another wrapper. ' +
+        'Pass the log that you have wrapped',
+    )
+  }
+  const wrapInner = wrappersOf(layer.inner, plain)
+  return (log) => layer.wrap(wrapInner(log))
 }
 
 function checkServable(log: ServableLog): EngineFacts {
   checkAwaited(log)
   const facts = engineFactsOf(log)
-  if (facts !== undefined && facts.log === log) return facts
+  if (facts !== undefined) return facts
   if (typeof log?.append !== 'function') {
     throw new ArgumentError(
       `A server needs the log that openLog(), EventLog.open() or openPostgresLog() returns; got ${typeof log}`,
-    )
-  }
-  if (facts !== undefined) {
-    throw new ArgumentError(
-      'A server cannot apply withSchemas() or withTracing() to its callers. Pass the log that you have wrapped, and ' +
-        "grant the permission 'append' only to callers whose events need no check",
     )
   }
   throw new ArgumentError(

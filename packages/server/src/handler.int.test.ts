@@ -23,6 +23,7 @@ beforeEach(async () => {
 })
 
 const events = '/v1/topics/orders/events'
+const ways = ['ask', 'fetch'] as const
 const post = { method: 'POST', body: 'Egmont' }
 const json = { 'content-type': 'application/json' }
 
@@ -43,15 +44,15 @@ async function mountWithRoutes(options: Parameters<typeof mount>[1]) {
 }
 
 describe('authorize', () => {
-  test('guards every route, and every other path', async () => {
+  test.each(ways)('guards every route, and every other path (%s)', async (way) => {
     await using app = await mountWithRoutes({ authorize: async () => false })
-    const others = ['', 'in', '/nothing', '/%zz', `${events}?ticket=x`]
+    const others = ['', 'in', '/ui', '/nothing', '/%zz', `${events}?ticket=x`]
     const texts = new Set<string>()
     for (const { method, path } of [
       ...app.routes,
       ...others.map((one) => ({ method: 'GET', path: one })),
     ]) {
-      const answer = await app.ask(path, { method, redirect: 'manual' })
+      const answer = await app[way](path, { method, redirect: 'manual' })
       expect([method, path, answer.status]).toEqual([method, path, 403])
       if (method !== 'HEAD') texts.add(await answer.text())
     }
@@ -125,8 +126,13 @@ test.each([
   for (const { method, path } of app.routes) {
     const isPublic = ['GET', 'HEAD'].includes(method) && !/^\/(v1|metrics|cluster)/.test(path)
     if (isPublic) continue
-    const { status } = await app.ask(path, { method, headers: headers as Record<string, string> })
-    expect([method, path, status]).toEqual([method, path, 403])
+    for (const way of ways) {
+      const { status } = await app[way](path, {
+        method,
+        headers: headers as Record<string, string>,
+      })
+      expect([way, method, path, status]).toEqual([way, method, path, 403])
+    }
   }
 })
 
@@ -184,6 +190,16 @@ test('close cuts off an unfinished request at its deadline', async () => {
   clock.advance(50)
   await Promise.all([closed, failed])
   expect(await log.read('orders').toArray()).toHaveLength(1)
+})
+
+test.each(ways)('a closed handler closes the connection of each caller (%s)', async (way) => {
+  const authorize = vi.fn<() => boolean>().mockReturnValueOnce(true)
+  await using app = await mount(log, { authorize })
+  await app.handler.close()
+  for (const expected of [503, 403]) {
+    const { status, headers } = await app[way](events)
+    expect([status, headers.get('connection')]).toEqual([expected, 'close'])
+  }
 })
 
 test('callers learn that the log has closed', async () => {

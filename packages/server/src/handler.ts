@@ -1,28 +1,25 @@
 /** The HTTP API and the console, inside the application's own HTTP server. */
-import type { IncomingMessage, OutgoingHttpHeader, ServerResponse } from 'node:http'
+import type { IncomingMessage, ServerResponse } from 'node:http'
 import { ArgumentError, GoetheError } from '@goethe/core'
 import { type Authorize, applicationCallers } from './auth/application-callers.js'
 import type { HandlerSettings } from './config/serve-settings.js'
-import { type ServableLog, prepare } from './given-log.js'
+import { type ServableLog, type WrappedLog, prepare } from './given-log.js'
 import { createApp, silenceMsMax } from './http/http-server.js'
 import { type Place, checkBasePath, placeOf } from './http/mounted/base-path.js'
+import type { Exchange, ExchangeContext } from './http/mounted/exchange.js'
+import { fetchExchange } from './http/mounted/fetch-exchange.js'
+import {
+  type AnyRequest,
+  type AnyResponse,
+  nodeExchange,
+  urlsOf,
+} from './http/mounted/node-exchange.js'
 import { OpenResponses } from './http/mounted/open-responses.js'
 import { problemOf } from './http/problem.js'
 import { stoppingError } from './http/stopping.js'
 import type { MountedRequest } from './server-context.js'
 import { startParts } from './server-parts.js'
 import { StepStack } from './step-stack.js'
-
-/** A request of `node:http` or Express, or one of Fastify. */
-type AnyRequest = IncomingMessage | { readonly raw: IncomingMessage }
-type AnyResponse = ServerResponse | Reply
-
-/** A reply of Fastify. */
-interface Reply {
-  readonly raw: ServerResponse
-  hijack(): unknown
-  getHeaders(): Record<string, OutgoingHttpHeader | undefined>
-}
 
 export interface HandlerOptions<Request = IncomingMessage> extends HandlerSettings {
   /** Decides about each request, also for the console's files. It gets the request that the handler has got. */
@@ -32,8 +29,10 @@ export interface HandlerOptions<Request = IncomingMessage> extends HandlerSettin
 }
 
 export interface Handler<Request = IncomingMessage> extends AsyncDisposable {
-  /** Answers a request. It calls `next` only for a path outside `basePath`. */
+  /** Answers a request of Node.js, Express, Fastify or Koa. It calls `next` only for a path outside `basePath`. */
   (request: Request & AnyRequest, response: AnyResponse, next?: () => void): void
+  /** Answers a request of the Fetch API, as in Hono, Next.js or Bun. `authorize` gets that very request. */
+  readonly fetch: (request: globalThis.Request) => Promise<Response>
   /**
    * Ends the streams, and finishes accepted requests within `shutdown.deadlineMs`. The log stays open. Call it before
    * you close your HTTP server, which would wait for the streams. Idempotent.
@@ -42,13 +41,13 @@ export interface Handler<Request = IncomingMessage> extends AsyncDisposable {
 }
 
 /**
- * Returns a handler for `node:http`, Express or Fastify that serves the HTTP API and the console of an open log.
+ * Returns a handler that serves the HTTP API and the console of an open log inside your own HTTP server.
  *
  * @example
  * app.use('/admin/log', await createHandler(log, { authorize: (request: Request) => request.user?.isAdmin === true }))
  */
 export async function createHandler<Request = IncomingMessage>(
-  log: ServableLog,
+  log: ServableLog | WrappedLog,
   options: HandlerOptions<Request>,
 ): Promise<Handler<Request>> {
   if (typeof options?.authorize !== 'function') {
@@ -58,7 +57,7 @@ export async function createHandler<Request = IncomingMessage>(
   }
   const { authorize, basePath, ...settings } = options
   const base = checkBasePath(basePath)
-  const admitted = new WeakMap<IncomingMessage, MountedRequest>()
+  const admitted = new WeakMap<object, MountedRequest>()
   const { config, dependencies } = prepare(log, settings, (request) => admitted.get(request)!)
   const { clock, logger } = dependencies
   const identify = applicationCallers(authorize, dependencies)
@@ -71,17 +70,23 @@ export async function createHandler<Request = IncomingMessage>(
   })
   let closing: Promise<void> | undefined
 
+  const shared: ExchangeContext = {
+    clock,
+    responses,
+    silenceMs: silenceMsMax(config),
+    isClosing: () => closing !== undefined,
+  }
+
   async function answer(
-    given: Request & AnyRequest,
-    response: ServerResponse,
+    given: Request,
+    { response, open }: Exchange,
     place?: Place,
   ): Promise<void> {
-    const request = rawOf(given)
-    // Unless the application has a timeout, a client that stops reading would keep its stream forever.
-    if (!request.socket.timeout) request.socket.setTimeout?.(silenceMsMax(config))
     // This comes before the routes, so that no path can miss it.
     const identity = await identify(given)
     if (response.destroyed || response.headersSent) return
+    // A page that keeps asking on its connection would keep the application's server from closing.
+    if (closing !== undefined) response.setHeader('connection', 'close')
     if (identity === undefined) return refuse(response, notAdmitted())
     if (closing !== undefined) return refuse(response, stoppingError())
     if (place === undefined)
@@ -91,39 +96,37 @@ export async function createHandler<Request = IncomingMessage>(
         404,
       )
     if ('location' in place) return void response.writeHead(302, place).end()
-    const { rawBody, body } = given as { rawBody?: unknown; body?: unknown }
-    admitted.set(request, { identity, body: rawBody ?? body })
     responses.add(response)
+    const { request, body } = await open()
+    if (response.destroyed) return
+    admitted.set(request, { identity, body })
+    // Koa begins each response with 404.
+    response.statusCode = 200
     const { url } = request
     request.url = place.url
-    app.routing(request, response)
+    app.routing(request as IncomingMessage, response as ServerResponse)
     request.url = url
   }
 
-  const handle = (request: Request & AnyRequest, reply: AnyResponse, next?: () => void): void => {
-    const place = placeOf(rawOf(request), base)
-    if (place === undefined && next !== undefined) return next()
-    const response = 'hijack' in reply ? takeOver(reply) : reply
-    answer(request, response, place).catch((error: unknown) => {
+  function begin(given: Request, exchange: Exchange, place?: Place): void {
+    answer(given, exchange, place).catch((error: unknown) => {
       logger.error({ error }, 'The handler could not answer a request')
-      response.destroy()
+      exchange.response.destroy()
     })
   }
+
+  const handle = (request: Request & AnyRequest, reply: AnyResponse, next?: () => void): void => {
+    const place = placeOf(urlsOf(request), base)
+    if (place === undefined && next !== undefined) return next()
+    begin(request, nodeExchange(request, reply, shared), place)
+  }
+  const fetch: Handler['fetch'] = async (request) => {
+    const exchange = fetchExchange(request, shared)
+    begin(request as Request, exchange, placeOf(exchange, base))
+    return exchange.answer
+  }
   const close = (): Promise<void> => (closing ??= steps.undo(config.shutdown.deadlineMs))
-  return Object.assign(handle, { close, [Symbol.asyncDispose]: close })
-}
-
-/** Keeps the headers that the application's hooks have set so far. */
-function takeOver(reply: Reply): ServerResponse {
-  for (const [name, value] of Object.entries(reply.getHeaders()))
-    if (value !== undefined) reply.raw.setHeader(name, value)
-  // Until here, Fastify answers the error of an invalid header.
-  reply.hijack()
-  return reply.raw
-}
-
-function rawOf(request: AnyRequest): IncomingMessage {
-  return 'httpVersion' in request ? request : request.raw
+  return Object.assign(handle, { fetch, close, [Symbol.asyncDispose]: close })
 }
 
 function notAdmitted(): GoetheError {
@@ -133,7 +136,7 @@ function notAdmitted(): GoetheError {
   )
 }
 
-function refuse(response: ServerResponse, error: Error, givenStatus?: number): void {
+function refuse(response: Exchange['response'], error: Error, givenStatus?: number): void {
   const { status, headers, body } = problemOf(error, givenStatus)
   response.writeHead(status, { 'cache-control': 'no-store', ...headers }).end(`${body}\n`)
 }

@@ -1,7 +1,9 @@
 import { EventLog } from '@goethe/core'
+import { withTracing } from '@goethe/extensions/opentelemetry'
 import { withSchemas } from '@goethe/extensions/schemas'
+import { propagation } from '@opentelemetry/api'
 import { MemoryLevel } from 'memory-level'
-import { beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
 import { hashToken } from './auth/tokens.js'
 import { startServer } from './goethe.js'
 import { serve } from './serve.js'
@@ -28,6 +30,17 @@ test('it checks tokens, ends its streams, and leaves the log as it was', async (
   await log.append('orders', 'Faust')
 })
 
+test("with withTracing, a caller's event gets the trace context", async () => {
+  const fields = { traceparent: `00-${'1'.repeat(32)}-${'2'.repeat(16)}-01` }
+  using _inject = vi
+    .spyOn(propagation, 'inject')
+    .mockImplementation((_, carrier) => void Object.assign(carrier as object, fields))
+  await using server = await serve(withSchemas(withTracing(log), {}), ports)
+  const url = `http://127.0.0.1:${server.addresses.http.port}/v1/topics/orders/events`
+  await fetch(url, { method: 'POST', body: 'Faust' })
+  expect((await log.seek('orders', 'end'))?.metadata).toEqual(fields)
+})
+
 test('a port that is in use leaves the log open', async () => {
   await using first = await serve(log, ports)
   const second = serve(log, { ...ports, grpc: first.addresses.grpc })
@@ -48,7 +61,8 @@ test.each([
 
 test('it refuses what it cannot serve, and names the remedy', async () => {
   const refusalOf = (given: unknown) => serve(given as never, ports).catch(String)
-  expect(await refusalOf(withSchemas(log, {}))).toContain('Pass the log that you have wrapped')
+  for (const wrapped of [new Proxy(withSchemas(log, {}), {}), withSchemas(new Proxy(log, {}), {})])
+    expect(await refusalOf(wrapped)).toContain('Pass the log that you have wrapped')
   expect(await refusalOf(Promise.resolve(log))).toContain('await it')
   expect(await refusalOf(undefined)).toContain('openLog()')
 })

@@ -1,5 +1,5 @@
 import type { ServeSettings } from './config/serve-settings.js'
-import { type ServableLog, prepare } from './given-log.js'
+import { type ServableLog, type WrappedLog, prepare } from './given-log.js'
 import type { Address } from './server-context.js'
 
 /** A running server around the application's log. */
@@ -18,7 +18,10 @@ export interface LogServer extends AsyncDisposable {
  *
  * Rejects with ConfigError for wrong settings, and with GOETHE_UNAVAILABLE if an address cannot be used.
  */
-export async function serve(log: ServableLog, settings: ServeSettings = {}): Promise<LogServer> {
+export async function serve(
+  log: ServableLog | WrappedLog,
+  settings: ServeSettings = {},
+): Promise<LogServer> {
   const { config, dependencies } = prepare(log, settings)
   // A program with only a handler loads no gRPC.
   const { listen } = await import('./listening-server.js')

@@ -33,6 +33,8 @@ export interface PartDependencies {
   openStore(parts: StoreParts): Promise<LogStore>
   readonly identify?: Identify | undefined
   readonly logFor?: ((log: ServedLog, identity: Identity) => ServedLog) | undefined
+  /** Applies the application's schemas and traces to the writes of callers, after their rights are checked. */
+  readonly wrap?: ((log: ServedLog) => ServedLog) | undefined
   readonly mount?: Mount | undefined
 }
 
@@ -69,9 +71,10 @@ export async function startParts(
   const runningCalls = new RunningCalls(clock)
   const logFor = dependencies.logFor ?? authorized
   const whole = { local: store.log, forwarding: store.forwardingLog ?? store.log }
+  const { wrap = (log) => log } = dependencies
   const guarded = {
-    local: guardOwnTopics(whole.local),
-    forwarding: guardOwnTopics(whole.forwarding),
+    local: guardOwnTopics(wrap(whole.local)),
+    forwarding: guardOwnTopics(wrap(whole.forwarding)),
   }
   const stopping = new AbortController()
   try {

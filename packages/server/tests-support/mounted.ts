@@ -2,18 +2,20 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { ServableLog } from '../src/given-log.js'
+import type { ServableLog, WrappedLog } from '../src/given-log.js'
 import { type Handler, type HandlerOptions, createHandler } from '../src/handler.js'
 
 export interface Mounted extends AsyncDisposable {
   readonly handler: Handler
   readonly url: string
   ask(path: string, init?: RequestInit): Promise<Response>
+  /** The same through `handler.fetch`. */
+  fetch(path: string, init?: RequestInit): Promise<Response>
 }
 
 /** By default, it admits everybody. */
 export async function mount(
-  log: ServableLog,
+  log: ServableLog | WrappedLog,
   options: Partial<HandlerOptions> = {},
 ): Promise<Mounted> {
   const handler = await createHandler(log, {
@@ -29,6 +31,7 @@ export async function mount(
     handler,
     url,
     ask: (path, init) => fetch(url + path, init),
+    fetch: (path, init) => handler.fetch(new Request(url + path, init)),
     async [Symbol.asyncDispose]() {
       server.close().closeAllConnections()
       await handler.close()

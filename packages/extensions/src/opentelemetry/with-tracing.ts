@@ -1,7 +1,7 @@
 import type { AppendEntry, BasicLogApi, NewEvent, Payload } from '@goethe/core'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
+import { servableWrapper } from '../served-layer.js'
 import { type Appends, replacedAppends } from '../with-appends.js'
-import { withMembers } from '../with-members.js'
 import { inSpan, inStepSpan } from './in-span.js'
 import { withTraceContext } from './trace-context.js'
 
@@ -15,7 +15,7 @@ export function withTracing<Log extends BasicLogApi>(log: Log): Log {
     [Symbol.for('goethe.inStepSpan')]: inStepSpan,
     ...replacedAppends(log, tracedAppends),
   }
-  return withMembers<BasicLogApi>(log, members) as Log
+  return servableWrapper(log, members, tracedAppends) as Log
 }
 
 function tracedAppends(log: Appends): Appends {

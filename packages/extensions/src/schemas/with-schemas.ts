@@ -10,8 +10,10 @@ import { describeValue } from '@goethe/core/contract'
 import { checkAwaited } from '@goethe/core/internal'
 import { mapEvents } from '../new-events.js'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
+import { servableWrapper } from '../served-layer.js'
 import { type Appends, replacedAppends } from '../with-appends.js'
 import { withMembers } from '../with-members.js'
+import { checkOfCallers, refuseImport } from './callers-events.js'
 import { checkedConsumer } from './checked-consumer.js'
 import { CheckedEvent } from './checked-event.js'
 import { checkedNewEvent } from './checked-new-event.js'
@@ -105,7 +107,11 @@ export function withSchemas<
     consumer: (topics, name, options) =>
       checkedConsumer(log.consumer(topics, name, options), checked, options?.onWarning),
   }
-  return withMembers<BasicLogApi>(log, methods) as unknown as SchemaLog<Log, Schemas, Strict>
+  const forCallers = (served: Appends): object => ({
+    importFrom: refuseImport,
+    ...checkedAppends(served, checkOfCallers(writtenSchemas, checkedOne)),
+  })
+  return servableWrapper(log, methods, forCallers) as unknown as SchemaLog<Log, Schemas, Strict>
 }
 
 function checkedAppends(

@@ -5,6 +5,9 @@ import { describeValue } from '@goethe/core/contract'
 /** The URL as the routes know it, or where the browser must go instead. */
 export type Place = { url: string } | { location: string }
 
+/** The console's second address. Next.js and SvelteKit redirect a path that ends with a slash to the one without it. */
+const pagePath = '/ui'
+
 /** Returns the path without a slash at its end. */
 export function checkBasePath(path: unknown = ''): string {
   if (typeof path === 'string' && /^(\/[^/?#*:\s]+)*\/?$/.test(path))
@@ -22,10 +25,11 @@ export function placeOf(
   const isInside = (one: string): boolean => `${pathOf(one)}/`.startsWith(`${base}/`)
   const rest = base === '' ? url : [originalUrl, url].find(isInside)?.slice(base.length)
   if (rest === undefined) return undefined
+  if (pathOf(rest) === pagePath) return { url: '/' }
   const whole = pathOf(originalUrl)
   if (!['', '/'].includes(pathOf(rest)) || whole.endsWith('/')) return { url: rest }
-  // The console's links are relative, so its page needs the slash. A relative redirect also works behind a proxy.
-  return { location: `./${whole.split('/').at(-1)}/${originalUrl.slice(whole.length)}` }
+  // The console's links are relative, so its page must be below the base. A relative redirect also works behind a proxy.
+  return { location: `./${whole.split('/').at(-1)}${pagePath}${originalUrl.slice(whole.length)}` }
 }
 
 function pathOf(url: string): string {

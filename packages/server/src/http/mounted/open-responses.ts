@@ -1,18 +1,18 @@
-import type { ServerResponse } from 'node:http'
+import type { Writable } from 'node:stream'
 import type { Clock } from '@goethe/core'
 
 /** The responses that a mounted handler is still writing. It must leave the application's other connections alone. */
 export class OpenResponses {
   readonly #clock: Clock
-  readonly #open = new Set<ServerResponse>()
+  readonly #open = new Map<Writable, () => void>()
   #onEmpty: (() => void) | undefined
 
   constructor(clock: Clock) {
     this.#clock = clock
   }
 
-  add(response: ServerResponse): void {
-    this.#open.add(response)
+  add(response: Writable, cutOff: () => void = () => response.destroy()): void {
+    this.#open.set(response, cutOff)
     response.once('close', () => {
       this.#open.delete(response)
       if (this.#open.size === 0) this.#onEmpty?.()
@@ -28,6 +28,6 @@ export class OpenResponses {
       cancel = this.#clock.setTimer(resolve, deadlineMs)
     })
     cancel()
-    for (const response of this.#open) response.destroy()
+    for (const cutOff of this.#open.values()) cutOff()
   }
 }

@@ -10,13 +10,19 @@ import { contentTypeOf, isStoredAsUtf8 } from '../content-type.js'
 export function restoreBodies(app: FastifyInstance, mount: Mount): void {
   app.addHook('preParsing', async (request, _reply, payload) => {
     const { raw } = request
-    const isRead = raw.readableDidRead || raw.readableEnded || raw.readableFlowing
-    if (!isRead && !raw.readableEncoding) return payload
+    if (!isTaken(raw)) return payload
     const bytes = bytesOf(mount(raw).body, request)
     // Parsers unpack a compressed body. The application still sees the headers that the client has sent.
     request.headers = { 'content-length': String(bytes.length), 'content-encoding': 'identity' }
     return Readable.from([bytes], { objectMode: false })
   })
+}
+
+/** True if somebody else reads or decodes the body. */
+export function isTaken(body: Readable): boolean {
+  return Boolean(
+    body.readableDidRead || body.readableEnded || body.readableFlowing || body.readableEncoding,
+  )
 }
 
 /** Events are stored as they were sent, so their bytes must come back. Other bodies only need their meaning. */

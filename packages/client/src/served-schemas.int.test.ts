@@ -1,0 +1,160 @@
+/** A server around a log with schemas, through each client and each call that writes. */
+import { EventLog, type EventLogApi, type NewEvent } from '@goethe/core'
+import { openPostgresLog } from '@goethe/postgres'
+import { MemoryLevel } from 'memory-level'
+import { beforeAll, describe, expect, test } from 'vitest'
+import { withTracing } from '../../extensions/src/opentelemetry/with-tracing.js'
+import { withSchemas } from '../../extensions/src/schemas/with-schemas.js'
+import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
+import { useDatabase } from '../../postgres/tests-support/test-database.js'
+import type { ServableLog } from '../../server/src/given-log.js'
+import { serve } from '../../server/src/serve.js'
+import { type Mounted, mount } from '../../server/tests-support/mounted.js'
+import { connect } from './index.js'
+import { connect as connectWeb } from './web/index.js'
+
+const schemaOf = (validate: (data: any) => any) =>
+  ({ '~standard': { version: 1, vendor: 'own', validate } }) as const
+const issue = { message: 'needs a seat', path: ['seats', 0] }
+const schemas = {
+  Booked: {
+    schema: schemaOf((data) =>
+      data.seats
+        ? { value: { code: crypto.randomUUID(), ...data } }
+        : { issues: Array(data.faults ?? 1).fill({ input: data, ...issue }) },
+    ),
+    tags: ({ seats }: any) => seats.map((seat: string) => `seat:${seat}`),
+  },
+  Paid: schemaOf(({ amount }) => ({ value: { amount: amount * 100 } })),
+}
+const booked = { type: 'Booked', data: { seats: ['12A'] } }
+const wrong = { type: 'Booked', data: {} }
+const later = { key: 'k', delayMs: 3_600_000 }
+
+const writes: Record<
+  string,
+  (log: EventLogApi, topic: string, event: NewEvent) => Promise<unknown>
+> = {
+  append: (log, topic, event) => log.append(topic, event),
+  'append with keepRecords': (log, topic, event) =>
+    log.append(topic, [event], { keepRecords: true }),
+  async 'a repeated append with a key'(log, topic, event) {
+    for (const _ of [1, 2]) await log.append(topic, event, { idempotencyKey: topic })
+  },
+  appendAll: (log, topic, event) =>
+    log.appendAll([
+      { topic: 'other', payloads: 'a' },
+      { topic, payloads: event },
+    ]),
+  schedule: (log, topic, event) => log.schedule(topic, event, later),
+  'schedule in an append': (log, topic, event) =>
+    log.append('other', 'a', { schedule: [{ topic, event, ...later }] }),
+}
+
+function checksOn(open: () => Promise<ServableLog>): void {
+  let plain: ServableLog
+  let app: Mounted
+  const clients = {} as Record<'gRPC' | 'HTTP', EventLogApi>
+
+  beforeAll(async () => {
+    plain = await open()
+    const log = withTracing(
+      withSchemas(plain as EventLog, schemas, { exact: true }) as unknown as EventLog,
+    )
+    const server = await serve(log, { http: { port: 0 }, grpc: { port: 0 } })
+    app = await mount(withSchemas(withTracing(plain), schemas, { exact: true }))
+    clients.gRPC = connect(`goethe://127.0.0.1:${server.addresses.grpc.port}`)
+    clients.HTTP = connectWeb(app.url) as EventLogApi
+    return async () => {
+      for (const part of [clients.gRPC, clients.HTTP, app, server, plain])
+        await part[Symbol.asyncDispose]()
+    }
+  })
+  const tagsIn = async (topic: string) =>
+    [...(await plain.read(topic).toArray()), ...(await plain.scheduled(topic))].map(
+      ({ tags }) => tags,
+    )
+
+  describe.each(['gRPC', 'HTTP'] as const)('over %s', (way) => {
+    test.each(Object.entries(writes))('%s is checked and tagged', async (_name, write) => {
+      const topic = crypto.randomUUID()
+      const error = await write(clients[way], topic, wrong).catch((thrown) => thrown)
+      expect([error.name, error.issues]).toEqual(['ArgumentError', [issue]])
+      await write(clients[way], topic, booked)
+      expect(await tagsIn(topic)).toEqual([['seat:12A']])
+    })
+
+    test('a wrong event fails alone, and events without a schema pass', async () => {
+      const events = [booked, 'text', wrong, { type: 'Other' }, booked]
+      const results = await Promise.allSettled(events.map((one) => clients[way].append(way, one)))
+      expect(results.map(({ status }) => status === 'rejected')).toEqual(
+        events.map((one) => one === wrong),
+      )
+      expect(await tagsIn(way)).toEqual([['seat:12A'], [], [], ['seat:12A']])
+    })
+
+    test.each([
+      ['must have version 1', { metadata: { schemaVersion: 2 }, ...booked }],
+      ['threw for this data', { type: 'Booked', data: { seats: 7 } }],
+      ['is not JSON', { type: 'Booked', payload: '{' }],
+      ['9995 more', { type: 'Booked', data: { faults: 10_000 } }],
+    ])('a refusal says "%s"', async (text, event) => {
+      const error = await clients[way].append('refused', event).catch((thrown) => thrown)
+      expect(String(error)).toMatch(new RegExp(`^ArgumentError: .*${text}`))
+      expect(error.issues?.length ?? 0).toBeLessThan(100)
+    })
+
+    test("a client's own schemas transform nothing twice", async () => {
+      const paid = { type: 'Paid', data: { amount: 1 } } as const
+      const exact = withSchemas(clients[way], schemas, { exact: true })
+      await expect(exact.append('paid', paid)).rejects.toThrow('transform again')
+      await exact.append('paid', { ...booked, type: 'Booked' })
+      await withSchemas(clients[way], schemas, { exact: false }).append('paid', paid)
+      expect((await exact.seek('paid', 'end'))?.data).toEqual({ amount: 100 })
+    })
+
+    test('a read gives the stored form', async () => {
+      await plain.append('old', wrong)
+      expect((await clients[way].seek('old', 'end'))?.data).toEqual({})
+    })
+  })
+
+  test.each([
+    ['?type=Booked', {}],
+    ['', { 'ce-specversion': '1.0', 'ce-id': '1', 'ce-source': '/a', 'ce-type': 'Booked' }],
+  ])('a plain body with "%s" and %j is checked and tagged', async (query, headers) => {
+    const topic = crypto.randomUUID()
+    const send = ({ data }: NewEvent) =>
+      app.ask(`/v1/topics/${topic}/events${query}`, {
+        method: 'POST',
+        headers,
+        body: JSON.stringify(data),
+      })
+    expect(await (await send(wrong)).json()).toMatchObject({
+      status: 400,
+      details: { issues: [issue] },
+    })
+    await send(booked)
+    expect(await tagsIn(topic)).toEqual([['seat:12A']])
+  })
+
+  test('an import is refused', async () => {
+    await expect(clients.gRPC.importFrom(new Blob(['a']).stream())).rejects.toThrow(
+      'cannot check an import',
+    )
+  })
+
+  test("the application's own append has the same issues", async () => {
+    const error = await withSchemas(plain, schemas)
+      .append('own', { ...wrong, type: 'Booked' })
+      .catch((thrown) => thrown)
+    expect(error.issues).toEqual([issue])
+  })
+}
+
+describe('a log in memory', () => checksOn(() => EventLog.open(new MemoryLevel())))
+
+describe.skipIf(!hasPostgres)('a log in PostgreSQL', () => {
+  const database = useDatabase()
+  checksOn(() => openPostgresLog(database.pool, { schema: 'served_schemas' }))
+})
