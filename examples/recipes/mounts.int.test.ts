@@ -115,7 +115,7 @@ describe.each(Object.entries({ ...exact, ...parsed }))('%s', (name, start) => {
   test('shows the console only after a login, also without the last slash', async () => {
     expect((await fetch(`${url}/`)).status).toBe(403)
     const page = await get('?a=1')
-    expect(page.url).toBe(`${url}/?a=1`)
+    expect(page.url).toBe(`${url}/ui?a=1`)
     expect(await page.text()).toContain('console/page.js')
     expect(await (await get('/console/page.js')).text()).toContain('v1/caller')
     expect((await get('in')).status).toBe(404)
@@ -243,7 +243,11 @@ describe('behind a hook of Fastify', () => {
 
 test('the manual shows these recipes', () => {
   const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8')
-  const code = read('mounts.ts').replaceAll(/^ {2}/gm, '') + read('serve.mjs')
-  for (const block of blocks(read('../../docs/3-connect/serving.md'), ['js', 'ts']))
+  const inFunctions = ['mounts.ts', 'mount-hono.ts', 'own-events.ts'].map(read).join('')
+  const whole = ['serve.mjs', 'own-events.html'].map(read).join('')
+  const code = inFunctions.replaceAll(/^ {2}/gm, '') + whole
+  const shown = blocks(read('../../docs/3-connect/serving.md'), ['js', 'ts', 'html'])
+  // `npm run platforms` takes the recipe for Bun from the page.
+  for (const block of shown.filter((one) => !one.includes('Bun.serve')))
     expect(code).toContain(block)
 })

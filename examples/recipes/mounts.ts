@@ -3,6 +3,7 @@ import { type IncomingHttpHeaders, type RequestListener, createServer } from 'no
 import type { Express, Request } from 'express'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { type ServableLog, createHandler } from 'goethe/server'
+import type Koa from 'koa'
 
 const isAdmin = ({ headers }: { headers: IncomingHttpHeaders }): boolean =>
   headers.cookie === 'session=admin'
@@ -35,4 +36,17 @@ export async function withNode(yourRoutes: RequestListener, log: ServableLog) {
     handler(request, response, () => yourRoutes(request, response))
   })
   return { handler, server }
+}
+
+export async function withKoa(app: Koa, log: ServableLog) {
+  const handler = await createHandler(log, {
+    basePath: '/admin/log',
+    authorize: (request: Koa.Request) => isAdmin(request.ctx),
+  })
+  app.use(async (ctx, next) => {
+    if (!`${ctx.path}/`.startsWith('/admin/log/')) return next()
+    ctx.respond = false // the handler answers
+    handler(ctx.request, ctx.res)
+  })
+  return handler
 }

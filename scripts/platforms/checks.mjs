@@ -1,5 +1,6 @@
 // The steps of `npm run platforms`.
 import { checkBrowserLevel } from './browser-level.mjs'
+import { checkMountInBun, checkMountInNext } from './hosts.mjs'
 import { checkNpmInstall, checkNpmStart } from './npm.mjs'
 import { checkMissingLevelDb, checkStores } from './stores.mjs'
 import { checkJest, checkVitest } from './test-runners.mjs'
@@ -18,6 +19,8 @@ export const checks = {
   'jest-30': ['Testing with Jest 30', (folder) => checkJest(folder, '30.5.2')],
   typescript: ['Compiling with old and new TypeScript', checkTypeScript],
   workerd: ['Running in workerd', checkWorkerd],
+  next: ['Mounting the log in Next.js', checkMountInNext],
+  bun: ['Mounting the log in Bun', checkMountInBun],
   'npm-10': ['Installing with npm 10', (folder) => checkNpmInstall(folder, '10')],
   'npm-11': ['Installing with npm 11', (folder) => checkNpmInstall(folder, '11')],
   'npm-latest': ['Installing with the newest npm', (folder) => checkNpmInstall(folder, 'latest')],

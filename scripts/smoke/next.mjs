@@ -1,6 +1,6 @@
 // Builds the Next.js recipe of docs/3-connect/recipes.md, starts it, uses it and stops it.
 import assert from 'node:assert/strict'
-import { cpSync, existsSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root, run } from '../support/run.mjs'
 import { startTemporaryPostgres } from '../programs/temporary-postgres.mjs'
@@ -16,7 +16,11 @@ const env = { ...process.env, NEXT_TELEMETRY_DISABLED: '1', DATABASE_URL: undefi
 /** @param {string} project */
 export async function checkNext(project) {
   rmSync(join(project, 'my-log'), { recursive: true, force: true })
-  await build(project, 'next/open-log.mjs')
+  // The command `goethe` reads the log while Next.js has it open.
+  await buildNext(
+    project,
+    recipeOf('next/open-log.mjs').replace("'./my-log'", '$&, { shared: true }'),
+  )
   assert.ok(!existsSync(join(project, 'my-log')), 'The build has opened the log')
   return await use(project, '--data=my-log', env)
 }
@@ -26,7 +30,7 @@ export async function checkNextOnPostgres(project) {
   const postgres = await startTemporaryPostgres()
   try {
     // The build gets no address, so it fails if it opens the log.
-    await build(project, 'open-log-postgres.mjs')
+    await buildNext(project, recipeOf('open-log-postgres.mjs'))
     const { address } = postgres
     return await use(project, `--postgres=${address}`, { ...env, DATABASE_URL: address })
   } finally {
@@ -36,13 +40,36 @@ export async function checkNextOnPostgres(project) {
 
 /**
  * @param {string} project
- * @param {string} opener the recipe that becomes open-log.mjs
+ * @param {string} [opener] other code for open-log.mjs
  */
-async function build(project, opener) {
+export async function buildNext(project, opener) {
   await install(project, packages)
   cpSync(join(recipes, 'next'), project, { recursive: true })
-  cpSync(join(recipes, opener), join(project, 'open-log.mjs'))
+  if (opener !== undefined) writeFileSync(join(project, 'open-log.mjs'), opener)
   await run(process.execPath, [next, 'build'], { cwd: project, env })
+}
+
+/**
+ * Runs the built project while `work` uses it.
+ *
+ * @template T
+ * @param {string} project
+ * @param {NodeJS.ProcessEnv} variables
+ * @param {(origin: string, server: import('./server-process.mjs').ServerProcess) => Promise<T>} work
+ */
+export function withNext(project, variables, work) {
+  const start = [next, 'start', '--hostname', '127.0.0.1', '--port', '0']
+  const options = {
+    cwd: project,
+    env: { ...env, ...variables },
+    ready: /http:[\d./:]+(?=\s.*Ready)/s,
+  }
+  return withServer(start, options, (server) => work(server.ready, server))
+}
+
+/** @param {string} name */
+function recipeOf(name) {
+  return readFileSync(join(recipes, name), 'utf8')
 }
 
 /**
@@ -53,9 +80,7 @@ async function build(project, opener) {
 async function use(project, logOption, serverEnv) {
   const options = { cwd: project, env: serverEnv }
   const read = [commandIn(project), 'read', 'orders', logOption, '--payload=raw']
-  const start = [next, 'start', '--hostname', '127.0.0.1', '--port', '0']
-  await withServer(start, { ...options, ready: /http:[\d./:]+\s.*Ready/s }, async (server) => {
-    const [origin] = server.ready.split(/\s/)
+  await withNext(project, serverEnv, async (origin, server) => {
     const appended = await fetch(`${origin}/orders`, { method: 'POST', body: 'Faust' })
     assert.equal(appended.status, 201, server.output())
     const live = await fetch(`${origin}/orders/live`, { headers: { 'last-event-id': '0' } })

@@ -67,7 +67,7 @@ export async function checkRuntime(runtime, project) {
 }
 
 /** @param {'bun' | 'deno'} runtime */
-async function fetchRuntime(runtime) {
+export async function fetchRuntime(runtime) {
   const pin = pinned[`${runtime} ${process.platform} ${process.arch}`]
   if (pin === undefined) throw new Skip(`no ${runtime} is pinned for this system`)
   const folder = join(cacheFolder, pin.spec.replaceAll(/[@/]/g, '-').slice(1))

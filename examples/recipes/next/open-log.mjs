@@ -1,14 +1,14 @@
 import { openLog as open } from 'goethe'
 
-/** @type {typeof globalThis & { log?: Promise<import('goethe').SharedLog>, stopping?: AbortController }} */
-const kept = globalThis
+/** @type {typeof globalThis & { log?: ReturnType<typeof open>, stopping?: AbortController }} */
+const shared = globalThis
 
-export const stopping = (kept.stopping ??= new AbortController()) // aborted on SIGTERM
+export const stopping = (shared.stopping ??= new AbortController()) // aborted on SIGTERM
 
 export function openLog() {
-  kept.log ??= open('./my-log', { shared: true }).catch((error) => {
-    delete kept.log // the next call tries again
+  shared.log ??= open('./my-log').catch((error) => {
+    delete shared.log // the next call tries again
     throw error
   })
-  return kept.log
+  return shared.log
 }
