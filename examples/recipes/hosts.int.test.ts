@@ -31,12 +31,16 @@ const hosts: Record<string, Start> = {
   },
   async Fastify(log) {
     const app = fastify()
-    return { handler: await withFastify(app, log), server: (await app.ready()).server }
+    const handler = await withFastify(app, log)
+    await app.ready()
+    return { handler, server: app.server }
   },
   async Koa(log) {
     // Koa prints the error of each broken connection, whichever route it has.
     const app = Object.assign(new Koa(), { silent: true })
-    return { handler: await withKoa(app, log), server: createServer(app.callback()) }
+    const handler = await withKoa(app, log)
+    const answer = app.callback()
+    return { handler, server: createServer((request, response) => void answer(request, response)) }
   },
   async Hono(log) {
     const app = new Hono()

@@ -49,11 +49,16 @@ const ways = {
   },
 }
 
-const wayNames = Object.keys(ways) as (keyof typeof ways)[]
+const runsAll = process.env['GOETHE_TEST_SERVED'] === 'all'
+
+/** The sample leaves out `fetch`, which has the same routes as `createHandler`. */
+const wayNames = Object.keys(ways).filter(
+  (name) => runsAll || !name.startsWith('fetch'),
+) as (keyof typeof ways)[]
 
 /** It has no groups, because vitest refuses an empty one. */
 function sample(offset: number, declare: TestFunctions['it'] = it): TestFunctions {
-  if (process.env['GOETHE_TEST_SERVED'] === 'all') return { describe, it }
+  if (runsAll) return { describe, it }
   let count = offset
   return {
     describe: (_name, body) => body(),

@@ -58,13 +58,11 @@ function checksOn(open: () => Promise<ServableLog>): void {
 
   beforeAll(async () => {
     plain = await open()
-    const log = withTracing(
-      withSchemas(plain as EventLog, schemas, { exact: true }) as unknown as EventLog,
-    )
+    const log = withTracing(withSchemas(plain as EventLog, schemas, { exact: true }))
     const server = await serve(log, { http: { port: 0 }, grpc: { port: 0 } })
     app = await mount(withSchemas(withTracing(plain), schemas, { exact: true }))
     clients.gRPC = connect(`goethe://127.0.0.1:${server.addresses.grpc.port}`)
-    clients.HTTP = connectWeb(app.url) as EventLogApi
+    clients.HTTP = connectWeb(app.url) as unknown as EventLogApi
     return async () => {
       for (const part of [clients.gRPC, clients.HTTP, app, server, plain])
         await part[Symbol.asyncDispose]()
@@ -78,7 +76,7 @@ function checksOn(open: () => Promise<ServableLog>): void {
   describe.each(['gRPC', 'HTTP'] as const)('over %s', (way) => {
     test.each(Object.entries(writes))('%s is checked and tagged', async (_name, write) => {
       const topic = crypto.randomUUID()
-      const error = await write(clients[way], topic, wrong).catch((thrown) => thrown)
+      const error: any = await write(clients[way], topic, wrong).catch((thrown) => thrown)
       expect([error.name, error.issues]).toEqual(['ArgumentError', [issue]])
       await write(clients[way], topic, booked)
       expect(await tagsIn(topic)).toEqual([['seat:12A']])
@@ -152,7 +150,9 @@ function checksOn(open: () => Promise<ServableLog>): void {
   })
 }
 
-describe('a log in memory', () => checksOn(() => EventLog.open(new MemoryLevel())))
+describe('a log in memory', () => {
+  checksOn(() => EventLog.open(new MemoryLevel()))
+})
 
 describe.skipIf(!hasPostgres)('a log in PostgreSQL', () => {
   const database = useDatabase()

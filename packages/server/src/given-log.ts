@@ -15,9 +15,7 @@ import type { ServedLog } from './store/served-log.js'
 export type ServableLog = EventLog | PostgresLog
 
 /** What `withSchemas` or `withTracing` returns for a `ServableLog`. Schemas change the types of its other methods. */
-export type WrappedLog =
-  | Pick<EventLog, 'id' | 'status' | 'close'>
-  | Pick<PostgresLog, 'id' | 'schema' | 'status' | 'close'>
+export type WrappedLog = Pick<ServableLog, 'id' | 'status' | 'close'>
 
 /** How a wrapper describes itself; see served-layer.ts of the extensions. */
 interface Layer {
