@@ -2,13 +2,13 @@
 import { EventLog, type EventLogApi, type NewEvent } from '@goethe/core'
 import { openPostgresLog } from '@goethe/postgres'
 import { MemoryLevel } from 'memory-level'
-import { beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { withTracing } from '../../extensions/src/opentelemetry/with-tracing.js'
 import { withSchemas } from '../../extensions/src/schemas/with-schemas.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
 import type { ServableLog } from '../../server/src/given-log.js'
-import { serve } from '../../server/src/serve.js'
+import { type LogServer, serve } from '../../server/src/serve.js'
 import { type Mounted, mount } from '../../server/tests-support/mounted.js'
 import { connect } from './index.js'
 import { connect as connectWeb } from './web/index.js'
@@ -53,20 +53,21 @@ const writes: Record<
 
 function checksOn(open: () => Promise<ServableLog>): void {
   let plain: ServableLog
+  let server: LogServer
   let app: Mounted
   const clients = {} as Record<'gRPC' | 'HTTP', EventLogApi>
 
   beforeAll(async () => {
     plain = await open()
     const log = withTracing(withSchemas(plain as EventLog, schemas, { exact: true }))
-    const server = await serve(log, { http: { port: 0 }, grpc: { port: 0 } })
+    server = await serve(log, { http: { port: 0 }, grpc: { port: 0 } })
     app = await mount(withSchemas(withTracing(plain), schemas, { exact: true }))
     clients.gRPC = connect(`goethe://127.0.0.1:${server.addresses.grpc.port}`)
     clients.HTTP = connectWeb(app.url) as unknown as EventLogApi
-    return async () => {
-      for (const part of [clients.gRPC, clients.HTTP, app, server, plain])
-        await part[Symbol.asyncDispose]()
-    }
+  })
+  afterAll(async () => {
+    for (const part of [clients.gRPC, clients.HTTP, app, server, plain])
+      await part[Symbol.asyncDispose]()
   })
   const tagsIn = async (topic: string) =>
     [...(await plain.read(topic).toArray()), ...(await plain.scheduled(topic))].map(
