@@ -31,7 +31,7 @@ export async function perform(host: Host, run: Run, { round, task }: Input): Pro
   try {
     await new Performance(host, run, round, call).of(first!)
   } catch (error) {
-    if (call.hasGoneOn && (error as Error).name === 'Cancelled') host.judge.bank.noteCleanUp(run.id)
+    if ((error as Error).name === 'Cancelled') call.endWithCancellation()
     throw error
   }
   if (parts.length > 0) return run.continueWith({ round, task: { ...task, parts } })
@@ -63,6 +63,8 @@ class Performance {
         return call.watch(run.append(name, 'notes', { data: [`${round}:${item}`, run.id] }))
       case 'sleep':
         return call.watch(run.sleep(name, task.delayMs))
+      case 'forever':
+        return call.watch(run.waitFor(name, { tags: [item] }))
       case 'wait':
       case 'instalments':
         for (const number of task.kind === 'wait' ? [1] : [1, 2]) {
@@ -111,11 +113,13 @@ class Performance {
           isPassedByMove,
         })
       }
+      case 'booking':
       case 'cleanUp':
         try {
           return await each(task.parts[0]!)
         } catch (error) {
-          await this.#pay(name, item, { turns: 3, shielded: true })
+          const [, refund] = task.parts
+          await (refund ? each(refund) : this.#pay(name, item, { turns: 3, shielded: true }))
           throw error
         }
     }
@@ -142,7 +146,7 @@ class Performance {
     let requestsAtEnd = 0
     const work = async ({ key, attempt }: Step): Promise<{ receipt: string }> => {
       if (host.isDead) throw new Error('The process is dead')
-      const isDeclined = host.declined.has(ownItem)
+      const isDeclined = host.declined.has(ownItem) || (trouble === 'busy' && attempt === 1)
       judge.findings.trace.push(`  step ${key} for ${item}${isDeclined ? ' is declined' : ''}`)
       // A cancellation waits for added steps too, because they lead back to the run's place.
       judge.checkStep(call, item, {
@@ -152,6 +156,7 @@ class Performance {
         judge.findings.add('ignored cancellation', `a strict run began the step for ${item}`)
       if (decision) judge.checkWinner(decision.race, decision.winner)
       const receipt = isDeclined ? undefined : judge.bank.pay(key, item, call.runId)
+      if (receipt && how.refunds) judge.bank.refund(`${this.#round}:${how.refunds}`)
       if (trouble === 'hangs' && attempt === 1) await new Promise(() => undefined)
       await passTurns(trouble === 'hangs' ? 0 : turns)
       if (receipt === undefined) throw new Error(`${item} was declined`)
@@ -172,7 +177,6 @@ class Performance {
 }
 
 interface How extends Omit<Payment, 'kind'>, Pick<Task, 'releases' | 'isPassedByMove'> {
-  shielded?: true
   /** The race whose winner this payment acts on. */
   decision?: { race: string; winner: number }
 }

@@ -5,6 +5,7 @@ export class Bank {
   readonly #findings: Findings
   readonly #itemsByKey = new Map<string, string>()
   readonly #payments = new Map<string, { key: string; runId: string }>()
+  readonly #refunded = new Set<string>()
   readonly #cleanedUp = new Set<string>()
 
   constructor(findings: Findings) {
@@ -30,6 +31,16 @@ export class Bank {
 
   hasPaid(item: string): boolean {
     return this.#payments.has(item)
+  }
+
+  /** A refund that comes before its charge finds nothing to take back. */
+  refund(item: string): void {
+    if (this.hasPaid(item)) this.#refunded.add(item)
+  }
+
+  /** The id of the run that has charged this item, unless the money is back. */
+  debtorOf(item: string): string | undefined {
+    return this.#refunded.has(item) ? undefined : this.#payments.get(item)?.runId
   }
 
   noteCleanUp(runId: string): void {

@@ -6,8 +6,12 @@ import { type Host, type Input, perform } from './application.js'
 
 export interface Library {
   readonly define: typeof workflows
-  /** '0.6', '0.7' or 'present'. */
+  /** '0.6', '0.7', '0.8' or 'present'. */
   readonly release: string
+}
+
+export function hasStrictRuns(release: string): boolean {
+  return release !== '0.6' && release !== '0.7'
 }
 
 export class Deployment {
@@ -29,7 +33,7 @@ export class Deployment {
       define(machine.log, definitions, {
         watch: ['signals'],
         onError,
-        ...(release === 'present' && { strict: host.isStrict }),
+        ...(hasStrictRuns(release) && { strict: host.isStrict }),
       }),
     )
   }

@@ -3,6 +3,7 @@ export type Fault =
   | 'doubled by a new child'
   | 'misdirected'
   | 'unpaid'
+  | 'unrefunded'
   | 'changed winner'
   | 'ignored cancellation'
   | 'ignored second cancellation'

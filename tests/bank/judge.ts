@@ -10,7 +10,8 @@ export class Call {
   /** How many requests to cancel the run its worker must know of. */
   knownRequests = 0
   /** True if it has begun an operation after the cancellation. */
-  hasGoneOn = false
+  #hasGoneOn = false
+  #hasThrownCancellation = false
   readonly #judge: Judge
 
   constructor(runId: string, judge: Judge) {
@@ -19,7 +20,8 @@ export class Call {
   }
 
   async watch<Value>(operation: Promise<Value>): Promise<Value> {
-    if (this.hasGotCancellation) this.hasGoneOn = true
+    if (this.hasGotCancellation) this.#hasGoneOn = true
+    if (this.#hasThrownCancellation) this.#judge.bank.noteCleanUp(this.runId)
     try {
       return await operation
     } catch (error) {
@@ -27,6 +29,12 @@ export class Call {
       if (this.hasGotCancellation) this.#judge.cancelledRuns.add(this.runId)
       throw error
     }
+  }
+
+  /** Other branches may still clean up after this. */
+  endWithCancellation(): void {
+    this.#hasThrownCancellation = true
+    if (this.#hasGoneOn) this.#judge.bank.noteCleanUp(this.runId)
   }
 
   compare(got: unknown, item: string): void {

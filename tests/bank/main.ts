@@ -13,7 +13,9 @@ const { values: options } = parseArgs({
     seeds: { type: 'string' },
     way: { type: 'string', default: 'present' },
     trace: { type: 'boolean', default: false },
-    release: { type: 'string', default: '0.7' },
+    /** Makes each seed a saga, and not only each fourth. */
+    sagas: { type: 'boolean', default: false },
+    release: { type: 'string', default: '0.8' },
     /** The URL of the module of that release. */
     released: { type: 'string' },
   },
@@ -51,7 +53,12 @@ for (let seed = first; seed < first + count; seed++) {
   findings = new Findings()
   const watchdog = setTimeout(giveUp, 120_000, seed)
   try {
-    const end = await new Scenario(new Random(seed), libraries, findings).play()
+    const end = await new Scenario(
+      new Random(seed),
+      libraries,
+      findings,
+      options.sagas || seed % 4 === 0,
+    ).play()
     ends.set(end, (ends.get(end) ?? 0) + 1)
   } catch (error) {
     findings.add('error', String((error as Error).stack))
@@ -69,7 +76,9 @@ for (let seed = first; seed < first + count; seed++) {
 for (const [fault, cases] of failures) {
   console.log(`${fault}: ${cases.length} seeds. The shortest are:`)
   for (const { seed, message } of cases.sort((a, b) => a.length - b.length).slice(0, 4)) {
-    console.log(`  npm run bank --${way} --from ${seed} --trace   # ${message}`)
+    console.log(
+      `  npm run bank --${way}${options.sagas ? ' --sagas' : ''} --from ${seed} --trace   # ${message}`,
+    )
   }
 }
 const states = [...ends].map(([end, runs]) => `${runs} ${end}`).sort()

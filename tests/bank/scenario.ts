@@ -7,9 +7,10 @@ import {
   boot,
 } from '../../packages/workflows/tests-support/memory-image.js'
 import { passTurns } from './application.js'
-import { Deployment, type Library } from './deployment.js'
+import { Deployment, type Library, hasStrictRuns } from './deployment.js'
 import type { Findings } from './findings.js'
 import { Judge } from './judge.js'
+import { generateSaga } from './sagas.js'
 import { type Style, type Task, generate, linesOf, neededItems, tasksIn } from './tasks.js'
 
 type Action =
@@ -35,6 +36,7 @@ export class Scenario {
   readonly #judge: Judge
   readonly #style: Style
   readonly #task: Task
+  readonly #isSaga: boolean
   readonly #isStrict: boolean
   readonly #declined: Set<string>
   readonly #awaited: string[]
@@ -44,21 +46,25 @@ export class Scenario {
   /** More would rightly stop a run that gets no further between them. */
   #crashesLeft = 2
 
-  constructor(random: Random, libraries: readonly Library[], findings: Findings) {
+  constructor(random: Random, libraries: readonly Library[], findings: Findings, isSaga: boolean) {
     this.#random = random
     this.#libraries = libraries
     this.#findings = findings
     this.#judge = new Judge(findings)
+    this.#isSaga = isSaga
     this.#style = {
-      repeatsNames: random.pick(['nowhere', 'nowhere', 'inLoops', 'inLoops', 'everywhere']),
+      repeatsNames: isSaga
+        ? 'nowhere'
+        : random.pick(['nowhere', 'nowhere', 'inLoops', 'inLoops', 'everywhere']),
       hasReleases: random.chance(0.4),
       hasNewOptions: libraries[0]!.release !== '0.6',
     }
-    this.#task = generate(random, this.#style)
+    const task = isSaga ? undefined : generate(random, this.#style)
     this.#isStrict =
       random.chance(0.6) &&
       this.#style.repeatsNames === 'nowhere' &&
-      libraries[0]!.release === 'present'
+      hasStrictRuns(libraries[0]!.release)
+    this.#task = task ?? generateSaga(random, this.#style.hasReleases, this.#isStrict)
     const items = (fits: (task: Task) => boolean): string[] =>
       tasksIn(this.#task).flatMap((task) => (fits(task) ? task.item : []))
     this.#declined = new Set(items((task) => task.kind === 'pay' && task.trouble === 'declined'))
@@ -74,7 +80,7 @@ export class Scenario {
     await this.#deploy(await boot())
     try {
       const end = await this.#round(1)
-      const reusesId = this.#style.hasNewOptions && this.#random.chance(0.1)
+      const reusesId = !this.#isSaga && this.#style.hasNewOptions && this.#random.chance(0.1)
       return reusesId && this.#findings.faults.size === 0 ? await this.#round(2) : end
     } finally {
       if (this.#findings.faults.size > 0) await this.#traceJournal()
@@ -98,13 +104,17 @@ export class Scenario {
     await this.#flows.start('perform', id, { round, task: this.#task }, options)
     this.#backup = this.#deployment.machine.image()
     const actions = this.#chooseActions()
-    for (let left = random.int(4, 16); left > 0; left--) {
+    const count = random.int(4, 16)
+    const cancelAt = this.#isSaga ? random.int(0, 3) : undefined
+    for (let at = 0; at < count; at++) {
       if (random.chance(0.25)) await this.#deployment.idle()
       else await passTurns(random.int(0, 25))
-      await this.#act(random.pick(actions))
+      await this.#act(at === cancelAt ? 'cancel' : random.pick(actions))
     }
     const status = await this.#finish()
     await this.#checkNotes()
+    // The workers of earlier releases cut clean-ups short.
+    if (this.#isSaga && this.#libraries.length === 1) await this.#checkRefunds(round)
     return this.#checkEnd(round, status)
   }
 
@@ -113,6 +123,8 @@ export class Scenario {
     const { hasReleases, repeatsNames } = this.#style
     const actions: Action[] = ['time', 'signal', 'mend', 'retry']
     if (hasReleases) actions.push('release', 'fix')
+    // A second cancellation would end the wait for a child, and a restore would forget charges.
+    if (this.#isSaga) return [...actions, this.#random.pick(['sweep', 'crash', 'time'] as const)]
     if (this.#random.chance(0.3)) actions.push('cancel', 'cancel')
     if (this.#random.chance(0.3)) actions.push('sweep')
     if (this.#random.chance(0.2)) actions.push('crash')
@@ -228,6 +240,24 @@ export class Scenario {
         this.#findings.add(fault, `${item} was appended by ${earlier} and by ${runId}`)
       }
       writers.set(item, runId)
+    }
+  }
+
+  /** Only a run that has stopped may still owe money, or a child that has failed with the error of its refund. */
+  async #checkRefunds(round: number): Promise<void> {
+    const { runs } = await this.#flows.failed({ limit: 1000 })
+    const excused = runs.filter(
+      ({ error, parent }) =>
+        error?.name === 'Stopped' || (parent && error?.message.includes('declined')),
+    )
+    for (const task of tasksIn(this.#task)) {
+      if (task.kind !== 'pay' || task.refunds === undefined) continue
+      const debtor = this.#judge.bank.debtorOf(`${round}:${task.refunds}`)
+      if (debtor !== undefined && !excused.some((run) => `${debtor}/`.startsWith(`${run.id}/`)))
+        this.#findings.add(
+          'unrefunded',
+          `${debtor} has charged ${task.refunds}, and no run says so`,
+        )
     }
   }
 

@@ -3,19 +3,24 @@ import type { Random } from '../../packages/core/tests-support/random.js'
 
 export interface Payment {
   kind: 'pay'
-  /** The bank declines the item until somebody mends it, or the answer to the first attempt gets lost or never comes. */
-  trouble?: 'declined' | 'lost' | 'hangs' | undefined
+  /** The bank declines the item until somebody mends it, or is busy at the first attempt, or its answer gets lost or never comes. */
+  trouble?: 'declined' | 'busy' | 'lost' | 'hangs' | undefined
   /** Turns of the event loop that the call takes. */
   turns: number
   /** True if the function reads a field of the result, as most do. */
   readsResult?: boolean
+  shielded?: true | undefined
+  /** The item whose charge this payment takes back. */
+  refunds?: string
 }
 
-type Shape =
+export type Shape =
   | Payment
-  | { kind: 'note' | 'wait' | 'instalments' }
+  | { kind: 'note' | 'wait' | 'instalments' | 'forever' }
   | { kind: 'sleep'; delayMs: number }
   | { kind: Combination; parts: Task[] }
+  /** Its first part is in a `try`, and its second in the `catch`. */
+  | { kind: 'booking'; parts: Task[] }
 
 /** `item` says what a task is meant for, and is unique. `name` names its operation, and may repeat. */
 export type Task = Shape & {
