@@ -103,7 +103,7 @@ export interface StepOptions {
   retryDelayMsMax?: number | undefined
   /** After this many real milliseconds, the attempt fails with a 'TimeoutError', and its signal aborts. Default: none. */
   timeoutMs?: number | undefined
-  /** Makes a cancellation wait until this step is done, as it does for `append`. Use it for clean-ups. Default: false. */
+  /** Makes a cancellation, and the end of a failing run, wait until this step is done, as for `append`. Use it for clean-ups. Default: false. */
   shielded?: boolean | undefined
 }
 

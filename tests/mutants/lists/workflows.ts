@@ -11,6 +11,7 @@ const samePath = 'A replay takes the same path'
 const noStall = 'No run stalls in silence'
 const meaning = 'Stored results stay with their steps'
 const ends = 'A cancellation ends the work'
+const cleansUp = 'A run finishes its clean-up'
 const harmless = 'One run harms no other'
 const erased = 'An erased run keeps no data'
 
@@ -303,8 +304,8 @@ export const mutants: readonly Mutant[] = [
     name: 'a cancellation executes the steps behind a removed wait',
     promise: samePath,
     file: `${source}/execution/replay/cancellation-mismatch.ts`,
-    before: '!== undefined) return new Set()',
-    after: '!== undefined) return passed',
+    before: 'dryRun.isOver) return new Set()',
+    after: 'dryRun.isOver) return passed',
     tests: suite,
     title: 'in memory a cancellation executes no step',
   },
@@ -384,7 +385,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a further cancellation does nothing',
     promise: ends,
     file: `${source}/runs/cancel-and-retry.ts`,
-    before: " || run.cancellation === 'delivered'",
+    before: ' || run.mayRepeatCancellation',
     after: '',
     tests: suite,
     title: 'in memory after a further',
@@ -419,11 +420,29 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a strict run works on after its cancellation',
     promise: ends,
-    file: `${source}/execution/execution.ts`,
-    before: '? state.isStrict :',
-    after: '? state.isErased :',
+    file: `${source}/journal/run-state.ts`,
+    before: '? this.isStrict :',
+    after: '? this.isErased :',
     tests: [`${source}/execution/strict-runs.test.ts`],
     title: 'cancelled queue',
+  },
+  {
+    name: 'the first cancelled branch ends the run',
+    promise: cleansUp,
+    file: `${source}/execution/replay/replay.ts`,
+    before: 'return open.size > 0',
+    after: 'return open.size < 0',
+    tests: [`${source}/execution/clean-up.test.ts`],
+    title: 'despite a race',
+  },
+  {
+    name: 'a run is cancelled although it has not got back to its wait',
+    promise: cleansUp,
+    file: `${source}/execution/replay/unfinished-clean-up.ts`,
+    before: 'lost[0] !== undefined',
+    after: "lost[0] === ''",
+    tests: [`${source}/execution/replay/stops.test.ts`],
+    title: 'lostResumePoint',
   },
   {
     name: 'a moved wait reverses a race',

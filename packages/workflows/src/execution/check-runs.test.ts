@@ -36,7 +36,7 @@ test('it lists all added and renamed steps, and executes none', async () => {
   const job = (run: Run): Promise<void> =>
     run.step('new', () => ++calls).then(() => sequence('a', 'renamed', 'last')(run))
   expect(await checked(sequence('a', 'b'), { job })).toEqual([
-    { id: 'job', workflow: 'job', added: ['new', 'renamed', 'last'] },
+    { id: 'job', workflow: 'job', added: ['new', 'renamed', 'last'], dropped: ['b'] },
   ])
   expect(calls).toBe(0)
 })
@@ -126,7 +126,13 @@ test('a loop over an invented result ends', async () => {
     await sequence()(run)
   }
   expect(await checked(sequence(), { job })).toEqual([
-    { id: 'job', workflow: 'job', added: ['folder'], doubt: expect.stringContaining('gave up') },
+    {
+      id: 'job',
+      workflow: 'job',
+      added: ['folder'],
+      dropped: [],
+      doubt: expect.stringContaining('gave up'),
+    },
   ])
 })
 

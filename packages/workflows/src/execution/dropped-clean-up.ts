@@ -1,4 +1,7 @@
-/** A cancelled strict run refuses further operations. That is meant for ordinary work, but not for a `catch` or a `finally`. */
+/**
+ * A cancelled run refuses further operations if it is strict, or if its function has ended.
+ * That is meant for ordinary work, but not for a `catch` or a `finally`.
+ */
 import { warn } from '@goethe/core/internal'
 import type { RunState } from '../journal/run-state.js'
 import { inventedResultsMax } from '../tuning.js'
@@ -13,16 +16,16 @@ export const cleanUpAdvice =
 /** Warns once for each workflow. Call it when the function has ended. */
 export async function warnOfDroppedCleanUp(
   replay: Replay,
-  { id, started, isStrict, cancellation }: RunState,
+  { id, started, cancellation }: RunState,
   { catalog }: Settings,
 ): Promise<void> {
-  if (!isStrict || cancellation !== 'delivered') return
+  if (cancellation !== 'delivered') return
   const dropped = await refusedCleanUp(replay)
   if (dropped === undefined) return
   warn(
     'GOETHE_WORK_AFTER_CANCEL',
-    `The cancelled strict run '${id}' did not begin '${dropped.cause!.name}', which looks like a clean-up. If it is ordinary work, do not shield it, but let the catch before it throw an error named 'Cancelled' again. ${cleanUpAdvice}`,
-    { scope: catalog, subject: `strict ${started!.data!.workflow}` },
+    `The cancelled run '${id}' did not begin '${dropped.cause!.name}', which looks like a clean-up. If it is ordinary work, do not shield it, but let the catch before it throw an error named 'Cancelled' again. ${cleanUpAdvice}`,
+    { scope: catalog, subject: `refused ${started!.data!.workflow}` },
   )
 }
 

@@ -108,3 +108,28 @@ test.each([
     expect([(await flows.describe('r')).state, warnings.length]).toEqual([state, count])
   },
 )
+
+test.each([
+  { names: ['ok-1', 'ok-2'], passesAfter: false, payments: 2, count: 1 },
+  { names: ['ok-1', 'ok-2'], passesAfter: true, payments: 1, count: 0 },
+  { names: ['ok', 'ok'], passesAfter: false, payments: 1, count: 0 },
+])(
+  'a worker warns only if one event ends two waits in a row: %j',
+  async ({ names, passesAfter, payments, count }) => {
+    const warnings = warningsWith('GOETHE_WAIT_SHARED')
+    const { log, deploy } = await setUp(inMemory)
+    let calls = 0
+    async function agent(run: Run): Promise<void> {
+      let after = 0n
+      for (const [turn, name] of names.entries()) {
+        after = (await run.waitFor(name, { tags: ['order:1'] }, passesAfter ? { after } : {})).id
+        await run.step(`pay-${turn}`, () => ++calls)
+      }
+    }
+    const { flows, worker } = await deploy({ agent }, { strict: true })
+    await log.append('payments', paid(1))
+    await flows.start('agent', 'r')
+    await worker.idle()
+    expect([calls, warnings.length]).toEqual([payments, count])
+  },
+)

@@ -88,6 +88,7 @@ function timelineEntryOf(entry: Entry): TimelineEntry | [] {
   if (entry.data === undefined) return head
   switch (entry.type) {
     case 'Waiting':
+      if (entry.data.isCancelled) return []
       return { ...head, ...waitOf({ since: entry.id, ...entry.data }) }
     case 'Retrying': {
       const { name, delayMs, ...attempt } = entry.data

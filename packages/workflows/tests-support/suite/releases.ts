@@ -209,6 +209,8 @@ export function testReleases(open: OpenLog): void {
       await expect(flows.result(`${id}/pay`)).rejects.toMatchObject({ name: 'Cancelled' })
     }
     await flows.retry('unmended')
+    await expect(flows.result('unmended')).rejects.toMatchObject({ name: 'Stopped' })
+    await flows.retry('unmended', { force: true })
     await expect(flows.result('unmended')).rejects.toMatchObject({ name: 'Cancelled' })
     await second.worker.close()
 

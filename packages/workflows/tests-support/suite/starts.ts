@@ -9,6 +9,23 @@ async function collect(run: Run): Promise<unknown> {
 }
 
 export function testStarts(open: OpenLog): void {
+  test('a scheduled start takes its id only when it is due, and any other start takes it at once', async () => {
+    const { log, deploy } = await setUp(open)
+    const { flows, pass } = await deploy({ echo: (_run, input: number) => input })
+    const delay = { delayMs: minute }
+    const ids = ['start start', 'start starting', 'starting start', 'starting starting']
+    for (const id of ids)
+      for (const [input, way] of id.split(' ').entries()) {
+        if (way === 'start') await flows.start('echo', id, input, { delayMs: minute / 2 })
+        else
+          await log.append('orders', 'placed', {
+            schedule: [flows.starting('echo', id, input, delay)],
+          })
+      }
+    await pass(minute)
+    expect(await Promise.all(ids.map((id) => flows.result(id)))).toEqual([0, 0, 1, 1])
+  })
+
   test("after: 'start' begins at the write that has scheduled a run, also after a delay and a sweep", async () => {
     const { log, deploy } = await setUp(open)
     const { flows, pass } = await deploy({ collect })

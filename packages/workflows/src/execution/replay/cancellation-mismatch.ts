@@ -4,9 +4,11 @@
  * cancelled. A dry run tells the two apart: it executes nothing and stores nothing.
  */
 import type { RunState } from '../../journal/run-state.js'
+import { placeholder } from '../../values/placeholder.js'
 import { stops } from './stops.js'
 import type { Begun } from './path.js'
 import { type Call, Replay } from './replay.js'
+import { lostOperations } from './unfinished-clean-up.js'
 
 /** Returns the steps that the function must pass to get back to the run's resume point, or none if that is not known. */
 export async function addedSteps(
@@ -14,11 +16,24 @@ export async function addedSteps(
   actual: Replay,
   call: Call,
 ): Promise<Set<string>> {
-  const resumePoints = [state.lastOperation ?? [], state.waits.map(({ name }) => name)]
-    .flat()
-    .filter((name) => !actual.hasReached(name))
+  const places =
+    state.cancelledOperations.length > 0
+      ? lostOperations(state, actual)
+      : [state.lastOperation ?? [], state.waits.map(({ name }) => name)].flat()
+  const resumePoints = places.filter((name) => !actual.hasReached(name))
+  if (resumePoints.length === 0) return new Set()
+  // A function that tests a result may need an empty one, and one that reads its fields needs a placeholder.
+  const steps = await stepsTo(resumePoints, state, call)
+  return steps.size > 0 ? steps : stepsTo(resumePoints, state, call, placeholder)
+}
+
+async function stepsTo(
+  resumePoints: readonly string[],
+  state: RunState,
+  call: Call,
+  invent?: () => unknown,
+): Promise<Set<string>> {
   const passed = new Set<string>()
-  if (resumePoints.length === 0) return passed
   const dryRun = new Replay(call, () => state, { isDry: true })
   await dryRun.begin()
   for (;;) {
@@ -28,11 +43,11 @@ export async function addedSteps(
     // An added wait could delay the cancellation forever.
     const next =
       dryRun.awaited ?? [...dryRun.open.values()].find(({ operation }) => !operation.isWait)
-    if (next === undefined || dryRun.ending !== undefined) return new Set()
-    // A retry takes a run back before its open waits. The steps on the way to them are ordinary work.
-    if (state.rewinds.length > 0 && !next.isAdded) break
+    if (next === undefined || dryRun.isOver) return new Set()
+    // A retry takes a run back before its open waits. The steps on the way to them are ordinary work, as are those after a cancellation.
+    if ((state.rewinds.length > 0 || dryRun.path.firstCancellation) && !next.isAdded) break
     passed.add(next.name)
-    await dryRun.pass(next)
+    await dryRun.pass(next, invent?.())
   }
   return new Set()
 }
@@ -49,10 +64,11 @@ function isNewWork({ operations }: RunState, { path, awaited }: Replay, name: st
 
 /** Returns a message if these open operations are not where the run was cancelled. */
 export function mismatchOfCancellation(
-  { lastOperation, operations }: RunState,
+  { lastOperation, operations, cancelledOperations }: RunState,
   actual: Replay,
   open: readonly string[],
 ): string | undefined {
+  if (cancelledOperations.length > 0) return undefined
   if (lastOperation === undefined || actual.hasReached(lastOperation)) return undefined
   if (open.some((name) => operations.has(name))) return undefined
   return stops.movedCancellation(lastOperation, open[0]!)

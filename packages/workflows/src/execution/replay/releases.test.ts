@@ -217,7 +217,7 @@ test('a cancellation executes no step behind the removed wait of a parallel bran
   await flows.cancel('r')
   await deploy({ job: jobOf(true) })
   await expect(flows.result('r')).rejects.toThrow("gets the cancellation at 'ship'")
-  await flows.retry('r')
+  await flows.retry('r', { force: true })
   await expect(flows.result('r')).rejects.toMatchObject({ name: 'Cancelled' })
   expect(parcels).toBe(0)
 })

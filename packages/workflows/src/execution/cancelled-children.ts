@@ -1,0 +1,38 @@
+/** A strict run cancels its children first, and waits for them. So it cleans up only when their work is over. */
+import { type Change, cancellingChildren, done, merged } from '../journal/changes.js'
+import type { Wait } from '../journal/run-state.js'
+import { type ChildEnd, endOfChild } from './child.js'
+import type { RunWriter } from './run-writer.js'
+
+/**
+ * Does the next thing for the children among these open operations. Once they have 'ended', the function may get the
+ * cancellation. If the run has 'changed', the caller must look at it again.
+ */
+export async function cancelChildren(
+  writer: RunWriter,
+  names: readonly string[],
+): Promise<'changed' | 'waiting' | 'ended'> {
+  const childWaits = (): Wait[] =>
+    writer.state.waits.filter(({ name, child }) => child !== undefined && names.includes(name))
+  const waits = childWaits()
+  if (waits.some(({ isCancelled, outcome }) => !isCancelled && outcome === undefined)) {
+    await writer.write(() => cancellingChildren(writer.state, childWaits()))
+    return 'changed'
+  }
+  const completed: (ChildEnd & { wait: Wait })[] = []
+  for (const wait of waits) {
+    const end = await endOfChild(writer, wait)
+    if (end === undefined) return 'waiting'
+    if (end.outcome.error === undefined) completed.push({ wait, ...end })
+  }
+  const results: Change[] = []
+  // Like a step, a child that has done all its work keeps its result. One that has caught its cancellation does not.
+  for (const { wait, outcome } of completed.sort((one, other) => Number(one.id - other.id))) {
+    const { cancelledOperations } = await writer.journal.load(wait.child!)
+    if (cancelledOperations.length === 0)
+      results.push(done(writer.state, { name: wait.name, kind: 'child', ...outcome }))
+  }
+  if (results.length === 0) return 'ended'
+  await writer.write(merged(results))
+  return 'changed'
+}

@@ -1,0 +1,161 @@
+import { expect, test } from 'vitest'
+import { day, fail, minute, warningsWith, withFinally } from '../../tests-support/set-up.js'
+import { type Context, type Program, Story } from '../../tests-support/story.js'
+
+const shielded = { shielded: true, maxAttempts: 3 }
+const rest: Program = ({ run }) => run.sleep('rest', 9 * day)
+
+async function book({ run, act }: Context, work?: Promise<unknown>): Promise<void> {
+  try {
+    await (work ?? run.sleep('confirmed', 9 * day))
+  } catch (error) {
+    await act('refund', shielded)
+    await act('tell', shielded)
+    throw error
+  }
+}
+
+const shapes: [string, string, Program][] = [
+  ['Promise.all', 'cancelled', (the) => Promise.all([rest(the), book(the)])],
+  ['a race', 'cancelled', (the) => Promise.race([book(the), rest(the)])],
+  [
+    'a late await',
+    'cancelled',
+    (the) => Promise.resolve([book(the)]).then(([late]) => rest(the).then(() => late)),
+  ],
+  ['a catch that returns', 'completed', (the) => Promise.all([rest(the), book(the)]).catch(String)],
+  [
+    'a catch that throws another error',
+    'failed',
+    (the) => Promise.all([rest(the), book(the)]).catch(() => fail('No trip')),
+  ],
+  [
+    'a branch with further work',
+    'cancelled',
+    (the) => Promise.all([rest(the), withFinally(book(the), () => the.act('ship'))]),
+  ],
+  [
+    'a step that a release adds meanwhile',
+    'cancelled',
+    async (the) => {
+      if (the.release > 0) (await the.run.step('tax', () => ({ rate: 19 }))).rate.toFixed(0)
+      await Promise.all([rest(the), book(the)])
+    },
+  ],
+]
+
+for (const strict of [true, false])
+  test.each(shapes)(
+    `with strict: ${strict}, a cancelled run finishes its clean-up despite %s`,
+    async (_, end, job) => {
+      const story = await Story.begin({ job, strict, broken: ['refund'] })
+      await story.cancel()
+      expect(await story.flows.describe('r')).toMatchObject({
+        isCancelling: true,
+        waits: [{ name: 'refund' }],
+      })
+      for await (const verdict of story.flows.check()) expect.unreachable(verdict.stop)
+      await story.release(1)
+      story.broken.clear()
+      await story.pass(minute)
+      expect(await story.summary()).toBe(`${end}: refund tell`)
+    },
+  )
+
+const failing: Program = (the) =>
+  Promise.all([
+    book(the, the.act('hotel')),
+    the.act('flight'),
+    the.run.sleep('pause', 1).then(() => the.act('mail')),
+  ])
+
+test('after an error, only shielded steps go on, and each retry repeats the error that the function threw', async () => {
+  const story = await Story.begin({ job: failing, broken: ['flight', 'hotel', 'refund'] })
+  await story.pass(1)
+  story.broken.clear()
+  await story.pass(minute)
+  expect(await story.summary()).toBe('failed: refund tell')
+  expect((await story.flows.describe('r')).afterFailure).toContainEqual({ run: 'r', name: 'tell' })
+  await story.retry()
+  await story.retry()
+  expect(await story.summary()).toBe('completed: refund tell hotel flight mail')
+})
+
+test('an operator can end a run that waits for its clean-up', async () => {
+  const story = await Story.begin({ job: failing, broken: ['flight', 'hotel', 'refund'] })
+  await story.cancel(true)
+  expect(await story.summary()).toBe('cancelled: ')
+})
+
+test('a function that catches an error and returns ends at once, and warns of the open clean-up', async () => {
+  const warnings = warningsWith('GOETHE_NOT_AWAITED')
+  const story = await Story.begin({
+    job: (the) => failing(the).catch(String),
+    broken: ['flight', 'hotel', 'refund'],
+  })
+  expect(await story.summary()).toBe('completed: ')
+  expect(warnings).toEqual([expect.stringContaining("shielded step 'refund'")])
+})
+
+test('a run that is not strict warns if the end of its function cuts off an unshielded clean-up', async () => {
+  const warnings = warningsWith('GOETHE_WORK_AFTER_CANCEL')
+  const job: Program = (the) => Promise.race([rest(the), rest(the).catch(() => the.act('refund'))])
+  await (await Story.begin({ job, strict: false })).cancel()
+  expect(warnings).toEqual([expect.stringContaining("did not begin 'refund'")])
+})
+
+test('a function may ignore the error of a clean-up that it awaits', async () => {
+  const job: Program = (the) =>
+    withFinally(rest(the), () => the.act('mail', { shielded: true }).catch(String))
+  const story = await Story.begin({ job, broken: ['mail'] })
+  await story.cancel()
+  expect(await story.summary()).toBe('cancelled: ')
+})
+
+const charge: Program = ({ act }) => act('charge', shielded)
+const within: Program = (the) =>
+  book(
+    the,
+    the.run.child('pay', 'part').then(() => rest(the)),
+  )
+const before: Program = (the) => the.run.child('pay', 'part').then(() => book(the))
+
+test.each<[string, Program, Program, boolean, number, string]>([
+  ['waits for its child', within, charge, true, 1, 'charge refund tell'],
+  ['gets the result of a child that has completed', before, charge, true, 1, 'charge refund tell'],
+  [
+    'gets none from a child that has cleaned up',
+    before,
+    (the) => charge(the).then(() => book(the).catch(String)),
+    true,
+    1,
+    'charge refund tell',
+  ],
+  ['waits no longer after a second request', within, charge, true, 2, 'refund tell charge'],
+  ['does not wait unless it is strict', within, charge, false, 1, 'refund tell charge'],
+])('a cancelled parent %s', async (_, job, part, strict, requests, effects) => {
+  const story = await Story.begin({ job, part, strict, broken: ['charge'] })
+  for (let left = requests; left > 0; left--) await story.cancel()
+  story.broken.clear()
+  await story.pass(minute)
+  expect(await story.summary()).toBe(`cancelled: ${effects}`)
+})
+
+test.each<[string[] | undefined, Program]>([
+  [undefined, async () => undefined],
+  [['refund'], ({ act }) => act('refund', shielded)],
+  [['refund'], ({ act }) => act('refund', shielded).then(() => act('mail'))],
+  [['release'], ({ run }) => run.append('release', 'seats', 'free')],
+])("after the function's own error, afterFailure has %j", async (names, cleanUp) => {
+  const story = await Story.begin({
+    async job(the) {
+      await the.run.append('hold', 'seats', 'held')
+      await withFinally(
+        the.act('charge').then(() => fail('A bug')),
+        () => cleanUp(the),
+      )
+    },
+  })
+  const { state, afterFailure } = await story.flows.describe('r')
+  expect([state, afterFailure?.map(({ name }) => name)]).toEqual(['failed', names])
+})
