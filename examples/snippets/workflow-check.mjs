@@ -19,10 +19,10 @@ async function fulfil(run) {
 //#region
 const flows = workflows(log, { fulfil }, { strict: true }) // the new code, without work()
 let atRisk = 0
-for await (const { id, stop, doubt, added } of flows.check()) {
-  if (stop ?? doubt) atRisk++
-  console.log(id, stop ?? doubt ?? added) //=> fulfil-17 [ 'audit' ]
+for await (const { id, stop, doubt, added, dropped } of flows.check()) {
+  if (stop || doubt || (added.length > 0 && dropped.length > 0)) atRisk++
+  console.log(id, stop ?? doubt ?? { added, dropped }) //=> fulfil-17 { added: [ 'audit' ], dropped: [] }
 }
 await log.close()
-if (atRisk > 0) throw new Error(`This release could stop ${atRisk} runs`)
+if (atRisk > 0) throw new Error(`This release could harm ${atRisk} runs`)
 //#endregion
