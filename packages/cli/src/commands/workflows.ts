@@ -50,7 +50,7 @@ export function workflowsCommand(shell: Shell): Command {
     .option('--cancel', 'cancel the run, whose function can then clean up')
     .option(
       '--force',
-      'with --cancel: end the run at once, without a worker and without clean-up; with --retry: overrule a stop about names',
+      'with --cancel: end the run at once, without a worker and without clean-up; with --retry: overrule a stop about names or a clean-up',
     )
     .addOption(
       new Option('--retry', 'continue the failed run, or all failed runs of --workflow').conflicts(

@@ -124,7 +124,9 @@ function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX
               setForce(currentTarget.checked)
             }}
           />
-          Force it: give each call the outcome that is stored under its name
+          {error['reason'] === 'unfinishedCleanUp'
+            ? 'Force it: end the run without the rest of its clean-up'
+            : 'Force it: give each call the outcome that is stored under its name'}
         </label>
       )}
       {parent !== undefined && (
