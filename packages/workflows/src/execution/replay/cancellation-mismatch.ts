@@ -6,7 +6,7 @@
 import type { RunState } from '../../journal/run-state.js'
 import { placeholder } from '../../values/placeholder.js'
 import { stops } from './stops.js'
-import type { Begun } from './path.js'
+import { type Begun, originalTurnOf } from './path.js'
 import { type Call, Replay } from './replay.js'
 import { lostOperations } from './unfinished-clean-up.js'
 
@@ -59,7 +59,7 @@ function isNewWork({ operations }: RunState, { path, awaited }: Replay, name: st
     !one.isAdded || one === awaited || one.ended?.began.some(leadsBack) === true
   const isResumePoint = (other: string): boolean =>
     path.missing.has(other) && !operations.get(other)?.done
-  return step.turn.recorded?.some(isResumePoint) === true && !leadsBack(step)
+  return originalTurnOf(step).recorded?.some(isResumePoint) === true && !leadsBack(step)
 }
 
 /** Returns a message if these open operations are not where the run was cancelled. */
