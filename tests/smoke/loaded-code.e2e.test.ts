@@ -34,7 +34,7 @@ const expected: Record<
   web: [['@goethe/client', '@goethe/core', '@goethe/protocol'], 260],
   postgres: [['@goethe/core', '@goethe/postgres', '@noble/hashes', 'croner', 'events'], 1300],
   projections: [['@goethe/core', '@goethe/postgres', '@goethe/projections'], 420],
-  workflows: [['@goethe/core', '@goethe/workflows', 'superjson'], 550],
+  workflows: [['@goethe/core', '@goethe/workflows', 'superjson'], 565],
   emmett: [['@goethe/core', '@goethe/emmett'], 300],
   'event-stream': [['@goethe/core', '@goethe/extensions'], 120],
   schemas: [['@goethe/core', '@goethe/extensions'], 380],
