@@ -90,7 +90,11 @@ export function cursorReadTests({ group, test }: Suite): void {
 
       test(`a loop over ${form} skips its present event with a seek`, async ({ log }) => {
         await sixOrders(log)
-        for (const [index, skip] of skips.entries()) {
+        // Where the program has got the next event already, its id or its sequence means a retry.
+        for (const [index, skip] of (form === 'single events'
+          ? skips
+          : skips.slice(0, 1)
+        ).entries()) {
           const cursor = log.cursor('orders', `job-${index}`)
           const handled: number[] = []
           await loop(cursor.read(), async (event) => {
@@ -134,6 +138,18 @@ export function cursorReadTests({ group, test }: Suite): void {
       controller.abort()
       await cursor.commit(batch!.at(-1)!)
       for (const batches of readers) await assertRejects('GOETHE_ABORTED', batches.next())
+    })
+
+    test('a retry of the second event after a commit is no skip of the first', async ({ log }) => {
+      const cursor = await sixOrders(log)
+      const pair = await cursor.read({ limit: 2 }).toArray()
+      await cursor.seek(pair[1]!.id)
+      await assertRejects('GOETHE_FENCED', cursor.commit(pair[1]!))
+      const events = iterate(cursor.read())
+      const [good, failed] = await takeFrom(events, 2)
+      await cursor.seek({ after: good! })
+      await assertRejects('GOETHE_FENCED', cursor.commit(failed!))
+      await assertRejects('GOETHE_FENCED', events.next())
     })
 
     test('a loop goes on behind a seek ahead', async ({ log }) => {

@@ -32,6 +32,7 @@ export class MissedEvents {
   readonly #elapsedMs: () => number
   readonly #seen = new BoundedCache<Seen>(watchedCursorsMax)
   #freeChecks = freeTrimChecks
+  #nextFreeCheckMs = 0
 
   constructor(log: Pick<BasicLogApi, 'topics' | 'read'>, clock: Clock) {
     this.#log = log
@@ -48,7 +49,7 @@ export class MissedEvents {
     const seen = this.#seen.get(keyOf(cursor), 0) ?? this.#add(cursor)
     // Somebody else has handled or skipped the events in between, or the cursor is new again.
     if (start.id > seen.lastId || start.id === 0n) seen.sequences.clear()
-    if (!isChosen && (this.#elapsedMs() >= seen.nextCheckMs || this.#freeChecks-- > 0)) {
+    if (!isChosen && (this.#elapsedMs() >= seen.nextCheckMs || this.#takeFreeCheck())) {
       seen.nextCheckMs = this.#elapsedMs() + trimCheckMs
       await this.#checkTrims(cursor, start)
     }
@@ -60,7 +61,7 @@ export class MissedEvents {
     return (events) => {
       const last = events.at(-1)
       if (last === undefined) {
-        const isDue = sequence === start.sequence && this.#freeChecks-- > 0
+        const isDue = sequence === start.sequence && this.#takeFreeCheck()
         return isDue ? this.#checkTrims(cursor, start) : undefined
       }
       const before = sequence
@@ -69,6 +70,12 @@ export class MissedEvents {
       if (count <= 0) return undefined
       return before === 0 ? this.#warnUnlessNew(cursor, count) : void this.#warn(cursor, count)
     }
+  }
+
+  #takeFreeCheck(): boolean {
+    if (this.#freeChecks-- <= 0 && this.#elapsedMs() < this.#nextFreeCheckMs) return false
+    this.#nextFreeCheckMs = this.#elapsedMs() + trimCheckMs
+    return true
   }
 
   /** A failed check must not fail the read. */

@@ -1,0 +1,30 @@
+/** Bugs in what protects the loop of a plain cursor. */
+import type { Mutant } from '../mutant.js'
+
+const tests = ['packages/core/conformance/memory-level.int.test.ts']
+const fences = { promise: 'No commit undoes a seek', tests, title: 'cursor: its own reads' }
+const losses = { promise: 'Lost events are reported', tests, title: 'cursor of ' }
+
+export const mutants: Mutant[] = [
+  {
+    name: 'an array is committed over a seek back',
+    ...fences,
+    file: 'packages/core/src/contract/cursor/read-fence.ts',
+    before: 'isAwaited || this.#overtaken',
+    after: 'this.#overtaken',
+  },
+  {
+    name: 'a slow loop commits once a new read has its event',
+    ...fences,
+    file: 'packages/core/src/contract/cursor/read-fence.ts',
+    before: ' || this.#overtaken.has(given)',
+    after: '',
+  },
+  {
+    name: 'a cursor overlooks one lost event',
+    ...losses,
+    file: 'packages/core/src/contract/cursor/missed-events.ts',
+    before: 'count <= 0',
+    after: 'count <= 1',
+  },
+]
