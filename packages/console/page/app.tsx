@@ -10,12 +10,11 @@ import { Empty, Problem } from './parts/notice.js'
 import { linkTo, route } from './parts/route.js'
 import { chooseZone, zone, zones } from './parts/time.js'
 import { ScheduledList } from './scheduled/scheduled-list.js'
-import { type Caller, caller, may, maySomewhere } from './server/rights.js'
+import { type Caller, caller, maySomewhere } from './server/rights.js'
 import { call } from './server/request.js'
 import { isInPostgres, loadStatus } from './server/status.js'
 import { token } from './server/token.js'
-import { EventView } from './topics/event-view.js'
-import { filterOf } from './topics/event-filter.js'
+import { AllEventsPage } from './topics/all-events-page.js'
 import { TopicList } from './topics/topic-list.js'
 import { TopicPage } from './topics/topic-page.js'
 import { findJournals, journals } from './workflows/journals.js'
@@ -49,7 +48,7 @@ export function App(): JSX.Element {
   const hidden = [
     isInPostgres.use() ? 'cluster' : 'database',
     user?.isMounted && 'cluster',
-    !may('read', '*') && 'events',
+    ...(maySomewhere('read') ? [] : ['events', 'scheduled']),
     ...(maySomewhere('consume') || maySomewhere('admin') ? [] : ['consumers', 'projections']),
     !hasWorkflows && 'workflows',
   ]
@@ -88,7 +87,7 @@ export function App(): JSX.Element {
 }
 
 function Place(): JSX.Element {
-  const { parts, query } = route.use()
+  const { parts } = route.use()
   const [place = 'topics', name] = parts
   switch (place) {
     case 'topics':
@@ -98,12 +97,7 @@ function Place(): JSX.Element {
         <TopicPage key={name} topic={name} />
       )
     case 'events':
-      return (
-        <main>
-          <h1>All events</h1>
-          <EventView filter={filterOf(undefined, query)} />
-        </main>
-      )
+      return <AllEventsPage />
     case 'consumers':
       return <ConsumersPage name={name} />
     case 'scheduled':

@@ -6,6 +6,7 @@ import type { Cursor } from '../server/answers.js'
 import type { LimitEach } from '../server/consumer-work.js'
 import { mayInAll } from '../server/cursors.js'
 import { textOfTags } from '../topics/tag-list.js'
+import { linkToEventsOf } from './consumer-link.js'
 import { Places } from './limit-table.js'
 
 /** The tenants, or other values of `limitEach`, that have the most jobs. */
@@ -22,9 +23,10 @@ export function BusiestValues({
     return <Empty>To see these, you need the permission read for the consumer's topics.</Empty>
   if (busiest.length === 0) return <Empty>No job is running or waiting.</Empty>
   const waitingMax = Math.max(...busiest.map(({ waiting }) => waiting), 1)
-  const place = cursor.topic.startsWith('*') ? ['events'] : ['topics', cursor.topic]
   const linkOf = (value: string): string =>
-    by === 'topic' ? linkTo(['topics', value]) : linkTo(place, { tags: textOfTags([value]) })
+    by === 'topic'
+      ? linkTo(['topics', value])
+      : linkToEventsOf(cursor, { tags: textOfTags([value]) })
   return (
     <>
       <table class="busiest">

@@ -6,8 +6,10 @@ import { timeText, zone } from '../parts/time.js'
 import { typedPosition } from '../parts/typed-position.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Cursor, StoredEvent } from '../server/answers.js'
+import { isOverSeveral } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
+import { may } from '../server/rights.js'
 
 interface MoveDialogProps {
   readonly cursor: Cursor
@@ -20,9 +22,9 @@ export function MoveDialog({ cursor, onMoved, onClose }: MoveDialogProps): JSX.E
   const { topic, consumer, sequence } = cursor
   const [to, setTo] = useState('')
   const position = typedPosition(to, zone.value)
-  const isOfOneTopic = !topic.startsWith('*')
+  const hasPreview = !isOverSeveral(cursor) && may('read', topic)
   const found = useAnswer<{ event: StoredEvent | null }>(
-    isOfOneTopic && position !== ''
+    hasPreview && position !== ''
       ? pathOf(['v1', 'topics', topic, 'seek'], { at: position })
       : undefined,
   )

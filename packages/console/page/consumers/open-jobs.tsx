@@ -6,6 +6,7 @@ import { countText } from '../parts/quantity.js'
 import type { Cursor, EventReference } from '../server/answers.js'
 import type { ConsumerWork } from '../server/consumer-work.js'
 import { mayInAll } from '../server/cursors.js'
+import { timeOfId } from '../server/ids.js'
 import { JobHeaders, JobRow } from '../topics/job-row.js'
 import { runningOf } from './job-counts.js'
 
@@ -37,7 +38,7 @@ export function WaitingJobs(props: ListProps): JSX.Element {
     >
       {({ id }) => (
         <td>
-          <Moment time={new Date(Number(BigInt(id) / 1_000_000n)).toISOString()} />
+          <Moment time={timeOfId(id)} />
         </td>
       )}
     </JobTable>

@@ -5,6 +5,7 @@ import { linkTo, route } from '../parts/route.js'
 import { agoText, timeText, zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Projection } from '../server/answers.js'
+import { linkToEvent } from '../topics/event-links.js'
 import { stateOf } from './projection-state.js'
 
 const refreshMs = 2000
@@ -101,7 +102,7 @@ function LastError({ lastError, state }: Projection): JSX.Element | null {
           {attempts > 1 && `, after ${plural(attempts, 'attempt')}`}
           {event && ', at '}
           {event && (
-            <a href={linkTo(['topics', event.topic], { from: event.id, order: 'oldest' })}>
+            <a href={linkToEvent(event)}>
               {event.topic} #{event.sequence}
             </a>
           )}

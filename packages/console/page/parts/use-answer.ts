@@ -72,7 +72,18 @@ export function useAnswer<Result>(
       clearInterval(timer)
     }
   }, [waitMs])
-  return { ...state, reload }
+  useEffect(() => {
+    if (everyMs === undefined) return undefined
+    const catchUp = (): void => {
+      if (!document.hidden) reload()
+    }
+    document.addEventListener('visibilitychange', catchUp)
+    return () => {
+      document.removeEventListener('visibilitychange', catchUp)
+    }
+  }, [everyMs])
+  // The first rendering with a new path comes before the effect.
+  return { ...state, result: shown.current === path ? state.result : undefined, reload }
 }
 
 const nothing = { result: undefined, problem: undefined, isLoading: false }

@@ -102,7 +102,7 @@ function ScheduledTable({ events, onRun, onRemove }: TableProps): JSX.Element {
               <div class="quiet">{recurrenceText(event)}</div>
             </td>
             <td class="labels">
-              <Labels event={event} topic={may('read', '*') ? undefined : event.topic} />
+              <Labels event={event} />
             </td>
             <td class="name">{conditionText(event)}</td>
             <td class="preview">

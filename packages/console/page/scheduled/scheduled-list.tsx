@@ -1,10 +1,10 @@
 import type { JSX } from 'preact'
 import { Empty, Problem } from '../parts/notice.js'
 import { changeQuery, linkTo, route } from '../parts/route.js'
+import { NoScope, ScopeChoice, chosenSelector } from '../parts/scope.js'
 import { zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { pathOf } from '../server/path.js'
-import { may } from '../server/rights.js'
 import { ScheduledEvents } from './scheduled-events.js'
 import { readScheduled } from './scheduled-page.js'
 
@@ -13,12 +13,12 @@ const refreshMs = 2000
 /** The scheduled events, the next one first. */
 export function ScheduledList(): JSX.Element {
   zone.use()
-  const { topic, key, after } = route.use().query
-  const isAllowed = topic !== undefined || may('read', '*')
+  const { topic, key, after, in: scope } = route.use().query
+  const selector = topic === undefined ? chosenSelector() : { topic }
   const { result, problem, reload } = useAnswer(
-    isAllowed ? pathOf(['v1', 'scheduled'], { topic, key, after }) : undefined,
+    selector && pathOf(['v1', 'scheduled'], { ...selector, key, after }),
     {
-      load: (_, options) => readScheduled({ topic, key, after }, options),
+      load: (_, options) => readScheduled({ ...selector, key, after }, options),
       // A search may read much of the schedule, so it does not repeat itself.
       everyMs: key === undefined ? refreshMs : undefined,
     },
@@ -29,13 +29,14 @@ export function ScheduledList(): JSX.Element {
       <header class="title">
         <h1>Scheduled</h1>
         <div class="actions">
+          {topic === undefined && <ScopeChoice />}
           <Search name="key" label="Key" hint="Part of a key" />
           <Search name="topic" label="Topic" hint="Name of a topic" />
         </div>
       </header>
       <Problem text={problem} />
       <ScheduledEvents events={events} onChange={reload} />
-      {!isAllowed && <Empty>Enter the name of a topic that you may read.</Empty>}
+      {selector === undefined && <NoScope />}
       {result !== undefined && events.length === 0 && (
         <Empty>
           {key === undefined
@@ -44,9 +45,11 @@ export function ScheduledList(): JSX.Element {
         </Empty>
       )}
       <p class="actions">
-        {after !== undefined && <a href={linkTo(['scheduled'], { topic, key })}>First events</a>}
+        {after !== undefined && (
+          <a href={linkTo(['scheduled'], { in: scope, topic, key })}>First events</a>
+        )}
         {result?.next !== undefined && (
-          <a href={linkTo(['scheduled'], { topic, key, after: result.next })}>
+          <a href={linkTo(['scheduled'], { in: scope, topic, key, after: result.next })}>
             {key === undefined ? 'Later events' : 'Search later events'}
           </a>
         )}

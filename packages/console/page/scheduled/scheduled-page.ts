@@ -1,4 +1,5 @@
 /** Reads a page of scheduled events, or searches their keys. */
+import type { Selector } from '../parts/scope.js'
 import { pathOf } from '../server/path.js'
 import { type RequestOptions, call } from '../server/request.js'
 import type { ScheduledEvent } from './scheduled-event.js'
@@ -9,10 +10,7 @@ export interface ScheduledPage {
   readonly next?: string | undefined
 }
 
-interface ScheduledQuery {
-  readonly topic?: string | undefined
-  /** Instead of a topic. */
-  readonly prefix?: string | undefined
+interface ScheduledQuery extends Selector {
   /** A key, or a part of one. */
   readonly key?: string | undefined
   readonly after?: string | undefined

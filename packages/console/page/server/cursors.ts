@@ -46,6 +46,10 @@ export function keyOf({ topic, consumer }: CursorName): string {
   return `${topic}:${consumer}`
 }
 
+export function isOverSeveral({ topic }: CursorName): boolean {
+  return topic === '*' || topic.startsWith('*:')
+}
+
 /** The topics of a cursor, as grants name them: `*::a:b` is a list, and `*:order-` is `order-*`. */
 export function topicsOf({ topic }: CursorName): string[] {
   if (topic.startsWith('*::')) return topic.slice(3).split(':')
@@ -59,8 +63,7 @@ export function mayInAll(right: Right, cursor: CursorName): boolean {
 
 export function reads(cursor: CursorName, topic: string): boolean {
   if (cursor.topic.startsWith('*::')) return topicsOf(cursor).includes(topic)
-  if (cursor.topic === '*' || cursor.topic.startsWith('*:'))
-    return topic.startsWith(cursor.topic.slice(2))
+  if (isOverSeveral(cursor)) return topic.startsWith(cursor.topic.slice(2))
   return cursor.topic === topic
 }
 

@@ -1,32 +1,62 @@
-import type { LogStatus, StoredEvent } from './answers.js'
+import type { EventPage, LogStatus, StoredEvent } from './answers.js'
+import { idText } from './ids.js'
 import { ServerError, call, request } from './request.js'
 
 const retryMs = 1000
 
-/** Calls `onEvents` with new events until `signal` fires. After a broken connection it continues behind the last event. */
+interface Follower {
+  readonly streamPath: (from: string) => string
+  /** The path of one page with the newest events since an id, the newest first. */
+  readonly newestPath: (since: string) => string
+  /** Gets the oldest event first. `isAfterGap` says that events before these were left out. */
+  readonly onEvents: (events: readonly StoredEvent[], isAfterGap: boolean) => void
+  readonly onProblem: (problem: string | undefined) => void
+}
+
+/**
+ * Reports new events until `signal` fires. After a broken connection it continues behind the last event.
+ *
+ * Over HTTP/1.1, all tabs of a site share six connections, so a hidden tab gives up its stream. It may stay hidden for
+ * days, and therefore catches up with one page.
+ */
 export async function follow(
-  path: (from: string) => string,
-  onEvents: (events: readonly StoredEvent[]) => void,
-  onProblem: (problem: string | undefined) => void,
+  { streamPath, newestPath, onEvents, onProblem }: Follower,
   signal: AbortSignal,
 ): Promise<void> {
-  let from: string | undefined
+  let lastId: string | undefined
+  let wasHidden = false
+  let attempt = new AbortController()
+  const interrupt = (): void => attempt.abort()
+  signal.addEventListener('abort', interrupt)
+  document.addEventListener('visibilitychange', interrupt, { signal })
+  const take = (events: readonly StoredEvent[], isAfterGap = false): void => {
+    onProblem(undefined)
+    lastId = events.at(-1)?.id ?? lastId
+    if (events.length > 0) onEvents(events, isAfterGap)
+  }
   while (!signal.aborted) {
+    attempt = new AbortController()
+    const interrupted = new Promise((resolve) => attempt.signal.addEventListener('abort', resolve))
     try {
       // After a reconnection, 'end' would skip the events that have come meanwhile.
-      from ??= `after:${(await call<LogStatus>('v1/status', { signal })).lastId}`
-      for await (const events of eventsOf(path(from), signal)) {
-        onProblem(undefined)
-        const last = events.at(-1)
-        if (last === undefined) continue
-        from = `after:${last.id}`
-        onEvents(events)
+      lastId ??= (await call<LogStatus>('v1/status', { signal })).lastId
+      if (document.hidden) {
+        wasHidden = true
+        await interrupted
+        continue
       }
+      if (wasHidden) {
+        const path = newestPath(idText(BigInt(lastId) + 1n))
+        const { events, next } = await call<EventPage>(path, { signal: attempt.signal })
+        take(events.toReversed(), next !== undefined)
+        wasHidden = false
+      }
+      for await (const events of eventsOf(streamPath(`after:${lastId}`), attempt.signal))
+        take(events)
     } catch (error) {
-      if (signal.aborted) return
-      onProblem((error as Error).message)
+      if (!attempt.signal.aborted) onProblem((error as Error).message)
     }
-    await new Promise((resolve) => setTimeout(resolve, retryMs))
+    await Promise.race([interrupted, new Promise((resolve) => setTimeout(resolve, retryMs))])
   }
 }
 

@@ -14,12 +14,26 @@ export const caller = new Store<Caller | undefined>(undefined)
 
 /** Whether the user has a right in a topic, or in all topics (`*`). */
 export function may(right: Right, topic: string): boolean {
-  return (caller.value?.grants ?? []).some(({ topics, rights }) => {
-    if (!rights.includes(right)) return false
-    return topics.endsWith('*') ? topic.startsWith(topics.slice(0, -1)) : topics === topic
-  })
+  return granted(right).some((topics) => covers(topics, topic))
 }
 
 export function maySomewhere(right: Right): boolean {
-  return (caller.value?.grants ?? []).some(({ rights }) => rights.includes(right))
+  return granted(right).length > 0
+}
+
+/** The topics and prefixes that the user may read, without those that another one covers. */
+export function readableScopes(): string[] {
+  const all = [...new Set(granted('read'))]
+  return all.filter((one) => !all.some((other) => other !== one && covers(other, one)))
+}
+
+/** Whether a scope has a topic. A scope is a topic, or a prefix with a final `*`. */
+export function covers(scope: string, topic: string): boolean {
+  return scope.endsWith('*') ? topic.startsWith(scope.slice(0, -1)) : scope === topic
+}
+
+function granted(right: Right): string[] {
+  return (caller.value?.grants ?? []).flatMap(({ topics, rights }) =>
+    rights.includes(right) ? topics : [],
+  )
 }

@@ -32,10 +32,10 @@ export function Activity(range: ChartRange): JSX.Element {
           points={points}
           label={label}
           onRange={(first, last) => {
-            changeQuery({ from: dateText(first), to: dateText(last) })
+            changeQuery({ from: dateText(first), to: dateText(last), at: undefined })
           }}
           onTime={(time) => {
-            changeQuery({ from: dateText(time), to: undefined, order: 'oldest' })
+            changeQuery({ at: dateText(time) })
           }}
         />
       )}

@@ -2,29 +2,27 @@ import { expect, it } from 'vitest'
 import { curlCommand, goetheCommand, typeScriptCode } from './commands.js'
 import { filterOf } from './event-filter.js'
 
-const all = filterOf('orders', {})
-const some = filterOf("it's", {
-  type: 'Paid',
-  tags: 'order:17 eu',
-  from: '2026-01-01',
-  order: 'oldest',
-})
+const all = filterOf({ topic: 'orders' }, {})
+const some = {
+  ...filterOf({ topic: "it's" }, { type: 'Paid', tags: 'order:17 eu', order: 'oldest' }),
+  since: '2026-01-01',
+}
 
 it('are for the events that the page shows', () => {
   expect(goetheCommand(all)).toBe('goethe read orders --reverse --limit 100')
   expect(goetheCommand(some)).toBe(
-    `goethe read 'it'\\''s' --type Paid --tag order:17 --tag eu --from 2026-01-01 --limit 100`,
+    `goethe read 'it'\\''s' --type Paid --tag order:17 --tag eu --since 2026-01-01 --limit 100`,
   )
   expect(curlCommand(all, 'http://127.0.0.1:1338', false)).toBe(
     `curl 'http://127.0.0.1:1338/v1/topics/orders/events?reverse=true&limit=100'`,
   )
   expect(curlCommand(some, 'https://log.example.com', true)).toBe(
     `curl -H "Authorization: Bearer $GOETHE_TOKEN" 'https://log.example.com/v1/topics/it'\\''s/events?` +
-      `type=Paid&tag=order%3A17&tag=eu&from=2026-01-01&limit=100'`,
+      `type=Paid&tag=order%3A17&tag=eu&since=2026-01-01&limit=100'`,
   )
   expect(typeScriptCode(some)).toContain(
     `log.read("it's", { match: { types: ["Paid"], tags: ["order:17","eu"] }, ` +
-      `from: new Date("2026-01-01"), limit: 100 })`,
+      `since: new Date("2026-01-01"), limit: 100 })`,
   )
 })
 
@@ -32,10 +30,28 @@ it.each([
   ['-1h', 'new Date(Date.now() - 3600000)'],
   ['2026-01-31 12:00', 'new Date("2026-01-31T12:00:00.000Z")'],
   ['1769860800000000001', '1769860800000000001n'],
-  ['after:1769860800000000001', '{ after: 1769860800000000001n }'],
-  ['seq:42', '42'],
-  ['cursor:billing', '{"cursor":"billing"}'],
-  ['start', '"start"'],
-])('the code for the position %s is %s', (from, code) => {
-  expect(typeScriptCode(filterOf('a', { from, order: 'oldest' }))).toContain(`from: ${code},`)
+])('the code for the time %s is %s', (since, code) => {
+  expect(typeScriptCode({ ...all, since })).toContain(`since: ${code},`)
 })
+
+it.each(['newest', 'oldest'] as const)(
+  'have the prefix, the period and the start, %s first',
+  (order) => {
+    const start = '1769860800000000001'
+    const read = {
+      ...filterOf({ prefix: 'acme/' }, { order }),
+      since: '2026-01-01',
+      until: '2026-02-01',
+      start,
+    }
+    expect(goetheCommand(read)).toContain(
+      `read --prefix acme/ --since 2026-01-01 --until 2026-02-01 --from ${start} `,
+    )
+    expect(curlCommand(read, '', false)).toContain(
+      `/v1/events?prefix=acme%2F&since=2026-01-01&until=2026-02-01&from=${start}&`,
+    )
+    expect(typeScriptCode(read)).toContain(
+      `({ prefix: "acme/" }, { since: new Date("2026-01-01"), until: new Date("2026-02-01"), from: ${start}n,`,
+    )
+  },
+)

@@ -1,46 +1,74 @@
 /** Which events the page shows, as the address of the page says. */
+import type { Selector } from '../parts/scope.js'
 import { pathOf } from '../server/path.js'
 import { tagsOfText } from './tag-list.js'
 
-export interface EventFilter {
-  /** Undefined for all topics. */
-  readonly topic: string | undefined
+export type Order = 'newest' | 'oldest'
+
+interface EventChoice extends Selector {
   readonly type: string | undefined
   /** An event has all of them. */
   readonly tags: readonly string[]
-  /** Dates, ids or ages, as the server reads them. */
-  readonly from: string | undefined
-  readonly to: string | undefined
-  readonly order: 'newest' | 'oldest'
+  readonly order: Order
 }
 
-export function filterOf(
-  topic: string | undefined,
-  query: Readonly<Record<string, string>>,
-): EventFilter {
+/** What the user has entered. The three positions may have any form. */
+export interface EventFilter extends EventChoice {
+  readonly from: string | undefined
+  readonly to: string | undefined
+  /** The page marks the event that is nearest to this. */
+  readonly at: string | undefined
+}
+
+/** Times or ids, as the server reads them. The period includes `since`, and excludes `until`. */
+export interface Period {
+  readonly since?: string | undefined
+  readonly until?: string | undefined
+}
+
+export interface EventRead extends EventChoice, Period {
+  /** Where the read begins within its period. */
+  readonly start?: string | undefined
+}
+
+export function filterOf(selector: Selector, query: Readonly<Record<string, string>>): EventFilter {
   return {
-    topic,
+    ...selector,
     type: query['type'],
     tags: tagsOfText(query['tags'] ?? ''),
-    from: query['from'],
-    to: query['to'],
+    from: positionIn(query['from']),
+    to: positionIn(query['to']),
+    at: positionIn(query['at']),
     order: query['order'] === 'oldest' ? 'oldest' : 'newest',
   }
 }
 
-/** The path that reads events. `at` is where the page begins, if it is not the first one. */
-export function eventsPath(filter: EventFilter, limit: number, at?: string): string {
-  const { type, tags, from, to, order } = filter
-  const range =
-    order === 'newest' ? { from: at ?? to, to: from, reverse: true } : { from: at ?? from, to }
-  return pathOf(partsOf(filter), { type, tag: tags, ...range, limit })
+/** In an address that somebody has typed, the plus sign of a time zone arrives as a space. */
+function positionIn(text = ''): string | undefined {
+  return text.replace(/^(\d.*[T ]\d\d:?\d\d.*) (\d\d(?::?\d\d)?)$/, '$1+$2') || undefined
+}
+
+export function eventsPath(read: EventRead, limit: number): string {
+  const { prefix, type, tags, since, until, start, order } = read
+  const reverse = order === 'newest' || undefined
+  return pathOf(partsOf(read), {
+    prefix,
+    type,
+    tag: tags,
+    since,
+    until,
+    from: start,
+    reverse,
+    limit,
+  })
 }
 
 /** The path that follows new events. */
-export function livePath(filter: EventFilter, from: string): string {
-  return pathOf(partsOf(filter), { type: filter.type, tag: filter.tags, from, follow: true })
+export function livePath(choice: EventChoice, from: string): string {
+  const { prefix, type, tags } = choice
+  return pathOf(partsOf(choice), { prefix, type, tag: tags, from, follow: true })
 }
 
-function partsOf({ topic }: EventFilter): string[] {
+function partsOf({ topic }: Selector): string[] {
   return topic === undefined ? ['v1', 'events'] : ['v1', 'topics', topic, 'events']
 }

@@ -13,10 +13,12 @@ interface EventTableProps {
   readonly caption: string
   /** The topic of the page. Events of other topics show their topic instead of their sequence. */
   readonly topic: string | undefined
+  /** The id of the event that the user has gone to. */
+  readonly marked?: string | undefined
 }
 
 /** Events in rows; each opens to show all of it. */
-export function EventTable({ events, caption, topic }: EventTableProps): JSX.Element {
+export function EventTable({ events, caption, topic, marked }: EventTableProps): JSX.Element {
   zone.use()
   const [open, setOpen] = useState<string>()
   const previews = useMemo(() => previewsOf(events), [events])
@@ -41,6 +43,7 @@ export function EventTable({ events, caption, topic }: EventTableProps): JSX.Ele
         {events.map((event, at) => (
           <Fragment key={event.id}>
             <OpeningRow
+              isMarked={event.id === marked}
               onToggle={() => {
                 setOpen(open === event.id ? undefined : event.id)
               }}

@@ -1,29 +1,44 @@
 import type { JSX } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import { CopyButton } from '../parts/copy-button.js'
-import { Empty, Problem } from '../parts/notice.js'
+import { Problem } from '../parts/notice.js'
 import { changeQuery } from '../parts/route.js'
 import { zone } from '../parts/time.js'
 import { typedPosition } from '../parts/typed-position.js'
-import { useAnswer } from '../parts/use-answer.js'
-import type { EventPage } from '../server/answers.js'
+import type { Answer } from '../parts/use-answer.js'
+import { idText } from '../server/ids.js'
 import { token } from '../server/token.js'
 import { curlCommand, goetheCommand, typeScriptCode } from './commands.js'
-import { type EventFilter, eventsPath } from './event-filter.js'
-import { EventTable } from './event-table.js'
+import type { EventFilter, EventRead, Period } from './event-filter.js'
 import { LiveEvents } from './live-events.js'
+import { StoredEvents } from './stored-events.js'
 import { textOfTags } from './tag-list.js'
-import { readTimeline } from './timeline.js'
+import { usePages } from './use-pages.js'
 
-const pageSize = 100
+interface EventViewProps {
+  readonly filter: EventFilter
+  readonly period: Answer<Period>
+}
 
 /** Events with a filter, a page at a time, or live. */
-export function EventView({ filter }: { filter: EventFilter }): JSX.Element {
+export function EventView({ filter, period }: EventViewProps): JSX.Element {
   const [isLive, setIsLive] = useState(false)
+  const { from, to, at } = filter
+  // The live view has no positions, so a new one ends it.
+  useLayoutEffect(() => {
+    if (from ?? to ?? at) setIsLive(false)
+  }, [from, to, at])
+  const read = period.result && { ...filter, ...period.result }
+  const pages = usePages(isLive ? undefined : read, at)
+  const marked = pages.result?.marked
+  const reload = (): void => {
+    period.reload()
+    pages.reload()
+  }
   return (
     <section aria-label="Events">
       <div class="toolbar">
-        <FilterForm filter={filter} />
+        <FilterForm filter={filter} onRepeat={reload} />
         <button
           type="button"
           aria-pressed={isLive}
@@ -33,39 +48,57 @@ export function EventView({ filter }: { filter: EventFilter }): JSX.Element {
         >
           Live
         </button>
-        <CopyMenu filter={filter} />
+        {read && <CopyMenu read={{ ...read, start: marked && idText(marked.id) }} />}
       </div>
-      {isLive ? <LiveEvents filter={filter} /> : <EventPages filter={filter} />}
+      <Problem text={period.problem} />
+      {isLive ? <LiveEvents filter={filter} /> : <StoredEvents filter={filter} pages={pages} />}
     </section>
   )
 }
 
-function FilterForm({ filter }: { filter: EventFilter }): JSX.Element {
+/** Calls `onRepeat` if the user submits the filter that the address already has. */
+function FilterForm({
+  filter,
+  onRepeat,
+}: {
+  filter: EventFilter
+  onRepeat: () => void
+}): JSX.Element {
   const apply = (event: SubmitEvent): void => {
     event.preventDefault()
     const values = new FormData(event.currentTarget as HTMLFormElement)
-    for (const name of ['from', 'to'])
+    for (const name of ['from', 'to', 'at'])
       values.set(name, typedPosition(String(values.get(name)), zone.value))
+    const before = location.hash
     changeQuery(
       Object.fromEntries([...values].map(([name, value]) => [name, String(value).trim()])),
     )
+    if (location.hash === before) onRepeat()
   }
-  const { type, tags, from, to, order } = filter
+  const { type, tags, from, to, at, order } = filter
   return (
     // A new form for each place, so that it has the values of the address.
     <form key={JSON.stringify(filter)} class="filter" onSubmit={apply}>
-      <label>
-        Type <input name="type" defaultValue={type} size={9} />
+      <label class="short">
+        Type <input name="type" defaultValue={type} />
+      </label>
+      <label class="short">
+        Tags <input name="tags" defaultValue={textOfTags(tags)} placeholder="eu paid" />
       </label>
       <label>
-        Tags{' '}
-        <input name="tags" defaultValue={textOfTags(tags)} placeholder='eu "New York"' size={12} />
+        From <input name="from" defaultValue={from} placeholder="2026-01-31, -1h" />
       </label>
       <label>
-        From <input name="from" defaultValue={from} placeholder="2026-01-31 or -1h" size={15} />
+        To <input name="to" defaultValue={to} />
       </label>
       <label>
-        To <input name="to" defaultValue={to} size={12} />
+        Go to{' '}
+        <input
+          name="at"
+          defaultValue={at}
+          placeholder="a time, seq:42"
+          title="A time, an id, seq:42 or cursor:NAME"
+        />
       </label>
       <label>
         Order{' '}
@@ -79,60 +112,16 @@ function FilterForm({ filter }: { filter: EventFilter }): JSX.Element {
   )
 }
 
-function CopyMenu({ filter }: { filter: EventFilter }): JSX.Element {
+function CopyMenu({ read }: { read: EventRead }): JSX.Element {
   const origin = new URL('.', document.baseURI).href.replace(/\/$/, '')
   return (
     <details class="menu">
       <summary>Copy as</summary>
       <div>
-        <CopyButton label="curl" text={curlCommand(filter, origin, token.use() !== undefined)} />
-        <CopyButton label="goethe" text={goetheCommand(filter)} />
-        <CopyButton label="TypeScript" text={typeScriptCode(filter)} />
+        <CopyButton label="curl" text={curlCommand(read, origin, token.use() !== undefined)} />
+        <CopyButton label="goethe" text={goetheCommand(read)} />
+        <CopyButton label="TypeScript" text={typeScriptCode(read)} />
       </div>
     </details>
-  )
-}
-
-function EventPages({ filter }: { filter: EventFilter }): JSX.Element {
-  /** Where each page begins that was shown; the last one is shown now. */
-  const [begins, setBegins] = useState<readonly (string | undefined)[]>([undefined])
-  const key = JSON.stringify(filter)
-  useEffect(() => {
-    setBegins([undefined])
-  }, [key])
-  const { result, problem, isLoading } = useAnswer<EventPage>(
-    eventsPath(filter, pageSize, begins.at(-1)),
-    { load: (_, options) => readTimeline(filter, pageSize, begins.at(-1), options) },
-  )
-  const [before, after] = filter.order === 'newest' ? ['Newer', 'Older'] : ['Earlier', 'Later']
-  const next = result?.next
-  return (
-    <div aria-busy={isLoading}>
-      <Problem text={problem} />
-      {result?.events.length === 0 && <Empty>There are no such events.</Empty>}
-      {result !== undefined && result.events.length > 0 && (
-        <EventTable events={result.events} caption="Events" topic={filter.topic} />
-      )}
-      <nav class="pager" aria-label="Pages of events">
-        <button
-          type="button"
-          disabled={begins.length === 1}
-          onClick={() => {
-            setBegins(begins.slice(0, -1))
-          }}
-        >
-          {before}
-        </button>
-        <button
-          type="button"
-          disabled={next === undefined}
-          onClick={() => {
-            setBegins([...begins, next])
-          }}
-        >
-          {after}
-        </button>
-      </nav>
-    </div>
   )
 }

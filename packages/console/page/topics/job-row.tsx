@@ -1,12 +1,12 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { OpeningRow } from '../parts/opening-row.js'
-import { linkTo } from '../parts/route.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { useVisibility } from '../parts/use-visibility.js'
 import type { EventPage, EventReference, StoredEvent } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { may } from '../server/rights.js'
+import { linkToEvent } from './event-links.js'
 import { Labels } from './labels.js'
 import { EventDetails, ShortPayload } from './payload.js'
 import { previewsOf } from './previews.js'
@@ -52,7 +52,7 @@ export function JobRow({ job, letter, preview, columns, children }: JobRowProps)
             aria-expanded={isOpen}
             disabled={!event}
           />
-          <a href={linkTo(['topics', topic], { from: id, order: 'oldest' })}>
+          <a href={linkToEvent(job)}>
             {topic} #{sequence}
           </a>
         </td>
@@ -61,7 +61,7 @@ export function JobRow({ job, letter, preview, columns, children }: JobRowProps)
             <>
               <Labels
                 event={event}
-                topic={may('read', '*') ? undefined : event.topic}
+
                 tagsMax={3}
               />
               <div class="payload">

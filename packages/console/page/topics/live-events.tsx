@@ -4,7 +4,7 @@ import { Empty, Problem } from '../parts/notice.js'
 import { plural } from '../parts/quantity.js'
 import type { StoredEvent } from '../server/answers.js'
 import { follow } from '../server/follow.js'
-import { type EventFilter, livePath } from './event-filter.js'
+import { type EventFilter, eventsPath, livePath } from './event-filter.js'
 import { EventTable } from './event-table.js'
 
 /** The newest events stay in the page; older ones are in the log. */
@@ -21,10 +21,14 @@ export function LiveEvents({ filter }: { filter: EventFilter }): JSX.Element {
   const [waiting, setWaiting] = useState(0)
   const arrived = useRef<StoredEvent[]>([])
   const count = useRef(0)
+  /** True if events are missing between the table and those that have arrived. */
+  const hasGap = useRef(false)
   const paused = useRef(false)
   const key = JSON.stringify(filter)
   const draw = (): void => {
     const fresh = arrived.current.splice(0).reverse()
+    if (hasGap.current) setEvents([])
+    hasGap.current = false
     count.current = 0
     setWaiting(0)
     if (fresh.length > 0) setEvents((before) => [...fresh, ...before].slice(0, eventsMax))
@@ -36,11 +40,21 @@ export function LiveEvents({ filter }: { filter: EventFilter }): JSX.Element {
       if (paused.current) setWaiting(count.current)
       else if (arrived.current.length > 0) draw()
     }, drawMs)
-    const take = (some: readonly StoredEvent[]): void => {
+    const onEvents = (some: readonly StoredEvent[], isAfterGap: boolean): void => {
+      if (isAfterGap) arrived.current = []
+      hasGap.current ||= isAfterGap
       count.current += some.length
       arrived.current = [...arrived.current, ...some].slice(-eventsMax)
     }
-    void follow((from) => livePath(filter, from), take, setProblem, ending.signal)
+    void follow(
+      {
+        streamPath: (from) => livePath(filter, from),
+        newestPath: (since) => eventsPath({ ...filter, since, order: 'newest' }, eventsMax),
+        onEvents,
+        onProblem: setProblem,
+      },
+      ending.signal,
+    )
     return () => {
       clearInterval(timer)
       ending.abort()
@@ -59,7 +73,9 @@ export function LiveEvents({ filter }: { filter: EventFilter }): JSX.Element {
           Pause
         </button>
         <span role="status">
-          {isPaused ? `${plural(waiting, 'new event')} since the pause` : 'Following new events'}
+          {isPaused
+            ? `${hasGap.current ? 'More than ' : ''}${plural(waiting, 'new event')} since the pause`
+            : 'Following new events'}
         </span>
       </div>
       <Problem text={problem} />

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import type { StoredEvent } from '../server/answers.js'
 import { originOf } from '../server/dead-letter.js'
 import { CopyButton } from '../parts/copy-button.js'
-import { linkTo } from '../parts/route.js'
+import { linkToEvent } from './event-links.js'
 import { indented } from './json-text.js'
 import { Labels } from './labels.js'
 import { hexOf, previewOf } from './previews.js'
@@ -67,7 +67,7 @@ export function EventDetails({ event }: { event: StoredEvent }): JSX.Element {
         <dd>{id}</dd>
         <dt>Stored as</dt>
         <dd>
-          <a href={linkTo(['topics', topic], { from: id, order: 'oldest' })}>
+          <a href={linkToEvent(event)}>
             {topic} #{event.sequence}
           </a>
         </dd>

@@ -1,15 +1,13 @@
-import { positionOfText } from '@goethe/core/contract'
+import { idOrTimeOfText } from '@goethe/core/contract'
 
 const nanosecondsPerMs = 1_000_000n
 
-/** The TypeScript for a position as the server reads it. What the server refuses stays text. */
+/** The TypeScript for a time or an id as the server reads it. What the server refuses stays text. */
 export function positionCode(text: string): string {
   const now = BigInt(Date.now()) * nanosecondsPerMs
-  const parsed = positionOfText(text, now)
+  const parsed = idOrTimeOfText(text, now)
   if (!('value' in parsed)) return JSON.stringify(text)
   const { value } = parsed
-  if (typeof value === 'object' && 'after' in value) return `{ after: ${value.after}n }`
-  if (typeof value !== 'bigint') return JSON.stringify(value)
   if (/^(now|-)/.test(text)) return `new Date(Date.now() - ${(now - value) / nanosecondsPerMs})`
   if (/^\d+$/.test(text) || value % nanosecondsPerMs !== 0n) return `${value}n`
   // The server reads a time without a zone as UTC, and JavaScript as local time.

@@ -1,35 +1,45 @@
 /** The events of a tag, together with their dead letters, which a read with tags leaves out. */
-import type { EventPage } from '../server/answers.js'
+import type { EventPage, StoredEvent } from '../server/answers.js'
 import { type CursorList, cursorsPath } from '../server/cursors.js'
 import { originOf, replayConsumer } from '../server/dead-letter.js'
 import { type RequestOptions, call } from '../server/request.js'
 import { may } from '../server/rights.js'
-import { type EventFilter, eventsPath } from './event-filter.js'
+import { type EventRead, eventsPath } from './event-filter.js'
 import { mergePages } from './merge-pages.js'
 
 /** Each dead-letter topic costs a request. */
 const letterTopicsMax = 50
 
-/** A sequence or a cursor means nothing in another topic. */
-const positionInTopic = /^(seq:|cursor:|\d{1,16}$)/
+interface Timeline {
+  readonly events: readonly StoredEvent[]
+  /** The id of the last event that was searched, if more may follow. */
+  readonly searchedId: string | undefined
+}
 
-/** Reads one page. `at` is where it begins, if it is not the first one. */
+/** Reads one page. */
 export async function readTimeline(
-  filter: EventFilter,
+  read: EventRead,
   limit: number,
-  at: string | undefined,
   options: RequestOptions,
-): Promise<EventPage> {
-  const read = (topic: string | undefined): Promise<EventPage> =>
-    call(eventsPath({ ...filter, topic }, limit, at), options)
-  const { topic, tags, from = '', to = '', order } = filter
-  if (tags.length === 0 || positionInTopic.test(from) || positionInTopic.test(to))
-    return read(topic)
-  const topics = new Set([topic, ...(await letterTopics(options))])
-  const page = mergePages(await Promise.all([...topics].map(read)), order)
-  if (topic === undefined) return page
-  const events = page.events.filter((one) => one.topic === topic || originOf(one)?.topic === topic)
-  return { ...page, events }
+): Promise<Timeline> {
+  const { topic, prefix = '', tags, order } = read
+  const others = tags.length === 0 ? [] : await letterTopics(options)
+  const reads = [
+    read,
+    ...others
+      .filter((one) => one !== topic)
+      .map((one) => ({ ...read, topic: one, prefix: undefined })),
+  ]
+  const pages = await Promise.all(
+    reads.map((one) => call<EventPage>(eventsPath(one, limit), options)),
+  )
+  const { events, next } = mergePages(pages, order)
+  const isChosen = (name: string | undefined): boolean =>
+    topic === undefined ? name?.startsWith(prefix) === true : name === topic
+  return {
+    events: events.filter((one) => isChosen(one.topic) || isChosen(originOf(one)?.topic)),
+    searchedId: next && events.at(-1)?.id,
+  }
 }
 
 /** No index finds dead letters, but the cursors tell where they are. */

@@ -1,5 +1,4 @@
 import type { JSX } from 'preact'
-import { useMemo } from 'preact/hooks'
 import { Fact } from '../parts/fact.js'
 import { Empty, Problem } from '../parts/notice.js'
 import { countText, durationText, plural, sizeText } from '../parts/quantity.js'
@@ -13,6 +12,7 @@ import { Activity } from './activity.js'
 import { DeadLetters } from './dead-letters.js'
 import { filterOf } from './event-filter.js'
 import { EventView } from './event-view.js'
+import { usePeriod } from './period.js'
 import { TopicActions } from './topic-actions.js'
 import { Holders } from './holders.js'
 
@@ -27,7 +27,8 @@ export function TopicPage({ topic }: { topic: string }): JSX.Element {
     isReadable ? pathOf(['v1', 'topics', topic]) : undefined,
     { everyMs: refreshMs },
   )
-  const filter = useMemo(() => filterOf(topic, query), [topic, query])
+  const filter = filterOf({ topic }, query)
+  const period = usePeriod(filter)
   const [first, last] = [result?.first, result?.last]
   return (
     <main>
@@ -59,9 +60,17 @@ export function TopicPage({ topic }: { topic: string }): JSX.Element {
       )}
       {first && last && (
         <>
-          <Activity topic={topic} from={filter.from} to={filter.to} first={first} last={last} />
+          {period.result && (
+            <Activity
+              topic={topic}
+              from={period.result.since}
+              to={period.result.until}
+              first={first}
+              last={last}
+            />
+          )}
           <DeadLetters topic={topic} firstSequence={first.sequence} />
-          <EventView filter={filter} />
+          <EventView filter={filter} period={period} />
         </>
       )}
     </main>

@@ -3,8 +3,8 @@ import type { RunDescription, TimelineEntry } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { OpeningRow } from '../parts/opening-row.js'
-import { linkTo } from '../parts/route.js'
 import { timeText } from '../parts/time.js'
+import { linkToEvent } from '../topics/event-links.js'
 import { linkToRun } from './journals.js'
 import { StateBadge, elapsedText, errorLines, errorText, queryText, waitText } from './run-parts.js'
 import { type OperationRow, type Span, rowsOf } from './timeline-rows.js'
@@ -167,7 +167,7 @@ function EntryDetails({ topic, entry }: { topic: string; entry: TimelineEntry })
         {event && (
           <>
             , with{' '}
-            <a href={linkTo(['topics', event.topic], { from: event.id, order: 'oldest' })}>
+            <a href={linkToEvent(event)}>
               {event.topic} #{event.sequence}
             </a>
           </>

@@ -1,0 +1,26 @@
+import type { JSX } from 'preact'
+import { route } from '../parts/route.js'
+import { NoScope, ScopeChoice, type Selector, chosenSelector } from '../parts/scope.js'
+import { filterOf } from './event-filter.js'
+import { EventView } from './event-view.js'
+import { usePeriod } from './period.js'
+
+/** The events of all topics, or of those that the user may read. */
+export function AllEventsPage(): JSX.Element {
+  route.use()
+  const selector = chosenSelector()
+  return (
+    <main>
+      <header class="title">
+        <h1>All events</h1>
+        <ScopeChoice />
+      </header>
+      {selector ? <Events selector={selector} /> : <NoScope />}
+    </main>
+  )
+}
+
+function Events({ selector }: { selector: Selector }): JSX.Element {
+  const filter = filterOf(selector, route.use().query)
+  return <EventView filter={filter} period={usePeriod(filter)} />
+}

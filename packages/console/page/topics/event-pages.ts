@@ -1,0 +1,71 @@
+/** Pages of events in both directions. A page ends at a boundary: an id that only the later events reach. */
+import type { StoredEvent } from '../server/answers.js'
+import { idText } from '../server/ids.js'
+import type { RequestOptions } from '../server/request.js'
+import { boundaryOf } from './boundary.js'
+import type { EventRead } from './event-filter.js'
+import { readTimeline } from './timeline.js'
+
+const pageSize = 100
+
+/** About so many events stand above the marked one. */
+const contextSize = 3
+
+/** A direction in the table, whatever its order is. */
+export type Side = 'above' | 'below'
+
+export interface Page {
+  readonly events: readonly StoredEvent[]
+  /** The boundaries to the neighbouring pages, if there are any. */
+  readonly above: string | undefined
+  readonly below: string | undefined
+  readonly marked?: StoredEvent | undefined
+}
+
+/** Reads the page on one side of a boundary. Without a boundary, the page `below` is the first one. */
+export async function readPage(
+  read: EventRead,
+  side: Side,
+  boundary: string | undefined,
+  options: RequestOptions,
+  limit = pageSize,
+): Promise<Page> {
+  const isForwards = (read.order === 'oldest') === (side === 'below')
+  const start = boundary && (isForwards ? boundary : `before:${boundary}`)
+  const order = isForwards ? 'oldest' : 'newest'
+  const { events, searchedId } = await readTimeline({ ...read, start, order }, limit, options)
+  const end = searchedId && idText(BigInt(searchedId) + (isForwards ? 1n : 0n))
+  return side === 'below'
+    ? { events, above: boundary, below: end }
+    : { events: events.toReversed(), above: end, below: boundary }
+}
+
+/** Reads the page around a position. It marks the closest event for a time, and otherwise the next one or the last. */
+export async function readPageAt(
+  read: EventRead,
+  at: string,
+  options: RequestOptions,
+): Promise<Page> {
+  const { id, kind } = await boundaryOf('Go to', at, read.topic, options)
+  const nearest = async (side: Side, limit: number): Promise<Page> => {
+    let page = await readPage(read, side, idText(id), options, limit)
+    // The dead letters of other topics may fill a whole read.
+    while (page.events.length === 0 && page[side])
+      page = await readPage(read, side, page[side], options)
+    return page
+  }
+  const [upper, lower] = await Promise.all([
+    nearest('above', contextSize),
+    nearest('below', pageSize - contextSize),
+  ])
+  const neighbours = [upper.events.at(-1), lower.events[0]]
+  const [earlier, later] = read.order === 'oldest' ? neighbours : neighbours.toReversed()
+  const isEarlierCloser =
+    kind === 'time' && earlier && later && id - BigInt(earlier.id) < BigInt(later.id) - id
+  return {
+    events: [...upper.events, ...lower.events],
+    above: upper.above,
+    below: lower.below,
+    marked: isEarlierCloser ? earlier : (later ?? earlier),
+  }
+}

@@ -1,0 +1,26 @@
+import { type Answer, useAnswer } from '../parts/use-answer.js'
+import { idText } from '../server/ids.js'
+import type { RequestOptions } from '../server/request.js'
+import { boundaryOf } from './boundary.js'
+import type { EventFilter, Period } from './event-filter.js'
+
+/** The period between From and To. `since` and `until` take no sequence and no cursor, so this looks those up. */
+export function usePeriod({ topic, from, to }: EventFilter): Answer<Period> {
+  async function boundOf(
+    field: 'From' | 'To',
+    text: string | undefined,
+    options: RequestOptions,
+  ): Promise<string | undefined> {
+    if (text === undefined) return undefined
+    const { id, kind } = await boundaryOf(field, text, topic, options)
+    // A time ago counts from the server's clock, and stays relative in a copied command.
+    if (kind === 'time') return text
+    return kind === 'end' && field === 'To' ? undefined : idText(id)
+  }
+  return useAnswer(JSON.stringify([topic, from, to]), {
+    load: async (_key, options) => ({
+      since: await boundOf('From', from, options),
+      until: await boundOf('To', to, options),
+    }),
+  })
+}
