@@ -20,6 +20,10 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
             id: { type: 'string', format: 'uuid' },
             lastId: idSchema,
             writable: { type: 'boolean' },
+            isInCluster: {
+              type: 'boolean',
+              description: 'Missing unless the server is a member of a cluster',
+            },
             bucket: {
               type: 'object',
               description: 'How the log and its bucket differ, if it has one',
@@ -47,7 +51,8 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
       const store = { type: state.type, ...(reason !== undefined && { reason }) }
       const bucket = visibleBucket(status, context, request.call.identity)
       const postgres = context.database?.statusFor(request.call.identity)
-      return sendJson(reply, toJson({ ...status, store, bucket, postgres }))
+      const isInCluster = context.cluster && true
+      return sendJson(reply, toJson({ ...status, store, bucket, postgres, isInCluster }))
     },
   )
 }
