@@ -46,7 +46,7 @@ export async function topicsWithin(
 export async function cursorsWithin(
   log: ServedLog,
   patterns: readonly TopicPattern[],
-  { prefix = '', consumer, ...options }: Omit<OwnCursorsOptions, 'topic'> = {},
+  { prefix = '', consumer, markPlain, ...options }: Omit<OwnCursorsOptions, 'topic'> = {},
 ): Promise<CursorDescription[]> {
   const { after, limit } = checkCursors(options)
   // Cursors are listed in the order of `topic:consumer`.
@@ -68,7 +68,7 @@ export async function cursorsWithin(
   for (const { pattern } of remaining(ranges, key)) {
     const left = limit - found.length
     if (left === 0) break
-    found.push(...(await log.cursors({ ...pattern, consumer, after, limit: left })))
+    found.push(...(await log.cursors({ ...pattern, consumer, markPlain, after, limit: left })))
   }
   return found
 }

@@ -69,6 +69,7 @@ function lookRoutes(app: FastifyInstance): void {
     Querystring: {
       topic?: string
       consumer?: string
+      markPlain?: boolean
       limit?: number
       afterTopic?: string
       afterConsumer?: string

@@ -8,6 +8,10 @@ export const cursorsQuery = object({
     description: 'Only the cursors that read this topic, alone or with others',
   },
   consumer: { type: 'string', description: 'Only the cursors with this name' },
+  markPlain: {
+    type: 'boolean',
+    description: 'Adds `isPlain` to the cursors that no worker has used',
+  },
   limit: { type: 'integer', minimum: 1, maximum: 10_000 },
   afterTopic: { type: 'string', description: 'The last cursor of the previous page' },
   afterConsumer: { type: 'string' },
@@ -109,6 +113,11 @@ export const cursorSchema = object({
   waiting: {
     ...count,
     description: 'Events that the consumer will get, and that are neither running nor retrying',
+  },
+  isPlain: {
+    type: 'boolean',
+    description:
+      'Only with `markPlain`; missing if the log knows of workers that have used the cursor',
   },
   isWaitingPartial: {
     type: 'boolean',

@@ -19,6 +19,7 @@ import { lagOf } from './track.js'
 import { trackOf } from './track-of.js'
 import type { CursorContext } from './cursor-context.js'
 import { countBegunReplays, countDelayed, countPostponed, recount } from './delayed-events.js'
+import { hasHadWorkers } from './held-queries.js'
 import { areReleased } from './letter-notes.js'
 import { waitsToInherit } from './namesakes.js'
 import { ReadBudget } from './read-budget.js'
@@ -42,6 +43,8 @@ export interface OwnCursorsOptions extends CursorsOptions {
   among?: readonly TopicSelector[] | undefined
   /** Lists only the cursors with this name, and spends no counts on the others. */
   consumer?: string | undefined
+  /** Adds `isPlain: true` to the cursors that no worker has used. For the console of a server. */
+  markPlain?: boolean | undefined
 }
 
 /** What each consumer has given up, by the name of its topics and its own, with a colon between them. */
@@ -60,7 +63,7 @@ export async function listCursors(
   context: CursorContext,
   workers: Workers,
   failedWork: () => Promise<FailedWork>,
-  { prefix = '', over, among, consumer, ...options }: OwnCursorsOptions = {},
+  { prefix = '', over, among, consumer, markPlain, ...options }: OwnCursorsOptions = {},
 ): Promise<CursorDescription[]> {
   const { topic, after, limit } = checkCursors(options)
   if (prefix !== '') nameBytes('topic', prefix)
@@ -118,6 +121,9 @@ export async function listCursors(
       sequence: record.sequence,
       updatedAt: dateOf(record.updatedAt),
       hold: record.hold,
+      ...(markPlain &&
+        !hasHadWorkers(record) &&
+        !workers.liveWorkOf(`${of}:${name}`) && { isPlain: true }),
       ...(record.loss && { lost: record.loss.count, lastLostAt: dateOf(record.loss.at) }),
       acknowledgedAhead: track.acknowledgedAhead(record),
       ...(inFlight > 0 && { inFlight }),
