@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { ClusterPage } from './cluster/cluster-page.js'
 import { ConsumersPage } from './consumers/consumers-page.js'
 import { ProjectionList } from './consumers/projection-list.js'
+import { TopicCursors } from './consumers/topic-cursors.js'
 import { DatabasePage } from './database/database-page.js'
 import { Attention } from './overview/attention.js'
 import { BucketNotice } from './parts/bucket-notice.js'
@@ -94,7 +95,7 @@ function Place(): JSX.Element {
       return name === undefined ? (
         <TopicList notice={<Attention />} />
       ) : (
-        <TopicPage key={name} topic={name} />
+        <TopicPage key={name} topic={name} cursors={<TopicCursors topic={name} />} />
       )
     case 'events':
       return <AllEventsPage />

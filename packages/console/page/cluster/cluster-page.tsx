@@ -3,13 +3,15 @@ import { Empty, Problem } from '../parts/notice.js'
 import { countText } from '../parts/quantity.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { ClusterMember, ClusterStatus } from '../server/answers.js'
+import { mayBeInCluster } from '../server/status.js'
 
 const refreshMs = 1000
 
 /** Who leads, how far the others are behind, and what is wrong. */
 export function ClusterPage(): JSX.Element {
-  const { result, problem } = useAnswer<ClusterStatus>('cluster', { everyMs: refreshMs })
-  const isSingle = problem?.includes('not a member of a cluster') === true
+  const path = mayBeInCluster.value ? 'cluster' : undefined
+  const { result, problem } = useAnswer<ClusterStatus>(path, { everyMs: refreshMs })
+  const isSingle = path === undefined || problem?.includes('not a member of a cluster') === true
   return (
     <main>
       <header class="title">

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
 import type { Cursor } from '../server/answers.js'
-import { mayInAll } from '../server/cursors.js'
+import { isPlain, mayInAll } from '../server/cursors.js'
 import { replayConsumer } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
@@ -64,5 +64,6 @@ export function ConsumerActions({ cursor, onChange }: ConsumerActionsProps): JSX
 function actionsOf(cursor: Cursor): Action[] {
   if (!mayInAll('consume', cursor)) return []
   if (cursor.consumer === replayConsumer) return ['Move']
-  return [cursor.paused ? 'Resume' : 'Pause', 'Move']
+  if (cursor.paused) return ['Resume', 'Move']
+  return isPlain(cursor) ? ['Move'] : ['Pause', 'Move']
 }

@@ -3,10 +3,10 @@ import type { JSX } from 'preact'
 import { Fact } from '../parts/fact.js'
 import { countText, plural } from '../parts/quantity.js'
 import { linkTo } from '../parts/route.js'
-import { agoText, timeText } from '../parts/time.js'
+import { agoText } from '../parts/time.js'
 import type { Cursor } from '../server/answers.js'
 import type { ConsumerWork, LimitEach } from '../server/consumer-work.js'
-import { hasMoved } from '../server/cursors.js'
+import { LastProgress, Position, holdText, lagText } from './cursor-parts.js'
 import { rateText } from './limit-table.js'
 import { purposeOf, troublesOf } from './trouble.js'
 
@@ -26,8 +26,7 @@ function reasonOf(cursor: Cursor, work: ConsumerWork | undefined): string | unde
   const purpose = purposeOf(cursor)
   if (purpose !== undefined) return purpose
   if (work === undefined || !(cursor.waiting ?? cursor.lag)) return undefined
-  if (work.instances === 0)
-    return 'Jobs wait, but no worker is running. A program that reads through a plain cursor does not count as a worker.'
+  if (work.instances === 0) return 'Jobs wait, but no worker is running.'
   const { limit } = work
   if (limit && limit.running >= (limit.concurrency ?? Infinity))
     return `Jobs wait, because all places of the limit ${limit.name} are in use.`
@@ -42,11 +41,7 @@ export function ConsumerFacts({ cursor, work }: FactsProps): JSX.Element {
     <dl class="facts">
       <Fact name="Workers">{work && (work.instances || 'none')}</Fact>
       <Fact name="Last progress">
-        {hasMoved(cursor) ? (
-          <time title={timeText(cursor.updatedAt)}>{agoText(cursor.updatedAt)}</time>
-        ) : (
-          'none'
-        )}
+        <LastProgress cursor={cursor} />
       </Fact>
       <Fact name="Lost to retention or trims">
         {cursor.lastLostAt &&
@@ -79,21 +74,17 @@ function limitEachText(limit: LimitEach): string {
 
 /** What matters for trims and moves, but seldom for finding a fault. */
 export function PositionFacts({ cursor }: { cursor: Cursor }): JSX.Element {
-  const { id, sequence, hold, acknowledgedAhead, lag, isLagPartial } = cursor
+  const { acknowledgedAhead } = cursor
   return (
     <details class="position">
       <summary>Position in the log</summary>
       <dl class="facts">
         <Fact name="Position">
-          {id === '0' ? 'before the first event' : `event ${id}`}
-          {sequence > 0 && `, sequence ${countText(sequence)}`}
+          <Position cursor={cursor} />
         </Fact>
-        <Fact name="Not passed yet">
-          {isLagPartial && 'at least '}
-          {plural(lag, 'event')}, whether they match or not
-        </Fact>
+        <Fact name="Not passed yet">{lagText(cursor)}, whether they match or not</Fact>
         <Fact name="Handled ahead">{plural(acknowledgedAhead, 'event')}</Fact>
-        <Fact name="Holds events">{hold ? 'yes: trims and retention wait for it' : 'no'}</Fact>
+        <Fact name="Holds events">{holdText(cursor)}</Fact>
       </dl>
     </details>
   )

@@ -7,7 +7,7 @@ import { useAnswer } from '../parts/use-answer.js'
 import { useLast } from '../parts/use-last.js'
 import type { Cursor } from '../server/answers.js'
 import { type ConsumerWork, workPath } from '../server/consumer-work.js'
-import { type CursorName, keyOf, loadCursor } from '../server/cursors.js'
+import { type CursorName, isPlain, keyOf, loadCursor } from '../server/cursors.js'
 import { BusiestValues } from './busiest-values.js'
 import { ConsumerActions } from './consumer-actions.js'
 import { ConsumerFacts, PositionFacts, WhyJobsWait } from './consumer-facts.js'
@@ -16,6 +16,7 @@ import { DiscardAll } from './discard-all.js'
 import { FailedJobs } from './failed-jobs.js'
 import { JobCounts } from './job-counts.js'
 import { DelayedJobs, RunningJobs, WaitingJobs } from './open-jobs.js'
+import { PlainCursor } from './plain-cursor.js'
 import { QueueChart } from './queue-chart.js'
 import { RetryAll } from './retry-all.js'
 import { ScheduledJobs, useSchedule } from './scheduled-jobs.js'
@@ -61,7 +62,12 @@ export function ConsumerPage({ name }: { name: CursorName }): JSX.Element {
       </header>
       <Problem text={problem} />
       {cursor === null && <Empty>These topics have no consumer with this name.</Empty>}
-      {cursor && <Jobs cursor={cursor} onChange={reload} />}
+      {cursor &&
+        (isPlain(cursor) ? (
+          <PlainCursor cursor={cursor} />
+        ) : (
+          <Jobs cursor={cursor} onChange={reload} />
+        ))}
     </main>
   )
 }

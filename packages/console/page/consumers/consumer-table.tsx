@@ -3,7 +3,7 @@ import { countText } from '../parts/quantity.js'
 import { changeQuery } from '../parts/route.js'
 import { ageText } from '../parts/time.js'
 import type { Cursor } from '../server/answers.js'
-import { keyOf } from '../server/cursors.js'
+import { isPlain, keyOf } from '../server/cursors.js'
 import { ConsumerActions } from './consumer-actions.js'
 import { TopicsLink, linkToConsumer } from './consumer-link.js'
 import { waitingText } from './trouble-badges.js'
@@ -132,7 +132,7 @@ function ConsumerRow({ cursor, onChange }: { cursor: Cursor; onChange: () => voi
       <td class="number minor">{count('running', countText(running))}</td>
       <td class="number">{count('waiting', waitingText(cursor))}</td>
       <td class="number minor">{oldestWaitingAt && ageText(oldestWaitingAt)}</td>
-      <Workers cursor={cursor} />
+      {isPlain(cursor) ? <td class="minor none">plain cursor</td> : <Workers cursor={cursor} />}
       <td class="buttons minor">
         <ConsumerActions cursor={cursor} onChange={onChange} />
       </td>

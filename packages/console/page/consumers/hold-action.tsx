@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { mayInAll } from '../server/cursors.js'
+import { isPlain, mayInAll } from '../server/cursors.js'
 import { Dialog } from '../parts/dialog.js'
 import type { Cursor } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
@@ -23,6 +23,7 @@ export function HoldAction({ cursor, onChange }: HoldActionProps): JSX.Element |
     await call(path, { method: 'POST', body: { hold } })
     onChange()
   }
+  const noun = isPlain(cursor) ? 'uncommitted event' : 'unfinished job'
   const action = hold ? 'Hold' : 'Release'
   return (
     <>
@@ -38,8 +39,8 @@ export function HoldAction({ cursor, onChange }: HoldActionProps): JSX.Element |
         >
           <p>
             {hold
-              ? 'Retention and trims then keep its oldest unfinished job, and all later events.'
-              : 'Retention and trims can then remove its unfinished jobs. A program with the option hold sets the hold again at its next start.'}
+              ? `Retention and trims then keep its oldest ${noun}, and all later events.`
+              : `Retention and trims can then remove its ${noun}s. A program with the option hold sets the hold again at its next start.`}
           </p>
         </Dialog>
       )}

@@ -6,7 +6,7 @@ import { type Answer, useAnswer } from '../parts/use-answer.js'
 import type { ScheduledEvent } from '../scheduled/scheduled-event.js'
 import { ScheduledEvents } from '../scheduled/scheduled-events.js'
 import { readScheduled } from '../scheduled/scheduled-page.js'
-import { type CursorName, mayInAll, topicsOf } from '../server/cursors.js'
+import { type CursorName, mayInAll, prefixOf, topicsOf } from '../server/cursors.js'
 import type { RequestOptions } from '../server/request.js'
 
 export interface Schedule {
@@ -64,8 +64,6 @@ async function loadSchedule(cursor: CursorName, options: RequestOptions): Promis
 }
 
 function selectorsOf(cursor: CursorName): { topic?: string; prefix?: string }[] {
-  const isPrefix = /^\*($|:(?!:))/.test(cursor.topic)
-  return isPrefix
-    ? [{ prefix: cursor.topic.slice(2) }]
-    : topicsOf(cursor).map((topic) => ({ topic }))
+  const prefix = prefixOf(cursor)
+  return prefix === undefined ? topicsOf(cursor).map((topic) => ({ topic })) : [{ prefix }]
 }

@@ -43,8 +43,8 @@ export function TroubleBadges({ cursor }: { cursor: Cursor }): JSX.Element {
   )
 }
 
-/** The schema of release 0.5 tells only the lag, which also counts the events that do not match. */
+/** Without `waiting`, this shows the lag, which also counts the events that do not match. */
 export function waitingText({ waiting, isWaitingPartial, lag }: Cursor): string {
-  if (waiting === undefined) return `up to ${countText(lag)}`
+  if (waiting === undefined) return lag === 0 ? '0' : `up to ${countText(lag)}`
   return `${countText(waiting)}${isWaitingPartial ? '+' : ''}`
 }

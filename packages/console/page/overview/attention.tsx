@@ -9,7 +9,7 @@ import { useAnswer } from '../parts/use-answer.js'
 import type { ClusterStatus, LogStatus, Projection } from '../server/answers.js'
 import { cursorsPath, keyOf, loadCursors } from '../server/cursors.js'
 import { type Findings, findingsPath } from '../server/findings.js'
-import { isInPostgres } from '../server/status.js'
+import { isInPostgres, mayBeInCluster } from '../server/status.js'
 import { useRecentFailures } from '../workflows/recent-failures.js'
 
 const refresh = { everyMs: 10_000 }
@@ -38,7 +38,7 @@ function useStoreRows(): JSX.Element[] {
   const reason = useAnswer<LogStatus>('v1/status', refresh).result?.store.reason
   const findings = useAnswer<Findings>(findingsPath(), refresh).result?.findings ?? []
   const cluster = useAnswer<ClusterStatus>(
-    isInPostgres.value ? undefined : 'cluster',
+    mayBeInCluster.value ? 'cluster' : undefined,
     refresh,
   ).result
   const faults = findings.filter(({ state }) => state !== 'good')

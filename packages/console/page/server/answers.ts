@@ -58,10 +58,12 @@ export interface Cursor {
   readonly updatedAt: string
   readonly lag: number
   readonly isLagPartial?: true
-  /** Missing while a log in PostgreSQL has the schema of release 0.5. */
+  /** Missing while a log in PostgreSQL has the schema of release 0.5, or if it does not know a cursor's query. */
   readonly waiting?: number
   readonly isWaitingPartial?: true
   readonly oldestWaitingAt?: string
+  /** True if the log knows of no worker that has used the cursor. */
+  readonly isPlain?: true
   readonly hold: boolean
   readonly lost?: number
   readonly lastLostAt?: string
@@ -146,6 +148,7 @@ export interface LogStatus {
   readonly writable: boolean
   readonly store: { readonly type: string; readonly reason?: string }
   readonly indexIntervalMs: number
+  readonly isInCluster?: true
   readonly postgres?: DatabaseStatus
 }
 

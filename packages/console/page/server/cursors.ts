@@ -15,7 +15,11 @@ const pageSize = 1000
 /** The console sorts and searches so many cursors itself. */
 export const cursorsMax = 10_000
 
-export const cursorsPath: string = pathOf(['v1', 'cursors'], { limit: pageSize })
+export const cursorsPath: string = cursorsPathOf({})
+
+export function cursorsPathOf(wanted: Partial<CursorName>): string {
+  return pathOf(['v1', 'cursors'], { ...wanted, markPlain: true, limit: pageSize })
+}
 
 /** Loads all pages of `cursorsPath`, up to `cursorsMax`. */
 export async function loadCursors(path: string, options: RequestOptions): Promise<CursorList> {
@@ -35,10 +39,7 @@ export async function loadCursor(
   { topic, consumer }: CursorName,
   options: RequestOptions,
 ): Promise<Cursor | null> {
-  const { cursors } = await call<CursorList>(
-    pathOf(['v1', 'cursors'], { topic, consumer }),
-    options,
-  )
+  const { cursors } = await call<CursorList>(cursorsPathOf({ topic, consumer }), options)
   return cursors.find((one) => one.topic === topic) ?? null
 }
 
@@ -48,6 +49,11 @@ export function keyOf({ topic, consumer }: CursorName): string {
 
 export function isOverSeveral({ topic }: CursorName): boolean {
   return topic === '*' || topic.startsWith('*:')
+}
+
+/** Undefined for a cursor of one topic, or of a list. */
+export function prefixOf({ topic }: CursorName): string | undefined {
+  return /^\*($|:(?!:))/.test(topic) ? topic.slice(2) : undefined
 }
 
 /** The topics of a cursor, as grants name them: `*::a:b` is a list, and `*:order-` is `order-*`. */
@@ -65,6 +71,12 @@ export function reads(cursor: CursorName, topic: string): boolean {
   if (cursor.topic.startsWith('*::')) return topicsOf(cursor).includes(topic)
   if (isOverSeveral(cursor)) return topic.startsWith(cursor.topic.slice(2))
   return cursor.topic === topic
+}
+
+/** Whether a cursor has only a position. A consumer that has moved to another store may have jobs, but no known worker. */
+export function isPlain(cursor: Cursor): boolean {
+  const { running, retrying, failed, lost, limit } = cursor
+  return cursor.isPlain === true && !(running || retrying || failed || lost || limit)
 }
 
 /** Before its first progress, a cursor has the time 0. */

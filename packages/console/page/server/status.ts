@@ -6,9 +6,13 @@ import { call } from './request.js'
 
 export const isInPostgres = new Store(false)
 
+/** True also while the status is unknown, because a cluster may be in trouble then. */
+export const mayBeInCluster = new Store(true)
+
 export async function loadStatus(): Promise<void> {
   const status = await call<LogStatus>('v1/status').catch(() => undefined)
   if (status === undefined) return
   indexInterval.set(status.indexIntervalMs)
+  mayBeInCluster.set(status.isInCluster === true)
   isInPostgres.set(status.postgres !== undefined)
 }

@@ -14,12 +14,17 @@ import { filterOf } from './event-filter.js'
 import { EventView } from './event-view.js'
 import { usePeriod } from './period.js'
 import { TopicActions } from './topic-actions.js'
-import { Holders } from './holders.js'
 
 /** How often the numbers of the topic are read again. */
 const refreshMs = 5000
 
-export function TopicPage({ topic }: { topic: string }): JSX.Element {
+export function TopicPage({
+  topic,
+  cursors,
+}: {
+  topic: string
+  cursors: JSX.Element
+}): JSX.Element {
   const { query } = route.use()
   zone.use()
   const isReadable = may('read', topic)
@@ -55,9 +60,9 @@ export function TopicPage({ topic }: { topic: string }): JSX.Element {
           <Fact name="First event">{first ? timeText(first.time) : 'none'}</Fact>
           <Fact name="Last event">{first && last ? timeText(last.time) : 'none'}</Fact>
           <Fact name="Keeps">{retentionText(result.retention)}</Fact>
-          <Holders topic={topic} />
         </dl>
       )}
+      {cursors}
       {first && last && (
         <>
           {period.result && (
