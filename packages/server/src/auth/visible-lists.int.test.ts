@@ -86,14 +86,15 @@ describe('lists of an identity', () => {
         fc.constantFrom(undefined, ...places, { topic: 'a.', consumer: 'q' }),
         fc.constantFrom(undefined, 'a', 'a-'),
         fc.integer({ min: 1, max: 4 }),
-        async (grants, start, prefix, limit) => {
-          const rest = await log.cursors({ after: start, prefix })
+        fc.constantFrom({}, { consumer: 'x' }, { markPlain: true }),
+        async (grants, start, prefix, limit, more) => {
+          const rest = await log.cursors({ after: start, prefix, ...more })
           const seen = rest.filter(({ topic }) => sees(grants, topic, ['consume', 'admin']))
           const mine = authorized(log, { name: 'me', grants })
           const found: CursorDescription[] = []
           for (let after = start; ; after = found.at(-1)) {
             const last = after && { topic: after.topic, consumer: after.consumer }
-            const page = await mine.cursors({ after: last, prefix, limit })
+            const page = await mine.cursors({ after: last, prefix, limit, ...more })
             found.push(...page)
             if (page.length < limit) break
           }
