@@ -205,7 +205,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await link('Scheduled –').click()
       await page.getByText('To see these jobs, you need the permission read').waitFor()
       await open('consumers/sender?of=mails')
-      await page.getByRole('alert').waitFor()
+      await page.getByText('To see this consumer, you need the permission').waitFor()
       await open('database')
       await page
         .getByText(
@@ -229,6 +229,8 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
         'consumers/sender?of=texts': '.jobs',
         'consumers/sender?of=texts&show=scheduled': '.scheduled',
         'consumers/fair?of=hooks&show=busiest': '.busiest',
+        'consumers/idle-0?of=idle': 'section .empty',
+        'topics/orders?at=seq:60': 'main:has(.cursors) tr[aria-current]',
         ...(database && { database: '.checks' }),
       }
       for (const [place, part] of Object.entries(places)) {
@@ -277,8 +279,16 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
     test('the page of a consumer lists the scheduled jobs of its topics, and runs one', async () => {
       await log.schedule('tweets', 'Soon', { key: 'teaser', delayMs: later.delayMs / 2 })
       await log.schedule('bills', 'For others', { key: 'bill', ...later })
-      await log.cursor(['texts', 'tweets'], 'poster').seek('end')
-      await log.cursor({ prefix: 'tw' }, 'counter').seek('end')
+      await log.append('tweets', 'Hello')
+      for (const consumer of [
+        log.consumer(['texts', 'tweets'], 'poster'),
+        log.consumer({ prefix: 'tw' }, 'counter'),
+      ]) {
+        for await (const { event, ack } of consumer) {
+          await ack()
+          if (event.topic === 'tweets') break
+        }
+      }
       const keys = () => texts('.scheduled td:nth-child(3)')
       await logIn('admin', 'consumers/counter?of=*:tw&show=scheduled')
       await keys().toEqual(['teaser'])
@@ -306,6 +316,40 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await open('')
       await link('2 jobs lost').click()
       await page.getByText('2 unfinished jobs, the last').waitFor()
+    })
+
+    test('a topic lists its cursors, and a plain one has a position and a lag, but no jobs', async () => {
+      await log.append('rates', ['one', 'two', 'three'])
+      await log.cursor('rates', 'report').commit((await log.seek('rates', 1))!)
+      await log.cursor({ prefix: 'rat' }, 'wide', { hold: true }).seek('start')
+      for await (const { ack } of log.consumer('rates', 'worker')) {
+        await ack()
+        break
+      }
+      // A move does not make a plain cursor of a consumer.
+      await log.cursor('rates', 'worker').seek(3)
+      await logIn('admin', 'topics/rates')
+      await texts('.cursors td.number').toEqual(['3 events', '2 events', '1 event'])
+      await page
+        .getByRole('row', { name: /^wide of rat\* Holds events before the first/ })
+        .waitFor()
+      await link('report').click()
+      await texts('.consumer .preview').toEqual(['two', 'three'])
+      await texts('.actions button').toEqual(['Move', 'Hold events'])
+      const text = await page.locator('main').innerText()
+      expect(text).toMatch(/Position\s+after #1 of .*\s+Lag\s+2 events/)
+      expect(text).not.toMatch(/job|worker/i)
+      await link(/^after #1/).click()
+      await texts('[aria-current] .preview').toEqual(['two'])
+      await link('wide').click()
+      await texts('.consumer .preview').toEqual(['one', 'two', 'three'])
+      await open('consumers?search=rates')
+      await page.getByRole('row', { name: /^report .* plain cursor Move$/ }).waitFor()
+      await link('worker').click()
+      await page.getByText('no worker is running').waitFor()
+      await open('topics/idle')
+      await button('Show more').click()
+      await texts('.cursors td.number').toHaveLength(104)
     })
 
     if (store !== 'PostgreSQL') return

@@ -105,9 +105,9 @@ describe.skipIf(!hasChromium)('the console', () => {
     await button('All times').click()
     await page.getByRole('img', { name: /^444 events/ }).waitFor()
     await page.mouse.click(chart.x + chart.width / 2, chart.y + 20)
-    await page.waitForFunction(() => location.hash.includes('order=oldest'))
-    await page.locator('.events tbody tr').first().waitFor()
-    expect(new URL(page.url()).hash).toMatch(/from=201[5-9]-/)
+    await page.waitForFunction(() => location.hash.includes('at='))
+    await page.locator('.events [aria-current]').waitFor()
+    expect(new URL(page.url()).hash).toMatch(/at=201[5-9]-/)
   })
 
   test('follows new events, and loses none while it is paused', async () => {
@@ -297,7 +297,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await page.getByRole('row', { name: /^sales sold 1 Retrying 2/ }).waitFor()
     await page.getByText('No price').waitFor()
     const link = page.getByRole('link', { name: 'sold #1' })
-    expect(await link.getAttribute('href')).toContain(`from=${id}`)
+    expect(await link.getAttribute('href')).toContain(`at=${id}`)
     await page.getByRole('row', { name: /^once sold 1 Not running 2/ }).waitFor()
     expect(problems).toEqual([])
   })
@@ -417,6 +417,10 @@ describe.skipIf(!hasChromium)('the console', () => {
       await client.append('a', 'x', { time: new Date(Date.UTC(2026, 0, day)) })
     await open('topics/a', daily)
     await page.getByRole('img', { name: /^2 events/ }).waitFor()
+    await client.append('a', 'x', { time: new Date('2026-03-01') })
+    await page.getByLabel('Time zone').selectOption('Asia/Tokyo')
+    await page.reload()
+    await page.getByText(/^3 events.*The bars follow UTC/).waitFor()
     expect(await page.locator('.problem').count()).toBe(0)
   })
 

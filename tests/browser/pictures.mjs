@@ -27,6 +27,8 @@ const pictures = [
   { name: 'topics', place: 'topics', height: 860 },
   { name: 'topic', place: 'topics/fastify%2Ffastify' },
   { name: 'topic-dark', place: 'topics/fastify%2Ffastify', scheme: 'dark' },
+  { name: 'go-to', place: 'topics/fastify%2Ffastify?from=2020-01-01&to=2020-04-01&at=2020-02-14', height: 960 },
+  { name: 'cursor', place: 'consumers/changelog?of=fastify%2Ffastify', height: 520 },
   { name: 'consumers', place: 'consumers' },
   { name: 'consumer', place: 'consumers/sender?of=webhooks' },
   {
@@ -36,7 +38,7 @@ const pictures = [
     height: 580,
   },
   { name: 'dead-letter', place: 'topics/videos-failed', height: 960, row: 0 },
-  { name: 'event', place: 'topics/mails', height: 960, row: 2 },
+  { name: 'event', place: 'topics/mails', height: 1100, row: 2 },
   { name: 'scheduled', place: 'scheduled' },
   { name: 'workflow', place: 'workflows/order-17', height: 950, row: 4 },
   { name: 'narrow', place: 'consumers/sender?of=webhooks', width: 400, height: 900 },
@@ -103,6 +105,7 @@ async function fill(log) {
   const fields = ['--topic-field', 'source', '--time-field', 'time', '--type-field', 'type']
   const imported = run(['import', file, ...fields, '--server', server])
   await once(imported, 'exit')
+  await log.cursor('fastify/fastify', 'changelog').seek(new Date('2026-08-01'))
   await runWorkflow(log)
   for (let order = 1; order <= 30; order++) {
     const payload = JSON.stringify({ to: `customer-${order % 7}@example.com`, order })

@@ -7,7 +7,8 @@ import { useAnswer } from '../parts/use-answer.js'
 import { useLast } from '../parts/use-last.js'
 import type { Cursor } from '../server/answers.js'
 import { type ConsumerWork, workPath } from '../server/consumer-work.js'
-import { type CursorName, isPlain, keyOf, loadCursor } from '../server/cursors.js'
+import { type CursorName, isPlain, keyOf, loadCursor, topicsOf } from '../server/cursors.js'
+import { may } from '../server/rights.js'
 import { BusiestValues } from './busiest-values.js'
 import { ConsumerActions } from './consumer-actions.js'
 import { ConsumerFacts, PositionFacts, WhyJobsWait } from './consumer-facts.js'
@@ -31,11 +32,12 @@ const lengths = [25, 100, 1000] as const
 /** One consumer: its jobs by their states, its limits, and what an operator can do about them. */
 export function ConsumerPage({ name }: { name: CursorName }): JSX.Element {
   zone.use()
+  const maySee = topicsOf(name).every((topic) => may('consume', topic) || may('admin', topic))
   const {
     result: cursor,
     problem,
     reload,
-  } = useAnswer(keyOf(name), {
+  } = useAnswer(maySee ? keyOf(name) : undefined, {
     load: (_key, options) => loadCursor(name, options),
     everyMs: refreshMs,
   })
@@ -61,6 +63,11 @@ export function ConsumerPage({ name }: { name: CursorName }): JSX.Element {
         )}
       </header>
       <Problem text={problem} />
+      {!maySee && (
+        <Empty>
+          To see this consumer, you need the permission consume or admin for its topics.
+        </Empty>
+      )}
       {cursor === null && <Empty>These topics have no consumer with this name.</Empty>}
       {cursor &&
         (isPlain(cursor) ? (

@@ -19,7 +19,7 @@ export function QueueChart({ cursor }: { cursor: Cursor }): JSX.Element | null {
   if (points.every((point) => point.value === points[0]!.value)) return null
   return (
     <figure>
-      <TimeChart kind="line" points={points} label={plural(value, noun)} />
+      <TimeChart points={points} label={plural(value, noun)} />
       <figcaption>The {noun}s since you opened this page</figcaption>
     </figure>
   )

@@ -12,7 +12,8 @@ export interface ChartPoint {
 
 interface TimeChartProps {
   readonly points: readonly ChartPoint[]
-  readonly kind: 'bars' | 'line'
+  /** Draws a bar of this length from each point's time on. Default: a line through the points. */
+  readonly barSeconds?: number
   /** What the chart shows, for those who do not see it. */
   readonly label: string
   /** Called with a range that was dragged over, or a time that was clicked, in UNIX seconds. */
@@ -24,7 +25,7 @@ const heightPixels = 140
 
 /** Values over time. */
 export function TimeChart(props: TimeChartProps): JSX.Element {
-  const { points, kind, label } = props
+  const { points, barSeconds, label } = props
   const place = useRef<HTMLDivElement>(null)
   const timeZone = zone.use()
   // The chart is made once for its points, but calls the newest functions.
@@ -33,11 +34,7 @@ export function TimeChart(props: TimeChartProps): JSX.Element {
   // Not after the next paint: until then a click would meet the chart of the earlier points.
   useLayoutEffect(() => {
     const parent = place.current!
-    const data: UPlot.AlignedData = [
-      points.map(({ time }) => time),
-      points.map(({ value }) => value),
-    ]
-    const chart = new UPlot(optionsOf(kind, parent, timeZone, newest), data, parent)
+    const chart = new UPlot(optionsOf(parent, timeZone, newest), dataOf(props), parent)
     const observer = new ResizeObserver(() => {
       chart.setSize({ width: parent.clientWidth, height: heightPixels })
     })
@@ -46,8 +43,16 @@ export function TimeChart(props: TimeChartProps): JSX.Element {
       observer.disconnect()
       chart.destroy()
     }
-  }, [points, kind, timeZone])
+  }, [points, barSeconds, timeZone])
   return <div class="chart" ref={place} role="img" aria-label={label} />
+}
+
+function dataOf({ points, barSeconds = 0 }: TimeChartProps): UPlot.AlignedData {
+  // uPlot centres a bar, and takes its width from the two closest points. Periods without events may have no point.
+  const all = barSeconds
+    ? [...points, { time: points.at(-1)!.time + barSeconds, value: 0 }]
+    : points
+  return [all.map(({ time }) => time + barSeconds / 2), all.map(({ value }) => value)]
 }
 
 const [minute, hour, day, year] = [60, 3600, 86_400, 31_536_000]
@@ -74,11 +79,11 @@ const timeLabels: UPlot.Axis.Values = [
 ]
 
 function optionsOf(
-  kind: TimeChartProps['kind'],
   parent: HTMLElement,
   timeZone: string,
   newest: { current: TimeChartProps },
 ): UPlot.Options {
+  const { points, barSeconds = 0 } = newest.current
   const styles = getComputedStyle(parent)
   const colour = (name: string): string => styles.getPropertyValue(name)
   const axis = {
@@ -95,11 +100,16 @@ function optionsOf(
     padding: [null, 32, null, null],
     legend: { show: false },
     cursor: { y: false, drag: { setScale: false, x: newest.current.onRange !== undefined } },
+    scales: {
+      x: { range: [points[0]!.time, points.at(-1)!.time + barSeconds] },
+      y: { range: (_chart, _least, most) => [0, Math.max(most, 1) * 1.1] },
+    },
     axes: [
       { ...axis, space: 70, incrs: stepsSeconds, values: timeLabels },
       {
         ...axis,
         size: 60,
+        space: 20,
         incrs: stepsOfCounts,
         values: (_chart, values) => values.map(countText),
       },
@@ -108,8 +118,8 @@ function optionsOf(
       {},
       {
         stroke: colour('--accent'),
-        fill: colour(kind === 'bars' ? '--accent' : '--accent-faint'),
-        ...(kind === 'bars' && { paths: bars, points: { show: false } }),
+        fill: colour(barSeconds > 0 ? '--accent' : '--accent-faint'),
+        ...(barSeconds > 0 && { paths: bars, points: { show: false } }),
       },
     ],
     hooks: {

@@ -2,16 +2,15 @@ import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import { Problem } from '../parts/notice.js'
 import { countText, plural } from '../parts/quantity.js'
-import { changeQuery } from '../parts/route.js'
+import { changeQuery, route } from '../parts/route.js'
 import { TimeChart } from '../parts/time-chart.js'
-import { timeText, zone } from '../parts/time.js'
+import { timeText } from '../parts/time.js'
 import { type ChartRange, useBars } from './use-bars.js'
 
 /** Events over time. Drag over the chart to choose a range, or click to go to a time. */
 export function Activity(range: ChartRange): JSX.Element {
-  zone.use()
-  const { from, to } = range
-  const { bars: buckets, problem } = useBars(range)
+  const { from, to } = route.use().query
+  const { bars: buckets, problem, barMs, isForcedToUtc } = useBars(range)
   const points = useMemo(
     () =>
       (buckets ?? []).map(({ start, count }) => ({ time: Date.parse(start) / 1000, value: count })),
@@ -26,9 +25,9 @@ export function Activity(range: ChartRange): JSX.Element {
   return (
     <figure class="activity">
       <Problem text={problem} />
-      {points.length > 1 && (
+      {points.length > 0 && (
         <TimeChart
-          kind="bars"
+          barSeconds={barMs / 1000}
           points={points}
           label={label}
           onRange={(first, last) => {
@@ -41,6 +40,9 @@ export function Activity(range: ChartRange): JSX.Element {
       )}
       <figcaption>
         {buckets && label}
+        {buckets &&
+          isForcedToUtc &&
+          '. The bars follow UTC, because the interval of the index is over an hour.'}
         {(from !== undefined || to !== undefined) && (
           <button
             type="button"

@@ -12,3 +12,8 @@ export function barWidth(spanMs: number, indexMs: number): string {
   if (widthMs === undefined && dayMs % indexMs === 0) return 'month'
   return `${(widthMs ?? Math.ceil(spanMs / barsMax / indexMs) * indexMs) / minuteMs}m`
 }
+
+/** The length of a result of `barWidth`. For months, it is the average. */
+export function lengthMsOf(width: string): number {
+  return width === 'month' ? 30.44 * dayMs : Number.parseInt(width) * minuteMs
+}

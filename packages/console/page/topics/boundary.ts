@@ -1,13 +1,14 @@
 /** Turns a typed position into an id, which means the same in both orders and in all topics. */
 import { positionOfText } from '@goethe/core/contract'
 import type { EventPlace, LogStatus } from '../server/answers.js'
+import { type CursorList, cursorsPathOf } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'
 import { type RequestOptions, call } from '../server/request.js'
 
 interface Boundary {
   /** The events before the position have lower ids. */
   readonly id: bigint
-  /** 'time' stands for a time or an id, and 'end' for any other position that no event follows. */
+  /** 'time' stands for a time or an id, and 'end' for the end or a sequence beyond it. */
   readonly kind: 'time' | 'event' | 'end'
 }
 
@@ -34,6 +35,17 @@ export async function boundaryOf(
     throw new Error(
       `"${field}" is '${text}', which is a position in one topic. Open that topic, or enter a time or an id`,
     )
+  }
+  // The server reads an unknown cursor as the start, which would hide a wrong name.
+  if (typeof value === 'object' && 'cursor' in value) {
+    const { cursors } = await call<CursorList>(
+      cursorsPathOf({ topic, consumer: value.cursor }),
+      options,
+    )
+    const cursor = cursors.find((one) => one.topic === topic) ?? cursors[0]
+    if (cursor === undefined)
+      throw new Error(`"${field}" is '${text}', but this topic has no such cursor`)
+    return { id: BigInt(cursor.id) + 1n, kind: 'event' }
   }
   const path = pathOf(['v1', 'topics', topic, 'seek'], { at: text })
   const { event } = await call<{ event: EventPlace | null }>(path, options)

@@ -45,7 +45,7 @@ it.each(['newest', 'oldest'] as const)(
       start,
     }
     expect(goetheCommand(read)).toContain(
-      `read --prefix acme/ --since 2026-01-01 --until 2026-02-01 --from ${start} `,
+      `read 'acme/*' --since 2026-01-01 --until 2026-02-01 --from ${start} `,
     )
     expect(curlCommand(read, '', false)).toContain(
       `/v1/events?prefix=acme%2F&since=2026-01-01&until=2026-02-01&from=${start}&`,

@@ -14,7 +14,7 @@ export function goetheCommand(read: EventRead): string {
   const { topic, prefix, type, tags, since, until, start, order } = read
   const words = [
     'goethe read',
-    ...(prefix === undefined ? [quoted(topic ?? '*')] : option('--prefix', prefix)),
+    quoted(topic ?? `${prefix ?? ''}*`),
     ...option('--type', type),
     ...tags.flatMap((tag) => option('--tag', tag)),
     ...option('--since', since),

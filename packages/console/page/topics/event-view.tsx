@@ -48,7 +48,7 @@ export function EventView({ filter, period }: EventViewProps): JSX.Element {
         >
           Live
         </button>
-        {read && <CopyMenu read={{ ...read, start: marked && idText(marked.id) }} />}
+        <CopyMenu read={read && { ...read, start: marked && idText(marked.id) }} />
       </div>
       <Problem text={period.problem} />
       {isLive ? <LiveEvents filter={filter} /> : <StoredEvents filter={filter} pages={pages} />}
@@ -112,16 +112,19 @@ function FilterForm({
   )
 }
 
-function CopyMenu({ read }: { read: EventRead }): JSX.Element {
+function CopyMenu({ read }: { read: EventRead | undefined }): JSX.Element {
+  const hasToken = token.use() !== undefined
   const origin = new URL('.', document.baseURI).href.replace(/\/$/, '')
   return (
     <details class="menu">
       <summary>Copy as</summary>
-      <div>
-        <CopyButton label="curl" text={curlCommand(read, origin, token.use() !== undefined)} />
-        <CopyButton label="goethe" text={goetheCommand(read)} />
-        <CopyButton label="TypeScript" text={typeScriptCode(read)} />
-      </div>
+      {read && (
+        <div>
+          <CopyButton label="curl" text={curlCommand(read, origin, hasToken)} />
+          <CopyButton label="goethe" text={goetheCommand(read)} />
+          <CopyButton label="TypeScript" text={typeScriptCode(read)} />
+        </div>
+      )}
     </details>
   )
 }

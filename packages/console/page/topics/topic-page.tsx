@@ -68,8 +68,8 @@ export function TopicPage({
           {period.result && (
             <Activity
               topic={topic}
-              from={period.result.since}
-              to={period.result.until}
+              {...period.result}
+
               first={first}
               last={last}
             />

@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'preact/hooks'
+import { zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Bucket, EventPlace } from '../server/answers.js'
 import { indexInterval } from '../server/index-interval.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
-import { barWidth } from './bar-width.js'
+import { barWidth, lengthMsOf } from './bar-width.js'
+import type { Period } from './event-filter.js'
 import { type Bar, fineBars, fineWidthMs } from './fine-bars.js'
 
-export interface ChartRange {
+export interface ChartRange extends Period {
   readonly topic: string
-  readonly from: string | undefined
-  readonly to: string | undefined
   /** The first and the last event of the topic. */
   readonly first: EventPlace
   readonly last: EventPlace
@@ -21,27 +21,40 @@ interface Bars {
   readonly problem?: string | undefined
 }
 
+interface Chart extends Bars {
+  readonly barMs: number
+  /** True if the bars cannot follow the chosen zone. */
+  readonly isForcedToUtc: boolean
+}
+
+/** With a wider interval of its index, the server counts only in UTC. */
+const zonedIndexMsMax = 3_600_000
+
 /** Counts events over time: by the log's index, or more finely for a short span. */
-export function useBars({ topic, from, to, first, last }: ChartRange): Bars {
+export function useBars({ topic, since, until, first, last }: ChartRange): Chart {
   const seekPath = (at: string): string => pathOf(['v1', 'topics', topic, 'seek'], { at })
   // Only the server knows all forms of a time, so the events at both ends give the span.
-  const begin = useAnswer<Found>(from ? seekPath(from) : undefined)
-  const end = useAnswer<Found>(to ? seekPath(to) : undefined)
+  const begin = useAnswer<Found>(since ? seekPath(since) : undefined)
+  const end = useAnswer<Found>(until ? seekPath(until) : undefined)
   const behind = end.result?.event
   const lastSequence = behind ? behind.sequence - 1 : last.sequence
   const beforeEnd = useAnswer<Found>(
     behind ? seekPath(`seq:${Math.max(lastSequence, 1)}`) : undefined,
   )
-  const firstShown = from ? begin.result?.event : first
-  const lastShown = !to || behind === null ? last : beforeEnd.result?.event
+  const firstShown = since ? begin.result?.event : first
+  const lastShown = !until || behind === null ? last : beforeEnd.result?.event
   const isKnown = firstShown !== undefined && lastShown !== undefined
   const beginMs = Date.parse((firstShown ?? last).time)
   const endMs = Date.parse((lastShown ?? last).time) + 1
   const widthMs = fineWidthMs(endMs - beginMs, indexInterval.value)
   const interval = barWidth(endMs - beginMs, indexInterval.value)
+  const barMs = widthMs ?? lengthMsOf(interval)
+  const chosenZone = zone.use()
+  const timeZone = indexInterval.value > zonedIndexMsMax ? 'UTC' : chosenZone
+  const scale = { barMs, isForcedToUtc: timeZone !== chosenZone && barMs > zonedIndexMsMax }
   const coarse = useAnswer<{ buckets: Bucket[] }>(
     isKnown && widthMs === undefined
-      ? pathOf(['v1', 'topics', topic, 'histogram'], { from, to, interval })
+      ? pathOf(['v1', 'topics', topic, 'histogram'], { since, until, interval, timeZone })
       : undefined,
   )
   const [fine, setFine] = useState<Bars>({})
@@ -62,8 +75,9 @@ export function useBars({ topic, from, to, first, last }: ChartRange): Bars {
     }
     // Not for each new event: on a slow connection, the count would never end.
   }, [isKnown, firstShown?.id, behind && lastShown?.id, widthMs])
-  if (!isKnown) return { problem: begin.problem ?? end.problem ?? beforeEnd.problem }
-  return widthMs === undefined ? { bars: coarse.result?.buckets, problem: coarse.problem } : fine
+  if (!isKnown) return { ...scale, problem: begin.problem ?? end.problem ?? beforeEnd.problem }
+  if (widthMs !== undefined) return { ...scale, ...fine }
+  return { ...scale, bars: coarse.result?.buckets, problem: coarse.problem }
 }
 
 interface Found {

@@ -1,0 +1,194 @@
+// Drives the console's periods, positions, chart and live view in a real browser.
+import { EventLog } from '@goethe/core'
+import { MemoryLevel } from 'memory-level'
+import type { Page } from 'playwright-core'
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { hasChromium } from './chromium'
+import { type ConsoleHost, hostConsole, waitMs } from './console-host'
+
+const range = (first: number, last: number): string[] =>
+  Array.from({ length: last - first + 1 }, (_, at) => String(first + at))
+
+describe.skipIf(!hasChromium)('times in the console', () => {
+  let log: EventLog
+  let host: ConsoleHost
+  let page: Page
+
+  beforeAll(async () => {
+    log = await EventLog.open(new MemoryLevel())
+    // These ids have so few digits that they look like sequences.
+    await log.append('early', range(1, 150), { time: new Date(1000) })
+    for (const time of ['01-01T12:00', '02-01T10:00', '02-01T20:00', '02-01T20:30', '02-02T10:00'])
+      await log.append('zoned', range(1, 100), { time: new Date(`2023-${time}Z`) })
+    // Each event is at midnight, and has the number of its day in 2024.
+    for (let day = 1; day <= 250; day++) {
+      const event = { payload: String(day), tags: day % 10 === 0 ? ['round'] : [] }
+      await log.append('days', event, { time: new Date(Date.UTC(2024, 0, day)) })
+    }
+    await log.cursor('days', 'billing').seek(5)
+    await log.cursor('days', 'done').seek('end')
+    host = await hostConsole(log, () => true)
+    return host.close
+  })
+  beforeEach(async () => {
+    const problems: string[] = []
+    page = await host.context.newPage()
+    page.on('pageerror', ({ message }) => problems.push(message))
+    return async () => {
+      for (const tab of host.context.pages()) await tab.close()
+      expect(problems).toEqual([])
+    }
+  })
+
+  const button = (name: string, tab = page) => tab.getByRole('button', { name, exact: true })
+  const texts = (selector: string, tab = page) =>
+    expect.poll(() => tab.locator(selector).allTextContents(), {
+      timeout: waitMs,
+      message: tab.url(),
+    })
+
+  describe.each(['newest', 'oldest'])('%s first', (order) => {
+    const inOrder = (days: string[]) => (order === 'oldest' ? days : days.toReversed())
+    const [earlier, later] = order === 'oldest' ? ['Earlier', 'Later'] : ['Older', 'Newer']
+
+    test('the table, the chart and a copied command have the events from From to before To', async () => {
+      const { id } = (await log.seek('days', 8))!
+      await page.goto('#/topics/days')
+      await page.getByText('Copy as').click()
+      for (const [query, first, last] of [
+        ['from=2024-01-02&to=2024-01-04', 2, 3],
+        ['from=2024-01-02T01:01+01:00&to=2024-01-05T00:01Z', 3, 5],
+        ['from=seq:2&to=7', 2, 6],
+        ['from=start&to=cursor:billing', 1, 4],
+        [`from=cursor:billing&to=${id}`, 5, 7],
+        [`from=after:${id}&to=seq:11`, 9, 10],
+        ['from=seq:248&to=seq:999', 248, 250],
+        ['from=cursor:done&to=end', 1, 0],
+      ] as const) {
+        const days = inOrder(range(first, last))
+        await page.goto(`#/topics/days?${query}&order=${order}`)
+        await page.getByText(new RegExp(`^${days.length || 'No'} events(,|All)`)).waitFor()
+        await texts('.preview').toEqual(days)
+        await page.locator('.menu button').first().click()
+        const command = await page.evaluate(() => navigator.clipboard.readText())
+        const { events } = await (await fetch(command.split("'")[1]!)).json()
+        expect(events).toMatchObject(days.map((payload) => ({ payload })))
+      }
+    })
+
+    test('Go to marks the nearest event that the filter has', async () => {
+      for (const [place, day] of [
+        ['topics/days?at=2024-01-20T11:00', '20'],
+        ['topics/days?at=2024-01-20T13:00', '21'],
+        ['topics/days?at=2001-01-01', '1'],
+        ['topics/days?at=-1h', '250'],
+        ['topics/days?at=cursor:billing', '5'],
+        ['topics/days?at=cursor:done', '250'],
+        ['topics/days?at=seq:21&tags=round', '30'],
+        ['topics/days?at=2024-01-21&tags=round', '20'],
+        ['topics/days?at=start&from=seq:7', '7'],
+        ['topics/days?at=end&to=seq:7', '6'],
+        ['topics/early?at=seq:77', '77'],
+        ['events?at=2024-01-09', '9'],
+      ]) {
+        await page.goto(`#/${place}&order=${order}`)
+        await texts('[aria-current] .preview').toEqual([day])
+      }
+    })
+
+    test('pages lead from a marked event to both ends, and leave nothing out', async () => {
+      await page.goto(`#/topics/days?order=${order}`)
+      await page.getByLabel('Go to').fill('seq:125')
+      await page.keyboard.press('Enter')
+      const pages =
+        order === 'oldest'
+          ? [range(1, 21), range(22, 121), range(122, 221), range(222, 250)]
+          : [range(1, 27), range(28, 127), range(128, 227), range(228, 250)]
+      const start = pages.findIndex((days) => days.includes('125'))
+      const shows = (at: number) => texts('.preview').toEqual(inOrder(pages[at]!))
+      await shows(start)
+      const bottom = () =>
+        page.locator('tr[aria-current]').evaluate((row) => row.getBoundingClientRect().bottom)
+      await expect.poll(bottom).toBeLessThan(page.viewportSize()!.height)
+      for (let at = start - 1; at >= 0; at--) {
+        await button(earlier).click()
+        await shows(at)
+      }
+      expect(await button(earlier).count()).toBe(0)
+      for (const at of [1, 2, 3]) {
+        await button(later).click()
+        await shows(at)
+        await texts('[aria-current] .preview').toEqual(at === start ? ['125'] : [])
+      }
+      expect(await button(later).count()).toBe(0)
+      await button('Show').click()
+      await shows(start)
+    })
+  })
+
+  test('an error names the field that has the mistake', async () => {
+    for (const [place, text] of [
+      ['topics/days?from=soon', `"From" is 'soon', but should be`],
+      ['topics/days?to=2024', `"To" is '2024', but should be seq:2024`],
+      ['events?at=seq:2', `"Go to" is 'seq:2', which is a position in one topic`],
+      [
+        'topics/days?at=cursor:biling',
+        `"Go to" is 'cursor:biling', but this topic has no such cursor`,
+      ],
+    ] as const) {
+      await page.goto(`#/${place}`)
+      await texts('[role=alert]').toEqual([expect.stringContaining(text)])
+    }
+  })
+
+  test('the chart has the days of the chosen zone, and an axis from zero', async () => {
+    // The labels of a canvas are not in the document.
+    await page.addInitScript(
+      'labels = []; CanvasRenderingContext2D.prototype.fillText = (text) => labels.push(text)',
+    )
+    await page.goto('#/topics/zoned')
+    for (const [zone, day] of [
+      ['Asia/Tokyo', '02'],
+      ['America/New_York', '01'],
+      ['Asia/Kolkata', '02'],
+      ['UTC', '01'],
+    ] as const) {
+      await page.getByLabel('Time zone').selectOption(zone)
+      await texts('figcaption').toEqual([
+        `500 events, with a peak of 300 at 2023-02-${day} 00:00:00`,
+      ])
+    }
+    expect(await page.evaluate('labels')).toContain('0')
+  })
+
+  test('hidden tabs give up their streams, and catch up when they are shown', async () => {
+    // Playwright keeps every tab visible.
+    const setHidden = (tab: Page, isHidden: boolean) =>
+      tab.evaluate((value) => {
+        Object.defineProperty(document, 'hidden', { value, configurable: true })
+        document.dispatchEvent(new Event('visibilitychange'))
+      }, isHidden)
+    await log.append('live', 'before')
+    const tabs: Page[] = []
+    // With six open streams, the seventh tab would never load.
+    for (let count = 0; count < 7; count++) {
+      const tab = count === 0 ? page : await host.context.newPage()
+      await tab.goto('#/topics/live')
+      await Promise.all([tab.waitForRequest(/follow=true/), button('Live', tab).click()])
+      await setHidden(tab, true)
+      tabs.push(tab)
+    }
+    await log.append('live', ['1', '2'])
+    await setHidden(page, false)
+    await texts('.preview').toEqual(['2', '1'])
+    await log.append('live', '3')
+    await texts('.preview').toEqual(['3', '2', '1'])
+    const late = tabs[1]!
+    await button('Pause', late).click()
+    await log.append('live', range(4, 1000))
+    await setHidden(late, false)
+    await late.getByText('More than 200 new events since the pause').waitFor()
+    await button('Pause', late).click()
+    await texts('.preview', late).toEqual(range(801, 1000).toReversed())
+  })
+})
