@@ -103,16 +103,13 @@ describe.skipIf(!hasChromium)('the console of a tenant', () => {
     } while (pending.size > 0)
   }
 
-  test.for<Caller['grants'][number]>([
-    { topics: 'acme/*', rights: ['read', 'append', 'consume', 'admin'] },
-    { topics: 'acme/*', rights: ['read'] },
-    { topics: 'acme/*', rights: ['consume'] },
-    { topics: 'acme/*', rights: ['admin'] },
-  ])(
-    'with $rights, each page shows what the caller may see, and no request fails',
-    async (grant) => {
-      grants = [grant]
-      const rights = grant.rights.map((right) => (right === 'admin' ? 'consume' : right))
+  test.for(['read append consume admin', 'read', 'consume', 'admin'])(
+    'with %s, each page shows what the caller may see, and no request fails',
+    async (given) => {
+      grants = [
+        { topics: 'acme/*', rights: given.split(' ') as Caller['grants'][number]['rights'] },
+      ]
+      const rights = given.replace('admin', 'consume')
       for (const [place, needs, shown] of places) {
         await page.goto(`#/${place}`)
         await shows(needs.every((right) => rights.includes(right)) ? shown : /\w/)

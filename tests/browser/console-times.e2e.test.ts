@@ -150,7 +150,7 @@ describe.skipIf(!hasChromium)('times in the console', () => {
     for (const [zone, day] of [
       ['Asia/Tokyo', '02'],
       ['America/New_York', '01'],
-      ['Asia/Kolkata', '02'],
+      ['Australia/Darwin', '02'],
       ['UTC', '01'],
     ] as const) {
       await page.getByLabel('Time zone').selectOption(zone)

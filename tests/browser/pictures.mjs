@@ -27,7 +27,11 @@ const pictures = [
   { name: 'topics', place: 'topics', height: 860 },
   { name: 'topic', place: 'topics/fastify%2Ffastify' },
   { name: 'topic-dark', place: 'topics/fastify%2Ffastify', scheme: 'dark' },
-  { name: 'go-to', place: 'topics/fastify%2Ffastify?from=2020-01-01&to=2020-04-01&at=2020-02-14', height: 960 },
+  {
+    name: 'go-to',
+    place: 'topics/fastify%2Ffastify?from=2020-01-01&to=2020-04-01&at=2020-02-14',
+    height: 960,
+  },
   { name: 'cursor', place: 'consumers/changelog?of=fastify%2Ffastify', height: 520 },
   { name: 'consumers', place: 'consumers' },
   { name: 'consumer', place: 'consumers/sender?of=webhooks' },

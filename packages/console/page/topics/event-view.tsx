@@ -102,9 +102,11 @@ function FilterForm({
       </label>
       <label>
         Order{' '}
-        <select name="order" defaultValue={order}>
+        <select name="order">
           <option value="newest">Newest first</option>
-          <option value="oldest">Oldest first</option>
+          <option value="oldest" selected={order === 'oldest'}>
+            Oldest first
+          </option>
         </select>
       </label>
       <button>Show</button>

@@ -1,6 +1,7 @@
 import { type Answer, useAnswer } from '../parts/use-answer.js'
 import { idText } from '../server/ids.js'
 import type { RequestOptions } from '../server/request.js'
+import { may } from '../server/rights.js'
 import { boundaryOf } from './boundary.js'
 import type { EventFilter, Period } from './event-filter.js'
 
@@ -17,7 +18,8 @@ export function usePeriod({ topic, from, to }: EventFilter): Answer<Period> {
     if (kind === 'time') return text
     return kind === 'end' && field === 'To' ? undefined : idText(id)
   }
-  return useAnswer(JSON.stringify([topic, from, to]), {
+  const isReadable = topic === undefined || may('read', topic)
+  return useAnswer(isReadable ? JSON.stringify([topic, from, to]) : undefined, {
     load: async (_key, options) => ({
       since: await boundOf('From', from, options),
       until: await boundOf('To', to, options),
