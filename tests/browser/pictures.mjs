@@ -52,7 +52,11 @@ const ofDatabase = { name: 'database', place: 'database', height: 560 }
 const folder = mkdtempSync(join(tmpdir(), 'goethe-pictures-'))
 const ports = ['--grpc-port', grpcPort, '--http-port', httpPort]
 try {
-  if (pictures.some(isWanted)) await serve(['--data', join(folder, 'log')], takeOfDirectory)
+  if (pictures.some(isWanted)) {
+    const place = ['--data', join(folder, 'log')]
+    await importCommits(place)
+    await serve(place, takeOfDirectory)
+  }
   if (isWanted(ofDatabase)) {
     const database = await startTemporaryPostgres()
     await serve(['--postgres', database.address], () => take([ofDatabase])).finally(database.stop)
@@ -101,14 +105,18 @@ async function takeOfDirectory() {
   await running
 }
 
-/** @param {import('@goethe/client').Client} log */
-async function fill(log) {
+/** @param {string[]} place */
+async function importCommits(place) {
   const file = join(folder, 'commits.ndjson')
   const lines = [...decode(readFileSync(inRoot('examples/data/commits.columns.br')))]
   writeFileSync(file, lines.join('\n'))
   const fields = ['--topic-field', 'source', '--time-field', 'time', '--type-field', 'type']
-  const imported = run(['import', file, ...fields, '--server', server])
-  await once(imported, 'exit')
+  const [code] = await once(run(['import', file, ...fields, ...place]), 'exit')
+  if (code !== 0) throw new Error('The import of the commits has failed')
+}
+
+/** @param {import('@goethe/client').Client} log */
+async function fill(log) {
   await log.cursor('fastify/fastify', 'changelog').seek(new Date('2026-08-01'))
   await runWorkflow(log)
   for (let order = 1; order <= 30; order++) {
@@ -313,8 +321,10 @@ async function take(wanted) {
       await page.locator('.attention li').nth(5).waitFor({ timeout: 120_000 })
       await page.locator('.topics tbody tr').nth(12).locator('.spark').waitFor({ timeout: 120_000 })
     }
+    if (place.startsWith('topics/')) await page.locator('main:has(.events) .chart').waitFor()
     await page.waitForTimeout(3000)
     if (row !== undefined) await page.locator('.opens [aria-expanded]').nth(row).click()
+    await page.evaluate(() => scrollTo(0, 0))
     await page.screenshot({ path: inRoot(`docs/pictures/${name}.png`) })
     await page.close()
   }

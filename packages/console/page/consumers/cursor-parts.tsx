@@ -7,13 +7,13 @@ import { hasMoved, mayInAll } from '../server/cursors.js'
 import { idText, timeOfId } from '../server/ids.js'
 import { linkToEventsOf } from './consumer-link.js'
 
-/** The last event that the cursor has passed. The link marks the next one. */
+/** After a seek, the time may lie between two events. The link marks the next event. */
 export function Position({ cursor }: { cursor: Cursor }): JSX.Element {
   const { id, sequence } = cursor
   const text =
     id === '0'
       ? 'before the first event'
-      : `after ${sequence > 0 ? `#${sequence} of ` : ''}${timeText(timeOfId(id))}`
+      : `after ${sequence > 0 ? `#${sequence}, at ` : ''}${timeText(timeOfId(id))}`
   if (!mayInAll('read', cursor)) return <span title={`Id ${id}`}>{text}</span>
   return (
     <a

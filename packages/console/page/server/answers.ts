@@ -58,7 +58,7 @@ export interface Cursor {
   readonly updatedAt: string
   readonly lag: number
   readonly isLagPartial?: true
-  /** Missing while a log in PostgreSQL has the schema of release 0.5, or if it does not know a cursor's query. */
+  /** Missing while a log in PostgreSQL has the schema of release 0.5. */
   readonly waiting?: number
   readonly isWaitingPartial?: true
   readonly oldestWaitingAt?: string
