@@ -91,7 +91,7 @@ describe.skipIf(!hasChromium)('the console of a tenant', () => {
   })
 
   const text = () => page.locator('main').innerText()
-  const shows = (shown: RegExp) =>
+  const assertText = (shown: RegExp) =>
     expect.poll(text, { timeout: waitMs, message: page.url() }).toMatch(shown)
 
   /** A page makes its next requests after it has drawn an answer. */
@@ -112,10 +112,10 @@ describe.skipIf(!hasChromium)('the console of a tenant', () => {
       const rights = given.replace('admin', 'consume')
       for (const [place, needs, shown] of places) {
         await page.goto(`#/${place}`)
-        await shows(needs.every((right) => rights.includes(right)) ? shown : /\w/)
+        await assertText(needs.every((right) => rights.includes(right)) ? shown : /\w/)
         await settle()
-        expect(await text(), place).not.toContain('globex')
-        expect(await page.getByRole('alert').allTextContents(), place).toEqual([])
+        expect(await text(), `on ${place}`).not.toContain('globex')
+        expect(await page.getByRole('alert').allTextContents(), `on ${place}`).toEqual([])
       }
     },
   )
@@ -126,16 +126,16 @@ describe.skipIf(!hasChromium)('the console of a tenant', () => {
     const choice = page.getByLabel('Topics that you may read')
     await choice.selectOption('globex/*')
     expect(await choice.locator('option').allTextContents()).toEqual(['acme/*', 'globex/*'])
-    await shows(/globex\/orders\s+reminder/)
+    await assertText(/globex\/orders\s+reminder/)
     await page.getByRole('link', { name: 'play:Egmont' }).click()
-    await shows(/^All events.*globex\/orders/s)
+    await assertText(/^All events.*globex\/orders/s)
     await Promise.all([
       page.waitForRequest(/follow=true/),
       page.getByRole('button', { name: 'Live' }).click(),
     ])
     for (const topic of ['acme/news', 'globex/news'])
       await log.append(topic, { tags: ['play:Egmont'] })
-    await shows(/globex\/news/)
+    await assertText(/globex\/news/)
     expect(await text()).not.toContain('acme/news')
   })
 
@@ -145,6 +145,6 @@ describe.skipIf(!hasChromium)('the console of a tenant', () => {
     await page.getByRole('button', { name: 'Move' }).click()
     await page.getByLabel('Continue at').fill('end')
     await page.getByRole('dialog').getByRole('button', { name: 'Move' }).click()
-    await shows(/Lag\s+0 events/)
+    await assertText(/Lag\s+0 events/)
   })
 })

@@ -41,7 +41,7 @@ describe.skipIf(!hasChromium)('times in the console', () => {
   })
 
   const button = (name: string, tab = page) => tab.getByRole('button', { name, exact: true })
-  const texts = (selector: string, tab = page) =>
+  const assertTexts = (selector: string, tab = page) =>
     expect.poll(() => tab.locator(selector).allTextContents(), {
       timeout: waitMs,
       message: tab.url(),
@@ -68,7 +68,7 @@ describe.skipIf(!hasChromium)('times in the console', () => {
         const days = inOrder(range(first, last))
         await page.goto(`#/topics/days?${query}&order=${order}`)
         await page.getByText(new RegExp(`^${days.length || 'No'} events(,|All)`)).waitFor()
-        await texts('.preview').toEqual(days)
+        await assertTexts('.preview').toEqual(days)
         await page.locator('.menu button').first().click()
         const command = await page.evaluate(() => navigator.clipboard.readText())
         const { events } = await (await fetch(command.split("'")[1]!)).json()
@@ -92,7 +92,7 @@ describe.skipIf(!hasChromium)('times in the console', () => {
         ['events?at=2024-01-09', '9'],
       ]) {
         await page.goto(`#/${place}&order=${order}`)
-        await texts('[aria-current] .preview').toEqual([day])
+        await assertTexts('[aria-current] .preview').toEqual([day])
       }
     })
 
@@ -105,7 +105,7 @@ describe.skipIf(!hasChromium)('times in the console', () => {
           ? [range(1, 21), range(22, 121), range(122, 221), range(222, 250)]
           : [range(1, 27), range(28, 127), range(128, 227), range(228, 250)]
       const start = pages.findIndex((days) => days.includes('125'))
-      const shows = (at: number) => texts('.preview').toEqual(inOrder(pages[at]!))
+      const shows = (at: number) => assertTexts('.preview').toEqual(inOrder(pages[at]!))
       await shows(start)
       const bottom = () =>
         page.locator('tr[aria-current]').evaluate((row) => row.getBoundingClientRect().bottom)
@@ -118,7 +118,7 @@ describe.skipIf(!hasChromium)('times in the console', () => {
       for (const at of [1, 2, 3]) {
         await button(later).click()
         await shows(at)
-        await texts('[aria-current] .preview').toEqual(at === start ? ['125'] : [])
+        await assertTexts('[aria-current] .preview').toEqual(at === start ? ['125'] : [])
       }
       expect(await button(later).count()).toBe(0)
       await button('Show').click()
@@ -137,7 +137,7 @@ describe.skipIf(!hasChromium)('times in the console', () => {
       ],
     ] as const) {
       await page.goto(`#/${place}`)
-      await texts('[role=alert]').toEqual([expect.stringContaining(text)])
+      await assertTexts('[role=alert]').toEqual([expect.stringContaining(text)])
     }
   })
 
@@ -154,7 +154,7 @@ describe.skipIf(!hasChromium)('times in the console', () => {
       ['UTC', '01'],
     ] as const) {
       await page.getByLabel('Time zone').selectOption(zone)
-      await texts('figcaption').toEqual([
+      await assertTexts('figcaption').toEqual([
         `500 events, with a peak of 300 at 2023-02-${day} 00:00:00`,
       ])
     }
@@ -180,15 +180,15 @@ describe.skipIf(!hasChromium)('times in the console', () => {
     }
     await log.append('live', ['1', '2'])
     await setHidden(page, false)
-    await texts('.preview').toEqual(['2', '1'])
+    await assertTexts('.preview').toEqual(['2', '1'])
     await log.append('live', '3')
-    await texts('.preview').toEqual(['3', '2', '1'])
+    await assertTexts('.preview').toEqual(['3', '2', '1'])
     const late = tabs[1]!
     await button('Pause', late).click()
     await log.append('live', range(4, 1000))
     await setHidden(late, false)
     await late.getByText('More than 200 new events since the pause').waitFor()
     await button('Pause', late).click()
-    await texts('.preview', late).toEqual(range(801, 1000).toReversed())
+    await assertTexts('.preview', late).toEqual(range(801, 1000).toReversed())
   })
 })
