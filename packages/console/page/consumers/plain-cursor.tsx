@@ -6,6 +6,7 @@ import { useAnswer } from '../parts/use-answer.js'
 import { useLast } from '../parts/use-last.js'
 import type { Cursor, EventPage } from '../server/answers.js'
 import { isOverSeveral, mayInAll, prefixOf, topicsOf } from '../server/cursors.js'
+import { idText } from '../server/ids.js'
 import { pathOf } from '../server/path.js'
 import { EventTable } from '../topics/event-table.js'
 import { LastProgress, Position, holdText, lagText } from './cursor-parts.js'
@@ -59,7 +60,11 @@ export function PlainCursor({ cursor }: { cursor: Cursor }): JSX.Element {
 function NextEvents({ cursor }: { cursor: Cursor }): JSX.Element {
   const prefix = prefixOf(cursor)
   const topics = prefix === undefined ? { topic: topicsOf(cursor) } : { prefix }
-  const path = pathOf(['v1', 'events'], { ...topics, from: `after:${cursor.id}`, limit: eventsMax })
+  const path = pathOf(['v1', 'events'], {
+    ...topics,
+    from: `after:${idText(cursor.id)}`,
+    limit: eventsMax,
+  })
   const { result, problem } = useAnswer<EventPage>(path, { everyMs: refreshMs })
   const events = useLast(result)?.events
   return (

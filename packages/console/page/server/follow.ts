@@ -51,7 +51,7 @@ export async function follow(
         take(events.toReversed(), next !== undefined)
         wasHidden = false
       }
-      for await (const events of eventsOf(streamPath(`after:${lastId}`), attempt.signal))
+      for await (const events of eventsOf(streamPath(`after:${idText(lastId)}`), attempt.signal))
         take(events)
     } catch (error) {
       if (!attempt.signal.aborted) onProblem((error as Error).message)
