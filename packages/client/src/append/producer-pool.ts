@@ -3,6 +3,7 @@
  * append does not make the server refuse the later ones.
  */
 import type { ProducerSequence } from '@goethe/core'
+import { producerResultsMax } from '@goethe/core/internal'
 import type { GroupOutcome } from './append-group.js'
 
 /** An append to one topic, perhaps with parts for other topics; each part gets a sequence. */
@@ -16,7 +17,7 @@ export interface NumberedAppend {
 /** A producer that one append at a time uses. */
 interface PooledProducer {
   id: string
-  /** The last sequence for each topic. */
+  /** The last sequence for each topic. The further producers of a long `appendAll` have 'TOPIC:NUMBER'. */
   sequences: Map<string, number>
 }
 
@@ -53,15 +54,21 @@ export class ProducerPool {
       }
     }
     const next = new Map<string, number>()
+    const counts = new Map<string, number>()
     const numbered = <Part extends NumberedAppend>(one: Part): Part => {
-      const sequence = (next.get(one.topic) ?? sequences.get(one.topic) ?? 0) + 1
-      next.set(one.topic, sequence)
-      return { ...one, producer: { id, sequence } }
+      const count = counts.get(one.topic) ?? 0
+      counts.set(one.topic, count + 1)
+      // A retry needs the result of each part, and the log remembers only so many for a producer.
+      const further = Math.floor(count / producerResultsMax)
+      const key = further === 0 ? one.topic : `${one.topic}:${further}`
+      const sequence = (next.get(key) ?? sequences.get(key) ?? 0) + 1
+      next.set(key, sequence)
+      return { ...one, producer: { id: further === 0 ? id : `${id}-${further}`, sequence } }
     }
     to.part = { ...numbered(part), also: part.also.map(numbered) }
     return (outcome) => {
       if (outcome === 'appended') {
-        for (const [topic, sequence] of next) sequences.set(topic, sequence)
+        for (const [key, sequence] of next) sequences.set(key, sequence)
       }
       if (outcome !== 'unknown') this.#giveBack(producer)
     }
