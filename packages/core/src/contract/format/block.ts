@@ -264,8 +264,12 @@ export class Block {
   slice(from: number, to: number): LogEvent[] {
     if (this.#events !== undefined) return this.#events.slice(from, to)
     if (from === 0 && to === this.count) return this.events()
-    // For a single event, do not decode the attributes of the whole block.
-    if (to - from === 1 && this.hasAttributes) return this.pick([from])
+    // For a few events, do not decode the attributes of the whole block.
+    if ((to - from) * 4 <= this.count && this.hasAttributes) {
+      const indexes: number[] = []
+      for (let index = from; index < to; index++) indexes.push(index)
+      return this.pick(indexes)
+    }
     return this.#decodeEvents(from, to)
   }
 

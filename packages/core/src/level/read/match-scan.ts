@@ -25,6 +25,8 @@ export interface MatchScanOptions {
   /** The first id to read, or in reverse the last one. */
   id: bigint
   reverse: boolean
+  /** The most events that the reader needs. */
+  limit: number | undefined
   /** Undefined if no scan of keys can be cheaper. */
   cost: SearchCost | undefined
   /** Reads all blocks from an id on, or in reverse up to it. */
@@ -47,12 +49,16 @@ export class MatchScan implements BlockScan {
   #begun = false
   /** The next id to read. What the label index finds may overlap what was read before. */
   #from: bigint
+  /** The blocks of the next step. One of them may have all events of a page, so they are few at first. */
+  #blocks: number
   #scan: SpanScan | undefined
   #damage: GoetheError | undefined
 
   constructor(options: MatchScanOptions) {
     this.#options = options
     this.#from = options.id
+    const { limit = Infinity } = options
+    this.#blocks = limit === Infinity ? limit : Math.min(limit, 2)
   }
 
   async next(): Promise<BlockRange[]> {
@@ -100,8 +106,10 @@ export class MatchScan implements BlockScan {
       this.#scan = { blocks, firstId, lastId: span.last }
       return []
     }
-    const end = this.#spans.findIndex(({ first, last }) => first !== last)
-    const count = Math.min(end === -1 ? this.#spans.length : end, matchedBlocksAtATime)
+    const some = this.#spans.slice(0, Math.min(this.#blocks, matchedBlocksAtATime))
+    const end = some.findIndex(({ first, last }) => first !== last)
+    const count = end === -1 ? some.length : end
+    this.#blocks *= 2
     return this.#read(this.#spans.splice(0, count).map(({ first }) => first))
   }
 

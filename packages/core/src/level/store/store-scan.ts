@@ -30,6 +30,8 @@ export interface ScanOptions {
   needed?: number | undefined
   /** After about how many bytes it then stops. LevelDB returns those in one read, whatever size its entries have. */
   neededBytes?: number | undefined
+  /** Limits the entries of each read. The caller may change the number between two reads. */
+  step?: { readonly next: number } | undefined
   /** True if the caller hands out no value without copying it. A store in memory then returns its own bytes. */
   borrows?: boolean | undefined
   /** About how many bytes to read at a time. Default: `readAheadBytes`. */
@@ -43,6 +45,7 @@ export class StoreScan {
   readonly #countRead: () => void
   readonly #iterator: DatabaseIterator
   readonly #size: ReadSize
+  readonly #step: ScanOptions['step']
   readonly #copies: boolean
   /** Undefined once the scan is closed. */
   #read: ReadGeneration | undefined
@@ -62,6 +65,7 @@ export class StoreScan {
     this.isBorrowing = isInMemory && options.borrows === true
     this.#copies = isInMemory && !this.isBorrowing
     this.#size = new ReadSize(options.needed, options.bytesAtATime)
+    this.#step = options.step
     // Only LevelDB and its relatives declare `createIfMissing`.
     const bytesMax = root.supports.createIfMissing ? options.neededBytes : undefined
     // If the entries are small or the store limits their bytes, the first read need not find out their size.
@@ -93,7 +97,8 @@ export class StoreScan {
     if (ahead !== undefined) return ahead
     this.#countRead()
     try {
-      const entries = (await this.#iterator.nextv(this.#size.next)) as StoreEntry[]
+      const count = Math.min(this.#size.next, this.#step?.next ?? Infinity)
+      const entries = (await this.#iterator.nextv(count)) as StoreEntry[]
       const bytes = entries.reduce((sum, [, value]) => sum + (value?.length ?? 0), 0)
       this.#size.note(entries.length, bytes)
       return this.#copies ? entries.map(([key, value]) => [key, ownValue(value)]) : entries
