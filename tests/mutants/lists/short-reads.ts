@@ -139,4 +139,13 @@ export const mutants: Mutant[] = [
     tests: ['packages/store/src/read-costs.int.test.ts'],
     title: 'events of lone events',
   },
+  {
+    name: 'a prefix misses a new topic',
+    promise: 'No gap, no duplicate',
+    file: 'packages/core/src/level/read/narrow-prefixes.ts',
+    before: 'known.writes === writes',
+    after: 'known.writes <= writes',
+    tests,
+    title: 'after a new topic',
+  },
 ]
