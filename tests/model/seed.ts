@@ -66,7 +66,7 @@ async function runLogSeed(
     const sizes = {
       recentBytesMax: random.pick([0, 300, recentBytesMax]),
       queueBytesMax: random.pick([0, 1000, 1e6, 1e6]),
-      cacheBytesMax: random.pick([0, 3000, 1e6, 1e6]),
+      cacheBytesMax: random.pick([0, 3000, 20_000, 1e6, 1e6]),
       index: { interval: random.pick([undefined, undefined, '1m', '15m', '1d', '1w'] as const) },
     }
     trace('open', sizes)

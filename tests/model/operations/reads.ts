@@ -21,6 +21,19 @@ export async function readSome(world: World): Promise<void> {
   // The log keeps what is read more than once.
   do await read(world, question)
   while (random.chance(0.3))
+  if (random.chance(0.3)) await browse(world)
+}
+
+/** Reads pages of one topic, which fill and use the cache of outlines. Other callers change the topic between them. */
+async function browse(world: World): Promise<void> {
+  const { random, choose } = world
+  const topics = choose.topic()
+  for (let left = random.int(2, 6); left > 0; left--) {
+    const reverse = random.chance(0.4)
+    const from = choose.maybe(0.6, () => choose.place(topics, reverse))
+    await read(world, { topics, reverse, from, limit: random.int(1, 12) })
+    await world.pause(0.5)
+  }
 }
 
 /** Loads a topic, or all that a query finds in it. The directory store has an index for that. */

@@ -14,7 +14,7 @@ import type { Store } from '../store/store.js'
 import { notedLoadsMax } from '../tuning.js'
 import { CachedResult } from './cached-result.js'
 
-/** The share of `cacheBytesMax` for results. A log that caches none leaves all of it to the label index. */
+/** The share of `cacheBytesMax` for results. A log that caches none leaves that share to the label index. */
 export function resultCacheBytes({ eventIndex, root }: Store, cacheBytesMax: number): number {
   const cachesResults = eventIndex !== undefined && root.localCopy === undefined
   return cachesResults ? Math.floor(cacheBytesMax / 2) : 0
