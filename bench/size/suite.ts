@@ -1,5 +1,6 @@
 import { embeddedSuite } from '../src/embedded-suite'
 import { largeReadScenarios } from '../src/scenarios/plain-reads'
+import { largeShopReadScenarios } from '../src/scenarios/shop-reads'
 import { writtenScenario } from '../src/scenarios/written'
 import type { Suite } from '../src/suite'
 import { besideScenario } from './beside'
@@ -30,18 +31,20 @@ export const sizeSuite: Suite = {
   results: { json: 'size.json', chart: 'size.svg' },
 }
 
+const readScenarios = [...largeReadScenarios, ...largeShopReadScenarios]
+
 export const largeSuite: Suite = {
   name: 'large',
   description:
-    'The same with up to 100 million events and a million topics, the bytes written, and seeks among ten million events; needs 11 GB of disk.',
+    'The same with up to 100 million events and a million topics, the bytes written, and seeks among ten million events; needs 15 GB of disk.',
   scenarios: [
     { ...batches, size: 10_000_000 },
     { ...topics, size: 100_000 },
   ]
     .map(sizeScenario)
-    .concat(writtenScenario, largeReadScenarios),
+    .concat(writtenScenario, readScenarios),
   prepare: async (report, selected) =>
-    selected.some((scenario) => largeReadScenarios.includes(scenario))
+    selected.some((scenario) => readScenarios.includes(scenario))
       ? embeddedSuite.prepare(report, selected)
       : {},
   results: { json: 'large.json', chart: 'large.svg' },

@@ -6,6 +6,7 @@ import { plainReadScenarios } from './plain-reads'
 import { plainWriteScenarios } from './plain-writes'
 import { scanScenario } from './scan'
 import { seekScenario } from './seek'
+import { shopReadScenarios } from './shop-reads'
 import { inFlightScenario, oneAtATimeScenario } from './single-appends'
 import { startScenario } from './start'
 import { tailsScenario } from './tails'
@@ -23,6 +24,7 @@ export const scenarios: readonly Scenario[] = [
   tailsScenario,
   seekScenario,
   ...plainReadScenarios,
+  ...shopReadScenarios,
   ...plainWriteScenarios,
   memoryScenario,
   openScenario,
