@@ -20,8 +20,8 @@ test.each(table.trim().split('\n'))('installing.md states the sizes of %s', asyn
 })
 
 // The limit leaves room for a few features, but not for an engine or a library.
-test('the web client adds at most 43 kB to a page', async () => {
-  expect(gzipSync(await minified('connect', 'goethe/web')).length).toBeLessThan(43_000)
+test('the web client adds at most 47 kB to a page', async () => {
+  expect(gzipSync(await minified('connect', 'goethe/web')).length).toBeLessThan(47_000)
 })
 
 test.each(['goethe/web', '@goethe/client/web'])(

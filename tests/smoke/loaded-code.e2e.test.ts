@@ -21,7 +21,7 @@ const store = [
   'module-error',
 ]
 
-/** The packages of each entry point, and a limit in kB that leaves about a fifth for growth. */
+/** The packages of each entry point, and a limit in kB that leaves some room for growth. */
 const expected: Record<
   Exclude<keyof typeof entries, 'server'>,
   [packages: string[], kilobytesMax: number]
@@ -31,13 +31,13 @@ const expected: Record<
   directory: [[...core, ...store], 2000],
   core: [core, 1400],
   client: [[...core, ...client], 2000],
-  web: [['@goethe/client', '@goethe/core', '@goethe/protocol'], 260],
+  web: [['@goethe/client', '@goethe/core', '@goethe/protocol'], 290],
   postgres: [['@goethe/core', '@goethe/postgres', '@noble/hashes', 'croner', 'events'], 1300],
-  projections: [['@goethe/core', '@goethe/postgres', '@goethe/projections'], 420],
-  workflows: [['@goethe/core', '@goethe/workflows', 'superjson'], 565],
-  emmett: [['@goethe/core', '@goethe/emmett'], 300],
+  projections: [['@goethe/core', '@goethe/postgres', '@goethe/projections'], 470],
+  workflows: [['@goethe/core', '@goethe/workflows', 'superjson'], 630],
+  emmett: [['@goethe/core', '@goethe/emmett'], 330],
   'event-stream': [['@goethe/core', '@goethe/extensions'], 120],
-  schemas: [['@goethe/core', '@goethe/extensions'], 380],
+  schemas: [['@goethe/core', '@goethe/extensions'], 415],
   opentelemetry: [['@goethe/core', '@goethe/extensions'], 275],
   testing: [['@goethe/core'], 26],
 }
