@@ -150,6 +150,11 @@ export function cursorReadTests({ group, test }: Suite): void {
       await cursor.seek({ after: good! })
       await assertRejects('GOETHE_FENCED', cursor.commit(failed!))
       await assertRejects('GOETHE_FENCED', events.next())
+      const batches = cursor.read({ follow: true }).batches()
+      const batch = await nextOf(batches)
+      await cursor.seek({ after: batch[0]! })
+      if (batch.length > 1) await assertRejects('GOETHE_FENCED', batches.next())
+      await batches.return?.()
     })
 
     test('a loop goes on behind a seek ahead', async ({ log }) => {

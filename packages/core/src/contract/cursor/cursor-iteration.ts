@@ -6,7 +6,7 @@ import { type EventBatches, EventIterator } from '../read/event-iterator.js'
 import { overtakenReadError } from './cursor-errors.js'
 import type { CursorName } from './cursor-name.js'
 import type { GapWatch } from './missed-events.js'
-import { type FencedRead, isBefore } from './read-fence.js'
+import { type FencedRead, type ReadFence, isBefore } from './read-fence.js'
 
 export interface ReadStart {
   /** Reading continues after this event. */
@@ -17,6 +17,7 @@ export interface ReadStart {
 /** What the iterations of one `cursor.read` have in common. */
 export interface CursorRead {
   readonly cursor: CursorName
+  readonly fence: ReadFence
   readonly limit: number
   readonly follow: boolean
   /** Returns a reader of the events after the one that `begin` returns. */
@@ -156,6 +157,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
   /** A fenced read that can have no further event ends as usual. */
   async #take(): Promise<Step> {
     try {
+      if (this.givesArrays) this.#read.fence.noteArrayDone(this)
       const events = await this.#fetch()
       if (this.hasEnded) return { done: true, value: undefined }
       if (events.length > 0 || (this.#read.follow && this.#left > 0)) this.#assertNotFenced()
