@@ -97,6 +97,16 @@ describe('the turns of a pool', () => {
     expect(call('cursors', 2, 10)).toEqual([0, 0])
   })
 
+  test('a second snapshot gets its turn in a pool that is always busy', () => {
+    const { clock, call, repeat } = simulate()
+    call('snapshot', 1, blockedMs)
+    for (let loops = 0; loops < 16; loops++) repeat('urgent')
+    clock.advance(1000)
+    const waitsMs = call('snapshot', 1, blockedMs)
+    clock.advance(1000)
+    expect(waitsMs).toHaveLength(1)
+  })
+
   test('no call waits if the pool uses each connection once', () => {
     expect(simulate({ max: 8, maxUses: 1 }).call('cursors', 6, 10)).toHaveLength(6)
   })

@@ -10,7 +10,8 @@
  * If the database has no room for a further connection, the pool would try a new login for each call. So for a while, the
  * calls take turns on the connections that it has.
  *
- * A snapshot keeps its connection for long. So while one is open, further ones let all other calls go first.
+ * A snapshot keeps its connection for long. So further ones let all other calls go first, once snapshots have half of the
+ * pool, or the database has no room.
  */
 import { type Clock, systemClock } from '@goethe/core/engine'
 import { keptConnections, shortLeaseMs, urgentWaitMs } from '../limits.js'
@@ -145,7 +146,7 @@ export class PoolTurns {
   #hasRoomFor(kind: TurnKind): boolean {
     if (kind === 'urgent' || this.#running[kind] === 0) return true
     const size = Math.min(this.#countMax, this.#pool.options?.max ?? Infinity)
-    if (kind === 'snapshot') return this.#count < size
+    if (kind === 'snapshot') return this.#count < size || this.#running.snapshot + 1 <= size / 2
     return this.#running.cursors + 1 <= (size - this.#running.snapshot) * cursorsShare
   }
 
