@@ -29,11 +29,10 @@ const runs = workflowRuns(log)
 let after
 do {
   const page = await runs.list({ state: 'failed', after })
-  for (const { id, parent } of page.runs) {
-    if (parent) continue // the retry of a parent continues its children
+  for (const { id, parent, error } of page.runs) {
     const { afterFailure } = await runs.describe(id)
-    if (!afterFailure) await runs.retry(id)
-    else console.log(afterFailure) //=> [ { run: 'fulfil-17', name: 'release' } ]
+    if (!parent && !afterFailure) await runs.retry(id)
+    else console.log(`Check ${id}: ${error.message}`) //=> Check fulfil-17: No paper
   }
   after = page.next
 } while (after)

@@ -1,8 +1,20 @@
-/** A strict run cancels its children first, and waits for them. So it cleans up only when their work is over. */
+/** A run cancels its children without delay. A strict run also waits for them, so it cleans up only when their work is over. */
 import { type Change, cancellingChildren, done, merged } from '../journal/changes.js'
 import type { Wait } from '../journal/run-state.js'
 import { type ChildEnd, endOfChild } from './child.js'
 import type { RunWriter } from './run-writer.js'
+
+/** Asks the children among these operations to cancel. Returns false if all have been asked or have ended. */
+export async function tellChildren(writer: RunWriter, names: readonly string[]): Promise<boolean> {
+  const waits = childWaits(writer, names)
+  if (waits.every(({ isCancelled, outcome }) => isCancelled || outcome !== undefined)) return false
+  await writer.write(() => cancellingChildren(writer.state, childWaits(writer, names)))
+  return true
+}
+
+function childWaits({ state }: RunWriter, names: readonly string[]): Wait[] {
+  return state.waits.filter(({ name, child }) => child !== undefined && names.includes(name))
+}
 
 /**
  * Does the next thing for the children among these open operations. Once they have 'ended', the function may get the
@@ -12,15 +24,9 @@ export async function cancelChildren(
   writer: RunWriter,
   names: readonly string[],
 ): Promise<'changed' | 'waiting' | 'ended'> {
-  const childWaits = (): Wait[] =>
-    writer.state.waits.filter(({ name, child }) => child !== undefined && names.includes(name))
-  const waits = childWaits()
-  if (waits.some(({ isCancelled, outcome }) => !isCancelled && outcome === undefined)) {
-    await writer.write(() => cancellingChildren(writer.state, childWaits()))
-    return 'changed'
-  }
+  if (await tellChildren(writer, names)) return 'changed'
   const completed: (ChildEnd & { wait: Wait })[] = []
-  for (const wait of waits) {
+  for (const wait of childWaits(writer, names)) {
     const end = await endOfChild(writer, wait)
     if (end === undefined) return 'waiting'
     if (end.outcome.error === undefined) completed.push({ wait, ...end })

@@ -159,3 +159,102 @@ test.each<[string[] | undefined, Program]>([
   const { state, afterFailure } = await story.flows.describe('r')
   expect([state, afterFailure?.map(({ name }) => name)]).toEqual(['failed', names])
 })
+
+const once = { shielded: true }
+const afterPause = (the: Context, next: () => unknown): Promise<unknown> =>
+  the.run.sleep('pause', 1).then(next)
+
+test.each<[string, string[] | undefined, Program]>([
+  [
+    'a shielded step that ends after the error',
+    ['charge'],
+    (the) => Promise.all([charge(the), the.act('mail')]),
+  ],
+  [
+    'a failure in a catch',
+    ['refund'],
+    ({ act }) => act('refund', once).then(() => act('mail', once)),
+  ],
+  ['an ordinary failure', undefined, ({ act }) => act('pay', once).then(() => act('mail'))],
+])('after %s, afterFailure has %j', async (_, names, job) => {
+  const story = await Story.begin({ job, broken: ['charge', 'mail'] })
+  story.broken.clear()
+  await story.pass(minute)
+  const { state, afterFailure } = await story.flows.describe('r')
+  expect([state, afterFailure?.map(({ name }) => name)]).toEqual(['failed', names])
+})
+
+for (const strict of [true, false]) {
+  test.each(['failed', 'cancelled'])(
+    `with strict: ${strict}, a shielded step does not let the child of a %s run work on`,
+    async (end) => {
+      const story = await Story.begin({
+        job: (the) =>
+          Promise.all([
+            charge(the),
+            the.run.child('c', 'part'),
+            afterPause(the, () => fail('A bug')),
+          ]),
+        part: (the) =>
+          book(
+            the,
+            the.run.sleep('pack', 10).then(() => the.act('ship')),
+          ),
+        strict,
+        broken: ['charge'],
+      })
+      if (end === 'cancelled') await story.cancel()
+      story.broken.clear()
+      await story.pass(1, 10, minute)
+      expect(await story.summary()).toBe(`${end}: refund tell charge`)
+    },
+  )
+
+  test.each<[string, Program]>([
+    ['failed', book],
+    ['stopped', (the) => Promise.all([rest(the), book(the)])],
+  ])(
+    `with strict: ${strict}, a child that has %s after its refund starts anew`,
+    async (_, booking) => {
+      const story = await Story.begin({
+        job: (the) =>
+          Promise.all([the.run.child('c', 'part'), afterPause(the, () => the.act('car'))]),
+        part: (the) => charge(the).then(() => booking(the)),
+        strict,
+        broken: ['car', 'tell'],
+      })
+      await story.pass(1, minute, minute)
+      story.broken.clear()
+      await story.retry()
+      expect(story.effects.toSorted()).toEqual(['car', 'charge', 'charge', 'refund'])
+      expect((await story.flows.describe('r/c')).state).toBe('failed')
+      await story.flows.retry('r/c')
+      await story.pass()
+      expect(story.effects.slice(4)).toEqual(['tell'])
+    },
+  )
+}
+
+test.each<[string, Program]>([
+  ['was cancelled', (the) => the.act('pay').then(() => the.run.sleep('pack', day))],
+  ['has completed', ({ act }) => act('late', { ...shielded, retryDelayMs: 10, effect: 'owed' })],
+])(
+  'if a release takes back the error of a failing run, a child that %s keeps its work',
+  async (_, part) => {
+    const story = await Story.begin({
+      job: (the) =>
+        Promise.all([
+          charge(the),
+          the.run.child('c', 'part'),
+          afterPause(the, () => the.release || fail('A bug')),
+        ]),
+      part,
+      broken: ['charge', 'owed'],
+    })
+    story.broken.clear()
+    await story.pass(1, 10)
+    await story.release(1)
+    await story.pass(minute, day)
+    expect(await story.summary()).toMatch(/^completed: (pay|owed) charge$/u)
+  },
+)

@@ -1,4 +1,4 @@
-import { childrenOfFailure, operationsAfterFailure } from '../journal/after-failure.js'
+import { childrenOfFailure, possibleCleanUp } from '../journal/after-failure.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import { listedRunsMax } from '../limits.js'
@@ -20,7 +20,7 @@ async function cleanUpOf(journal: Journal, failed: RunState): Promise<RunOperati
   let left = listedRunsMax
   for (let runs = [failed]; runs.length > 0; left -= runs.length) {
     for (const run of runs)
-      operations.push(...operationsAfterFailure(run).map((name) => ({ run: run.id, name })))
+      operations.push(...possibleCleanUp(run).map((name) => ({ run: run.id, name })))
     const children = runs.flatMap((run) => childrenOfFailure(run)).slice(0, left)
     runs = [...(await journal.loadAll(children)).values()]
   }

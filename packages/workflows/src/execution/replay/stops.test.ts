@@ -248,6 +248,14 @@ const cases: Record<keyof typeof stops | 'foreignPromise' | 'largeResult', Case[
     says: /get back to 'rest'.*old code.*'force'/u,
   }),
   lostShieldedStep: [
+    {
+      job: (the) => withFinally(rest(the), () => refund(the, `refund-${the.release}`)),
+      broken: ['refund-0'],
+      cause: ['cancel', 'mend', ...released],
+      says: /'refund-0'.*has finished 'refund-1'. If that has replaced.*'force'/u,
+      remedy: ['force'],
+      end: 'cancelled: refund-1',
+    },
     ...cleanUp({
       job: (the) => (the.release === 1 ? rest(the) : booking(the)),
       broken: ['refund'],
@@ -265,15 +273,40 @@ const cases: Record<keyof typeof stops | 'foreignPromise' | 'largeResult', Case[
       'failed',
     ),
   ],
-  failedCleanUp: cleanUp(
+  failedCleanUp: [
     {
-      job: (the) => Promise.race([booking(the), rest(the)]),
+      job: (the) =>
+        Promise.all([
+          rest(the),
+          withFinally(rest(the), () => refund(the).catch(() => refund(the, 'voucher'))),
+        ]),
       broken: ['refund'],
-      cause: ['cancel', ...released],
-      says: /'refund' has failed.*Declined. Remove the cause.*'force'/u,
+      cause: ['cancel', 'minute', 'mend'],
+      says: /'refund' has failed.*has finished 'voucher'. If that has replaced.*'force'/u,
+      remedy: ['force'],
+      end: 'cancelled: voucher',
     },
-    retried,
-  ),
+    {
+      job: (the) =>
+        withFinally(Promise.all([rest(the), booking(the)]), () =>
+          the.act('mail', { shielded: true, maxAttempts: 3 }).catch(String),
+        ),
+      broken: ['refund', 'mail'],
+      cause: ['cancel', 'minute', 'minute'],
+      says: /'refund' has failed.*Declined. Remove the cause/u,
+      remedy: retried,
+      end: 'cancelled: refund',
+    },
+    ...cleanUp(
+      {
+        job: (the) => Promise.race([booking(the), rest(the)]),
+        broken: ['refund'],
+        cause: ['cancel', ...released],
+        says: /'refund' has failed.*Declined. Remove the cause.*'force'/u,
+      },
+      retried,
+    ),
+  ],
 }
 
 for (const [stop, list] of Object.entries(cases))
