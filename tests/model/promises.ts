@@ -63,6 +63,7 @@ export type Promised = (typeof guarantees | typeof contracts | typeof ofBuckets)
 
 /** The other promises of docs/reference/guarantees.md: the same check, or the test that has the faults for it. */
 export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
+  'No commit undoes a seek': 'A cursor stays where it was put',
   'A hold keeps unfinished events': 'Removals do what they say',
   'Lost events are reported': 'packages/core/conformance/lost-events.ts',
   'A takeover loses nothing': 'Acknowledged events are stored',
