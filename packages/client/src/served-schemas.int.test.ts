@@ -137,6 +137,19 @@ function checksOn(open: () => Promise<ServableLog>): void {
     expect(await tagsIn(topic)).toEqual([['seat:12A']])
   })
 
+  test.each(['cloudevents', 'cloudevents-batch'])('%s+json needs onlyData', async (mode) => {
+    const event = { specversion: '1.0', id: '1', source: '/a', ...booked }
+    const send = (query: string) =>
+      app.ask(`/v1/topics/${mode}/events${query}`, {
+        method: 'POST',
+        headers: { 'content-type': `application/${mode}+json` },
+        body: JSON.stringify(mode === 'cloudevents' ? event : [event]),
+      })
+    expect(await (await send('')).text()).toContain('onlyData=true')
+    await send('?onlyData=true')
+    expect(await tagsIn(mode)).toEqual([['seat:12A']])
+  })
+
   test('an import is refused', async () => {
     await expect(clients.gRPC.importFrom(new Blob(['a']).stream())).rejects.toThrow(
       'cannot check an import',

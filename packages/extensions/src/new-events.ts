@@ -10,7 +10,7 @@ export function mapEvents(
   replace: (event: Payload | NewEvent) => Payload | NewEvent,
 ): NewEvents {
   return Array.isArray(events)
-    ? (events as (Payload | NewEvent)[]).map(replace)
+    ? (events as (Payload | NewEvent)[]).map((event) => replace(event))
     : replace(events as Payload | NewEvent)
 }
 

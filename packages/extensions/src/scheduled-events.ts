@@ -7,7 +7,8 @@ import {
 } from '@goethe/core/internal'
 import { mapEvents } from './new-events.js'
 
-type Replace = (event: Payload | NewEvent) => Payload | NewEvent
+/** Only a scheduled event can have its own topic. */
+type Replace = (event: Payload | NewEvent, ownTopic?: string) => Payload | NewEvent
 
 /**
  * Returns the options of an append, with each scheduled event replaced by what a function returns for it. Wrong
@@ -35,6 +36,6 @@ export function mapEntry(entry: AppendEntry, replace: Replace): AppendEntry {
 function mapSchedule(entries: readonly ScheduleEntry[], replace: Replace): ScheduleEntry[] {
   return entries.map((entry) => {
     if (entry?.event === undefined) return entry
-    return { ...plainCopy(entry, scheduleEntryFields), event: replace(entry.event) }
+    return { ...plainCopy(entry, scheduleEntryFields), event: replace(entry.event, entry.topic) }
   })
 }

@@ -36,9 +36,9 @@ export const mutants: Mutant[] = [
     name: 'a prepared version is written',
     ...worker,
     promise: 'Readers get the declared shape',
-    file: 'packages/extensions/src/schemas/with-schemas.ts',
-    before: 'writtenSchemas.set(type, written)',
-    after: 'writtenSchemas.set(type, read)',
+    file: 'packages/extensions/src/schemas/checked-new-event.ts',
+    before: '?.written',
+    after: '?.read',
   },
   {
     name: 'a replaced projection waits for the events of its own query',

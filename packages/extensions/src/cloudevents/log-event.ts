@@ -14,11 +14,8 @@ import {
   attributesOf,
 } from './cloud-event.js'
 import { cloudEventOfJson } from './json-format.js'
-import { isMediaType } from './media-type.js'
+import { cloudEventType, isMediaType } from './media-type.js'
 import { uriOf, uriReferenceOf } from './uri.js'
-
-/** The media type of a payload that is a whole CloudEvent in JSON, not only its data. */
-export const cloudEventType = 'application/cloudevents+json'
 
 /** The type of a CloudEvent that is made of an event without a type. */
 const typeDefault = 'goethe.event'

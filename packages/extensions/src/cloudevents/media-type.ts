@@ -1,5 +1,8 @@
 /** What a media type says about data. */
 
+/** The media type of a payload that is a whole CloudEvent in JSON, not only its data. */
+export const cloudEventType = 'application/cloudevents+json'
+
 /** True for `application/json`, `text/json`, `application/geo+json` and the like. */
 export function isJsonType(mediaType: string): boolean {
   return /^[^/;]+\/(?:[^;]+\+)?json\s*(?:;|$)/i.test(mediaType)

@@ -2,9 +2,9 @@ import { ArgumentError, type NewEvent, type Payload } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
 import { plainEvent, withMetadata } from '../new-events.js'
 import { dataOfJson } from './data-fields.js'
-import type { EventSchema } from './event-schema.js'
+import type { EventSchema, TypeSchemas } from './event-schema.js'
 import { SchemaError, plainIssue } from './schema-error.js'
-import type { CheckedData, StoredForm } from './stored-form.js'
+import type { FormOf, StoredForm } from './stored-form.js'
 
 declare class TextDecoder {
   decode(bytes: Uint8Array): string
@@ -17,20 +17,26 @@ const decoder = new TextDecoder()
  * ArgumentError if its type has no schema, or its data does not match.
  */
 export function checkedNewEvent(
-  schemas: ReadonlyMap<string, EventSchema>,
-  formOf: (data: CheckedData) => StoredForm,
+  schemas: ReadonlyMap<string, TypeSchemas>,
+  formOf: FormOf,
   event: Payload | NewEvent,
 ): Payload | NewEvent {
   const { type } = (event ?? {}) as NewEvent
-  const schema = schemas.get(type ?? '')
+  const schema = schemas.get(type ?? '')?.written
   if (schema === undefined) {
     const known = [...schemas.keys()].join(', ')
     throw new ArgumentError(
       `An event must have one of the types with a schema, ${known}; got ${describeValue(type)}`,
     )
   }
+  return checkedBy(schema, formOf, event as NewEvent)
+}
+
+/** Like `checkedNewEvent`, with the schema of one version. */
+export function checkedBy(schema: EventSchema, formOf: FormOf, event: NewEvent): NewEvent {
+  const { type } = event
   const subject = `The data of an event '${type}'`
-  const given = plainEvent(event as NewEvent)
+  const given = plainEvent(event)
   // The log refuses it, and describes what the program passed.
   if (given === undefined) return event
   const [json, input] = storedData(given, subject)
@@ -71,12 +77,12 @@ function withTags(event: NewEvent, declared: readonly string[]): NewEvent {
 }
 
 /** The version and the mark are those of this append, also if the program copied the metadata of another event. */
-function withOwnFields(event: NewEvent, fields: StoredForm['metadata']): Payload | NewEvent {
+function withOwnFields(event: NewEvent, fields: StoredForm['metadata']): NewEvent {
   const metadata = storedMetadata(event)
   const changes = Object.entries(fields).some(([name, value]) => {
     return value !== undefined || Object.hasOwn(metadata ?? {}, name)
   })
-  return changes ? withMetadata({ ...event, metadata }, fields) : event
+  return changes ? (withMetadata({ ...event, metadata }, fields) as NewEvent) : event
 }
 
 /** The result of `toJSON` may have that method again, which must not run on the fields that are added. */
@@ -91,7 +97,7 @@ function storedMetadata({ metadata }: NewEvent): NewEvent['metadata'] {
 }
 
 /** Returns the JSON, and the data as the schema gets it from there, where a Date, for example, is text. */
-function storedData(event: NewEvent, subject: string): [json: string, data: unknown] {
+export function storedData(event: NewEvent, subject: string): [json: string, data: unknown] {
   try {
     const json = jsonOf(event)
     return [json, dataOfJson(json)]
@@ -100,7 +106,7 @@ function storedData(event: NewEvent, subject: string): [json: string, data: unkn
   }
 }
 
-function jsonOf({ data, payload = '' }: NewEvent): string {
+export function jsonOf({ data, payload = '' }: NewEvent): string {
   if (data !== undefined) return JSON.stringify(data)
   return typeof payload === 'string' ? payload : decoder.decode(payload)
 }

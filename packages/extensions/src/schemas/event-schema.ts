@@ -69,14 +69,17 @@ interface Declared extends Partial<TaggedSchema & SchemaWithOutput> {
     readonly schema: StandardSchemaV1
     readonly upcast: Upcast
     readonly output?: StandardSchemaV1
+    readonly tags?: TaggedSchema['tags']
   }
 }
 
-/** Returns the schemas for appends and for reads of one type. They differ if the program has used `prepare`. */
-export function schemasOf(
-  type: string,
-  definition: SchemaDefinition,
-): { written: EventSchema; read: EventSchema } {
+/** The schemas for appends and for reads of one type. They differ if the program has used `prepare`. */
+export interface TypeSchemas {
+  readonly written: EventSchema
+  readonly read: EventSchema
+}
+
+export function schemasOf(type: string, definition: SchemaDefinition): TypeSchemas {
   const written = new EventSchema(type, definition)
   const { prepared, ...declared }: Declared = isSchema(definition) ? {} : definition
   if (prepared === undefined) return { written, read: written }
@@ -91,6 +94,7 @@ export function schemasOf(
     ...declared,
     schema: prepared.schema,
     output: prepared.output,
+    tags: prepared.tags,
     earlier: [...earlier, schema],
     upcasts: [...upcasts, prepared.upcast],
   }
@@ -157,6 +161,27 @@ export class EventSchema {
     return this.#upcasts.length + 1
   }
 
+  get hasTags(): boolean {
+    return this.#tags !== undefined
+  }
+
+  /** The schema of an earlier version, if the program has used `versions`. Its tags are those of the upcast data. */
+  earlierVersion(version: number, upcast: (data: unknown) => unknown): EventSchema | undefined {
+    const schema = this.#earlier?.[version - 1]
+    if (schema === undefined) return undefined
+    const tags = (data: unknown): readonly string[] => this.tagsOf(upcast(data))
+    return new EventSchema(this.#type, {
+      schema,
+      tags,
+      upcasts: this.#upcasts.slice(0, version - 1),
+    })
+  }
+
+  /** Turns data of a version into data of the present one. */
+  upcast(old: unknown, version: number, event: LogEvent): unknown {
+    return this.#upcasts.slice(version - 1).reduce((data, upcast) => upcast(data, event), old)
+  }
+
   /** Returns the output of the schema for a value. Throws SchemaError if the value does not match. */
   validate(value: unknown, subject: string, schema = this.#schema): unknown {
     const result = schema['~standard'].validate(value)
@@ -219,10 +244,8 @@ export class EventSchema {
       const message = `version ${describeValue(version)} is unknown; the present one is ${this.version}`
       throw this.#errorIfNewer(event, version) ?? new SchemaError(subject, [{ message, path: [] }])
     }
-    const upcasts = this.#upcasts.slice(Number(version) - 1)
-    const isUpcast = upcasts.length > 0
-    const present = (stored: unknown): unknown =>
-      upcasts.reduce<unknown>((data, upcast) => upcast(data, event), stored)
+    const isUpcast = Number(version) < this.version
+    const present = (stored: unknown): unknown => this.upcast(stored, Number(version), event)
     if (mark !== undefined) {
       const wasOwnInput = event.metadata?.['schemaVersion'] !== outputVersion(mark.version)
       const value = present(outputOf(event, mark, subject))

@@ -1,3 +1,4 @@
+import { ArgumentError } from '@goethe/core'
 import type { SchemaIssue } from '@goethe/core'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 
@@ -46,4 +47,11 @@ export function plainIssue({ message, path = [] }: StandardSchemaV1.Issue): Sche
 function describeIssue({ message, path = [] }: StandardSchemaV1.Issue): string {
   const keys = path.map((segment) => String(typeof segment === 'object' ? segment.key : segment))
   return `${['data', ...keys].join('.')}: ${message}`
+}
+
+/** Adds a sentence to an ArgumentError, and keeps its issues. Other errors stay as they are. */
+export function withAdvice(error: unknown, advice: string): unknown {
+  if (!(error instanceof ArgumentError)) return error
+  const { message, issues } = error
+  return new ArgumentError(`${message}. ${advice}`, { cause: error, ...(issues && { issues }) })
 }

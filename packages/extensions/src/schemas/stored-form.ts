@@ -17,6 +17,8 @@ export interface StoredForm {
   readonly metadata: Readonly<Record<string, unknown>>
 }
 
+export type FormOf = (data: CheckedData) => StoredForm
+
 /** Version 1 needs no field. */
 export function versionField(version: number): number | undefined {
   return version === 1 ? undefined : version

@@ -18,12 +18,16 @@ export interface Versions<Schema extends AnySchema> {
   /**
    * Adds a version for reading only: readers get its data, while appends and `tags` keep the version before.
    * Replace `prepare` with `next` one release later, when every running process can read the new version.
-   * `output` is as in `SchemaWithOutput`, for the new version.
+   * `output` is as in `SchemaWithOutput`, for the new version. A server needs `tags` to tag the events of callers
+   * that already write the new version.
    */
   readonly prepare: <Next extends AnySchema>(
     schema: Next,
     upcast: (data: OutputOf<Schema>, event: LogEvent) => NoInfer<OutputOf<Next>>,
-    options?: { readonly output?: SchemaOf<NoInfer<OutputOf<Next>>> | undefined },
+    options?: {
+      readonly output?: SchemaOf<NoInfer<OutputOf<Next>>> | undefined
+      readonly tags?: ((data: NoInfer<OutputOf<Next>>) => readonly string[]) | undefined
+    },
   ) => PreparedVersions<Schema, Next>
 }
 
@@ -39,6 +43,7 @@ export interface PreparedVersions<Written extends AnySchema, Read extends AnySch
     readonly schema: Read
     readonly upcast: Upcast
     readonly output?: AnySchema | undefined
+    readonly tags?: ((data: never) => readonly string[]) | undefined
   }
 }
 
@@ -65,7 +70,7 @@ function versionsOf<Schema extends AnySchema>(
       schema,
       earlier,
       upcasts,
-      prepared: { schema: next, upcast, output: options?.output },
+      prepared: { schema: next, upcast, output: options?.output, tags: options?.tags },
     }),
   }
 }

@@ -13,11 +13,11 @@ import { mapEntry, mapScheduled } from '../scheduled-events.js'
 import { servableWrapper } from '../served-layer.js'
 import { type Appends, replacedAppends } from '../with-appends.js'
 import { withMembers } from '../with-members.js'
-import { checkOfCallers, refuseImport } from './callers-events.js'
+import { type Check, checkOfCallers, refuseImport } from './callers-events.js'
 import { checkedConsumer } from './checked-consumer.js'
 import { CheckedEvent } from './checked-event.js'
 import { checkedNewEvent } from './checked-new-event.js'
-import { type EventSchema, type SchemaDefinition, schemasOf } from './event-schema.js'
+import { type SchemaDefinition, type TypeSchemas, schemasOf } from './event-schema.js'
 import { mappedReader } from './mapped-reader.js'
 import type { EventSchemas, SchemaLog, SchemaOptions, WithTypedTags } from './schema-log.js'
 import type { CheckedData, StoredForm } from './stored-form.js'
@@ -50,13 +50,9 @@ export function withSchemas<
   { strict, exact }: SchemaOptions<Strict> = {},
 ): SchemaLog<Log, Schemas, Strict> {
   checkAwaited(log)
-  const writtenSchemas = new Map<string, EventSchema>()
-  const readSchemas = new Map<string, EventSchema>()
-  for (const [type, definition] of Object.entries<SchemaDefinition>(definitions)) {
-    const { written, read } = schemasOf(type, definition)
-    writtenSchemas.set(type, written)
-    readSchemas.set(type, read)
-  }
+  const schemas = new Map<string, TypeSchemas>()
+  for (const [type, definition] of Object.entries<SchemaDefinition>(definitions))
+    schemas.set(type, schemasOf(type, definition))
   if (exact !== undefined && typeof exact !== 'boolean') {
     throw new ArgumentError(`'exact' must be true or false; got ${describeValue(exact)}`)
   }
@@ -64,10 +60,10 @@ export function withSchemas<
   const formOf = (data: CheckedData): StoredForm =>
     exact ? storedOutput(data) : input.formOf(data)
   const checkedOne = (event: Payload | NewEvent): Payload | NewEvent =>
-    unchecked in Object(event) ? event : checkedNewEvent(writtenSchemas, formOf, event)
+    unchecked in Object(event) ? event : checkedNewEvent(schemas, formOf, event)
   const checked = (event: LogEvent): LogEvent => {
     if (strict && event.redacted !== undefined) return event
-    const schema = readSchemas.get(event.type ?? '')
+    const schema = schemas.get(event.type ?? '')?.read
     return schema ? new CheckedEvent(event, schema) : event
   }
 
@@ -109,17 +105,17 @@ export function withSchemas<
   }
   const forCallers = (served: Appends): object => ({
     importFrom: refuseImport,
-    ...checkedAppends(served, checkOfCallers(writtenSchemas, checkedOne)),
+    ...checkedAppends(served, checkOfCallers(schemas, formOf)),
   })
   return servableWrapper(log, methods, forCallers) as unknown as SchemaLog<Log, Schemas, Strict>
 }
 
-function checkedAppends(
-  log: Appends,
-  checkedOne: (event: Payload | NewEvent) => Payload | NewEvent,
-): Appends {
+function checkedAppends(log: Appends, check: Check): Appends {
+  const checkIn = (topic: string) => (event: Payload | NewEvent, ownTopic?: string) =>
+    check(event, ownTopic ?? topic)
   return {
     async append(topic, events, options) {
+      const checkedOne = checkIn(topic)
       const [payloads, own] = [mapEvents(events, checkedOne), mapScheduled(options, checkedOne)]
       if (own?.idempotencyKey === undefined) return log.append(topic, payloads, own)
       const given = {
@@ -130,9 +126,9 @@ function checkedAppends(
       }
       return log.append(topic, payloads, withGivenContent(own, [given]))
     },
-    schedule: async (topic, event, options) => log.schedule(topic, checkedOne(event), options),
+    schedule: async (topic, event, options) => log.schedule(topic, check(event, topic), options),
     async appendAll(entries, options) {
-      const checkedEntries = entries.map((entry) => mapEntry(entry, checkedOne))
+      const checkedEntries = entries.map((entry) => mapEntry(entry, checkIn(entry?.topic)))
       if (options?.idempotencyKey === undefined) return log.appendAll(checkedEntries, options)
       return log.appendAll(checkedEntries, withGivenContent(options, entries))
     },

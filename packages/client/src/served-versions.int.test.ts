@@ -1,0 +1,137 @@
+/** A server with schemas, and callers that know other versions or run workflows. */
+import { EventLog } from '@goethe/core'
+import { MemoryLevel } from 'memory-level'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import type { EventSchemas } from '../../extensions/src/schemas/schema-log.js'
+import { versions } from '../../extensions/src/schemas/versions.js'
+import { withSchemas } from '../../extensions/src/schemas/with-schemas.js'
+import { serve } from '../../server/src/serve.js'
+import type { Run } from '../../workflows/src/run-api.js'
+import { workflows } from '../../workflows/src/workflows.js'
+import { connect } from './index.js'
+
+/** Needs these fields, and strips all others. */
+function fields(...names: string[]) {
+  const validate = (data: any): any =>
+    names.every((name) => data?.[name] !== undefined)
+      ? { value: Object.fromEntries(names.map((name) => [name, data[name]])) }
+      : { issues: [{ message: `needs ${names.join()}` }] }
+  return { '~standard': { version: 1, vendor: 'own', validate } } as const
+}
+
+async function clientOf(log: EventLog) {
+  const server = await serve(log, { http: { port: 0 }, grpc: { port: 0 } })
+  const client = connect(`goethe://127.0.0.1:${server.addresses.grpc.port}`)
+  onTestFinished(() => client.close().then(() => server[Symbol.asyncDispose]()))
+  return client
+}
+
+async function start(schemas: EventSchemas, exact = true) {
+  const plain = await EventLog.open(new MemoryLevel())
+  onTestFinished(() => plain.close())
+  const log = withSchemas(plain, schemas as never, { exact }) as unknown as EventLog
+  return { plain, log, client: await clientOf(log) }
+}
+
+const [inEuros, inCents] = [fields('amount'), fields('amount', 'unit')]
+const upcast = ({ amount }: any) => ({ amount: amount * 100, unit: 'cent' })
+const tags = ({ amount }: any) => [`cents:${amount}`]
+const oldTags = (data: any) => tags(upcast(data))
+const releases = {
+  prepare: { ...versions(inEuros).prepare(inCents, upcast, { tags }), tags: oldTags },
+  next: { ...versions(inEuros).next(inCents, upcast), tags },
+  upcasts: { schema: inCents, upcasts: [upcast], tags },
+}
+const [euros, cents] = [{ amount: 12 }, { amount: 1200, unit: 'cent' }]
+const paid = (data: object, schemaVersion?: unknown) =>
+  ({ type: 'Paid', data, metadata: { schemaVersion } }) as const
+
+describe.each([true, false])('with exact: %s', (exact) => {
+  test.each(Object.entries(releases))('a server with %s takes each version', async (name, Paid) => {
+    const { log, client } = await start({ Paid }, exact)
+    await client.append('paid', [paid(euros), paid(euros, 1), paid(cents, 2)])
+    await withSchemas(client, { Paid: releases.prepare }, { exact }).append('paid', paid(euros))
+    await withSchemas(client, { Paid: releases.next }, { exact }).append('paid', paid(cents))
+    await expect(client.append('paid', paid(euros, 2))).rejects.toThrow('needs amount,unit')
+    for (const version of [0, 1.5, 3, '2'])
+      await expect(client.append('paid', paid(cents, version))).rejects.toThrow('version 1 to 2')
+    const events = await log.read('paid').toArray()
+    expect(events.map((one) => [one.data, one.tags])).toEqual(
+      Array(5).fill([cents, ['cents:1200']]),
+    )
+    expect(events.map((one) => one.metadata?.['schemaVersion'] ?? 1)).toEqual(
+      name === 'upcasts' ? [2, 2, 2, 2, 2] : [1, 1, 2, 1, 2],
+    )
+  })
+})
+
+test('a caller that forgets the version learns how to name it', async () => {
+  const { client } = await start({ Paid: releases.next })
+  await expect(client.append('paid', paid(cents))).rejects.toThrow(
+    /drop data.unit.*schemaVersion: 2/,
+  )
+  await expect(client.append('paid', paid({}))).rejects.toMatchObject({
+    message: expect.stringContaining('schemaVersion: 2'),
+    issues: [{ message: 'needs amount' }],
+  })
+  await client.append('paid', paid({ ...euros, unknownToBoth: 1 }))
+})
+
+test('a prepared version needs its own tags if the type has any', async () => {
+  const Untagged = versions(inEuros).prepare(inCents, upcast)
+  const { client } = await start({ Untagged, Paid: { ...Untagged, tags: oldTags } })
+  await expect(client.append('paid', paid(cents, 2))).rejects.toThrow('upcast, { tags })')
+  await client.append('paid', { ...paid(cents, 2), type: 'Untagged' })
+})
+
+test('an upcast for the tags gets the topic of its event', async () => {
+  const all = versions(inEuros).next(inCents, (_, { topic }) => ({ amount: topic }))
+  const { plain, client } = await start({ Paid: { ...all, tags } })
+  const schedule = [{ topic: 'b', event: paid(euros), key: 'k', delayMs: 3_600_000 }]
+  await client.append('a', [paid(euros)], { schedule })
+  const events = [await plain.seek('a', 'end'), ...(await plain.scheduled('b'))]
+  expect(events.map((one) => one?.tags)).toEqual([['cents:a'], ['cents:b']])
+})
+
+describe("a client's journal", () => {
+  const greet = (run: Run) => run.step('greet', () => 'hello')
+  /** Resolves to the result of a run, or to the first error that the program gets. */
+  async function outcomeOn(client: Awaited<ReturnType<typeof clientOf>>): Promise<string> {
+    let onError!: (error: unknown) => void
+    const reported = new Promise((resolve) => (onError = resolve))
+    const flows = workflows(client, { greet }, { strict: true, topic: 'own', onError })
+    try {
+      await using _worker = await flows.work()
+      await flows.start('greet', 'one')
+      return String(await Promise.race([reported, flows.result('one')]))
+    } catch (error) {
+      return String(error)
+    }
+  }
+
+  test.each([
+    ['Created', ['order']],
+    ['Started', ['order']],
+    ['Started', []],
+    ['Done', []],
+    ['Completed', []],
+  ])('fails with the remedy beside a schema of %s that needs %j', async (type, names) => {
+    const { client } = await start({ [type]: fields(...names) })
+    expect(await outcomeOn(client)).toContain(`rename your type '${type}'`)
+  })
+
+  test('works through a second server around the plain log', async () => {
+    const { plain } = await start({ Started: fields() })
+    expect(await outcomeOn(await clientOf(plain))).toBe('hello')
+  })
+
+  test("is no way around a schema, and leaves the application's own tags alone", async () => {
+    const schema = fields('run')
+    const { client } = await start({ Done: schema, Started: { schema, tags: () => ['run:7'] } })
+    const send = (type: string, data: object) =>
+      client.append('workflows', { type, data, tags: ['run:7'] })
+    await expect(send('Done', {})).rejects.toThrow('needs run')
+    await send('Done', { run: 7 })
+    await send('Started', { run: 7, stripped: true })
+  })
+})
