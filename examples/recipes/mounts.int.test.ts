@@ -117,6 +117,7 @@ describe.each(Object.entries({ ...exact, ...parsed }))('%s', (name, start) => {
     const page = await get('?a=1')
     expect(page.url).toBe(`${url}/ui?a=1`)
     expect(await page.text()).toContain('console/page.js')
+    expect((await get('/ui/?a=1')).url).toBe(page.url)
     expect(await (await get('/console/page.js')).text()).toContain('v1/caller')
     expect((await get('in')).status).toBe(404)
   })

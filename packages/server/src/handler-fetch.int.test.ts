@@ -42,6 +42,27 @@ test('authorize gets the very request, whose body a refusal leaves unread', asyn
   expect(request.bodyUsed).toBe(false)
 })
 
+test('fetch compiles only if authorize accepts a Request', async () => {
+  const request = requestFor('/v1/topics', { headers: { role: 'guest' } })
+  await using open = await createHandler(log, { authorize: () => true })
+  await using typed = await createHandler(log, {
+    authorize: ({ headers }: Request) => headers.get('role') !== 'guest',
+  })
+  await using untyped = await createHandler(log, {
+    authorize: ({ headers }) => headers['role'] !== 'guest',
+  })
+  open satisfies Handler
+  untyped satisfies Handler
+  // @ts-expect-error This `authorize` expects the headers of Node.js, and would admit the guest.
+  untyped.fetch satisfies (request: Request) => unknown
+  expect((await open.fetch(request)).status).toBe(200)
+  expect((await typed.fetch(request)).status).toBe(403)
+})
+
+test("a slash after the console's address leads back to it", async () => {
+  expect((await ask('/ui/?a=1')).headers.get('location')).toBe('../ui?a=1')
+})
+
 test('a request of the other kind gets an error that names the right call', async () => {
   for (const given of [requestFor('/'), { req: { raw: requestFor('/') } }])
     expect(() => handler(given as never, {} as never)).toThrow('return handler.fetch(request)')

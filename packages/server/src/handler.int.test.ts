@@ -46,7 +46,7 @@ async function mountWithRoutes(options: Parameters<typeof mount>[1]) {
 describe('authorize', () => {
   test.each(ways)('guards every route, and every other path (%s)', async (way) => {
     await using app = await mountWithRoutes({ authorize: async () => false })
-    const others = ['', 'in', '/ui', '/nothing', '/%zz', `${events}?ticket=x`]
+    const others = ['', 'in', '/ui', '/ui/', '/nothing', '/%zz', `${events}?ticket=x`]
     const texts = new Set<string>()
     for (const { method, path } of [
       ...app.routes,

@@ -31,8 +31,11 @@ export interface HandlerOptions<Request = IncomingMessage> extends HandlerSettin
 export interface Handler<Request = IncomingMessage> extends AsyncDisposable {
   /** Answers a request of Node.js, Express, Fastify or Koa. It calls `next` only for a path outside `basePath`. */
   (request: Request & AnyRequest, response: AnyResponse, next?: () => void): void
-  /** Answers a request of the Fetch API, as in Hono, Next.js or Bun. `authorize` gets that very request. */
-  readonly fetch: (request: globalThis.Request) => Promise<Response>
+  /**
+   * Answers a request of the Fetch API, as in Hono, Next.js or Bun. `authorize` gets that very request, so declare it
+   * as `(request: Request) => …`.
+   */
+  readonly fetch: (request: Request & globalThis.Request) => Promise<Response>
   /**
    * Ends the streams, and finishes accepted requests within `shutdown.deadlineMs`. The log stays open. Call it before
    * you close your HTTP server, which would wait for the streams. Idempotent.
@@ -40,13 +43,20 @@ export interface Handler<Request = IncomingMessage> extends AsyncDisposable {
   close(): Promise<void>
 }
 
+/** An `authorize` without a parameter suits every kind of request. */
+type AnyIfIgnored<Given> = [Given] extends [Authorize<unknown>] ? unknown : never
+
 /**
  * Returns a handler that serves the HTTP API and the console of an open log inside your own HTTP server.
  *
  * @example
  * app.use('/admin/log', await createHandler(log, { authorize: (request: Request) => request.user?.isAdmin === true }))
  */
-export async function createHandler<Request = IncomingMessage>(
+export async function createHandler<Request = IncomingMessage, Given = unknown>(
+  log: ServableLog | WrappedLog,
+  options: HandlerOptions<Request> & { authorize: Given },
+): Promise<Handler<Request | AnyIfIgnored<Given>>>
+export async function createHandler<Request>(
   log: ServableLog | WrappedLog,
   options: HandlerOptions<Request>,
 ): Promise<Handler<Request>> {
@@ -120,9 +130,9 @@ export async function createHandler<Request = IncomingMessage>(
     if (place === undefined && next !== undefined) return next()
     begin(request, nodeExchange(request, reply, shared), place)
   }
-  const fetch: Handler['fetch'] = async (request) => {
+  const fetch: Handler<Request>['fetch'] = async (request) => {
     const exchange = fetchExchange(request, shared)
-    begin(request as Request, exchange, placeOf(exchange, base))
+    begin(request, exchange, placeOf(exchange, base))
     return exchange.answer
   }
   const close = (): Promise<void> => (closing ??= steps.undo(config.shutdown.deadlineMs))

@@ -6,7 +6,7 @@ import type { ServableLog, WrappedLog } from '../src/given-log.js'
 import { type Handler, type HandlerOptions, createHandler } from '../src/handler.js'
 
 export interface Mounted extends AsyncDisposable {
-  readonly handler: Handler
+  readonly handler: Handler<unknown>
   readonly url: string
   ask(path: string, init?: RequestInit): Promise<Response>
   /** The same through `handler.fetch`. */
@@ -18,12 +18,13 @@ export async function mount(
   log: ServableLog | WrappedLog,
   options: Partial<HandlerOptions> = {},
 ): Promise<Mounted> {
-  const handler = await createHandler(log, {
+  // A test whose `authorize` looks at the request uses only `ask`.
+  const handler = (await createHandler(log, {
     authorize: () => true,
     basePath: '/log',
     log: { level: 'silent' },
     ...options,
-  })
+  })) as Handler<unknown>
   const server = createServer({ keepAliveTimeout: 0 }, handler).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/log`

@@ -26,6 +26,8 @@ export function placeOf(
   const rest = base === '' ? url : [originalUrl, url].find(isInside)?.slice(base.length)
   if (rest === undefined) return undefined
   if (pathOf(rest) === pagePath) return { url: '/' }
+  if (pathOf(rest) === `${pagePath}/`)
+    return { location: `..${rest.replace(`${pagePath}/`, pagePath)}` }
   const whole = pathOf(originalUrl)
   if (!['', '/'].includes(pathOf(rest)) || whole.endsWith('/')) return { url: rest }
   // The console's links are relative, so its page must be below the base. A relative redirect also works behind a proxy.
