@@ -27,6 +27,8 @@ describe.skipIf(!hasChromium)('times in the console', () => {
     }
     await log.cursor('days', 'billing').seek(5)
     await log.cursor('days', 'done').seek('end')
+    await log.cursor(['days', 'zoned'], 'list').seek('start')
+    await log.cursor({ prefix: 'da' }, 'prefix').seek('start')
     host = await hostConsole(log, () => true)
     return host.close
   })
@@ -89,6 +91,7 @@ describe.skipIf(!hasChromium)('times in the console', () => {
         ['topics/days?at=start&from=seq:7', '7'],
         ['topics/days?at=end&to=seq:7', '6'],
         ['topics/early?at=seq:77', '77'],
+        ['topics/days?at=%2342', '42'],
         ['events?at=2024-01-09', '9'],
       ]) {
         await page.goto(`#/${place}&order=${order}`)
@@ -124,6 +127,46 @@ describe.skipIf(!hasChromium)('times in the console', () => {
       await button('Show').click()
       await shows(start)
     })
+  })
+
+  test('Go to says why the mark is not at the position', async () => {
+    for (const [query, note] of [
+      ['at=cursor:done', 'has caught up'],
+      ['at=seq:2&from=seq:7', 'outside the period'],
+      ['at=seq:999', 'No event follows'],
+      ['at=seq:7&to=2024-01-07', 'outside the period'],
+      ['at=cursor:done&tags=round', 'No event of this filter'],
+      ['at=seq:7&from=seq:7', undefined],
+    ]) {
+      await page.goto(`#/topics/days?${query}`)
+      await assertTexts('[aria-busy] > .notice').toEqual(
+        note ? [expect.stringContaining(note)] : [],
+      )
+    }
+  })
+
+  test('the position of a cursor over several topics marks one of its own events', async () => {
+    for (const [place, link, day] of [
+      ['topics/days', '.cursors tr:has-text("list") td a', '2024-01-01'],
+      ['consumers/list?of=*::days:zoned', '.facts a:text("zoned")', '2023-01-01'],
+      ['consumers/prefix?of=*:da', '.facts a', '2024-01-01'],
+    ] as const) {
+      await page.goto(`#/${place}`)
+      await page.locator(link).click()
+      await assertTexts('tr[aria-current]').toEqual([expect.stringContaining(day)])
+    }
+  })
+
+  test('the fields show a whole time with its zone', async () => {
+    const time = '2024-03-08T00:00+01:00'
+    await page.goto(`#/topics/days?from=${time}&to=${time}&at=${time}`)
+    for (const width of [1366, 390]) {
+      await page.setViewportSize({ width, height: 768 })
+      for (const name of ['from', 'to', 'at']) {
+        const field = page.locator(`[name=${name}]`)
+        expect(await field.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0)
+      }
+    }
   })
 
   test('an error names the field that has the mistake', async () => {

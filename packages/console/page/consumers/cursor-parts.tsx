@@ -1,27 +1,44 @@
 /** What each cursor has, with or without workers. */
 import type { JSX } from 'preact'
 import { plural } from '../parts/quantity.js'
+import { linkTo } from '../parts/route.js'
 import { agoText, timeText } from '../parts/time.js'
 import type { Cursor } from '../server/answers.js'
-import { hasMoved, mayInAll } from '../server/cursors.js'
+import { hasMoved, topicsOf } from '../server/cursors.js'
 import { idText, timeOfId } from '../server/ids.js'
-import { linkToEventsOf } from './consumer-link.js'
+import { may } from '../server/rights.js'
 
-/** After a seek, the time may lie between two events. The link marks the next event. */
-export function Position({ cursor }: { cursor: Cursor }): JSX.Element {
+/** After a seek, the time may lie between two events. The link marks the next event in `topic`, or in the cursor's topics. */
+export function Position({ cursor, topic }: { cursor: Cursor; topic?: string }): JSX.Element {
   const { id, sequence } = cursor
   const text =
     id === '0'
       ? 'before the first event'
       : `after ${sequence > 0 ? `#${sequence}, at ` : ''}${timeText(timeOfId(id))}`
-  if (!mayInAll('read', cursor)) return <span title={`Id ${id}`}>{text}</span>
+  const query = { at: `after:${idText(id)}`, order: 'oldest' }
+  const linkIn = (scope: string): string =>
+    scope.endsWith('*')
+      ? linkTo(['events'], { in: scope, ...query })
+      : linkTo(['topics', scope], query)
+  const scopes = topic === undefined ? topicsOf(cursor) : [topic]
+  const readable = scopes.filter((scope) => may('read', scope))
+  if (scopes.length === 1 && readable.length === 1)
+    return (
+      <a title={`Id ${id}`} href={linkIn(scopes[0]!)}>
+        {text}
+      </a>
+    )
+  // No page shows the events of a list of topics.
   return (
-    <a
-      title={`Id ${id}`}
-      href={linkToEventsOf(cursor, { at: `after:${idText(id)}`, order: 'oldest' })}
-    >
+    <span title={`Id ${id}`}>
       {text}
-    </a>
+      {readable.map((scope, at) => (
+        <span key={scope}>
+          {at === 0 ? ' in ' : ', '}
+          <a href={linkIn(scope)}>{scope}</a>
+        </span>
+      ))}
+    </span>
   )
 }
 

@@ -56,7 +56,7 @@ export function TopicCursors({ topic }: { topic: string }): JSX.Element {
                 </div>
               </th>
               <td>
-                <Position cursor={cursor} />
+                <Position cursor={cursor} topic={topic} />
               </td>
               <td class="number">{lagText(cursor)}</td>
               <td class="minor">

@@ -1,6 +1,6 @@
 /** The server refuses a read of all topics unless the user may read all. So a page reads one of the user's grants. */
 import type { JSX } from 'preact'
-import { readableScopes } from '../server/rights.js'
+import { may, readableScopes } from '../server/rights.js'
 import { Empty } from './notice.js'
 import { changeQuery, route } from './route.js'
 
@@ -29,7 +29,7 @@ export function ScopeChoice(): JSX.Element | null {
         changeQuery({ in: event.currentTarget.value, after: undefined })
       }}
     >
-      {readableScopes().map((scope) => (
+      {[...new Set([...readableScopes(), chosen])].map((scope) => (
         <option key={scope} value={scope}>
           {scope}
         </option>
@@ -43,6 +43,6 @@ export function NoScope(): JSX.Element {
 }
 
 function chosenScope(): string | undefined {
-  const scopes = readableScopes()
-  return scopes.find((scope) => scope === route.value.query['in']) ?? scopes[0]
+  const named = route.value.query['in']
+  return named && may('read', named) ? named : readableScopes()[0]
 }

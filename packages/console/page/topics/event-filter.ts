@@ -43,8 +43,9 @@ export function filterOf(selector: Selector, query: Readonly<Record<string, stri
   }
 }
 
-/** In an address that somebody has typed, the plus sign of a time zone arrives as a space. */
+/** In an address that somebody has typed, the plus sign of a time zone arrives as a space. The console shows a sequence as #42. */
 function positionIn(text = ''): string | undefined {
+  if (/^#\d+$/.test(text)) return `seq:${text.slice(1)}`
   return text.replace(/^(\d.*[T ]\d\d:?\d\d.*) (\d\d(?::?\d\d)?)$/, '$1+$2') || undefined
 }
 

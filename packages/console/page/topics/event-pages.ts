@@ -20,6 +20,8 @@ export interface Page {
   readonly above: string | undefined
   readonly below: string | undefined
   readonly marked?: StoredEvent | undefined
+  /** Why the marked event is not at the position. */
+  readonly note?: string | undefined
 }
 
 /** Reads the page on one side of a boundary. Without a boundary, the page `below` is the first one. */
@@ -67,5 +69,28 @@ export async function readPageAt(
     above: upper.above,
     below: lower.below,
     marked: isEarlierCloser ? earlier : (later ?? earlier),
+    note: (await isOutside(read, id, options))
+      ? 'This position is outside the period between From and To. The nearest event within it is marked.'
+      : later === undefined
+        ? endNote(read, at)
+        : undefined,
   }
+}
+
+async function isOutside(
+  { topic, since, until }: EventRead,
+  id: bigint,
+  options: RequestOptions,
+): Promise<boolean> {
+  if (since !== undefined && id < (await boundaryOf('From', since, topic, options)).id) return true
+  return until !== undefined && id >= (await boundaryOf('To', until, topic, options)).id
+}
+
+function endNote({ type, tags, until }: EventRead, at: string): string {
+  if (type || tags.length > 0 || until)
+    return 'No event of this filter follows the position. The last one is marked.'
+  const reason = at.startsWith('cursor:')
+    ? 'The cursor has caught up'
+    : 'No event follows this position'
+  return `${reason}. The last event is marked.`
 }

@@ -85,13 +85,13 @@ function FilterForm({
       <label class="short">
         Tags <input name="tags" defaultValue={textOfTags(tags)} placeholder="eu paid" />
       </label>
-      <label>
+      <label {...roomFor(from)}>
         From <input name="from" defaultValue={from} placeholder="2026-01-31, -1h" />
       </label>
-      <label>
+      <label {...roomFor(to)}>
         To <input name="to" defaultValue={to} />
       </label>
-      <label>
+      <label {...roomFor(at)}>
         Go to{' '}
         <input
           name="at"
@@ -112,6 +112,13 @@ function FilterForm({
       <button>Show</button>
     </form>
   )
+}
+
+/** Widens a field for a long position, such as a time with its zone. */
+function roomFor(text = ''): { class?: string; style?: { flexBasis: string } } {
+  return text.length > 10
+    ? { class: 'long', style: { flexBasis: `${text.length * 0.62 + 1.6}rem` } }
+    : {}
 }
 
 function CopyMenu({ read }: { read: EventRead | undefined }): JSX.Element {

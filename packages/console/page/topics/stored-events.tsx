@@ -30,6 +30,11 @@ export function StoredEvents({
   return (
     <div aria-busy={isLoading}>
       <Problem text={problem} />
+      {result?.marked && result.note && (
+        <p class="notice" role="status">
+          {result.note}
+        </p>
+      )}
       {pager('above')}
       {result?.events.length === 0 && <Empty>There are no such events.</Empty>}
       {result !== undefined && result.events.length > 0 && (
