@@ -3,12 +3,7 @@ import type { JSX } from 'preact'
 import { may, readableScopes } from '../server/rights.js'
 import { Empty } from './notice.js'
 import { changeQuery, route } from './route.js'
-
-export interface Selector {
-  readonly topic?: string | undefined
-  /** Instead of a topic. Without both, the selector has all topics. */
-  readonly prefix?: string | undefined
-}
+import type { Selector } from './selector.js'
 
 /** The topics that the address names, or else the first readable ones. Undefined if the user may read nothing. */
 export function chosenSelector(): Selector | undefined {

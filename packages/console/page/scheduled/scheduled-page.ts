@@ -1,5 +1,5 @@
 /** Reads a page of scheduled events, or searches their keys. */
-import type { Selector } from '../parts/scope.js'
+import type { Selector } from '../parts/selector.js'
 import { pathOf } from '../server/path.js'
 import { type RequestOptions, call } from '../server/request.js'
 import type { ScheduledEvent } from './scheduled-event.js'

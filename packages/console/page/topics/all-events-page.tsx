@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { route } from '../parts/route.js'
-import { NoScope, ScopeChoice, type Selector, chosenSelector } from '../parts/scope.js'
+import { NoScope, ScopeChoice, chosenSelector } from '../parts/scope.js'
+import type { Selector } from '../parts/selector.js'
 import { filterOf } from './event-filter.js'
 import { EventView } from './event-view.js'
 import { usePeriod } from './period.js'

@@ -1,5 +1,5 @@
 /** Which events the page shows, as the address of the page says. */
-import type { Selector } from '../parts/scope.js'
+import type { Selector } from '../parts/selector.js'
 import { pathOf } from '../server/path.js'
 import { tagsOfText } from './tag-list.js'
 
