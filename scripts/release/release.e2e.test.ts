@@ -59,9 +59,8 @@ test('a link to a page that is not packed is dead', () => {
   expect(deadLinks(['README.md', 'docs/1-start/tutorial.md'])).not.toContain(link)
 })
 
-test('so is a link to a source file', () => {
-  const source = 'packages/core/src/contract/api/api.ts'
-  expect(deadLinks(['ARCHITECTURE.md'])).toContain(`ARCHITECTURE.md links to ${source}`)
+test('a page for contributors may link to a source file', () => {
+  expect(deadLinks(['ARCHITECTURE.md', 'docs/internals/records.md'])).toEqual([])
 })
 
 const ready = {
