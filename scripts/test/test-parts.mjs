@@ -14,7 +14,7 @@ export const parts = {
   },
   browser: {
     title: 'Testing in Chromium',
-    paths: /^(tests\/browser\/|examples\/browser\/|examples\/recipes\/live-orders)/,
+    paths: /^(tests\/browser\/|examples\/browser\/|examples\/recipes\/(live-orders|own-events))/,
     needs: ['chromium', 'etcd', 'postgresql'],
   },
   postgres: {

@@ -67,9 +67,16 @@ export function reusedBufferTests({ group, test }: Suite): void {
       'does not change the operations of a commit',
       { needs: ['embedded'] },
       async ({ embedded, database }) => {
+        // Some stores take only text.
+        const encoding = {
+          name: 'byte',
+          format: 'utf8',
+          encode: (one: Uint8Array) => String(one[0]),
+          decode: (text: string) => Uint8Array.of(Number(text)),
+        } as const
         const sublevel = database.sublevel<Uint8Array, Uint8Array>('readings', {
-          keyEncoding: 'view',
-          valueEncoding: 'view',
+          keyEncoding: encoding,
+          valueEncoding: encoding,
         })
         await embedded.append('a', 'x')
         const cursor = embedded.cursor('a', 'job')

@@ -22,17 +22,32 @@ eventLogConformance({
 })
 
 /** These cases close their log, or append at times before those of other cases. */
-const needsOwnLog = /a time of its own|a position between events|before a time|GOETHE_CLOSED/
+const needsOwnLog = /a time of its own|a position between events|before (a|that) time|GOETHE_CLOSED/
+
+/** The cursor of a client does this itself. A test below has the two calls that it then makes. */
+const isWorkOfClients = /cursor of .* > .*(warn|lag\(\))|skips its present event/
 
 const cases = collected.tests.filter(
   ({ title }) =>
     /^a follower > (append|expect|producer|unless|condition|decide|fold|attrib|cursor|trim|delete|redact|warnings of mistakes > a redaction|projections|a list of topics|failed and delayed|schedule > (the same recurrence|an unless on|runs a waiting))/.test(
       title,
-    ) && !needsOwnLog.test(title),
+    ) &&
+    !needsOwnLog.test(title) &&
+    !isWorkOfClients.test(title),
 )
 
 test.for(cases.map(({ title, run }) => [title, run] as const))('%s', async ([, run]) => {
   await expect(run()).resolves.toBeUndefined()
+})
+
+test('a follower saves the start of an unused cursor, and knows its namesakes', async () => {
+  const log = cluster.stores.get('goethe-1')!.forwardingLog!
+  for (const lag of [0, 1]) {
+    await log.append('letters', 'Faust')
+    await log.cursor('letters', 'badge').saveStart!('end')
+    expect(await log.cursor('letters', 'badge').lag({ consistency: 'linearizable' })).toBe(lag)
+  }
+  expect(await log.cursor('*', 'badge').startsAnew!()).toBe(true)
 })
 
 test('without its leader, a follower lists projections but not whether they run', async () => {

@@ -68,7 +68,9 @@ export class MissedEvents {
       sequence = last.sequence
       const count = sequence - before - events.length
       if (count <= 0) return undefined
-      return before === 0 ? this.#warnUnlessNew(cursor, count) : void this.#warn(cursor, count)
+      if (before === 0) return this.#warnUnlessNew(cursor, count)
+      this.#warn(cursor, count)
+      return undefined
     }
   }
 
