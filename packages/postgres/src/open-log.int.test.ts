@@ -107,6 +107,7 @@ describe.skipIf(!hasPostgres)('opening', () => {
     )
     const log = await database.open(options, pool)
     expect(await log.read('a').toArray()).toEqual([])
+    expect(await log.cursor('a', 'job', { from: 'end' }).lag()).toBe(0)
     expect(await failureOf(log.append('a', 'x'))).toMatchObject({ code: 'GOETHE_FORBIDDEN' })
     await database.pool.query(
       'grant insert, update, delete on all tables in schema migrated to app',
@@ -197,6 +198,7 @@ describe.skipIf(!hasPostgres)('opening', () => {
     await writer.append('a', 'x')
     const pool = database.newPool({ options: '-c default_transaction_read_only=on' })
     const reader = await database.open({ schema: writer.schema }, pool)
+    expect(await reader.cursor('a', 'job', { from: 'end' }).lag()).toBe(0)
     expect(await failureOf(reader.append('a', 'y'))).toMatchObject({ code: 'GOETHE_READ_ONLY' })
     expect((await reader.read('a').toArray()).map((event) => event.text())).toEqual(['x'])
   })

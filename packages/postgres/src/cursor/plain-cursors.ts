@@ -3,6 +3,7 @@
  * behind those entry points, so they need no upgrade of the schema.
  */
 import type { Database } from '../database/database.js'
+import { inSchema } from '../database/schema-name.js'
 import type { StoredBacklog } from '../operations/cursors.js'
 import type { CursorName, Id } from '../operations/fields.js'
 import type { RequestOf } from '../operations/index.js'
@@ -61,10 +62,14 @@ export async function beginIfUnused(
 ): Promise<void> {
   // This makes the checks that precede each change, such as that of the log's id.
   await database.change('cursor_position', { topics: request.topics, consumer: request.consumer })
-  await database.write(
-    `select goethe.commit_durably()::text, goethe.begin_cursor($1)::text
-      from goethe.lock_cursor($1, true) c where c.session is null and c.updated_at = 0`,
-    [database.textOf(request)],
-    { locksCursors: true },
-  )
+  // The role may have another isolation level. One message has the whole transaction, so that a frozen process keeps no
+  // lock. Such a message takes no parameters, and digits need no escaping.
+  const bytes = new TextEncoder().encode(database.textOf(request))
+  const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
+  const json = `convert_from(decode('${hex}', 'hex'), 'utf8')::jsonb`
+  const script = `begin isolation level read committed;
+    select goethe.commit_durably()::text, goethe.begin_cursor(${json})::text
+      from goethe.lock_cursor(${json}, true) c where c.session is null and c.updated_at = 0;
+    commit`
+  await database.withConnection((query) => query(inSchema(script, database.schema)))
 }
