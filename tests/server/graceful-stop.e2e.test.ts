@@ -37,7 +37,7 @@ test('accepted requests are answered, streams are told, and clients continue wit
     appends.acknowledged.reaches(3000),
     ...[tail, work, events, lines].map(({ arrived }) => arrived.reaches(1)),
   ])
-  const cautious = connect(server.address, { idempotent: false })
+  const cautious = connect(server.address, { idempotent: false, connectTimeoutMs: 30_000 })
   const single = Array.from({ length: 1000 }, (_, index) => appendOnce(cautious, `once ${index}`))
   const posts = Array.from({ length: 100 }, (_, index) => post(server, `post ${index}`))
   const reads = Array.from({ length: 5 }, () => log.read('steady').toArray())

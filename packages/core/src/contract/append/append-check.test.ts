@@ -16,8 +16,8 @@ test('the error for a lone surrogate tells where it is', () => {
   )
 })
 
-test('bytes are not copied', () => {
+test('only the bytes of a single event are copied', () => {
   const bytes = Uint8Array.of(1)
-  expect(checkAppend('orders', bytes, undefined).payloads[0]).toBe(bytes)
+  expect(checkAppend('orders', bytes, undefined).payloads[0]).not.toBe(bytes)
   expect(checkAppend('orders', ['text', bytes], undefined).payloads[1]).toBe(bytes)
 })
