@@ -157,6 +157,15 @@ export function cursorReadTests({ group, test }: Suite): void {
       await batches.return?.()
     })
 
+    test('a refused commit of an earlier event does not make a retry a skip', async ({ log }) => {
+      const cursor = await sixOrders(log)
+      const [earlier, good, failed] = await cursor.read().toArray()
+      await cursor.commit(good!)
+      await assertRejects('GOETHE_ALREADY_COMMITTED', cursor.commit(earlier!))
+      await cursor.seek({ after: good! })
+      await assertRejects('GOETHE_FENCED', cursor.commit(failed!))
+    })
+
     test('a loop goes on behind a seek ahead', async ({ log }) => {
       const cursor = await sixOrders(log)
       const reader = cursor.read({ follow: true })
