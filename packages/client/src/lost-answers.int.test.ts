@@ -2,7 +2,13 @@
 import { renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { type BasicLogApi, type GoetheError, decide } from '@goethe/core'
+import {
+  type BasicLogApi,
+  type ConsumerApi,
+  type Delivery,
+  type GoetheError,
+  decide,
+} from '@goethe/core'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { openPostgresLog } from '../../postgres/src/index.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
@@ -25,6 +31,7 @@ interface Way {
 /** Each write has its own topic, with one event, a cursor and a scheduled event. */
 type Write = (log: BasicLogApi, topic: string, signal: AbortSignal) => Promise<unknown>
 
+const deadlineMs = 30_000
 const event = { type: 'Ordered' }
 const later = { key: 'first', delayMs: 10 ** 10 }
 const count = { initial: () => 0, evolve: (sum: number) => sum + 1 }
@@ -63,6 +70,13 @@ const repeatable: Record<string, Write> = {
   redact: (log, topic) => log.redact(topic, { match: { types: [event.type] }, reason: 'asked' }),
   runScheduled: async (log, topic) =>
     log.runScheduled(topic, (await log.scheduled(topic))[0]!.position),
+  deleteCursor: (log, topic) => log.cursor(topic, 'billing').delete(),
+  ack: async (log, topic) => (await take(log.consumer(topic, 'billing'))).ack(),
+  nack: async (log, topic) =>
+    (await take(log.consumer(topic, 'billing'))).nack({ delayMs: 3_600_000 }),
+  replayDeadLetters: (log, topic) => log.replayDeadLetters(`${topic}-dead`),
+  settleDeadLetter: async (log, topic) =>
+    log.settleDeadLetter(`${topic}-dead`, (await log.seek(`${topic}-dead`, 1))!.id, 'discard'),
 }
 
 describe.each([true, false])('with idempotent: %s', (idempotent) => {
@@ -124,28 +138,35 @@ function lostAnswerTests(title: string, start: () => Promise<Way>): void {
           await client.append(topic, event)
           await log.schedule(topic, 'reminder', later)
           await log.cursor(topic, 'billing').seek('start')
+          if (name.includes('DeadLetter')) await giveUp(log, topic)
           const before = await stateOf(log, topic)
           trap.writes.set(topic, async () => !isDeepStrictEqual(await stateOf(log, topic), before))
           return { name, write, topic, client }
         }),
       )
+      // Over HTTP, these requests do not name their topic.
+      for (const name of ['ack', 'nack'])
+        trap.writes.set(`/deliveries/${name}`, trap.writes.get(`topic-${name}-1`)!)
       const stop = new AbortController()
       const signal = (): AbortSignal => AbortSignal.any([stop.signal])
       const codes = rows.map(({ write, client, topic }) => codeOf(write(client, topic, signal())))
       for (const [topic, isStored] of trap.writes)
-        await expect.poll(isStored, { message: topic, timeout: 25_000 }).toBe(true)
+        await expect.poll(isStored, { message: topic }).toBe(true)
 
       trap.cut()
       await brokenConnectionsNoticed()
       const closeAll = (): Promise<unknown> => Promise.all(rows.map(({ client }) => client.close()))
       const unsent = codeOf(rows[0]!.client.append('unsent', event, { signal: signal() }))
       if (ending === 'a signal') stop.abort()
-      const ended = Promise.all([unsent, ...codes, ending === 'close' && closeAll()])
-      await skip(ended.then(closeAll))
+      await skip(() =>
+        Promise.all([unsent, ...codes, ending === 'close' && closeAll()]).then(closeAll),
+      )
 
       for (const [index, { name }] of rows.entries()) {
         const allowed = ['GOETHE_DEADLINE', 'GOETHE_OUTCOME_UNKNOWN']
         if (name in repeatable) allowed.push('GOETHE_UNAVAILABLE', 'GOETHE_CLOSED')
+        // The manual says that the event may or may not come again.
+        if (['ack', 'nack'].includes(name)) allowed.push('GOETHE_DELIVERY_EXPIRED')
         expect.soft(allowed, `the code of ${name}`).toContain(await codes[index])
       }
       if (ending === 'a signal') expect(await unsent).toBe('GOETHE_ABORTED')
@@ -153,9 +174,25 @@ function lostAnswerTests(title: string, start: () => Promise<Way>): void {
   )
 }
 
+async function take(consumer: ConsumerApi): Promise<Delivery> {
+  return (await consumer[Symbol.asyncIterator]().next()).value
+}
+
+async function giveUp(log: BasicLogApi, topic: string): Promise<void> {
+  const consumer = log.consumer(topic, 'mailer', { maxAttempts: 1, deadLetter: `${topic}-dead` })
+  await (await take(consumer)).nack()
+  await consumer.close()
+}
+
 async function stateOf(log: BasicLogApi, topic: string): Promise<unknown> {
   const { retention } = await log.describe(topic).catch(() => ({ retention: null }))
-  const cursors = (await log.cursors({ topic })).map(({ id, hold, paused }) => [id, hold, paused])
+  const cursors = (await log.cursors({ topic })).map(({ id, hold, paused, failed, retrying }) => [
+    id,
+    hold,
+    paused,
+    failed ?? 0,
+    retrying ?? 0,
+  ])
   const events = (await log.read(topic).toArray()).map((one) => one.toJSON())
   return [events, retention, cursors, (await log.scheduled(topic)).length]
 }
@@ -173,13 +210,21 @@ function codeOf(call: Promise<unknown>): Promise<string> {
 }
 
 /** Returns a function that skips deadlines until a promise resolves. A shared log has no option for its deadline. */
-function skippableTime(): (end: Promise<unknown>) => Promise<unknown> {
+function skippableTime(): (end: () => Promise<unknown>) => Promise<unknown> {
   const now = performance.now.bind(performance)
   let skippedMs = 0
   const spy = vi.spyOn(performance, 'now').mockImplementation(() => now() + skippedMs)
   onTestFinished(() => spy.mockRestore())
   return (end) => {
-    const timer = setInterval(() => (skippedMs += 30_000), 20)
-    return end.finally(() => clearInterval(timer))
+    const timer = setInterval(() => (skippedMs += deadlineMs), 20)
+    // A consumer that closes has one timer for the whole deadline of its acks.
+    const real = setTimeout
+    const timers = vi
+      .spyOn(globalThis, 'setTimeout')
+      .mockImplementation((call, ms, ...rest) => real(call, ms === deadlineMs ? 20 : ms, ...rest))
+    return end().finally(() => {
+      clearInterval(timer)
+      timers.mockRestore()
+    })
   }
 }

@@ -9,7 +9,7 @@ export function settlementError(error: GoetheError): GoetheError {
   if (!isPassing(error)) return error
   return new GoetheError(
     'GOETHE_DELIVERY_EXPIRED',
-    `The server could not store the ack or nack (${error.message}): the event may come again`,
+    `The server has not confirmed the ack or nack (${error.message}): the event may come again`,
     { cause: error },
   )
 }
