@@ -1,4 +1,4 @@
-// `npm run platforms`: runs the packed package under the tools and on the platforms that docs/1-start/installing.md names.
+// `npm run platforms`: runs the packed package under the tools and on the platforms that docs/reference/platforms.md names.
 // Each step installs its tool into a project of its own, so `npm test` leaves this to a workflow.
 //
 //     npm run platforms                       all steps

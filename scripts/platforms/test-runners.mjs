@@ -1,10 +1,11 @@
-// Runs the recipes of the page on testing, and tests/platforms/runners, under Vitest and Jest.
+// Runs the recipes of the manual, and tests/platforms/runners, under Vitest and Jest.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { run } from '../support/run.mjs'
 import { copyPrograms, newProject, recipe, writeFiles } from './project.mjs'
 
 const page = 'docs/2-build/testing.md'
+const jestPage = 'docs/reference/platforms.md'
 const libraries = ['memory-level@3.1.0', '@electric-sql/pglite@0.6.4']
 const timeoutMs = 60_000
 
@@ -60,10 +61,10 @@ export async function checkJest(folder, version) {
     'pglite-environment.js',
     'jsdom-setup.js',
   ]) {
-    writeFiles(project, { [file]: recipe(page, `// ${file}`) })
+    writeFiles(project, { [file]: recipe(jestPage, `// ${file}`) })
   }
   writeFiles(project, {
-    'transaction.test.js': recipe(page, environment),
+    'transaction.test.js': recipe(jestPage, environment),
     'fake-timers.js': 'jest.useFakeTimers()',
   })
   writeCases(project, 'jest', environment)

@@ -14,7 +14,7 @@ const workerd = 'workerd@1.20261211.1'
 /** @param {string} folder */
 export async function checkWorkerd(folder) {
   const project = await newProject(folder, 'workerd', [workerd, 'esbuild@0.27.7', 'pg@8.23.1'])
-  writeFiles(project, { 'recipe.mjs': recipe('docs/1-start/installing.md', 'async fetch(') })
+  writeFiles(project, { 'recipe.mjs': recipe('docs/reference/platforms.md', 'async fetch(') })
   copyPrograms(project, 'workerd-workflow.mjs')
   const postgres = await startTemporaryPostgres()
   // A Worker cannot connect to the socket in PostgreSQL's folder.

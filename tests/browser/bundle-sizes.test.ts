@@ -4,13 +4,13 @@ import { gzipSync } from 'node:zlib'
 import { build } from 'esbuild'
 import { expect, test } from 'vitest'
 
-const page = readFileSync(new URL('../../docs/1-start/installing.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../docs/reference/platforms.md', import.meta.url), 'utf8')
 const [, table = ''] = /\| with gzip \|\n.*\n((?:\|.*\n)+)/.exec(page) ?? []
 
 /** The share by which a size may differ from the manual. */
 const tolerance = 0.03
 
-test.each(table.trim().split('\n'))('installing.md states the sizes of %s', async (row) => {
+test.each(table.trim().split('\n'))('platforms.md states the sizes of %s', async (row) => {
   const [, name, entry, ...stated] = /`(\w+)` from `(\S+)` \| (\S+) kB \| (\S+) kB/.exec(row)!
   const code = await minified(name!, entry!)
   for (const [column, bytes] of [code.length, gzipSync(code).length].entries()) {

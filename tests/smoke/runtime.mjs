@@ -1,4 +1,4 @@
-// What docs/1-start/installing.md promises for Node.js, Bun and Deno. The arguments are the gRPC and HTTP
+// What docs/reference/platforms.md promises for Node.js, Bun and Deno. The arguments are the gRPC and HTTP
 // addresses of a server that runs on Node.js.
 import assert from 'node:assert/strict'
 import { openLog, readConfig, startServer } from 'goethe'
