@@ -37,4 +37,8 @@ test.skipIf(python === undefined)('it appends, reads, follows, and continues', a
   expect(await run(...program)).toBe(
     "recent: ['Faust', 'Egmont', 'Faust']\nlive: Egmont\nbilled: Egmont\n",
   )
+
+  // Other examples of the manual append such payloads to the same topic.
+  await log.append('orders', ['Faust', '{"euro":12}', '7', new Uint8Array([255])])
+  expect(await run(...program)).toContain(`b'Faust', b'{"euro":12}', b'7', b'\\xff', 'Faust']`)
 })

@@ -26,7 +26,11 @@ def read(start, **options):
 
 
 def item_of(event):
-    return json.loads(event.payload)["item"]
+    try:
+        return json.loads(event.payload)["item"]
+    except (ValueError, KeyError, TypeError):
+        # A payload can be any bytes, and other programs may append to this topic too.
+        return event.payload
 
 
 receipt = append("Faust")
