@@ -77,6 +77,24 @@ test('a caller that forgets the version learns how to name it', async () => {
   await client.append('paid', paid({ ...euros, unknownToBoth: 1 }))
 })
 
+test('an upcast without a schema converts a field of a caller, but replaces none', async () => {
+  const { client, log } = await start({
+    Paid: releases.upcasts,
+    Sent: { schema: inCents, upcasts: [(data: any) => ({ ...data, unit: 'euro' })] },
+    Scaled: { schema: inEuros, upcasts: [({ amount }: any) => ({ amount: amount * 100 })] },
+  })
+  for (const type of ['Paid', 'Sent'])
+    await expect(client.append('paid', { type, data: cents })).rejects.toThrow(
+      /drop data.unit.*schemaVersion: 2/,
+    )
+  await client.append('paid', { type: 'Sent', data: { amount: 12, unit: 'euro' } })
+  await client.append('paid', { type: 'Scaled', data: euros })
+  expect((await log.read('paid').toArray()).map(({ data }) => data)).toEqual([
+    { amount: 12, unit: 'euro' },
+    { amount: 1200 },
+  ])
+})
+
 test('a prepared version needs its own tags if the type has any', async () => {
   const Untagged = versions(inEuros).prepare(inCents, upcast)
   const { client } = await start({ Untagged, Paid: { ...Untagged, tags: oldTags } })

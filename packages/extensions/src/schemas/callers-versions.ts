@@ -2,11 +2,11 @@
 import { ArgumentError, LogEvent, type NewEvent } from '@goethe/core'
 import { EventAttributes, describeValue } from '@goethe/core/contract'
 import { checkedBy, jsonOf, storedData } from './checked-new-event.js'
-import { dataOfJson, fieldsBeyond } from './data-fields.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
+import { refuseNewerFields, refuseReplacedFields } from './forgotten-version.js'
 import { markName } from './output-mark.js'
 import { withAdvice } from './schema-error.js'
-import type { CheckedData, FormOf } from './stored-form.js'
+import type { FormOf } from './stored-form.js'
 
 declare class TextEncoder {
   encode(text: string): Uint8Array
@@ -30,14 +30,10 @@ export function checkedInItsVersion(
     )
   }
   const isStated = (metadata['schemaVersion'] ?? metadata[markName]) !== undefined
-  if (isStated) return checkedEarlier(written, version, formOf, event, topic)
   try {
-    const guarded: FormOf = (data) => {
-      refuseNewerFields(written, data)
-      return formOf(data)
-    }
-    return checkedEarlier(written, version, guarded, event, topic)
+    return checkedEarlier(written, { version, isStated }, formOf, event, topic)
   } catch (error) {
+    if (isStated) throw error
     throw withAdvice(
       error,
       `An event without a version has version 1. For the present one, put schemaVersion: ${written.version} into its metadata`,
@@ -59,16 +55,21 @@ function declaredVersion(type: string, version: unknown, last: number): number {
 
 function checkedEarlier(
   present: EventSchema,
-  version: number,
+  { version, isStated }: { version: number; isStated: boolean },
   formOf: FormOf,
   event: NewEvent,
   topic: string,
 ): NewEvent {
   const upcast = (data: unknown): unknown => present.upcast(data, version, unstored(event, topic))
   const own = present.earlierVersion(version, upcast)
-  if (own !== undefined) return checkedBy(own, formOf, event)
+  const guarded: FormOf = (data) => {
+    if (!isStated) refuseNewerFields(present, data)
+    return formOf(data)
+  }
+  if (own !== undefined) return checkedBy(own, guarded, event)
   // Without `versions`, only the present version has a schema.
   const [, input] = storedData(event, `The data of an event '${event.type}'`)
+  if (!isStated) refuseReplacedFields(present, event.type!, JSON.stringify(input) ?? '', upcast)
   const { payload: _, ...rest } = event
   return checkedBy(present, formOf, { ...rest, data: upcast(input) })
 }
@@ -79,20 +80,4 @@ function unstored(event: NewEvent, topic: string): LogEvent {
   const attributes = new EventAttributes(event.type, event.tags ?? [], metadata)
   const payload = new TextEncoder().encode(jsonOf(event))
   return new LogEvent(BigInt(Date.now()) * 1_000_000n, 0, topic, payload, attributes)
-}
-
-/** If a caller has forgotten the version, the schema of version 1 would drop the new fields in silence. */
-function refuseNewerFields(present: EventSchema, { type, json, output }: CheckedData): void {
-  const droppedFrom = (result: unknown): string[] =>
-    fieldsBeyond(dataOfJson(json), result).map(({ name }) => name)
-  let lost = droppedFrom(output)
-  if (lost.length === 0) return
-  try {
-    const unknown = new Set(droppedFrom(present.validate(dataOfJson(json), 'The data')))
-    lost = lost.filter((name) => !unknown.has(name))
-  } catch {
-    // The data does not have the present version.
-    return
-  }
-  if (lost.length > 0) throw new ArgumentError(`Version 1 of '${type}' would drop ${lost[0]}`)
 }
