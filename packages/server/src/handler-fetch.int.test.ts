@@ -90,6 +90,32 @@ test.each([
   expect(await stored()).toEqual([])
 })
 
+test.each([{}, { 'content-length': '5' }, { 'transfer-encoding': 'chunked' }])(
+  'an append with the headers %j is refused if the host may have dropped its body',
+  async (headers) => {
+    const send = (path: string, init: object) =>
+      handler.fetch(new Request(`https://shop.example${path}`, init))
+    const answer = await send(events, { method: 'POST', headers })
+    expect([answer.status, await stored()]).toEqual([400, []])
+    expect(await answer.text()).toContain('Send a Content-Type')
+    await send(events, { method: 'POST', headers: { 'content-length': '0' } })
+    expect(await stored()).toEqual([''])
+    expect((await send('/v1/topics/orders', { method: 'DELETE' })).status).toBe(200)
+  },
+)
+
+test.each([{}, { 'content-length': '5' }])(
+  "a body with the headers %j that exceeds the host's limit gets 413",
+  async (headers) => {
+    for (const chunks of [[], ['Fa']]) {
+      const error = Object.assign(new Error('Payload Too Large'), { status: 413 })
+      const answer = await ask(events, { headers, ...upload(chunks, (body) => body.error(error)) })
+      expect(await answer.json()).toMatchObject({ status: 413, code: 'GOETHE_EVENT_TOO_LARGE' })
+    }
+    expect(await stored()).toEqual([])
+  },
+)
+
 test('a caller that leaves at any time stores nothing, and counts as no bug', async () => {
   const answers = [await ask(events, { method: 'POST', body: 'a', signal: AbortSignal.abort() })]
   for (const chunks of [[], ['Fa']]) {

@@ -39,7 +39,12 @@ export function fetchExchange(given: Request, context: ExchangeContext): FetchEx
       // Compression is the host's job. Next.js garbles a body that is already compressed.
       delete headers['accept-encoding']
       const parts = { method, url, headers, isEncrypted, body: bodyOf(given) }
-      return { request: await RelayedRequest.open(parts, response) }
+      // Over HTTP/2, no header announces a body without a length, so only a type shows that none was dropped.
+      const mayLackBody =
+        mayBeHttp2 &&
+        parts.body === 'none' &&
+        !('content-type' in headers || 'content-length' in headers)
+      return { request: await RelayedRequest.open({ mayLackBody, ...parts }, response) }
     },
     answer: response.answer.then(({ status, headers, body }) => {
       if (mayBeHttp2) delete headers['connection']
@@ -53,6 +58,9 @@ function bodyOf(request: Request): RequestBody {
   if (request.bodyUsed || request.body?.locked) return 'taken'
   const reader = request.body?.getReader()
   if (reader !== undefined) return () => reader.read()
-  // A framework may drop a body that the caller has sent.
-  return request.headers.has('transfer-encoding') ? 'taken' : 'none'
+  // A framework may drop a body that the caller has sent. SvelteKit does that if the body has no type.
+  const { headers } = request
+  return headers.has('transfer-encoding') || Number(headers.get('content-length')) > 0
+    ? 'taken'
+    : 'none'
 }

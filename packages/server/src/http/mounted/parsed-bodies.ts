@@ -10,6 +10,8 @@ import { contentTypeOf, isStoredAsUtf8 } from '../content-type.js'
 export function restoreBodies(app: FastifyInstance, mount: Mount): void {
   app.addHook('preParsing', async (request, _reply, payload) => {
     const { raw } = request
+    if ('mayLackBody' in raw && raw.mayLackBody && request.routeOptions.config.takesEvents)
+      throw untypedBody()
     if (!isTaken(raw)) return payload
     const bytes = bytesOf(mount(raw).body, request)
     // Parsers unpack a compressed body. The application still sees the headers that the client has sent.
@@ -32,6 +34,7 @@ function bytesOf(body: unknown, request: FastifyRequest): Uint8Array {
   const hasNone = body === undefined && headers['transfer-encoding'] === undefined
   const sentLength = Number(headers['content-length'] ?? (hasNone ? 0 : Number.NaN))
   if (sentLength === 0 || request.method === 'GET') return Buffer.alloc(0)
+  if (body === undefined && headers['content-type'] === undefined) throw untypedBody()
   const hasEvents = routeOptions.config.takesEvents === true
   const isJson = typeof body === 'object' && isStoredAsUtf8(contentTypeOf(request).type)
   const text = isJson ? jsonOf(body, hasEvents) : body
@@ -63,5 +66,12 @@ function lostBody(): ArgumentError {
   return new ArgumentError(
     'The application has read the body of this request, and its exact bytes are lost. It must mount ' +
       "the log's handler before its body parsers; see docs/3-connect/serving.md",
+  )
+}
+
+function untypedBody(): ArgumentError {
+  return new ArgumentError(
+    'The application has not passed on the body of this request. Send a Content-Type, because some frameworks drop a body ' +
+      "without one. The application must also mount the log's handler before its body parsers; see docs/3-connect/serving.md",
   )
 }

@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { Readable } from 'node:stream'
 import { GoetheError } from '@goethe/core'
+import { problemOf } from '../problem.js'
 import type { RelayedResponse } from './relayed-response.js'
 
 type NextChunk = () => Promise<{ value?: Uint8Array | undefined }>
@@ -14,6 +15,8 @@ interface RequestParts {
   readonly headers: IncomingHttpHeaders
   readonly isEncrypted: boolean
   readonly body: RequestBody
+  /** True if the host may have dropped a body without a trace. */
+  readonly mayLackBody?: boolean
 }
 
 /** The part of `IncomingMessage` that Fastify and the routes use. */
@@ -22,6 +25,7 @@ export class RelayedRequest extends Readable {
   readonly headers: IncomingHttpHeaders
   readonly rawHeaders: string[]
   readonly socket: { readonly encrypted: boolean }
+  readonly mayLackBody: boolean
   url: string
   complete = false
   aborted = false
@@ -31,8 +35,7 @@ export class RelayedRequest extends Readable {
   static async open(parts: RequestParts, response: RelayedResponse): Promise<RelayedRequest> {
     const request = new RelayedRequest(parts)
     response.once('close', () => (response.writableFinished ? request.destroy() : request.#abort()))
-    // A body fails if its caller leaves. A host may report that before it fires its signal.
-    request.on('error', () => response.leave())
+    request.on('error', (error) => endAfter(error, response))
     const { headers } = request
     delete headers['transfer-encoding']
     if (typeof parts.body === 'string') await request.#pull()
@@ -44,10 +47,18 @@ export class RelayedRequest extends Readable {
     return request
   }
 
-  private constructor({ method, url, headers, isEncrypted, body }: RequestParts) {
+  private constructor({
+    method,
+    url,
+    headers,
+    isEncrypted,
+    body,
+    mayLackBody = false,
+  }: RequestParts) {
     super()
     this.method = method
     this.url = url
+    this.mayLackBody = mayLackBody
     this.headers = { ...headers }
     this.rawHeaders = Object.entries(headers).flatMap(([name, value]) => [name, String(value)])
     this.socket = { encrypted: isEncrypted }
@@ -78,4 +89,13 @@ export class RelayedRequest extends Readable {
       new GoetheError('GOETHE_ABORTED', 'The request ended before it was complete', { cause }),
     )
   }
+}
+
+/** A body fails if it exceeds the host's own limit, or if its caller leaves. A host may report that before it fires its signal. */
+function endAfter({ cause }: Error, response: RelayedResponse): void {
+  if ((cause as { status?: unknown } | undefined)?.status !== 413) return response.leave()
+  const message =
+    "The body exceeds a limit of the application's framework; send less at once, or raise that limit"
+  const { status, headers, body } = problemOf(new GoetheError('GOETHE_EVENT_TOO_LARGE', message))
+  response.leave({ status, headers, body: Buffer.from(`${body}\n`) })
 }

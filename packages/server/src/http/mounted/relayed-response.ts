@@ -34,8 +34,9 @@ export class RelayedResponse extends Writable {
     this.answer = new Promise((resolve) => (this.#resolve = resolve))
   }
 
-  /** Says that the caller has gone, which is no error. */
-  leave(): void {
+  /** Says that the caller has gone, which is no error. With an answer, only its body has. */
+  leave(answer?: Answer): void {
+    if (answer !== undefined) this.#resolve(answer)
     this.#hasLeft = true
     this.destroy()
   }
