@@ -78,6 +78,20 @@ describe.skipIf(!hasChromium)('times in the console', () => {
       }
     })
 
+    test('a copied command has the page that the user has turned to', async () => {
+      const days = inOrder(range(1, 250)).slice(100, 200)
+      await page.goto(`#/topics/days?order=${order}`)
+      await button(order === 'oldest' ? later : earlier)
+        .first()
+        .click()
+      await assertTexts('.preview').toEqual(days)
+      await page.getByText('Copy as').click()
+      await page.locator('.menu button').first().click()
+      const command = await page.evaluate(() => navigator.clipboard.readText())
+      const { events } = await (await fetch(command.split("'")[1]!)).json()
+      expect(events).toMatchObject(days.map((payload) => ({ payload })))
+    })
+
     test('Go to marks the nearest event that the filter has', async () => {
       for (const [place, day] of [
         ['topics/days?at=2024-01-20T11:00', '20'],

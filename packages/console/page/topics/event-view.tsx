@@ -30,7 +30,6 @@ export function EventView({ filter, period }: EventViewProps): JSX.Element {
   }, [from, to, at])
   const read = period.result && { ...filter, ...period.result }
   const pages = usePages(isLive ? undefined : read, at)
-  const marked = pages.result?.marked
   const reload = (): void => {
     period.reload()
     pages.reload()
@@ -48,7 +47,7 @@ export function EventView({ filter, period }: EventViewProps): JSX.Element {
         >
           Live
         </button>
-        <CopyMenu read={read && { ...read, start: marked && idText(marked.id) }} />
+        <CopyMenu read={read && { ...read, start: pages.start && idText(pages.start.id) }} />
       </div>
       <Problem text={period.problem} />
       {isLive ? <LiveEvents filter={filter} /> : <StoredEvents filter={filter} pages={pages} />}

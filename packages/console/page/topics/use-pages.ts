@@ -1,9 +1,12 @@
 import { useState } from 'preact/hooks'
 import { type Answer, useAnswer } from '../parts/use-answer.js'
+import type { StoredEvent } from '../server/answers.js'
 import type { EventRead } from './event-filter.js'
 import { type Page, type Side, readPage, readPageAt } from './event-pages.js'
 
 export interface Pages extends Answer<Page> {
+  /** Where a copied read begins: at the top of a page that the user has turned to, or else at the marked event. */
+  readonly start: StoredEvent | undefined
   readonly turn: (side: Side) => void
 }
 
@@ -23,6 +26,7 @@ export function usePages(read: EventRead | undefined, at: string | undefined): P
   })
   return {
     ...answer,
+    start: turned === undefined ? answer.result?.marked : answer.result?.events[0],
     turn: (to) => {
       setLast({ key, side: to, from: answer.result! })
     },
