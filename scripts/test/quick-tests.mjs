@@ -20,7 +20,7 @@ export const slowUnits = [
   'examples/ledger/releases/',
   'packages/cluster/simulation/',
   'packages/core/src/level/cursor/many-',
-  'packages/core/src/level/cursor/waiting-count.',
+  'packages/core/src/level/backlog/waiting-count.',
   'packages/core/src/level/store/deletion-notes.',
   'packages/core/src/level/upkeep/merges/block-merges.',
 ]

@@ -134,7 +134,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the cursors of a topic leave out lists and prefixes',
     promise,
-    file: 'packages/core/src/level/cursor/cursor-list.ts',
+    file: 'packages/core/src/level/backlog/cursor-list.ts',
     before: 'among?.length !== 0',
     after: 'among?.length === 0',
     tests,

@@ -2,7 +2,7 @@ import type { LimitDescription, RunningEvent } from '../../contract/api/consumer
 import { matchesEvent } from '../../contract/arguments/event-match.js'
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { dateOf } from '../../contract/clock.js'
-import type { LiveWork } from '../cursor/waiting-count.js'
+import type { LiveWork } from '../backlog/waiting-count.js'
 import { AttemptErrors } from './attempt-errors.js'
 import type { GroupContext } from './group-context.js'
 import { ConsumerGroup } from './consumer-group.js'

@@ -3,7 +3,7 @@ import type { ReadTopics } from '../../contract/api/read-api.js'
 import { checkPauseConsumer, unknownConsumerError } from '../../contract/consumer/pause.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { CursorStore } from '../cursor/cursor-store.js'
-import { hasNoPosition } from '../cursor/namesakes.js'
+import { hasNoPosition } from '../cursor/same-name-cursors.js'
 import type { ConsumerGroups } from './consumer-groups.js'
 
 export async function storePause(

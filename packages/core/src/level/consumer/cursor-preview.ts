@@ -1,5 +1,5 @@
 /** A copy of a stored cursor in memory. A group that works on it finds out what is to do, and changes nothing. */
-import { hasNoPosition } from '../cursor/namesakes.js'
+import { hasNoPosition } from '../cursor/same-name-cursors.js'
 import { newCursor } from '../../contract/format/cursor-entry.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { GroupCursorContext } from './group-cursor.js'

@@ -11,7 +11,7 @@ import { deleteCursor } from '../cursor/cursor-deletion.js'
 import { placeCursor } from '../cursor/cursor-placement.js'
 import { HashedQuery } from '../../contract/cursor/hashed-query.js'
 import { type TopicLetters, withdrawLetters } from '../cursor/letter-notes.js'
-import { type Namesake, Namesakes, hasNoPosition, waitsToInherit } from '../cursor/namesakes.js'
+import { type SameNameCursor, SameNameCursors, hasNoPosition, waitsToInherit } from '../cursor/same-name-cursors.js'
 import { QueryStarts } from '../../contract/cursor/query-starts.js'
 import { isGoetheError } from '../../contract/errors.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
@@ -78,7 +78,7 @@ async function hasOldHold(
   { topics, consumer }: Heir,
 ): Promise<boolean> {
   try {
-    const names = await new Namesakes(context).holding(topics.selector, consumer)
+    const names = await new SameNameCursors(context).holding(topics.selector, consumer)
     return names.some((name) => name !== topics.name && !workers.areAt(name, consumer))
   } catch (error) {
     // Damage in another cursor must not stop this consumer.
@@ -119,7 +119,7 @@ async function inheritAndClaim(
 async function keepEnd(
   context: CursorContext,
   heir: Heir,
-  sources: readonly Namesake[],
+  sources: readonly SameNameCursor[],
 ): Promise<void> {
   const added = heir.from.type === 'end' ? await addedTopicsOf(context, heir, sources) : undefined
   if (added === undefined) return
@@ -136,7 +136,7 @@ async function keepEnd(
 async function addedTopicsOf(
   context: CursorContext,
   { topics, consumer, from }: Heir,
-  sources: readonly Namesake[],
+  sources: readonly SameNameCursor[],
 ): Promise<FinishedEvents | undefined> {
   const earlierTopics = sources.flatMap((source) => selectorsOf(source.topics))
   if (areAmong(topics.selector, earlierTopics)) return undefined
@@ -146,12 +146,12 @@ async function addedTopicsOf(
   return { topics: topics.name, except: sources.map((source) => source.topics.name), ranges }
 }
 
-async function sourcesOf(context: CursorContext, heir: Heir): Promise<Namesake[]> {
+async function sourcesOf(context: CursorContext, heir: Heir): Promise<SameNameCursor[]> {
   const { topics, consumer, asks } = heir
   const stored = await context.cursors.read(topics.name, consumer)
   // Most consumers have never changed, and need no search.
   if (!asks && stored && !hasNoPosition(stored) && stored.inherited === undefined) return []
-  const all = await new Namesakes(context)
+  const all = await new SameNameCursors(context)
     .all(topics.selector, consumer)
     .catch((error: unknown) => {
       // Damage in another cursor must not stop a consumer that does not need it.
@@ -170,9 +170,9 @@ async function sourcesOf(context: CursorContext, heir: Heir): Promise<Namesake[]
 }
 
 /** The sources of a consumer that already has a position. */
-function laterSources(heir: Heir, own: Namesake, others: readonly Namesake[]): Namesake[] {
+function laterSources(heir: Heir, own: SameNameCursor, others: readonly SameNameCursor[]): SameNameCursor[] {
   // Nothing tells which events it has handled, and which ones `from` has skipped. Only the other cursor knows its backlog.
-  const isPassed = (other: Namesake): boolean =>
+  const isPassed = (other: SameNameCursor): boolean =>
     heir.from.type !== 'start' &&
     other.record.id < own.record.id &&
     !hasSource(own, other.topics) &&
@@ -183,18 +183,18 @@ function laterSources(heir: Heir, own: Namesake, others: readonly Namesake[]): N
   )
 }
 
-function hasSource({ record }: Namesake, { name }: CursorTopics): boolean {
+function hasSource({ record }: SameNameCursor, { name }: CursorTopics): boolean {
   return record.inherited?.sources.some(({ topics }) => topics === name) === true
 }
 
 async function inherit(
   context: CursorContext,
   heir: Heir,
-  found: readonly Namesake[],
+  found: readonly SameNameCursor[],
 ): Promise<void> {
   const { consumer } = heir
   const withdrawn: TopicLetters[] = []
-  const sources: Namesake[] = []
+  const sources: SameNameCursor[] = []
   let isStored = false
   try {
     for (const { topics } of found) {
@@ -215,7 +215,7 @@ async function inherit(
 }
 
 /** Whether the heir may pass over events that the source has wanted. */
-function isNarrower(heir: Heir, { record }: Namesake): boolean {
+function isNarrower(heir: Heir, { record }: SameNameCursor): boolean {
   const own = heir.queries.map((query) => HashedQuery.of(query))
   const stored = record.queries ?? [{ text: '', waitMs: 0 }]
   const earlier = new InterruptedEvents().restore(new QueryStarts().restore(stored))
@@ -226,7 +226,7 @@ function isNarrower(heir: Heir, { record }: Namesake): boolean {
 async function markStaying(
   { cursors }: CursorContext,
   { topics, consumer }: Heir,
-  sources: readonly Namesake[],
+  sources: readonly SameNameCursor[],
 ): Promise<void> {
   const staying = sources.filter((one) => !covers(topics, one) && !one.record.inherited)
   if (staying.length === 0) return
@@ -241,7 +241,7 @@ async function markStaying(
 async function storeInheritance(
   context: CursorContext,
   heir: Heir,
-  sources: readonly Namesake[],
+  sources: readonly SameNameCursor[],
 ): Promise<boolean> {
   const { topics, consumer, isOver } = heir
   const names = sources.map((source) => source.topics.name)
@@ -277,7 +277,7 @@ async function storeInheritance(
 }
 
 /** The events that a cursor has finished, with those that it has inherited itself. */
-function finishedOf({ topics, record }: Namesake): FinishedEvents[] {
+function finishedOf({ topics, record }: SameNameCursor): FinishedEvents[] {
   const ranges: FinishedRange[] = [{ from: 0n, toId: record.id }]
   for (const { from, toId } of record.acknowledged) ranges.push({ from: BigInt(from), toId })
   let after = record.id
@@ -288,7 +288,7 @@ function finishedOf({ topics, record }: Namesake): FinishedEvents[] {
   return [{ topics: topics.name, except: [], ranges }, ...(record.inherited?.finished ?? [])]
 }
 
-function covers(topics: CursorTopics, source: Namesake): boolean {
+function covers(topics: CursorTopics, source: SameNameCursor): boolean {
   return areAmong(source.topics.selector, selectorsOf(topics))
 }
 

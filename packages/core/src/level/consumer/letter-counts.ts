@@ -5,9 +5,9 @@
  */
 import { replayConsumer } from '../../contract/arguments/dead-letter-options.js'
 import type { CursorContext } from '../cursor/cursor-context.js'
-import type { FailedWork } from '../cursor/cursor-list.js'
+import type { FailedWork } from '../backlog/cursor-list.js'
 import type { LetterReference } from '../cursor/letter-notes.js'
-import { Namesakes } from '../cursor/namesakes.js'
+import { SameNameCursors } from '../cursor/same-name-cursors.js'
 import { ReadBudget, endsCount } from '../cursor/read-budget.js'
 import { damagedRangeOf, isGoetheError } from '../../contract/errors.js'
 import { newCursorRecord } from '../../contract/format/cursor-record.js'
@@ -61,7 +61,7 @@ export class LetterCounts {
         if (hadBudget && budget.isSpent) this.#spentAt.set(topic, ++this.#calls)
       }
       this.#tallies = tallies
-      return sumOf(new Namesakes(this.#context), tallies.values())
+      return sumOf(new SameNameCursors(this.#context), tallies.values())
     })
   }
 
@@ -135,11 +135,11 @@ export class LetterCounts {
 }
 
 /** Adds up the counts by the cursors that own the dead letters today. */
-async function sumOf(namesakes: Namesakes, tallies: Iterable<Tally>): Promise<FailedWork> {
+async function sumOf(sameNameCursors: SameNameCursors, tallies: Iterable<Tally>): Promise<FailedWork> {
   const sums = new Map<string, Count>()
   for (const { counts } of tallies) {
     for (const one of counts.values()) {
-      const owner = await ownerOf(namesakes, one.origin).catch((error: unknown) => {
+      const owner = await ownerOf(sameNameCursors, one.origin).catch((error: unknown) => {
         // A damaged cursor must not hide the other consumers.
         if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
       })

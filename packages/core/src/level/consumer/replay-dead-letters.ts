@@ -27,7 +27,7 @@ import type { CheckedPosition } from '../../contract/arguments/position.js'
 import type { CursorContext } from '../cursor/cursor-context.js'
 import type { GivenLetter } from '../cursor/cursor-store.js'
 import type { LetterReference, TopicLetters } from '../cursor/letter-notes.js'
-import { Namesakes, hasNoPosition } from '../cursor/namesakes.js'
+import { SameNameCursors, hasNoPosition } from '../cursor/same-name-cursors.js'
 import { GoetheError } from '../../contract/errors.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { originOf, topicsOf } from '../../contract/format/dead-letter-origin.js'
@@ -97,9 +97,9 @@ export async function giveBackAgain(
   context: CursorContext,
   { topic, letters }: TopicLetters,
 ): Promise<void> {
-  const namesakes = new Namesakes(context)
+  const sameNameCursors = new SameNameCursors(context)
   const owned: DeadLetter[] = []
-  for (const letter of letters) owned.push(await withOwner(namesakes, letter, letter.sequence - 1))
+  for (const letter of letters) owned.push(await withOwner(sameNameCursors, letter, letter.sequence - 1))
   await giveBack(context, topic, owned, Infinity)
 }
 
@@ -123,7 +123,7 @@ async function lettersOf(
   events: readonly LogEvent[],
   areSelected: boolean,
 ): Promise<DeadLetter[]> {
-  const namesakes = new Namesakes(context)
+  const sameNameCursors = new SameNameCursors(context)
   const letters: DeadLetter[] = []
   /** The last dead letter of each name, because cursors with the same name may take each other's. */
   const before = new Map<string, number>()
@@ -135,7 +135,7 @@ async function lettersOf(
     const { consumer } = origin
     const after = areSelected ? sequence - 1 : (before.get(consumer) ?? events[0]!.sequence - 1)
     before.set(consumer, sequence)
-    const letter = await withOwner(namesakes, { id, sequence, origin }, after)
+    const letter = await withOwner(sameNameCursors, { id, sequence, origin }, after)
     const owner = letter.consumer.topic
     const key = `${nameOf(letter.consumer)}:${origin.topic}`
     if (!replaced.has(key)) replaced.set(key, queries.isReplaced(owner, consumer, origin.topic))
@@ -149,11 +149,11 @@ async function lettersOf(
 }
 
 async function withOwner(
-  namesakes: Namesakes,
+  sameNameCursors: SameNameCursors,
   { id, sequence, origin }: LetterReference,
   after: number,
 ): Promise<DeadLetter> {
-  const topic = (await ownerOf(namesakes, origin)) ?? topicsOf(origin)
+  const topic = (await ownerOf(sameNameCursors, origin)) ?? topicsOf(origin)
   const consumer = { topic, consumer: origin.consumer }
   return { id, sequence, origin, after, consumer }
 }

@@ -2,7 +2,7 @@ import type { CheckedPosition } from '../../contract/arguments/position.js'
 import { isRedacted } from '../../contract/format/redaction-mark.js'
 import { readRedactionNote, redactionsPrefix } from '../store/erasure-records.js'
 import { appendId, within } from '../store/keyspace.js'
-import { type ReadBudget, endsCount } from './read-budget.js'
+import { type ReadBudget, endsCount } from '../cursor/read-budget.js'
 
 /**
  * The sequences of a topic's redacted events after an id. The search reads only the blocks that redactions have

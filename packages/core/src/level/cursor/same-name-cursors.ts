@@ -10,7 +10,7 @@ import type { CheckedTopics } from '../../contract/arguments/position.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { CursorContext } from './cursor-context.js'
 
-export interface Namesake {
+export interface SameNameCursor {
   readonly topics: CursorTopics
   readonly record: CursorRecord
 }
@@ -26,7 +26,7 @@ export function waitsToInherit(record: CursorRecord): boolean {
 }
 
 /** It remembers what it has read, so each call of the log needs its own. */
-export class Namesakes {
+export class SameNameCursors {
   readonly #context: Pick<CursorContext, 'store' | 'cursors'>
   readonly #records = new Map<string, CursorRecord | undefined>()
   /** The names of the topics of all cursors over several topics, by consumer. */
@@ -37,7 +37,7 @@ export class Namesakes {
   }
 
   /** The cursor with exactly these topics, if it has a position. */
-  async one(topics: string, consumer: string): Promise<Namesake | undefined> {
+  async one(topics: string, consumer: string): Promise<SameNameCursor | undefined> {
     const record = await this.#record(topics, consumer)
     if (record === undefined || hasNoPosition(record) || record.report !== undefined)
       return undefined
@@ -45,7 +45,7 @@ export class Namesakes {
   }
 
   /** The cursors with a position that read at least one of these topics. */
-  async all(selector: CheckedTopics, consumer: string): Promise<Namesake[]> {
+  async all(selector: CheckedTopics, consumer: string): Promise<SameNameCursor[]> {
     const singles = await this.#singleTopics(selector, consumer)
     return [
       ...(await this.#read(singles, consumer)),
@@ -54,7 +54,7 @@ export class Namesakes {
   }
 
   /** Like `all`, without the cursors of a single topic. */
-  async overSeveral(selector: CheckedTopics, consumer: string): Promise<Namesake[]> {
+  async overSeveral(selector: CheckedTopics, consumer: string): Promise<SameNameCursor[]> {
     return this.#read(await this.#severalTopics(selector, consumer), consumer)
   }
 
@@ -87,11 +87,11 @@ export class Namesakes {
     return names.filter((name) => !isOverSeveral(name))
   }
 
-  async #read(names: readonly string[], consumer: string): Promise<Namesake[]> {
-    const found: Namesake[] = []
+  async #read(names: readonly string[], consumer: string): Promise<SameNameCursor[]> {
+    const found: SameNameCursor[] = []
     for (const name of names) {
-      const namesake = await this.one(name, consumer)
-      if (namesake !== undefined) found.push(namesake)
+      const sameNameCursor = await this.one(name, consumer)
+      if (sameNameCursor !== undefined) found.push(sameNameCursor)
     }
     return found
   }

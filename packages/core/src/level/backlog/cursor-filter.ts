@@ -9,7 +9,7 @@ import { isCopyWithin } from '../../contract/format/dead-letter-origin.js'
 import { finishedTest } from '../../contract/format/inherited-work.js'
 import { isRedacted } from '../../contract/format/redaction-mark.js'
 
-interface Interest {
+interface CursorFilter {
   /** Undefined if one of them matches all events. */
   readonly queries: readonly HashedQuery[] | undefined
   /** True if it gets each event of one topic apart from redacted ones, so that sequences can count them. */
@@ -17,7 +17,7 @@ interface Interest {
   gets(event: LogEvent): boolean
 }
 
-export function interestOf(selector: CheckedTopics, record: CursorRecord): Interest {
+export function cursorFilterOf(selector: CheckedTopics, record: CursorRecord): CursorFilter {
   const starts = new QueryStarts()
   const queries = presentQueries(starts.restore(record.queries ?? []))
   const wantsAll = queries.length === 0 || queries.some(({ text }) => text === '')

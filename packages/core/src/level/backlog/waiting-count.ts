@@ -15,9 +15,9 @@ import { isOf, originalOf } from '../../contract/format/dead-letter-origin.js'
 import { isRedacted } from '../../contract/format/redaction-mark.js'
 import { type WorkAhead, isDelayed } from '../../contract/format/work-ahead.js'
 import { waitingCountMax } from '../../contract/limits.js'
-import { type ReadBudget, endsCount } from './read-budget.js'
+import { type ReadBudget, endsCount } from '../cursor/read-budget.js'
 import { redactedSequences } from './redacted-sequences.js'
-import { interestOf } from './interest.js'
+import { cursorFilterOf } from './cursor-filter.js'
 
 export type Waiting = Pick<CursorDescription, 'waiting' | 'isWaitingPartial' | 'oldestWaitingAt'>
 
@@ -130,7 +130,7 @@ async function ownEvents(
   running: ReadonlySet<bigint>,
 ): Promise<Source> {
   const { context } = budget
-  const { queries, getsAll, gets } = interestOf(selector, record)
+  const { queries, getsAll, gets } = cursorFilterOf(selector, record)
   const waits = (event: LogEvent): boolean => !running.has(event.id) && gets(event)
   const match = queries && (live?.query ?? anyOf(queries.map(({ wider }) => wider)))
   if (selector.type !== 'topic') {

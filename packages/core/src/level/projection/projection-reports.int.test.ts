@@ -13,7 +13,7 @@ import {
 } from '../../contract/limits.js'
 import { Positions } from '../read/positions.js'
 import { ProjectionReports } from './projection-reports.js'
-import { ReadBudget } from './read-budget.js'
+import { ReadBudget } from '../cursor/read-budget.js'
 
 const ok = { version: 1, state: 'ok' } as const
 
