@@ -9,7 +9,7 @@ import { StreamRefusal } from './stream-refusal.js'
 import { stateTopicOf } from './stream-topics.js'
 import { type Writer, lastOfProducer, lastStreamSeq, writtenBy } from './stream-writers.js'
 import { type Stream, type Streams, tailOf } from './streams.js'
-import type { Turns } from './turns.js'
+import type { TopicLocks } from './topic-locks.js'
 import { compactWriterRecords, recordsPerCompaction } from './writer-records.js'
 
 export interface AppendRequest extends Writer {
@@ -41,7 +41,7 @@ export interface Appended {
  */
 export function appendToStream(
   streams: Streams,
-  turns: Turns,
+  locks: TopicLocks,
   request: AppendRequest,
 ): Promise<Appended> {
   const { topic, closes } = request
@@ -50,7 +50,7 @@ export function appendToStream(
       () => append(streams, request),
       ({ isWritten }) => !isWritten,
     )
-  return closes || isOrdered(request) ? turns.alone(topic, work) : turns.together(topic, work)
+  return closes || isOrdered(request) ? locks.alone(topic, work) : locks.together(topic, work)
 }
 
 async function append(streams: Streams, request: AppendRequest): Promise<Appended> {

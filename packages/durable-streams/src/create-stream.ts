@@ -8,7 +8,7 @@ import { type Place, isSamePlace, offsetOf, placeOfOffset } from './stream-place
 import type { StreamRecord } from './stream-record.js'
 import { StreamRefusal } from './stream-refusal.js'
 import { type Stream, type Streams, tailOf } from './streams.js'
-import type { Turns } from './turns.js'
+import type { TopicLocks } from './topic-locks.js'
 
 /** When a stream expires: at a time, some seconds after its last use, or never. */
 export type Expiry = Pick<StreamRecord, 'expiresAt' | 'ttlSeconds'>
@@ -48,7 +48,7 @@ const defaultType = 'application/octet-stream'
 /** Forks of one source are created one after the other, because each one changes the source. */
 export function createStream(
   streams: Streams,
-  turns: Turns,
+  locks: TopicLocks,
   request: CreateRequest,
 ): Promise<Created> {
   const { fork } = request
@@ -57,7 +57,7 @@ export function createStream(
       () => createOrFind(streams, request),
       ({ isNew }) => !isNew,
     )
-  return fork === undefined ? work() : turns.alone(fork.source, work)
+  return fork === undefined ? work() : locks.alone(fork.source, work)
 }
 
 async function createOrFind(streams: Streams, request: CreateRequest): Promise<Created> {

@@ -7,7 +7,7 @@ import { endOf } from './stream-end.js'
 import { offsetOf } from './stream-place.js'
 import type { StreamRecord } from './stream-record.js'
 import type { Stream, Streams } from './streams.js'
-import type { Turns } from './turns.js'
+import type { TopicLocks } from './topic-locks.js'
 
 /**
  * Resolves with the topics whose events nobody needs any more. Forks of one source are deleted one
@@ -15,14 +15,14 @@ import type { Turns } from './turns.js'
  */
 export async function deleteStream(
   streams: Streams,
-  turns: Turns,
+  locks: TopicLocks,
   topic: string,
 ): Promise<string[]> {
   const work = (): Promise<string[]> => {
     return streams.decide(async () => deleteLoaded(streams, await streams.present(topic)))
   }
   const { fork } = (await streams.load(topic)).record
-  return fork === undefined ? work() : turns.alone(fork.source, work)
+  return fork === undefined ? work() : locks.alone(fork.source, work)
 }
 
 /** Deletes a stream that the caller has loaded. Rejects with GOETHE_CONFLICT if the stored one differs. */

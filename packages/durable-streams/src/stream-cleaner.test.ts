@@ -6,7 +6,7 @@ import { type CreateRequest, createStream } from './create-stream.js'
 import { deleteStream } from './delete-stream.js'
 import { StreamCleaner } from './stream-cleaner.js'
 import { Streams } from './streams.js'
-import { Turns } from './turns.js'
+import { TopicLocks } from './topic-locks.js'
 
 const second = 1000
 const minute = 60 * second
@@ -18,7 +18,7 @@ async function open() {
   const logger = { warn: () => undefined }
   const cleaner = new StreamCleaner({ streams, log, clock, logger, isWritable: () => true })
   cleaner.start()
-  const turns = new Turns()
+  const locks = new TopicLocks()
   return {
     log,
     streams,
@@ -26,7 +26,7 @@ async function open() {
     cleaner,
     texts: async (topic: string) => (await log.read(topic).toArray()).map((event) => event.text()),
     create: (topic: string, more: Partial<CreateRequest> = {}) => {
-      return createStream(streams, turns, {
+      return createStream(streams, locks, {
         topic,
         contentType: 'text/plain',
         charset: undefined,
@@ -82,7 +82,7 @@ test('an expired source stays until its last fork is deleted', async () => {
   clock.advance(2 * minute)
   await expect.poll(async () => (await streams.load('source')).record.deleted).toBe('kept')
   expect(await log.topics({ prefix: 's' })).toEqual(['source'])
-  await deleteStream(streams, new Turns(), 'fork')
+  await deleteStream(streams, new TopicLocks(), 'fork')
   clock.advance(10 * second)
   await expect.poll(() => log.topics({ prefix: 's' })).toEqual([])
 })
@@ -91,7 +91,7 @@ test('events of a deleted stream go, and those that came later stay', async () =
   await using opened = await open()
   const { log, streams, clock, create } = opened
   await create('again')
-  await deleteStream(streams, new Turns(), 'again')
+  await deleteStream(streams, new TopicLocks(), 'again')
   await create('again', { body: Buffer.from('new') })
   expect(await log.read('again').toArray()).toHaveLength(2)
   clock.advance(10 * second)
@@ -132,9 +132,9 @@ test('an event after the deletion of a source outlives its forks', async () => {
   await create('source')
   const fork = { source: 'source', offset: undefined, subOffset: 0 }
   for (const topic of ['one', 'two']) await create(topic, { fork })
-  await deleteStream(streams, new Turns(), 'source')
+  await deleteStream(streams, new TopicLocks(), 'source')
   await log.append('source', 'later')
   for (const topic of ['one', 'two'])
-    await cleaner.clean(await deleteStream(streams, new Turns(), topic))
+    await cleaner.clean(await deleteStream(streams, new TopicLocks(), topic))
   expect(await texts('source')).toEqual(['later'])
 })

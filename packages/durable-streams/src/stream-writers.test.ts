@@ -7,12 +7,12 @@ import { deleteStream } from './delete-stream.js'
 import { gapRefusalsMax } from './lasting-gaps.js'
 import { writersTopicOf } from './stream-topics.js'
 import { Streams } from './streams.js'
-import { Turns } from './turns.js'
+import { TopicLocks } from './topic-locks.js'
 import { dropWriterRecords, recordsPerCompaction } from './writer-records.js'
 
 let log: EventLog
 let streams: Streams
-const turns = new Turns()
+const locks = new TopicLocks()
 const chat = {
   topic: 'chat',
   contentType: 'application/json',
@@ -23,7 +23,7 @@ const chat = {
 const tags = ['stream-producer:anna', 'stream-seq']
 
 const create = () =>
-  createStream(streams, turns, {
+  createStream(streams, locks, {
     ...chat,
     expiry: {},
     mayDelete: true,
@@ -31,7 +31,7 @@ const create = () =>
     fork: undefined,
   })
 const append = (more: Partial<AppendRequest>) =>
-  appendToStream(streams, turns, {
+  appendToStream(streams, locks, {
     ...chat,
     closes: false,
     producer: undefined,
@@ -85,7 +85,7 @@ test('a request counts that an earlier version stored without a record', async (
 })
 
 test.each<[string, () => Promise<unknown>]>([
-  ['stream', () => deleteStream(streams, turns, 'chat')],
+  ['stream', () => deleteStream(streams, locks, 'chat')],
   ['topic', () => log.deleteTopic('chat')],
 ])('a deleted %s forgets its writers', async (_, remove) => {
   const remaining = async () => {

@@ -13,7 +13,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a due retry always goes first',
     promise: 'No job starves',
-    file: `${consumer}/turns.ts`,
+    file: `${consumer}/fair-job-queue.ts`,
     before: 'line.isRetryNext = job.dueMs === undefined',
     after: 'line.isRetryNext = true',
     ...model,
@@ -21,7 +21,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a due retry waits behind all new events',
     promise: 'No job starves',
-    file: `${consumer}/turns.ts`,
+    file: `${consumer}/fair-job-queue.ts`,
     before: '(this.isRetryNext || this.news.size === 0)',
     after: 'this.news.size === 0',
     ...conformance('turns due retries'),
@@ -37,7 +37,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a value keeps its turn',
     promise: 'No job starves',
-    file: `${consumer}/turns.ts`,
+    file: `${consumer}/fair-job-queue.ts`,
     before: 'line.turn = ++this.#lastTurn\n    if (line.next.size > 0)',
     after: 'if (line.next.size > 0)',
     ...conformance('limitEach and turns values with work'),

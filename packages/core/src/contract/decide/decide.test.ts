@@ -10,7 +10,7 @@ import { ArgumentError, GoetheError, type GoetheErrorCode } from '../errors.js'
 import { EventLog } from '../../level/event-log.js'
 import { manualClock } from '../../testing.js'
 import { decide } from './decide.js'
-import { Turns } from './turns.js'
+import { DecisionQueues } from './decision-queues.js'
 
 const match = { tags: ['course:1'] }
 const booked = { type: 'Booked', ...match }
@@ -26,7 +26,7 @@ let log: EventLog
 beforeEach(async () => {
   log = await EventLog.open(new MemoryLevel())
   return async () => {
-    expect(Turns.of(log).size, 'queues that are left').toBe(0)
+    expect(DecisionQueues.of(log).size, 'queues that are left').toBe(0)
     await log.close()
   }
 })
@@ -384,7 +384,7 @@ describe('errors', () => {
       { reason: { code: 'GOETHE_UNAVAILABLE' } },
       { reason: { code: 'GOETHE_UNAVAILABLE' } },
     ])
-    expect([append.mock.calls.length, Turns.of(silent).size]).toEqual([1, 0])
+    expect([append.mock.calls.length, DecisionQueues.of(silent).size]).toEqual([1, 0])
     const own = [() => Promise.reject(error), () => booked].map((callback) =>
       decide(log, 'courses', seats, callback),
     )

@@ -24,7 +24,7 @@ import { type DecisionLimits, checkDecide, writeOf } from './decision-arguments.
 import { warnOfRetention, warnOfUnreadTopic } from './decision-warnings.js'
 import type { OwnOptions } from './own-options.js'
 import { keyOfContendedItem } from './turn-keys.js'
-import { Turns } from './turns.js'
+import { DecisionQueues } from './decision-queues.js'
 import type { UnlessWidened } from './widened-type.js'
 
 type Callback<State, Decided = Decision> = (state: State) => Decided | PromiseLike<Decided>
@@ -110,7 +110,7 @@ class Command<State> {
   readonly #callback: Callback<State>
   readonly #limits: DecisionLimits
   readonly #basis: Basis<State>
-  readonly #turns: Turns
+  readonly #queues: DecisionQueues
   readonly #key: string
   /** True if the state may come from an earlier call, or serve a later one. */
   readonly #resumes: boolean
@@ -131,7 +131,7 @@ class Command<State> {
     this.#callback = callback
     this.#basis = new Basis(log, topic, options, this.#limits.attemptsMax)
     this.#options = this.#basis.options
-    this.#turns = Turns.of(log)
+    this.#queues = DecisionQueues.of(log)
     this.#key = this.#basis.key
     this.#resumes = options.cache !== undefined || 'snapshot' in options
   }
@@ -140,7 +140,7 @@ class Command<State> {
     const basis = this.#basis
     const hasKey = this.#options.idempotencyKey !== undefined
     warnOfRetention(this.#log, this.#topic, basis)
-    const turn = this.#turns.take(this.#key, this.#options.signal)
+    const turn = this.#queues.take(this.#key, this.#options.signal)
     if (turn !== undefined) await turn
     try {
       await (this.#resumes ? basis.resume('local') : basis.load())
@@ -175,7 +175,7 @@ class Command<State> {
       throw error
     } finally {
       this.#passItemTurn()
-      this.#turns.pass(this.#key)
+      this.#queues.pass(this.#key)
     }
   }
 
@@ -212,7 +212,7 @@ class Command<State> {
     const { state } = this.#basis
     let value: ReturnType<Callback<State>>
     try {
-      value = this.#turns.call(this.#key, this.#callback, state)
+      value = this.#queues.call(this.#key, this.#callback, state)
     } catch (error) {
       return { error }
     }
@@ -229,14 +229,14 @@ class Command<State> {
     const key = basis.last && keyOfContendedItem(basis.topics, match, basis.last)
     if (key === undefined || key === this.#itemKey) return
     this.#passItemTurn()
-    const turn = this.#turns.take(key, signal)
+    const turn = this.#queues.take(key, signal)
     if (turn !== undefined) await turn
     this.#itemKey = key
     if (turn !== undefined) await basis.catchUp()
   }
 
   #passItemTurn(): void {
-    if (this.#itemKey !== undefined) this.#turns.pass(this.#itemKey)
+    if (this.#itemKey !== undefined) this.#queues.pass(this.#itemKey)
     this.#itemKey = undefined
   }
 
@@ -260,8 +260,8 @@ class Command<State> {
       `This decision appended nothing, because the one before it got no answer: ${(cause as Error).message}`,
       { cause },
     )
-    this.#turns.refuseWaiting(this.#key, error)
-    if (this.#itemKey !== undefined) this.#turns.refuseWaiting(this.#itemKey, error)
+    this.#queues.refuseWaiting(this.#key, error)
+    if (this.#itemKey !== undefined) this.#queues.refuseWaiting(this.#itemKey, error)
   }
 }
 

@@ -10,7 +10,7 @@ import { retentionsOf } from '../removal/known-retentions.js'
 import { isFirstCheck, warn } from '../warnings/warn.js'
 import type { Basis } from './basis.js'
 import type { Definition } from './trial-fold.js'
-import { Turns } from './turns.js'
+import { DecisionQueues } from './decision-queues.js'
 
 /** An object that stands in for a log during one decision has that log under this key. */
 export const underlyingLog: unique symbol = Symbol.for('@goethe/core/underlying-log')
@@ -109,7 +109,7 @@ function asStored(log: CheckedLog, topic: string, event: unknown): LogEvent | un
 
 /** The same for all wrappers of a log. An object with only a few methods may be new in each call. */
 function scopeOf(log: object): object {
-  return 'close' in log ? Turns.of(log) : globalThis
+  return 'close' in log ? DecisionQueues.of(log) : globalThis
 }
 
 /** One command may serve thousands of topics, so its source text identifies it. */

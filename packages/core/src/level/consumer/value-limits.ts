@@ -1,5 +1,5 @@
 /**
- * The option `limitEach` of one consumer: tells whether a value may start another job. `turns.ts` asks, and takes a value
+ * The option `limitEach` of one consumer: tells whether a value may start another job. `fair-job-queue.ts` asks, and takes a value
  * out of its round until this class wakes it.
  *
  * Places. Each delivery uses a place of its value, whichever worker holds it. So do the handlers that returning workers

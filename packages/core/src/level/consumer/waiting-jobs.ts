@@ -1,7 +1,7 @@
 /**
  * The jobs that a group has read, and that no worker holds. Each waits in one of three places:
  *
- *     for its time (`unsettled-events.ts`) ──▶ for its turn (`turns.ts`) ◀──▶ for other events (`lanes.ts`)
+ *     for its time (`unsettled-events.ts`) ──▶ for its turn (`fair-job-queue.ts`) ◀──▶ for other events (`lanes.ts`)
  *
  * A job may have lost its right to start since it got its turn, so `first` checks the lanes and the job's value again.
  */
@@ -10,7 +10,7 @@ import type { Job, NextDelivery } from './job.js'
 import { KeptEvents } from './kept-events.js'
 import { Lanes } from './lanes.js'
 import type { Task } from './progress.js'
-import { Turns } from './turns.js'
+import { FairJobQueue } from './fair-job-queue.js'
 import type { UnsettledEvents } from './unsettled-events.js'
 
 /** What the jobs need to know of `limitEach`. */
@@ -24,7 +24,7 @@ export interface JobLimits {
 export class WaitingJobs {
   readonly #unsettled: UnsettledEvents
   readonly #limits: JobLimits
-  readonly #turns: Turns
+  readonly #turns: FairJobQueue
   #kept = new KeptEvents()
   /** Undefined if all events may be delivered at the same time. */
   #lanes: Lanes | undefined
@@ -32,7 +32,7 @@ export class WaitingJobs {
   constructor(unsettled: UnsettledEvents, limits: JobLimits) {
     this.#unsettled = unsettled
     this.#limits = limits
-    this.#turns = new Turns((key) => limits.allows(key))
+    this.#turns = new FairJobQueue((key) => limits.allows(key))
   }
 
   get count(): number {
@@ -134,7 +134,7 @@ export class WaitingJobs {
     this.#lanes?.leave(task)
   }
 
-  /** See `Turns.wake`. */
+  /** See `FairJobQueue.wake`. */
   wake(key?: string): void {
     this.#turns.wake(key)
   }

@@ -3,7 +3,7 @@ import { type Consistency, GoetheError } from '@goethe/core'
 import {
   StreamCleaner,
   Streams,
-  Turns,
+  TopicLocks,
   appendToStream,
   closes,
   contentTypeOfStream,
@@ -118,11 +118,11 @@ export async function streamRoutes(app: FastifyInstance, context: ServerContext)
   app.addHook<StreamRoute>('onRequest', async (request) => {
     check(request, rights[request.method]!, topicOf(request))
   })
-  const turns = new Turns()
-  writeRoutes(app, streams, turns, context)
+  const locks = new TopicLocks()
+  writeRoutes(app, streams, locks, context)
   readRoutes(app, streams, context)
   app.delete<StreamRoute>(path, { schema: schemaOf('Delete a stream') }, async (request, reply) => {
-    await cleaner.clean(await deleteStream(streams, turns, topicOf(request)))
+    await cleaner.clean(await deleteStream(streams, locks, topicOf(request)))
     return reply.code(204).send()
   })
 }
@@ -130,7 +130,7 @@ export async function streamRoutes(app: FastifyInstance, context: ServerContext)
 function writeRoutes(
   app: FastifyInstance,
   streams: Streams,
-  turns: Turns,
+  locks: TopicLocks,
   context: ServerContext,
 ): void {
   const config = { takesEvents: true }
@@ -141,7 +141,7 @@ function writeRoutes(
       const { headers, body = nothing } = request
       const fork = forkOf(headers)
       if (fork !== undefined) check(request, 'read', fork.source)
-      const created = await createStream(streams, turns, {
+      const created = await createStream(streams, locks, {
         topic: topicOf(request),
         contentType: contentTypeOfStream(headers),
         charset: contentTypeOf(request).charset,
@@ -168,7 +168,7 @@ function writeRoutes(
       if (body.length > 0 && contentType === undefined) {
         throw invalid('A request with a body must have a Content-Type')
       }
-      const { producer, isNew, ...place } = await appendToStream(streams, turns, {
+      const { producer, isNew, ...place } = await appendToStream(streams, locks, {
         topic: topicOf(request),
         contentType: contentType ?? '',
         charset: contentTypeOf(request).charset,

@@ -11,7 +11,7 @@ interface Works {
   count: number
 }
 
-export class Turns {
+export class TopicLocks {
   readonly #works = new Map<string, Works>()
 
   together<Result>(topic: string, work: () => Promise<Result>): Promise<Result> {

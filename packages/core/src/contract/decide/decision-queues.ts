@@ -20,18 +20,18 @@ interface Queue {
 
 // A property of the log reaches through the proxies of `withSchemas` and `withTracing`, and is the same for
 // two copies of this package.
-const turnsOfLog = Symbol.for('@goethe/core/decision-turns')
+const queuesOfLog = Symbol.for('@goethe/core/decision-turns')
 
 /** The queues of one log. A queue exists only while a decision has its turn. */
-export class Turns {
+export class DecisionQueues {
   readonly #queues = new Map<string, Queue>()
 
-  static of(log: object): Turns {
-    const known = (log as { [turnsOfLog]?: Turns })[turnsOfLog]
+  static of(log: object): DecisionQueues {
+    const known = (log as { [queuesOfLog]?: DecisionQueues })[queuesOfLog]
     if (known !== undefined) return known
-    const turns = new Turns()
-    Reflect.defineProperty(log, turnsOfLog, { value: turns })
-    return turns
+    const queues = new DecisionQueues()
+    Reflect.defineProperty(log, queuesOfLog, { value: queues })
+    return queues
   }
 
   /** The number of queues. */

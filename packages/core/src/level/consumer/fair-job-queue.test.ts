@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { newJob } from './job.js'
-import { Turns } from './turns.js'
+import { FairJobQueue } from './fair-job-queue.js'
 
 it.each([10, 10_000])('a job costs two looks at a limit with %i values', (values) => {
   const running = new Set<string>()
   let looks = 0
-  const turns = new Turns((key) => ++looks > 0 && !running.has(key))
+  const turns = new FairJobQueue((key) => ++looks > 0 && !running.has(key))
   const add = (sequence: number, key: string): void =>
     turns.add({ ...newJob({ topic: 'jobs', id: BigInt(sequence), sequence }), key })
   // All values but one are at their limit, and have more work.

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { Turns } from './turns.js'
+import { TopicLocks } from './topic-locks.js'
 
 /** Works that end when they are told to, and a list of what has begun and ended. */
-function recorded(turns: Turns) {
+function recorded(locks: TopicLocks) {
   const events: string[] = []
   const ends = new Map<string, () => void>()
   const work = (name: string) => async () => {
@@ -12,8 +12,8 @@ function recorded(turns: Turns) {
   }
   return {
     events,
-    together: (name: string, topic = 'a') => turns.together(topic, work(name)),
-    alone: (name: string, topic = 'a') => turns.alone(topic, work(name)),
+    together: (name: string, topic = 'a') => locks.together(topic, work(name)),
+    alone: (name: string, topic = 'a') => locks.alone(topic, work(name)),
     async end(name: string) {
       await expect.poll(() => ends.has(name)).toBe(true)
       ends.get(name)!()
@@ -22,7 +22,7 @@ function recorded(turns: Turns) {
 }
 
 test('a work that runs alone waits for those before it, and those after it wait for it', async () => {
-  const { events, together, alone, end } = recorded(new Turns())
+  const { events, together, alone, end } = recorded(new TopicLocks())
   const works = [together('one'), together('two'), alone('three'), together('four'), alone('five')]
   works.push(together('other', 'b'))
   for (const name of ['other', 'two', 'one', 'three', 'four', 'five']) await end(name)
@@ -42,9 +42,9 @@ test('a work that runs alone waits for those before it, and those after it wait 
 })
 
 test('a work that fails does not stop the next ones', async () => {
-  const turns = new Turns()
-  const failed = turns.alone('a', () => Promise.reject(new Error('no')))
-  const next = turns.together('a', () => Promise.resolve(1))
+  const locks = new TopicLocks()
+  const failed = locks.alone('a', () => Promise.reject(new Error('no')))
+  const next = locks.together('a', () => Promise.resolve(1))
   await expect(failed).rejects.toThrow('no')
-  expect([await next, await turns.alone('a', () => Promise.resolve(2))]).toEqual([1, 2])
+  expect([await next, await locks.alone('a', () => Promise.resolve(2))]).toEqual([1, 2])
 })

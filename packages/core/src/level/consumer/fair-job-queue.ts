@@ -28,7 +28,7 @@ class Line {
   }
 }
 
-export class Turns {
+export class FairJobQueue {
   readonly #allows: (key: string) => boolean
   /** The line of the jobs without a key. It stays while it is empty, to remember which kind went last. */
   readonly #common = new Line(undefined)
