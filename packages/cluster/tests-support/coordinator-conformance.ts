@@ -6,7 +6,7 @@ import { type ManualClock, manualClock } from '@goethe/core/testing'
 import type { ClusterRecord } from '../src/record.js'
 import { changed, retried, untilRead, Watched } from './conformance-support.js'
 import type { ChangeOutcome, Coordinator } from '../src/coordinator/coordinator.js'
-import { extremes, outOfBounds, sample } from '../src/coordinator/record-samples.js'
+import { extremes, outOfBounds, sample } from './record-samples.js'
 
 /** A place for one record, which does not exist yet, and the faults between it and its users. */
 export interface CoordinatorSubject {

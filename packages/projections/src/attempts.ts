@@ -1,6 +1,6 @@
 import type { LogEvent } from '@goethe/core'
 import { backoffMs } from '@goethe/core/contract'
-import { pause } from './pause.js'
+import { pause } from '@goethe/core/internal'
 import type { CheckedProjection } from './projection-options.js'
 
 /**

@@ -26,14 +26,13 @@ import {
   describeValue,
   isCopyWithin,
 } from '@goethe/core/contract'
-import { checkAwaited } from '@goethe/core/internal'
+import { checkAwaited, pause } from '@goethe/core/internal'
 import { Attempts } from './attempts.js'
 import { checkAddedTopics } from './added-topics.js'
 import { Backlog } from './backlog.js'
 import { Continuity } from './continuity.js'
 import { firstAborted } from './first-aborted.js'
 import { LogHistory } from './log-history.js'
-import { pause } from './pause.js'
 import {
   type CheckedProjection,
   type ProjectionOptions,

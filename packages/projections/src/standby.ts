@@ -5,9 +5,9 @@
  */
 import { type BasicLogApi, GoetheError } from '@goethe/core'
 import { abortedError, elapsedMsOf } from '@goethe/core/contract'
+import { pause } from '@goethe/core/internal'
 import { Backlog } from './backlog.js'
 import type { LogHistory } from './log-history.js'
-import { pause } from './pause.js'
 import type { CheckedProjection } from './projection-options.js'
 import type { ReadModel } from './read-model.js'
 import { type Source, type Versions, encodeVersions, isReplaced } from './versions.js'

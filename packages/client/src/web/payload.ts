@@ -11,10 +11,3 @@ export function textOfBytes(bytes: Uint8Array): string | undefined {
     return undefined
   }
 }
-
-export function bytesOfBase64(text: string): Uint8Array {
-  const binary = atob(text)
-  const bytes = new Uint8Array(binary.length)
-  for (let at = 0; at < binary.length; at++) bytes[at] = binary.charCodeAt(at)
-  return bytes
-}

@@ -10,7 +10,7 @@ import type { EtcdTls } from '../etcd/etcd-endpoint.js'
 import { untilRead } from '../../tests-support/conformance-support.js'
 import { coordinatorConformance } from '../../tests-support/coordinator-conformance.js'
 import { EtcdCoordinator } from './etcd-coordinator.js'
-import { sample } from './record-samples.js'
+import { sample } from '../../tests-support/record-samples.js'
 
 describe.skipIf(!hasEtcd)('with a real etcd', () => {
   let etcd: EtcdProcess

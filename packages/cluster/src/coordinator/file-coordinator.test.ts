@@ -8,7 +8,7 @@ import {
 } from '../../tests-support/coordinator-conformance.js'
 import { FileCoordinator } from './file-coordinator.js'
 import { RecordFile } from './record-file.js'
-import { sample } from './record-samples.js'
+import { sample } from '../../tests-support/record-samples.js'
 
 /** A disk whose calls wait or fail for as long as a test wants. */
 class GatedDisk implements Disk {

@@ -7,7 +7,7 @@ import { KubernetesClient } from '../kubernetes/kubernetes-client.js'
 import { leases } from '../kubernetes/resource.js'
 import { coordinatorConformance } from '../../tests-support/coordinator-conformance.js'
 import { LeaseCoordinator } from './lease-coordinator.js'
-import { sample } from './record-samples.js'
+import { sample } from '../../tests-support/record-samples.js'
 
 const namespace = 'poets'
 

@@ -4,7 +4,7 @@ import {
   coordinatorConformance,
 } from '../../tests-support/coordinator-conformance.js'
 import { CoordinatorMemory } from './memory-coordinator.js'
-import { sample } from './record-samples.js'
+import { sample } from '../../tests-support/record-samples.js'
 
 function subject(): CoordinatorSubject {
   const memory = new CoordinatorMemory()

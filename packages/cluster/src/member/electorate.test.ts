@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { sample } from '../coordinator/record-samples.js'
+import { sample } from '../../tests-support/record-samples.js'
 import { Electorate, majorityOf } from './electorate.js'
 import type { GrantAnswer } from './record-exchange.js'
 

@@ -1,12 +1,12 @@
 /** Looks after a running member: makes room on its disk, heals it, and reports what is wrong with it. */
 import type { Clock } from '@goethe/core'
+import { pause } from '@goethe/core/internal'
 import type { AppliedStore } from '../applied-store.js'
 import type { MemberView } from '../gossip/membership-view.js'
 import type { ReplicaStatus } from '../replica/status.js'
 import { Healer } from './healing/healer.js'
 import type { MemberFiles } from './healing/open-files.js'
 import type { ClusterMemberOptions } from './member-options.js'
-import { pause } from './pause.js'
 import type { ReplicaDriver } from './replica-driver.js'
 import type { SnapshotSource } from '../snapshot-source.js'
 
@@ -90,7 +90,7 @@ export class MemberUpkeep {
     let failure: string | undefined
     for (;;) {
       this.#tell(failure)
-      await pause(clock, checkMs, signal)
+      await pause(clock, checkMs, signal, 'background')
       if (signal.aborted || replica.status.role === 'halted') return
       if (!storage.stores.pinned.look()) return
       try {

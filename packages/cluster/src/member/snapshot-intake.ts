@@ -1,9 +1,9 @@
 import type { Clock } from '@goethe/core'
+import { pause } from '@goethe/core/internal'
 import type { AppliedStore } from '../applied-store.js'
 import type { Journal } from '../journal/journal.js'
 import type { Input } from '../replica/input.js'
 import type { JournalPosition } from '../replica/position.js'
-import { pause } from './pause.js'
 import type { SnapshotSource } from '../snapshot-source.js'
 import type { StoreDirectory } from './store-directory.js'
 
@@ -63,7 +63,7 @@ export class SnapshotIntake {
   async #fetch(from: string, epoch: number, signal: AbortSignal): Promise<Input> {
     const { snapshots, stores, clock, check } = this.#options
     const count = this.#failures?.epoch === epoch ? this.#failures.count : 0
-    if (count > 0) await pause(clock, Math.min(retryMs * 2 ** (count - 1), retryMsMax), signal)
+    if (count > 0) await pause(clock, Math.min(retryMs * 2 ** (count - 1), retryMsMax), signal, 'background')
     try {
       signal.throwIfAborted()
       const incoming = await stores.receive(snapshots.fetch(from, epoch, signal), {

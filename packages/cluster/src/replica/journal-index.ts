@@ -51,11 +51,6 @@ export class JournalIndex {
     return this.#durableLsn
   }
 
-  /** The number of writes that are not done yet. */
-  get writesUnderWay(): number {
-    return this.#writes.length
-  }
-
   /** Appends entries of one or several epochs, and returns the ticket of the write. */
   append(entries: readonly (JournalPosition & { readonly bytes: number })[]): number {
     for (const entry of entries) {

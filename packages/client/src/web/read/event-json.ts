@@ -1,8 +1,7 @@
 /** Events as the HTTP API sends them. */
 import { LogEvent } from '@goethe/core'
 import { EventAttributes } from '@goethe/core/contract'
-import { bytesOfText } from '@goethe/core/internal'
-import { bytesOfBase64 } from '../payload.js'
+import { bytesOfBase64, bytesOfText } from '@goethe/core/internal'
 
 export interface EventJson {
   topic: string

@@ -3,10 +3,10 @@
  * the last good one, and meanwhile fetches the store of any other member (rule 13).
  */
 import { type Clock, GoetheError } from '@goethe/core'
+import { pause } from '@goethe/core/internal'
 import type { MemberView } from '../../gossip/membership-view.js'
 import type { ReplicaStatus } from '../../replica/status.js'
 import type { MemberStorage } from '../member-storage.js'
-import { pause } from '../pause.js'
 import type { HealingListener } from '../replica-listener.js'
 import type { SnapshotChunk, SnapshotSource } from '../../snapshot-source.js'
 import { adoptCopy, advanceCopy } from './healed-copy.js'
@@ -101,7 +101,7 @@ export class Healer {
       this.#state = 'idle'
       this.#progress = `it will try again to heal, because the copy from ${from} has failed: ${(error as Error).message}`
       await storage.stores.discard('healed').catch(() => undefined)
-      await pause(clock, Math.min(retryMs * 2 ** this.#failures++, retryMsMax), signal)
+      await pause(clock, Math.min(retryMs * 2 ** this.#failures++, retryMsMax), signal, 'background')
     }
   }
 

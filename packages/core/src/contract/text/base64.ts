@@ -18,14 +18,10 @@ export function base64(bytes: Uint8Array): string {
   return text
 }
 
-/** Returns undefined if the text is not base64. */
-export function bytesOfBase64(text: string): Uint8Array | undefined {
-  try {
-    const binary = atob(text)
-    const bytes = new Uint8Array(binary.length)
-    for (let at = 0; at < bytes.length; at++) bytes[at] = binary.charCodeAt(at)
-    return bytes
-  } catch {
-    return undefined
-  }
+/** Throws if the text is not base64. */
+export function bytesOfBase64(text: string): Uint8Array {
+  const binary = atob(text)
+  const bytes = new Uint8Array(binary.length)
+  for (let at = 0; at < bytes.length; at++) bytes[at] = binary.charCodeAt(at)
+  return bytes
 }

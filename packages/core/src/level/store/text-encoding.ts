@@ -36,7 +36,13 @@ export const textValues: TextEncoding = {
   format: 'utf8',
   encode: base64,
   // Empty bytes fail their checksum, so the log reports the damage and can read on behind it.
-  decode: (text) => bytesOfBase64(text) ?? new Uint8Array(0),
+  decode(text) {
+try {
+return bytesOfBase64(text)
+} catch {
+return new Uint8Array(0)
+}
+},
 }
 
 /** The space sorts before all characters that stand for themselves, and the tilde after them. */

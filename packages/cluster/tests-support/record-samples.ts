@@ -1,6 +1,6 @@
 /** Records for the tests of coordinators. */
-import type { ClusterRecord } from '../record.js'
-import { epochMax, inSyncMax, memberLengthMax } from './record-bounds.js'
+import type { ClusterRecord } from '../src/record.js'
+import { epochMax, inSyncMax, memberLengthMax } from '../src/coordinator/record-bounds.js'
 
 /** Returns a record with the usual fields, in which `part` replaces some. */
 export function sample(part: Partial<ClusterRecord> = {}): ClusterRecord {
