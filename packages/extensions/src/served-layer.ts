@@ -1,8 +1,6 @@
 import type { BasicLogApi } from '@goethe/core'
+import { type ServedLayer, servedLayerKey } from '@goethe/core/internal'
 import { withMembers } from './with-members.js'
-
-/** The server reads this property, without an import of the wrappers. */
-const servedLayer = Symbol.for('goethe.servedLayer')
 
 /**
  * Like `withMembers`, for a wrapper that a server accepts. The server uses the log below it, and replaces
@@ -15,6 +13,7 @@ export function servableWrapper(
 ): BasicLogApi {
   const wrapper = withMembers(inner, members)
   const wrap = (served: BasicLogApi): BasicLogApi => withMembers(served, forCallers(served))
-  Object.assign(members, { [servedLayer]: { wrapper, inner, wrap } })
+  const layer: ServedLayer<BasicLogApi> = { wrapper, inner, wrap }
+  Object.assign(members, { [servedLayerKey]: layer })
   return wrapper
 }

@@ -1,6 +1,6 @@
 /** Prepares a server for a log that the application has opened, and that it will close. */
 import { ArgumentError, type EventLog } from '@goethe/core'
-import { type EngineFacts, checkAwaited, engineFactsOf } from '@goethe/core/internal'
+import { type EngineFacts, type ServedLayer, checkAwaited, engineFactsOf, servedLayerKey } from '@goethe/core/internal'
 import type { PostgresLog } from '@goethe/postgres'
 import { framingBytes } from './config/config-check.js'
 import type { Config } from './config/config.js'
@@ -17,12 +17,7 @@ export type ServableLog = EventLog | PostgresLog
 /** What `withSchemas` or `withTracing` returns for a `ServableLog`. Schemas change the types of its other methods. */
 export type WrappedLog = Pick<ServableLog, 'id' | 'status' | 'close'>
 
-/** How a wrapper describes itself; see served-layer.ts of the extensions. */
-interface Layer {
-  readonly wrapper: object
-  readonly inner: object
-  wrap(log: ServedLog): ServedLog
-}
+type Layer = ServedLayer<ServedLog>
 
 /** @internal */
 export function prepare(
@@ -56,7 +51,7 @@ export function prepare(
 /** Returns a function that puts the application's wrappers around the log of callers, in the same order. */
 function wrappersOf(given: object, plain: object): Layer['wrap'] {
   if (given === plain) return (log) => log
-  const layer = Reflect.get(given, Symbol.for('goethe.servedLayer')) as Layer | undefined
+  const layer = Reflect.get(given, servedLayerKey) as Layer | undefined
   if (layer?.wrapper !== given) {
     throw new ArgumentError(
       'A server can apply only withSchemas() and withTracing() to its callers, and this log has another wrapper. ' +

@@ -1,4 +1,4 @@
-import { isError } from '@goethe/core/internal'
+import { type TracedStep, isError } from '@goethe/core/internal'
 import { type Link, SpanKind, type SpanOptions, SpanStatusCode, trace } from '@opentelemetry/api'
 import { isGoetheError } from '@goethe/core'
 
@@ -34,7 +34,7 @@ export function inSpan<Result>(subject: Subject, work: () => Promise<Result>): P
 
 /** The span of one attempt of a workflow's step. Its name has the workflow, because that of a step may have an id. */
 export function inStepSpan<Result>(
-  step: { workflow: string; run: string; name: string; attempt: number },
+  step: TracedStep,
   work: () => Promise<Result>,
 ): Promise<Result> {
   const attributes = {

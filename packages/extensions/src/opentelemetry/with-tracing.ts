@@ -1,4 +1,5 @@
 import type { AppendEntry, BasicLogApi, NewEvent, Payload } from '@goethe/core'
+import { type TracingHooks, inStepSpanKey } from '@goethe/core/internal'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
 import { servableWrapper } from '../served-layer.js'
 import { type Appends, replacedAppends } from '../with-appends.js'
@@ -11,8 +12,8 @@ import { withTraceContext } from './trace-context.js'
  * are those of the log. Workflows on this log get a span for each attempt of a step.
  */
 export function withTracing<Log extends BasicLogApi>(log: Log): Log {
-  const members = {
-    [Symbol.for('goethe.inStepSpan')]: inStepSpan,
+  const members: Partial<BasicLogApi> & TracingHooks = {
+    [inStepSpanKey]: inStepSpan,
     ...replacedAppends(log, tracedAppends),
   }
   return servableWrapper(log, members, tracedAppends) as Log

@@ -7,7 +7,7 @@ import {
   type Payload,
 } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
-import { checkAwaited } from '@goethe/core/internal'
+import { type SchemaHooks, checkAwaited, checkedEventKey, checkedNewEventKey, uncheckedKey } from '@goethe/core/internal'
 import { mapEvents } from '../new-events.js'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
 import { servableWrapper } from '../served-layer.js'
@@ -24,15 +24,6 @@ import type { CheckedData, StoredForm } from './stored-form.js'
 import { StoredInput } from './stored-input.js'
 import { storedOutput } from './stored-output.js'
 import { withGivenContent } from './given-content.js'
-
-/** Marks an event of a workflow's journal, which shares its write with the application's events but has no schema. */
-const unchecked = Symbol.for('goethe.unchecked')
-
-/** The method with which a workflow checks an event that it has restored from its journal. */
-const checkedEvent = Symbol.for('goethe.checkedEvent')
-
-/** The method with which a workflow learns the tags that a new event will get. */
-const checkedNew = Symbol.for('goethe.checkedNewEvent')
 
 /**
  * Returns the log with checks: it appends only events that match the schema of their type, and
@@ -60,19 +51,16 @@ export function withSchemas<
   const formOf = (data: CheckedData): StoredForm =>
     exact ? storedOutput(data) : input.formOf(data)
   const checkedOne = (event: Payload | NewEvent): Payload | NewEvent =>
-    unchecked in Object(event) ? event : checkedNewEvent(schemas, formOf, event)
+    uncheckedKey in Object(event) ? event : checkedNewEvent(schemas, formOf, event)
   const checked = (event: LogEvent): LogEvent => {
     if (strict && event.redacted !== undefined) return event
     const schema = schemas.get(event.type ?? '')?.read
     return schema ? new CheckedEvent(event, schema) : event
   }
 
-  const methods: Partial<BasicLogApi> & {
-    [checkedEvent]: typeof checked
-    [checkedNew]: typeof checkedOne
-  } = {
-    [checkedEvent]: checked,
-    [checkedNew]: checkedOne,
+  const methods: Partial<BasicLogApi> & SchemaHooks = {
+    [checkedEventKey]: checked,
+    [checkedNewEventKey]: checkedOne,
     ...replacedAppends(log, (original) => checkedAppends(original, checkedOne)),
     async scheduled(topics, options) {
       return (await log.scheduled(topics, options)).map((waiting) => {

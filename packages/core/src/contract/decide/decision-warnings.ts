@@ -11,20 +11,17 @@ import { isFirstCheck, warn } from '../warnings/warn.js'
 import type { Basis } from './basis.js'
 import type { Definition } from './trial-fold.js'
 import { DecisionQueues } from './decision-queues.js'
+import { type SchemaHooks, checkedNewEventKey } from '../api/wrapper-keys.js'
 
 /** An object that stands in for a log during one decision has that log under this key. */
 export const underlyingLog: unique symbol = Symbol.for('@goethe/core/underlying-log')
-
-/** A log with schemas has this method. It gives a new event the tags that its type declares. */
-const checkedNewEvent = Symbol.for('goethe.checkedNewEvent')
 
 /** For each log, what its last commands have read before they appended to a topic that they do not read. */
 const recentCommands = new WeakMap<object, Set<string>>()
 const recentCommandsMax = 100
 
-interface CheckedLog extends DecisionLog {
+interface CheckedLog extends DecisionLog, Partial<SchemaHooks> {
   [underlyingLog]?: CheckedLog
-  [checkedNewEvent]?(event: unknown): unknown
 }
 
 export function warnOfRetention<State>(
@@ -99,7 +96,7 @@ function repeatsItself<State>(scope: object, command: string, basis: Basis<State
 
 function asStored(log: CheckedLog, topic: string, event: unknown): LogEvent | undefined {
   try {
-    const { payloads, attributes } = checkEvents(log[checkedNewEvent]?.(event) ?? event)
+    const { payloads, attributes } = checkEvents(log[checkedNewEventKey]?.(event) ?? event)
     return new LogEvent(systemClock().now(), 1, topic, payloads[0]!, attributes?.[0])
   } catch {
     // The command has succeeded, whatever a second run of a schema says.
