@@ -1,6 +1,7 @@
 /** One call of the work of a step, with its context, its span, its timeout and its reports of progress. */
 import { systemClock } from '@goethe/core'
 import { onAbort } from '@goethe/core/contract'
+import { type TracingHooks, inStepSpanKey } from '@goethe/core/internal'
 import { errorOf } from '../errors.js'
 import { stepKeyOf } from '../journal/identity.js'
 import type { Step } from '../run-api.js'
@@ -11,16 +12,6 @@ export interface Work {
   readonly call: (step: Step) => unknown
   readonly timeoutMs: number | undefined
   readonly onError: (error: unknown) => void
-}
-
-/** A log with tracing has this method. */
-const inStepSpan = Symbol.for('goethe.inStepSpan')
-
-interface Traced {
-  [inStepSpan]?(
-    step: { workflow: string; run: string; name: string; attempt: number },
-    work: () => Promise<unknown>,
-  ): Promise<unknown>
 }
 
 /** Returns a function that runs others in the present context of each AsyncLocalStorage, if the runtime has those. */
@@ -51,7 +42,7 @@ export async function tryWork(
   const step = { workflow: state.started!.data!.workflow, run: state.id, name, attempt }
   const stopKeepingAlive = timeoutMs === undefined ? undefined : scope.keepAliveFor(timeoutMs)
   try {
-    return { value: await ((journal.log as Traced)[inStepSpan]?.(step, work) ?? work()) }
+    return { value: await ((journal.log as Partial<TracingHooks>)[inStepSpanKey]?.(step, work) ?? work()) }
   } catch (error) {
     return { error }
   } finally {

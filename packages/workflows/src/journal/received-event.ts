@@ -1,21 +1,18 @@
 /** `waitFor` stores a copy of its event, so that a replay needs neither a search nor the event's topic. */
 import { type BasicLogApi, LogEvent } from '@goethe/core'
 import { EventAttributes } from '@goethe/core/contract'
-import { bytesOfText } from '@goethe/core/internal'
+import { type SchemaHooks, bytesOfBase64, bytesOfText, checkedEventKey } from '@goethe/core/internal'
 
 export type ReceivedEvent = ReturnType<LogEvent['toJSON']>
-
-/** A log with schemas has this method. It gives an event the `data` that a read would give it. */
-const checkedEvent = Symbol.for('goethe.checkedEvent')
 
 export function eventOfReceived(log: BasicLogApi, received: ReceivedEvent): LogEvent {
   const { id, sequence, topic, type, tags = [], metadata } = received
   const attributes = new EventAttributes(type, tags, metadata && JSON.stringify(metadata))
   const event = new LogEvent(BigInt(id), sequence, topic, payloadOf(received), attributes)
-  return (log as { [checkedEvent]?(event: LogEvent): LogEvent })[checkedEvent]?.(event) ?? event
+  return (log as Partial<SchemaHooks>)[checkedEventKey]?.(event) ?? event
 }
 
 function payloadOf({ payload, payloadBase64 = '' }: ReceivedEvent): Uint8Array {
   if (payload !== undefined) return bytesOfText(payload)
-  return Uint8Array.from(atob(payloadBase64), (character) => character.charCodeAt(0))
+  return bytesOfBase64(payloadBase64)
 }
