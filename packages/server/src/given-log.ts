@@ -1,6 +1,12 @@
 /** Prepares a server for a log that the application has opened, and that it will close. */
 import { ArgumentError, type EventLog } from '@goethe/core'
-import { type EngineFacts, type ServedLayer, checkAwaited, engineFactsOf, servedLayerKey } from '@goethe/core/internal'
+import {
+  type EngineFacts,
+  type ServedLayer,
+  checkAwaited,
+  engineFactsOf,
+  servedLayerKey,
+} from '@goethe/core/internal'
 import type { PostgresLog } from '@goethe/postgres'
 import { framingBytes } from './config/config-check.js'
 import type { Config } from './config/config.js'

@@ -63,7 +63,8 @@ export class SnapshotIntake {
   async #fetch(from: string, epoch: number, signal: AbortSignal): Promise<Input> {
     const { snapshots, stores, clock, check } = this.#options
     const count = this.#failures?.epoch === epoch ? this.#failures.count : 0
-    if (count > 0) await pause(clock, Math.min(retryMs * 2 ** (count - 1), retryMsMax), signal, 'background')
+    if (count > 0)
+      await pause(clock, Math.min(retryMs * 2 ** (count - 1), retryMsMax), signal, 'background')
     try {
       signal.throwIfAborted()
       const incoming = await stores.receive(snapshots.fetch(from, epoch, signal), {

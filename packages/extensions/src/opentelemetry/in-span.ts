@@ -33,10 +33,7 @@ export function inSpan<Result>(subject: Subject, work: () => Promise<Result>): P
 }
 
 /** The span of one attempt of a workflow's step. Its name has the workflow, because that of a step may have an id. */
-export function inStepSpan<Result>(
-  step: TracedStep,
-  work: () => Promise<Result>,
-): Promise<Result> {
+export function inStepSpan<Result>(step: TracedStep, work: () => Promise<Result>): Promise<Result> {
   const attributes = {
     'goethe.workflow': step.workflow,
     'goethe.run': step.run,

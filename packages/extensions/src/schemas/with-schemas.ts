@@ -7,7 +7,13 @@ import {
   type Payload,
 } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
-import { type SchemaHooks, checkAwaited, checkedEventKey, checkedNewEventKey, uncheckedKey } from '@goethe/core/internal'
+import {
+  type SchemaHooks,
+  checkAwaited,
+  checkedEventKey,
+  checkedNewEventKey,
+  uncheckedKey,
+} from '@goethe/core/internal'
 import { mapEvents } from '../new-events.js'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
 import { servableWrapper } from '../served-layer.js'

@@ -42,7 +42,9 @@ export async function tryWork(
   const step = { workflow: state.started!.data!.workflow, run: state.id, name, attempt }
   const stopKeepingAlive = timeoutMs === undefined ? undefined : scope.keepAliveFor(timeoutMs)
   try {
-    return { value: await ((journal.log as Partial<TracingHooks>)[inStepSpanKey]?.(step, work) ?? work()) }
+    return {
+      value: await ((journal.log as Partial<TracingHooks>)[inStepSpanKey]?.(step, work) ?? work()),
+    }
   } catch (error) {
     return { error }
   } finally {

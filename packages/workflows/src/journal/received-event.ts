@@ -1,7 +1,12 @@
 /** `waitFor` stores a copy of its event, so that a replay needs neither a search nor the event's topic. */
 import { type BasicLogApi, LogEvent } from '@goethe/core'
 import { EventAttributes } from '@goethe/core/contract'
-import { type SchemaHooks, bytesOfBase64, bytesOfText, checkedEventKey } from '@goethe/core/internal'
+import {
+  type SchemaHooks,
+  bytesOfBase64,
+  bytesOfText,
+  checkedEventKey,
+} from '@goethe/core/internal'
 
 export type ReceivedEvent = ReturnType<LogEvent['toJSON']>
 

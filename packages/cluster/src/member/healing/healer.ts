@@ -101,7 +101,12 @@ export class Healer {
       this.#state = 'idle'
       this.#progress = `it will try again to heal, because the copy from ${from} has failed: ${(error as Error).message}`
       await storage.stores.discard('healed').catch(() => undefined)
-      await pause(clock, Math.min(retryMs * 2 ** this.#failures++, retryMsMax), signal, 'background')
+      await pause(
+        clock,
+        Math.min(retryMs * 2 ** this.#failures++, retryMsMax),
+        signal,
+        'background',
+      )
     }
   }
 

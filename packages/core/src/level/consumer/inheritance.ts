@@ -11,7 +11,12 @@ import { deleteCursor } from '../cursor/cursor-deletion.js'
 import { placeCursor } from '../cursor/cursor-placement.js'
 import { HashedQuery } from '../../contract/cursor/hashed-query.js'
 import { type TopicLetters, withdrawLetters } from '../cursor/letter-notes.js'
-import { type SameNameCursor, SameNameCursors, hasNoPosition, waitsToInherit } from '../cursor/same-name-cursors.js'
+import {
+  type SameNameCursor,
+  SameNameCursors,
+  hasNoPosition,
+  waitsToInherit,
+} from '../cursor/same-name-cursors.js'
 import { QueryStarts } from '../../contract/cursor/query-starts.js'
 import { isGoetheError } from '../../contract/errors.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
@@ -170,7 +175,11 @@ async function sourcesOf(context: CursorContext, heir: Heir): Promise<SameNameCu
 }
 
 /** The sources of a consumer that already has a position. */
-function laterSources(heir: Heir, own: SameNameCursor, others: readonly SameNameCursor[]): SameNameCursor[] {
+function laterSources(
+  heir: Heir,
+  own: SameNameCursor,
+  others: readonly SameNameCursor[],
+): SameNameCursor[] {
   // Nothing tells which events it has handled, and which ones `from` has skipped. Only the other cursor knows its backlog.
   const isPassed = (other: SameNameCursor): boolean =>
     heir.from.type !== 'start' &&

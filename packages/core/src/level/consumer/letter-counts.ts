@@ -135,7 +135,10 @@ export class LetterCounts {
 }
 
 /** Adds up the counts by the cursors that own the dead letters today. */
-async function sumOf(sameNameCursors: SameNameCursors, tallies: Iterable<Tally>): Promise<FailedWork> {
+async function sumOf(
+  sameNameCursors: SameNameCursors,
+  tallies: Iterable<Tally>,
+): Promise<FailedWork> {
   const sums = new Map<string, Count>()
   for (const { counts } of tallies) {
     for (const one of counts.values()) {

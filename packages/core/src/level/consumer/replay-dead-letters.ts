@@ -99,7 +99,8 @@ export async function giveBackAgain(
 ): Promise<void> {
   const sameNameCursors = new SameNameCursors(context)
   const owned: DeadLetter[] = []
-  for (const letter of letters) owned.push(await withOwner(sameNameCursors, letter, letter.sequence - 1))
+  for (const letter of letters)
+    owned.push(await withOwner(sameNameCursors, letter, letter.sequence - 1))
   await giveBack(context, topic, owned, Infinity)
 }
 

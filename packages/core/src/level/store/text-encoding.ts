@@ -37,12 +37,12 @@ export const textValues: TextEncoding = {
   encode: base64,
   // Empty bytes fail their checksum, so the log reports the damage and can read on behind it.
   decode(text) {
-try {
-return bytesOfBase64(text)
-} catch {
-return new Uint8Array(0)
-}
-},
+    try {
+      return bytesOfBase64(text)
+    } catch {
+      return new Uint8Array(0)
+    }
+  },
 }
 
 /** The space sorts before all characters that stand for themselves, and the tilde after them. */
