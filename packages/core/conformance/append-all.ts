@@ -86,7 +86,7 @@ export function appendAllTests({ group, test }: Suite): void {
       assertEqual(texts(await eventsOf(log, 'b')), ['1'])
     })
 
-    test('one event that is too large keeps all of it out', async ({ log }) => {
+    test('one event that is too large keeps all of it out', { cost: 'heavy' }, async ({ log }) => {
       const append = log.appendAll([
         { topic: 'a', payloads: payload('1') },
         { topic: 'b', payloads: new Uint8Array(16 * 1024 * 1024 + 1) },
@@ -109,7 +109,7 @@ export function appendAllTests({ group, test }: Suite): void {
       await assertSound(log)
     })
 
-    test('300 topics in one append', async ({ log }) => {
+    test('300 topics in one append', { cost: 'heavy' }, async ({ log }) => {
       const topics = range(1, 300).map((number) => `t${number}`)
       await log.appendAll(topics.map((topic) => ({ topic, payloads: payload(topic) })))
       assertEqual(texts(await log.read('*').toArray()), topics)

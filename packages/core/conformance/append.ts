@@ -144,18 +144,22 @@ export function appendTests({ group, test }: Suite): void {
       assertEqual(texts(await eventsOf(log, 'orders')), range(1, 200).map(String))
     })
 
-    test('appends in flight to a hundred topics all arrive in their order', async ({ log }) => {
-      const calls: Promise<Receipt>[] = []
-      for (const round of range(1, 10)) {
-        for (const topic of range(1, 100)) {
-          calls.push(log.append(`topic-${topic}`, numbered(`${topic}-${round}-`, round % 3 || 1)))
+    test(
+      'appends in flight to a hundred topics all arrive in their order',
+      { cost: 'long' },
+      async ({ log }) => {
+        const calls: Promise<Receipt>[] = []
+        for (const round of range(1, 10)) {
+          for (const topic of range(1, 100)) {
+            calls.push(log.append(`topic-${topic}`, numbered(`${topic}-${round}-`, round % 3 || 1)))
+          }
         }
-      }
-      await Promise.all(calls)
-      const expected = range(1, 10).flatMap((round) => roundTexts('7', round))
-      assertEqual(texts(await eventsOf(log, 'topic-7')), expected)
-      await assertSound(log)
-    })
+        await Promise.all(calls)
+        const expected = range(1, 10).flatMap((round) => roundTexts('7', round))
+        assertEqual(texts(await eventsOf(log, 'topic-7')), expected)
+        await assertSound(log)
+      },
+    )
 
     test('topics whose names begin alike do not mix', async ({ log }) => {
       const topics = [
@@ -244,7 +248,7 @@ export function appendTests({ group, test }: Suite): void {
       assertEqual(events.at(-1)!.sequence, 20_000)
     })
 
-    test('an event of 16 MiB is accepted', async ({ log }) => {
+    test('an event of 16 MiB is accepted', { cost: 'heavy' }, async ({ log }) => {
       const bytes = noise(16 * megabyte)
       await log.append('sizes', [payload('before'), bytes, payload('behind')])
       const events = await eventsOf(log, 'sizes')
@@ -253,13 +257,17 @@ export function appendTests({ group, test }: Suite): void {
       assertEqual(events[1]!.payload.subarray(-64), bytes.subarray(-64))
     })
 
-    test('an event of 16 MiB and one byte is GOETHE_EVENT_TOO_LARGE', async ({ log }) => {
-      const large = new Uint8Array(16 * megabyte + 1)
-      await assertRejects('GOETHE_EVENT_TOO_LARGE', log.append('sizes', [payload('one'), large]))
-      assertEqual(await eventsOf(log, 'sizes'), [])
-      const receipt = await log.append('sizes', payload('one'))
-      assertEqual(receipt.firstSequence, 1)
-    })
+    test(
+      'an event of 16 MiB and one byte is GOETHE_EVENT_TOO_LARGE',
+      { cost: 'heavy' },
+      async ({ log }) => {
+        const large = new Uint8Array(16 * megabyte + 1)
+        await assertRejects('GOETHE_EVENT_TOO_LARGE', log.append('sizes', [payload('one'), large]))
+        assertEqual(await eventsOf(log, 'sizes'), [])
+        const receipt = await log.append('sizes', payload('one'))
+        assertEqual(receipt.firstSequence, 1)
+      },
+    )
 
     test(
       'eventBytesMax bounds the UTF-8 bytes of a text',

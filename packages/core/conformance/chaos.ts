@@ -8,20 +8,24 @@ import { assertSound, eventsOf, noise, payload, range } from './support.js'
 export function chaosTests({ group, test }: Suite): void {
   group('everything at a time', () => {
     for (const seed of [1, 2, 3]) {
-      test(`appends, trims, deletes, reads and verify leave a sound log (seed ${seed})`, async (s) => {
-        const { log } = s
-        const random = randomOf(seed)
-        const topics = range(1, 12).map((number) => `t${number}`)
-        const pick = (): string => topics[Math.floor(random() * topics.length)]!
-        const workers = range(1, 12).map(async () => {
-          for (let turn = 0; turn < 20; turn++) await act(log, pick, random)
-        })
-        const follower = followAll(log)
-        await Promise.all(workers)
-        await log.append('end', payload('end'))
-        await follower
-        await assertSound(log)
-      })
+      test(
+        `appends, trims, deletes, reads and verify leave a sound log (seed ${seed})`,
+        { cost: seed > 1 ? 'heavy' : undefined },
+        async (s) => {
+          const { log } = s
+          const random = randomOf(seed)
+          const topics = range(1, 12).map((number) => `t${number}`)
+          const pick = (): string => topics[Math.floor(random() * topics.length)]!
+          const workers = range(1, 12).map(async () => {
+            for (let turn = 0; turn < 20; turn++) await act(log, pick, random)
+          })
+          const follower = followAll(log)
+          await Promise.all(workers)
+          await log.append('end', payload('end'))
+          await follower
+          await assertSound(log)
+        },
+      )
     }
 
     test('a topic under trim, cursors and appends loses nothing that it keeps', async ({ log }) => {

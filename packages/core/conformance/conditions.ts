@@ -93,26 +93,35 @@ export function conditionTests({ group, test }: Suite): void {
     })
 
     for (const seed of [1, 2]) {
-      test(`decisions on the same events never contradict each other (seed ${seed})`, async (s) => {
-        const random = randomOf(seed)
-        const accounts = range(1, 5).map((number) => `account:${number}`)
-        const workers = range(1, 6).map(async (worker) => {
-          for (let turn = 0; turn < 5; turn++) {
-            await transfer(s.log, `t${worker % 4}`, pick(random, accounts), pick(random, accounts))
+      test(
+        `decisions on the same events never contradict each other (seed ${seed})`,
+        { cost: seed > 1 ? 'long' : undefined },
+        async (s) => {
+          const random = randomOf(seed)
+          const accounts = range(1, 5).map((number) => `account:${number}`)
+          const workers = range(1, 6).map(async (worker) => {
+            for (let turn = 0; turn < 5; turn++) {
+              await transfer(
+                s.log,
+                `t${worker % 4}`,
+                pick(random, accounts),
+                pick(random, accounts),
+              )
+            }
+          })
+          await Promise.all(workers)
+          // Each event says how many events of its accounts it was based on.
+          const counts = new Map<string, number>()
+          for (const { data, tags } of await s.log.read('*').toArray()) {
+            for (const tag of tags) {
+              assertEqual((data as Record<string, number>)[tag], counts.get(tag) ?? 0, tag)
+              counts.set(tag, (counts.get(tag) ?? 0) + 1)
+            }
           }
-        })
-        await Promise.all(workers)
-        // Each event says how many events of its accounts it was based on.
-        const counts = new Map<string, number>()
-        for (const { data, tags } of await s.log.read('*').toArray()) {
-          for (const tag of tags) {
-            assertEqual((data as Record<string, number>)[tag], counts.get(tag) ?? 0, tag)
-            counts.set(tag, (counts.get(tag) ?? 0) + 1)
-          }
-        }
-        assertEqual((await s.log.read('*').toArray()).length, 30)
-        await assertSound(s.log)
-      })
+          assertEqual((await s.log.read('*').toArray()).length, 30)
+          await assertSound(s.log)
+        },
+      )
     }
 
     test('decisions survive a restart', { needs: ['reopen'] }, async (subject) => {

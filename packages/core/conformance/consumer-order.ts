@@ -113,7 +113,7 @@ export function consumerOrderTests({ group, test }: Suite): void {
       },
     )
 
-    test('many events may wait for one', async ({ log }) => {
+    test('many events may wait for one', { cost: 'heavy' }, async ({ log }) => {
       const count = 500
       await log.append(
         'orders',

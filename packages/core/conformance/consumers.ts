@@ -375,7 +375,7 @@ export function consumerTests({ group, test }: Suite): void {
 
     test(
       'postponed events take no room from new ones',
-      { needs: ['clock'] },
+      { needs: ['clock'], cost: 'heavy' },
       async ({ log, clock }) => {
         const count = 10_200
         await log.append(topic, numbered('o', count))

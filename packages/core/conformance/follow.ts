@@ -138,22 +138,26 @@ export function followTests({ group, test }: Suite): void {
       },
     )
 
-    test('the hand-over from store to live has no gap and nothing twice', async ({ log }) => {
-      const total = 3000
-      for (const round of range(1, 10)) await log.append('orders', numbered(`${round}-`, 100))
-      const appending = (async () => {
-        for (const round of range(1, 200)) await log.append('orders', numbered(`${round}-`, 10))
-      })()
-      const readers = range(1, 8).map(async () => {
-        const read = []
-        for await (const event of log.read('orders', { follow, limit: total })) read.push(event)
-        return read
-      })
-      await appending
-      for (const read of await Promise.all(readers)) {
-        assertEqual(sequences(read), range(1, total))
-      }
-    })
+    test(
+      'the hand-over from store to live has no gap and nothing twice',
+      { cost: 'long' },
+      async ({ log }) => {
+        const total = 3000
+        for (const round of range(1, 10)) await log.append('orders', numbered(`${round}-`, 100))
+        const appending = (async () => {
+          for (const round of range(1, 200)) await log.append('orders', numbered(`${round}-`, 10))
+        })()
+        const readers = range(1, 8).map(async () => {
+          const read = []
+          for await (const event of log.read('orders', { follow, limit: total })) read.push(event)
+          return read
+        })
+        await appending
+        for (const read of await Promise.all(readers)) {
+          assertEqual(sequences(read), range(1, total))
+        }
+      },
+    )
 
     test(
       'a reader that falls behind what is kept in memory goes back to the store',

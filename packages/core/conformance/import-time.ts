@@ -96,20 +96,24 @@ export function importTimeTests({ group, test }: Suite): void {
       await assertSound(log)
     })
 
-    test('events of many intervals are found by their sequence', async ({ log }) => {
-      let time = 0n
-      for (const number of range(1, 60)) {
-        // Close together, hours apart, years apart.
-        time += [1n, 7_200_000_000_000n, 30_000_000_000_000_000n][number % 3]!
-        const payloads = range(1, (number % 4) + 1).map(() => payload(`${number}`))
-        await log.append(number % 5 === 0 ? 'other' : 'past', payloads, { time })
-      }
-      const events = await eventsOf(log, 'past')
-      for (const { id, sequence } of events) {
-        const found = await log.seek('past', sequence)
-        assertEqual([found?.id, found?.sequence], [id, sequence])
-      }
-      await assertSound(log)
-    })
+    test(
+      'events of many intervals are found by their sequence',
+      { cost: 'long' },
+      async ({ log }) => {
+        let time = 0n
+        for (const number of range(1, 60)) {
+          // Close together, hours apart, years apart.
+          time += [1n, 7_200_000_000_000n, 30_000_000_000_000_000n][number % 3]!
+          const payloads = range(1, (number % 4) + 1).map(() => payload(`${number}`))
+          await log.append(number % 5 === 0 ? 'other' : 'past', payloads, { time })
+        }
+        const events = await eventsOf(log, 'past')
+        for (const { id, sequence } of events) {
+          const found = await log.seek('past', sequence)
+          assertEqual([found?.id, found?.sequence], [id, sequence])
+        }
+        await assertSound(log)
+      },
+    )
   })
 }

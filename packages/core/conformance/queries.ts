@@ -32,32 +32,36 @@ export function queryTests({ group, test }: Suite): void {
     })
 
     for (const seed of [1, 2, 3, 4]) {
-      test(`finds what a filter of all events finds (seed ${seed})`, async ({ log }) => {
-        const random = randomOf(seed)
-        const appends = range(1, 120).map(() => {
-          return log.append(
-            pick(random, topics),
-            range(1, pick(random, [1, 1, 2, 40])).map(() => anyEvent(random)),
-          )
-        })
-        await Promise.all(appends)
-        const all = await log.read('*').toArray()
-        for (let count = 0; count < 60; count++) {
-          const match = anyQuery(random)
-          const selector = pick(random, ['*', 'orders', { prefix: 'order' }] as const)
-          const options = anyOptions(random, all)
-          const read = await log.read(selector, { ...options, match }).toArray()
-          const expected = all.filter((event) => isSelected(selector, event.topic))
-          assertEqual(
-            ids(read),
-            ids(within(expected, options).filter((event) => matches(match, event))).slice(
-              0,
-              options.limit,
-            ),
-            JSON.stringify({ match, selector }),
-          )
-        }
-      })
+      test(
+        `finds what a filter of all events finds (seed ${seed})`,
+        { cost: seed === 2 || seed === 3 ? 'long' : undefined },
+        async ({ log }) => {
+          const random = randomOf(seed)
+          const appends = range(1, 120).map(() => {
+            return log.append(
+              pick(random, topics),
+              range(1, pick(random, [1, 1, 2, 40])).map(() => anyEvent(random)),
+            )
+          })
+          await Promise.all(appends)
+          const all = await log.read('*').toArray()
+          for (let count = 0; count < 60; count++) {
+            const match = anyQuery(random)
+            const selector = pick(random, ['*', 'orders', { prefix: 'order' }] as const)
+            const options = anyOptions(random, all)
+            const read = await log.read(selector, { ...options, match }).toArray()
+            const expected = all.filter((event) => isSelected(selector, event.topic))
+            assertEqual(
+              ids(read),
+              ids(within(expected, options).filter((event) => matches(match, event))).slice(
+                0,
+                options.limit,
+              ),
+              JSON.stringify({ match, selector }),
+            )
+          }
+        },
+      )
     }
 
     test('a live read gets the events that match, as they arrive', async ({ log }) => {

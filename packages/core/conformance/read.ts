@@ -37,7 +37,7 @@ export function readTests({ group, test }: Suite): void {
       }
     })
 
-    test('what is trimmed is no event for any position', async ({ log }) => {
+    test('what is trimmed is no event for any position', { cost: 'long' }, async ({ log }) => {
       const all = await appendPlaces(log)
       for (const before of [2, 4, 8]) {
         await log.trim(topic, { before })
@@ -248,18 +248,22 @@ export function readTests({ group, test }: Suite): void {
       for (const events of all) assertEqual(sequences(events), range(1, 350))
     })
 
-    test('a log larger than what is read at a time is read to its end', async ({ log }) => {
-      for (const number of range(1, 20)) {
-        await log.append(topic, [noise(300_000, number), noise(5, number)])
-      }
-      assertEqual(sequences(await eventsOf(log, topic)), range(1, 40))
-      const reverse = await log.read(topic, { reverse: true }).toArray()
-      assertEqual(sequences(reverse), range(1, 40).reverse())
-      assertEqual(sequences(await log.read({ prefix: '' }).toArray()), range(1, 40))
-      await assertSound(log)
-    })
+    test(
+      'a log larger than what is read at a time is read to its end',
+      { cost: 'long' },
+      async ({ log }) => {
+        for (const number of range(1, 20)) {
+          await log.append(topic, [noise(300_000, number), noise(5, number)])
+        }
+        assertEqual(sequences(await eventsOf(log, topic)), range(1, 40))
+        const reverse = await log.read(topic, { reverse: true }).toArray()
+        assertEqual(sequences(reverse), range(1, 40).reverse())
+        assertEqual(sequences(await log.read({ prefix: '' }).toArray()), range(1, 40))
+        await assertSound(log)
+      },
+    )
 
-    test('1,200 lone appends are read in order', async ({ log }) => {
+    test('1,200 lone appends are read in order', { cost: 'heavy' }, async ({ log }) => {
       const calls = range(1, 1200).map((number) => {
         return log.append(topic, payload(`${number}`), { time: BigInt(number) * 10n })
       })

@@ -122,12 +122,16 @@ export function severalTopicsTests({ group, test }: Suite): void {
       await iterator.return?.()
     })
 
-    test('1,500 topics are read in the order of their events', async ({ log }) => {
-      const topics = range(1, 1500).map((number) => `t/${(number * 7919) % 1511}`)
-      await Promise.all(topics.map((topic) => log.append(topic, payload(topic))))
-      const read = await log.read({ prefix: 't/' }).toArray()
-      assertEqual(texts(read), topics)
-    })
+    test(
+      '1,500 topics are read in the order of their events',
+      { cost: 'heavy' },
+      async ({ log }) => {
+        const topics = range(1, 1500).map((number) => `t/${(number * 7919) % 1511}`)
+        await Promise.all(topics.map((topic) => log.append(topic, payload(topic))))
+        const read = await log.read({ prefix: 't/' }).toArray()
+        assertEqual(texts(read), topics)
+      },
+    )
 
     test('a follower of several topics ends with GOETHE_CLOSED', async ({ log }) => {
       const iterator = iterate(log.read('*', { follow: true }))

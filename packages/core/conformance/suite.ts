@@ -74,7 +74,15 @@ interface InProcessLog extends Pick<TypedEmitter<SharedEventMap>, 'on' | 'once'>
 
 type TestBody = (subject: Subject) => Promise<void>
 
+/** Heavy cases take longest. Long ones come next: they repeat calls or races hundreds of times. */
+export type Cost = 'heavy' | 'long'
+
+/** What `it` gets. The cost is a property, because frameworks have their own meaning for a third argument. */
+export type DeclaredBody = (() => Promise<void>) & { cost?: Cost | undefined }
+
 interface TestNeeds {
+  /** Variants of a log leave out costly cases. */
+  cost?: Cost | undefined
   needs?: readonly (Trait | Lacking)[]
   /** How the log is opened. */
   options?: Omit<OpenOptions, 'clock'>
@@ -116,17 +124,18 @@ export class Suite {
 
   /** Declares one fact. Not declared where the log lacks a trait that it needs. */
   readonly test = (title: string, ...rest: [TestBody] | [TestNeeds, TestBody]): void => {
-    const [{ needs = [], options = {} }, body] = rest.length === 1 ? [{}, rest[0]] : rest
+    const [{ needs = [], options = {}, cost }, body] = rest.length === 1 ? [{}, rest[0]] : rest
     if (!needs.every((need) => this.has(need))) return
     const declare = (): void => {
-      this.#options.it(title, async () => {
+      const run: DeclaredBody = async () => {
         const subject = await Subject.open(this.#options.open, options)
         try {
           await body(subject)
         } finally {
           await subject.close()
         }
-      })
+      }
+      this.#options.it(title, Object.assign(run, { cost }))
     }
     if (this.#declarations === undefined) declare()
     else this.#declarations.push(declare)

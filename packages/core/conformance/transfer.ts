@@ -264,24 +264,28 @@ export function transferTests(suite: Suite): void {
       assertEqual(await everything(restored.log), await everything(subject.log))
     })
 
-    test('every flipped bit and every missing end is GOETHE_CORRUPT', async (subject) => {
-      await subject.log.append('a', numbered('a', 2))
-      await subject.log.cursor('a', 'mailer').seek(2)
-      const whole = joined(await exportOf(subject.log))
-      const restored = await subject.another()
-      for (let at = 0; at < whole.length; at++) {
-        const flipped = whole.slice()
-        flipped[at]! ^= 1 << (at % 8)
-        const import_ = restored.log.importFrom(chunksOf([flipped]))
-        await assertRejects('GOETHE_CORRUPT', import_).catch((error: unknown) => {
-          throw new Error(`at byte ${at} of ${whole.length}: ${(error as Error).message}`)
-        })
-        const cutOff = restored.log.importFrom(chunksOf([whole.slice(0, at)]))
-        await assertRejects('GOETHE_CORRUPT', cutOff)
-      }
-      await restored.log.importFrom(chunksOf([whole]))
-      assertEqual(await everything(restored.log), await everything(subject.log))
-    })
+    test(
+      'every flipped bit and every missing end is GOETHE_CORRUPT',
+      { cost: 'heavy' },
+      async (subject) => {
+        await subject.log.append('a', numbered('a', 2))
+        await subject.log.cursor('a', 'mailer').seek(2)
+        const whole = joined(await exportOf(subject.log))
+        const restored = await subject.another()
+        for (let at = 0; at < whole.length; at++) {
+          const flipped = whole.slice()
+          flipped[at]! ^= 1 << (at % 8)
+          const import_ = restored.log.importFrom(chunksOf([flipped]))
+          await assertRejects('GOETHE_CORRUPT', import_).catch((error: unknown) => {
+            throw new Error(`at byte ${at} of ${whole.length}: ${(error as Error).message}`)
+          })
+          const cutOff = restored.log.importFrom(chunksOf([whole.slice(0, at)]))
+          await assertRejects('GOETHE_CORRUPT', cutOff)
+        }
+        await restored.log.importFrom(chunksOf([whole]))
+        assertEqual(await everything(restored.log), await everything(subject.log))
+      },
+    )
 
     test(
       'an interrupted import takes no appends and goes on',

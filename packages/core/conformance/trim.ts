@@ -110,7 +110,7 @@ export function trimTests({ group, test }: Suite): void {
       await assertSound(log)
     })
 
-    test('1,200 blocks are removed', async ({ log }) => {
+    test('1,200 blocks are removed', { cost: 'long' }, async ({ log }) => {
       const calls = range(1, 1200).map((number) => {
         return log.append(topic, payload(`${number}`), { time: BigInt(number) * 10n })
       })
