@@ -2,17 +2,18 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { GoetheError, isGoetheError } from '@goethe/core'
+import { isGoetheError } from '@goethe/core'
 import { openLog } from '@goethe/store'
 import { type Link, decodeRoll, getCheckpoint, getLink } from './format/link.js'
 import { names, numberIn } from './format/names.js'
 import type { Bucket } from './objects/bucket.js'
-import { unusable } from './objects/object-store.js'
+import { noLog } from './objects/object-store.js'
 import type { BucketOptions } from './options.js'
 import { ahead } from './reading/ahead.js'
 import { checkpointNumbers, earliestTime, firstLink, partsOf } from './reading/checkpoints.js'
 import { type RestoreOptions, type RestoreResult, restoreLog } from './restore.js'
 import { type BucketCallOptions, withBucket } from './with-bucket.js'
+import { bucketError } from './objects/bucket-error.js'
 
 export interface BucketDescription {
   url: string
@@ -49,7 +50,7 @@ export function describeBucket(
   call: BucketCallOptions = {},
 ): Promise<BucketDescription> {
   return withBucket(place, call, async (bucket) => {
-    if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')
+    if ((await firstLink(bucket)) === undefined) throw noLog(bucket.url)
     const counts = { objects: 0, bytes: 0 }
     let last = 1
     for await (const objects of bucket.pages('')) {
@@ -96,7 +97,7 @@ export async function checkBucket(
       try {
         for await (const step of log.verify({ signal: call.signal })) {
           if (step.type !== 'problem') continue
-          throw new GoetheError(
+          throw bucketError(
             'GOETHE_CORRUPT',
             `The log in the bucket ${bucket.url} is damaged: ${step.message}`,
           )

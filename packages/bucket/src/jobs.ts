@@ -1,5 +1,6 @@
 /** Repeats work in the background, and keeps what went wrong. So no failure stays unnoticed. */
-import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
+import { type Clock, type GoetheError, isGoetheError } from '@goethe/core'
+import { bucketError } from './objects/bucket-error.js'
 
 const retryMsMax = 30_000
 const outageCodes = [
@@ -93,5 +94,5 @@ export function asGoetheError(
 ): GoetheError {
   if (isGoetheError(cause)) return cause
   const message = `The log could not be copied to or from its bucket: ${(cause as Error).message}`
-  return new GoetheError(code, message, { cause })
+  return bucketError(code, message, { cause })
 }

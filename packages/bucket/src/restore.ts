@@ -2,7 +2,7 @@ import { GoetheError, type TemporalTime } from '@goethe/core'
 import { conversionHint, isDate, isTemporal } from '@goethe/core/internal'
 import { LogDirectory } from './directory/log-directory.js'
 import { openDirectory } from './directory/open-directory.js'
-import { unusable } from './objects/object-store.js'
+import { noLog, unusable } from './objects/object-store.js'
 import type { BucketOptions } from './options.js'
 import { ChainReader, type RestoreProgress } from './reading/chain-reader.js'
 import { firstLink } from './reading/checkpoints.js'
@@ -49,7 +49,7 @@ export async function restoreLog(
       `'at' must be a valid Date${isDate(at) ? '' : conversionHint(at)}`,
     )
   return withBucket(place, call, async (bucket) => {
-    if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')
+    if ((await firstLink(bucket)) === undefined) throw noLog(bucket.url)
     const level = await openDirectory(directory, {})
     try {
       const local = new LogDirectory(level, bucket.url)

@@ -1,5 +1,4 @@
 /** Begins the turn of a leader: it restores a cluster without a log, or finds where the bucket's copy ends. */
-import { GoetheError } from '@goethe/core'
 import type { LeaderJournal } from '@goethe/core/contract'
 import type { EpochNames } from '@goethe/core/internal'
 import { anotherLog } from '../directory/log-directory.js'
@@ -16,6 +15,7 @@ import type { ConfirmedLead } from './confirmed-lead.js'
 import { JournalSource } from './journal-source.js'
 import { type ClusterPosition, continuedPosition, epochOfWriter, newToken } from './positions.js'
 import { RestoringCluster } from './restoring-cluster.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 const formerLeader =
   "it may be this cluster's former leader, which is cut off from the other members, or a copy of the cluster. " +
@@ -118,7 +118,7 @@ export async function continueAndClaim(
   }
   const moved = (): Promise<never> =>
     Promise.reject(
-      new GoetheError('GOETHE_FENCED', `Another writer has changed the bucket ${bucket.url}`),
+      bucketError('GOETHE_FENCED', `Another writer has changed the bucket ${bucket.url}`),
     )
   const target: Target = { adopts: (link) => Boolean(check(link)), apply: moved, replace: moved }
   const reached = link && { link, gap: check(link).isOwed ? 0 : link.gap }

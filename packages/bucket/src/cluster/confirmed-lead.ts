@@ -2,9 +2,10 @@
  * Knows when the members have last confirmed that this one leads. A leader that is cut off from them may have a
  * successor. So it can speak only for the writes that were acknowledged before that moment.
  */
-import { GoetheError } from '@goethe/core'
+import type { GoetheError } from '@goethe/core'
 import type { LeaderJournal } from '@goethe/core/contract'
 import type { Bucket, Moment } from '../objects/bucket.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 /** How often the leader asks the members. That costs no request to the bucket. */
 const askMs = 500
@@ -71,7 +72,7 @@ export class ConfirmedLead {
 }
 
 function unconfirmed(): GoetheError {
-  return new GoetheError(
+  return bucketError(
     'GOETHE_UNAVAILABLE',
     'The other members do not confirm that this one still leads. Another leader may have writes that the bucket ' +
       'lacks: ask another member',

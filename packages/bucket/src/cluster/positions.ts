@@ -1,9 +1,10 @@
 /** What the links of a cluster say about its journal, and whether a leader continues them. */
 import { randomUUID } from 'node:crypto'
-import { GoetheError } from '@goethe/core'
+import type { GoetheError } from '@goethe/core'
 import type { JournalPlace, LeaderJournal } from '@goethe/core/contract'
 import { type EpochName, epochNamesMax } from '@goethe/core/internal'
 import type { Link } from '../format/link.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 /** Each link of a cluster has one, so a new leader needs only the last link. */
 export interface ClusterPosition extends JournalPlace {
@@ -51,7 +52,7 @@ export function continuedPosition(
   if (writerEpoch === undefined)
     throw diverged(url, 'another log or cluster has written to it last')
   if (writerEpoch > journal.epoch && link.writer !== stranger) {
-    throw new GoetheError(
+    throw bucketError(
       'GOETHE_FENCED',
       `The leader of epoch ${writerEpoch} has taken over the bucket ${url}; this member leads epoch ${journal.epoch}`,
     )
@@ -88,7 +89,7 @@ function fitsJournal(
 }
 
 function diverged(url: string, why: string): GoetheError {
-  return new GoetheError(
+  return bucketError(
     'GOETHE_DIVERGED',
     `The cluster does not continue the bucket ${url}: ${why}. The cluster uploads nothing, and the ` +
       "bucket is unchanged. To keep the cluster's log, use a new prefix. To keep the bucket's, start all " +

@@ -1,6 +1,7 @@
-import { GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
+import { type GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
 import { writtenOncePrefixes } from '@goethe/core/contract'
 import { SegmentLevel, type SegmentLevelOptions } from '@goethe/store'
+import { bucketError } from '../objects/bucket-error.js'
 
 /** What the log does with its bucket: it writes it, or follows it. */
 interface Role extends LogBucket {
@@ -55,7 +56,7 @@ export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
 
   #forCallers<Cause>(cause: Cause): Cause | GoetheError {
     if (!this.isServed || !isGoetheError(cause, 'GOETHE_FENCED')) return cause
-    return new GoetheError(
+    return bucketError(
       'GOETHE_UNAVAILABLE',
       'Another writer has taken over the bucket; retry there',
       { cause },

@@ -17,6 +17,7 @@ import type { Reached, Target } from '../reading/chain-reader.js'
 import type { Shipped } from '../writing/source.js'
 import type { BucketLevel } from './bucket-level.js'
 import { type Difference, differences } from './differences.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 /** What the directory remembers in its upload position. */
 export interface Note extends Shipped {
@@ -180,7 +181,7 @@ export class LogDirectory implements Target {
         }
         if (bytes <= liveBytesMax) continue
         const message = `The replica is too far behind the bucket ${this.#url}: close it and open it again`
-        throw new GoetheError('GOETHE_LIMIT', message)
+        throw bucketError('GOETHE_LIMIT', message)
       }
     } finally {
       await snapshot.close()
@@ -242,7 +243,7 @@ export function anotherLog(url: string): GoetheError {
 }
 
 export function diverged(directory: string, url: string): GoetheError {
-  return new GoetheError(
+  return bucketError(
     'GOETHE_DIVERGED',
     `The log in ${directory} may have writes that the bucket ${url} lacks, and does not continue the ` +
       "bucket's history. Both are unchanged. To keep the bucket, use an empty directory. To keep the " +

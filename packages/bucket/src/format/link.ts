@@ -1,8 +1,8 @@
 /** An object is a line with a hash and a header in JSON, and then a body. See docs/internals/storage.md. */
 import { createHash } from 'node:crypto'
-import { GoetheError } from '@goethe/core'
 import type { Bucket } from '../objects/bucket.js'
 import { names } from './names.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 export interface LinkHeader {
   readonly number: number
@@ -94,7 +94,7 @@ export function unseal<Header>(
     format: number
   }
   if (found !== format) {
-    throw new GoetheError(
+    throw bucketError(
       'GOETHE_FORMAT',
       `The bucket ${bucket.url} has format ${found}, but this version of Goethe reads format ${format}; upgrade Goethe`,
     )

@@ -131,7 +131,7 @@ function authoritiesFor({ settings }: AwsProfile): string | undefined {
 
 function checkInstanceRole({ instanceRole }: AwsSearch, whoNeeds: string): void {
   const need = `${whoNeeds} the role of the instance`
-  if (!instanceRole) throw new NoCredentials(`${need}; ${allowInstanceRole}`)
+  if (!instanceRole) throw new NoCredentials(`${need}; ${allowInstanceRole}`, { hasAdvice: true })
   if (!['', 'false'].includes(process.env['AWS_EC2_METADATA_DISABLED'] ?? ''))
     throw new NoCredentials(`${need}, which AWS_EC2_METADATA_DISABLED forbids`)
 }
@@ -171,5 +171,8 @@ function failureOf(source: Source, error: unknown, hasMetOutage: boolean): NoCre
     isNetworkFailure(error) ||
     /Throttl|RequestLimitExceeded|TooManyRequests|SlowDown|IDPCommunication/.test(cause)
   const told = isTelling ? ` (${cause})` : ''
-  return new NoCredentials(`${source.name} gives none${told}; ${source.advice}`, mayPass)
+  return new NoCredentials(`${source.name} gives none${told}; ${source.advice}`, {
+    mayPass,
+    hasAdvice: true,
+  })
 }

@@ -68,6 +68,7 @@ async function checkReadable(variable: string, name: string): Promise<void> {
     if (isForbidden({ code })) throw new NoCredentials(`this user may not read ${path}`)
     throw new NoCredentials(
       `${path} is not a readable file (${code}); correct it, or set ${variable}`,
+      { hasAdvice: true },
     )
   })
 }

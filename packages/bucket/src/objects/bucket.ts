@@ -189,6 +189,7 @@ export class Bucket {
       'GOETHE_CORRUPT',
       `The bucket ${this.url} is damaged: ${name} ${what}. Restore to an earlier time, or copy an ` +
         'intact directory to a new prefix',
+      { details: { service: 'bucket' } },
     )
   }
 

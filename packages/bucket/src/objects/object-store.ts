@@ -1,4 +1,5 @@
-import { GoetheError } from '@goethe/core'
+import type { GoetheError, GoetheErrorDetails } from '@goethe/core'
+import { bucketError } from './bucket-error.js'
 
 /** An object in a listing. Times are UNIX milliseconds of the bucket's clock. */
 export interface ListedObject {
@@ -44,13 +45,16 @@ export interface ObjectStore {
 export const pageObjectsMax = 1000
 const gonePlaces = new WeakSet<GoetheError>()
 
-export function unavailable(url: string, reason: string): GoetheError {
-  return new GoetheError('GOETHE_UNAVAILABLE', `The bucket ${url} is unavailable: ${reason}`)
+/** `hasAdvice` says that the reason names its remedy. */
+export function unavailable(url: string, reason: string, { hasAdvice = false } = {}): GoetheError {
+  return bucketError('GOETHE_UNAVAILABLE', `The bucket ${url} is unavailable: ${reason}`, {
+    details: { hasAdvice },
+  })
 }
 
 /** The whole place of a log is missing. It may come back, like a mount, but nothing proves that it will. */
 export function placeGone(url: string, reason: string): GoetheError {
-  const error = unavailable(url, reason)
+  const error = unavailable(url, reason, { hasAdvice: true })
   gonePlaces.add(error)
   return error
 }
@@ -59,6 +63,16 @@ export function isPlaceGone(error: GoetheError): boolean {
   return gonePlaces.has(error)
 }
 
-export function unusable(url: string, reason: string): GoetheError {
-  return new GoetheError('GOETHE_INVALID_STORE', `The bucket ${url} cannot be used: ${reason}`)
+export function unusable(
+  url: string,
+  reason: string,
+  details: GoetheErrorDetails = {},
+): GoetheError {
+  return bucketError('GOETHE_INVALID_STORE', `The bucket ${url} cannot be used: ${reason}`, {
+    details,
+  })
+}
+
+export function noLog(url: string): GoetheError {
+  return unusable(url, 'it has no log', { hasNoLog: true })
 }

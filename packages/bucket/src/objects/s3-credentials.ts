@@ -1,7 +1,8 @@
 /** Keeps the credentials of a bucket, and renews them in time. A source that fails or hangs is asked again. */
-import { type Clock, GoetheError } from '@goethe/core'
+import type { Clock, GoetheError } from '@goethe/core'
 import { elapsedMsOf } from '@goethe/core/contract'
 import { unavailable } from './object-store.js'
+import { bucketError } from './bucket-error.js'
 
 export interface BucketCredentials {
   readonly accessKeyId: string
@@ -22,10 +23,12 @@ export interface SigningKeys {
 /** Why a source has no credentials. Unlike the other errors of a source, it is known to have no secret. */
 export class NoCredentials extends Error {
   readonly mayPass: boolean
+  readonly hasAdvice: boolean
 
-  constructor(reason: string, mayPass = false) {
+  constructor(reason: string, { mayPass = false, hasAdvice = false } = {}) {
     super(reason)
     this.mayPass = mayPass
+    this.hasAdvice = hasAdvice
   }
 }
 
@@ -132,10 +135,10 @@ export class RenewedCredentials {
   }
 
   /** A source that has worked before is in an outage. */
-  #failure({ message, mayPass }: NoCredentials): GoetheError {
+  #failure({ message, mayPass, hasAdvice }: NoCredentials): GoetheError {
     if (mayPass || this.#hasWorked)
-      return unavailable(this.#url, `it has no credentials: ${message}`)
-    return new GoetheError(
+      return unavailable(this.#url, `it has no credentials: ${message}`, { hasAdvice })
+    return bucketError(
       'GOETHE_UNAUTHENTICATED',
       `The bucket ${this.#url} has no valid credentials: ${message}`,
     )
@@ -150,7 +153,7 @@ export class RenewedCredentials {
       const stop = (): void => {
         end()
         if (this.#question?.answer === answer) this.#question = undefined
-        reject(unavailable(this.#url, silent))
+        reject(unavailable(this.#url, silent, { hasAdvice: true }))
       }
       const cancel = this.#clock.setTimer(stop, answerMs, 'background')
       this.#waiting.add(stop)
@@ -171,7 +174,9 @@ export function isNetworkFailure(error: unknown, causesMax = 4): boolean {
 /** The error itself may have a secret. */
 function failureOfFunction(error: unknown): NoCredentials {
   return isNetworkFailure(error)
-    ? new NoCredentials('the function in the option `credentials` cannot reach its server', true)
+    ? new NoCredentials('the function in the option `credentials` cannot reach its server', {
+        mayPass: true,
+      })
     : new NoCredentials('the function in the option `credentials` throws an error')
 }
 

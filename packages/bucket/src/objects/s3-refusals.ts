@@ -2,10 +2,11 @@
  * Says what an answer of S3 means if it is no success. Errors have its status and its code, but never its text,
  * which may repeat a key or a signature.
  */
-import { GoetheError } from '@goethe/core'
+import type { GoetheError } from '@goethe/core'
 import { placeGone, unavailable, unusable } from './object-store.js'
 import type { Answer } from './s3-connections.js'
 import { textOf } from './s3-xml.js'
+import { bucketError } from './bucket-error.js'
 
 /**
  * - `passing`: another attempt may succeed. The advice is for the case that none does.
@@ -20,6 +21,7 @@ export type RefusalKind = 'passing' | 'setup' | 'gone' | 'archived' | 'credentia
 export interface Refusal {
   readonly kind: RefusalKind
   readonly reason: string
+  readonly hasAdvice: boolean
 }
 
 interface Rule {
@@ -99,7 +101,8 @@ export function refusalOf(answer: Answer): Refusal {
   const region = String(headers['x-amz-bucket-region'] ?? '')
   const hint = advice === checkPlace && /^[\w-]{1,40}$/.test(region) ? `, which is ${region}` : ''
   const told = `it answers ${status}${code === '' ? '' : ` ${code}`}`
-  return { kind, reason: advice === undefined ? told : `${told}; ${advice}${hint}` }
+  const hasAdvice = advice !== undefined
+  return { kind, reason: hasAdvice ? `${told}; ${advice}${hint}` : told, hasAdvice }
 }
 
 function ruleFor(status: number, code: string): Rule {
@@ -114,11 +117,16 @@ function ruleFor(status: number, code: string): Rule {
 }
 
 /** `hasWorked` tells whether the bucket has accepted such a request before. */
-export function errorOf(url: string, { kind, reason }: Refusal, hasWorked: boolean): GoetheError {
-  if (kind === 'passing' || (kind === 'setup' && hasWorked)) return unavailable(url, reason)
+export function errorOf(
+  url: string,
+  { kind, reason, hasAdvice }: Refusal,
+  hasWorked: boolean,
+): GoetheError {
+  if (kind === 'passing' || (kind === 'setup' && hasWorked))
+    return unavailable(url, reason, { hasAdvice })
   if (kind === 'gone' && hasWorked) return placeGone(url, reason)
   if (kind === 'setup' || kind === 'gone' || kind === 'archived') return unusable(url, reason)
-  return new GoetheError(
+  return bucketError(
     kind === 'rights' ? 'GOETHE_FORBIDDEN' : 'GOETHE_UNAUTHENTICATED',
     `The bucket ${url} refuses the credentials: ${reason}. They must be valid, and allow ` +
       'listing, reading, writing and deleting objects',

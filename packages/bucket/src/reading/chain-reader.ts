@@ -1,5 +1,5 @@
 /** Brings a copy of a log to the end of the chain. Restores, replicas and new writers all do so. */
-import { GoetheError, isGoetheError } from '@goethe/core'
+import { type GoetheError, isGoetheError } from '@goethe/core'
 import { type Operation, decodeChanges } from '../format/changes.js'
 import {
   type Checkpoint,
@@ -22,6 +22,7 @@ import {
   partsOf,
 } from './checkpoints.js'
 import type { RestorePoint } from './restore-point.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 /** How far a copy has followed the chain. */
 export interface Reached {
@@ -156,7 +157,7 @@ export class ChainReader {
   async #beginWithNothing(): Promise<void> {
     const earliest = await earliestTime(this.#bucket)
     if (earliest !== undefined && earliest > (this.#point?.at ?? Infinity)) {
-      throw new GoetheError(
+      throw bucketError(
         'GOETHE_INVALID_ARGUMENT',
         `The bucket ${this.#bucket.url} reaches back only to ${new Date(earliest).toISOString()}; choose that time or a later one`,
       )
@@ -169,7 +170,7 @@ export class ChainReader {
     const link = this.reached?.link
     if (link?.log === undefined || !isGoetheError(cause)) return cause
     const message = `${cause.message}. The bucket is intact up to ${new Date(link.time).toISOString()}`
-    return new GoetheError(cause.code, message, { cause })
+    return bucketError(cause.code, message, { cause })
   }
 
   async #load(checkpoint: Checkpoint): Promise<void> {
@@ -277,7 +278,7 @@ export class ChainReader {
 }
 
 function otherHistory({ url }: Bucket): GoetheError {
-  return new GoetheError(
+  return bucketError(
     'GOETHE_DIVERGED',
     `The bucket ${url} now has a different history from the one that this directory has followed. Both are ` +
       'unchanged. To keep the bucket, use an empty directory. To keep the directory, use a new prefix',

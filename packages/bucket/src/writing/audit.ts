@@ -1,11 +1,12 @@
 /** Checks that the bucket still has every object that a restore of the latest state needs. */
-import { GoetheError } from '@goethe/core'
+import type { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
 import { getCheckpoint, noBody } from '../format/link.js'
 import { names, numberIn } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
 import { checkpointNumbers, ifDamaged, intactLink } from '../reading/checkpoints.js'
 import type { ChainWriter } from './chain-writer.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 export interface AuditHost {
   /** True while the bucket lacks a full copy anyway. */
@@ -157,7 +158,7 @@ export class Audit {
 }
 
 function lost({ url }: Bucket, name: string): GoetheError {
-  return new GoetheError(
+  return bucketError(
     'GOETHE_CORRUPT',
     `The bucket ${url} has lost ${name}. The log sends a full copy, and restores may fail until that is ` +
       'complete. Find out what deletes objects there, such as an expiry rule',

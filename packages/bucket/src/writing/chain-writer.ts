@@ -1,6 +1,6 @@
 /** Adds links to the chain, one at a time. */
 import { randomUUID } from 'node:crypto'
-import { GoetheError } from '@goethe/core'
+import type { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
 import {
   type Link,
@@ -15,6 +15,7 @@ import { names } from '../format/names.js'
 import { skewMsMax } from '../objects/bucket-time.js'
 import type { Bucket } from '../objects/bucket.js'
 import type { Reached } from '../reading/chain-reader.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 export interface Draft extends Pick<LinkHeader, 'kind' | 'position' | 'answers'> {
   /** Default: now. */
@@ -78,7 +79,7 @@ export class ChainWriter {
   append(draft: Draft): Promise<Link> {
     return this.#turns.run(async () => {
       await this.#send()
-      if (this.hasEnded) throw new GoetheError('GOETHE_CLOSED', 'The log has released its bucket')
+      if (this.hasEnded) throw bucketError('GOETHE_CLOSED', 'The log has released its bucket')
       const { kind, position, answers, content, opensGap } = draft
       const last = this.reached?.link
       const now = this.#bucket.now()
@@ -151,7 +152,7 @@ export class ChainWriter {
     const lack = isOrphaned
       ? '. The bucket lacks its events: give this directory a new prefix'
       : '. Use that writer'
-    return new GoetheError(
+    return bucketError(
       'GOETHE_FENCED',
       `Another writer has taken over the bucket ${this.#bucket.url}, so this log takes no more writes${lack}`,
     )

@@ -13,6 +13,7 @@ import { Tenure } from './tenure.js'
 import { Upkeep } from './upkeep.js'
 import { type Start, Uploads } from './uploads.js'
 import { WriteAhead, type WriteAheadHost } from './write-ahead.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 const sweepMsMax = 3_600_000
 /** The next checkpoint after one has failed comes this soon. */
@@ -329,7 +330,7 @@ export class Shipper<Position> implements LogBucket {
     this.#isGivingWay = true
     const { bucket, closeMs } = this.#settings
     const message = `This log has handed the bucket ${bucket.url} over to another writer, and takes no more writes. Use that writer`
-    const reason = new GoetheError('GOETHE_FENCED', message)
+    const reason = bucketError('GOETHE_FENCED', message)
     await bucket.within(closeMs, () => this.beforeHandover(reason)).catch(() => undefined)
     if (this.#stopped === undefined) this.#handOver(request, reason)
   }
@@ -375,7 +376,7 @@ export class Shipper<Position> implements LogBucket {
       ? ''
       : '. They are in the directory, and are uploaded when the log opens again'
     const message = `The bucket ${this.#settings.bucket.url} did not get the last writes in time${advice}`
-    return new GoetheError('GOETHE_UNAVAILABLE', message, { cause })
+    return bucketError('GOETHE_UNAVAILABLE', message, { cause })
   }
 
   #run(job: string, work: () => Promise<void>): Promise<void> {

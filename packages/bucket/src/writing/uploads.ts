@@ -9,6 +9,7 @@ import type { Reached } from '../reading/chain-reader.js'
 import type { ChainWriter, Draft } from './chain-writer.js'
 import type { Shipped, Snapshot, Source } from './source.js'
 import { writeCheckpoint } from './write-checkpoint.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 /** Where a writer begins. */
 export interface Start<Position> {
@@ -278,6 +279,6 @@ export class Uploads<Position> {
     if (this.behind.behindMs <= this.#settings.holdMs || !isGoetheError(error)) return error
     await this.#source.release()
     const message = `${error.message}. The log no longer keeps its writes for the bucket, which will get a full copy`
-    return new GoetheError(error.code, message, { cause: error })
+    return bucketError(error.code, message, { cause: error })
   }
 }

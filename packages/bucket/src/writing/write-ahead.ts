@@ -1,9 +1,10 @@
 /** With `durability: 'bucket'`: uploads each write first, and only then gives it to the source. */
-import { GoetheError } from '@goethe/core'
+import type { GoetheError } from '@goethe/core'
 import { Changes, type Operation } from '../format/changes.js'
 import { asGoetheError } from '../jobs.js'
 import type { Reached } from '../reading/chain-reader.js'
 import type { Uploads } from './uploads.js'
+import { bucketError } from '../objects/bucket-error.js'
 
 export interface WriteAheadHost {
   apply(operations: readonly Operation[], reached: Reached): Promise<void>
@@ -56,7 +57,7 @@ export class WriteAhead {
       host.fail(error)
       if (!isSent || error.code === 'GOETHE_FENCED') throw error
       const message = `${error.message}. The bucket may have this write: open the log again to find out`
-      throw new GoetheError('GOETHE_OUTCOME_UNKNOWN', message, { cause: error })
+      throw bucketError('GOETHE_OUTCOME_UNKNOWN', message, { cause: error })
     })
     return { batches, written }
   }

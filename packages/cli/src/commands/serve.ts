@@ -153,7 +153,7 @@ function explained({ ConfigError }: ServerPackage, error: unknown): unknown {
       cause: error,
     })
   }
-  if (isGoetheError(error) && error.message.startsWith('PostgreSQL')) {
+  if (isGoetheError(error) && error.details.service === 'postgres') {
     return new Failure(messageOf(error), {
       advice: 'The address of the database comes from --postgres, GOETHE_POSTGRES or postgres.url',
       cause: error,

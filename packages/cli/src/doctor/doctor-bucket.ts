@@ -26,7 +26,7 @@ export async function* examineBucket(
         )
   } catch (error) {
     if (!isGoetheError(error) || error.code === 'GOETHE_ABORTED') throw error
-    if (error.message.endsWith('it has no log')) {
+    if (error.details.hasNoLog) {
       yield warning(
         'bucket',
         'The bucket answers, but has no log at this prefix.',

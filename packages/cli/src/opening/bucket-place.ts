@@ -1,6 +1,6 @@
 /** Decides which bucket a command means, and explains its errors. */
 import type { BucketOptions } from '@goethe/bucket'
-import { isGoetheError } from '@goethe/core'
+import { type GoetheErrorDetails, isGoetheError } from '@goethe/core'
 import { type Command, Option } from 'commander'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, exitCodeOf, messageOf } from '../output/failure.js'
@@ -71,15 +71,18 @@ function isOn(variable: string, environment: Environment): boolean {
 }
 
 export function isAboutBucket(error: unknown): boolean {
-  return isGoetheError(error) && /\b(the|its) bucket\b/i.test(error.message)
+  return detailsOf(error).some(({ service }) => service === 'bucket')
+}
+
+/** The details of an error and of its causes, because a log may wrap the error of its bucket. */
+function detailsOf(error: unknown): GoetheErrorDetails[] {
+  return isGoetheError(error) ? [error.details, ...detailsOf(error.cause)] : []
 }
 
 /** Replaces the usual advice, which is about servers and their tokens. */
 export function bucketFailure(cause: unknown): unknown {
   if (!isGoetheError(cause) || !isAboutBucket(cause)) return cause
-  // After a semicolon, the message has advice that fits better.
-  const isAdvised =
-    cause.code === 'GOETHE_UNAVAILABLE' && /unavailable: [^.;]*;/.test(cause.message)
+  const isAdvised = detailsOf(cause).some(({ hasAdvice }) => hasAdvice)
   const advice = isAdvised ? undefined : advices[cause.code]
   return new Failure(messageOf(cause), {
     ...(advice && { advice }),

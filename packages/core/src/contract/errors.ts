@@ -98,6 +98,12 @@ export interface GoetheErrorDetails {
   leaderUrl?: string
   /** GOETHE_LOCKED: true if another log writes to the bucket. Missing if the directory is in use. */
   isBucketTaken?: boolean
+  /** The service that has failed or refused, where it is known. Clients do not get this. */
+  service?: 'bucket' | 'postgres'
+  /** GOETHE_INVALID_STORE: true if the bucket answers, but has no log at the prefix. */
+  hasNoLog?: boolean
+  /** GOETHE_UNAVAILABLE of a bucket: true if the message names the remedy. */
+  hasAdvice?: boolean
   /** GOETHE_INVALID_ARGUMENT: true if a server must be upgraded before it knows the call or the option. */
   needsNewerServer?: boolean
   /** GOETHE_INVALID_ARGUMENT: the first faults of an event that does not match its schema. */

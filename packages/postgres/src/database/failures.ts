@@ -4,6 +4,8 @@ import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core/b
 /** How long a caller should wait before it tries a call again that the log has given up. */
 const retryDelayMs = 1000
 
+const service = 'postgres'
+
 /**
  * Errors that another attempt cannot mend, by the start of their SQLSTATE. All others may pass: poolers and managed
  * services have codes of their own, and each version of PostgreSQL adds some.
@@ -142,12 +144,15 @@ export function lateError(
 ): GoetheError {
   const problem = `PostgreSQL did not complete a call within ${deadlineMs} ms: ${messageOf(cause)}`
   if (!mayHaveHappened) {
-    return new GoetheError('GOETHE_UNAVAILABLE', problem, { cause, details: { retryDelayMs } })
+    return new GoetheError('GOETHE_UNAVAILABLE', problem, {
+      cause,
+      details: { service, retryDelayMs },
+    })
   }
   return new GoetheError(
     'GOETHE_OUTCOME_UNKNOWN',
     `${problem}. The call may have taken effect; an append with an idempotency key is safe to repeat`,
-    { cause },
+    { cause, details: { service } },
   )
 }
 
@@ -163,7 +168,10 @@ export function foreignDriver(): GoetheError {
 /** The error for a single attempt that got no answer. */
 export function unreachableError(cause: unknown): GoetheError {
   const message = `PostgreSQL is unreachable: ${messageOf(cause)}`
-  return new GoetheError('GOETHE_UNAVAILABLE', message, { cause, details: { retryDelayMs } })
+  return new GoetheError('GOETHE_UNAVAILABLE', message, {
+    cause,
+    details: { service, retryDelayMs },
+  })
 }
 
 function refused(
@@ -172,11 +180,10 @@ function refused(
   advice: string,
   cause?: unknown,
 ): GoetheError {
-  return new GoetheError(
-    code,
-    `PostgreSQL refused the call: ${problem}. ${advice}`,
-    cause ? { cause } : {},
-  )
+  return new GoetheError(code, `PostgreSQL refused the call: ${problem}. ${advice}`, {
+    details: { service },
+    ...(cause ? { cause } : {}),
+  })
 }
 
 /** A host with several addresses fails with one error for each, and without a message. */
