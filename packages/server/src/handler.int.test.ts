@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
 import { request } from 'node:http'
-import { EventLog } from '@goethe/core'
+import { EventLog, GoetheError } from '@goethe/core'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
 import type { FastifyInstance } from 'fastify'
 import { MemoryLevel } from 'memory-level'
@@ -228,6 +228,13 @@ test('it looks for expired streams only in a log that has streams', async () => 
   expect([looks(), log.eventNames()]).toEqual([false, []])
   await using _second = await mount(log)
   expect(looks()).toBe(true)
+})
+
+test('callers do not get the details that concern only the process of the log', async () => {
+  const details = { retryDelayMs: 5, service: 'bucket', hasAdvice: true, hasNoLog: true } as const
+  vi.spyOn(log, 'topics').mockRejectedValue(new GoetheError('GOETHE_UNAVAILABLE', '', { details }))
+  await using app = await mount(log)
+  expect(await (await app.ask('/v1/topics')).json()).toHaveProperty('details', { retryDelayMs: 5 })
 })
 
 test.each([

@@ -17,7 +17,14 @@ export interface Problem {
 export function problemOf(error: unknown, givenStatus?: number): Problem {
   const known = knownError(error)
   const status = givenStatus ?? statusOf(error, known)
-  const { code, message, details } = known
+  const { code, message } = known
+  // These details concern only the process that has opened the log.
+  const {
+    service: _service,
+    hasNoLog: _hasNoLog,
+    hasAdvice: _hasAdvice,
+    ...details
+  } = known.details
   return {
     status,
     code,
