@@ -47,6 +47,35 @@ export function positionTests({ group, test }: Suite): void {
       assertEqual(await Promise.all(found), [1, 6, 6, 1, 6])
     })
 
+    test('a seek from a cursor begins behind the handled event', async ({ log }) => {
+      await log.append('orders', [{ type: 'A' }, { type: 'A' }, { type: 'A' }])
+      const events = await log.read('orders').toArray()
+      // What 'previous', 'next' and 'closest' find after no, one, two and three commits.
+      const expected = [
+        [undefined, 1, 1],
+        [1, 2, 2],
+        [2, 3, 3],
+        [3, undefined, 3],
+      ]
+      for (const topics of ['orders', ['orders', 'refunds'], { prefix: 'ord' }, '*']) {
+        const cursor = log.cursor(topics, 'billing')
+        for (const [handled, sequences] of expected.entries()) {
+          if (handled > 0) await cursor.commit(events[handled - 1]!)
+          for (const match of [undefined, { types: ['A'] }]) {
+            const found = (['previous', 'next', 'closest'] as const).map(
+              async (nearest) =>
+                (await log.seek(topics, { cursor: 'billing' }, { nearest, match }))?.sequence,
+            )
+            assertEqual(
+              await Promise.all(found),
+              sequences,
+              JSON.stringify({ topics, match, handled }),
+            )
+          }
+        }
+      }
+    })
+
     test(
       "a time ago counts from the log's clock",
       { needs: ['clock', 'inProcess'] },

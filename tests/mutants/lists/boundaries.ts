@@ -4,8 +4,34 @@ import type { Mutant } from '../mutant.js'
 const conformance = 'packages/core/conformance/memory-level.int.test.ts'
 const beyond = 'packages/core/src/level/beyond-limits.test.ts'
 const rights = 'packages/server/src/auth/listed-rights.int.test.ts'
+const basePath = 'packages/server/src/http/mounted/base-path.int.test.ts'
 
 export const mutants: Mutant[] = [
+  {
+    name: 'a closest seek from a cursor finds the handled event',
+    promise: 'No gap, no duplicate',
+    file: 'packages/core/src/contract/read/seek-by-reads.ts',
+    before: '?.id ?? 0n) + 1n',
+    after: '?.id ?? 0n)',
+    tests: [conformance],
+    title: 'a seek from a cursor',
+  },
+  {
+    name: 'a longer name counts as the base path',
+    promise: 'Input is not taken for something else',
+    file: 'packages/server/src/http/mounted/base-path.ts',
+    before: '.startsWith(`${base}/`)',
+    after: '.startsWith(base)',
+    tests: [basePath],
+  },
+  {
+    name: "the handler leaves its own URL in the application's request",
+    promise: 'Input is not taken for something else',
+    file: 'packages/server/src/handler.ts',
+    before: '    request.url = url\n',
+    after: '    void url\n',
+    tests: [basePath],
+  },
   {
     name: "a consumer from 'end' misses an append during its start",
     promise: 'No gap, no duplicate',
