@@ -18,9 +18,9 @@ function namesIn(text: string, pattern: RegExp): string[] {
 
 /** Their timers end or repeat one call or one connection, or only pass on a clock. */
 const withoutJobs = [
-  /^core\/src\/(testing|level\/options|contract\/(clock|consumer\/(consumer-shell|handler-watch)|decide\/))/,
+  /^core\/src\/(testing|level\/options|contract\/(clock|api\/pause|consumer\/(consumer-shell|handler-watch)|decide\/))/,
   /^bucket\/src\/(objects\/(bucket|connect-gaps|s3-connections)|writing\/tenure)/,
-  /^cluster\/src\/(call-limits|member\/pause|(coordinator|discovery|etcd|kubernetes|serving|transport)\/)/,
+  /^cluster\/src\/(call-limits|(coordinator|discovery|etcd|kubernetes|serving|transport)\/)/,
   /^durable-streams\/src\/stream-watch/,
   /^server\/src\/(listening-server|(auth|cluster|consume|grpc|http|limits)\/)/,
   /^shared\/src\/(keep-alive|owner)/,
