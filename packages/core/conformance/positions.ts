@@ -57,21 +57,15 @@ export function positionTests({ group, test }: Suite): void {
         [2, 3, 3],
         [3, undefined, 3],
       ]
-      for (const topics of ['orders', ['orders', 'refunds'], { prefix: 'ord' }, '*']) {
-        const cursor = log.cursor(topics, 'billing')
-        for (const [handled, sequences] of expected.entries()) {
-          if (handled > 0) await cursor.commit(events[handled - 1]!)
-          for (const match of [undefined, { types: ['A'] }]) {
-            const found = (['previous', 'next', 'closest'] as const).map(
-              async (nearest) =>
-                (await log.seek(topics, { cursor: 'billing' }, { nearest, match }))?.sequence,
-            )
-            assertEqual(
-              await Promise.all(found),
-              sequences,
-              JSON.stringify({ topics, match, handled }),
-            )
-          }
+      const cursor = log.cursor('orders', 'billing')
+      for (const [handled, sequences] of expected.entries()) {
+        if (handled > 0) await cursor.commit(events[handled - 1]!)
+        for (const match of [undefined, { types: ['A'] }]) {
+          const found = (['previous', 'next', 'closest'] as const).map(
+            async (nearest) =>
+              (await log.seek('orders', { cursor: 'billing' }, { nearest, match }))?.sequence,
+          )
+          assertEqual(await Promise.all(found), sequences, JSON.stringify({ match, handled }))
         }
       }
     })

@@ -232,8 +232,8 @@ test('it looks for expired streams only in a log that has streams', async () => 
 
 test('callers do not get the details that concern only the process of the log', async () => {
   const details = { retryDelayMs: 5, service: 'bucket', hasAdvice: true, hasNoLog: true } as const
-  vi.spyOn(log, 'topics').mockRejectedValue(new GoetheError('GOETHE_UNAVAILABLE', '', { details }))
   await using app = await mount(log)
+  vi.spyOn(log, 'topics').mockRejectedValue(new GoetheError('GOETHE_UNAVAILABLE', '', { details }))
   expect(await (await app.ask('/v1/topics')).json()).toHaveProperty('details', { retryDelayMs: 5 })
 })
 

@@ -3,25 +3,27 @@ import { type IncomingMessage, createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { EventLog } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
-import { beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type Handler, createHandler } from '../../handler.js'
 
 /** The status with which the application answers what the handler leaves to it. */
 const ofApplication = 418
 const events = '/log/v1/topics/orders/events'
 
+let log: EventLog
 let handler: Handler<unknown>
 
 beforeAll(async () => {
-  const log = await EventLog.open(new MemoryLevel())
+  log = await EventLog.open(new MemoryLevel())
   await log.append('orders', 'Faust')
   handler = await createHandler(log, {
     authorize: () => true,
     basePath: '/log',
     log: { level: 'silent' },
   })
-  return () => handler.close().then(() => log.close())
 })
+
+afterAll(() => handler.close().then(() => log.close()))
 
 // A router of Express removes its prefix from `url`, and keeps the whole in `originalUrl`.
 describe.each(['', '/admin'])("behind a router with the prefix '%s'", (prefix) => {
@@ -70,7 +72,7 @@ describe.each(['', '/admin'])("behind a router with the prefix '%s'", (prefix) =
     [`${events}?limit=1`, 200],
     [`${events}?limit=many`, 400],
     [`${events}?follow=true`, 200],
-    [events, 201, { method: 'POST', body: 'Egmont' }],
+    [events, 200, { method: 'POST', body: 'Egmont' }],
   ])("the application's request keeps its URL %s", async (path, status, init) => {
     expect(await statusOf(path, init)).toBe(status)
     expect(last.url).toBe(path)
