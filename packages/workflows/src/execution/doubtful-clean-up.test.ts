@@ -14,7 +14,19 @@ async function settle(branches: Promise<unknown>[]): Promise<void> {
   await Promise.all(branches)
 }
 
-const hidden = ["hides that the clean-up 'refund' has failed"]
+const hidden = ["or a cancellation: 'refund'."]
+const late = ["after the error: 'charge'."]
+const woken = ["ran 'refund' in a branch"]
+const shielded = { shielded: true }
+const besideSeat =
+  (branch: Program): Program =>
+  (the) =>
+    Promise.all([branch(the), pause(the).then(() => the.act('seat'))])
+const afterRace =
+  (loser: Program, next = goOn): Program =>
+  (the) =>
+    Promise.race([loser(the), pause(the)]).then(() => next(the))
+const undo: Program = ({ run }) => run.append('undo', 'orders', 'aborted')
 
 test.each<[string, string[], string[], Program]>([
   [
@@ -29,7 +41,7 @@ test.each<[string, string[], string[], Program]>([
   [
     'a charge succeeds too late',
     ['charge', 'seat'],
-    ["'charge' succeeded after"],
+    late,
     (the) => Promise.all([charge(the), the.act('seat')]),
   ],
   [
@@ -41,7 +53,7 @@ test.each<[string, string[], string[], Program]>([
   [
     'an old loser refunds',
     [],
-    ["ran 'refund' in a branch"],
+    woken,
     (the) => Promise.race([book(the), pause(the)]).then(() => goOn(the)),
   ],
   [
@@ -57,6 +69,92 @@ test.each<[string, string[], string[], Program]>([
     (the) => settle([book(the), pause(the).then(() => goOn(the))]),
   ],
   [
+    'the function returns despite a failed refund',
+    ['ship', 'refund'],
+    hidden,
+    ({ act }) => Promise.allSettled([act('ship').catch(() => act('refund', shielded))]),
+  ],
+  [
+    'two steps of a clean-up fail unseen',
+    ['refund', 'mail'],
+    ["'refund', 'mail'"],
+    (the) =>
+      book(the)
+        .catch(() => the.act('mail', shielded))
+        .catch(() => rest(the)),
+  ],
+  [
+    'a fallback replaces the refund',
+    ['refund'],
+    ['If that was a clean-up without a fallback'],
+    (the) => book(the).catch(() => the.act('voucher', shielded)),
+  ],
+  [
+    'the function handles a declined payment',
+    ['pay'],
+    [],
+    ({ act }) => act('pay', shielded).catch(() => act('invoice')),
+  ],
+  [
+    'a late charge follows an earlier error',
+    ['coupon', 'charge', 'seat'],
+    late,
+    (the) => the.act('coupon').catch(() => besideSeat(charge)(the)),
+  ],
+  [
+    'a late charge is a fallback',
+    ['wallet', 'charge', 'seat'],
+    late,
+    besideSeat((the) => the.act('wallet').catch(() => charge(the))),
+  ],
+  [
+    'a late step begins after the error',
+    ['charge', 'seat'],
+    ["error: 'charge', 'capture'."],
+    besideSeat((the) => charge(the).then(() => the.act('capture', shielded))),
+  ],
+  [
+    'a catch runs beside a late charge',
+    ['charge', 'seat'],
+    late,
+    (the) => withFinally(besideSeat(charge)(the), () => the.act('mail', shielded)),
+  ],
+  [
+    'a loser has gone on since the race',
+    [],
+    woken,
+    afterRace((the) =>
+      the.run
+        .sleep('poll', 10)
+        .then(() => the.act('ask'))
+        .then(() => book(the)),
+    ),
+  ],
+  ['only a wait follows the race', [], woken, afterRace(book, rest)],
+  ['a loser appends', [], ["ran 'undo' in"], afterRace((the) => rest(the).catch(() => undo(the)))],
+  [
+    'a loser appends and refunds',
+    [],
+    ["ran 'undo', 'refund' in"],
+    afterRace((the) =>
+      rest(the)
+        .catch(() => undo(the))
+        .then(() => the.act('refund', shielded)),
+    ),
+  ],
+  [
+    'the catch has moved around the race',
+    [],
+    [],
+    (the) => withFinally(afterRace(rest)(the), () => the.act('refund', shielded)),
+  ],
+  [
+    'the function would await a branch later',
+    [],
+    ['Any other branch has cleaned up as it should'],
+    (the) => Promise.resolve([book(the)]).then(([booking]) => goOn(the).then(() => booking)),
+  ],
+  [
     'a release drops a pending step',
     ['charge'],
     ["unfinished shielded step 'charge'"],
@@ -67,9 +165,61 @@ test.each<[string, string[], string[], Program]>([
   const story = await Story.begin({ job, broken })
   await story.release(1)
   story.broken.delete('charge')
-  await story.pass(minute)
+  await story.pass(1, minute)
   await story.cancel()
   expect(warnings).toEqual(texts.map((text) => expect.stringContaining(text)))
+})
+
+const giveUp: Program = (the) =>
+  the.act('void', { ...shielded, maxAttempts: 2 }).then(() => fail('Too late'))
+const bookSlowly: Program = (the) =>
+  withFinally(rest(the), () => the.act('void', { ...shielded, maxAttempts: 2 }))
+
+test.each<[string, string, string[], Program]>([
+  ['the loser of a race', 'failed: void refund', woken, afterRace(book, giveUp)],
+  [
+    'a part of a failing Promise.all',
+    'failed: void refund',
+    [],
+    (the) => Promise.all([book(the), giveUp(the)]),
+  ],
+  [
+    'an older branch',
+    'cancelled: refund void',
+    [],
+    (the) =>
+      Promise.all([
+        bookSlowly(the),
+        pause(the)
+          .then(() => the.run.step('quote', () => 1))
+          .then(() => book(the)),
+      ]),
+  ],
+])(
+  'with a slow shielded step, %s cleans up after a cancellation',
+  async (_, summary, texts, job) => {
+    const warnings = warningsWith('GOETHE_NOT_AWAITED')
+    const story = await Story.begin({ job, broken: ['void'] })
+    await story.pass(1)
+    await story.cancel()
+    story.broken.clear()
+    await story.pass(minute)
+    expect(await story.summary()).toBe(summary)
+    expect(warnings).toEqual(texts.map((text) => expect.stringContaining(text)))
+  },
+)
+
+test('a refund that follows a timeout outlasts the error of another branch', async () => {
+  const warnings = warningsWith('GOETHE_NOT_AWAITED')
+  const job = besideSeat((the) =>
+    pause(the).then(() => the.act('refund', { ...shielded, maxAttempts: 2 })),
+  )
+  const story = await Story.begin({ job, broken: ['refund', 'seat'] })
+  await story.pass(1)
+  story.broken.clear()
+  await story.pass(minute)
+  expect(await story.summary()).toBe('failed: refund')
+  expect(warnings).toEqual([expect.stringContaining('harmless for a clean-up')])
 })
 
 test('the worker warns if a cancelled run ends only at the limit of operations', async () => {
