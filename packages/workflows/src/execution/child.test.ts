@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
-import { fail, minute, setUp } from '../../tests-support/set-up.js'
+import { day, fail, minute, setUp, withFinally } from '../../tests-support/set-up.js'
+import { type Program, Story } from '../../tests-support/story.js'
 
 test('a stopped child stops its parent, whose retry continues all stopped children', async () => {
   const { deploy, typesIn } = await setUp(inMemory)
@@ -64,3 +65,149 @@ test.each(['before', 'after'])(
     expect(await typesIn('out')).toEqual(['Shipped'])
   },
 )
+
+const shielded = { shielded: true }
+const ship: Program = ({ run, act }) => run.sleep('pack', day).then(() => act('ship'))
+const refund: Program = ({ act }) => act('refund', { ...shielded, maxAttempts: 2 })
+const audit: Program = ({ act }) => act('audit', shielded)
+
+function saga(work: Program, undo: Program): Program {
+  return (the) =>
+    work(the).catch((error: unknown) => withFinally(Promise.reject(error), () => undo(the)))
+}
+
+function withOwnError(work: Program): Program {
+  return (the) => work(the).catch(() => fail('No booking'))
+}
+
+/** The parent fails after its child has charged. Then all services work again. */
+async function failedParent(part: Program, broken: string[], strict = true): Promise<Story> {
+  let isDown = true
+  const story = await Story.begin({
+    job: ({ run }) =>
+      Promise.all([
+        run.child('c', 'part'),
+        run
+          .sleep('pause', 1)
+          .then(() => run.step('car', () => isDown && fail('Down'), { maxAttempts: 1 })),
+      ]),
+    part: (the) => the.act('charge').then(() => part(the)),
+    broken,
+    strict,
+  })
+  await story.pass(1)
+  isDown = false
+  story.broken.clear()
+  return story
+}
+
+for (const strict of [true, false]) {
+  test.each<[string, string[], Program]>([
+    ['throws its own error', [], withOwnError(saga(ship, refund))],
+    ['is about to throw its own error', ['refund'], withOwnError(saga(ship, refund))],
+    [
+      'collects its errors',
+      [],
+      (the) => Promise.any([saga(ship, refund)(the), the.run.sleep('rest', day)]),
+    ],
+    ['had a failed step before', ['ship', 'refund'], saga(({ act }) => act('ship'), refund)],
+    ['had thrown before', ['refund'], saga(async () => fail('A bug'), refund)],
+  ])(
+    `with strict: ${strict}, no plain retry continues a cancelled child that refunds and %s`,
+    async (_, broken, part) => {
+      const story = await failedParent(part, broken, strict)
+      for (let retries = 0; retries < 2; retries++) {
+        expect((await story.flows.describe('r')).afterFailure).toEqual([
+          { run: 'r/c', name: 'refund' },
+        ])
+        await story.retry()
+        await story.pass(minute, day)
+        await expect(story.flows.result('r')).rejects.toThrow(
+          /'r\/c' .* undone its work in 'refund'/u,
+        )
+      }
+      await story.flows.retry('r/c')
+      await story.pass()
+      await story.retry()
+      expect(await story.summary()).toBe('stopped: charge refund')
+    },
+  )
+
+  test.each<[string, string[], Program]>([
+    ['has only audited', [], withOwnError(saga(ship, audit))],
+    [
+      'has audited and failed to refund',
+      ['refund'],
+      saga(ship, (the) => audit(the).then(() => the.act('refund', shielded))),
+    ],
+  ])(
+    `with strict: ${strict}, force after the stop continues a child that %s`,
+    async (_, broken, part) => {
+      const story = await failedParent(part, broken, strict)
+      await story.retry(true)
+      expect(await story.summary()).toBe('stopped: charge audit')
+      await story.retry(true)
+      await story.pass(day)
+      expect(await story.summary()).toBe('completed: charge audit ship')
+    },
+  )
+}
+
+test.each<[string, string, Program]>([
+  [
+    'has appended in its catch',
+    'stopped: charge',
+    withOwnError(saga(ship, ({ run }) => run.append('undo', 'refunds', 'due'))),
+  ],
+  ['has done nothing in its catch', 'completed: charge ship', withOwnError(ship)],
+  [
+    'has handled an earlier error',
+    'completed: charge audit ship',
+    (the) =>
+      the
+        .act('coupon')
+        .catch(() => audit(the))
+        .then(() => withOwnError(ship)(the)),
+  ],
+])('if a cancelled child %s, the retry of its parent is %s', async (_, summary, part) => {
+  const story = await failedParent(part, ['coupon'])
+  await story.retry()
+  await story.pass(day)
+  expect(await story.summary()).toBe(summary)
+})
+
+test('force continues a grandchild that has gone on with its shielded items, and pays each once', async () => {
+  const { deploy } = await setUp(inMemory)
+  const paid: string[] = []
+  let isDown = true
+  const { flows, pass } = await deploy({
+    async pay(run) {
+      const errors: unknown[] = []
+      for (const item of ['a', 'b']) {
+        try {
+          if (item === 'a') await run.sleep('due', day)
+          await run.step(item, () => paid.push(item), shielded)
+        } catch (error) {
+          errors.push(error)
+        }
+      }
+      if (errors.length > 0) throw new AggregateError(errors)
+    },
+    team: (run) => run.child('pay', 'pay'),
+    month: (run) =>
+      Promise.all([
+        run.child('team', 'team'),
+        run.sleep('pause', 1).then(() => isDown && fail('A bug')),
+      ]),
+  })
+  await flows.start('month', 'r')
+  await pass(1)
+  isDown = false
+  await flows.retry('r')
+  await expect(flows.result('r')).rejects.toThrow("undone its work in 'b'")
+  expect((await flows.describe('r')).afterFailure).toEqual([{ run: 'r/team/pay', name: 'b' }])
+  await flows.retry('r', { force: true })
+  await pass(day)
+  await flows.result('r')
+  expect(paid).toEqual(['b', 'a'])
+})

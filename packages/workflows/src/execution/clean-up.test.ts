@@ -214,7 +214,7 @@ for (const strict of [true, false]) {
     ['failed', book],
     ['stopped', (the) => Promise.all([rest(the), book(the)])],
   ])(
-    `with strict: ${strict}, a child that has %s after its refund starts anew`,
+    `with strict: ${strict}, a child that has %s after its refund starts anew once it has finished its clean-up`,
     async (_, booking) => {
       const story = await Story.begin({
         job: (the) =>
@@ -226,11 +226,14 @@ for (const strict of [true, false]) {
       await story.pass(1, minute, minute)
       story.broken.clear()
       await story.retry()
-      expect(story.effects.toSorted()).toEqual(['car', 'charge', 'charge', 'refund'])
-      expect((await story.flows.describe('r/c')).state).toBe('failed')
+      await expect(story.flows.result('r')).rejects.toThrow('retry that child by its own id')
       await story.flows.retry('r/c')
       await story.pass()
-      expect(story.effects.slice(4)).toEqual(['tell'])
+      await story.retry()
+      await story.pass(9 * day)
+      expect((await story.summary()).replaceAll(' car', '')).toBe(
+        'completed: charge refund tell charge',
+      )
     },
   )
 }

@@ -1,4 +1,4 @@
-import { childrenOfFailure, possibleCleanUp } from '../journal/after-failure.js'
+import { childrenOfFailure, pendingCleanUp, possibleCleanUp } from '../journal/after-failure.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import { listedRunsMax } from '../limits.js'
@@ -20,7 +20,8 @@ async function cleanUpOf(journal: Journal, failed: RunState): Promise<RunOperati
   let left = listedRunsMax
   for (let runs = [failed]; runs.length > 0; left -= runs.length) {
     for (const run of runs)
-      operations.push(...possibleCleanUp(run).map((name) => ({ run: run.id, name })))
+      for (const name of [...possibleCleanUp(run), ...pendingCleanUp(run)])
+        operations.push({ run: run.id, name })
     const children = runs.flatMap((run) => childrenOfFailure(run)).slice(0, left)
     runs = [...(await journal.loadAll(children)).values()]
   }
