@@ -51,6 +51,8 @@ export class MatchScan implements BlockScan {
   #from: bigint
   /** The blocks of the next step. One of them may have all events of a page, so they are few at first. */
   #blocks: number
+  /** So many more blocks probably fill the limit, because most have a match. */
+  #missing: number
   #scan: SpanScan | undefined
   #damage: GoetheError | undefined
 
@@ -58,6 +60,7 @@ export class MatchScan implements BlockScan {
     this.#options = options
     this.#from = options.id
     const { limit = Infinity } = options
+    this.#missing = limit
     this.#blocks = limit === Infinity ? limit : Math.min(limit, 2)
   }
 
@@ -106,10 +109,12 @@ export class MatchScan implements BlockScan {
       this.#scan = { blocks, firstId, lastId: span.last }
       return []
     }
-    const some = this.#spans.slice(0, Math.min(this.#blocks, matchedBlocksAtATime))
+    const missing = this.#missing > 0 ? this.#missing : Infinity
+    const some = this.#spans.slice(0, Math.min(this.#blocks, missing, matchedBlocksAtATime))
     const end = some.findIndex(({ first, last }) => first !== last)
     const count = end === -1 ? some.length : end
     this.#blocks *= 2
+    this.#missing -= count
     return this.#read(this.#spans.splice(0, count).map(({ first }) => first))
   }
 
