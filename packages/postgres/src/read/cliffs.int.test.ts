@@ -62,6 +62,7 @@ describe.skipIf(!hasPostgres)('the pages of a read', () => {
   )
 
   // `farthest_path` looks into each topic, although a few more pages of the primary key have the missing events.
+  // Smaller pages would not help: the step comes after a number of index entries, so a rarer prefix has it at a lower limit.
   test('have a known cliff in a wide prefix, which costs a look into each topic once', async () => {
     pool = database.newPool({ max: 1 })
     for (const limit of sizes)
