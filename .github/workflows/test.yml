@@ -32,15 +32,16 @@ jobs:
     # The tests install Debian packages, and the nemesis makes networks, disks and clocks of its own.
     container:
       image: node:20-bookworm
-      options: --privileged
+      # Without --init, killed orphans would stay as zombies. Several PostgreSQL servers share /dev/shm.
+      options: --privileged --init --shm-size=2g
     timeout-minutes: 45
     steps:
       # The tests of rolling updates build the last release from the history.
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      # git refuses a checkout that belongs to another user.
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # git refuses a checkout that belongs to another user. A clone of it also checks the folder .git.
+      - run: git config --global --add safe.directory '*'
       # The tests install MinIO and other versions of PostgreSQL from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:

@@ -4,8 +4,15 @@ import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { Skip, run } from '../support/run.mjs'
 
-/** Packages for tests/nemesis: network namespaces, packet filters, a C compiler and etcd. */
-export const nemesisPackages = ['iproute2', 'nftables', 'gcc', 'libc6-dev', 'etcd-server']
+/** Packages for tests/nemesis: network namespaces, packet filters, ext4, a C compiler and etcd. */
+export const nemesisPackages = [
+  'iproute2',
+  'nftables',
+  'e2fsprogs',
+  'gcc',
+  'libc6-dev',
+  'etcd-server',
+]
 
 /**
  * Installs those of the named packages that are missing. Throws a Skip with the reason if that is

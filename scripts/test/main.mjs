@@ -19,7 +19,7 @@ const { describeCounts, runTests } = await import('./run-tests.mjs')
 const { setUpTools } = await import('../build/set-up.mjs')
 const { setUpForTests } = await import('./set-up-for-tests.mjs')
 const { seconds, step } = await import('../support/step.mjs')
-const { partOf, parts } = await import('./test-parts.mjs')
+const { onOtherNode, partOf, parts } = await import('./test-parts.mjs')
 const { startThriftyProcesses } = await import('../support/thrifty-processes.mjs')
 
 const usage = `npm test                              the quick checks, in about five minutes
@@ -40,7 +40,7 @@ const slowestCount = 5
 /** In CI, the simulation of a cluster runs with many more seeds. */
 const inCi = { GOETHE_TEST_SIMULATION_SEEDS: '2000' }
 
-/** Otherwise vitest.config.ts selects the quick files, and random tests make a tenth of their runs. */
+/** Otherwise vitest.config.ts selects the quick files, and random tests make a tenth of their runs, with the seeds of CI. */
 const quickly = { GOETHE_TEST_QUICK: 'true', GOETHE_TEST_RUNS: '0.1' }
 
 /** The conformance suites in Chromium take minutes, so they have a job of their own. */
@@ -65,32 +65,6 @@ const onAnySystem = [
   'postgres/src/standbys.int.test.ts',
   'replicated-level-conformance.int.test.ts',
 ].map(without)
-
-/**
- * Filters for the other version of Node.js: files that depend most on its streams, servers, processes
- * and native modules. The other tests do the same on each version.
- */
-const onOtherNode = [
-  'cli/src/main.e2e',
-  'cli/src/serve/serve.e2e',
-  'client/src/appends',
-  'client/src/connection/read-ahead',
-  'client/src/consumers',
-  'client/src/ending',
-  'client/src/reads',
-  'cluster/src/cluster-member',
-  'cluster/src/transport',
-  'conformance/classic-level',
-  'core/src/level/crash',
-  'directory-lock/src',
-  'examples/recipes',
-  'examples/snippets',
-  'server/src/grpc',
-  'server/src/http',
-  'server/src/tls',
-  'tests/kills/sharing',
-  'tests/sharing',
-]
 
 /**
  * The steps. A step with `leftToCi`, which describes it, runs only in CI or if `--only` names it. A
@@ -202,7 +176,8 @@ const checks = {
   },
   'other-node': {
     title: `Testing on Node ${otherMajor}`,
-    work: async () => test(await otherNode(), onOtherNode, {}),
+    work: async () => test(await otherNode(), onOtherNode.filters, {}),
+    needs: onOtherNode.needs,
     loud: true,
     ownJob: true,
   },
@@ -299,7 +274,13 @@ function onPostgres(program) {
     const folder = dirname(await installCondaProgram(program))
     return testParts(['postgres'], { GOETHE_TEST_POSTGRES_BIN: folder })
   }
-  return { title: `Testing with ${program}`, work, needs: ['postgresql'], loud: true, ownJob: true }
+  return {
+    title: `Testing with ${program}`,
+    work,
+    needs: parts.postgres?.needs ?? [],
+    loud: true,
+    ownJob: true,
+  }
 }
 
 /**

@@ -5,7 +5,7 @@ import { withTestFolder } from './test-folder.mjs'
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} TestCounts */
 /** @typedef {{ path: string, timeMs: number }} FileTime */
-/** @typedef {TestCounts & { failures: string[], times: FileTime[] }} TestResults failures: the file and name of each failed test */
+/** @typedef {TestCounts & { failures: string[], times: FileTime[], leftOut: string[] }} TestResults failures: the file and name of each failed test; leftOut: a reason for each test that cannot run */
 
 /** These print the progress, and the failed tests with their errors and their output. */
 const quiet = [
@@ -48,6 +48,10 @@ export function runTests(filters, node = process.execPath, defaults = {}) {
       () => 'badly',
     )
     const counts = existsSync(results) ? countIn(JSON.parse(readFileSync(results, 'utf8'))) : none
+    for (const reason of new Set(counts.leftOut)) {
+      const { length } = counts.leftOut.filter((other) => other === reason)
+      console.log(`Tests left out: ${length}, because ${reason}.`)
+    }
     // If a file cannot be loaded, or an error occurs outside a test, vitest fails without a failed
     // test.
     return ended === 'badly' && counts.failed === 0
@@ -62,19 +66,24 @@ export function describeCounts({ passed, failed, skipped }) {
 }
 
 /** @type {TestResults} */
-const none = { passed: 0, failed: 0, skipped: 0, failures: [], times: [] }
+const none = { passed: 0, failed: 0, skipped: 0, failures: [], times: [], leftOut: [] }
 
 /**
  * @param {any} results what vitest's JSON reporter wrote
  * @returns {TestResults}
  */
 function countIn(results) {
+  // A test that no install could make run gives its reason, and does not count as skipped.
+  const leftOut = results.testResults
+    .flatMap((/** @type {any} */ file) => file.assertionResults)
+    .flatMap((/** @type {any} */ test) => test.meta?.leftOutBecause ?? [])
   return {
     failures: results.testResults.flatMap(failuresIn),
     times: results.testResults.map(timeOf),
     passed: results.numPassedTests,
     failed: results.numFailedTests,
-    skipped: results.numPendingTests + results.numTodoTests,
+    skipped: results.numPendingTests + results.numTodoTests - leftOut.length,
+    leftOut,
   }
 }
 

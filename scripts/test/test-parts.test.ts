@@ -3,9 +3,11 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { testFilesIn } from './quick-tests.mjs'
 import { root } from '../support/run.mjs'
-import { partOf, parts } from './test-parts.mjs'
+import { onOtherNode, partOf, parts } from './test-parts.mjs'
 
-const files = testFilesIn('packages', 'examples', 'tests')
+const files = testFilesIn('packages', 'examples', 'build-settings', 'scripts', 'tests').filter(
+  (path) => !import.meta.url.endsWith(path),
+)
 const textOf = (path: string) => readFileSync(join(root, path), 'utf8')
 
 test('each part has files', () => {
@@ -17,12 +19,51 @@ test('the workflow has a job for each part', () => {
   expect(jobs!.match(/[\w-]+/g)).toEqual(expect.arrayContaining(['static', ...Object.keys(parts)]))
 })
 
-test.each([
-  ['postgresql', /\bhasPostgres\b/],
-  ['etcd', /\bhasEtcd\b/],
-  ['chromium', /skipIf\(.*chromium/i],
-])('each part whose tests need %s installs it', (program, use) => {
+/** The names by which a test asks for the programs of each step. */
+const uses = {
+  postgresql:
+    /\b(hasPostgres|hasPgbouncer|hasReleasedEngine|PostgresServer|useDatabase)\b|\/(each-store|postgres-tally)\.js/,
+  etcd: /\bhasEtcd\b/,
+  chromium: /\b(hasChromium|hasNginx|executablePath)\b/,
+  minio: /condaProgram\('minio'\)/,
+  python: /condaProgram\('python'\)/,
+  nemesis: /\bwhatIsMissing\(/,
+  kubernetes: /\bkubernetesTools\(/,
+}
+
+const jobsOf = (path: string) => [
+  parts[partOf(path)]!,
+  ...(onOtherNode.filters.some((filter) => path.includes(filter)) ? [onOtherNode] : []),
+]
+
+test.each(Object.entries(uses))('each job whose tests need %s installs it', (step, use) => {
   const needing = files.filter((path) => use.test(textOf(path)))
   expect(needing).not.toEqual([])
-  expect(needing.filter((path) => !parts[partOf(path)]!.needs.includes(program))).toEqual([])
+  expect(needing.filter((path) => jobsOf(path).some(({ needs }) => !needs.includes(step)))).toEqual(
+    [],
+  )
+})
+
+test('a test skips itself only for a lack that no job has', () => {
+  // Each job runs as root in a privileged container with Linux, bash, openssl and the history of git.
+  const inEachJob =
+    /process\.(platform|gete?uid)|isLinux|isWindows|canMount|\/dev\/fd|'bash'|'openssl'|hasLastRelease/
+  const unknown = files.flatMap((path) => {
+    const text = textOf(path)
+    const conditions = text.matchAll(/(?:\.skipIf|\.runIf|^ +skip)\(\s*(.*)/gm)
+    return [...conditions].flatMap(([, condition = '']) => {
+      const [, variable] = /^(\w+) [!=]== undefined/.exec(condition) ?? []
+      const source = (variable && new RegExp(`const ${variable} = .*`).exec(text)?.[0]) ?? condition
+      const isKnown = [inEachJob, ...Object.values(uses)].some((known) => known.test(source))
+      return isKnown ? [] : `${path}: ${condition}`
+    })
+  })
+  expect(unknown).toEqual([])
+})
+
+test('each filter for the other Node.js has files', () => {
+  const unused = onOtherNode.filters.filter(
+    (filter) => !files.some((path) => path.includes(filter)),
+  )
+  expect(unused).toEqual([])
 })

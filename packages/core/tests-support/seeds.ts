@@ -12,10 +12,11 @@ import { Random } from './random.js'
 const seedGiven = process.env['GOETHE_TEST_SEED']
 const runsFactor = Number(process.env['GOETHE_TEST_RUNS'] ?? 1)
 
-/** CI repeats its seeds, so that chance never fails a change. Other runs try fresh ones. */
+/** CI and plain `npm test` repeat their seeds, so that chance never fails them. Other runs try fresh ones. */
 export function firstSeed(): number {
   if (seedGiven !== undefined) return Number(seedGiven)
-  return process.env['CI'] === 'true' ? 1 : Math.floor(Math.random() * 2 ** 31)
+  const isFixed = process.env['CI'] === 'true' || process.env['GOETHE_TEST_QUICK'] === 'true'
+  return isFixed ? 1 : Math.floor(Math.random() * 2 ** 31)
 }
 
 /** How many runs to make where `runs` is what fits into CI. */

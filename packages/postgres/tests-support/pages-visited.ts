@@ -1,10 +1,15 @@
 /** Counts the pages that the calls of a log visit. */
 import type { Pool } from 'pg'
+import type { TestContext } from 'vitest'
 
-/** Whether the server can report its counters at once. PostgreSQL 14 cannot. */
-export async function countsPages(pool: Pool): Promise<boolean> {
+/** Leaves a test out if the server cannot report its counters at once. CI accepts that, and prints the reason. */
+export async function requireCounters(pool: Pool, { task, skip }: TestContext): Promise<void> {
   const { rows } = await pool.query("select to_regproc('pg_stat_force_next_flush') as found")
-  return rows[0].found !== null
+  if (rows[0].found !== null) return
+  const leftOutBecause =
+    'PostgreSQL 14 lacks pg_stat_force_next_flush, with which tests count costs'
+  Object.assign(task.meta, { leftOutBecause })
+  skip(leftOutBecause)
 }
 
 /** The pages of a schema's tables and indexes that `work` visits. The log must use `pool`, which has one connection. */

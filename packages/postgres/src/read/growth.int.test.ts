@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
+import { requireCounters } from '../../tests-support/pages-visited.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import type { PostgresLog } from '../index.js'
@@ -93,11 +94,8 @@ describe.skipIf(!hasPostgres)('with five times as many other events', () => {
     ['the histogram of a prefix', (log) => log.histogram({ prefix: 'oth' }, { interval: 'month' })],
     ['the histogram of the whole log', (log) => log.histogram('*', { interval: 'year' })],
   ]
-  test.for(cases)('%s costs about the same', async ([, work], { skip }) => {
-    const { rows } = await database.pool.query(
-      `select to_regproc('pg_stat_force_next_flush') as flush`,
-    )
-    skip(rows[0].flush === null, 'PostgreSQL 14 reports its counts late')
+  test.for(cases)('%s costs about the same', async ([, work], context) => {
+    await requireCounters(database.pool, context)
     const [small, large] = [await costOf('small', work), await costOf('large', work)]
     expect(small).toBeGreaterThan(0)
     expect(large).toBeLessThan(1.5 * small)

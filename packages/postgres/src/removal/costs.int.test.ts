@@ -1,4 +1,5 @@
 import { expect, describe, test } from 'vitest'
+import { requireCounters } from '../../tests-support/pages-visited.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 
@@ -114,11 +115,8 @@ describe.skipIf(!hasPostgres)('the cost of removals', () => {
     expect(await trimmed).toMatchObject({ count: 1, heldBy: 'ledger' })
   })
 
-  test('does not grow with the log', async ({ skip }) => {
-    const { rows } = await database.pool.query(
-      "select to_regproc('pg_stat_force_next_flush') as found",
-    )
-    skip(rows[0].found === null, 'PostgreSQL 14 reports its counters late')
+  test('does not grow with the log', async (context) => {
+    await requireCounters(database.pool, context)
     const [small, large] = [await rowsRead(150), await rowsRead(1500)]
     expect(small).toBeGreaterThan(100)
     expect(large).toBeLessThan(small * 1.2)

@@ -1,7 +1,7 @@
 import type { Retention } from '@goethe/core/engine'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
-import { countsPages, pagesVisited } from '../../tests-support/pages-visited.js'
+import { pagesVisited, requireCounters } from '../../tests-support/pages-visited.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 
@@ -33,8 +33,8 @@ describe.skipIf(!hasPostgres)('the topics that retention visits', () => {
   test.for([
     ['nothing is due', { ageMs: hourMs, count: 3, bytes: 100 }, false],
     ['a cursor holds all that is due', { count: 1 }, true],
-  ] as const)('a run does not grow with them if %s', async ([, retention, hold], { skip }) => {
-    skip(!(await countsPages(database.pool)))
+  ] as const)('a run does not grow with them if %s', async ([, retention, hold], context) => {
+    await requireCounters(database.pool, context)
     const pages = []
     for (const size of [60, 1100]) {
       const { log, pool, append } = await open(size, retention)
@@ -47,8 +47,8 @@ describe.skipIf(!hasPostgres)('the topics that retention visits', () => {
     expect(pages[1]).toBeLessThan(pages[0]! * 1.5)
   })
 
-  test('the first run does not walk the events of other topics', async ({ skip }) => {
-    skip(!(await countsPages(database.pool)))
+  test('the first run does not walk the events of other topics', async (context) => {
+    await requireCounters(database.pool, context)
     const pages = []
     for (const size of [1, 30_000]) {
       const { log, pool } = await open(25, { count: 4 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { countsPages, pagesVisited } from '../../tests-support/pages-visited.js'
+import { pagesVisited, requireCounters } from '../../tests-support/pages-visited.js'
 import { problemsOf } from '../../tests-support/exports.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { useDatabase } from '../../tests-support/test-database.js'
@@ -59,10 +59,8 @@ describe.skipIf(!hasPostgres)('the cost of an erasure', () => {
     return pages
   }
 
-  test('does not grow with other open jobs, starts, scheduled events or matches', async ({
-    skip,
-  }) => {
-    skip(!(await countsPages(database.pool)))
+  test('does not grow with other open jobs, starts, scheduled events or matches', async (context) => {
+    await requireCounters(database.pool, context)
     const [few, many] = [await pagesOfErasures(300), await pagesOfErasures(2000)]
     for (const [index, pages] of many.entries()) expect(pages).toBeLessThan(few[index]! * 1.5)
   }, 60_000)
