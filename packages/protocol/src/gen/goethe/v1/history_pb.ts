@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/history.proto.
  */
 export const file_goethe_v1_history: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvaGlzdG9yeS5wcm90bxIJZ29ldGhlLnYxIlsKDkhpc3RvcnlSZXF1ZXN0Eg8KAmF0GAEgASgGSACIAQESEAoIaW5jbHVkZXMYAiABKAkSHwoCb2YYAyABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCBQoDX2F0IlYKD0hpc3RvcnlSZXNwb25zZRINCgVwb2ludBgBIAEoCRIVCghpbmNsdWRlcxgCIAEoCEgAiAEBEhAKCHJlbW92YWxzGAMgASgJQgsKCV9pbmNsdWRlc2IGcHJvdG8z", [file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvaGlzdG9yeS5wcm90bxIJZ29ldGhlLnYxIlsKDkhpc3RvcnlSZXF1ZXN0Eg8KAmF0GAEgASgGSACIAQESEAoIaW5jbHVkZXMYAiABKAkSHwoCb2YYAyABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCBQoDX2F0IlYKD0hpc3RvcnlSZXNwb25zZRINCgVwb2ludBgBIAEoCRIVCghpbmNsdWRlcxgCIAEoCEgAiAEBEhAKCHJlbW92YWxzGAMgASgJQgsKCV9pbmNsdWRlc0IUWhJnb2V0aGUvdjE7Z29ldGhldjFiBnByb3RvMw", [file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.HistoryRequest
