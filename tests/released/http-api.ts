@@ -16,6 +16,7 @@ interface Operation {
   parameters?: { in: string; name: string; required?: boolean; schema: Schema }[]
   requestBody?: { required?: boolean; content: Content }
   responses: Record<string, { content?: Content }>
+  'x-other-content'?: Content
 }
 
 /**
@@ -37,9 +38,18 @@ export function promisesOfOpenApi(document: {
       const answers = Object.entries(operation.responses).flatMap(([status, { content }]) =>
         fieldsOf(`${route} ${status}`, content, 'answer'),
       )
-      return [route, ...parameters, ...requests, ...answers]
+      const others = fieldsOf(`${route} 200`, operation['x-other-content'], 'answer')
+      return [route, ...parameters, ...requests, ...answers, ...others]
     }),
   )
+}
+
+/** Releases up to 0.8 described each item of a streamed read as a page, but they sent an event. */
+export function asSent(promise: string): Promises {
+  const [, stream, field = ''] =
+    /^(GET .* 200:(?:application\/x-ndjson|text\/event-stream))(\..*)/.exec(promise) ?? []
+  if (field.startsWith('.events[].')) return [`${stream}${field.slice('.events[]'.length)}`]
+  return /^\.(events|warnings|next|point)\b/.test(field) ? [] : [promise]
 }
 
 function fieldsOf(place: string, content: Content = {}, side: 'request' | 'answer'): Promises {

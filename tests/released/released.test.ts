@@ -8,7 +8,7 @@ import { releasedFiles } from '../../scripts/support/releases.mjs'
 import { root } from '../../scripts/support/run.mjs'
 import { promisesOfCommand } from './command-line.js'
 import { exportedNames, isPublic } from './exported-names.js'
-import { promisesOfOpenApi } from './http-api.js'
+import { asSent, promisesOfOpenApi } from './http-api.js'
 import { type Promises, broken } from './promises.js'
 
 /**
@@ -19,7 +19,7 @@ function brokenIn(name: string, present: Promises, promised = present): string[]
   const folder = process.env['GOETHE_TEST_KEEP_RELEASED']
   if (folder) writeFileSync(join(folder, name), `${[...new Set(promised)].join('\n')}\n`)
   return releasedFiles(name).flatMap((file) => {
-    const released = readFileSync(file, 'utf8').trimEnd().split('\n')
+    const released = readFileSync(file, 'utf8').trimEnd().split('\n').flatMap(asSent)
     return broken(released, present).map((line) => `${line} (${file})`)
   })
 }

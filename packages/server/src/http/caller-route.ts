@@ -17,6 +17,7 @@ export function callerRoute(app: FastifyInstance, { mount }: ServerContext): voi
     '/caller',
     {
       schema: {
+        operationId: 'getCaller',
         summary: 'Get the name and the permissions of the caller',
         tags: ['log'],
         response: answers(

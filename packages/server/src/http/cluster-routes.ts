@@ -38,6 +38,7 @@ export function handOverRoute(app: FastifyInstance, context: ServerContext): voi
     '/cluster/handover',
     {
       schema: {
+        operationId: 'handOver',
         summary:
           'Hand over the leadership of the cluster to another member; only the leader accepts this',
         tags: ['cluster'],

@@ -78,6 +78,7 @@ function lookRoutes(app: FastifyInstance): void {
     '/cursors',
     {
       schema: {
+        operationId: 'listCursors',
         summary: 'List cursors',
         tags,
         querystring: cursorsQuery,
@@ -102,6 +103,7 @@ function lookRoutes(app: FastifyInstance): void {
     path,
     {
       schema: {
+        operationId: 'getCursor',
         summary: 'Get the position of a consumer, and how many events it has not handled',
         tags,
         params: consumerParams,
@@ -125,6 +127,7 @@ function lookRoutes(app: FastifyInstance): void {
     `${path}/lag`,
     {
       schema: {
+        operationId: 'getLag',
         summary: 'Count the events that a consumer has not handled',
         tags,
         params: consumerParams,
@@ -160,7 +163,15 @@ function pauseRoutes(app: FastifyInstance): void {
   ] as const) {
     app.post<{ Params: ConsumerParams }>(
       `${path}/${action}`,
-      { schema: { summary, tags, params: consumerParams, response } },
+      {
+        schema: {
+          operationId: `${action}Consumer`,
+          summary,
+          tags,
+          params: consumerParams,
+          response,
+        },
+      },
       async (request, reply) => {
         await logOf(request)[`${action}Consumer`](request.params.topic, request.params.consumer)
         return sendJson(reply, toJson({ paused: action === 'pause' }))
@@ -174,7 +185,16 @@ function holdRoute(app: FastifyInstance): void {
   const response = answers(object({ exists: { type: 'boolean' } }))
   app.post<{ Params: ConsumerParams; Body: { hold: boolean } }>(
     `${path}/hold`,
-    { schema: { summary, tags, params: consumerParams, body: holdBody, response } },
+    {
+      schema: {
+        operationId: 'setHold',
+        summary,
+        tags,
+        params: consumerParams,
+        body: holdBody,
+        response,
+      },
+    },
     async (request, reply) => {
       const { topic, consumer } = request.params
       const exists = await logOf(request).setHold(topic, consumer, request.body.hold)
@@ -188,6 +208,7 @@ function failedWorkRoutes(app: FastifyInstance): void {
     `${path}/work`,
     {
       schema: {
+        operationId: 'describeConsumer',
         summary: 'Count the workers of a consumer, and list its running and retrying events',
         tags,
         params: consumerParams,
@@ -208,6 +229,7 @@ function failedWorkRoutes(app: FastifyInstance): void {
     '/topics/:topic/settle',
     {
       schema: {
+        operationId: 'settleDeadLetter',
         summary: 'Retry or discard one dead letter',
         tags,
         params: topicParams,
@@ -229,6 +251,7 @@ function failedWorkRoutes(app: FastifyInstance): void {
     '/topics/:topic/replay',
     {
       schema: {
+        operationId: 'replayDeadLetters',
         summary: 'Give dead letters back to the consumers that gave them up',
         tags,
         params: topicParams,
@@ -263,6 +286,7 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
     `${path}/begin`,
     {
       schema: {
+        operationId: 'beginCursor',
         summary: 'Take over a cursor, to read after it and to commit with the returned session',
         tags,
         params: consumerParams,
@@ -293,6 +317,7 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
     `${path}/commit`,
     {
       schema: {
+        operationId: 'commitCursor',
         summary: 'Commit all events up to and including this one',
         tags,
         params: consumerParams,
@@ -319,6 +344,7 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
     `${path}/seek`,
     {
       schema: {
+        operationId: 'seekCursor',
         summary: 'Move a cursor so that the nearest event at or after a position comes next',
         tags,
         params: consumerParams,
@@ -341,6 +367,7 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
     path,
     {
       schema: {
+        operationId: 'deleteCursor',
         summary: 'Delete a cursor',
         tags,
         params: consumerParams,

@@ -20,6 +20,7 @@ export function databaseRoute(app: FastifyInstance, context: ServerContext): voi
     '/database',
     {
       schema: {
+        operationId: 'inspectDatabase',
         summary: 'Check the database of a log in PostgreSQL, as `goethe doctor` does',
         tags: ['log'],
         response: answers(object({ findings: { type: 'array', items: finding } })),

@@ -538,6 +538,37 @@ describe('the server', () => {
     }
   })
 
+  test('/openapi.json gives each operation a name of its own, and one type of answer', async () => {
+    const { json } = await server.get('/openapi.json')
+    const { paths } = json as { paths: Record<string, Record<string, any>> }
+    const operations = Object.values(paths).flatMap((path) => Object.values(path))
+    for (const { operationId = '', summary, responses } of operations) {
+      expect({ summary, operationId, types: Object.keys(responses[200].content) }).toEqual({
+        summary,
+        operationId: expect.stringMatching(/^[a-z][A-Za-z]+$/),
+        types: ['application/json'],
+      })
+    }
+    expect(new Set(operations.map(({ operationId }) => operationId)).size).toBe(operations.length)
+  })
+
+  test.each(['application/x-ndjson', 'text/event-stream'])(
+    '/openapi.json describes an item of %s as it is sent',
+    async (accept) => {
+      const url = `${server.url}/v1/topics/described/events`
+      await fetch(url, { method: 'POST', body: 'Faust' })
+      const text = await (
+        await fetch(`${url}?from=start&follow=false`, { headers: { accept } })
+      ).text()
+      const sent = Object.keys(JSON.parse(/\{.*/.exec(text)![0]))
+      const { json } = await server.get('/openapi.json')
+      const { paths } = json as { paths: Record<string, Record<string, any>> }
+      const { schema } = paths['/v1/topics/{topic}/events']!['get']['x-other-content'][accept]
+      expect(sent).toEqual(expect.arrayContaining(schema.required))
+      expect(Object.keys(schema.properties)).toEqual(expect.arrayContaining(sent))
+    },
+  )
+
   test('an unknown path gets a problem, too', async () => {
     expect(await server.get('/v1/nothing')).toMatchObject({
       status: 404,

@@ -84,6 +84,7 @@ export function projectionRoutes(app: FastifyInstance): void {
     '/projections',
     {
       schema: {
+        operationId: 'listProjections',
         summary: 'List the projections with their lag and their last error',
         tags,
         response: answers(object({ projections: { type: 'array', items: projectionSchema } })),
@@ -97,6 +98,7 @@ export function projectionRoutes(app: FastifyInstance): void {
     '/projections/report',
     {
       schema: {
+        operationId: 'reportProjection',
         summary: 'Note how a projection stands, or remove it from the list',
         tags,
         body: object({ ...identity, report: reportSchema }, ['topics', 'name']),

@@ -23,8 +23,8 @@ import { sendPage } from './event-page.js'
 import { matchOf } from './match.js'
 import { cloudEventsPage, jsonPage } from './page-format.js'
 import { parseEventId, parseStart, parseTime, withTimeAsText } from './position.js'
-import { answers, object, topicParams } from './schemas.js'
-import { eventsPage, readProperties, ticketProperty, topicsProperties } from './read-schemas.js'
+import { object, topicParams } from './schemas.js'
+import { readAnswers, readProperties, ticketProperty, topicsProperties } from './read-schemas.js'
 import { type ReadRange, rangeOf } from '@goethe/core/internal'
 import { type Warnings, warnCaller } from './answer-warning.js'
 import { closingId, isFinished } from './finished-streams.js'
@@ -47,26 +47,18 @@ interface ReadQuery {
   prefix?: string
 }
 
-const anyEvents = answers({
-  content: {
-    'application/json': { schema: eventsPage },
-    'application/x-ndjson': { schema: eventsPage },
-    'text/event-stream': { schema: eventsPage },
-    'application/cloudevents-batch+json': { schema: { type: 'array', items: { type: 'object' } } },
-  },
-})
-
 export function readRoutes(app: FastifyInstance, context: ServerContext): void {
   app.get<{ Params: { topic: string }; Querystring: ReadQuery }>(
     '/topics/:topic/events',
     {
       config: { acceptsTicket: true },
       schema: {
+        operationId: 'readTopic',
         summary: 'Read a topic',
         tags: ['events'],
         params: topicParams,
         querystring: object({ ...readProperties, ...ticketProperty }),
-        response: anyEvents,
+        ...readAnswers,
       },
     },
     (request, reply) => read(context, request, reply, oneTopic(request.params.topic)),
@@ -76,6 +68,7 @@ export function readRoutes(app: FastifyInstance, context: ServerContext): void {
     {
       config: { acceptsTicket: true },
       schema: {
+        operationId: 'read',
         summary: 'Read all topics, those with a prefix, or some, in the order of the log',
         tags: ['events'],
         querystring: object({
@@ -83,7 +76,7 @@ export function readRoutes(app: FastifyInstance, context: ServerContext): void {
           ...readProperties,
           ...ticketProperty,
         }),
-        response: anyEvents,
+        ...readAnswers,
       },
     },
     (request, reply) => read(context, request, reply, topicsOf(request.query)),

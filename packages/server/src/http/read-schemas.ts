@@ -1,5 +1,6 @@
 /** The JSON Schemas of `read-routes.ts`. */
 import {
+  answers,
   consistencyProperties,
   eventSchema,
   matchProperty,
@@ -63,7 +64,7 @@ export const seekProperties = {
   ...consistencyProperties,
 }
 
-export const eventsPage = object(
+const eventsPage = object(
   {
     events: { type: 'array', items: eventSchema },
     ...warningsProperty,
@@ -76,5 +77,22 @@ export const eventsPage = object(
   },
   ['events'],
 )
+
+/**
+ * The answer is described as a page, and the other formats beside it. A generator would join all formats of one answer
+ * into a type that has no `events`.
+ */
+export const readAnswers = {
+  description:
+    'Answers with a page, unless follow or the header Accept asks for a format of x-other-content. Each line of ' +
+    'application/x-ndjson and each message of text/event-stream is one event. Empty lines are heartbeats. ' +
+    'A read that fails ends with the line {"problem":{...}}, or with a message of the type problem.',
+  response: answers(eventsPage),
+  'x-other-content': {
+    'application/x-ndjson': { schema: eventSchema },
+    'text/event-stream': { schema: eventSchema },
+    'application/cloudevents-batch+json': { schema: { type: 'array', items: { type: 'object' } } },
+  },
+}
 
 export const topicsProperties = { ...selectorProperties, topic: repeated('One topic, or several') }

@@ -74,6 +74,7 @@ export function waitingRoutes(app: FastifyInstance): void {
     '/scheduled',
     {
       schema: {
+        operationId: 'listScheduled',
         summary: 'List scheduled events in the order of their times',
         description: 'An empty page is the end.',
         tags,
@@ -94,6 +95,7 @@ export function waitingRoutes(app: FastifyInstance): void {
     path,
     {
       schema: {
+        operationId: 'unschedule',
         summary: 'Remove a scheduled event, if there is one',
         tags,
         params: keyParams,
@@ -118,6 +120,7 @@ function runRoute(app: FastifyInstance): void {
     '/topics/:topic/run-scheduled',
     {
       schema: {
+        operationId: 'runScheduled',
         summary: 'Run a scheduled event now',
         description: 'A repeated request runs nothing more.',
         tags,
@@ -142,6 +145,7 @@ export function scheduleRoutes(app: FastifyInstance, context: ServerContext): vo
     path,
     {
       schema: {
+        operationId: 'schedule',
         summary: 'Schedule an event, or replace a waiting one',
         description:
           'A repeated request schedules the event again, even if the log has appended it meanwhile. ' +

@@ -25,23 +25,23 @@ interface SeekQuery {
   prefix?: string
 }
 
-const response = answers({
-  content: {
-    'application/json': { schema: object({ event: { ...eventSchema, type: ['object', 'null'] } }) },
-    [cloudEventType]: { schema: { type: 'object' } },
-  },
-})
+const seekAnswers = {
+  description: 'Answers with JSON, unless the header Accept asks for a format of x-other-content.',
+  response: answers(object({ event: { ...eventSchema, type: ['object', 'null'] } })),
+  'x-other-content': { [cloudEventType]: { schema: { type: 'object' } } },
+}
 
 export function seekRoutes(app: FastifyInstance, context: ServerContext): void {
   app.get<{ Params: { topic: string }; Querystring: SeekQuery }>(
     '/topics/:topic/seek',
     {
       schema: {
+        operationId: 'seekInTopic',
         summary: 'Find the event that is nearest to a position',
         tags: ['events'],
         params: topicParams,
         querystring: object(seekProperties, ['at']),
-        response,
+        ...seekAnswers,
       },
     },
     (request, reply) => seek(context, request, reply, oneTopic(request.params.topic)),
@@ -50,10 +50,11 @@ export function seekRoutes(app: FastifyInstance, context: ServerContext): void {
     '/seek',
     {
       schema: {
+        operationId: 'seek',
         summary: 'Find the nearest event in all topics, those with a prefix, or some',
         tags: ['events'],
         querystring: object({ ...topicsProperties, ...seekProperties }, ['at']),
-        response,
+        ...seekAnswers,
       },
     },
     (request, reply) => seek(context, request, reply, topicsOf(request.query)),

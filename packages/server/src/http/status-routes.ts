@@ -12,6 +12,7 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
     '/status',
     {
       schema: {
+        operationId: 'getStatus',
         summary: 'Get the status of the log',
         tags: ['log'],
         response: answers({

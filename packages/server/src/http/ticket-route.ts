@@ -33,6 +33,7 @@ export function ticketRoute(app: FastifyInstance, { clock, tickets, mount }: Ser
         if (asked?.prefix === null) delete asked.prefix
       },
       schema: {
+        operationId: 'createTicket',
         summary: 'Get a ticket with which a web page can read for a while, as ?ticket=…',
         tags: ['events'],
         body,

@@ -72,6 +72,7 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
     '/topics',
     {
       schema: {
+        operationId: 'listTopics',
         summary: 'List topics in the order of their names',
         tags,
         querystring: topicsQuery,
@@ -96,6 +97,7 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
     '/topics/:topic',
     {
       schema: {
+        operationId: 'describeTopic',
         summary: 'Describe a topic',
         tags,
         params: topicParams,
@@ -113,6 +115,7 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
     '/topics/:topic/histogram',
     {
       schema: {
+        operationId: 'getTopicHistogram',
         summary: 'Count the events of a topic by time',
         tags,
         params: topicParams,
@@ -131,6 +134,7 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
     '/histogram',
     {
       schema: {
+        operationId: 'getHistogram',
         summary: 'Count events by time: of all topics, of those with a prefix, or of one',
         tags,
         querystring: object({
@@ -153,6 +157,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     '/topics/:topic/retention',
     {
       schema: {
+        operationId: 'setRetention',
         summary: 'Set the retention of a topic',
         tags,
         params: topicParams,
@@ -170,6 +175,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     '/topics/:topic/retention',
     {
       schema: {
+        operationId: 'deleteRetention',
         summary: 'Remove the retention of a topic, which then keeps all events',
         tags,
         params: topicParams,
@@ -185,6 +191,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     '/topics/:topic/trim',
     {
       schema: {
+        operationId: 'trim',
         summary: 'Remove the events before a position',
         tags,
         params: topicParams,
@@ -207,6 +214,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     '/redact',
     {
       schema: {
+        operationId: 'redact',
         summary: 'Replace the content of events by a mark that says when and why',
         tags,
         body: redactBody,
@@ -230,6 +238,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     '/history',
     {
       schema: {
+        operationId: 'getHistory',
         summary: 'Name the point at which the log stands, and compare an earlier one',
         tags,
         querystring: object({
@@ -263,6 +272,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     '/erasure',
     {
       schema: {
+        operationId: 'waitForErasure',
         summary: 'Wait up to a second until redacted and deleted events have left the files',
         tags,
         querystring: object({
@@ -283,6 +293,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     '/topics/:topic',
     {
       schema: {
+        operationId: 'deleteTopic',
         summary: 'Remove a topic with its events, cursors and settings',
         tags,
         params: topicParams,

@@ -59,7 +59,8 @@ const rights: Readonly<Record<string, Right>> = {
 
 const nothing = Buffer.alloc(0)
 
-const schemaOf = (summary: string): Record<string, unknown> => ({
+const schemaOf = (operationId: string, summary: string): Record<string, unknown> => ({
+  operationId,
   summary,
   description:
     'Part of the Durable Streams protocol, which docs/3-connect/durable-streams.md describes',
@@ -121,10 +122,14 @@ export async function streamRoutes(app: FastifyInstance, context: ServerContext)
   const locks = new TopicLocks()
   writeRoutes(app, streams, locks, context)
   readRoutes(app, streams, context)
-  app.delete<StreamRoute>(path, { schema: schemaOf('Delete a stream') }, async (request, reply) => {
-    await cleaner.clean(await deleteStream(streams, locks, topicOf(request)))
-    return reply.code(204).send()
-  })
+  app.delete<StreamRoute>(
+    path,
+    { schema: schemaOf('deleteStream', 'Delete a stream') },
+    async (request, reply) => {
+      await cleaner.clean(await deleteStream(streams, locks, topicOf(request)))
+      return reply.code(204).send()
+    },
+  )
 }
 
 function writeRoutes(
@@ -136,7 +141,7 @@ function writeRoutes(
   const config = { takesEvents: true }
   app.put<StreamRoute>(
     path,
-    { schema: schemaOf('Create a stream, or a fork of one'), config },
+    { schema: schemaOf('createStream', 'Create a stream, or a fork of one'), config },
     async (request, reply) => {
       const { headers, body = nothing } = request
       const fork = forkOf(headers)
@@ -159,7 +164,7 @@ function writeRoutes(
   )
   app.post<StreamRoute>(
     path,
-    { schema: schemaOf('Append to a stream, or close it'), config },
+    { schema: schemaOf('appendToStream', 'Append to a stream, or close it'), config },
     async (request, reply) => {
       const { headers, body = nothing, call } = request
       const contentType = contentTypeOfStream(headers)
@@ -188,7 +193,10 @@ function writeRoutes(
 }
 
 function readRoutes(app: FastifyInstance, streams: Streams, context: ServerContext): void {
-  const description = { ...schemaOf('Describe a stream'), querystring: describeQuery }
+  const description = {
+    ...schemaOf('describeStream', 'Describe a stream'),
+    querystring: describeQuery,
+  }
   app.head<DescribeRoute>(path, { schema: description }, async (request, reply) => {
     const stream = await streams.readable(topicOf(request), request.query)
     const { contentType, ttlSeconds, expiresAt, isClosed = false } = stream.record
@@ -202,7 +210,7 @@ function readRoutes(app: FastifyInstance, streams: Streams, context: ServerConte
   })
   app.get<ReadRoute>(
     path,
-    { schema: { ...schemaOf('Read a stream'), querystring: readQuery } },
+    { schema: { ...schemaOf('readStream', 'Read a stream'), querystring: readQuery } },
     async (request, reply: FastifyReply) => {
       const { offset, live, cursor, consistency } = request.query
       if (live !== undefined && offset === undefined) {
