@@ -15,8 +15,25 @@ jobs:
   platforms:
     uses: ./.github/workflows/platforms.yml
 
+  # npm never takes a version back, so the image must be ready before any package is published.
+  image-check:
+    runs-on: ubuntu-latest
+    steps:
+      - if: vars.IMAGE == ''
+        run: echo '::error::Set the variable IMAGE of the repository to a name such as owner/goethe' && exit 1
+      - uses: docker/login-action@v3
+        with:
+          username: ${{ secrets.IMAGE_REGISTRY_USER }}
+          password: ${{ secrets.IMAGE_REGISTRY_TOKEN }}
+      - uses: docker/setup-qemu-action@v3
+      - uses: docker/setup-buildx-action@v3
+      - uses: docker/build-push-action@v6
+        with:
+          push: false
+          platforms: linux/amd64,linux/arm64
+
   packages:
-    needs: [test, platforms]
+    needs: [test, platforms, image-check]
     runs-on: ubuntu-latest
     permissions:
       contents: read

@@ -1,7 +1,9 @@
 // The steps of `npm run platforms`.
 import { checkBrowserLevel } from './browser-level.mjs'
 import { checkMountInBun, checkMountInNext } from './hosts.mjs'
+import { checkOtherName } from './names.mjs'
 import { checkNpmInstall, checkNpmStart } from './npm.mjs'
+import { checkPnpm } from './pnpm.mjs'
 import { checkMissingLevelDb, checkStores } from './stores.mjs'
 import { checkJest, checkVitest } from './test-runners.mjs'
 import { checkTypeScript } from './typescript.mjs'
@@ -25,6 +27,8 @@ export const checks = {
   'npm-11': ['Installing with npm 11', (folder) => checkNpmInstall(folder, '11')],
   'npm-latest': ['Installing with the newest npm', (folder) => checkNpmInstall(folder, 'latest')],
   'npm-start': ['Starting a fresh clone with the newest npm', checkNpmStart],
+  'other-name': ['Installing under another name, and under an alias', checkOtherName],
+  pnpm: ['Installing with pnpm 12', checkPnpm],
   yarn: ["Running with Yarn's Plug'n'Play", checkYarn],
   wine: ['Running on Node.js for Windows, under Wine', checkWine],
 }

@@ -1,8 +1,9 @@
 // Checks that a checkout is ready to be published.
-import { readFileSync, readdirSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { root, run } from '../support/run.mjs'
 import { packages } from '../build/set-up.mjs'
+import { releaseSettings } from './settings.mjs'
 
 /**
  * @typedef {object} ReleaseState
@@ -11,6 +12,8 @@ import { packages } from '../build/set-up.mjs'
  * @property {string[]} changesets that no changelog has yet
  * @property {string[]} tags of the commit
  * @property {boolean} hasChanges that are not committed
+ * @property {string | undefined} repository its URL in package.json
+ * @property {string | undefined} workflowRepository `owner/name`, if a workflow of GitHub releases
  */
 
 /**
@@ -18,20 +21,40 @@ import { packages } from '../build/set-up.mjs'
  *
  * @param {ReleaseState} state
  */
-export function obstacles({ version, versions, changesets, tags, hasChanges }) {
+export function obstacles({
+  version,
+  versions,
+  changesets,
+  tags,
+  hasChanges,
+  repository,
+  workflowRepository,
+}) {
+  const named = repository
+    ?.replace(/(\.git)?\/?$/, '')
+    .split(/[/:]/)
+    .slice(-2)
+    .join('/')
   return [
     changesets.length > 0 && 'The changelogs lack some changesets: run `npx changeset version`.',
     versions.some((other) => other !== version) &&
       `Not all packages have the version ${version} of package.json.`,
     hasChanges && 'Some changes are not committed.',
     !tags.includes(`v${version}`) && `The commit lacks the tag v${version}.`,
+    !named && 'Trusted publishing needs the repository: run `npm pkg set repository.url=URL`.',
+    Boolean(named && workflowRepository) &&
+      named !== workflowRepository &&
+      `The repository in package.json must be ${workflowRepository}, where this workflow runs.`,
   ].filter((obstacle) => obstacle !== false)
 }
 
 /** @returns {Promise<ReleaseState>} */
 export async function releaseState() {
+  const { version, repository } = releaseSettings()
   return {
-    version: JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version,
+    version,
+    repository,
+    workflowRepository: process.env['GITHUB_REPOSITORY'],
     versions: packages().map(({ manifest }) => manifest.version),
     changesets: readdirSync(join(root, '.changeset')).filter((name) => name.endsWith('.md')),
     tags: (await run('git', ['tag', '--points-at', 'HEAD'])).split('\n'),

@@ -4,26 +4,53 @@ import { npmPack } from '../support/npm-pack.mjs'
 import { run } from '../support/run.mjs'
 import { packages, pnpm } from '../build/set-up.mjs'
 import { deadLinks } from './dead-links.mjs'
+import { repack } from './repack.mjs'
 
 /** @typedef {{ name: string, version: string, filename: string, files: { path: string }[] }} Tarball */
 
+/** Returns the names of the public packages of the workspace. The package `goethe` needs none of them. */
+export function partNames() {
+  return packages()
+    .filter(({ manifest }) => manifest.private !== true)
+    .map(({ manifest }) => manifest.name)
+}
+
 /**
- * Packs the public packages of the workspace, and then the root, which is the package `goethe`.
+ * Packs the root, which is the package `goethe`, and these packages of the workspace. The root comes first in the
+ * result: npm may refuse a free name that resembles another one, and then nothing is published.
  *
  * @param {string} folder
+ * @param {string[]} parts
+ * @param {import('./settings.mjs').ReleaseSettings} settings
  * @returns {Promise<Tarball[]>}
  */
-export async function packAll(folder) {
-  const pack = ['pack', '--json', '--pack-destination', folder]
-  const chosen = packages()
-    .filter(({ manifest }) => manifest.private !== true)
-    .map(({ manifest }) => `--filter=${manifest.name}`)
-  // Only pnpm replaces `workspace:` in the dependencies with versions.
-  const parts = JSON.parse(await run('npx', ['--yes', pnpm, '--recursive', ...chosen, ...pack]))
-  const whole = await npmPack(['--pack-destination', folder])
+export async function packAll(folder, parts, { name, repository: url }) {
+  const repository = url ? { type: 'git', url } : undefined
+  const tarballs = []
+  for (const part of await packParts(folder, parts)) {
+    const directory = part.name.replace('@goethe', 'packages')
+    tarballs.push(
+      repository ? await repack(part.filename, { repository: { ...repository, directory } }) : part,
+    )
+  }
+  const { filename } = await npmPack(['--pack-destination', folder])
+  const whole = await repack(join(folder, filename), { name, repository })
   const dead = deadLinks(whole.files.map(({ path }) => path))
   if (dead.length > 0) throw new Error(`"files" in package.json lacks files: ${dead.join(', ')}`)
-  return [...parts, { ...whole, filename: join(folder, whole.filename) }]
+  return [whole, ...tarballs]
+}
+
+/**
+ * @param {string} folder
+ * @param {string[]} names
+ * @returns {Promise<Tarball[]>}
+ */
+async function packParts(folder, names) {
+  if (names.length === 0) return []
+  const chosen = names.map((name) => `--filter=${name}`)
+  const pack = ['pack', '--json', '--pack-destination', folder]
+  // Only pnpm replaces `workspace:` in the dependencies with versions.
+  return JSON.parse(await run('npx', ['--yes', pnpm, '--recursive', ...chosen, ...pack]))
 }
 
 /**

@@ -6,10 +6,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import manifest from '../../package.json' with { type: 'json' }
 import { deadLinks } from './dead-links.mjs'
 import { obstacles } from './obstacles.mjs'
 import { publish } from './publish.mjs'
+import { repack } from './repack.mjs'
+import { releaseSettings } from './settings.mjs'
 import { npmPack } from '../support/npm-pack.mjs'
 import { run } from '../support/run.mjs'
 import { packages } from '../build/set-up.mjs'
@@ -22,8 +23,16 @@ test('a dry run packs every package, and publishes none', { timeout: 900_000 }, 
   const env = { ...process.env, NODE_EXTRA_CA_CERTS }
   const printed = await run('npm', ['run', 'release', '--', ...options], { env })
   const named = [...printed.matchAll(/^(\S+) would be published/gm)].map(([, spec]) => spec)
-  const all = [...packages().map((one) => one.manifest), manifest]
+  const all = [...packages().map((one) => one.manifest), releaseSettings()]
   expect(new Set(named)).toEqual(new Set(all.map(({ name, version }) => `${name}@${version}`)))
+  expect(printed).toContain('- Run `npm login`')
+  expect(registry.uploads).toEqual([])
+})
+
+test('a release that lacks a right stops before it builds', async () => {
+  const registry = await startRegistry()
+  const released = run(process.execPath, ['scripts/release/main.mjs', `--registry=${registry.url}`])
+  await expect(released).rejects.toThrow(/exit code 1\nNot released: .*npm login/s)
   expect(registry.uploads).toEqual([])
 })
 
@@ -39,9 +48,9 @@ test.each([
     rmSync(cwd, { recursive: true })
   })
   vi.stubEnv('npm_config_loglevel', 'error')
-  writeFileSync(join(cwd, 'package.json'), JSON.stringify({ name: 'sample', version }))
+  writeFileSync(join(cwd, 'package.json'), JSON.stringify({ name: 'first', version }))
   const packed = await npmPack([], { cwd })
-  const tarball = { ...packed, filename: join(cwd, packed.filename) }
+  const tarball = await repack(join(cwd, packed.filename), { name: 'sample' })
   const options = [
     `--registry=${registry.url}`,
     `--${registry.url.slice(5)}:_authToken=test`,
@@ -69,6 +78,8 @@ const ready = {
   changesets: [],
   tags: ['v0.2.0'],
   hasChanges: false,
+  repository: 'git+https://example.com/anna/log.git',
+  workflowRepository: 'anna/log',
 }
 
 test.each([
@@ -77,6 +88,10 @@ test.each([
   [{ versions: ['0.2.0', '0.1.0'] }, [expect.stringContaining('version 0.2.0')]],
   [{ tags: ['v0.1.0'] }, [expect.stringContaining('tag v0.2.0')]],
   [{ hasChanges: true }, [expect.stringContaining('not committed')]],
+  [{ repository: undefined }, [expect.stringContaining('repository.url')]],
+  [{ repository: 'github:anna/log' }, []],
+  [{ workflowRepository: undefined }, []],
+  [{ workflowRepository: 'Anna/log' }, [expect.stringContaining('must be Anna/log')]],
 ])('the obstacles of a tagged commit with %j', (state, expected) => {
   expect(obstacles({ ...ready, ...state })).toEqual(expected)
 })

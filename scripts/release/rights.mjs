@@ -1,0 +1,114 @@
+// Asks the registry whether this user or this workflow may publish each package. It changes no package.
+import { run } from '../support/run.mjs'
+
+/**
+ * Resolves with a sentence for each right that is missing, or that could not be checked.
+ *
+ * @param {string} main the published name of the package `goethe`
+ * @param {string[]} parts the names of the other packages
+ * @param {string[]} options for npm
+ * @returns {Promise<string[]>}
+ */
+export async function missingRights(main, parts, options) {
+  try {
+    return process.env['ACTIONS_ID_TOKEN_REQUEST_URL']
+      ? await missingForWorkflow([main, ...parts], options)
+      : await missingForUser(main, parts, options)
+  } catch (error) {
+    const reason = String(error).split('\n').slice(0, 3).join(' ')
+    return [`The right to publish could not be checked. ${reason}`]
+  }
+}
+
+/** @type {typeof missingRights} */
+async function missingForUser(main, parts, options) {
+  const user = await ask(['whoami', ...options], /code (ENEEDAUTH|E401)/)
+  const missing = new Set(
+    user ? [] : ['Run `npm login`, so that the right to each name can be checked.'],
+  )
+  for (const name of user ? [main, ...parts] : [main]) {
+    const refusal = await refusalOf(name, user, options)
+    const remedy =
+      name === main
+        ? 'If you cannot get the right to it, run `npm pkg set publishConfig.name=NAME`.'
+        : 'If you cannot get the right to it, release with --main-only.'
+    if (refusal !== undefined) missing.add(`${refusal} ${remedy}`)
+  }
+  return [...missing]
+}
+
+/**
+ * @param {string} name
+ * @param {string | undefined} user
+ * @param {string[]} options
+ */
+async function refusalOf(name, user, options) {
+  const known = await ask(['view', name, ...options], /code E404/)
+  if (known !== undefined) {
+    // npm may print an array of versions, and prints a person as "name <address>".
+    const people = [[known].flat().at(-1).maintainers ?? []].flat()
+    const owners = people.map((person) => person.name ?? person.split(' ')[0])
+    if (owners.includes(user)) return undefined
+    return `The name ${name} belongs to ${owners.join(', ') || 'somebody else'}.`
+  }
+  const [, scope] = /^@(.*)\//.exec(name) ?? []
+  if (scope === undefined || user === undefined || scope === user) return undefined
+  const roles = await ask(['org', 'ls', scope, user, ...options], /code E40[34]/)
+  return roles?.[user]
+    ? undefined
+    : `The user ${user} is not a member of the organization @${scope}.`
+}
+
+/**
+ * Resolves with the answer of npm, or with undefined after an expected error.
+ *
+ * @param {string[]} args
+ * @param {RegExp} expected
+ */
+async function ask(args, expected) {
+  try {
+    // `npm run --silent` would hide the code of the error.
+    return JSON.parse(await run('npm', [...args, '--json', '--loglevel=error']))
+  } catch (error) {
+    if (expected.test(String(error))) return undefined
+    throw error
+  }
+}
+
+/**
+ * Makes the exchange of tokens with which `npm publish` begins. npm has no command that reports its result.
+ *
+ * @param {string[]} names
+ * @param {string[]} options
+ */
+async function missingForWorkflow(names, options) {
+  const registry = new URL((await run('npm', ['config', 'get', 'registry', ...options])).trim())
+  const source = new URL(process.env['ACTIONS_ID_TOKEN_REQUEST_URL'] ?? '')
+  source.searchParams.append('audience', `npm:${registry.hostname}`)
+  const missing = []
+  for (const name of names) {
+    const identity = await request('GET', source, process.env['ACTIONS_ID_TOKEN_REQUEST_TOKEN'])
+    if (!identity.ok) throw new Error(`GitHub gives no identity token: status ${identity.status}.`)
+    const path = `/-/npm/v1/oidc/token/exchange/package/${name.replace('/', '%2f')}`
+    const { ok, status } = await request(
+      'POST',
+      new URL(path, registry),
+      JSON.parse(identity.text).value,
+    )
+    if (!ok)
+      missing.push(
+        `This workflow must be a trusted publisher of ${name}, but npm answers ${status}.`,
+      )
+  }
+  return missing
+}
+
+/**
+ * @param {string} method
+ * @param {URL} url
+ * @param {string | undefined} token
+ */
+async function request(method, url, token) {
+  const response = await fetch(url, { method, headers: { authorization: `Bearer ${token}` } })
+  return { ok: response.ok, status: response.status, text: await response.text() }
+}
