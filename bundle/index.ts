@@ -3,7 +3,24 @@ export * from '@goethe/core'
 export type * from '@goethe/client'
 // deferred-client.ts replaces this module, so that the first call loads the client.
 export { connect } from '../packages/client/src/connect.js'
-export type { Config, Server, ServerDependencies, StoreOptions } from '@goethe/server'
+export type {
+  BlockReader,
+  Config,
+  ConfigSources,
+  Identify,
+  Identity,
+  Logger,
+  ServedConsumer,
+  ServedCursor,
+  ServedCursorOptions,
+  ServedLog,
+  Server,
+  ServerDependencies,
+  SignalSource,
+  StoreOptions,
+  StoreState,
+  StoreTrouble,
+} from '@goethe/server'
 // The index of the server would load all of it.
 export { ConfigError } from '../packages/server/src/config/config-error.js'
 export { loadConfig } from '../packages/server/src/config/config-file.js'
@@ -11,6 +28,8 @@ export { readConfig } from '../packages/server/src/config/read-config.js'
 export { runUntilSignal } from '../packages/server/src/run-until-signal.js'
 export { startServer } from './start-server.js'
 export {
+  type FileProblem,
+  type KeyOptions,
   type LostEvents,
   type RepairNote,
   type RepairOptions,

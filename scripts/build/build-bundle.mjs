@@ -1,6 +1,6 @@
 // Builds the package `goethe` in bundle/dist. The examples need only its code, so the declarations
 // are a step of their own.
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { entries, inlinedTypes } from '../../bundle/entries.mjs'
 import { buildInputs } from './build-inputs.mjs'
@@ -45,6 +45,8 @@ export function declareBundle() {
     for (const file of declarationFiles) {
       const [, name] = /^import .* from '(@goethe\/.*)'/m.exec(readFileSync(file, 'utf8')) ?? []
       if (name) throw new Error(`${file} imports ${name}, which users lack: mark its use @internal`)
+      // A program that imports only this entry can then name the types of the log in its own declarations.
+      if (file !== join(dist, 'core.d.ts')) appendFileSync(file, "import './core.js';\n")
     }
   })
 }

@@ -3,6 +3,7 @@
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { entries } from '../../bundle/entries.mjs'
 import { root, run, runTool } from '../support/run.mjs'
 import { readmeInstall, runReadme } from './readme.mjs'
 import { writeWrappedLogs } from './wrapped-logs.mjs'
@@ -17,6 +18,7 @@ export async function checkGitInstall() {
     cpSync(join(root, 'tests/git-install'), folder, { recursive: true })
     const options = ['--no-package-lock', '--no-audit', '--no-fund', '--prefer-offline']
     await run('npm', [...readmeInstall(), ...options, '@types/node@20'], { cwd: folder })
+    await checkNames(join(folder, 'node_modules/goethe/bundle/dist'))
     writeWrappedLogs(folder)
     await runTool('typescript/bin/tsc', ['-p', 'tsconfig.nodenext.json'], { cwd: folder })
     await run(process.execPath, ['out/program.js'], { cwd: folder })
@@ -36,4 +38,13 @@ export async function checkGitInstall() {
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
+}
+
+/** @param {string} dist the folder with the declarations */
+async function checkNames(dist) {
+  // This module loads before the tools are installed.
+  const { namelessTypes } = await import('./nameless-types.mjs')
+  const nameless = namelessTypes(Object.keys(entries).map((name) => join(dist, `${name}.d.ts`)))
+  if (nameless.length > 0)
+    throw new Error(`Programs cannot name these types, so export them:\n${nameless.join('\n')}`)
 }

@@ -34,6 +34,7 @@ export type {
   Delivery,
   DescribeConsumerOptions,
   Durability,
+  EventJson,
   EventLogApi,
   EventObject,
   EventOf,

@@ -4,4 +4,10 @@ export { Borrowed } from './database/borrowed.js'
 export { guarded } from './database/guarded.js'
 export { within } from './database/within.js'
 export { quietMs } from './limits.js'
-export { type PGliteDatabase, isPGlite, pglitePool } from './pglite/pglite-pool.js'
+export {
+  type PGliteDatabase,
+  type PGliteTransaction,
+  isPGlite,
+  pglitePool,
+} from './pglite/pglite-pool.js'
+export type { PGliteResult } from './pglite/pglite-statement.js'

@@ -15,6 +15,8 @@ export {
 export type { PostgresLogEventMap } from './log-events.js'
 export { openPostgresLog } from './open-log.js'
 export type { PostgresLogOptions } from './options.js'
+export type { PGliteDatabase, PGliteTransaction } from './pglite/pglite-pool.js'
+export type { PGliteResult } from './pglite/pglite-statement.js'
 export type { PostgresLog } from './postgres-log.js'
 export type { PostgresLogStatus } from './read/status.js'
 export type { LogAudit, MissingRight } from './schema/audit-log.js'

@@ -17,3 +17,4 @@ export type {
 } from './level-database.js'
 export { type LevelStore, levelStore } from './level-store.js'
 export type { LevelTransaction } from './level-transaction.js'
+export type { PGliteDatabase, PGliteResult, PGliteTransaction } from '@goethe/postgres/connections'

@@ -19,17 +19,30 @@ export type { Authorize, Caller } from './auth/application-callers.js'
 export type { HandlerSettings, ServeSettings } from './config/serve-settings.js'
 export type { ServableLog, WrappedLog } from './given-log.js'
 export type { Config, LogLevel } from './config/config.js'
-export type { AuthConfig, CertificateConfig, JwtConfig, TokenConfig } from './config/config-auth.js'
+export type {
+  AuthConfig,
+  CertificateConfig,
+  GrantConfig,
+  JwtConfig,
+  TokenConfig,
+} from './config/config-auth.js'
 export type { Setting } from './config/config-settings.js'
 export type { ConfigSources } from './config/config-sources.js'
 export type { Kind } from './config/config-value.js'
 export type { DiskSpace } from './directory/disk-space.js'
 export type { Server, ServerDependencies } from './goethe.js'
+export type { Reply } from './http/mounted/node-exchange.js'
 export type { Grant, Identity, Right } from './identity.js'
 export type { Logger } from './observe/log-writer.js'
 export type { OpenLogOptions as StoreOptions } from '@goethe/store'
 export type { SignalSource } from './run-until-signal.js'
-export type { BlockReader, ServedConsumer, ServedCursor, ServedLog } from './store/served-log.js'
-export type { StoreState } from './store/log-store.js'
+export type {
+  BlockReader,
+  ServedConsumer,
+  ServedCursor,
+  ServedCursorOptions,
+  ServedLog,
+} from './store/served-log.js'
+export type { StoreState, StoreTrouble } from './store/log-store.js'
 export type { Address } from './server-context.js'
 export type { CallHeaders, ClientCertificate, Identify } from './identity.js'

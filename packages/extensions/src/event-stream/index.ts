@@ -1,1 +1,1 @@
-export { type EventStreamOptions, toEventStream } from './to-event-stream.js'
+export { type EventBatches, type EventStreamOptions, toEventStream } from './to-event-stream.js'

@@ -10,7 +10,7 @@ export interface EventStreamOptions {
 }
 
 /** What `read` of any event log returns. */
-interface EventBatches {
+export interface EventBatches {
   batches(): AsyncIterableIterator<LogEvent[]>
 }
 

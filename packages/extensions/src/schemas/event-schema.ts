@@ -48,7 +48,7 @@ export interface SchemaWithOutput<Schema extends StandardSchemaV1 = StandardSche
 }
 
 /** Means the same as the schema alone. */
-interface PlainSchema {
+export interface PlainSchema {
   readonly schema: StandardSchemaV1
   readonly tags?: never
   readonly upcasts?: never

@@ -20,7 +20,7 @@ export interface PGliteDatabase extends PGliteStatements {
   transaction<Result>(work: (transaction: PGliteTransaction) => Promise<Result>): Promise<Result>
 }
 
-interface PGliteTransaction extends PGliteStatements {
+export interface PGliteTransaction extends PGliteStatements {
   rollback(): Promise<void>
 }
 

@@ -1,6 +1,6 @@
 /** Runs a statement on PGlite, with the arguments and the result that it has in `pg`. */
 
-interface PGliteResult {
+export interface PGliteResult {
   rows: any[]
   affectedRows?: number
 }

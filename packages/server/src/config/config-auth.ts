@@ -110,7 +110,7 @@ export interface CertificateConfig {
   grants: GrantConfig[]
 }
 
-interface GrantConfig {
+export interface GrantConfig {
   topics: string
   rights: ('read' | 'append' | 'consume' | 'admin')[]
 }

@@ -25,7 +25,7 @@ export function servesReads({ type }: StoreState): boolean {
 }
 
 /** The problem of a store. */
-interface StoreTrouble {
+export interface StoreTrouble {
   /** A sentence that every caller may see; it names no files or topics. */
   reason: string
   /**

@@ -47,7 +47,7 @@ type IfKnown<Type, Known> = string extends Type ? string : [Type] extends [Known
 /** A query that names only these types. */
 type QueryOf<Type extends string> = QueryItemOf<Type> | readonly QueryItemOf<Type>[]
 
-interface QueryItemOf<Type extends string> {
+export interface QueryItemOf<Type extends string> {
   readonly types?: readonly Type[] | undefined
   readonly tags?: readonly string[] | undefined
 }

@@ -13,7 +13,7 @@ export type AnyRequest = RawRequest | { readonly raw: RawRequest } | { readonly 
 export type AnyResponse = RawResponse | Reply
 
 /** A reply of Fastify. */
-interface Reply {
+export interface Reply {
   readonly raw: RawResponse
   hijack(): unknown
   getHeaders(): Record<string, OutgoingHttpHeader | undefined>
