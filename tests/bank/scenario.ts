@@ -222,6 +222,9 @@ export class Scenario {
       const open = runs.find(({ endedAt }) => endedAt === undefined)
       if (status.state === 'failed' && retries++ < 4) await this.#act('retry')
       else if (open === undefined) return status
+      // A saga waits until it is cancelled, and has refused that if it was stopped at the time.
+      else if (this.#isSaga && !status.endedAt && this.#judge.requestsFor(id) === 0)
+        await this.#act('cancel')
       else if (turn < 100) this.#deployment.machine.clock.advance(20_000)
       else {
         this.#findings.add('stuck', `${open.id} is still ${open.state}`)
