@@ -544,6 +544,8 @@ export function consumerTests({ group, test }: Suite): void {
       await log.append(topic, [payload('bad'), payload('good')])
       const { deliveries } = start(log, { ...dead, ackTimeoutMs: 1000, maxInFlight: 1 })
       await nextOf(deliveries)
+      // A server may start the timeout only when it hears that the program has begun.
+      while ((await log.describeConsumer(topic, 'mailer')).running.length === 0);
       for (const expected of ['bad', 'good']) {
         const next = nextOf(deliveries)
         clock.advance(1001)
