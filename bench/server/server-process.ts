@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 import { basename } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 
-export { freePort } from '../../packages/cluster/tests-support/free-ports.js'
+export { freePort } from '../../packages/core/tests-support/free-ports.js'
 
 export interface ServerProcess {
   id: number

@@ -8,7 +8,7 @@ import type { Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { type Server, readConfig, startServer } from 'goethe'
 import { beforeEach, expect, test } from 'vitest'
-import { freePort } from '../../packages/cluster/tests-support/free-ports.js'
+import { freePort } from '../../packages/core/tests-support/free-ports.js'
 import { failOnWarnings } from '../snippets/fail-on-warnings.js'
 
 failOnWarnings()

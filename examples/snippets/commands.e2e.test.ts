@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path'
 import type { Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { freePort } from '../../packages/cluster/tests-support/free-ports.js'
+import { freePort } from '../../packages/core/tests-support/free-ports.js'
 import {
   PostgresServer,
   hasPostgres,

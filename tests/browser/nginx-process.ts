@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { freePort } from '../../packages/cluster/tests-support/free-ports'
+import { freePort } from '../../packages/core/tests-support/free-ports'
 
 const program = '/usr/sbin/nginx'
 

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { type ClusterStatus, connect } from '@goethe/client'
 import { type TempFolder, tempFolder } from '../../packages/core/tests-support/temp-folder.js'
 import { EtcdProcess, hasEtcd } from '../../packages/cluster/tests-support/etcd-process.js'
-import { freePorts } from '../../packages/cluster/tests-support/free-ports.js'
+import { freePorts } from '../../packages/core/tests-support/free-ports.js'
 import { type ServerProcess, startServerProcess } from '../server/server-process.js'
 
 /** Without Debian's package etcd-server, the tests of clusters are skipped. */

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Readable } from 'node:stream'
 import { bundledMain } from '../../packages/cli/tests-support/goethe-process.js'
-import { freePort } from '../../packages/cluster/tests-support/free-ports.js'
+import { freePort } from '../../packages/core/tests-support/free-ports.js'
 
 export interface Address {
   readonly host: string

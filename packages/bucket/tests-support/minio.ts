@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { freePort } from '../../cluster/tests-support/free-ports.js'
+import { freePort } from '../../core/tests-support/free-ports.js'
 
 export interface Minio extends AsyncDisposable {
   readonly port: number

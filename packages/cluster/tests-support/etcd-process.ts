@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { type TempFolder, tempFolder } from '../../core/tests-support/temp-folder.js'
-import { freePorts } from './free-ports.js'
+import { freePorts } from '../../core/tests-support/free-ports.js'
 
 const program = 'etcd'
 

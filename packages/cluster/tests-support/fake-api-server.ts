@@ -20,7 +20,7 @@ import {
   targetOf,
   verbOf,
 } from './api-request.js'
-import { freePort } from './free-ports.js'
+import { freePort } from '../../core/tests-support/free-ports.js'
 import { leaseProblem, metadataProblem } from './lease-validation.js'
 
 interface StoredEvent {

@@ -4,7 +4,8 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type PostgresServer, freePort, hasPostgres, runProgram } from './postgres-server.js'
+import { freePort } from '../../core/tests-support/free-ports.js'
+import { type PostgresServer, hasPostgres, runProgram } from './postgres-server.js'
 
 const program = '/usr/sbin/pgbouncer'
 

@@ -3,9 +3,9 @@ import { type ChildProcess, type SpawnOptions, execFileSync, spawn } from 'node:
 import { once } from 'node:events'
 import { existsSync, readdirSync } from 'node:fs'
 import { chown } from 'node:fs/promises'
-import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { freePort } from '../../core/tests-support/free-ports.js'
 import { type TempFolder, tempFolder } from '../../core/tests-support/temp-folder.js'
 
 /** Where Debian's package postgresql puts its programs, in a folder for each version. */
@@ -128,14 +128,6 @@ export function serverUser(): Pick<SpawnOptions, 'uid' | 'gid'> {
   const idOf = (option: string): number =>
     Number(execFileSync('id', [option, 'postgres'], { encoding: 'utf8' }))
   return { uid: idOf('-u'), gid: idOf('-g') }
-}
-
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await new Promise((resolve) => server.close(resolve))
-  return port
 }
 
 /** Runs a program as the server's user. Resolves when it prints a line with `mark`, or without one when it has ended. */

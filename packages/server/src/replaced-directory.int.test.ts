@@ -15,7 +15,7 @@ import { openLog } from '@goethe/store'
 import { ClassicLevel } from 'classic-level'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { FaultyLevel } from '../../core/tests-support/faulty-level.js'
-import { freePort } from '../../cluster/tests-support/free-ports.js'
+import { freePort } from '../../core/tests-support/free-ports.js'
 import {
   replaceDirectory,
   replaceFiles,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { GoetheError } from '@goethe/core'
-import { freePorts } from '../../../cluster/tests-support/free-ports.js'
+import { freePorts } from '../../../core/tests-support/free-ports.js'
 import { hastyClock } from '../../tests-support/hasty-clock.js'
 import { Served, textsOf } from '../../tests-support/served.js'
 import { TcpProxy } from '../../tests-support/tcp-proxy.js'
