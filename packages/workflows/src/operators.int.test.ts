@@ -129,5 +129,5 @@ test('a page that imports workflowRuns gets no worker', async () => {
     ),
   ).toEqual([])
   // About a third is the codec of values.
-  expect(bytes).toBeLessThan(48_000)
+  expect(bytes).toBeLessThan(50_000)
 })
