@@ -65,7 +65,9 @@ export function parseArguments(args: string[], suites: readonly Suite[]): Argume
     earlier !== undefined &&
     !['embedded', 'earlier', 'large', 'postgres', 'workflows'].includes(suite.name)
   ) {
-    throw new Error('Only the suites embedded, earlier, large, postgres and workflows take --earlier')
+    throw new Error(
+      'Only the suites embedded, earlier, large, postgres and workflows take --earlier',
+    )
   }
   if (earlier !== undefined && !existsSync(storePath(earlier))) {
     throw new Error(
