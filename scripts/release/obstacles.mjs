@@ -36,7 +36,8 @@ export function obstacles({
     .slice(-2)
     .join('/')
   return [
-    changesets.length > 0 && 'The changelogs lack some changesets: run `npx changeset version`.',
+    changesets.length > 0 &&
+      'Some changesets are left: copy their texts into CHANGELOG.md, and then run `npx changeset version`.',
     versions.some((other) => other !== version) &&
       `Not all packages have the version ${version} of package.json.`,
     hasChanges && 'Some changes are not committed.',
