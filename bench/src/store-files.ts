@@ -1,10 +1,15 @@
-import { cp, open, readdir, readFile, stat } from 'node:fs/promises'
+import { cp, open, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { runCommand } from './run-command'
 
 /** Some virtual machines drop files from memory after a minute. Each read would then measure the disk. */
 export async function loadIntoPageCache(directory: string): Promise<void> {
-  for (const path of await filesIn(directory)) await readFile(path)
+  const buffer = new Uint8Array(4 * 1024 * 1024)
+  for (const path of await filesIn(directory)) {
+    const file = await open(path)
+    while ((await file.read(buffer)).bytesRead > 0);
+    await file.close()
+  }
 }
 
 /**
