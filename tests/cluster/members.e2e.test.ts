@@ -50,7 +50,10 @@ describe.skipIf(!hasEtcd)('three members', { timeout }, () => {
     await cluster.allInSync()
     const leader = await cluster.leader()
     const path = 'v1/topics/letters/events'
-    const refused = await fetch(`${follower.url}/${path}`, { method: 'POST', body: 'Werther' })
+    const post = () => fetch(`${follower.url}/${path}`, { method: 'POST', body: 'Werther' })
+    // The member asks for a retry until gossip has told it the leader's addresses.
+    await expect.poll(async () => (await post()).status).not.toBe(503)
+    const refused = await post()
     expect(refused.status).toBe(421)
     const { code, details } = (await refused.json()) as {
       code: string

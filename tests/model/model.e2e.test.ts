@@ -3,6 +3,9 @@ import { beforeAll, expect, it } from 'vitest'
 import { hasPostgres } from '../../packages/postgres/tests-support/postgres-server.js'
 import { bundleModel } from './bundle.mjs'
 
+// The seeds take a few minutes, and many times as long beside other tests on a busy machine.
+const timeout = 1_800_000
+
 let program: string
 
 beforeAll(async () => {
@@ -23,7 +26,7 @@ async function assertPasses(
   return output.match(/(?<=Not checked: ).*/g) ?? []
 }
 
-it('a log in a directory keeps all its promises', { timeout: 900_000 }, async () => {
+it('a log in a directory keeps all its promises', { timeout }, async () => {
   expect(await assertPasses(70, 'segments')).toEqual([
     'Streams continue',
     'Acknowledged events are on two disks',
@@ -31,7 +34,7 @@ it('a log in a directory keeps all its promises', { timeout: 900_000 }, async ()
   ])
 })
 
-it('a log in memory keeps all its promises', { timeout: 900_000 }, async () => {
+it('a log in memory keeps all its promises', { timeout }, async () => {
   expect(await assertPasses(70, 'memory')).toEqual([
     'A replaced directory is left alone',
     'Streams continue',
@@ -41,7 +44,7 @@ it('a log in memory keeps all its promises', { timeout: 900_000 }, async () => {
   ])
 })
 
-it('a log with a bucket keeps the promises of buckets', { timeout: 900_000 }, async () => {
+it('a log with a bucket keeps the promises of buckets', { timeout }, async () => {
   let unchecked = await assertPasses(20, 'bucket')
   // On real files the seeds do not repeat exactly, so a few may never reach a promise. Each seed must still pass.
   for (let from = 21; unchecked.length > 0 && from <= 200; from += 10) {
@@ -51,13 +54,9 @@ it('a log with a bucket keeps the promises of buckets', { timeout: 900_000 }, as
   expect(unchecked).toEqual([])
 })
 
-it.skipIf(!hasPostgres)(
-  'a log in PostgreSQL keeps its promises',
-  { timeout: 900_000 },
-  async () => {
-    await assertPasses(12, 'postgres')
-  },
-)
+it.skipIf(!hasPostgres)('a log in PostgreSQL keeps its promises', { timeout }, async () => {
+  await assertPasses(12, 'postgres')
+})
 
 // Few seeds, because these ways are slow and do not repeat exactly.
 it.each([
