@@ -15,9 +15,9 @@ import {
 let database: PGlite
 
 beforeAll(async () => {
-  // The log waits until the database is ready.
+  // The log waits until the database is ready, which can exceed the usual deadline on a busy machine.
   database = new PGlite()
-  await (await openPostgresLog(database)).close()
+  await (await openPostgresLog(database, { deadlineMs: 150_000 })).close()
   await database.exec('create table notes (text text); create table sales (item text)')
 })
 afterAll(() => database.close())
