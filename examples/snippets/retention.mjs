@@ -3,11 +3,11 @@ import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())
 
-for (const cents of [100, 250, 300, 120]) await log.append('sales', JSON.stringify({ cents }))
+for (const time of ['-9d', '-8d', '-2d', '-1d']) await log.append('sales', 'Faust', { time })
 
 //#region
-// Remove the events before a time, an id or a sequence …
-const { count } = await log.trim('sales', { before: 3 })
+// Remove the events that are older than seven days …
+const { count } = await log.trim('sales', { before: '-7d' })
 console.log(count, 'events removed') //=> 2 events removed
 
 // … or let the log do it: here, all events older than 30 days or beyond the newest million.
