@@ -4,13 +4,13 @@ import { join, posix } from 'node:path'
 import { root } from '../support/run.mjs'
 
 /**
- * Returns the links of the README and the guides to files and folders that are not packed. The pages for contributors
- * link to sources, which only the repository has.
+ * Returns the links of the README, the upgrade steps and the guides to files and folders that are not packed. The pages
+ * for contributors link to sources, which only the repository has.
  *
  * @param {string[]} packed the paths of the packed files
  */
 export function deadLinks(packed) {
-  const pages = packed.filter((path) => /^(README|docs\/(?!internals\/).*)\.md$/.test(path))
+  const pages = packed.filter((path) => /^(README|UPGRADING|docs\/(?!internals\/).*)\.md$/.test(path))
   return pages.flatMap((page) =>
     [...readFileSync(join(root, page), 'utf8').matchAll(/\]\(([^)#:]+)[)#]/g)]
       .map(([, target = '']) => posix.join(posix.dirname(page), target, '.'))
