@@ -1,4 +1,4 @@
-/** Appends that wait for the bucket. Litestream has no such mode. */
+/** Appends that wait for the bucket, against a PUT of 700 bytes. Litestream has no such mode. */
 import { randomBytes, randomUUID } from 'node:crypto'
 import { eachInFlight } from '../events/in-flight'
 import { shopOn } from '../everyday/shops'

@@ -12,6 +12,7 @@ const asShipped = restoring(goethe, 'as-shipped', 'Goethe, as it was shipped')
 const fullCopy = restoring(goethe, 'full-copy', 'Goethe, from a full copy')
 const peer = restoring(sqlite, 'sqlite', 'Litestream, from a full copy')
 
+/** Goethe begins with the links as they were shipped, or with a full copy. Litestream begins with a full copy. */
 export const restoreScenario: Scenario = {
   name: 'restore',
   title: 'restore a million events',

@@ -28,6 +28,7 @@ const stock: DataSet = {
   },
 }
 
+/** Runs commands on 30,000 orders, with and without a bucket, in laps of 3 seconds. */
 export const commandScenario: Scenario = {
   name: 'command',
   title: 'commands while shipping',
@@ -42,6 +43,10 @@ export const commandScenario: Scenario = {
   goals: [{ ours: goethe.name, theirs: byTag.name, atLeast: 0.9 }],
 }
 
+/**
+ * Appends 10,000 events, 1,000 a second. The run is too short for Litestream's later compactions, which upload the
+ * same data again.
+ */
 export const uploadScenario: Scenario = {
   name: 'upload',
   title: 'bytes uploaded for events that are appended one by one to an empty store',

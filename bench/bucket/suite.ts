@@ -8,6 +8,11 @@ import { restoreScenario } from './restore'
 import { commandScenario, stockedUploadScenario, uploadScenario } from './shipping'
 import { tenfoldScenario } from './tenfold'
 
+/**
+ * A proxy adds 50 ms to each request, and counts the uploaded bytes. The events and the table are those of the
+ * suite `everyday`, and Goethe finds orders by tag. Goethe and Litestream have their default settings, so both
+ * upload once a second.
+ */
 export const bucketSuite: Suite = {
   name: 'bucket',
   description: 'Measures a log with a bucket against SQLite with Litestream; needs micromamba.',

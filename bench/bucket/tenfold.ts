@@ -1,4 +1,7 @@
-/** How memory and time grow with the log. Each restore reads what the contestant before it has shipped. */
+/**
+ * How memory and time grow with the log. Each restore reads what the contestant before it has shipped. The logs
+ * get 500,000 and 5 million events in batches. The memory is the peak of the whole process.
+ */
 import { orderEvent } from '../everyday/order-events'
 import { mustEqual } from '../src/measure'
 import type { Contestant, Sample, Scale, Scenario } from '../src/scenario'

@@ -1,4 +1,7 @@
-/** Commands that come back to the same orders, without the option `cache`. */
+/**
+ * Commands that come back to the same orders, without the option `cache`. There are 1,000 orders of 8 to 17
+ * events, and 32 commands are in flight.
+ */
 import type * as Core from '@goethe/core'
 import type * as Emmett from '@goethe/emmett'
 import { eachInFlight } from '../events/in-flight'

@@ -50,6 +50,7 @@ export const diskScenarios: readonly Scenario[] = [
     goals: [],
   },
   {
+    // By tag, the store has ten times the events. With a topic for each order, it also has ten times the topics.
     name: 'open-tenfold',
     title: 'open a store with ten times as many orders',
     unit: 'opens/s',

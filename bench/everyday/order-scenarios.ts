@@ -41,6 +41,7 @@ export const orderScenarios: readonly Scenario[] = [
     goals: againstTable(1),
   },
   {
+    // Measures the time between the ticks of a 1 ms timer during 2,000 commands, without laps.
     name: 'event-loop',
     title: 'delay of the event loop during commands',
     unit: 'commands/s',

@@ -32,7 +32,10 @@ const data: DataSet = {
   },
 }
 
-/** An opening lasts until the log has found its first scheduled event. */
+/**
+ * An opening lasts until the log has found its first scheduled event. The log has 1,000 or a million of them, and
+ * its memory is measured at that moment.
+ */
 export const millionScenario: Scenario = {
   name: 'million',
   title: 'open a log with scheduled events',

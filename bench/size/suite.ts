@@ -22,7 +22,11 @@ const mergedScenario = comparison(
   contestant('one by one', merged),
 )
 
-/** Measures how the CPU time of some work grows when the log is ten times as large. */
+/**
+ * Measures how the CPU time of some work grows when the log is ten times as large. That time includes opening the
+ * log. The larger log may cost 12 times as much if the work grows with the log, and otherwise 1.3 times. Each step
+ * begins when the log has ended its background work. Opening is the median of 51 runs.
+ */
 export const sizeSuite: Suite = {
   name: 'size',
   description: 'Compares the cost of the same work on a log and on one ten times as large.',

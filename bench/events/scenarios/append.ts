@@ -10,7 +10,10 @@ import { taggedBatches } from '../tagged-events'
 
 const events = 1_000_000
 
-/** Appends batches of 1,000 events, one after the other. */
+/**
+ * Appends batches of 1,000 events, one after the other. The events are plain, or have a type and two tags. Plain
+ * events are also measured in a log that has tagged events in another topic.
+ */
 export function appendScenario(durability: Durability): Scenario {
   const open = async ({ directory }: Run) => {
     const { openLog } = await import('../../src/stores/goethe')

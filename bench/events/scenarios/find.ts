@@ -20,7 +20,7 @@ const step = 7919
 const singles = find('Goethe, appended one by one', singlesLog)
 const batches = find('Goethe, appended in batches of 1,000', batchesLog)
 
-/** Reads the ten events of one order, one search after the other. */
+/** Reads the ten events of one order, one search after the other. The files are in the page cache. */
 export const findScenario: Scenario = {
   name: 'find',
   title: 'find the 10 events of a tag among 10 million',

@@ -19,7 +19,10 @@ const produce = calls('Produce', (payload) => {
   return Promise.resolve(['/io.typusomega.goethe.Goethe/Produce', event])
 })
 
-/** A client that was generated from the proto file, as in other languages, sends each append separately. */
+/**
+ * A client that was generated from the proto file, as in other languages, sends each append separately. The calls
+ * of `Append` and `Produce` are compared with grpc-js calls that do nothing.
+ */
 export const unaryScenario: Scenario = {
   name: 'unary',
   title: 'unary calls by h2load, 100 in flight, 100-byte events',

@@ -5,7 +5,10 @@ import type { Run, Sample, Scenario } from '../scenario'
 
 const warmUpSeeks = 2_000
 
-/** Finds the first event at or after a random time, one seek after the other. */
+/**
+ * Finds the first event at or after a random time, one seek after the other. Both stores hold the same events, and
+ * must find the same ones.
+ */
 export const seekScenario: Scenario = {
   name: 'seek',
   title: 'seek to a random time in 10 million 100-byte events',
