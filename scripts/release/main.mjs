@@ -73,7 +73,7 @@ async function release() {
   if (found.length > 0)
     console.log(['\nA real release would stop for these reasons:', ...found].join('\n- '))
   console.log(`
-The workflow also needs these settings, which only it can check:
-- On npm, release.yml must be a trusted publisher of each package.
+The workflow also needs these settings, which this run cannot check:
+- On npm, release.yml must be a trusted publisher of each package, with the permission to publish (npm trust github --allow-publish).
 - On GitHub, set the variable IMAGE and the secrets IMAGE_REGISTRY_USER and IMAGE_REGISTRY_TOKEN.`)
 }
