@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { missingRights } from './rights.mjs'
 
 const packageOf = (name: string, ...owners: string[]) => ({
@@ -16,6 +16,8 @@ const answers: Record<string, object> = {
   'GET /-/whoami Bearer anna': { username: 'anna' },
   'GET /own': packageOf('own', 'ben', 'anna'),
   'GET /taken': packageOf('taken', 'annabel'),
+  'GET /empty': packageOf('empty'),
+  'GET /unlisted': { ...packageOf('unlisted'), maintainers: undefined },
   'GET /-/org/team/user': { anna: 'developer' },
   'GET /-/org/others/user': { ben: 'owner' },
   'GET /identity?audience=npm%3A127.0.0.1 Bearer job': { value: 'workflow' },
@@ -28,6 +30,11 @@ const server = createServer(({ method, url, headers }, response) => {
   response.writeHead(answer ? 200 : failure).end(JSON.stringify(answer ?? {}))
 })
 const host = () => `//127.0.0.1:${(server.address() as AddressInfo).port}/`
+const loginOf = (token: string) => [
+  `--registry=http:${host()}`,
+  `--${host()}:_authToken=${token}`,
+  '--fetch-retries=0',
+]
 const sentencesWith = (texts: string[]) => texts.map((text) => expect.stringContaining(text))
 
 beforeAll(async () => void (await once(server.listen(0, '127.0.0.1'), 'listening')))
@@ -41,12 +48,16 @@ test.each([
   ['anna', 'broken', [], ['could not be checked']],
   ['expired', 'taken', ['@team/a'], ['npm login', 'belongs to annabel']],
 ])('the rights of the login %s to %s and %j', async (token, main, parts, expected) => {
-  const options = [
-    `--registry=http:${host()}`,
-    `--${host()}:_authToken=${token}`,
-    '--fetch-retries=0',
-  ]
-  expect(await missingRights(main, parts, options)).toEqual(sentencesWith(expected))
+  expect(await missingRights(main, parts, loginOf(token))).toEqual(sentencesWith(expected))
+})
+
+test('a registry that lists no maintainers causes a warning, and no refusal', async () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  expect(await missingRights('unlisted', ['empty'], loginOf('anna'))).toEqual([])
+  expect(warn.mock.calls.flat()).toEqual(
+    sentencesWith(['unlisted, so this check cannot tell', 'empty, so this check cannot tell']),
+  )
 })
 
 test.each([

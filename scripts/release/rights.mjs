@@ -2,7 +2,8 @@
 import { run } from '../support/run.mjs'
 
 /**
- * Resolves with a sentence for each right that is missing, or that could not be checked.
+ * Resolves with a sentence for each right that is missing, or whose check has failed. If the registry lists no
+ * maintainers of a package, this only prints a warning, because a refusal would shut out the owner too.
  *
  * @param {string} main the published name of the package `goethe`
  * @param {string[]} parts the names of the other packages
@@ -49,7 +50,11 @@ async function refusalOf(name, user, options) {
     const people = [[known].flat().at(-1).maintainers ?? []].flat()
     const owners = people.map((person) => person.name ?? person.split(' ')[0])
     if (owners.includes(user)) return undefined
-    return `The name ${name} belongs to ${owners.join(', ') || 'somebody else'}.`
+    if (owners.length > 0) return `The name ${name} belongs to ${owners.join(', ')}.`
+    console.warn(
+      `The registry lists no maintainers of ${name}, so this check cannot tell whether you may publish it.`,
+    )
+    return undefined
   }
   const [, scope] = /^@(.*)\//.exec(name) ?? []
   if (scope === undefined || user === undefined || scope === user) return undefined
