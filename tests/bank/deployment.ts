@@ -6,7 +6,7 @@ import { type Host, type Input, perform } from './application.js'
 
 export interface Library {
   readonly define: typeof workflows
-  /** '0.6', '0.7', '0.8' or 'present'. */
+  /** A version from '0.6' on, or 'present'. */
   readonly release: string
 }
 

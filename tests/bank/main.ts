@@ -15,7 +15,7 @@ const { values: options } = parseArgs({
     trace: { type: 'boolean', default: false },
     /** Makes each seed a saga, and not only each fourth. */
     sagas: { type: 'boolean', default: false },
-    release: { type: 'string', default: '0.8' },
+    release: { type: 'string', default: '0.9' },
     /** The URL of the module of that release. */
     released: { type: 'string' },
   },

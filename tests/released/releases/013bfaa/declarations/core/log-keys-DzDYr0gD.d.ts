@@ -1,0 +1,11 @@
+declare const logIdKey = "!meta!log";
+declare const formatKey = "!meta!format";
+declare const eventKeysPrefix = "!events!";
+declare const packPrefixes: readonly string[];
+declare function logPrefixOf(key: string): string | undefined;
+declare function isFirstKey(key: string): boolean;
+declare function isCommitKey(key: string): boolean;
+declare function isPackKey(key: string): boolean;
+declare function isPendingErasureKey(key: string): boolean;
+declare function isReadLater(first: string, last: string): boolean;
+export { isFirstKey as a, isPackKey as b, isPendingErasureKey as c, isReadLater as d, eventKeysPrefix as e, formatKey as f, logIdKey as g, isCommitKey as i, logPrefixOf as l, packPrefixes as p };

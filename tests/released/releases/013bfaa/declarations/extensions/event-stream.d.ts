@@ -1,0 +1,10 @@
+import { LogEvent } from "@goethe/core";
+interface EventStreamOptions {
+    heartbeatMs?: number | undefined;
+}
+interface EventBatches {
+    batches(): AsyncIterableIterator<LogEvent[]>;
+}
+declare function toEventStream(events: EventBatches, { heartbeatMs }?: EventStreamOptions): ReadableStream<LogEvent["payload"]>;
+export { toEventStream };
+export type { EventBatches, EventStreamOptions };
