@@ -140,6 +140,29 @@ export function cursorReadTests({ group, test }: Suite): void {
       for (const batches of readers) await assertRejects('GOETHE_ABORTED', batches.next())
     })
 
+    test('an aborted read rejects as aborted, whatever its cursor does next', async ({ log }) => {
+      const cursor = await sixOrders(log)
+      const calls = [
+        () => cursor.delete(),
+        () => cursor.seek('start'),
+        () => cursor.seek('end'),
+        () => cursor.read().toArray(),
+      ]
+      for (const call of calls) {
+        for (const state of ['waiting', 'busy', 'busy without follow']) {
+          const controller = abortController()
+          const follow = state !== 'busy without follow'
+          const events = iterate(cursor.read({ from: 'start', follow, signal: controller.signal }))
+          await takeFrom(events, state === 'waiting' ? 6 : 2)
+          const next = (): Promise<unknown> => assertRejects('GOETHE_ABORTED', events.next())
+          const waiting = state === 'waiting' ? next() : undefined
+          controller.abort()
+          await Promise.all([call(), waiting])
+          if (waiting === undefined) await next()
+        }
+      }
+    })
+
     test('a retry of the second event after a commit is no skip of the first', async ({ log }) => {
       const cursor = await sixOrders(log)
       const pair = await cursor.read({ limit: 2 }).toArray()

@@ -1,7 +1,9 @@
 /** One iteration of a cursor's reader. It passes on the events of a plain reader, and obeys the object's `ReadFence`. */
+import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { EventReference } from '../api/cursor-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { EventReader, Position } from '../api/read-api.js'
+import { abortedError } from '../errors.js'
 import { type EventBatches, EventIterator } from '../read/event-iterator.js'
 import { overtakenReadError } from './cursor-errors.js'
 import type { CursorName } from './cursor-name.js'
@@ -20,6 +22,7 @@ export interface CursorRead {
   readonly fence: ReadFence
   readonly limit: number
   readonly follow: boolean
+  readonly signal: AbortSignalLike | undefined
   /** Returns a reader of the events after the one that `begin` returns. */
   open(begin: () => Promise<EventReference>, limit: number): EventReader
   /** Takes over the cursor. A reader repeats that after an outage, or if a trim has torn its result. */
@@ -212,6 +215,9 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
   }
 
   #assertNotFenced(): void {
-    if (this.#fencedBy !== undefined) throw overtakenReadError(this.#read.cursor, this.#fencedBy)
+    if (this.#fencedBy === undefined) return
+    const { cursor, signal } = this.#read
+    // A program that has stopped its loop is free to move or delete the cursor.
+    throw signal?.aborted ? abortedError(signal) : overtakenReadError(cursor, this.#fencedBy)
   }
 }
