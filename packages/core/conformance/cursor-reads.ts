@@ -77,8 +77,11 @@ export function cursorReadTests({ group, test }: Suite): void {
           })
           await assertRejects('GOETHE_FENCED', committing)
           let good: LogEvent
+          // The read of an array has ended, so a seek with `after` would be a skip.
+          const retry = (event: LogEvent): Promise<void> =>
+            once.seek(form === 'an array' ? event.id : { after: good })
           const looping = loop(once.read(), async (event) =>
-            event.sequence === failed ? once.seek({ after: good }) : (good = event),
+            event.sequence === failed ? retry(event) : (good = event),
           )
           await assertRejects(
             'GOETHE_FENCED',
@@ -161,6 +164,57 @@ export function cursorReadTests({ group, test }: Suite): void {
           if (waiting === undefined) await next()
         }
       }
+    })
+
+    test('a finished read whose events are committed fences nothing', async ({ log }) => {
+      const cursor = await sixOrders(log)
+      const moves = [
+        () => cursor.seek(4),
+        () => cursor.seek(4).then(() => cursor.seek(2)),
+        () => cursor.seek('end').then(() => cursor.seek('start')),
+        () => cursor.delete(),
+      ]
+      for (const loop of Object.values(loops)) {
+        for (const move of moves) {
+          await loop(cursor.read({ from: 5 }), (event) => cursor.commit(event))
+          await move()
+          await cursor.commit((await log.seek('orders', 'end'))!)
+          assertEqual(await cursor.lag(), 0)
+        }
+      }
+    })
+
+    test('a slow loop cannot undo a seek, although another read has finished', async ({ log }) => {
+      const cursor = await sixOrders(log)
+      const reader = cursor.read()
+      const [, slow] = await takeFrom(iterate(reader), 2)
+      for (const limit of [3, 3])
+        await cursor.commit((await cursor.read({ limit }).toArray()).at(-1)!)
+      await cursor.seek('start')
+      await assertRejects('GOETHE_FENCED', cursor.commit(slow!))
+      await reader.close()
+    })
+
+    test('a page that skips its present event can commit its last one', async ({ log }) => {
+      await sixOrders(log)
+      for (const topics of ['orders', '*']) {
+        for (const skipped of [[0], [2], [1, 2, 4], [5]]) {
+          const cursor = log.cursor(topics, `job ${topics.length} ${skipped.join()}`)
+          const page = await cursor.read().toArray()
+          for (const index of skipped) await cursor.seek({ after: page[index]! })
+          await cursor.commit(page.at(-1)!)
+          assertEqual(await cursor.lag(), 0)
+        }
+      }
+    })
+
+    test("a seek with 'after' that passes no event of a page is a retry", async ({ log }) => {
+      for (const day of '135') await log.append('orders', day).then(() => log.append('others', day))
+      const cursor = log.cursor('orders', 'job')
+      const [good, failed, last] = await cursor.read().toArray()
+      await cursor.commit(good!)
+      await cursor.seek({ after: failed!.id - 1n })
+      await assertRejects('GOETHE_FENCED', cursor.commit(last!))
     })
 
     test('a retry of the second event after a commit is no skip of the first', async ({ log }) => {
