@@ -1,6 +1,7 @@
 /** What the log tells about a plain cursor: its warnings, its lag and its waiting events. */
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { CursorApi } from '../src/contract/api/cursor-api.js'
+import { dateOf } from '../src/contract/clock.js'
 import { assertEqual } from './assert.js'
 import { printedBy } from './printed-warnings.js'
 import type { Suite } from './suite.js'
@@ -107,6 +108,33 @@ export function cursorReportTests({ group, test }: Suite): void {
         for (const cursor of [badge, reader]) await cursor.commit({ id, sequence: 3 })
       })
 
+      test('lag() stores no fixed start, so its history can come later', async ({ log }) => {
+        const billing = log.cursor(topics, 'billing', { from: '2019-05-03' })
+        assertEqual(await billing.lag(), 0)
+        for (const day of '135') await log.append('orders', day, { time: `2019-05-0${day}` })
+        const { id } = (await log.seek('orders', 1))!
+        for (const from of ['2019-05-03', new Date('2019-05-03'), id + 1n, { after: id }])
+          assertEqual(await log.cursor(topics, 'metric', { from }).lag(), 2)
+        assertEqual([await log.cursors(), await drain(billing)], [[], [2, 3]])
+      })
+
+      test(
+        'lag() stores a start that depends on the present',
+        { needs: ['clock', 'inProcess'] },
+        async ({ log, clock }) => {
+          const lags = (): Promise<number[]> =>
+            Promise.all(
+              ['now', '-5m', 'now-5m', dateOf(clock.now())].map((from, index) =>
+                log.cursor(topics, `job-${index}`, { from }).lag(),
+              ),
+            )
+          assertEqual(await lags(), [0, 0, 0, 0])
+          await log.append('orders', 'Faust')
+          clock.advance(600_000)
+          assertEqual(await lags(), [1, 1, 1, 1])
+        },
+      )
+
       test(
         'lag() counts from `from` in a log that takes no writes',
         { needs: ['embedded', 'reopen'] },
@@ -115,6 +143,7 @@ export function cursorReportTests({ group, test }: Suite): void {
           await subject.reopen({ readOnly: true })
           const cursor = subject.log.cursor(topics, 'job', { from: { after: firstId } })
           assertEqual([await cursor.lag(), await cursor.position()], [2, undefined])
+          assertEqual(await subject.log.cursor(topics, 'job', { from: '-5m' }).lag(), 3)
         },
       )
 
