@@ -64,7 +64,10 @@ export type Position =
 /** An event's id, that id as decimal text, or the event itself. */
 export type IdInput = bigint | string | { readonly id: bigint | string }
 
-/** A `Temporal.Instant` or a `Temporal.ZonedDateTime`. It means what its ISO text means. */
+/**
+ * A `Temporal.Instant` or a `Temporal.ZonedDateTime`. As a position, it stands for its whole millisecond, as a Date does.
+ * For an exact position, pass its `epochNanoseconds`. As the `time` of an append, it keeps all its digits.
+ */
 export interface TemporalTime {
   readonly epochNanoseconds: bigint
 }
