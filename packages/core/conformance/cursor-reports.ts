@@ -80,6 +80,23 @@ export function cursorReportTests({ group, test }: Suite): void {
         assertEqual(await warningsOf(picky, moved, dated, skipped, late, ...others), [])
       })
 
+      test('does not warn of its own trims if it has a hold', async ({ log }) => {
+        for (const day of '1234')
+          for (const topic of ['orders', 'refunds', 'ordinals'])
+            await log.append(topic, day, { time: `2019-05-0${day}` })
+        for (const topic of ['refunds', 'ordinals']) await log.trim(topic, { before: 4 })
+        await log.setHold(topics, 'set', true)
+        const cursors = [log.cursor(topics, 'declared', { hold: true }), log.cursor(topics, 'set')]
+        const printed = await printedBy(async () => {
+          for (const before of [2, 3, 4]) {
+            for (const cursor of cursors)
+              for await (const event of cursor.read({ limit: 1 })) await cursor.commit(event)
+            assertEqual((await log.trim('orders', { before })).count, 1)
+          }
+        })
+        assertEqual(printed, [])
+      })
+
       test('warns if it starts anew, unless the program says where to continue', async ({
         log,
       }) => {

@@ -27,14 +27,16 @@ interface Seen {
   nextCheckMs: number
 }
 
+type WatchedLog = Pick<BasicLogApi, 'topics' | 'read' | 'cursors'>
+
 export class MissedEvents {
-  readonly #log: Pick<BasicLogApi, 'topics' | 'read'>
+  readonly #log: WatchedLog
   readonly #elapsedMs: () => number
   readonly #seen = new BoundedCache<Seen>(watchedCursorsMax)
   #freeChecks = freeTrimChecks
   #nextFreeCheckMs = 0
 
-  constructor(log: Pick<BasicLogApi, 'topics' | 'read'>, clock: Clock) {
+  constructor(log: WatchedLog, clock: Clock) {
     this.#log = log
     this.#elapsedMs = elapsedMsOf(clock)
   }
@@ -96,11 +98,25 @@ export class MissedEvents {
     if (position === undefined) return false
     // A move puts the cursor of one topic behind the trimmed events.
     if (!isOverSeveral(cursor.topic)) return true
-    // Among several topics, the trim may be the older of the two. It is not if it has removed a younger event, or the
-    // committed event itself. A move to a time ends right before a whole millisecond, and at no event.
-    if (await isTrimmedAfter(BigInt(position.updatedAt.getTime()) * nanosecondsPerMs)) return true
+    // Among several topics, the trim may be the older of the two. It is not if it has removed a younger event.
+    const updatedNs = BigInt(position.updatedAt.getTime()) * nanosecondsPerMs
+    if (await isTrimmedAfter(updatedNs + nanosecondsPerMs - 1n)) return true
+    // These two signs are not certain, so they do not count against a hold.
+    const isLikely = (await isTrimmedAfter(updatedNs)) || (await this.#isEventGone(cursor, id))
+    return isLikely && !(await this.#hasHold(cursor))
+  }
+
+  async #isEventGone({ topic }: CursorName, id: bigint): Promise<boolean> {
+    // A move to a time ends right before a whole millisecond, and at no event.
     if (id === 0n || (id + 1n) % nanosecondsPerMs === 0n) return false
-    return (await this.#log.read(topics, { from: id, to: id + 1n }).toArray()).length === 0
+    const reader = this.#log.read(topicsOfCursor(topic), { from: id, to: id + 1n })
+    return (await reader.toArray()).length === 0
+  }
+
+  /** It asks the log, because `setHold` or an earlier process may have set the hold. */
+  async #hasHold({ topic, consumer }: CursorName): Promise<boolean> {
+    const cursors = await this.#log.cursors({ topic })
+    return cursors.some((cursor) => cursor.consumer === consumer && cursor.hold)
   }
 
   async #warnUnlessNew(cursor: CursorApi, count: number): Promise<void> {
