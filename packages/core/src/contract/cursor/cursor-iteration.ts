@@ -7,7 +7,7 @@ import { abortedError } from '../errors.js'
 import { type EventBatches, EventIterator } from '../read/event-iterator.js'
 import { overtakenReadError } from './cursor-errors.js'
 import type { CursorName } from './cursor-name.js'
-import type { GapWatch } from './missed-events.js'
+import type { Damage, GapWatch } from './missed-events.js'
 import { type FencedRead, type ReadFence, isBefore } from './read-fence.js'
 
 export interface ReadStart {
@@ -45,6 +45,8 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
   #singles: EventIterator | undefined
   #last: EventReference | undefined
   #watch: GapWatch | undefined
+  /** The iteration rejects with this after the events before it. */
+  #damage: Damage | undefined
   #hasBegun = false
   #fencedBy: 'read' | 'move' | undefined
   /** A seek ahead, after which the iteration needs a new reader. */
@@ -104,7 +106,8 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
         this.#reopen()
         return await this.toArray()
       }
-      await this.#watch?.(events)
+      const damage = await this.#watch?.(events)
+      if (damage !== undefined) throw damage.error
       await this.#decision
       // Two reads of one page do no harm, so only a move fences an array that does not wait.
       if (this.#fencedBy === 'move' || this.#read.follow) this.#assertNotFenced()
@@ -179,9 +182,12 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
       if (this.#skip !== undefined) this.#reopen()
       let events = this.#unread.splice(0)
       if (events.length === 0) {
+        if (this.#damage !== undefined) throw this.#damage.error
         this.#batches ??= this.#reader.batches() as EventBatches
         events = (await this.#batches.next()).value ?? []
-        if (!this.isStale || events.length > 0) await this.#watch?.(events)
+        if (!this.isStale || events.length > 0) this.#damage = await this.#watch?.(events)
+        if (this.#damage?.intactCount === 0) continue
+        if (this.#damage !== undefined) events = events.slice(0, this.#damage.intactCount)
       }
       const decision = this.#decision
       this.#decision = undefined
@@ -193,7 +199,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
 
   #reopen(): void {
     const move = this.#skip
-    this.#skip = this.#batches = undefined
+    this.#skip = this.#batches = this.#damage = undefined
     this.#unread = []
     this.#reader = this.#read.open(async () => {
       await move

@@ -1,5 +1,5 @@
 /**
- * Warns if a trim has removed events that a cursor would have got.
+ * Warns if a trim has removed events that a cursor would have got, and reports damage if no trim explains a gap.
  *
  * Sequences have no gaps, so a reader without a query sees such a loss in the next event of the topic, at no cost. It asks
  * the log only where it has no two sequences to compare: after an empty read, and when a read of several topics begins.
@@ -10,6 +10,8 @@ import type { CursorApi, EventReference } from '../api/cursor-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import { describeTopics, isOverSeveral, topicsOfCursor } from '../arguments/cursor-topics.js'
 import { type Clock, elapsedMsOf, nanosecondsPerMs } from '../clock.js'
+import type { GoetheError } from '../errors.js'
+import { damageBefore } from '../read/damage-before.js'
 import { firstTopic } from '../read/first-topic.js'
 import { BoundedCache } from '../support/bounded-cache.js'
 import { freeTrimChecks, trimCheckMs, watchedCursorsMax, watchedTopicsMax } from '../tuning.js'
@@ -17,7 +19,13 @@ import { isSilenced, warn } from '../warnings/warn.js'
 import { type CursorName, keyOf } from './cursor-name.js'
 
 /** Gets the events of one read in their order, and an empty array at its end. It returns a promise if it asks the log. */
-export type GapWatch = (events: readonly LogEvent[]) => Promise<void> | undefined
+export type GapWatch = (events: readonly LogEvent[]) => Promise<Damage | undefined> | undefined
+
+export interface Damage {
+  readonly error: GoetheError
+  /** So many of the given events come before the damage. */
+  readonly intactCount: number
+}
 
 /** What the reads of a cursor over several topics have seen since it was last moved. */
 interface Seen {
@@ -70,9 +78,7 @@ export class MissedEvents {
       sequence = last.sequence
       const count = sequence - before - events.length
       if (count <= 0) return undefined
-      if (before === 0) return this.#warnUnlessNew(cursor, count)
-      this.#warn(cursor, count)
-      return undefined
+      return this.#explainGap(cursor, before, events, count)
     }
   }
 
@@ -83,7 +89,7 @@ export class MissedEvents {
   }
 
   /** A failed check must not fail the read. */
-  async #checkTrims(cursor: CursorApi, { id }: EventReference): Promise<void> {
+  async #checkTrims(cursor: CursorApi, { id }: EventReference): Promise<undefined> {
     if (isSilenced('GOETHE_EVENTS_LOST')) return
     if (await this.#isOvertaken(cursor, id).catch(() => false)) this.#warn(cursor)
   }
@@ -119,8 +125,20 @@ export class MissedEvents {
     return cursors.some((cursor) => cursor.consumer === consumer && cursor.hold)
   }
 
-  async #warnUnlessNew(cursor: CursorApi, count: number): Promise<void> {
-    if (await cursor.position().catch(() => undefined)) this.#warn(cursor, count)
+  /** `before` is the sequence that the events should follow, and `count` the number of missing ones. */
+  async #explainGap(
+    cursor: CursorApi,
+    before: number,
+    events: readonly LogEvent[],
+    count: number,
+  ): Promise<Damage | undefined> {
+    const isNew = before === 0 && !(await cursor.position().catch(() => undefined))
+    const first = isNew ? events[0]!.sequence : before + 1
+    const intactCount = events.findIndex(({ sequence }, index) => sequence !== first + index)
+    const error = intactCount < 0 ? undefined : await damageBefore(this.#log, events[intactCount]!)
+    if (error !== undefined) return { error, intactCount }
+    if (!isNew) this.#warn(cursor, count)
+    return undefined
   }
 
   #warn(cursor: CursorName, count?: number): void {

@@ -38,6 +38,8 @@ export interface DeliverySourceContext {
   readFrom(topic: string, id: bigint): EventReader
   /** Whether the topics have an event after this id that matches. */
   hasAfter(topics: CheckedTopics, id: bigint, match: CheckedQuery | undefined): Promise<boolean>
+  /** See `damageBefore`. */
+  damageBefore(event: LogEvent): Promise<Error | undefined>
   /** True if memory knows that a trim has removed the event. */
   isTrimmed(task: Task): boolean
   /** Reads the event with this id, if it still exists. */
@@ -65,6 +67,8 @@ export class DeliverySource {
   #upcoming: UpcomingEvents | undefined
   /** The last event that was taken from `upcoming`, or the position before the first one. */
   #readId = 0n
+  /** Its sequence, if the source reads one topic. */
+  #readSequence = 0
   /** Replayed dead letters that lack their places in the lanes. Nothing starts until they have them. */
   #unplaced: Job[] = []
   /** The jobs whose events a read has not found. */
@@ -209,10 +213,11 @@ export class DeliverySource {
 
   /** Takes over the cursor and continues from its stored position. */
   async #begin(cursor: GroupCursor): Promise<void> {
-    const { id } = await cursor.takeOver(this.#from)
+    const { id, sequence } = await cursor.takeOver(this.#from)
     // The cursor was moved meanwhile: the source starts again with the next cursor.
     if (cursor.isOver || this.#closed) return
     this.#readId = id
+    this.#readSequence = sequence
     this.#follow(cursor)
     const search = {
       replays: cursor.replays,
@@ -262,6 +267,11 @@ export class DeliverySource {
     this.jobs.add(job, event)
   }
 
+  async #assertNoDamage(event: LogEvent): Promise<void> {
+    const damage = await this.#context.damageBefore(event)
+    if (damage !== undefined) throw damage
+  }
+
   /** Reads the events after the last one that was taken. */
   #follow(cursor: GroupCursor): void {
     void this.#upcoming?.close()
@@ -280,7 +290,9 @@ export class DeliverySource {
       if (this.#looksAhead(cursor)) this.#readOn(cursor)
       this.#on.ready()
     }
-    const upcoming = new UpcomingEvents(reader, onArrival, this.#on.failure)
+    const checkFirst = (event: LogEvent): Promise<void> | undefined =>
+      getsAll && event.sequence > this.#readSequence + 1 ? this.#assertNoDamage(event) : undefined
+    const upcoming = new UpcomingEvents(reader, onArrival, this.#on.failure, checkFirst)
     this.#upcoming = upcoming
   }
 
@@ -309,6 +321,7 @@ export class DeliverySource {
       const event = this.#upcoming!.take()
       if (event === undefined) return
       this.#readId = event.id
+      this.#readSequence = event.sequence
       if (isCopyWithin(this.#topics.selector, event) || cursor.isSurplus(event)) cursor.pass(event)
       else this.#add(cursor, event)
     }

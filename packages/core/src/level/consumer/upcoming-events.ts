@@ -1,6 +1,9 @@
 import type { EventReader } from '../../contract/api/read-api.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
 
+/** Gets the first event before it is delivered. If the returned promise rejects, the consumer fails. */
+export type CheckFirst = (event: LogEvent) => Promise<void> | undefined
+
 /**
  * A consumer's new events. It reads one array from the reader at a time and returns its events one
  * by one.
@@ -9,6 +12,7 @@ export class UpcomingEvents {
   readonly #batches: AsyncIterator<LogEvent[]>
   readonly #onArrival: () => void
   readonly #onFailure: (error: unknown) => void
+  #checkFirst: CheckFirst | undefined
   #events: readonly LogEvent[] = []
   #at = 0
   #reading = false
@@ -16,7 +20,8 @@ export class UpcomingEvents {
   #closed = false
 
   /** `onArrival` is called when new events arrive after there were none. */
-  constructor(reader: EventReader, onArrival: () => void, onFailure: (error: unknown) => void) {
+  constructor(reader: EventReader, onArrival: () => void, onFailure: (error: unknown) => void, checkFirst?: CheckFirst) {
+    this.#checkFirst = checkFirst
     this.#batches = reader.batches()
     this.#onArrival = onArrival
     this.#onFailure = onFailure
@@ -53,6 +58,9 @@ export class UpcomingEvents {
     this.#events = []
     try {
       const { value, done } = await this.#batches.next()
+      const check = done === true ? undefined : this.#checkFirst?.(value[0]!)
+      this.#checkFirst = undefined
+      if (check !== undefined) await check
       if (this.#closed || done === true) return
       this.#events = value
       this.#at = 0

@@ -1,0 +1,32 @@
+/**
+ * A scan that begins at an id cannot tell whether events are missing before its first one. A cursor or a consumer knows
+ * its sequence, so it sees such a gap, and asks here for the cause.
+ */
+import type { BasicLogApi } from '../api/api.js'
+import type { LogEvent } from '../api/log-event.js'
+import { GoetheError, isGoetheError } from '../errors.js'
+
+/** Returns GOETHE_CORRUPT if the predecessor of the event is missing, and no trim has removed it. */
+export async function damageBefore(
+  log: Pick<BasicLogApi, 'read'>,
+  { topic, id, sequence }: LogEvent,
+): Promise<GoetheError | undefined> {
+  let previous: LogEvent | undefined
+  try {
+    const [own, other] = await log.read(topic, { from: id, reverse: true, limit: 2 }).toArray()
+    // A follower may not have the event yet.
+    if (own?.id === id) previous = other
+  } catch (error) {
+    // Most gaps come from trims, so a check that fails for another reason must not fail the read.
+    return isGoetheError(error, 'GOETHE_CORRUPT') ? error : undefined
+  }
+  // A trim leaves no earlier event. Only PostgreSQL can return one here, because its reads do not compare sequences.
+  if (previous === undefined || previous.sequence + 1 >= sequence) return undefined
+  const [firstSequence, lastSequence] = [previous.sequence + 1, sequence - 1]
+  return new GoetheError(
+    'GOETHE_CORRUPT',
+    `Topic '${topic}' lacks its events of sequence ${firstSequence} to ${lastSequence}, although no trim has removed ` +
+      `them. Restore a backup, or skip them with the cursor's seek(${sequence})`,
+    { details: { topic, firstSequence, lastSequence, firstId: previous.id + 1n, lastId: id - 1n } },
+  )
+}
