@@ -12,29 +12,39 @@ const lookMs = 1000
 
 const clock = systemClock()
 
-export function replaceFirstConnections(pool: Pool): void {
+/** Lends connections without a test of them, and without counting that as their use. */
+export interface Lender {
+  take(): Promise<PoolClient>
+  putBack(client: PoolClient): void
+}
+
+export function replaceFirstConnections(pool: Pool, lender: Lender): void {
   const look = (): void => {
     const { ending, idleCount, totalCount, waitingCount } = pool
     if (ending) return
     if (totalCount <= keptConnections && idleCount === totalCount && waitingCount === 0)
-      void replace(pool)
+      void replace(pool, lender)
     else clock.setTimer(look, lookMs, 'background')
   }
   pool.once('connect', () => clock.setTimer(look, startMs, 'background'))
 }
 
 /** It closes a connection only after it has got another, because a full database may not give one back. */
-async function replace(pool: Pool): Promise<void> {
-  const old = await take(pool, pool.idleCount)
-  const fresh = await take(pool, Math.min(old.length, pool.options.max - pool.totalCount))
-  for (const [index, client] of [...old, ...fresh].entries()) {
-    client.off('error', ignore)
-    client.release(index < fresh.length)
-  }
+async function replace(pool: Pool, lender: Lender): Promise<void> {
+  const putBack = (client: PoolClient): void => lender.putBack(client.off('error', ignore))
+  // A pool opens a connection only if none is idle. The idle ones return in the same turn, so no call waits for a login.
+  const idle = await take(lender, pool.idleCount)
+  const opening = take(lender, Math.min(idle.length, pool.options.max - pool.totalCount))
+  for (const client of idle) putBack(client)
+  const fresh = await opening
+  // If an old one is busy now, the pool closes a spare connection later.
+  const old = await take(lender, Math.min(fresh.length, pool.idleCount - pool.waitingCount))
+  for (const client of old) client.release(true)
+  for (const client of fresh) putBack(client)
 }
 
-async function take(pool: Pool, length: number): Promise<PoolClient[]> {
-  const one = async (): Promise<PoolClient> => (await pool.connect()).on('error', ignore)
+async function take(lender: Lender, length: number): Promise<PoolClient[]> {
+  const one = async (): Promise<PoolClient> => (await lender.take()).on('error', ignore)
   const outcomes = await Promise.allSettled(Array.from({ length }, one))
   return outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
 }

@@ -34,9 +34,19 @@ export function ownPool(DriverPool: typeof Pool, address: string, max: number): 
     fallback_application_name: 'goethe',
   })
   pool.on('connect', skipWaitAtEnd)
-  replaceFirstConnections(pool)
+  // The monotonic clock may stop while a machine is suspended.
+  const idleSinceMs = new WeakMap<PoolClient, number>()
+  pool.on('release', (_, client) => idleSinceMs.set(client, Date.now()))
   const connect = pool.connect.bind(pool)
-  const connectTested = withTests(pool, connect)
+  replaceFirstConnections(pool, {
+    take: connect,
+    putBack(client) {
+      const sinceMs = idleSinceMs.get(client) ?? Date.now()
+      client.release()
+      idleSinceMs.set(client, sinceMs)
+    },
+  })
+  const connectTested = withTests(connect, idleSinceMs)
   // The pool's own `query` passes a callback.
   return Object.assign(pool, {
     connect: (callback?: Parameters<Pool['connect']>[0]) =>
@@ -44,10 +54,7 @@ export function ownPool(DriverPool: typeof Pool, address: string, max: number): 
   })
 }
 
-function withTests(pool: Pool, connect: () => Promise<PoolClient>): () => Promise<PoolClient> {
-  // The monotonic clock may stop while a machine is suspended.
-  const idleSinceMs = new WeakMap<PoolClient, number>()
-  pool.on('release', (_, client) => idleSinceMs.set(client, Date.now()))
+function withTests(connect: () => Promise<PoolClient>, idleSinceMs: WeakMap<PoolClient, number>): () => Promise<PoolClient> {
   let testMs = testMsMin
   return async () => {
     // Idle connections usually die together, so one failed test counts for all.

@@ -1,4 +1,5 @@
 import { type EventEmitter, once } from 'node:events'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { countedClients } from '../../tests-support/connections.js'
 import { exportOf, problemsOf } from '../../tests-support/exports.js'
@@ -43,8 +44,21 @@ describe.skipIf(!hasPostgres)('the connections of a log', () => {
     const released = once(pool as unknown as EventEmitter, 'release')
     vi.advanceTimersByTime(15_000)
     await released
+    while (pool.totalCount !== 2) await nextTurn()
     expect((await fill(pool, 2)).filter((later) => first.includes(later))).toHaveLength(kept)
     expect(vi.getTimerCount()).toBe(0)
+  })
+
+  test('a call gets an old one while the logins of their replacements hang', async () => {
+    using proxy = await Proxy.start(database.server.port)
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    const pool = await createPool(proxy.address)
+    onTestFinished(() => pool.end().finally(vi.useRealTimers))
+    const first = await fill(pool, 2)
+    proxy.mutedLogins = 2
+    vi.advanceTimersByTime(15_000)
+    while (proxy.mutedLogins > 0) await nextTurn()
+    expect((await fill(pool, 2)).filter((later) => first.includes(later))).toHaveLength(2)
   })
 
   test('no call gets one that has died in silence while it was idle', async () => {
