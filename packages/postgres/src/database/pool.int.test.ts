@@ -9,6 +9,7 @@ import { useDatabase } from '../../tests-support/test-database.js'
 import { inspectDatabase } from '../inspect-database.js'
 import { openPostgresLog } from '../open-log.js'
 import { upgradeSchema } from '../schema/upgrade-schema.js'
+import type { PoolCounts } from './pool-demand.js'
 import { type PostgresPool, createPool } from './pool.js'
 import { probe } from './probe.js'
 
@@ -44,7 +45,7 @@ describe.skipIf(!hasPostgres)('the connections of a log', () => {
     const released = once(pool as unknown as EventEmitter, 'release')
     vi.advanceTimersByTime(15_000)
     await released
-    while (pool.totalCount !== 2) await nextTurn()
+    while ((pool as PoolCounts).totalCount !== 2) await nextTurn()
     expect((await fill(pool, 2)).filter((later) => first.includes(later))).toHaveLength(kept)
     expect(vi.getTimerCount()).toBe(0)
   })
