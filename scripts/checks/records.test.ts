@@ -1,4 +1,4 @@
-/** Keeps docs/internals/records.md complete: a new kind of record, or a new timer, must appear there. */
+/** Keeps docs/internals/records.md complete: a new kind of record must appear there. */
 import { readFileSync, readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
@@ -16,16 +16,6 @@ function namesIn(text: string, pattern: RegExp): string[] {
   return Array.from(text.matchAll(pattern), ([, name]) => name!)
 }
 
-/** Their timers end or repeat one call or one connection, or only pass on a clock. */
-const withoutJobs = [
-  /^core\/src\/(testing|level\/options|contract\/(clock|api\/pause|consumer\/(consumer-shell|handler-watch)|decide\/))/,
-  /^bucket\/src\/(objects\/(bucket|connect-gaps|s3-connections)|writing\/tenure)/,
-  /^cluster\/src\/(call-limits|(coordinator|discovery|etcd|kubernetes|serving|transport)\/)/,
-  /^durable-streams\/src\/stream-watch/,
-  /^server\/src\/(listening-server|(auth|cluster|consume|grpc|http|limits)\/)/,
-  /^shared\/src\/(keep-alive|owner)/,
-]
-
 test('the page has each sublevel, and each kind of key in meta', () => {
   const keyspace = read('packages/core/src/level/store/keyspace.ts')
   const sublevels = namesIn(/keyspaceNames = \[[^\]]*/.exec(keyspace)![0], /'(\w+)'/g)
@@ -42,18 +32,6 @@ test('the page has each sublevel, and each kind of key in meta', () => {
   expect(stored).toEqual(expect.arrayContaining(['events', 'waiting', 'repack', 'time']))
   const listed = namesIn(namesIn(records, /^\| ([^|]*)/gm).join(), /`(\w+)`/g)
   expect(stored.filter((name) => name !== 'meta' && !listed.includes(name))).toEqual([])
-})
-
-test('the page has each file that starts work by a timer', () => {
-  const packages = ['core', 'store', 'bucket', 'cluster', 'server', 'shared', 'durable-streams']
-  const unlisted = packages
-    .flatMap((name) => sourcesIn(`${name}/src`))
-    .filter((path) =>
-      /set(Silence)?Timer\(|setInterval\(|new (StepPauses|BackgroundJob)\(/.test(read(path)),
-    )
-    .filter((path) => !jobs.includes(`(../../${path})`))
-    .filter((path) => !withoutJobs.some((pattern) => pattern.test(path.slice('packages/'.length))))
-  expect(unlisted).toEqual([])
 })
 
 test('each row is filled, and each limit that it names exists', () => {

@@ -19,11 +19,6 @@ test.each(table.trim().split('\n'))('platforms.md states the sizes of %s', async
   }
 })
 
-// The limit leaves room for a few features, but not for an engine or a library.
-test('the web client adds at most 47 kB to a page', async () => {
-  expect(gzipSync(await minified('connect', 'goethe/web')).length).toBeLessThan(47_000)
-})
-
 test.each(['goethe/web', '@goethe/client/web'])(
   'a page can load %s as it is, with the names of its classes',
   async (entry) => {

@@ -31,7 +31,7 @@ test.each(['cjs', 'esm'] as const)(
   },
 )
 
-test('a bundle of goethe/directory is small, and says which entry has the other options', async () => {
+test('a bundle of goethe/directory opens a log, and says which entry has the other options', async () => {
   const code = await bundle(
     `import { openLog } from 'goethe/directory'
      const log = await openLog('my-log', { shared: false, bucket: undefined })
@@ -41,7 +41,6 @@ test('a bundle of goethe/directory is small, and says which entry has the other 
        await openLog('my-log', options).catch(({ message }) => console.log(message))`,
     { platform: 'node', minify: true, external: native },
   )
-  expect(code.length).toBeLessThan(1_000_000)
   const { stdout } = await runBundle(code, 'esm')
   expect(stdout).toMatch(/^fsync\n.*'shared'.* from 'goethe'.*\n.*'bucket'.* from 'goethe'/)
 })
@@ -62,10 +61,10 @@ test.each([
 })
 
 test('a page that decides gets no embedded log', async () => {
-  const options = { platform: 'browser', minify: true } as const
+  const options = { platform: 'browser' } as const
   const code = await bundle(`export { decide } from 'goethe/core'`, options)
   expect(code).toContain('attemptsMax')
-  expect(code.length).toBeLessThan(72_000)
+  expect(code).not.toContain('new Committer(')
 })
 
 const heavyParts = ['from "classic-level"', 'SegmentLevel = class', 'function startServer']

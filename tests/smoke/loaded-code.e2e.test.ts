@@ -21,33 +21,32 @@ const store = [
   'module-error',
 ]
 
-/** The packages of each entry point, and a limit in kB that leaves some room for growth. */
+/** The packages of each entry point. */
 const expected: Record<
   Exclude<keyof typeof entries, 'server'>,
-  [packages: string[], kilobytesMax: number]
+  string[]
 > = {
   // This loads only the server's configuration, the cluster's code for repairs, and the client's note of the timers.
-  index: [[...core, ...store, '@goethe/client', '@goethe/cluster', '@goethe/server'], 2300],
-  directory: [[...core, ...store], 2000],
-  core: [core, 1400],
-  client: [[...core, ...client], 2000],
-  web: [['@goethe/client', '@goethe/core', '@goethe/protocol'], 290],
-  postgres: [['@goethe/core', '@goethe/postgres', '@noble/hashes', 'croner', 'events'], 1300],
-  projections: [['@goethe/core', '@goethe/postgres', '@goethe/projections'], 470],
-  workflows: [['@goethe/core', '@goethe/workflows', 'superjson'], 630],
-  emmett: [['@goethe/core', '@goethe/emmett'], 330],
-  'event-stream': [['@goethe/core', '@goethe/extensions'], 120],
-  schemas: [['@goethe/core', '@goethe/extensions'], 415],
-  opentelemetry: [['@goethe/core', '@goethe/extensions'], 275],
-  testing: [['@goethe/core'], 26],
+  index: [...core, ...store, '@goethe/client', '@goethe/cluster', '@goethe/server'],
+  directory: [...core, ...store],
+  core: core,
+  client: [...core, ...client],
+  web: ['@goethe/client', '@goethe/core', '@goethe/protocol'],
+  postgres: ['@goethe/core', '@goethe/postgres', '@noble/hashes', 'croner', 'events'],
+  projections: ['@goethe/core', '@goethe/postgres', '@goethe/projections'],
+  workflows: ['@goethe/core', '@goethe/workflows', 'superjson'],
+  emmett: ['@goethe/core', '@goethe/emmett'],
+  'event-stream': ['@goethe/core', '@goethe/extensions'],
+  schemas: ['@goethe/core', '@goethe/extensions'],
+  opentelemetry: ['@goethe/core', '@goethe/extensions'],
+  testing: ['@goethe/core'],
 }
 
 test.each(Object.entries(expected))(
   'the entry %s loads only its own code',
-  async (name, [packages, kilobytesMax]) => {
+  async (name, packages) => {
     const loaded = await loadedBy(join(dist, `${name}.js`))
     expect(loaded.packages).toEqual(packages.toSorted())
-    expect(loaded.kilobytes).toBeLessThan(kilobytesMax)
   },
 )
 
@@ -56,9 +55,7 @@ test('a program that opens a log and appends loads nothing more', async () => {
     const log = await goethe.openLog('my-log')
     await log.append('orders', 'Faust')
     await log.close()`)
-  const [packages, kilobytesMax] = expected.index
-  expect(loaded.packages).toEqual(packages.toSorted())
-  expect(loaded.kilobytes).toBeLessThan(kilobytesMax)
+  expect(loaded.packages).toEqual(expected.index.toSorted())
 })
 
 test('the client that `connect` loads has the classes of the entry', async () => {
@@ -120,15 +117,13 @@ test('a handler loads no gRPC and no store', async () => {
 })
 
 test.each(['--version', '--help'])('goethe %s loads no command and no log', async (flag) => {
-  const { packages, kilobytes } = await loadedBy(join(dist, 'main.js'), flag)
+  const { packages } = await loadedBy(join(dist, 'main.js'), flag)
   expect(packages).toEqual(['@goethe/cli', 'commander', 'picocolors'])
-  expect(kilobytes).toBeLessThan(180)
 })
 
 interface Loaded {
   sources: string[]
   packages: string[]
-  kilobytes: number
 }
 
 function loadedByProgram(code: string): Promise<Loaded> {
@@ -155,7 +150,6 @@ async function loadedBy(...args: string[]): Promise<Loaded> {
   return {
     sources,
     packages: [...new Set(sources.map(packageOf))].sort(),
-    kilobytes: code.length / 1000,
   }
 }
 

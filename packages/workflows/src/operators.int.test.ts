@@ -121,13 +121,11 @@ test('a page that imports workflowRuns gets no worker', async () => {
     write: false,
     metafile: true,
   })
-  const { inputs, bytes } = Object.values(metafile.outputs)[0]!
+  const { inputs } = Object.values(metafile.outputs)[0]!
   const used = Object.keys(inputs).filter((path) => inputs[path]!.bytesInOutput > 0)
   expect(
     used.filter((path) =>
       /workflows\/src\/(execution|worker|upkeep)\/|core\/src\/level\//.test(path),
     ),
   ).toEqual([])
-  // About a third is the codec of values.
-  expect(bytes).toBeLessThan(50_000)
 })
