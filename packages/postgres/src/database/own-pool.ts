@@ -54,7 +54,10 @@ export function ownPool(DriverPool: typeof Pool, address: string, max: number): 
   })
 }
 
-function withTests(connect: () => Promise<PoolClient>, idleSinceMs: WeakMap<PoolClient, number>): () => Promise<PoolClient> {
+function withTests(
+  connect: () => Promise<PoolClient>,
+  idleSinceMs: WeakMap<PoolClient, number>,
+): () => Promise<PoolClient> {
   let testMs = testMsMin
   return async () => {
     // Idle connections usually die together, so one failed test counts for all.

@@ -20,7 +20,12 @@ export class UpcomingEvents {
   #closed = false
 
   /** `onArrival` is called when new events arrive after there were none. */
-  constructor(reader: EventReader, onArrival: () => void, onFailure: (error: unknown) => void, checkFirst?: CheckFirst) {
+  constructor(
+    reader: EventReader,
+    onArrival: () => void,
+    onFailure: (error: unknown) => void,
+    checkFirst?: CheckFirst,
+  ) {
     this.#checkFirst = checkFirst
     this.#batches = reader.batches()
     this.#onArrival = onArrival
