@@ -4,8 +4,10 @@ import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { consolePageForTests } from './packages/console/build-page.mjs'
+import { runsAll } from './packages/core/tests-support/all-tests.js'
 import { chosenFolder } from './scripts/test/chosen-folder.mjs'
 import { isQuick, testFilesIn } from './scripts/test/quick-tests.mjs'
+import { releaseTests } from './scripts/test/release-tests.mjs'
 import { root } from './scripts/support/run.mjs'
 import { sourcePaths } from './scripts/test/source-paths.mjs'
 import { sqlForTests } from './scripts/test/sql-module.mjs'
@@ -27,7 +29,7 @@ const longest = [
 ]
 // A worker serves one project, so the projects follow each other. The shortest files come last.
 const groupOf = ({ project }: TestSpecification) =>
-  ['built', 'mocked', 'isolated', 'sources'].indexOf(project.name)
+  ['built', 'built-isolated', 'mocked', 'isolated', 'sources'].indexOf(project.name)
 const rankOf = ({ moduleId }: TestSpecification) =>
   longest.findIndex((mark) => moduleId.includes(mark))
 
@@ -43,10 +45,12 @@ const testsIn = (...folders: string[]) => folders.map((folder) => `${folder}/**/
 
 // Plain `npm test` runs the quick files, and a job of CI those of its parts.
 const chosenParts = process.env['GOETHE_TEST_PARTS']?.split(',')
-const isChosen = (path: string) =>
-  process.env['GOETHE_TEST_QUICK'] === 'true'
-    ? isQuick(path)
-    : (chosenParts?.includes(partOf(path)) ?? true)
+const isQuickRun = process.env['GOETHE_TEST_QUICK'] === 'true'
+function isChosen(path: string): boolean {
+  if (isQuickRun) return isQuick(path)
+  if (chosenParts === undefined) return true
+  return chosenParts.includes(partOf(path)) && (runsAll || !releaseTests.includes(path))
+}
 const leftOut = testFilesIn('packages', 'examples', 'build-settings', 'scripts', 'tests').filter(
   (path) => !path.startsWith(chosenFolder()) || !isChosen(path),
 )
@@ -54,14 +58,16 @@ const leftOut = testFilesIn('packages', 'examples', 'build-settings', 'scripts',
 // A project with `exclude` would ignore the option --exclude.
 const without = (paths: string[]) => paths.map((path) => `!${path}`)
 
-const filesWith = (call: RegExp) =>
-  testFilesIn('packages').filter((path) => call.test(readFileSync(join(root, path), 'utf8')))
+const filesWith = (call: RegExp, folder = 'packages') =>
+  testFilesIn(folder).filter((path) => call.test(readFileSync(join(root, path), 'utf8')))
 
 // Only vitest's own loader can replace a module.
 const mocking = filesWith(/\bvi\.(mock|doMock|resetModules)\(/)
 
-// Fake timers would also catch the timers of whatever an earlier file has left in the process.
-const withFakeTimers = filesWith(/\bvi\.useFakeTimers\(/)
+// Fake timers would also catch the timers of whatever an earlier file has left in the process. Any other file that
+// changes globals says so in a comment.
+const isolated = filesWith(/\bvi\.useFakeTimers\(|^\/\/ Isolated:/m)
+const isolatedExamples = filesWith(/^\/\/ Isolated:/m, 'examples')
 
 // Node.js runs the code under test faster than vitest's loader, which only a watcher needs.
 const loadedByNode = (files: RegExp) => ({
@@ -75,6 +81,17 @@ const withSourceHooks = {
   execArgv: ['--import', new URL('scripts/test/use-source-hooks.mjs', import.meta.url).href],
   server: loadedByNode(/\/packages\/[^/]+\/.*(?<!\.test|\/set-up)\.ts$/),
   setupFiles: ['scripts/test/source-lines.mjs', 'tests/open-logs.ts'],
+}
+
+// Examples and servers use what users get: the built packages.
+const onBuild = {
+  server: loadedByNode(/\/(bundle|packages\/[^/]+)\/dist\/.*\.js$/),
+  // Most of these tests start several processes, so they run before the others, with one worker for each core.
+  maxWorkers: availableParallelism(),
+  sequence: { groupOrder: 1 },
+  testTimeout: 300_000,
+  hookTimeout: 300_000,
+  expect: { poll: { timeout: 240_000 } },
 }
 
 export default defineConfig({
@@ -91,7 +108,7 @@ export default defineConfig({
           // tests/released compares the sources with what was released.
           include: [
             ...testsIn('packages', 'tests/released'),
-            ...without([...mocking, ...withFakeTimers, ...leftOut]),
+            ...without([...mocking, ...isolated, ...leftOut]),
           ],
           ...withSourceHooks,
         },
@@ -101,7 +118,7 @@ export default defineConfig({
         ...onSources,
         test: {
           name: 'isolated',
-          include: [...withFakeTimers, ...without([...mocking, ...leftOut])],
+          include: [...isolated, ...without([...mocking, ...leftOut])],
           isolate: true,
           ...withSourceHooks,
         },
@@ -114,24 +131,27 @@ export default defineConfig({
       {
         extends: true,
         test: {
-          // Examples and servers use what users get: the built packages.
           name: 'built',
           include: [
             ...testsIn('examples', 'build-settings', 'scripts', 'tests/!(released)'),
-            ...without(leftOut),
+            ...without([...isolatedExamples, ...leftOut]),
           ],
-          server: loadedByNode(/\/(bundle|packages\/[^/]+)\/dist\/.*\.js$/),
-          globalSetup: ['tests/server/precompile.ts'],
-          // These start processes and wait for them, each of which waits for its turn on a machine
-          // that is busy.
-          testTimeout: 300_000,
-          hookTimeout: 300_000,
-          expect: { poll: { timeout: 240_000 } },
+          globalSetup: isQuickRun ? [] : ['tests/server/precompile.ts'],
+          ...onBuild,
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'built-isolated',
+          include: [...isolatedExamples, ...without(leftOut)],
+          isolate: true,
+          ...onBuild,
         },
       },
     ],
-    // Many tests wait for a server or an election, and would leave a core idle.
-    maxWorkers: availableParallelism() + 2,
+    // Beyond the quick tests, many wait for a server or an election, and would leave a core idle.
+    maxWorkers: availableParallelism() + (isQuickRun ? 0 : 1),
     // Little of what a test creates outlives it, and the other workers keep the other cores busy.
     execArgv: ['--max-semi-space-size=64', '--initial-old-space-size=400', '--single-threaded-gc'],
     setupFiles: [
@@ -147,7 +167,7 @@ export default defineConfig({
     passWithNoTests: false,
     // Loading what is tested anew for each file took half as long as the tests themselves.
     isolate: false,
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: LongestFirst, groupOrder: 2 },
     // Generous, for slow machines: a test waits for an event, and only a hang meets these.
     testTimeout: 180_000,
     hookTimeout: 180_000,

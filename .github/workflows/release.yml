@@ -11,6 +11,8 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
+    with:
+      all: true
 
   platforms:
     uses: ./.github/workflows/platforms.yml

@@ -5,6 +5,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      all:
+        description: Runs all variants and seeds, as a release must.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -34,7 +39,7 @@ jobs:
       image: node:20-bookworm
       # Without --init, killed orphans would stay as zombies. Several PostgreSQL servers share /dev/shm.
       options: --privileged --init --shm-size=2g
-    timeout-minutes: 45
+    timeout-minutes: ${{ inputs.all && 120 || 45 }}
     steps:
       # The tests of rolling updates build the last release from the history.
       - uses: actions/checkout@v4
@@ -47,7 +52,7 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: npm test -- --only ${{ matrix.part }}
+      - run: npm test -- --only ${{ matrix.part }} ${{ inputs.all && '--all' || '' }}
         env:
           CI: 'true'
 

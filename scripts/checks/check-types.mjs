@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { releasedFiles } from '../support/releases.mjs'
 import { root, runTool } from '../support/run.mjs'
+import { cacheFolder } from '../support/unless-done.mjs'
 import { members } from '../build/set-up.mjs'
 
 // Each checker computes the types that it needs for itself, so four need twice the CPU time of one.
@@ -20,9 +21,14 @@ export async function checkTypes() {
   /** @type {string[]} */
   const errors = []
   for (const project of projects) {
+    // The compiler notes here what it has checked, and skips that next time.
+    const record = join(
+      cacheFolder,
+      `${relative(root, project).replaceAll(/\W/g, '-')}.tsbuildinfo`,
+    )
     const checked = runTool(
       'typescript-7/bin/tsc',
-      ['--project', project, '--checkers', checkers],
+      ['--project', project, '--checkers', checkers, '--incremental', '--tsBuildInfoFile', record],
       { yielding: true },
     )
     await checked.catch((error) => errors.push(error.message))

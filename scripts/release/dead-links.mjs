@@ -10,7 +10,9 @@ import { root } from '../support/run.mjs'
  * @param {string[]} packed the paths of the packed files
  */
 export function deadLinks(packed) {
-  const pages = packed.filter((path) => /^(README|UPGRADING|docs\/(?!internals\/).*)\.md$/.test(path))
+  const pages = packed.filter((path) =>
+    /^(README|UPGRADING|docs\/(?!internals\/).*)\.md$/.test(path),
+  )
   return pages.flatMap((page) =>
     [...readFileSync(join(root, page), 'utf8').matchAll(/\]\(([^)#:]+)[)#]/g)]
       .map(([, target = '']) => posix.join(posix.dirname(page), target, '.'))

@@ -15,6 +15,7 @@ const { checkApiPage } = await import('../build/api-page/page.mjs')
 const { checkGenerated } = await import('../build/proto.mjs')
 const { runTool } = await import('../support/run.mjs')
 const { chosenFolder } = await import('./chosen-folder.mjs')
+const { printTimes } = await import('./print-times.mjs')
 const { describeCounts, runTests } = await import('./run-tests.mjs')
 const { setUpTools } = await import('../build/set-up.mjs')
 const { setUpForTests } = await import('./set-up-for-tests.mjs')
@@ -22,8 +23,10 @@ const { seconds, step } = await import('../support/step.mjs')
 const { onOtherNode, partOf, parts } = await import('./test-parts.mjs')
 const { startThriftyProcesses } = await import('../support/thrifty-processes.mjs')
 
-const usage = `npm test                              the quick checks, in about five minutes
-CI=true npm test                      all checks, except the steps with a job of their own
+const usage = `npm test                              the quick checks, in a few minutes
+CI=true npm test                      the checks of CI, which samples variants and seeds
+npm test -- --all                     the same with all variants and seeds; a release needs this
+npm test -- --all tests/cluster       all variants and seeds of some files, or with --only of some parts
 npm test -- --only types,lint         only these steps
 npm test -- --only postgres           one part of CI; tests/README.md describes them
 npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
@@ -32,15 +35,20 @@ npm test -- FILE --reporter=verbose   each test, and what it prints
 In the folder of a package, it runs all tests of that package, or those that the arguments select.
 For the options of vitest, run: npx vitest --help`
 
+// pnpm passes the separator on, and vitest would ignore what follows it.
+const given = process.argv.slice(2).filter((word) => word !== '--' && word !== '--all')
+const isPlainRun = given.length === 0 && chosenFolder() === ''
+if (process.argv.includes('--all'))
+  Object.assign(process.env, { GOETHE_TEST_ALL: 'true', CI: 'true' })
 const isCi = process.env.CI === 'true'
+const isQuickRun = isPlainRun && !isCi
 
-/** How many of the slowest files the summary names. */
-const slowestCount = 5
+/** The rules that need types take most of the linter's time, so the quick run leaves them out. */
+const lintOptions = isQuickRun
+  ? []
+  : ['--type-aware', '--report-unused-disable-directives-severity=error']
 
-/** In CI, the simulation of a cluster runs with many more seeds. */
-const inCi = { GOETHE_TEST_SIMULATION_SEEDS: '2000' }
-
-/** Otherwise vitest.config.ts selects the quick files, and random tests make a tenth of their runs, with the seeds of CI. */
+/** With these, vitest.config.ts selects the quick files, and random tests make a tenth of their runs, with the seeds of CI. */
 const quickly = { GOETHE_TEST_QUICK: 'true', GOETHE_TEST_RUNS: '0.1' }
 
 /** The conformance suites in Chromium take minutes, so they have a job of their own. */
@@ -73,8 +81,8 @@ const onAnySystem = [
  * step with `onSources` needs no built packages. A step brings along the steps that it `needs`.
  *
  * Steps with `beside` are the part `static`. They start first, at the same time: each mostly uses one core, and needs nothing but
- * the built packages. The other steps run in this order. In CI they do not wait for those with
- * `beside`, which then use the time in which tests wait for a server or an election.
+ * the built packages. The other steps wait for them, so that no test meets an overloaded machine, and run in this order.
+ * Only the quick tests begin at once, because the compiler would leave a core idle.
  *
  * @type {Record<string, { title: string, work: () => Promise<string>, needs?: string[], beside?: boolean, loud?: boolean, leftToCi?: string, ownJob?: boolean, partOfTests?: boolean, onSources?: boolean }>}
  */
@@ -99,7 +107,12 @@ const checks = {
     onSources: true,
   },
   types: { title: 'Checking types', work: checkTypes, beside: true, onSources: true },
-  lint: { title: 'Linting', work: () => tool('oxlint/bin/oxlint'), beside: true, onSources: true },
+  lint: {
+    title: 'Linting',
+    work: () => tool('oxlint/bin/oxlint', ...lintOptions),
+    beside: true,
+    onSources: true,
+  },
   generated: {
     title: 'Comparing generated files with their sources',
     work: () => checkApiPage().then(checkGenerated),
@@ -154,7 +167,7 @@ const checks = {
   tests: {
     title: `Testing on Node ${process.versions.node}`,
     work: async () => {
-      if (filters.length > 0) return test(undefined, [], isCi ? inCi : {})
+      if (filters.length > 0) return test(undefined, [], {})
       return isCi ? testParts(usualParts) : test(undefined, [], quickly)
     },
     loud: true,
@@ -183,9 +196,6 @@ const checks = {
   },
 }
 
-// pnpm passes the separator on, and vitest would ignore what follows it.
-const given = process.argv.slice(2).filter((word) => word !== '--')
-const isPlainRun = given.length === 0 && chosenFolder() === ''
 const { chosen, filters } = readArguments(given.length > 0 || isPlainRun ? given : [chosenFolder()])
 /** @type {import('./run-tests.mjs').TestCounts} */
 const total = { passed: 0, failed: 0, skipped: 0 }
@@ -198,16 +208,17 @@ const times = []
 const skipsFail = isCi
 
 startThriftyProcesses()
-const reports = chosen.every((name) => checks[name]?.onSources)
-  ? [await setUpTools()]
-  : await setUpForTests(filters)
+const reports =
+  isQuickRun || chosen.every((name) => checks[name]?.onSources)
+    ? [await setUpTools()]
+    : await setUpForTests(filters)
 if (reports.every(({ result }) => result === 'ok')) {
   const works = Object.entries(checks).filter(([name]) => chosen.includes(name))
   const beside = works.filter(([, check]) => check.beside)
   const besideReports = inParallel(beside, ([name, { title, work }]) =>
     step(name, title, work, { loud: true }),
   )
-  if (!isCi) await besideReports
+  if (!isQuickRun) await besideReports
   const others = []
   for (const [name, { title, work, loud = isCi }] of works.filter(([, { beside }]) => !beside)) {
     others.push(await step(name, title, work, { loud }))
@@ -288,7 +299,7 @@ function onPostgres(program) {
  * @param {Record<string, string>} [settings]
  */
 function testParts(names, settings) {
-  return test(undefined, [], { GOETHE_TEST_PARTS: names.join(), ...(isCi && inCi), ...settings })
+  return test(undefined, [], { GOETHE_TEST_PARTS: names.join(), ...settings })
 }
 
 /**
@@ -311,11 +322,7 @@ async function test(node, unlessFiltered, defaults) {
 }
 
 function summarize() {
-  if (times.length > slowestCount) {
-    console.log('\nThe slowest files:')
-    const slowest = times.toSorted((a, b) => b.timeMs - a.timeMs).slice(0, slowestCount)
-    for (const { path, timeMs } of slowest) console.log(`  ${seconds(timeMs).padStart(8)}  ${path}`)
-  }
+  printTimes(times, isCi ? 40 : 5)
   console.log()
   for (const { name, result, timeMs, note } of reports) {
     console.log(`  ${name.padEnd(12)} ${result.padEnd(8)} ${seconds(timeMs).padStart(8)}  ${note}`)
@@ -338,10 +345,10 @@ function summarize() {
     )
   }
   console.log(`\n${describeCounts(total)}`)
-  if (!isCi && isPlainRun) {
+  if (isQuickRun) {
     const left = Object.values(checks).flatMap(({ leftToCi }) => leftToCi ?? [])
     console.log(
-      `Left to CI, or to CI=true npm test: most .int and all .e2e tests, ${left.join(', ')}`,
+      `Left to CI, or to CI=true npm test: the build, the lint rules that need types, slow unit tests, most .int and all .e2e tests, ${left.join(', ')}`,
     )
     console.log('To run all tests of what you have changed, name it: npm test -- packages/store')
   }

@@ -4,6 +4,7 @@ import { type Client, connect } from '@goethe/client'
 import axe from 'axe-core'
 import { type Browser, type Page, chromium } from 'playwright-core'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { runsAll } from '../../packages/core/tests-support/all-tests.js'
 import { PostgresServer, hasPostgres } from '../../packages/postgres/tests-support/postgres-server'
 import { type ServerProcess, startServerProcess } from '../server/server-process'
 import { chromiumOptions, hasChromium } from './chromium'
@@ -215,34 +216,42 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       expect(await page.locator('main').innerText()).not.toContain('127.0.0.1')
     })
 
-    test.for([
+    const looks = [
       ['light', 1280],
       ['dark', 360],
-    ] as const)('has no serious barriers, %s and %i pixels wide', async ([colorScheme, width]) => {
-      await page.emulateMedia({ colorScheme })
-      await page.setViewportSize({ width, height: 700 })
-      await logIn('admin', '')
-      await page.evaluate(axe.source)
-      const places = {
-        '': '.attention a.badge',
-        'consumers?search=s': '.consumers',
-        'consumers/sender?of=texts': '.jobs',
-        'consumers/sender?of=texts&show=scheduled': '.scheduled',
-        'consumers/fair?of=hooks&show=busiest': '.busiest',
-        'consumers/idle-0?of=idle': 'section .empty',
-        'topics/orders?at=seq:60': 'main:has(.cursors) tr[aria-current]',
-        ...(database && { database: '.checks' }),
-      }
-      for (const [place, part] of Object.entries(places)) {
-        await open(place)
-        await page.locator(part).first().waitFor()
-        const { violations } = await page.evaluate<axe.AxeResults>('axe.run()')
-        const serious = violations.filter(({ impact }) => ['serious', 'critical'].includes(impact!))
-        const found = serious.map(({ id, nodes }) => [id, nodes[0]!.html])
-        const fits = await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)
-        expect({ place, found, fits }).toEqual({ place, found: [], fits: true })
-      }
-    })
+    ] as const
+
+    // In CI, each store gets one of the two.
+    test.for(runsAll ? looks : [looks[store === 'PostgreSQL' ? 1 : 0]])(
+      'has no serious barriers, %s and %i pixels wide',
+      async ([colorScheme, width]) => {
+        await page.emulateMedia({ colorScheme })
+        await page.setViewportSize({ width, height: 700 })
+        await logIn('admin', '')
+        await page.evaluate(axe.source)
+        const places = {
+          '': '.attention a.badge',
+          'consumers?search=s': '.consumers',
+          'consumers/sender?of=texts': '.jobs',
+          'consumers/sender?of=texts&show=scheduled': '.scheduled',
+          'consumers/fair?of=hooks&show=busiest': '.busiest',
+          'consumers/idle-0?of=idle': 'section .empty',
+          'topics/orders?at=seq:60': 'main:has(.cursors) tr[aria-current]',
+          ...(database && { database: '.checks' }),
+        }
+        for (const [place, part] of Object.entries(places)) {
+          await open(place)
+          await page.locator(part).first().waitFor()
+          const { violations } = await page.evaluate<axe.AxeResults>('axe.run()')
+          const serious = violations.filter(({ impact }) =>
+            ['serious', 'critical'].includes(impact!),
+          )
+          const found = serious.map(({ id, nodes }) => [id, nodes[0]!.html])
+          const fits = await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)
+          expect({ place, found, fits }).toEqual({ place, found: [], fits: true })
+        }
+      },
+    )
 
     test('Retry all, Pause and Resume change only this consumer', async () => {
       await logIn('admin', 'consumers/sender?of=mails')

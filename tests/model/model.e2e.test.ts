@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process'
 import { beforeAll, expect, it } from 'vitest'
+import { runsAll } from '../../packages/core/tests-support/all-tests.js'
 import { hasPostgres } from '../../packages/postgres/tests-support/postgres-server.js'
 import { bundleModel } from './bundle.mjs'
 
@@ -26,36 +27,45 @@ async function assertPasses(
   return output.match(/(?<=Not checked: ).*/g) ?? []
 }
 
+/** CI runs a third of the seeds. */
+function shareOf(seeds: number): number {
+  return runsAll ? seeds : Math.ceil(seeds / 3)
+}
+
+/** On real files the seeds do not repeat exactly, so further ones run until each promise is checked. Each must pass. */
+async function assertChecksAll(seeds: number, way: string, except: string[]): Promise<void> {
+  let unchecked = await assertPasses(shareOf(seeds), way)
+  for (let from = shareOf(seeds) + 1; unchecked.length > except.length && from <= 200; from += 8) {
+    const again = await assertPasses(8, way, { from })
+    unchecked = unchecked.filter((promise) => again.includes(promise))
+  }
+  expect(unchecked).toEqual(except)
+}
+
+const ofServers = [
+  'Streams continue',
+  'Acknowledged events are on two disks',
+  'All members have the same order',
+]
+
 it('a log in a directory keeps all its promises', { timeout }, async () => {
-  expect(await assertPasses(70, 'segments')).toEqual([
-    'Streams continue',
-    'Acknowledged events are on two disks',
-    'All members have the same order',
-  ])
+  await assertChecksAll(70, 'segments', ofServers)
 })
 
 it('a log in memory keeps all its promises', { timeout }, async () => {
-  expect(await assertPasses(70, 'memory')).toEqual([
+  await assertChecksAll(70, 'memory', [
     'A replaced directory is left alone',
-    'Streams continue',
-    'Acknowledged events are on two disks',
-    'All members have the same order',
+    ...ofServers,
     'A repair accounts for what is missing',
   ])
 })
 
 it('a log with a bucket keeps the promises of buckets', { timeout }, async () => {
-  let unchecked = await assertPasses(20, 'bucket')
-  // On real files the seeds do not repeat exactly, so a few may never reach a promise. Each seed must still pass.
-  for (let from = 21; unchecked.length > 0 && from <= 200; from += 10) {
-    const again = await assertPasses(10, 'bucket', { from })
-    unchecked = unchecked.filter((promise) => again.includes(promise))
-  }
-  expect(unchecked).toEqual([])
+  await assertChecksAll(20, 'bucket', [])
 })
 
 it.skipIf(!hasPostgres)('a log in PostgreSQL keeps its promises', { timeout }, async () => {
-  await assertPasses(12, 'postgres')
+  await assertPasses(shareOf(12), 'postgres')
 })
 
 // Few seeds, because these ways are slow and do not repeat exactly.
@@ -66,7 +76,7 @@ it.each([
   ['follower', 2],
   ['shared', 5],
 ])('the way %s keeps them too', async (way, seeds) => {
-  await assertPasses(seeds, way)
+  await assertPasses(shareOf(seeds), way)
 })
 
 /*

@@ -22,10 +22,7 @@ const store = [
 ]
 
 /** The packages of each entry point. */
-const expected: Record<
-  Exclude<keyof typeof entries, 'server'>,
-  string[]
-> = {
+const expected: Record<Exclude<keyof typeof entries, 'server'>, string[]> = {
   // This loads only the server's configuration, the cluster's code for repairs, and the client's note of the timers.
   index: [...core, ...store, '@goethe/client', '@goethe/cluster', '@goethe/server'],
   directory: [...core, ...store],

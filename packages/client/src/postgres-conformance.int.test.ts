@@ -9,7 +9,7 @@ import {
 } from '@goethe/core/conformance'
 import { manualClock } from '@goethe/core/testing'
 import { afterAll, describe, expect, it } from 'vitest'
-import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
+import { sampleOf } from '../../core/tests-support/heavy-cases.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
@@ -41,26 +41,6 @@ type Transport = (typeof transports)[keyof typeof transports]
 /** One case expects the first call to win, but two servers share no order of calls. A test below replaces it. */
 function withoutImportRace(declare: TestFunctions['it']): TestFunctions['it'] {
   return (title, body) => title !== 'two imports at a time are refused' && declare(title, body)
-}
-
-/**
- * The engine and each transport run all cases elsewhere. Here, each transport takes another third of the short ones,
- * and the first of each group, because vitest refuses an empty group.
- */
-function sample(offset: number, { describe: group, it: declare }: TestFunctions): TestFunctions {
-  let count = offset
-  let isFirst = true
-  return {
-    describe: (name, body) =>
-      group(name, () => {
-        isFirst = true
-        body()
-      }),
-    it: withoutLongCases((title, body) => {
-      if (count++ % 3 === 0 || isFirst) declare(title, body)
-      isFirst = false
-    }),
-  }
 }
 
 describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
@@ -127,11 +107,12 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
   })
 
   const all = { describe, it: withoutImportRace(it) }
-  for (const [index, [name, transport]] of Object.entries(transports).entries()) {
+  for (const [name, transport] of Object.entries(transports)) {
     afterAll(() => transport.listeners.stop())
     eventLogConformance({
       name: `over ${name}`,
-      ...(process.env['GOETHE_TEST_SERVED'] === 'all' ? all : sample(index, all)),
+      // The engine and each transport run all cases elsewhere.
+      ...sampleOf(name, all),
       traits: ['clock', 'reopen'],
       lacks: transport.lacks,
       open: (options) => open(transport, schemas.take(), options),

@@ -1,15 +1,11 @@
 /** The suite through `serve` and `createHandler`. Each case starts a whole server, so CI runs a sample. */
 import { EventLog, type EventLogApi, type EventLogOptions } from '@goethe/core'
-import {
-  type OpenOptions,
-  type OpenedLog,
-  type TestFunctions,
-  eventLogConformance,
-} from '@goethe/core/conformance'
+import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
 import { openPostgresLog } from '@goethe/postgres'
 import { MemoryLevel } from 'memory-level'
 import { describe, it } from 'vitest'
-import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
+import { runsAll } from '../../core/tests-support/all-tests.js'
+import { sampleOf } from '../../core/tests-support/heavy-cases.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { withTracing } from '../../extensions/src/opentelemetry/with-tracing.js'
 import { withSchemas } from '../../extensions/src/schemas/with-schemas.js'
@@ -49,24 +45,12 @@ const ways = {
   },
 }
 
-const runsAll = process.env['GOETHE_TEST_SERVED'] === 'all'
-
 /** The sample leaves out `fetch`, which has the same routes as `createHandler`. */
 const wayNames = Object.keys(ways).filter(
   (name) => runsAll || !name.startsWith('fetch'),
 ) as (keyof typeof ways)[]
 
-/** It has no groups, because vitest refuses an empty one. */
-function sample(offset: number, declare: TestFunctions['it'] = it): TestFunctions {
-  if (runsAll) return { describe, it }
-  let count = offset
-  return {
-    describe: (_name, body) => body(),
-    it: withoutLongCases((title, body) => count++ % 40 === 0 && declare(title, body)),
-  }
-}
-
-function conformsOn(newPlace: () => Place, offset: number): void {
+function conformsOn(store: string, newPlace: () => Place): void {
   describe.each(wayNames)('through %s', (name) => {
     async function open(place: Place, options: OpenOptions): Promise<OpenedLog> {
       const log = await place.open(options)
@@ -83,7 +67,7 @@ function conformsOn(newPlace: () => Place, offset: number): void {
     }
     eventLogConformance({
       name,
-      ...sample(offset + 10 * wayNames.indexOf(name)),
+      ...sampleOf(`${store} ${name}`, { describe, it }, { oneOf: 40, hasGroups: false }),
       traits: ['clock', 'reopen'],
       lacks: name === 'serve' ? [] : ['verify', 'transfer'],
       open: (options) => open(newPlace(), options),
@@ -92,16 +76,16 @@ function conformsOn(newPlace: () => Place, offset: number): void {
 }
 
 describe('a log in memory', () => {
-  conformsOn(() => {
+  conformsOn('memory', () => {
     const level = new MemoryLevel()
     return { open: (options) => EventLog.open(level, options as EventLogOptions) }
-  }, 0)
+  })
 })
 
 describe.skipIf(!hasPostgres)('a log in PostgreSQL', () => {
   const database = useDatabase()
   const schemas = new ReusedSchemas()
-  conformsOn(() => {
+  conformsOn('PostgreSQL', () => {
     const schema = schemas.take()
     return {
       open: ({ clock, retentionIntervalMs, eventBytesMax, index = {} }) =>
@@ -115,5 +99,5 @@ describe.skipIf(!hasPostgres)('a log in PostgreSQL', () => {
         }),
       remove: () => schemas.giveBack(database.pool, schema),
     }
-  }, 20)
+  })
 })

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { runsAll } from '../../core/tests-support/all-tests.js'
 import { rules } from '../src/replica/rules.js'
 import { mutations, unbroken } from './mutations.js'
 import { simulate } from './simulate.js'
 
-// CI runs more seeds. The same number always means the same seeds.
-const seeds = Number(process.env['GOETHE_TEST_SIMULATION_SEEDS'] ?? 200)
+// The same number always means the same seeds.
+const seeds = Number(process.env['GOETHE_TEST_SIMULATION_SEEDS'] ?? (runsAll ? 2000 : 200))
 
 // Generous, because these tests need much CPU time, and may have to share the processor.
 const timeout = 300_000

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { describe, it } from 'vitest'
-import { withoutLongCases } from '../tests-support/heavy-cases.js'
+import { shortSampleOf } from '../tests-support/heavy-cases.js'
 import { storeConformance } from './index.js'
 
 async function folder(): Promise<{ path: string; remove: () => Promise<void> }> {
@@ -23,8 +23,7 @@ storeConformance({
 
 storeConformance({
   name: 'a sublevel of classic-level',
-  describe,
-  it: withoutLongCases(it),
+  ...shortSampleOf('sublevel of classic-level', { describe, it }),
   store: async () => {
     const { path, remove } = await folder()
     const root = new ClassicLevel(path, { keyEncoding: 'json', valueEncoding: 'json' })

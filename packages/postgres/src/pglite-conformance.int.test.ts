@@ -1,6 +1,6 @@
 import { PGlite } from '@electric-sql/pglite'
-import { afterAll, beforeAll, describe } from 'vitest'
-import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
+import { afterAll, beforeAll, describe, it } from 'vitest'
+import { shortSampleOf } from '../../core/tests-support/heavy-cases.js'
 import { postgresConformance } from '../tests-support/conformance.js'
 import type { PostgresPool } from './index.js'
 import { pglitePool } from './pglite/pglite-pool.js'
@@ -16,10 +16,9 @@ describe('PGlite', () => {
     pool = pglitePool(database)
   })
   afterAll(() => database.close())
-  postgresConformance(
-    'with one connection',
-    () => pool,
-    (declare) =>
-      withoutLongCases((title, body) => title === needsTwoConnections || declare(title, body)),
-  )
+  const sample = shortSampleOf('PGlite', { describe, it })
+  postgresConformance('with one connection', () => pool, {
+    ...sample,
+    it: (title, body) => title === needsTwoConnections || sample.it(title, body),
+  })
 })

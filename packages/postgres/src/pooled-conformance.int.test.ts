@@ -1,6 +1,6 @@
 import { Pool, types } from 'pg'
-import { afterAll, beforeAll, describe } from 'vitest'
-import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
+import { afterAll, beforeAll, describe, it } from 'vitest'
+import { shortSampleOf } from '../../core/tests-support/heavy-cases.js'
 import { postgresConformance } from '../tests-support/conformance.js'
 import { Pgbouncer, hasPgbouncer } from '../tests-support/pgbouncer.js'
 import { useDatabase } from '../tests-support/test-database.js'
@@ -27,5 +27,5 @@ describe.skipIf(!hasPgbouncer)('PostgreSQL', () => {
     await pool.end()
     await pooler[Symbol.asyncDispose]()
   })
-  postgresConformance('through pgbouncer', () => pool, withoutLongCases)
+  postgresConformance('through pgbouncer', () => pool, shortSampleOf('pgbouncer', { describe, it }))
 })

@@ -9,12 +9,10 @@ import { describe, it } from 'vitest'
 import { type PostgresPool, openPostgresLog } from '../src/index.js'
 import { ReusedSchemas } from './reused-schemas.js'
 
-type Declare = TestFunctions['it']
-
 export function postgresConformance(
   name: string,
   pool: () => PostgresPool,
-  filter: (declare: Declare) => Declare = (declare) => declare,
+  functions: TestFunctions = { describe, it },
 ): void {
   const schemas = new ReusedSchemas()
   const open = async (schema: string, options: OpenOptions): Promise<OpenedLog> => {
@@ -34,8 +32,7 @@ export function postgresConformance(
   }
   eventLogConformance({
     name,
-    describe,
-    it: filter(it),
+    ...functions,
     open: (options) => open(schemas.take(), options),
     traits: ['clock', 'reopen', 'inProcess'],
   })

@@ -3,7 +3,7 @@ import type { Listener, ServerContext } from '../src/server-context.js'
 
 type StartListener = (context: ServerContext) => Promise<Listener>
 
-/** Listens for servers on a database. To compile the routes for each would take longer than most tests. */
+/** Listens for one server after another. To compile the routes for each would take longer than most tests. */
 export class ReusedListeners {
   readonly #start: StartListener
   readonly #all: ReusedListener[] = []
@@ -45,8 +45,10 @@ class ReusedListener {
     const kept = {
       stopping: this.#stopping.signal,
       clock: forwarding(() => this.#current.clock),
-      database: forwarding(() => this.#current.database!, {
-        polledWorkers: forwarding(() => this.#current.database!.polledWorkers),
+      ...(context.database && {
+        database: forwarding(() => this.#current.database!, {
+          polledWorkers: forwarding(() => this.#current.database!.polledWorkers),
+        }),
       }),
     }
     this.#listener ??= await this.#start(forwarding(() => this.#current, kept))

@@ -2,7 +2,7 @@
 import type { CursorsOptions, EventLogApi, ReadOptions, ReadTopics } from '@goethe/core'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { withoutHeavyCases } from '../../../core/tests-support/heavy-cases.js'
+import { sampleOf, withoutHeavyCases } from '../../../core/tests-support/heavy-cases.js'
 import { ClusteredStores } from '../../tests-support/clustered-stores.js'
 
 let cluster: ClusteredStores
@@ -14,8 +14,7 @@ afterAll(() => cluster[Symbol.asyncDispose]())
 
 const collected = collectTests()
 eventLogConformance({
-  ...collected,
-  it: withoutHeavyCases(collected.it),
+  ...sampleOf('follower', { ...collected, it: withoutHeavyCases(collected.it) }, { oneOf: 3 }),
   name: 'a follower',
   lacks: ['transfer'],
   open: async () => ({ log: followerLog() }),
