@@ -1,5 +1,5 @@
 /** A cursor or a consumer that stands right before missing events must not take them for trimmed ones. */
-import { type BasicLogApi, EventLog } from '@goethe/core'
+import { type BasicLogApi, type CursorApi, EventLog } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { printedBy } from '../../core/conformance/printed-warnings.js'
@@ -42,7 +42,10 @@ const ways: Record<string, () => Promise<BasicLogApi>> = {
   },
 }
 
-async function assertStopsUntilSeek(log: BasicLogApi): Promise<void> {
+async function assertStopsUntil(
+  log: BasicLogApi,
+  move: (cursor: CursorApi) => Promise<void>,
+): Promise<string[]> {
   const handled: string[] = []
   const job = async (follow = false): Promise<void> => {
     const cursor = log.cursor('orders', 'billing')
@@ -56,15 +59,17 @@ async function assertStopsUntilSeek(log: BasicLogApi): Promise<void> {
       await expect(log.cursor('orders', 'billing').read().toArray()).rejects.toMatchObject(damage)
       await expect(job(follow)).rejects.toMatchObject(damage)
     }
-    await log.cursor('orders', 'billing').seek(4)
+    await move(log.cursor('orders', 'billing'))
     await job()
   })
-  expect([handled, printed]).toEqual([['Faust', 'Egmont', 'Stella'], []])
+  expect(printed).toEqual([])
+  return handled
 }
 
 describe.each(Object.entries(ways))('%s', (_, open) => {
   test('a cursor stops at missing events until it is moved', async () => {
-    await assertStopsUntilSeek(await open())
+    const handled = await assertStopsUntil(await open(), (cursor) => cursor.seek(4))
+    expect(handled).toEqual(['Faust', 'Egmont', 'Stella'])
   })
 
   test('a consumer stops at them too', async () => {
@@ -83,10 +88,13 @@ describe.each(Object.entries(ways))('%s', (_, open) => {
 describe.skipIf(!hasPostgres)('PostgreSQL', () => {
   const database = useDatabase()
 
-  test('a cursor stops at deleted rows until it is moved', async () => {
+  test('a cursor stops at deleted rows until it commits the next event', async () => {
     await using log = await database.open()
-    await log.append('orders', orders)
+    const { lastId } = await log.append('orders', orders)
+    await log.append('orders', 'Clavigo')
     await database.pool.query(`delete from "${log.schema}".stored_events where sequence = 3`)
-    await assertStopsUntilSeek(log)
+    const next = await log.seek('orders', lastId)
+    const handled = await assertStopsUntil(log, (cursor) => cursor.commit(next!))
+    expect(handled).toEqual(['Faust', 'Egmont', 'Clavigo'])
   })
 })

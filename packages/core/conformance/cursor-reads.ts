@@ -166,6 +166,28 @@ export function cursorReadTests({ group, test }: Suite): void {
       }
     })
 
+    test('an aborted loop cannot undo a move, and learns that it is aborted', async ({ log }) => {
+      const cursor = await sixOrders(log)
+      for (const move of [() => cursor.delete(), () => cursor.seek('start')]) {
+        const controller = abortController()
+        const reader = cursor.read({ signal: controller.signal })
+        const event = await nextOf(iterate(reader))
+        controller.abort()
+        await move()
+        await assertRejects('GOETHE_ABORTED', cursor.commit(event))
+        assertEqual(await cursor.lag(), 6)
+        await reader.close()
+      }
+    })
+
+    test('a seek to the end of a page does not count as its commit', async ({ log }) => {
+      const cursor = await sixOrders(log)
+      const page = await cursor.read().toArray()
+      await cursor.seek({ after: page[5]! })
+      await cursor.seek(page[1]!.id)
+      await assertRejects('GOETHE_FENCED', cursor.commit(page[5]!))
+    })
+
     test('a finished read whose events are committed fences nothing', async ({ log }) => {
       const cursor = await sixOrders(log)
       const moves = [

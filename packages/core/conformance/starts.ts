@@ -33,6 +33,15 @@ function cursorTests({ test }: Suite): void {
     }
   })
 
+  test('lag() saves the position of another cursor, which may move on', async ({ log }) => {
+    await log.append('orders', ['1', '2'])
+    await log.cursor('orders', 'old').seek(2)
+    const heir = log.cursor('orders', 'new', { from: 'cursor:old' })
+    assertEqual(await heir.lag(), 1)
+    await log.cursor('orders', 'old').seek('end')
+    assertEqual(await drain(heir), ['2'])
+  })
+
   test("'end' is the end at the first read, even if that commits nothing", async ({ log }) => {
     for (const text of ['first', 'second']) {
       assertEqual(await drain(log.cursor('orders', text, { from: 'end' })), [])

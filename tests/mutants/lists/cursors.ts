@@ -21,6 +21,27 @@ export const mutants: Mutant[] = [
     after: '',
   },
   {
+    name: 'an aborted read rejects as fenced',
+    ...fences,
+    file: 'packages/core/src/contract/cursor/cursor-iteration.ts',
+    before: 'signal?.aborted ? abortedError(signal)',
+    after: 'signal?.aborted === false ? abortedError(signal)',
+  },
+  {
+    name: 'a finished read forgets its uncommitted events',
+    ...fences,
+    file: 'packages/core/src/contract/cursor/read-fence.ts',
+    before: 'this.#committedId >= this.#returnedId',
+    after: 'this.#committedId >= 0n',
+  },
+  {
+    name: 'a seek that passes no event counts as a skip',
+    ...fences,
+    file: 'packages/core/src/contract/cursor/read-fence.ts',
+    before: ' && first.id <= target.after',
+    after: '',
+  },
+  {
     name: 'a cursor overlooks one lost event',
     ...losses,
     file: 'packages/core/src/contract/cursor/missed-events.ts',

@@ -71,6 +71,10 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
     return this.#singles?.last ?? this.#last
   }
 
+  get signal(): AbortSignalLike | undefined {
+    return this.#read.signal
+  }
+
   get givesArrays(): boolean {
     return this.#singles === undefined
   }

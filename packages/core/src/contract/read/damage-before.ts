@@ -2,13 +2,13 @@
  * A scan that begins at an id cannot tell whether events are missing before its first one. A cursor or a consumer knows
  * its sequence, so it sees such a gap, and asks here for the cause.
  */
-import type { BasicLogApi } from '../api/api.js'
 import type { LogEvent } from '../api/log-event.js'
+import type { EventReader, ReadOptions } from '../api/read-api.js'
 import { GoetheError, isGoetheError } from '../errors.js'
 
 /** Returns GOETHE_CORRUPT if the predecessor of the event is missing, and no trim has removed it. */
 export async function damageBefore(
-  log: Pick<BasicLogApi, 'read'>,
+  log: { read(topic: string, options: ReadOptions): EventReader },
   { topic, id, sequence }: LogEvent,
 ): Promise<GoetheError | undefined> {
   let previous: LogEvent | undefined
@@ -26,7 +26,7 @@ export async function damageBefore(
   return new GoetheError(
     'GOETHE_CORRUPT',
     `Topic '${topic}' lacks its events of sequence ${firstSequence} to ${lastSequence}, although no trim has removed ` +
-      `them. Restore a backup, or skip them with the cursor's seek(${sequence})`,
+      `them. Restore a backup. To go on without them, get the next event with log.seek(topic, ${id}n), handle it, and commit it`,
     { details: { topic, firstSequence, lastSequence, firstId: previous.id + 1n, lastId: id - 1n } },
   )
 }
