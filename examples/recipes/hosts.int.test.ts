@@ -1,3 +1,4 @@
+// Isolated: Hono replaces the global classes `Request` and `Response`.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { type Http2ServerRequest, createServer as createHttp2Server } from 'node:http2'

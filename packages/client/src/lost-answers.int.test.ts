@@ -1,4 +1,5 @@
 /** The log stores a write, its answer is lost, and the network stays down. The error must not make a caller store it twice. */
+// Isolated: it replaces the global clock and `setTimeout`.
 import { renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
@@ -153,8 +154,7 @@ function lostAnswerTests(title: string, start: () => Promise<Way>): void {
       for (const [topic, isStored] of trap.writes)
         await expect.poll(isStored, { message: topic }).toBe(true)
 
-      trap.cut()
-      await brokenConnectionsNoticed()
+      await trap.hangUp()
       const closeAll = (): Promise<unknown> => Promise.all(rows.map(({ client }) => client.close()))
       const unsent = codeOf(rows[0]!.client.append('unsent', event, { signal: signal() }))
       if (ending === 'a signal') stop.abort()
@@ -195,11 +195,6 @@ async function stateOf(log: BasicLogApi, topic: string): Promise<unknown> {
   ])
   const events = (await log.read(topic).toArray()).map((one) => one.toJSON())
   return [events, retention, cursors, (await log.scheduled(topic)).length]
-}
-
-/** The sockets are local, so their ends arrive within a few turns of the event loop. */
-async function brokenConnectionsNoticed(): Promise<void> {
-  for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve))
 }
 
 function codeOf(call: Promise<unknown>): Promise<string> {

@@ -8,13 +8,14 @@ import {
   connect,
   createServer,
 } from 'node:net'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 
 export class AnswerTrap {
   /** A connection that has sent one of these texts gets no answer once the function says that its write is stored. */
   readonly writes: Map<string, () => Promise<boolean>> = new Map()
   readonly #server = createServer((caller) => this.#accept(caller))
   readonly #target: NetConnectOpts
-  readonly #sockets: Socket[] = []
+  readonly #connections: { caller: Socket; target: Socket }[] = []
 
   private constructor(target: NetConnectOpts) {
     this.#target = target
@@ -38,13 +39,27 @@ export class AnswerTrap {
   /** Breaks all connections, and accepts no more. */
   cut(): void {
     this.#server.close()
-    for (const socket of this.#sockets) socket.destroy()
+    for (const { caller, target } of this.#connections) {
+      caller.destroy()
+      target.destroy()
+    }
+  }
+
+  /** Like `cut`, but resolves when each caller has noticed the end, and has closed its own side. */
+  async hangUp(): Promise<void> {
+    for (const { caller, target } of this.#connections) {
+      caller.end()
+      target.destroy()
+    }
+    await once(this.#server.close(), 'close')
+    // A socket emits 'close' at the end of the turn in which it has closed.
+    await nextTurn()
   }
 
   #accept(caller: Socket): void {
     const target = connect(this.#target)
-    for (const socket of [caller, target])
-      this.#sockets.push(socket.setNoDelay().on('error', () => undefined))
+    this.#connections.push({ caller, target })
+    for (const socket of [caller, target]) socket.setNoDelay().on('error', () => undefined)
     let isStored: (() => Promise<boolean>) | undefined
     let passed: Promise<unknown> = Promise.resolve()
     caller.on('data', (bytes) => {
@@ -52,9 +67,11 @@ export class AnswerTrap {
       target.write(bytes)
     })
     target.on('data', (bytes) => {
-      passed = passed.then(
-        async () => caller.destroyed || (await isStored?.()) || caller.write(bytes),
-      )
+      passed = passed.then(async () => {
+        if (!caller.writable || (await isStored?.())) return
+        // A write after `hangUp` would close the socket before its caller has noticed the end.
+        if (caller.writable) caller.write(bytes)
+      })
     })
   }
 }

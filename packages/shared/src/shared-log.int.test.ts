@@ -8,6 +8,7 @@ import { ArgumentError, type EventLogApi } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { SegmentLevel, lockSharing, openLog } from '@goethe/store'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { workerReturnMs } from '../../core/src/contract/limits.js'
 import { keptAfterErasures } from '../../core/tests-support/own-erasures.js'
 import { filesWith } from '../../store/tests-support/files-with.js'
 import { SharedDirectory } from '../tests-support/shared-directory.js'
@@ -199,7 +200,8 @@ it('is opened again after a failed write', async () => {
 
 it('waits for the handlers of its owner after a failed write', async () => {
   await using directory = await SharedDirectory.create()
-  const [first, second] = [await directory.open({ clock: manualClock() }), await directory.open()]
+  const clock = manualClock()
+  const [first, second] = [await directory.open({ clock }), await directory.open()]
   await first.append('orders', 'Faust')
   const finish = await new Promise<() => void>((begun) => {
     first
@@ -212,11 +214,19 @@ it('waits for the handlers of its owner after a failed write', async () => {
   vi.spyOn(SegmentLevel.prototype, '_chainedBatch').mockImplementationOnce(() => {
     throw new Error('No space left')
   })
+  // The owner sets this timer when its log has closed. Only the wait then keeps it from releasing its lock.
+  const waiting = new Promise((resolve) => {
+    const { setTimer } = clock
+    clock.setTimer = (callback, delayMs) => {
+      if (delayMs === workerReturnMs && !first.isOwner) setImmediate(resolve, 'waiting')
+      return setTimer(callback, delayMs)
+    }
+  })
   const appended = second.append('orders', 'Egmont')
-  await expect.poll(() => first.isOwner).toBe(false)
-  // An owner that does not wait gets some time to show that.
-  await new Promise((resolve) => setTimeout(resolve, 1000))
-  expect(second.isOwner).toBe(false)
+  expect(await Promise.race([waiting, appended])).toBe('waiting')
+  const lock = await lockSharing(directory.path, { create: false })
+  lock?.release()
+  expect([lock, second.isOwner]).toEqual([undefined, false])
   finish()
   await appended
 })

@@ -37,4 +37,13 @@ export const mutants: Mutant[] = [
     after: 'for (const receipt of result.slice(1)) this.noteReceipts(receipt)',
     tests: ['packages/shared/src/seen-history.test.ts'],
   },
+  {
+    name: 'a failed owner releases its lock while its handlers run',
+    promise: 'Ordered consumers keep the order',
+    file: 'packages/shared/src/owner.ts',
+    before: 'await waitForHandlers(',
+    after: 'void waitForHandlers(',
+    tests: ['packages/shared/src/shared-log.int.test.ts'],
+    title: 'waits for the handlers of its owner',
+  },
 ]

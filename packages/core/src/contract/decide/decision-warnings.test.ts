@@ -77,5 +77,5 @@ test('a comparison gets no event that has been redacted', async () => {
 
 test("a fold of 'order-*' warns once, as each read does", async () => {
   for (const _ of [1, 2]) await fold(log, 'order-*', { initial, evolve: initial })
-  await vi.waitFor(() => expect(warnings).toEqual(only('GOETHE_NO_WILDCARD')))
+  await expect.poll(() => warnings).toEqual(only('GOETHE_NO_WILDCARD'))
 })
