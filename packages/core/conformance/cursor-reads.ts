@@ -3,7 +3,7 @@ import type { EventLogApi } from '../src/contract/api/api.js'
 import type { CursorApi } from '../src/contract/api/cursor-api.js'
 import type { LogEvent } from '../src/contract/api/log-event.js'
 import type { CursorStart, EventReader } from '../src/contract/api/read-api.js'
-import { assertEqual, assertRejects } from './assert.js'
+import { assertArgumentError, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import { abortController, iterate, nextOf, range, sequences, takeFrom } from './support.js'
 
@@ -263,6 +263,25 @@ export function cursorReadTests({ group, test }: Suite): void {
       await assertRejects('GOETHE_ALREADY_COMMITTED', cursor.commit(earlier!))
       await cursor.seek({ after: good! })
       await assertRejects('GOETHE_FENCED', cursor.commit(failed!))
+    })
+
+    test('a refused move fences no commit, and lifts no earlier fence', async ({ log }) => {
+      await sixOrders(log)
+      // Only the log can refuse these milliseconds, because a topic of 1970 could have such an id.
+      const from = 1_556_668_800_123n
+      for (const [name, move] of Object.entries({
+        seek: (cursor: CursorApi) => cursor.seek(from),
+        read: (cursor: CursorApi) => cursor.read({ from }).toArray(),
+      })) {
+        const cursor = log.cursor('orders', name)
+        const page = await cursor.read().toArray()
+        await assertArgumentError(() => move(cursor))
+        await cursor.commit(page[1]!)
+        await cursor.seek(page[2]!.id)
+        await assertArgumentError(() => move(cursor))
+        await assertRejects('GOETHE_FENCED', cursor.commit(page[3]!))
+        assertEqual(await cursor.lag(), 4, name)
+      }
     })
 
     test('a loop goes on behind a seek ahead', async ({ log }) => {

@@ -71,7 +71,14 @@ describe('authorize', () => {
       [],
       { name: 'lotte' },
       { grants },
-      { name: 'a', grants: ['admin'] },
+      // Callers without a real name would share their rate limit and their workers.
+      ...['', null, 17, ['lotte']].map((name) => ({ name, grants })),
+      ...[
+        'admin',
+        { topics: '', rights: ['read'] },
+        { topics: '*', rights: [] },
+        { topics: '*', rights: ['write'] },
+      ].map((grant) => ({ name: 'a', grants: [grant] })),
     ]
     const failing = [() => Promise.reject(new Error('secret')), () => JSON.parse('secret')]
     for (const verdict of [...values.map((value) => () => value), ...failing]) {

@@ -129,4 +129,13 @@ export const mutants: Mutant[] = [
     tests: delayed,
     title: 'an export has',
   },
+  {
+    name: 'the pool grows freely for ever',
+    promise: 'Costs follow the work',
+    file: 'packages/postgres/src/database/pool-growth.ts',
+    before: '      this.#allowed = 0\n',
+    after: '',
+    tests: ['packages/postgres/src/database/pool-growth.test.ts'],
+    title: 'a new period',
+  },
 ]

@@ -42,6 +42,22 @@ export const mutants: Mutant[] = [
     after: '',
   },
   {
+    name: 'a refused seek still fences commits',
+    ...fences,
+    file: 'packages/core/src/contract/cursor/read-fence.ts',
+    before: ') this.#repetition = earlier',
+    after: ') void earlier',
+    title: 'a refused move',
+  },
+  {
+    name: 'a refused seek lifts an earlier fence',
+    ...fences,
+    file: 'packages/core/src/contract/cursor/read-fence.ts',
+    before: ') this.#repetition = earlier',
+    after: ') this.#repetition = undefined',
+    title: 'a refused move',
+  },
+  {
     name: 'a cursor overlooks one lost event',
     ...losses,
     file: 'packages/core/src/contract/cursor/missed-events.ts',

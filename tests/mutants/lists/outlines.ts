@@ -121,4 +121,13 @@ export const mutants: Mutant[] = [
     tests,
     title: 'within its share',
   },
+  {
+    name: "a cached page backwards leaves out the event beside 'to'",
+    promise: 'No gap, no duplicate',
+    file: 'packages/core/src/level/read/outline-cache.ts',
+    before: 'reverse ? to + 1n : to)',
+    after: 'reverse ? to + 2n : to)',
+    tests: ['packages/core/src/level/read/outline-cache.test.ts'],
+    title: 'exact bounds',
+  },
 ]

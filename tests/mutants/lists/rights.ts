@@ -68,4 +68,13 @@ export const mutants: Mutant[] = [
     after: "rights: ['read', 'consume']",
     tests: ['packages/server/src/http/ticket-route.int.test.ts'],
   },
+  {
+    name: 'a caller may have an empty name',
+    promise: 'Rights are checked',
+    file: 'packages/server/src/auth/application-callers.ts',
+    before: " && name !== ''",
+    after: '',
+    tests: ['packages/server/src/handler.int.test.ts'],
+    title: 'any other value',
+  },
 ]

@@ -148,4 +148,13 @@ export const mutants: Mutant[] = [
     tests,
     title: 'after a new topic',
   },
+  {
+    name: 'a prefix misses a topic that began while it was listed',
+    promise: 'No gap, no duplicate',
+    file: 'packages/core/src/level/read/narrow-prefixes.ts',
+    before: '{ names, writes })',
+    after: '{ names, writes: this.#topicWrites() })',
+    tests: ['packages/core/src/level/read/narrow-prefixes.test.ts'],
+    title: 'listing',
+  },
 ]

@@ -1,8 +1,9 @@
-/** Writes that the store shows before it reports them. The store's `cached-pages.int.test.ts` tests the other rules. */
+/** The bounds of pages, and writes that the store shows before it reports them. The store's `cached-pages.int.test.ts` tests the other rules. */
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { FaultyLevel } from '../../../tests-support/faulty-level.js'
-import { EventLog } from '../../index.js'
+import { EventLog, type ReadOptions } from '../../index.js'
+import { manualClock } from '../../testing.js'
 
 it('a seek does not return an event that another read has seen trimmed', async () => {
   const level = new FaultyLevel(new MemoryLevel())
@@ -19,4 +20,24 @@ it('a seek does not return an event that another read has seen trimmed', async (
   }
   await log.trim('orders', { before: 2 })
   expect(seen).toEqual(['two', 'two'])
+})
+
+it.each([false, true])('a cached page has exact bounds, with reverse: %s', async (reverse) => {
+  const level = new FaultyLevel(new MemoryLevel())
+  await using log = await EventLog.open(level, { clock: manualClock() })
+  for (const [day, count] of [3, 1, 2].entries())
+    await log.append('orders', Array<string>(count).fill('x'), { time: `2019-05-0${day + 1}` })
+  const idsOf = async (options: ReadOptions): Promise<bigint[]> =>
+    (await log.read('orders', { reverse, ...options }).toArray()).map(({ id }) => id)
+  const ids = await idsOf({ limit: 9 })
+  expect(ids).toHaveLength(6)
+  level.faults.read = () => expect.unreachable('The cache must answer')
+  const isBefore = (one: bigint, other: bigint): boolean => (reverse ? one > other : one < other)
+  const bounds = [...new Set(ids.flatMap((id) => [id - 1n, id, id + 1n]))]
+  for (const from of bounds)
+    for (const to of bounds.filter((bound) => !isBefore(bound, from)))
+      for (const limit of [1, 2, 9]) {
+        const within = ids.filter((id) => !isBefore(id, from) && isBefore(id, to))
+        expect(await idsOf({ from, to, limit })).toEqual(within.slice(0, limit))
+      }
 })
