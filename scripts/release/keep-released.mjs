@@ -6,7 +6,7 @@ import '../support/check-node.mjs'
 const { execFileSync } = await import('node:child_process')
 const { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } =
   await import('node:fs')
-const { join } = await import('node:path')
+const { dirname, join } = await import('node:path')
 const { keepReleasedProtocol } = await import('../build/proto.mjs')
 const { releasedFiles, releasesFolder } = await import('../support/releases.mjs')
 const { root, runTool } = await import('../support/run.mjs')
@@ -23,6 +23,10 @@ if (existsSync(release)) {
 const reports = await setUp()
 if (reports.some(({ result }) => result !== 'ok')) process.exit(1)
 const earlierTypes = ['declarations', 'tsconfig.json'].flatMap(releasedFiles)
+// The tests of upgrades install the schema of release 0.5.
+const earlierSchemas = releasedFiles('postgres-schema.sql').filter(
+  (path) => dirname(path) !== join(releasesFolder, '1d1a010'),
+)
 mkdirSync(release)
 try {
   await keepReleasedProtocol(release)
@@ -36,6 +40,8 @@ try {
 }
 // The tests have pinned the programs of the earlier releases, so these need their types no longer.
 for (const path of earlierTypes) rmSync(path, { recursive: true, force: true })
+// Versions only rise, so later SQL needs a comparison only with the newest schema.
+for (const path of earlierSchemas) rmSync(path, { force: true })
 console.log(`Now write programs that use what is new, in tests/released/uses/${commit}`)
 
 /** The project that compiles the programs of the release against its own declarations. */
