@@ -1189,6 +1189,15 @@ importers:
         specifier: workspace:*
         version: link:../../packages/core
 
+  tests/released:
+    devDependencies:
+      memory-level:
+        specifier: 3.1.0
+        version: 3.1.0
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+
   tests/server:
     dependencies:
       '@goethe/cli':

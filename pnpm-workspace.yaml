@@ -8,6 +8,7 @@ packages:
   - tests/cluster
   - tests/deploy
   - tests/nemesis
+  - tests/released
   - tests/server
 
 # No dependency may run an install script: esbuild ships its binary as a package, classic-level its

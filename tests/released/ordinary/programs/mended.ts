@@ -1,0 +1,215 @@
+/** Correct programs that a release has harmed. */
+import { Readable } from 'node:stream'
+import type { BasicLogApi, EventLogApi } from '@goethe/core'
+import { MemoryLevel } from 'memory-level'
+import { views } from '../../../../packages/core/src/level/store/database.js'
+import { appendId, keyspaces } from '../../../../packages/core/src/level/store/keyspace.js'
+import { type Context, type Program, allWays, embeddedWays } from '../program.js'
+import { dataOf, endOf, loop, numbered, poll, startService } from './support.js'
+
+const fenced = { gives: { rejects: 'GOETHE_FENCED' } }
+const lagOfFixedStart = 'lag() stores the start of a cursor only if it depends on the present.'
+const committedRead = 'A read that has ended, and whose events are all committed, fences nothing.'
+
+export const mended: Program[] = [
+  {
+    title: 'a service aborts its loop, and then deletes, rewinds or drains its cursor',
+    async run({ log }) {
+      const ends: string[] = []
+      for (const state of ['idle', 'busy'] as const)
+        for (const next of ['delete', 'rewind', 'drain']) {
+          const cursor = log.cursor('orders', `${state}-${next}`)
+          const service = await startService(cursor, state)
+          service.abort()
+          if (next === 'delete') await cursor.delete()
+          else if (next === 'rewind') await cursor.seek('start')
+          else await poll(cursor)
+          ends.push(await service.end())
+        }
+      return { otherEnds: [...new Set(ends)].filter((end) => end !== 'GOETHE_ABORTED') }
+    },
+    gives: { otherEnds: [] },
+    ways: allWays,
+    difference: {
+      reason: 'An aborted read rejects as aborted, whatever happens to its cursor afterwards.',
+      released: { gives: { otherEnds: ['GOETHE_FENCED'] } },
+    },
+  },
+  {
+    title: 'an inbox marks events as unread, shows them with a plain read, and commits them',
+    async run({ log }) {
+      const marker = log.cursor('orders', 'inbox')
+      await poll(marker)
+      await marker.seek(4)
+      const unread = log.read('orders', { from: { cursor: 'inbox' } })
+      return [await loop(unread, (event) => marker.commit(event)), await marker.lag()]
+    },
+    gives: [[4, 5, 6], 0],
+    ways: allWays,
+    difference: { reason: committedRead, released: fenced },
+  },
+  {
+    title: 'an inbox marks events as unread, and then all as read',
+    async run({ log }) {
+      const marker = log.cursor('orders', 'inbox')
+      await poll(marker)
+      await marker.seek(3)
+      await marker.commit((await log.seek('orders', 'end'))!)
+      return marker.lag()
+    },
+    gives: 0,
+    difference: { reason: committedRead, released: fenced },
+  },
+  {
+    title: 'a job deletes its finished cursor, and sets it to an event that it had read',
+    async run({ log }) {
+      const cursor = log.cursor('orders', 'billing')
+      const page = await cursor.read().toArray()
+      await cursor.commit(page.at(-1)!)
+      await cursor.delete()
+      await cursor.commit(page[3]!)
+      return poll(cursor)
+    },
+    gives: [5, 6],
+    difference: { reason: committedRead, released: fenced },
+  },
+  {
+    title: 'a report counts the events since different dates with the lag of a new cursor',
+    async run({ log }) {
+      const count = (from: string) => log.cursor('orders', 'report', { from }).lag()
+      return [await count('2019-05-03'), await count('2019-05-05'), (await log.cursors()).length]
+    },
+    gives: [4, 2, 0],
+    difference: { reason: lagOfFixedStart, released: { gives: [4, 4, 1] } },
+  },
+  {
+    title: 'metrics ask for a lag before a new log gets its history',
+    async run({ open }) {
+      const fresh = await open()
+      const billing = () => fresh.cursor('orders', 'billing', { from: '2019-05-03' })
+      await billing().lag()
+      for (const event of numbered(1, 4))
+        await fresh.append('orders', event, { time: `2019-05-0${event.data}` })
+      return poll(billing())
+    },
+    gives: [3, 4],
+    ways: allWays,
+    difference: { reason: lagOfFixedStart, released: { gives: [1, 2, 3, 4] } },
+  },
+  {
+    title: 'metrics ask a spare log for a lag between two restores',
+    async run({ log, open }) {
+      const [primary, spare] = [log, await open()] as [EventLogApi, EventLogApi]
+      async function copy(after?: bigint): Promise<bigint> {
+        const chunks: Uint8Array[] = []
+        const { lastId } = await primary.exportTo((chunk) => chunks.push(Buffer.from(chunk)), {
+          after,
+        })
+        await spare.importFrom(Readable.from(chunks))
+        return lastId
+      }
+      const copiedId = await copy()
+      await spare.cursor('orders', 'billing', { from: '2019-05-03' }).lag()
+      await primary.append('orders', { data: 7 })
+      await copy(copiedId)
+      return dataOf(spare.read('orders'))
+    },
+    gives: [1, 2, 3, 4, 5, 6, 7],
+    ways: [...embeddedWays, 'grpc'],
+    difference: { reason: lagOfFixedStart, released: { gives: { rejects: 'GOETHE_NOT_EMPTY' } } },
+  },
+  {
+    title: 'an archiver with a hold trims behind itself, beside a topic that was trimmed before',
+    async run({ log }) {
+      await log.append('clicks', numbered(7, 10), { time: '2019-05-06T12:00Z' })
+      await log.trim('clicks', { before: 3 })
+      const cursor = log.cursor(['orders', 'clicks'], 'archiver', { hold: true })
+      const archived: unknown[] = []
+      while ((await cursor.lag()) > 0) {
+        const page = await cursor.read({ limit: 2 }).toArray()
+        archived.push(...page.map(({ data }) => data))
+        await cursor.commit(page.at(-1)!)
+        for (const { topic, sequence } of page) await log.trim(topic, { before: sequence + 1 })
+      }
+      return archived
+    },
+    gives: [1, 2, 3, 4, 5, 6, 9, 10],
+    ways: allWays,
+    difference: {
+      reason: 'A cursor that has lost nothing gets no warning.',
+      released: { warns: ['GOETHE_EVENTS_LOST'] },
+    },
+  },
+  {
+    title: 'a job restarts right before an event that its store has lost',
+    async run(context) {
+      const cursor = (await openDamaged(context)).cursor('orders', 'billing')
+      const end = await endOf(loop(cursor.read(), (event) => cursor.commit(event)))
+      return [end, (await cursor.position())?.sequence]
+    },
+    gives: ['GOETHE_CORRUPT', 2],
+    ways: ['memory', 'grpc', 'http'],
+    difference: {
+      reason: 'A cursor reports damage if its next event is missing, and no trim explains that.',
+      released: { gives: ['done', 6], warns: ['GOETHE_EVENTS_LOST'] },
+    },
+  },
+  {
+    title: 'a worker restarts right before an event that its store has lost',
+    async run(context) {
+      const log = await openDamaged(context)
+      for await (const { event } of log.consumer('orders', 'billing')) return event.data
+      return 'The loop has ended'
+    },
+    gives: { rejects: 'GOETHE_CORRUPT' },
+    ways: ['memory', 'grpc', 'http'],
+    difference: {
+      reason: 'A consumer reports damage if its next event is missing, and no trim explains that.',
+      released: { gives: 4 },
+    },
+  },
+  {
+    title: 'a job skips one event of a page, and commits the last one',
+    async run({ log }) {
+      const cursor = log.cursor('orders', 'billing')
+      const page = await cursor.read({ limit: 100 }).toArray()
+      await cursor.seek({ after: page[2]! })
+      await cursor.commit(page.at(-1)!)
+      return cursor.lag()
+    },
+    gives: 0,
+    ways: allWays,
+    difference: {
+      reason: "After a read has ended, a seek with 'after' that moves the cursor ahead is a skip.",
+      released: fenced,
+    },
+  },
+  {
+    title: 'a program notes a Temporal instant, appends, and reads since that instant',
+    async run({ log, clock }) {
+      // Below the millisecond, the digits of Temporal can be ahead of those of the log's ids.
+      const since = { epochNanoseconds: clock.now() + 900_000n }
+      await log.append('orders', { data: 7 })
+      return dataOf(log.read('orders', { since }))
+    },
+    gives: [7],
+    ways: allWays,
+    difference: {
+      reason: 'A Temporal object stands for its whole millisecond, as a Date does.',
+      released: { gives: [] },
+    },
+  },
+]
+
+/** The cursor `billing` has committed two of six orders, and the store has lost the third. */
+async function openDamaged({ goethe, clock, open }: Context): Promise<BasicLogApi> {
+  const store = new MemoryLevel()
+  const intact = await goethe.EventLog.open(store, { clock })
+  for (const event of numbered(1, 6)) await intact.append('orders', event)
+  await poll(intact.cursor('orders', 'billing'), { limit: 2 })
+  const { id } = (await intact.seek('orders', 3))!
+  await intact.close()
+  await store.open()
+  await store.del(appendId(keyspaces('').events.topicPrefix('orders'), id), views)
+  return open(store)
+}
