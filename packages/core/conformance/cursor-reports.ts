@@ -141,7 +141,7 @@ export function cursorReportTests({ group, test }: Suite): void {
         async ({ log, clock }) => {
           const lags = (): Promise<number[]> =>
             Promise.all(
-              ['now', '-5m', 'now-5m', dateOf(clock.now())].map((from, index) =>
+              ['now', '-5m', 'now-5m', dateOf(clock.now() - 300_000_000_000n)].map((from, index) =>
                 log.cursor(topics, `job-${index}`, { from }).lag(),
               ),
             )
