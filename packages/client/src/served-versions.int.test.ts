@@ -1,14 +1,14 @@
 /** A server with schemas, and callers that know other versions or run workflows. */
-import { EventLog } from '@goethe/core'
+import { EventLog, type NewEvent } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { EventSchemas } from '../../extensions/src/schemas/schema-log.js'
 import { versions } from '../../extensions/src/schemas/versions.js'
 import { withSchemas } from '../../extensions/src/schemas/with-schemas.js'
 import { serve } from '../../server/src/serve.js'
 import type { Run } from '../../workflows/src/run-api.js'
 import { workflows } from '../../workflows/src/workflows.js'
-import { connect } from './index.js'
+import { type Client, connect } from './index.js'
 
 /** Needs these fields, and strips all others. */
 function fields(...names: string[]) {
@@ -46,6 +46,17 @@ const [euros, cents] = [{ amount: 12 }, { amount: 1200, unit: 'cent' }]
 const paid = (data: object, schemaVersion?: unknown) =>
   ({ type: 'Paid', data, metadata: { schemaVersion } }) as const
 
+/** Each call that takes an event. */
+function writesOf(client: Client, event: NewEvent): (() => Promise<unknown>)[] {
+  const later = { key: 'k', delayMs: 3_600_000 }
+  return [
+    () => client.append('paid', event),
+    () => client.appendAll([{ topic: 'paid', payloads: event }]),
+    () => client.schedule('paid', event, later),
+    () => client.append('other', 'text', { schedule: [{ topic: 'paid', event, ...later }] }),
+  ]
+}
+
 describe.each([true, false])('with exact: %s', (exact) => {
   test.each(Object.entries(releases))('a server with %s takes each version', async (name, Paid) => {
     const { log, client } = await start({ Paid }, exact)
@@ -62,6 +73,46 @@ describe.each([true, false])('with exact: %s', (exact) => {
     expect(events.map((one) => one.metadata?.['schemaVersion'] ?? 1)).toEqual(
       name === 'upcasts' ? [2, 2, 2, 2, 2] : [1, 1, 2, 1, 2],
     )
+  })
+})
+
+describe.each([true, false])('an event that readers would refuse, with exact: %s', (exact) => {
+  const issues = [{ message: 'must be positive', path: ['amount'] }]
+  const validate = (value: any): any => (value.amount > 0 ? { value } : { issues })
+  const output = { '~standard': { version: 1, vendor: 'own', validate, types: undefined } } as const
+  const throwing = (data: any) => upcast(data.amount > 0 ? data : undefined)
+  const same = (data: unknown) => data
+  const first = versions(inEuros)
+  const cases: Record<string, [EventSchemas[string], version: number, expected?: object]> = {
+    'an earlier version': [{ ...first.next(inCents, upcast), output }, 1],
+    'the version before a prepared one': [first.prepare(inCents, upcast, { output }), 1],
+    'a still earlier one': [first.next(inEuros, same).prepare(inCents, upcast, { output }), 1],
+    'an upcast that throws': [first.prepare(inCents, throwing), 1, { name: 'ArgumentError' }],
+    // Without `exact`, readers run no `output` for these.
+    ...(exact && {
+      'the only version': [{ schema: inEuros, output }, 1],
+      'a prepared version': [first.prepare(inEuros, same, { output }), 2],
+      'a version without a schema': [{ schema: inCents, upcasts: [upcast], output }, 1],
+    }),
+  }
+
+  test.each(Object.keys(cases))('is not stored with %s', async (name) => {
+    const [Paid, version, expected = { issues }] = cases[name]!
+    const { log, client } = await start({ Paid }, exact)
+    for (const write of writesOf(client, paid({ amount: -5 }, version)))
+      await expect(write()).rejects.toMatchObject(expected)
+    await client.append('paid', paid(euros, version))
+    expect((await log.read('paid').toArray()).map(({ data }) => data)).toHaveLength(1)
+    expect(await log.scheduled('paid')).toEqual([])
+  })
+
+  test('is none whose upcast uses the sequence, or that only causes a warning', async () => {
+    using warn = vi.spyOn(console, 'warn')
+    const Paid = first.prepare(inEuros, (_, { sequence }) => ({ amount: sequence }), { output })
+    const { log, client } = await start({ Paid, Owed: first.next(output, same) }, exact)
+    await client.append('paid', [paid(euros), { type: 'Owed', data: { amount: -5 } }])
+    expect((await log.seek('paid', 1))?.data).toEqual({ amount: 1 })
+    expect(warn).not.toHaveBeenCalled()
   })
 })
 

@@ -3,8 +3,10 @@ import { ArgumentError, type NewEvent, type Payload } from '@goethe/core'
 import { cloudEventType } from '../cloudevents/media-type.js'
 import { keepingJournals } from './callers-journals.js'
 import { checkedInItsVersion } from './callers-versions.js'
-import type { TypeSchemas } from './event-schema.js'
+import type { EventSchema, TypeSchemas } from './event-schema.js'
+import { asRefusal } from './schema-error.js'
 import type { FormOf } from './stored-form.js'
+import { unstoredEvent } from './unstored-event.js'
 
 export type Check = (event: Payload | NewEvent, topic: string) => Payload | NewEvent
 
@@ -22,7 +24,9 @@ export function checkOfCallers(types: ReadonlyMap<string, TypeSchemas>, formOf: 
     }
     return keepingJournals(given as NewEvent, (event) => {
       try {
-        return checkedInItsVersion(schemas, formOf, event, topic)
+        const checked = checkedInItsVersion(schemas, formOf, event, topic)
+        refuseUnreadable(schemas.read, checked, topic)
+        return checked
       } catch (cause) {
         if (cause instanceof ArgumentError) throw cause
         // The server would report any other error as a bug of its own.
@@ -30,6 +34,18 @@ export function checkOfCallers(types: ReadonlyMap<string, TypeSchemas>, formOf: 
         throw new ArgumentError(message, { cause })
       }
     })
+  }
+}
+
+/** One such event would make each later fold or command on its topic throw. */
+function refuseUnreadable(read: EventSchema, event: NewEvent, topic: string): void {
+  if (!read.hasReadSteps) return
+  const subject = `The data that readers would get from an event '${event.type}'`
+  try {
+    // An upcast may copy the sequence into the data, so it must be one that a stored event can have.
+    read.assertReadable(unstoredEvent(event, topic, 1), subject)
+  } catch (error) {
+    throw asRefusal(error)
   }
 }
 

@@ -1,16 +1,13 @@
 /** A server and its callers are updated at different times, so a caller may send any declared version. */
-import { ArgumentError, LogEvent, type NewEvent } from '@goethe/core'
-import { EventAttributes, describeValue } from '@goethe/core/contract'
-import { checkedBy, jsonOf, storedData } from './checked-new-event.js'
+import { ArgumentError, type LogEvent, type NewEvent } from '@goethe/core'
+import { describeValue } from '@goethe/core/contract'
+import { checkedBy, storedData } from './checked-new-event.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
 import { refuseNewerFields, refuseReplacedFields } from './forgotten-version.js'
 import { markName } from './output-mark.js'
 import { withAdvice } from './schema-error.js'
 import type { FormOf } from './stored-form.js'
-
-declare class TextEncoder {
-  encode(text: string): Uint8Array
-}
+import { unstoredEvent } from './unstored-event.js'
 
 /** As in the log, an event without a version has version 1. */
 export function checkedInItsVersion(
@@ -76,8 +73,6 @@ function checkedEarlier(
 
 /** The second argument of an upcast. It has no mark, because a caller's data counts as an input. */
 function unstored(event: NewEvent, topic: string): LogEvent {
-  const metadata = JSON.stringify({ ...event.metadata, [markName]: undefined })
-  const attributes = new EventAttributes(event.type, event.tags ?? [], metadata)
-  const payload = new TextEncoder().encode(jsonOf(event))
-  return new LogEvent(BigInt(Date.now()) * 1_000_000n, 0, topic, payload, attributes)
+  const metadata = { ...event.metadata, [markName]: undefined }
+  return unstoredEvent({ ...event, metadata }, topic, 0)
 }

@@ -3,7 +3,7 @@ import { describeValue } from '@goethe/core/contract'
 import { plainEvent, withMetadata } from '../new-events.js'
 import { dataOfJson } from './data-fields.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
-import { SchemaError, plainIssue } from './schema-error.js'
+import { asRefusal } from './schema-error.js'
 import type { FormOf, StoredForm } from './stored-form.js'
 
 declare class TextDecoder {
@@ -44,11 +44,7 @@ export function checkedBy(schema: EventSchema, formOf: FormOf, event: NewEvent):
   try {
     data = schema.validate(input, subject)
   } catch (error) {
-    if (!(error instanceof SchemaError)) throw error
-    throw new ArgumentError(error.message, {
-      cause: error,
-      issues: Array.from(error.issues, plainIssue),
-    })
+    throw asRefusal(error)
   }
   const validate = (other: unknown): unknown => schema.validate(other, subject)
   const form = formOf({

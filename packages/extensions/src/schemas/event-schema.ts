@@ -210,12 +210,22 @@ export class EventSchema {
   /** Returns the data of a stored event in its present version. Throws SchemaError if it is wrong. */
   read(event: LogEvent): unknown {
     try {
-      return this.#read(event)
+      return this.#read(event, this.#subjectOf(event), (old) => this.#checked(old))
     } catch (error) {
       // A default or an upcast may supply data for a redacted event. Otherwise it has none.
       if (event.redacted !== undefined) return undefined
       throw error
     }
+  }
+
+  /** True if a read runs an upcast or `output`, which may refuse data that the schema of its version has accepted. */
+  get hasReadSteps(): boolean {
+    return this.version > 1 || this.#output !== undefined
+  }
+
+  /** Throws where `read` would. It gives no warning, because each is given only once, and should name a stored event. */
+  assertReadable(event: LogEvent, subject: string): void {
+    this.#read(event, subject, (old) => this.#output && this.#checked(old))
   }
 
   /** Returns the error that `read` throws if newer code has written the event. It does not run the schema. */
@@ -235,8 +245,7 @@ export class EventSchema {
     return `The ${which} '${this.#type}' of topic '${event.topic}'`
   }
 
-  #read(event: LogEvent): unknown {
-    const subject = this.#subjectOf(event)
+  #read(event: LogEvent, subject: string, checked: (old: OldOutput) => unknown): unknown {
     const mark = markOf(event)
     const version = versionOf(event, mark)
     if (version === outputVersion(this.version)) return this.#unchanged(event, subject)
@@ -249,13 +258,13 @@ export class EventSchema {
     if (mark !== undefined) {
       const wasOwnInput = event.metadata?.['schemaVersion'] !== outputVersion(mark.version)
       const value = present(outputOf(event, mark, subject))
-      return this.#checked({ value, subject, isUpcast, wasOwnInput })
+      return checked({ value, subject, isUpcast, wasOwnInput })
     }
     const earlier = this.#earlier?.[Number(version) - 1]
     if (earlier === undefined) return this.validate(present(event.data), subject)
     const output = this.validate(event.data, subject, earlier)
     const wasOwnInput = hasJson(output, event.data)
-    return this.#checked({ value: present(output), subject, isUpcast, wasOwnInput })
+    return checked({ value: present(output), subject, isUpcast, wasOwnInput })
   }
 
   #checked(old: OldOutput): unknown {

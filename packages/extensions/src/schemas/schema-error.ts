@@ -37,8 +37,15 @@ export class NewerVersionError extends SchemaError {
   }
 }
 
+/** Turns a SchemaError into the error of an append. Other errors stay as they are. */
+export function asRefusal(error: unknown): unknown {
+  if (!(error instanceof SchemaError)) return error
+  const issues = Array.from(error.issues, plainIssue)
+  return new ArgumentError(error.message, { cause: error, issues })
+}
+
 /** Leaves out what a library adds to an issue, such as the data itself. */
-export function plainIssue({ message, path = [] }: StandardSchemaV1.Issue): SchemaIssue {
+function plainIssue({ message, path = [] }: StandardSchemaV1.Issue): SchemaIssue {
   // The path of arktype is a subclass of Array, which `map` cannot construct.
   const keys = Array.from(path, (segment) => (typeof segment === 'object' ? segment.key : segment))
   return { message, path: keys.map((key) => (typeof key === 'number' ? key : String(key))) }

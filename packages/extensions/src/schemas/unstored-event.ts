@@ -1,0 +1,16 @@
+import { LogEvent, type NewEvent } from '@goethe/core'
+import { EventAttributes } from '@goethe/core/contract'
+import { isBytes } from '@goethe/core/internal'
+import { jsonOf } from './checked-new-event.js'
+
+declare class TextEncoder {
+  encode(text: string): Uint8Array
+}
+
+/** Returns a caller's event as if the log had just stored it. */
+export function unstoredEvent(event: NewEvent, topic: string, sequence: number): LogEvent {
+  const { type, tags = [], metadata, payload } = event
+  const attributes = new EventAttributes(type, tags, JSON.stringify({ ...metadata }))
+  const bytes = isBytes(payload) ? payload : new TextEncoder().encode(jsonOf(event))
+  return new LogEvent(BigInt(Date.now()) * 1_000_000n, sequence, topic, bytes, attributes)
+}
