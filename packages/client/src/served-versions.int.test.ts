@@ -26,10 +26,11 @@ async function clientOf(log: EventLog) {
   return client
 }
 
-async function start(schemas: EventSchemas, exact = true) {
+async function start(schemas: EventSchemas, exact = true, requireVersion?: boolean) {
   const plain = await EventLog.open(new MemoryLevel())
   onTestFinished(() => plain.close())
-  const log = withSchemas(plain, schemas as never, { exact }) as unknown as EventLog
+  const options = { exact, requireVersion }
+  const log = withSchemas(plain, schemas as never, options) as unknown as EventLog
   return { plain, log, client: await clientOf(log) }
 }
 
@@ -113,6 +114,33 @@ describe.each([true, false])('an event that readers would refuse, with exact: %s
     await client.append('paid', [paid(euros), { type: 'Owed', data: { amount: -5 } }])
     expect((await log.seek('paid', 1))?.data).toEqual({ amount: 1 })
     expect(warn).not.toHaveBeenCalled()
+  })
+})
+
+describe('requireVersion', () => {
+  test.each(Object.entries(releases))('with %s takes only named versions', async (_, Paid) => {
+    const { log, client } = await start({ Paid }, true, true)
+    for (const event of [paid(euros), paid(cents), paid(cents, null)]) {
+      for (const write of writesOf(client, event))
+        await expect(write()).rejects.toThrow('must name the version of its data, from 1 to 2')
+    }
+    await client.append('paid', [paid(euros, 1), paid(cents, 2)])
+    await withSchemas(client, { Paid: inEuros }, { exact: true }).append('paid', paid(euros))
+    await withSchemas(client, { Paid: releases.next }).append('paid', paid(cents))
+    expect((await log.read('paid').toArray()).map(({ data }) => data)).toEqual(Array(4).fill(cents))
+  })
+
+  test('spares own appends and types with one version, but no copied mark', async () => {
+    const { log, client } = await start({ Paid: releases.prepare, Sent: inEuros }, true, true)
+    await client.append('paid', [{ type: 'Sent', data: euros }, { type: 'Other' }])
+    await log.append('paid', paid(euros))
+    const { metadata } = (await log.seek('paid', 'end'))!
+    await client.append('paid', { ...paid(euros), metadata })
+    await expect(client.append('paid', { ...paid(cents), metadata })).rejects.toThrow('must name')
+  })
+
+  test('must be a boolean', async () => {
+    await expect(start({}, true, 'no' as never)).rejects.toThrow("'requireVersion' must be true or")
   })
 })
 

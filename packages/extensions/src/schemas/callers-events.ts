@@ -2,7 +2,7 @@
 import { ArgumentError, type NewEvent, type Payload } from '@goethe/core'
 import { cloudEventType } from '../cloudevents/media-type.js'
 import { keepingJournals } from './callers-journals.js'
-import { checkedInItsVersion } from './callers-versions.js'
+import { checkedInItsVersion, refuseUnnamedVersion } from './callers-versions.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
 import { asRefusal } from './schema-error.js'
 import type { FormOf } from './stored-form.js'
@@ -11,7 +11,11 @@ import { unstoredEvent } from './unstored-event.js'
 export type Check = (event: Payload | NewEvent, topic: string) => Payload | NewEvent
 
 /** An event whose type has no schema passes, because callers have no other log for such events. */
-export function checkOfCallers(types: ReadonlyMap<string, TypeSchemas>, formOf: FormOf): Check {
+export function checkOfCallers(
+  types: ReadonlyMap<string, TypeSchemas>,
+  formOf: FormOf,
+  requireVersion: boolean,
+): Check {
   return (given, topic) => {
     const { type, metadata } = given as NewEvent
     const schemas = types.get(type ?? '')
@@ -24,6 +28,7 @@ export function checkOfCallers(types: ReadonlyMap<string, TypeSchemas>, formOf: 
     }
     return keepingJournals(given as NewEvent, (event) => {
       try {
+        if (requireVersion) refuseUnnamedVersion(schemas.read, event, topic)
         const checked = checkedInItsVersion(schemas, formOf, event, topic)
         refuseUnreadable(schemas.read, checked, topic)
         return checked

@@ -4,7 +4,7 @@ import { describeValue } from '@goethe/core/contract'
 import { checkedBy, storedData } from './checked-new-event.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
 import { refuseNewerFields, refuseReplacedFields } from './forgotten-version.js'
-import { markName } from './output-mark.js'
+import { markName, markOf } from './output-mark.js'
 import { withAdvice } from './schema-error.js'
 import type { FormOf } from './stored-form.js'
 import { unstoredEvent } from './unstored-event.js'
@@ -36,6 +36,17 @@ export function checkedInItsVersion(
       `An event without a version has version 1. For the present one, put schemaVersion: ${written.version} into its metadata`,
     )
   }
+}
+
+/** With `exact`, a client names version 1 only in the mark. A mark that was copied from another event names nothing. */
+export function refuseUnnamedVersion(read: EventSchema, event: NewEvent, topic: string): void {
+  if (read.version === 1) return
+  const named: unknown = Reflect.get(event.metadata ?? {}, 'schemaVersion') ?? undefined
+  if (named !== undefined || markOf(unstoredEvent(event, topic, 0))?.version === 1) return
+  throw new ArgumentError(
+    `An event '${event.type}' must name the version of its data, from 1 to ${read.version}, as 'schemaVersion' in its ` +
+      "metadata. A CloudEvent names it as 'goetheversion', and a client with withSchemas needs { exact: true }",
+  )
 }
 
 function declaredVersion(type: string, version: unknown, last: number): number {

@@ -122,6 +122,11 @@ export interface SchemaOptions<Strict extends boolean = boolean> {
    * Default: like false, but warns once for each field that is stored although the schema's output lacks it.
    */
   readonly exact?: boolean | undefined
+  /**
+   * True: a server around this log refuses a caller's event that names no `schemaVersion` in its metadata, if its type
+   * has several versions. The program's own appends need none. Default: false, so such an event has version 1.
+   */
+  readonly requireVersion?: boolean | undefined
 }
 
 type Payloads<Schemas extends EventSchemas> =

@@ -44,14 +44,15 @@ export function withSchemas<
 >(
   log: Log,
   definitions: Schemas & WithTypedTags<Bare>,
-  { strict, exact }: SchemaOptions<Strict> = {},
+  { strict, exact, requireVersion = false }: SchemaOptions<Strict> = {},
 ): SchemaLog<Log, Schemas, Strict> {
   checkAwaited(log)
   const schemas = new Map<string, TypeSchemas>()
   for (const [type, definition] of Object.entries<SchemaDefinition>(definitions))
     schemas.set(type, schemasOf(type, definition))
-  if (exact !== undefined && typeof exact !== 'boolean') {
-    throw new ArgumentError(`'exact' must be true or false; got ${describeValue(exact)}`)
+  for (const [name, value] of Object.entries({ exact, requireVersion })) {
+    if (value !== undefined && typeof value !== 'boolean')
+      throw new ArgumentError(`'${name}' must be true or false; got ${describeValue(value)}`)
   }
   const input = new StoredInput(exact === undefined)
   const formOf = (data: CheckedData): StoredForm =>
@@ -99,7 +100,7 @@ export function withSchemas<
   }
   const forCallers = (served: Appends): object => ({
     importFrom: refuseImport,
-    ...checkedAppends(served, checkOfCallers(schemas, formOf)),
+    ...checkedAppends(served, checkOfCallers(schemas, formOf, requireVersion)),
   })
   return servableWrapper(log, methods, forCallers) as unknown as SchemaLog<Log, Schemas, Strict>
 }
