@@ -41,6 +41,29 @@ function asking(server: Server): Fetch {
   return ({ headers }) => fetch(`http://127.0.0.1:${port}/orders/live`, { headers })
 }
 
+/** Reads until a text has come, and then breaks the connection. */
+async function textUntil({ body }: Response, end: string): Promise<string> {
+  let text = ''
+  for await (const chunk of body!.pipeThrough(new TextDecoderStream()))
+    if ((text += chunk).includes(end)) break
+  return text
+}
+
+test.each(Object.keys(frameworks))('%s loses nothing before the first event', async (name) => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const [ask, close] = await frameworks[name]!(log)
+  const url = 'http://localhost/orders/live'
+  for (const topicState of ['missing', 'filled', 'emptied']) {
+    if (topicState === 'emptied') await log.trim('orders', { before: 'end' })
+    const head = await textUntil(await ask(new Request(url)), '\n\n')
+    const headers = { 'last-event-id': /^id: (\d+)\n\n$/.exec(head)![1]! }
+    await log.append('orders', topicState)
+    const text = await textUntil(await ask(new Request(url, { headers })), topicState)
+    expect(text.match(/^data: .*/gm)).toEqual([expect.stringContaining(topicState)])
+  }
+  await close()
+})
+
 test.each(Object.keys(frameworks))(
   '%s continues after the last event of the page',
   async (name) => {
@@ -50,11 +73,9 @@ test.each(Object.keys(frameworks))(
     const headers = { 'last-event-id': String(firstId) }
     const response = await ask(new Request('http://localhost/orders/live', { headers }))
     expect(response.headers.get('content-type')).toContain('text/event-stream')
-    const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader()
-    const { value } = await reader.read()
+    const value = await textUntil(response, 'two')
     expect(value).toContain(`id: ${firstId + 1n}\n`)
     expect(value).toContain('"payload":"two"')
-    await reader.cancel()
     await close()
   },
 )

@@ -1,6 +1,6 @@
 // Live events for web pages, from a log that the application embeds. A page receives them with
 // `new EventSource('/orders/live')`.
-import { Readable } from 'node:stream'
+import { Readable, finished } from 'node:stream'
 import { toEventStream } from 'goethe/event-stream'
 
 /** @import { EventLogApi } from 'goethe/core' */
@@ -13,32 +13,34 @@ const headers = { 'content-type': 'text/event-stream', 'cache-control': 'no-stor
  * @param {EventLogApi} log
  * @param {string | null | undefined} lastId
  */
-function live(log, lastId) {
-  const from = lastId ? { after: BigInt(lastId) } : 'end'
-  return toEventStream(log.read('orders', { from, follow: true }))
+async function live(log, lastId) {
+  const after = lastId ? BigInt(lastId) : ((await log.seek('orders', 'end'))?.id ?? 0n)
+  const events = log.read('orders', { from: { after }, follow: true })
+  return toEventStream(events, { beginsAfter: after })
 }
 
 /** @param {import('express').Express} app @param {EventLogApi} log */
 export function withExpress(app, log) {
-  app.get('/orders/live', (request, response) => {
+  app.get('/orders/live', async (request, response) => {
+    const stream = Readable.from(await live(log, request.get('last-event-id')))
     response.writeHead(200, headers)
-    const stream = Readable.from(live(log, request.get('last-event-id')))
     stream.pipe(response)
-    response.once('close', () => stream.destroy())
+    finished(response, () => stream.destroy()) // also if the page has left already
   })
 }
 
 /** @param {import('fastify').FastifyInstance} app @param {EventLogApi} log */
 export function withFastify(app, log) {
-  app.get('/orders/live', (request, reply) => {
+  app.get('/orders/live', async (request, reply) => {
     const lastId = /** @type {string | undefined} */ (request.headers['last-event-id'])
-    return reply.headers(headers).send(Readable.from(live(log, lastId)))
+    const stream = Readable.from(await live(log, lastId))
+    return reply.headers(headers).send(stream)
   })
 }
 
 /** @param {import('hono').Hono} app @param {EventLogApi} log */
 export function withHono(app, log) {
-  app.get('/orders/live', (context) => {
-    return new Response(live(log, context.req.header('last-event-id')), { headers })
+  app.get('/orders/live', async (context) => {
+    return new Response(await live(log, context.req.header('last-event-id')), { headers })
   })
 }

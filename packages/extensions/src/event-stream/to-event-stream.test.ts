@@ -12,6 +12,13 @@ it('has an id and JSON for each event, and ends with them', async () => {
   expect(JSON.parse(text.split('data: ')[1]!)).toMatchObject({ type: 'Placed', payload: 'Faust\n' })
 })
 
+it('first sends the id after which it begins, and takes no text for that', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const streamAfter = (beginsAfter: bigint) => toEventStream(log.read('orders'), { beginsAfter })
+  expect(await new Response(streamAfter(0n)).text()).toBe('id: 0\n\n')
+  expect(() => streamAfter('end' as never)).toThrow("'beginsAfter' must be a bigint")
+})
+
 it('shows that it lives while there are no events, and loses none', async () => {
   await using log = await EventLog.open(new MemoryLevel())
   const stream = toEventStream(log.read('orders', { follow: true }), { heartbeatMs: 1 })

@@ -1,5 +1,6 @@
 /** Sends events to web pages, which receive them with `EventSource`. */
-import { type LogEvent, isGoetheError } from '@goethe/core'
+import { ArgumentError, type LogEvent, isGoetheError } from '@goethe/core'
+import { describeValue } from '@goethe/core/contract'
 
 export interface EventStreamOptions {
   /**
@@ -7,6 +8,11 @@ export interface EventStreamOptions {
    * open. Default: 15 seconds.
    */
   heartbeatMs?: number | undefined
+  /**
+   * The id after which the read begins. The stream sends it at once, so that a browser can continue there even if its
+   * connection breaks before the first event. Default: none.
+   */
+  beginsAfter?: bigint | undefined
 }
 
 /** What `read` of any event log returns. */
@@ -23,12 +29,17 @@ const heartbeat = ': heartbeat\n\n'
  */
 export function toEventStream(
   events: EventBatches,
-  { heartbeatMs = 15_000 }: EventStreamOptions = {},
+  { heartbeatMs = 15_000, beginsAfter }: EventStreamOptions = {},
 ): ReadableStream<LogEvent['payload']> {
+  if (beginsAfter !== undefined && typeof beginsAfter !== 'bigint')
+    throw new ArgumentError(`'beginsAfter' must be a bigint; got ${describeValue(beginsAfter)}`)
   const batches = events.batches()
   const encoder = new TextEncoder()
   let next: ReturnType<typeof batches.next> | undefined
   return new ReadableStream({
+    start(controller) {
+      if (beginsAfter !== undefined) controller.enqueue(encoder.encode(`id: ${beginsAfter}\n\n`))
+    },
     async pull(controller) {
       // The browser connects again, perhaps to another server.
       next ??= batches.next().catch(endIfStopped)
