@@ -18,9 +18,10 @@ beforeEach(() => {
 })
 
 /** Runs a program in the directory, and returns what it prints. */
-async function output(program: string): Promise<string> {
+async function output(program: string, path = join(directory, 'my-log')): Promise<string> {
   const args = ['--input-type=module', '--eval', program]
-  return (await execute(process.execPath, args, { cwd: directory })).stdout.trim()
+  const env = { ...process.env, LOG_DIRECTORY: path }
+  return (await execute(process.execPath, args, { cwd: directory, env })).stdout.trim()
 }
 
 test('a module that is loaded twice opens one log', async () => {
@@ -30,6 +31,11 @@ test('a module that is loaded twice opens one log', async () => {
     console.log(modules[0] !== modules[1], first === second)
   `)
   expect(await printed).toBe('true true')
+})
+
+test('a relative path is refused, because a build may delete it', async () => {
+  const printed = output(`await (await import('${url}')).openLog()`, './my-log')
+  await expect(printed).rejects.toThrow('LOG_DIRECTORY must be an absolute path')
 })
 
 test('after a failed attempt, the next call opens the log', async () => {

@@ -1,4 +1,5 @@
 //#region
+import { isAbsolute } from 'node:path'
 import { openLog as open } from 'goethe'
 
 /** @type {typeof globalThis & { log?: ReturnType<typeof open>, stopping?: AbortController }} */
@@ -6,8 +7,10 @@ const shared = globalThis
 
 export const stopping = (shared.stopping ??= new AbortController()) // aborted on SIGTERM
 
-export function openLog() {
-  shared.log ??= open('./my-log').catch((error) => {
+export async function openLog() {
+  const directory = process.env.LOG_DIRECTORY ?? ''
+  if (!isAbsolute(directory)) throw new Error('LOG_DIRECTORY must be an absolute path')
+  shared.log ??= open(directory).catch((error) => {
     delete shared.log // the next call tries again
     throw error
   })

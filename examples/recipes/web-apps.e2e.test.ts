@@ -31,9 +31,10 @@ describe.each(variants)('%s with %s', (program, opener) => {
   beforeEach(async () => {
     directory = mkdtempSync(join(tmpdir(), 'goethe-recipes-'))
     postgres = needsPostgres ? await PostgresServer.start() : undefined
+    const LOG_DIRECTORY = join(directory, 'my-log')
     app = spawn(process.execPath, [copyWith(program, opener)], {
       cwd: directory,
-      env: { ...process.env, PORT: '0', DATABASE_URL: postgres?.address },
+      env: { ...process.env, PORT: '0', LOG_DIRECTORY, DATABASE_URL: postgres?.address },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     const [line] = (await once(app.stdout!, 'data')) as [Buffer]

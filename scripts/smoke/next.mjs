@@ -19,7 +19,7 @@ export async function checkNext(project) {
   // The command `goethe` reads the log while Next.js has it open.
   await buildNext(
     project,
-    recipeOf('next/open-log.mjs').replace("'./my-log'", '$&, { shared: true }'),
+    recipeOf('next/open-log.mjs').replace('open(directory', '$&, { shared: true }'),
   )
   assert.ok(!existsSync(join(project, 'my-log')), 'The build has opened the log')
   return await use(project, '--data=my-log', env)
@@ -61,7 +61,7 @@ export function withNext(project, variables, work) {
   const start = [next, 'start', '--hostname', '127.0.0.1', '--port', '0']
   const options = {
     cwd: project,
-    env: { ...env, ...variables },
+    env: { ...env, LOG_DIRECTORY: join(project, 'my-log'), ...variables },
     ready: /http:[\d./:]+(?=\s.*Ready)/s,
   }
   return withServer(start, options, (server) => work(server.ready, server))

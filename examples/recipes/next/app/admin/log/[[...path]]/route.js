@@ -7,7 +7,8 @@ const kept = globalThis // survives hot reloads, so restart after you change isA
 
 async function mount() {
   const log = await openLog()
-  const handler = await createHandler(log, { basePath: '/admin/log', authorize: isAdmin })
+  const limits = { messageBytesMax: '8 MiB' } // with middleware, Next.js cuts a body near 10 MiB
+  const handler = await createHandler(log, { basePath: '/admin/log', authorize: isAdmin, limits })
   stopping.signal.addEventListener('abort', () => void handler.close())
   if (stopping.signal.aborted) await handler.close()
   return handler
