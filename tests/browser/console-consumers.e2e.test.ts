@@ -346,7 +346,7 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await texts('.consumer .preview').toEqual(['two', 'three'])
       await texts('.actions button').toEqual(['Move', 'Hold events'])
       const text = await page.locator('main').innerText()
-      expect(text).toMatch(/Position\s+after #1, at .*\s+Lag\s+2 events/)
+      expect(text).toMatch(/Position\s+after #1, continues from .*\s+Lag\s+2 events/)
       expect(text).not.toMatch(/job|worker/i)
       await link(/^after #1/).click()
       await texts('[aria-current] .preview').toEqual(['two'])

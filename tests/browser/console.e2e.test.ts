@@ -392,9 +392,11 @@ describe.skipIf(!hasChromium)('the console', () => {
     await button('Append').click()
     const dialog = page.getByRole('dialog')
     await dialog.getByLabel('Tags').fill('"city:New York" us')
+    await dialog.getByLabel('Metadata').fill('{"schemaVersion": 2}')
     await dialog.getByLabel('Payload').fill('wanted')
     await dialog.getByRole('button', { name: 'Append' }).click()
     await dialog.waitFor({ state: 'detached' })
+    expect((await log.seek('shops/us', 'end'))?.metadata).toEqual({ schemaVersion: 2 })
     await page.getByLabel('Tags').fill('"city:New York"')
     await button('Show').click()
     const shown = () => page.locator('.events .preview').allTextContents()
@@ -408,7 +410,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     expect(problems).toEqual([])
   })
 
-  test('draws the chart of a log whose index has days', async () => {
+  test('draws the chart of a log whose index has days, and shows the target of a seek', async () => {
     await using daily = await startServerProcess({
       args: ['--index-interval', '1d', '--disk-reserve-bytes', '0'],
     })
@@ -418,9 +420,11 @@ describe.skipIf(!hasChromium)('the console', () => {
     await open('topics/a', daily)
     await page.getByRole('img', { name: /^2 events/ }).waitFor()
     await client.append('a', 'x', { time: new Date('2026-03-01') })
+    await client.cursor('a', 'report').seek(new Date('2026-03-01'))
     await page.getByLabel('Time zone').selectOption('Asia/Tokyo')
     await page.reload()
     await page.getByText(/^3 events.*The bars follow UTC/).waitFor()
+    await page.getByText('after #2, continues from 2026-03-01 09:00:00').waitFor()
     expect(await page.locator('.problem').count()).toBe(0)
   })
 

@@ -8,13 +8,15 @@ import { hasMoved, topicsOf } from '../server/cursors.js'
 import { idText, timeOfId } from '../server/ids.js'
 import { may } from '../server/rights.js'
 
-/** After a seek, the time may lie between two events. The link marks the next event in `topic`, or in the cursor's topics. */
+/** The link marks the next event in `topic`, or in the cursor's topics. */
 export function Position({ cursor, topic }: { cursor: Cursor; topic?: string }): JSX.Element {
   const { id, sequence } = cursor
+  // After a seek, the id lies just before the target. So its time is not that of the event with this sequence.
+  const from = timeText(timeOfId(String(BigInt(id) + 1n)))
   const text =
     id === '0'
       ? 'before the first event'
-      : `after ${sequence > 0 ? `#${sequence}, at ` : ''}${timeText(timeOfId(id))}`
+      : `${sequence > 0 ? `after #${sequence}, ` : ''}continues from ${from}`
   const query = { at: `after:${idText(id)}`, order: 'oldest' }
   const linkIn = (scope: string): string =>
     scope.endsWith('*')

@@ -17,6 +17,8 @@ export interface RequestOptions {
   readonly method?: string
   /** Sent as JSON. */
   readonly body?: unknown
+  /** In place of `body`: JSON that is sent as it is. */
+  readonly json?: string
   readonly signal?: AbortSignal
   readonly accept?: string
 }
@@ -29,14 +31,15 @@ export async function call<Result>(path: string, options: RequestOptions = {}): 
 
 export async function request(path: string, options: RequestOptions = {}): Promise<Response> {
   const { method = 'GET', body, signal, accept = 'application/json' } = options
+  const json = body === undefined ? options.json : JSON.stringify(body)
   const headers = new Headers({ accept })
   if (token.value !== undefined) headers.set('authorization', `Bearer ${token.value}`)
-  if (body !== undefined) headers.set('content-type', 'application/json')
+  if (json !== undefined) headers.set('content-type', 'application/json')
   const response = await fetch(new URL(path, document.baseURI), {
     method,
     headers,
     cache: 'no-store',
-    ...(body !== undefined && { body: JSON.stringify(body) }),
+    ...(json !== undefined && { body: json }),
     ...(signal && { signal }),
   }).catch((error: unknown) => {
     if (signal?.aborted === true) throw error

@@ -4,20 +4,16 @@ import { Dialog } from '../parts/dialog.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import type { ActionDialogProps } from './action-props.js'
-import { tagsOfText } from './tag-list.js'
+import { appendJson } from './append-json.js'
 
 export function AppendDialog({ topic, onChange, onClose }: ActionDialogProps): JSX.Element {
   const [type, setType] = useState('')
   const [tags, setTags] = useState('')
+  const [metadata, setMetadata] = useState('')
   const [payload, setPayload] = useState('')
   const append = async (): Promise<void> => {
-    const event = {
-      payload,
-      ...(type.trim() !== '' && { type: type.trim() }),
-      ...(tags.trim() !== '' && { tags: tagsOfText(tags) }),
-    }
-    const body = { entries: [{ topic, events: [event] }] }
-    await call(pathOf(['v1', 'append-all']), { method: 'POST', body })
+    const json = appendJson(topic, { type, tags, metadata, payload })
+    await call(pathOf(['v1', 'append-all']), { method: 'POST', json })
     onChange()
   }
   return (
@@ -39,6 +35,16 @@ export function AppendDialog({ topic, onChange, onClose }: ActionDialogProps): J
           placeholder="order:17"
           onInput={(event) => {
             setTags(event.currentTarget.value)
+          }}
+        />
+      </label>
+      <label>
+        Metadata, as a JSON object
+        <input
+          value={metadata}
+          placeholder='{"schemaVersion": 2}'
+          onInput={(event) => {
+            setMetadata(event.currentTarget.value)
           }}
         />
       </label>
