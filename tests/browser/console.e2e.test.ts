@@ -11,7 +11,7 @@ import { resultOf, startGoethe } from '../../packages/cli/tests-support/goethe-p
 import { LocalCluster, hasEtcd } from '../cluster/local-cluster'
 import { type ServerProcess, startServerProcess } from '../server/server-process'
 import { chromiumOptions, hasChromium } from './chromium'
-import { hasNginx, startNginx } from './nginx-process'
+import { hasNginx, siteOf, startNginx } from './nginx-process'
 
 /** Only a hang should reach this limit. */
 const waitMs = 60_000
@@ -386,9 +386,9 @@ describe.skipIf(!hasChromium)('the console', () => {
   })
 
   test.skipIf(!hasNginx)('appends, filters and follows tags with spaces behind nginx', async () => {
-    await using nginx = await startNginx(folder, server.url)
+    await using nginx = await startNginx(folder, await siteOf('5-operate/console.md', server.url))
     await log.append('shops/us', { tags: ['city:New', 'York'], payload: 'other' })
-    await page.goto(`${nginx.url}#/topics/shops%2Fus`)
+    await page.goto(`http://${nginx.address}/goethe#/topics/shops%2Fus`)
     await button('Append').click()
     const dialog = page.getByRole('dialog')
     await dialog.getByLabel('Tags').fill('"city:New York" us')

@@ -11,17 +11,20 @@ const program = '/usr/sbin/nginx'
 /** False if Debian's package nginx is not installed. */
 export const hasNginx = existsSync(program)
 
-/** Runs nginx in front of a server, with the configuration of docs/5-operate/console.md and its files in `folder`. */
+/** Returns the configuration that a page of the manual shows, for the server at this URL. */
+export async function siteOf(page: string, serverUrl: string): Promise<string> {
+  const text = await readFile(new URL(`../../docs/${page}`, import.meta.url), 'utf8')
+  const [, site] = /```nginx\n(.*?)```/s.exec(text)!
+  return site!.replace(/(?<=_pass \w+:\/\/)[\d.:]+/, new URL(serverUrl).host)
+}
+
+/** Runs nginx with this configuration on a free port, and with its files in `folder`. */
 export async function startNginx(
   folder: string,
-  serverUrl: string,
-): Promise<{ url: string } & AsyncDisposable> {
-  const page = await readFile(new URL('../../docs/5-operate/console.md', import.meta.url), 'utf8')
+  configuration: string,
+): Promise<{ address: string } & AsyncDisposable> {
   const address = `127.0.0.1:${await freePort()}`
-  const site = /```nginx\n(.*?)```/s
-    .exec(page)![1]!
-    .replace('127.0.0.1:8080', address)
-    .replace('http://127.0.0.1:1338', serverUrl)
+  const site = configuration.replace(/(?<=listen )[\d.:]+/, address)
   const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
     (kind) => `${kind}_temp_path ${kind};`,
   )
@@ -41,7 +44,7 @@ export async function startNginx(
   for await (const line of createInterface(child.stderr)) {
     said.push(line)
     if (!line.includes('start worker process')) continue
-    return { url: `http://${address}/goethe`, [Symbol.asyncDispose]: stop }
+    return { address, [Symbol.asyncDispose]: stop }
   }
   throw new Error(`nginx did not start:\n${said.join('\n')}`)
 }

@@ -95,6 +95,13 @@ export function neverSent(cause: GoetheError | undefined): GoetheError {
   )
 }
 
+/** Adds the reset of the last stream, if there was one, to the error of an append that got no answer. */
+export function withReset(error: GoetheError, reset: GoetheError | undefined): GoetheError {
+  if (reset === undefined) return error
+  const { code, message, cause = reset, details } = error
+  return new GoetheError(code, `${message}. ${reset.message}`, { cause, details })
+}
+
 /** Creates the error for an append that the server refused each time for a temporary reason. */
 export function refusedAllTheTime(refusal: GoetheError): GoetheError {
   return new GoetheError(

@@ -25,3 +25,14 @@ test.each([
   const error = errorOf(Object.assign(new Error(details), { code, details }))
   expect([error.code, isUnknownMethod(error)]).toEqual([own, own === 'GOETHE_INTERNAL'])
 })
+
+test.each([
+  [status.INTERNAL, 'Received RST_STREAM with code 2 (Internal server error)', true],
+  [status.UNKNOWN, 'Received HTTP status code 413', true],
+  [status.RESOURCE_EXHAUSTED, tooLarge(Buffer.from('html').readUInt32BE()), true],
+  [status.INTERNAL, 'Received RST_STREAM with code 0 (Call ended without gRPC status)', false],
+  [status.INTERNAL, 'Received RST_STREAM with code 2 triggered by internal client error', false],
+  [status.UNKNOWN, 'Received HTTP status code 500', false],
+])("the status %i (%s) points to a proxy's limits: %s", (code, details, expected) => {
+  expect(errorOf({ code, details }).message.includes('client_max_body_size')).toBe(expected)
+})

@@ -6,6 +6,9 @@ import { decodeError, detailsTrailer } from '@goethe/protocol'
 
 export { asThrown, closedError, isDisconnect, isPassing, isUndone } from './error-kinds.js'
 
+const proxyAdvice =
+  "check the proxy's limits on the size and the duration of a request, such as client_max_body_size of nginx"
+
 /** Creates the error of a call from its status and its trailer. */
 export function errorOf(failure: unknown): GoetheError {
   if (failure instanceof GoetheError) return failure
@@ -17,16 +20,28 @@ export function errorOf(failure: unknown): GoetheError {
   const [trailer] = metadata?.get(detailsTrailer) ?? []
   const bytes = isBytes(trailer) ? trailer : undefined
   if (bytes === undefined && isBrokenOff(code, details)) {
-    return new GoetheError('GOETHE_UNAVAILABLE', 'The server cancelled the call', {
-      cause: failure,
-    })
+    const message = isReset(failure)
+      ? `The server or a proxy reset the stream. If that keeps happening, ${proxyAdvice}`
+      : 'The server cancelled the call'
+    return new GoetheError('GOETHE_UNAVAILABLE', message, { cause: failure })
   }
   if (bytes === undefined && isFromGateway(code, details)) {
-    const message = `A gateway or another service answered in place of the server; check the address and the route (${details})`
+    // grpc-js hides the status of an error page that it has tried to parse. It may be 413.
+    const advice =
+      code === grpcStatus.RESOURCE_EXHAUSTED ? `. If only large calls fail, ${proxyAdvice}` : ''
+    const message = `A gateway or another service answered in place of the server; check the address and the route (${details})${advice}`
     return new GoetheError('GOETHE_UNAVAILABLE', message, { cause: failure })
   }
   const known = decodeError(code, details ?? '', bytes)
-  return new GoetheError(known.code, known.message, { cause: failure, details: known.details })
+  const isTooLarge = bytes === undefined && details?.startsWith('Received HTTP status code 413')
+  const message = isTooLarge ? `${known.message}; ${proxyAdvice}` : known.message
+  return new GoetheError(known.code, message, { cause: failure, details: known.details })
+}
+
+/** True if the other side has reset the call's stream with an error. A server that stops uses the code 0. */
+export function isReset(failure: unknown): boolean {
+  const { details = '' } = (failure ?? {}) as Partial<ServiceError>
+  return /^Received RST_STREAM with code [1-9]\d*( \(|$)/.test(details)
 }
 
 /** True for an error of `errorOf` that a Goethe server has sent, and not a gateway or grpc-js. */
