@@ -4,10 +4,10 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
 import { request } from 'node:https'
-import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { setTimeout as pause } from 'node:timers/promises'
+import { freePorts } from '../support/free-ports.mjs'
 import { makeCertificates } from './certificates.mjs'
 
 /** The namespace that the kubeconfig names. */
@@ -211,15 +211,4 @@ export class ControlPlane {
   #path(name) {
     return join(this.#folder, name)
   }
-}
-
-/** Finds three free ports. Holds all of them at the same time, so that they differ. */
-async function freePorts() {
-  const servers = [createServer(), createServer(), createServer()]
-  for (const server of servers) await once(server.listen(0, '127.0.0.1'), 'listening')
-  const ports = servers.map(
-    (server) => /** @type {import('node:net').AddressInfo} */ (server.address()).port,
-  )
-  for (const server of servers) await once(server.close(), 'close')
-  return /** @type {[number, number, number]} */ (ports)
 }

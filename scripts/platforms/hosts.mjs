@@ -1,18 +1,51 @@
 // Mounts the log in Next.js and in Bun with the recipes of docs/3-connect/serving.md, and runs the checks of every host.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { buildNext, withNext } from '../smoke/next.mjs'
+import { join } from 'node:path'
+import { withCopy } from '../smoke/built-output.mjs'
+import { buildNext, installNext, withStandalone } from '../smoke/next.mjs'
 import { fetchRuntime } from '../smoke/runtimes.mjs'
 import { withServer } from '../smoke/server-process.mjs'
 import { hostChecks } from './host-checks.mjs'
 import { HostClient } from './host-client.mjs'
 import { newProject, recipe, writeFiles } from './project.mjs'
 
+const ordersPath = '/admin/log/v1/topics/orders/events'
+const pathsWithMiddleware = ['/orders', ordersPath]
+
 /** @param {string} folder */
 export async function checkMountInNext(folder) {
   const project = await newProject(folder, 'next', [])
-  await buildNext(project)
-  return withNext(project, { ADMIN_SESSION: 'admin' }, checkHost)
+  await installNext(project)
+  // Middleware waits for the whole body, so it must not see the check of a writer that leaves.
+  writeFiles(project, {
+    'proxy.js': `export function proxy() {}
+      export const config = { matcher: ${JSON.stringify(pathsWithMiddleware)} }`,
+  })
+  const variables = { ADMIN_SESSION: 'admin', LOG_DIRECTORY: join(project, 'my-log') }
+  return withCopy(await buildNext(project), async (copy) => {
+    await withStandalone(copy, variables, checkCutBodies)
+    return withStandalone(copy, variables, checkHost)
+  })
+}
+
+/**
+ * The recipes must store a body whole, or refuse it.
+ *
+ * @param {string} origin
+ */
+async function checkCutBodies(origin) {
+  const headers = { cookie: 'session=admin' }
+  const wholeBytes = 8 * 1024 * 1024
+  for (const path of pathsWithMiddleware) {
+    /** @param {number} bytes */
+    const post = (bytes) => fetch(origin + path, { method: 'POST', headers, body: 'x'.repeat(bytes) })
+    assert.ok((await post(wholeBytes)).ok)
+    assert.equal((await post(12_000_000)).status, 413)
+  }
+  const feed = await fetch(origin + ordersPath, { headers: { accept: 'application/x-ndjson', ...headers } })
+  const lines = (await feed.text()).trim().split('\n')
+  assert.deepEqual(lines.map((line) => JSON.parse(line).payload.length), [wholeBytes, wholeBytes])
 }
 
 /** @param {string} folder */

@@ -4,6 +4,7 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs
 import { join } from 'node:path'
 import { root, run } from '../support/run.mjs'
 import { startTemporaryPostgres } from '../programs/temporary-postgres.mjs'
+import { withBuiltServer, withCopy } from './built-output.mjs'
 import { commandIn, install } from './project.mjs'
 import { withServer } from './server-process.mjs'
 
@@ -15,24 +16,35 @@ const env = { ...process.env, NEXT_TELEMETRY_DISABLED: '1', DATABASE_URL: undefi
 
 /** @param {string} project */
 export async function checkNext(project) {
-  rmSync(join(project, 'my-log'), { recursive: true, force: true })
+  const directory = join(project, 'my-log')
+  rmSync(directory, { recursive: true, force: true })
+  const withLog = { ...env, LOG_DIRECTORY: directory }
   // The command `goethe` reads the log while Next.js has it open.
-  await buildNext(
-    project,
-    recipeOf('next/open-log.mjs').replace('open(directory', '$&, { shared: true }'),
-  )
-  assert.ok(!existsSync(join(project, 'my-log')), 'The build has opened the log')
-  return await use(project, '--data=my-log', env)
+  const opener = recipeOf('next/open-log.mjs').replace('open(directory', '$&, { shared: true }')
+  await installNext(project, opener)
+  const output = await buildNext(project, withLog)
+  assert.ok(!existsSync(directory), 'The build has opened the log')
+  const use = ordering(project, `--data=${directory}`)
+  await withNextStart(project, withLog, use)
+  await withStandalone(output, withLog, use)
+  // This deletes the folder in which the last server has run.
+  await buildNext(project, withLog)
+  await withCopy(output, (copy) => withStandalone(copy, withLog, use))
+  return packages[0] ?? ''
 }
 
 /** @param {string} project */
 export async function checkNextOnPostgres(project) {
   const postgres = await startTemporaryPostgres()
   try {
+    await installNext(project, recipeOf('open-log-postgres.mjs'))
     // The build gets no address, so it fails if it opens the log.
-    await buildNext(project, recipeOf('open-log-postgres.mjs'))
-    const { address } = postgres
-    return await use(project, `--postgres=${address}`, { ...env, DATABASE_URL: address })
+    const output = await buildNext(project)
+    const withLog = { ...env, DATABASE_URL: postgres.address }
+    const use = ordering(project, `--postgres=${postgres.address}`)
+    await withNextStart(project, withLog, use)
+    await withCopy(output, (copy) => withStandalone(copy, withLog, use))
+    return packages[0] ?? ''
   } finally {
     postgres.stop()
   }
@@ -42,28 +54,50 @@ export async function checkNextOnPostgres(project) {
  * @param {string} project
  * @param {string} [opener] other code for open-log.mjs
  */
-export async function buildNext(project, opener) {
+export async function installNext(project, opener) {
   await install(project, packages)
   cpSync(join(recipes, 'next'), project, { recursive: true })
+  const config = recipeOf('next/next.config.mjs').replace('{', "{ output: 'standalone',")
+  writeFileSync(join(project, 'next.config.mjs'), config)
   if (opener !== undefined) writeFileSync(join(project, 'open-log.mjs'), opener)
-  await run(process.execPath, [next, 'build'], { cwd: project, env })
 }
 
 /**
- * Runs the built project while `work` uses it.
+ * Resolves with the folder of the standalone output.
+ *
+ * @param {string} project
+ * @param {NodeJS.ProcessEnv} [variables]
+ */
+export async function buildNext(project, variables) {
+  await run(process.execPath, [next, 'build'], { cwd: project, env: { ...env, ...variables } })
+  return join(project, '.next/standalone')
+}
+
+/**
+ * @template T
+ * @typedef {(origin: string, server: import('./server-process.mjs').ServerProcess) => Promise<T>} Work
+ */
+
+/**
+ * Runs a standalone output while `work` uses it.
  *
  * @template T
- * @param {string} project
+ * @param {string} output
  * @param {NodeJS.ProcessEnv} variables
- * @param {(origin: string, server: import('./server-process.mjs').ServerProcess) => Promise<T>} work
+ * @param {Work<T>} work
  */
-export function withNext(project, variables, work) {
+export function withStandalone(output, variables, work) {
+  return withBuiltServer(join(output, 'server.js'), { env: { ...env, ...variables } }, work)
+}
+
+/**
+ * @param {string} project
+ * @param {NodeJS.ProcessEnv} serverEnv
+ * @param {Work<void>} work
+ */
+function withNextStart(project, serverEnv, work) {
   const start = [next, 'start', '--hostname', '127.0.0.1', '--port', '0']
-  const options = {
-    cwd: project,
-    env: { ...env, LOG_DIRECTORY: join(project, 'my-log'), ...variables },
-    ready: /http:[\d./:]+(?=\s.*Ready)/s,
-  }
+  const options = { cwd: project, env: serverEnv, ready: /http:[\d./:]+(?=\s.*Ready)/s }
   return withServer(start, options, (server) => work(server.ready, server))
 }
 
@@ -73,25 +107,36 @@ function recipeOf(name) {
 }
 
 /**
+ * Returns work that appends an order and stops the server. Each server must also have the orders of the earlier ones.
+ *
  * @param {string} project
  * @param {string} logOption tells the command `goethe` where the log is
- * @param {NodeJS.ProcessEnv} serverEnv
+ * @returns {Work<void>}
  */
-async function use(project, logOption, serverEnv) {
-  const options = { cwd: project, env: serverEnv }
+function ordering(project, logOption) {
   const read = [commandIn(project), 'read', 'orders', logOption, '--payload=raw']
-  await withNext(project, serverEnv, async (origin, server) => {
+  const stored = async () =>
+    (await run(process.execPath, read, { cwd: project, env })).match(/Faust/g)?.length
+  let count = 0
+  return async (origin, server) => {
+    // This page loses its connection before its first event.
+    const first = (await fetch(`${origin}/orders/live`)).body?.getReader()
+    const [, id] = /^id: (\d+)/.exec(new TextDecoder().decode((await first?.read())?.value)) ?? []
+    assert.ok(id, server.output())
+    await first?.cancel()
     const appended = await fetch(`${origin}/orders`, { method: 'POST', body: 'Faust' })
     assert.equal(appended.status, 201, server.output())
-    const live = await fetch(`${origin}/orders/live`, { headers: { 'last-event-id': '0' } })
-    assert.match(await (await fetch(`${origin}/`)).text(), /<li>Faust<\/li>/)
-    assert.match(await run(process.execPath, read, options), /^Faust/)
+    count++
+    const live = await fetch(`${origin}/orders/live`, { headers: { 'last-event-id': id } })
+    const page = await (await fetch(`${origin}/`)).text()
+    assert.equal(page.match(/<li>Faust<\/li>/g)?.length, count)
+    assert.equal(await stored(), count)
     const sent = live.text().catch(String)
     await server.stop()
     // Windows has no SIGTERM, and ends the process at once.
-    if (process.platform !== 'win32') assert.match(await sent, /^data: .*Faust/m)
+    if (process.platform !== 'win32')
+      assert.equal((await sent).match(/^data: .*Faust/gm)?.length, 1)
+    assert.equal(await stored(), count)
     assert.doesNotMatch(server.output(), /GOETHE_WEAK_LOCK/)
-  })
-  assert.match(await run(process.execPath, read, options), /^Faust/)
-  return packages[0] ?? ''
+  }
 }
