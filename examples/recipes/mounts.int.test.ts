@@ -248,7 +248,7 @@ test('the manual shows these recipes', () => {
   const whole = ['serve.mjs', 'own-events.html'].map(read).join('')
   const code = inFunctions.replaceAll(/^ {2}/gm, '') + whole
   const shown = blocks(read('../../docs/3-connect/serving.md'), ['js', 'ts', 'html'])
-  // `npm run platforms` takes the recipe for Bun from the page.
-  for (const block of shown.filter((one) => !one.includes('Bun.serve')))
+  // `npm run platforms` takes the recipes for Bun and Nuxt from the page.
+  for (const block of shown.filter((one) => !/Bun\.serve|defineEventHandler/.test(one)))
     expect(code).toContain(block)
 })

@@ -1,6 +1,6 @@
 // The steps of `npm run platforms`.
 import { checkBrowserLevel } from './browser-level.mjs'
-import { checkMountInBun, checkMountInNext } from './hosts.mjs'
+import { checkMountInBun, checkMountInNext, checkMountInNuxt } from './hosts.mjs'
 import { checkOtherName } from './names.mjs'
 import { checkNpmInstall, checkNpmStart } from './npm.mjs'
 import { checkPnpm } from './pnpm.mjs'
@@ -22,6 +22,7 @@ export const checks = {
   typescript: ['Compiling with old and new TypeScript', checkTypeScript],
   workerd: ['Running in workerd', checkWorkerd],
   next: ['Mounting the log in Next.js', checkMountInNext],
+  nuxt: ['Mounting the log in Nuxt', checkMountInNuxt],
   bun: ['Mounting the log in Bun', checkMountInBun],
   'npm-10': ['Installing with npm 10', (folder) => checkNpmInstall(folder, '10')],
   'npm-11': ['Installing with npm 11', (folder) => checkNpmInstall(folder, '11')],

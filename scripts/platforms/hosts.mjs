@@ -1,11 +1,14 @@
-// Mounts the log in Next.js and in Bun with the recipes of docs/3-connect/serving.md, and runs the checks of every host.
+// Mounts the log in Next.js, Nuxt and Bun with the recipes of docs/3-connect/serving.md, and runs the checks of every host.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { withCopy } from '../smoke/built-output.mjs'
+import { fetchNode } from '../programs/other-node.mjs'
+import { withBuiltServer, withCopy } from '../smoke/built-output.mjs'
 import { buildNext, installNext, withStandalone } from '../smoke/next.mjs'
 import { fetchRuntime } from '../smoke/runtimes.mjs'
 import { withServer } from '../smoke/server-process.mjs'
+import { run } from '../support/run.mjs'
 import { hostChecks } from './host-checks.mjs'
 import { HostClient } from './host-client.mjs'
 import { newProject, recipe, writeFiles } from './project.mjs'
@@ -46,6 +49,25 @@ async function checkCutBodies(origin) {
   const feed = await fetch(origin + ordersPath, { headers: { accept: 'application/x-ndjson', ...headers } })
   const lines = (await feed.text()).trim().split('\n')
   assert.deepEqual(lines.map((line) => JSON.parse(line).payload.length), [wholeBytes, wholeBytes])
+}
+
+/** @param {string} folder */
+export async function checkMountInNuxt(folder) {
+  // Nuxt does not support Node.js 20.
+  const program = await fetchNode(24)
+  const project = await newProject(folder, 'nuxt', ['nuxt@4.6.4'])
+  for (const name of ['middleware', 'utils']) mkdirSync(join(project, 'server', name), { recursive: true })
+  writeFiles(project, {
+    'nuxt.config.js': 'export default { telemetry: false, devtools: { enabled: false } }',
+    'server/middleware/log.js': recipe('docs/3-connect/serving.md', 'defineEventHandler'),
+    'server/utils/open-log.mjs': recipe('docs/3-connect/recipes.md', 'LOG_DIRECTORY'),
+    'server/utils/login.js': "export const isAdmin = ({ headers }) => headers.cookie === 'session=admin'",
+  })
+  const env = { ...process.env, NUXT_TELEMETRY_DISABLED: '1', LOG_DIRECTORY: join(project, 'my-log') }
+  await run(program, ['node_modules/nuxt/bin/nuxt.mjs', 'build'], { cwd: project, env })
+  return withCopy(join(project, '.output'), (copy) =>
+    withBuiltServer(join(copy, 'server/index.mjs'), { program, env }, checkHost),
+  )
 }
 
 /** @param {string} folder */
