@@ -249,6 +249,6 @@ test('the manual shows these recipes', () => {
   const code = inFunctions.replaceAll(/^ {2}/gm, '') + whole
   const shown = blocks(read('../../docs/3-connect/serving.md'), ['js', 'ts', 'html'])
   // `npm run platforms` takes the recipes for Bun and Nuxt from the page.
-  for (const block of shown.filter((one) => !/Bun\.serve|defineEventHandler/.test(one)))
+  for (const block of shown.filter((one) => !/Bun\.serve|Nuxt/.test(one)))
     expect(code).toContain(block)
 })

@@ -42,13 +42,19 @@ async function checkCutBodies(origin) {
   const wholeBytes = 8 * 1024 * 1024
   for (const path of pathsWithMiddleware) {
     /** @param {number} bytes */
-    const post = (bytes) => fetch(origin + path, { method: 'POST', headers, body: 'x'.repeat(bytes) })
+    const post = (bytes) =>
+      fetch(origin + path, { method: 'POST', headers, body: 'x'.repeat(bytes) })
     assert.ok((await post(wholeBytes)).ok)
     assert.equal((await post(12_000_000)).status, 413)
   }
-  const feed = await fetch(origin + ordersPath, { headers: { accept: 'application/x-ndjson', ...headers } })
+  const feed = await fetch(origin + ordersPath, {
+    headers: { accept: 'application/x-ndjson', ...headers },
+  })
   const lines = (await feed.text()).trim().split('\n')
-  assert.deepEqual(lines.map((line) => JSON.parse(line).payload.length), [wholeBytes, wholeBytes])
+  assert.deepEqual(
+    lines.map((line) => JSON.parse(line).payload.length),
+    [wholeBytes, wholeBytes],
+  )
 }
 
 /** @param {string} folder */
@@ -56,14 +62,20 @@ export async function checkMountInNuxt(folder) {
   // Nuxt does not support Node.js 20.
   const program = await fetchNode(24)
   const project = await newProject(folder, 'nuxt', ['nuxt@4.6.4'])
-  for (const name of ['middleware', 'utils']) mkdirSync(join(project, 'server', name), { recursive: true })
+  for (const name of ['middleware', 'utils'])
+    mkdirSync(join(project, 'server', name), { recursive: true })
   writeFiles(project, {
-    'nuxt.config.js': 'export default { telemetry: false, devtools: { enabled: false } }',
+    'nuxt.config.js': recipe('docs/3-connect/serving.md', 'defineNuxtConfig'),
     'server/middleware/log.js': recipe('docs/3-connect/serving.md', 'defineEventHandler'),
     'server/utils/open-log.mjs': recipe('docs/3-connect/recipes.md', 'LOG_DIRECTORY'),
-    'server/utils/login.js': "export const isAdmin = ({ headers }) => headers.cookie === 'session=admin'",
+    'server/utils/login.js':
+      "export const isAdmin = ({ headers }) => headers.cookie === 'session=admin'",
   })
-  const env = { ...process.env, NUXT_TELEMETRY_DISABLED: '1', LOG_DIRECTORY: join(project, 'my-log') }
+  const env = {
+    ...process.env,
+    NUXT_TELEMETRY_DISABLED: '1',
+    LOG_DIRECTORY: join(project, 'my-log'),
+  }
   await run(program, ['node_modules/nuxt/bin/nuxt.mjs', 'build'], { cwd: project, env })
   return withCopy(join(project, '.output'), (copy) =>
     withBuiltServer(join(copy, 'server/index.mjs'), { program, env }, checkHost),
