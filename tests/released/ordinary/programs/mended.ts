@@ -36,6 +36,36 @@ export const mended: Program[] = [
     },
   },
   {
+    title: 'a service aborts its loop and deletes its cursor while it handles an event',
+    async run({ log }) {
+      const [cursor, stop] = [log.cursor('orders', 'billing'), new AbortController()]
+      await loop(cursor.read({ signal: stop.signal }), async (event) => {
+        stop.abort()
+        await cursor.delete()
+        await cursor.commit(event)
+      })
+    },
+    gives: { rejects: 'GOETHE_ABORTED' },
+    ways: allWays,
+    difference: { reason: 'The refused commit of an aborted loop rejects as aborted.', released: fenced },
+  },
+  {
+    title: 'an hourly job starts at a Date of five minutes ago, and reads only if it has a lag',
+    async run({ log, clock }) {
+      const tick = async () => {
+        const from = new Date(Number(clock.now() / 1_000_000n) - 300_000)
+        const cursor = log.cursor('orders', 'hourly', { from })
+        return (await cursor.lag()) > 0 ? poll(cursor) : []
+      }
+      await tick()
+      await log.append('orders', { data: 7 })
+      clock.advance(3_600_000)
+      return tick()
+    },
+    gives: [7],
+    ways: embeddedWays,
+  },
+  {
     title: 'an inbox marks events as unread, shows them with a plain read, and commits them',
     async run({ log }) {
       const marker = log.cursor('orders', 'inbox')
