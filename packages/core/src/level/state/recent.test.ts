@@ -17,6 +17,16 @@ test('drops the oldest commits above its bytes, and says so for each of them', (
   }
 })
 
+test('forgets a topic when its last reader stops waiting', () => {
+  const recent = new Recent(0)
+  const waits = [recent.wait('orders'), recent.wait('orders')]
+  for (const { wake } of waits) {
+    expect(recent.awaitedTopics).toBe(1)
+    wake()
+  }
+  expect(recent.awaitedTopics).toBe(0)
+})
+
 test('a live reader cannot change what another one sees, in any topic of a commit', async () => {
   await using log = await EventLog.open(new MemoryLevel())
   await log.append('b', 'first')

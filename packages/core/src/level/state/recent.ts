@@ -53,6 +53,11 @@ export class Recent {
     return this.#bytes
   }
 
+  /** The number of single topics for which readers wait. */
+  get awaitedTopics(): number {
+    return this.#topicWaiters.size
+  }
+
   /** Keeps commits for a live reader from now on, until it calls the returned function. */
   follow(): () => void {
     this.#followers++
@@ -126,8 +131,10 @@ export class Recent {
       else waiters.add(waiter)
     }
     const leave = (): void => {
-      if (typeof filter !== 'string') this.#filterWaiters.delete(waiter)
-      else this.#topicWaiters.get(filter)?.delete(waiter)
+      if (typeof filter !== 'string') return void this.#filterWaiters.delete(waiter)
+      const waiters = this.#topicWaiters.get(filter)
+      waiters?.delete(waiter)
+      if (waiters?.size === 0) this.#topicWaiters.delete(filter)
     }
     const cancel = (error: GoetheError): void => {
       leave()
