@@ -7,6 +7,7 @@ import type { BlockRange } from '../../contract/format/block-range.js'
 import type { CachedResult } from './cached-result.js'
 import type { ResultCache } from './result-cache.js'
 import type { BlockScan, TopicPlace } from './topic-scan.js'
+import type { Renewal } from './renewal.js'
 
 interface CachedRead {
   readonly match: CheckedQuery | undefined
@@ -66,6 +67,10 @@ export class CachedScan implements BlockScan {
 
   get isFinished(): boolean {
     return this.#scan.isFinished === true
+  }
+
+  async renew(renewal: Renewal): Promise<void> {
+    await this.#scan.renew(renewal)
   }
 
   close(): Promise<void> {

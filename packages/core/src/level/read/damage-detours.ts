@@ -20,6 +20,7 @@ export function withDetour(first: BlockScan, open: (at: DamagedRange) => BlockSc
         return detour.next()
       }
     },
+    renew: (renewal) => (detour ?? first).renew(renewal),
     close: () => (detour ?? first).close(),
   }
 }

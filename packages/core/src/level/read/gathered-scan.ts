@@ -45,6 +45,11 @@ export class GatheredScan implements BlockScan {
     return this.#ready.splice(0, rangesAtATime)
   }
 
+  /** No iterator stays open between two passes. */
+  renew(): Promise<void> {
+    return Promise.resolve()
+  }
+
   async close(): Promise<void> {
     this.#isClosed = true
     await this.#scan?.close()

@@ -16,6 +16,7 @@ import { type BlockScan, firstKeptId } from './topic-scan.js'
 import { damageAround, damagedEventsError } from '../store/damaged-range.js'
 import { commitStart } from '../store/commit-blocks.js'
 import { type GoetheError, damagedRangeOf } from '../../contract/errors.js'
+import type { Renewal } from './renewal.js'
 
 export interface MatchScanOptions {
   store: Store
@@ -73,6 +74,13 @@ export class MatchScan implements BlockScan {
       const ranges = this.#unread(found)
       if (ranges.length > 0) return ranges
     }
+  }
+
+  async renew(renewal: Renewal): Promise<void> {
+    if (this.#scan === undefined) return
+    const { blocks, lastId } = this.#scan
+    // A span that ended early would leave a gap before the next one.
+    await blocks.renew(lastId === beyondAllIds ? renewal : { ...renewal, endId: lastId })
   }
 
   /** It keeps the scan, because a read in progress may open an iterator that only the next call closes. */

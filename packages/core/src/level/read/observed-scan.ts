@@ -1,5 +1,6 @@
 import type { BlockRange } from '../../contract/format/block-range.js'
 import type { BlockScan } from './topic-scan.js'
+import type { Renewal } from './renewal.js'
 
 /** Shows each step of a scan to an observer before the reader gets it. */
 export class ObservedScan implements BlockScan {
@@ -23,6 +24,10 @@ export class ObservedScan implements BlockScan {
 
   get isFinished(): boolean {
     return this.#scan.isFinished === true
+  }
+
+  async renew(renewal: Renewal): Promise<void> {
+    await this.#scan.renew(renewal)
   }
 
   close(): Promise<void> {

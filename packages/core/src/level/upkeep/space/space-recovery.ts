@@ -21,10 +21,15 @@ import type { Store } from '../../store/store.js'
 import { StoreCompaction } from '../../store/store-compaction.js'
 import { throwReadError } from '../../store/store-errors.js'
 
+interface SpaceContext extends JobContext {
+  /** Makes readers give up the snapshots for which the store would keep removed events. */
+  renewReaders(): Promise<void>
+}
+
 export class SpaceRecovery {
   readonly #store: Store
   readonly #removed: RemovedEvents
-  readonly #context: JobContext
+  readonly #context: SpaceContext
   readonly #elapsedMs: () => number
   readonly #pauses: StepPauses
   readonly #compaction: StoreCompaction | undefined
@@ -34,7 +39,7 @@ export class SpaceRecovery {
   readonly #serial = new Serial()
   #isClosed = false
 
-  constructor(store: Store, removed: RemovedEvents, context: JobContext) {
+  constructor(store: Store, removed: RemovedEvents, context: SpaceContext) {
     this.#store = store
     this.#removed = removed
     this.#context = context
@@ -48,6 +53,7 @@ export class SpaceRecovery {
     const compaction = this.#compaction
     if (compaction === undefined) return
     const large = this.#newJob(async () => {
+      await this.#context.renewReaders()
       await this.#compactRemoved(compaction, () => !this.#isClosed)
       joint.cancel()
       joint.beginIn(compactionDelayMs)
