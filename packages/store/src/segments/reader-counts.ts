@@ -1,11 +1,25 @@
 import { assert } from '@goethe/core/contract'
 
+/** An iterator or a snapshot. It may stay for long, but it sees no later writes. */
+export interface FixedReader {
+  readonly generation: number
+  /** The newest segment that it can point to. The reader sets this once it has its view. */
+  lastSegment: number
+}
+
+interface Waiting {
+  readonly generation: number
+  readonly segment: number
+  readonly run: () => Promise<void>
+}
+
 /** Knows who reads values, so that no file disappears below a reader. */
 export class ReaderCounts {
   #generation = 0
   /** The number of readers that began in each generation, in their order. */
   readonly #counts = new Map<number, number>()
-  #waiting: { generation: number; run: () => Promise<void> }[] = []
+  readonly #fixed = new Set<FixedReader>()
+  #waiting: Waiting[] = []
   #running: Promise<unknown> = Promise.resolve()
 
   /** Registers a reader. Returns what `leave` needs. */
@@ -24,9 +38,21 @@ export class ReaderCounts {
     }
   }
 
-  /** Runs a function once all readers have left that are there now. */
-  afterAll(run: () => Promise<void>): void {
-    this.#waiting.push({ generation: this.#generation++, run })
+  enterFixed(): FixedReader {
+    const reader = { generation: this.#generation, lastSegment: Infinity }
+    this.#fixed.add(reader)
+    return reader
+  }
+
+  leaveFixed(reader: FixedReader): void {
+    assert(this.#fixed.has(reader), 'a reader of the segments leaves once')
+    this.#fixed.delete(reader)
+    if (reader.generation < this.#generation) this.#check()
+  }
+
+  /** Runs a function once all readers have left that are there now, except those that cannot point to `segment`. */
+  afterAll(run: () => Promise<void>, segment = 0): void {
+    this.#waiting.push({ generation: this.#generation++, segment, run })
     this.#check()
   }
 
@@ -47,11 +73,18 @@ export class ReaderCounts {
 
   #check(): void {
     const oldest = Math.min(...this.#counts.keys(), Infinity)
-    const ready = this.#waiting.filter(({ generation }) => generation < oldest)
+    const ready = this.#waiting.filter((one) => one.generation < oldest && !this.#isKept(one))
     if (ready.length === 0) return
-    this.#waiting = this.#waiting.filter(({ generation }) => generation >= oldest)
+    this.#waiting = this.#waiting.filter((one) => !ready.includes(one))
     // A file that cannot be removed now is removed the next time that the store opens.
     const runs = ready.map(({ run }) => run().catch(() => undefined))
-    this.#running = Promise.all([this.#running, ...runs])
+    // Each array of results would contain the one before it.
+    this.#running = Promise.all([this.#running, ...runs]).then(() => undefined)
+  }
+
+  #isKept({ generation, segment }: Waiting): boolean {
+    for (const reader of this.#fixed)
+      if (reader.generation <= generation && reader.lastSegment >= segment) return true
+    return false
   }
 }

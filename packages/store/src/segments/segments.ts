@@ -41,7 +41,7 @@ export class Segments {
   #isClosed = false
   #reclaimedBytes = 0
   /** Calls of `remove` whose files wait for readers, or are being deleted. */
-  #deletions = 0
+  readonly #deleting = new Set<Segment>()
   #hasDeletionFailed = false
   /** The current segment, and earlier ones whose end may not be durable. */
   readonly #unsynced = new Set<Segment>()
@@ -251,7 +251,7 @@ export class Segments {
 
   /**
    * Removes segments that nothing refers to. `forget` makes a state without them durable. Their files stay
-   * until the readers have ended that began before.
+   * until the readers have ended that may point to them.
    */
   async remove(segments: readonly Segment[], forget: () => Promise<void>): Promise<void> {
     assert(
@@ -266,23 +266,27 @@ export class Segments {
     // With those of an earlier call that failed.
     const { detached } = this
     await forget()
-    this.#deletions++
-    this.readers.afterAll(async () => {
-      const results = await Promise.allSettled(
-        detached.map((segment) => this.walkInTurn(segment, () => this.#delete(segment))),
-      )
-      this.#deletions--
-      const failed = results.find((result) => result.status === 'rejected')
-      if (failed !== undefined && !this.#hasDeletionFailed)
-        warnOfFailure('delete a segment', this.#store.path, this.#store.explain(failed.reason))
-      this.#hasDeletionFailed = failed !== undefined
-    })
+    for (const segment of detached) {
+      if (this.#deleting.has(segment)) continue
+      this.#deleting.add(segment)
+      this.readers.afterAll(() => this.#deleteOrWarn(segment), segment.number)
+    }
     await this.readers.settled()
   }
 
   /** True if the removal of a file has failed. The next call of `remove` tries again. */
   get hasLeftovers(): boolean {
-    return this.#removed.size > 0 && this.#deletions === 0
+    return this.detached.some((segment) => !this.#deleting.has(segment))
+  }
+
+  async #deleteOrWarn(segment: Segment): Promise<void> {
+    const [result] = await Promise.allSettled([this.walkInTurn(segment, () => this.#delete(segment))])
+    this.#deleting.delete(segment)
+    if (result.status === 'rejected' && !this.#hasDeletionFailed)
+      warnOfFailure('delete a segment', this.#store.path, this.#store.explain(result.reason))
+    // A lasting failure causes one warning, also if other files go meanwhile.
+    if (result.status === 'rejected') this.#hasDeletionFailed = true
+    else if (this.#removed.size === 0) this.#hasDeletionFailed = false
   }
 
   async #delete(segment: Segment): Promise<void> {
