@@ -49,3 +49,6 @@ export function describeLockHolder(directory: string): string | undefined
  * without a lock file has no owner, and is not locked.
  */
 export function lockForReading(directory: string): DirectoryLockAttempt
+
+/** False without the addon. A lock then keeps no other process out. */
+export function hasSystemLock(): boolean

@@ -1,6 +1,7 @@
 // The steps of `npm run platforms`.
 import { checkBrowserLevel } from './browser-level.mjs'
 import { checkMountInBun, checkMountInNext, checkMountInNuxt } from './hosts.mjs'
+import { checkLock } from './lock.mjs'
 import { checkOtherName } from './names.mjs'
 import { checkNpmInstall, checkNpmStart } from './npm.mjs'
 import { checkPnpm } from './pnpm.mjs'
@@ -24,6 +25,8 @@ export const checks = {
   next: ['Mounting the log in Next.js', checkMountInNext],
   nuxt: ['Mounting the log in Nuxt', checkMountInNuxt],
   bun: ['Mounting the log in Bun', checkMountInBun],
+  'lock-bun': ['Opening a directory twice in Bun', (folder) => checkLock(folder, 'bun')],
+  'lock-deno': ['Opening a directory twice in Deno', (folder) => checkLock(folder, 'deno')],
   'npm-10': ['Installing with npm 10', (folder) => checkNpmInstall(folder, '10')],
   'npm-11': ['Installing with npm 11', (folder) => checkNpmInstall(folder, '11')],
   'npm-latest': ['Installing with the newest npm', (folder) => checkNpmInstall(folder, 'latest')],

@@ -56,14 +56,23 @@ export async function checkRuntime(runtime, project) {
   return withServer(serve, { cwd, ready: /^.*"Goethe is ready".*\n/m }, async ({ ready }) => {
     const { grpc, http } = JSON.parse(ready)
     const addresses = [`goethe://127.0.0.1:${grpc.port}`, `http://127.0.0.1:${http.port}`]
-    const quiet = { DO_NOT_TRACK: '1', DENO_NO_UPDATE_CHECK: '1', DENO_DIR: join(cwd, 'cache') }
-    const env = { ...process.env, ...quiet }
+    const env = quietEnvironment(cwd)
     const printed = await run(file, [...args, 'runtime.mjs', ...addresses], { cwd, env })
     const lines = printed.trim().split('\n')
     // A runtime can exit with 0 while the program still waits for a promise.
     if (lines.pop() !== 'done') throw new Error(`The program ended early\n${printed}`)
     return lines.join(', ')
   })
+}
+
+/**
+ * The variables with which a runtime sends no reports, and keeps its cache in this folder.
+ *
+ * @param {string} folder
+ */
+export function quietEnvironment(folder) {
+  const quiet = { DO_NOT_TRACK: '1', DENO_NO_UPDATE_CHECK: '1', DENO_DIR: join(folder, 'cache') }
+  return { ...process.env, ...quiet }
 }
 
 /** @param {'bun' | 'deno'} runtime */

@@ -21,8 +21,10 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import type { DirectoryLock, DirectoryLockAttempt, DirectoryLockRefusal } from '../index.js'
+import { identityAt, identityOf } from './file-identity.js'
 import { describeHolder, isThisProcess, noteHolder, readHolder } from './lock-holder.js'
-import { type SystemLock, systemLock } from './system-lock.js'
+import { openAlone } from './other-threads.js'
+import { type SystemLock, hasSystemLock, systemLock } from './system-lock.js'
 
 const fileName = 'goethe.lock'
 
@@ -33,7 +35,7 @@ const fileName = 'goethe.lock'
  */
 export function lockDirectory(directory: string, name = fileName): DirectoryLockAttempt {
   mkdirSync(directory, { recursive: true })
-  return lockFile(directory, openLockFile(directory, name), true)
+  return lockFile(directory, name, () => openLockFile(directory, name), true)
 }
 
 /**
@@ -43,11 +45,13 @@ export function lockDirectory(directory: string, name = fileName): DirectoryLock
 export function lockForReading(directory: string): DirectoryLockAttempt {
   const path = join(directory, fileName)
   if (statSync(path, { throwIfNoEntry: false }))
-    return lockFile(directory, openSync(path, 'r'), false)
+    return lockFile(directory, fileName, () => openSync(path, 'r'), false)
   return { lock: { noteHolder: () => undefined, release: () => undefined } }
 }
 
-function lockFile(directory: string, file: number, isExclusive: boolean): DirectoryLockAttempt {
+function lockFile(directory: string, name: string, open: () => number, isExclusive: boolean): DirectoryLockAttempt {
+  const file = hasSystemLock() ? open() : openUnlessHeld(join(directory, name), open)
+  if (file === undefined) return { refusal: refusalOf(directory, true) }
   const identity = identityOf(file)
   const held = heldFiles()
   const system = systemLock()
@@ -57,6 +61,11 @@ function lockFile(directory: string, file: number, isExclusive: boolean): Direct
   }
   held.add(identity)
   return { lock: new LockedDirectory(directory, file, identity, system) }
+}
+
+/** Without the addon, the owner may have a lock of `fcntl` on the file. So a refusal must not open and close it. */
+function openUnlessHeld(path: string, open: () => number): number | undefined {
+  return heldFiles().has(identityAt(path) ?? '') ? undefined : openAlone(path, open)
 }
 
 class LockedDirectory implements DirectoryLock {
@@ -75,7 +84,7 @@ class LockedDirectory implements DirectoryLock {
 
   noteHolder(): void {
     // The path may lead to another directory by now.
-    if (this.#isAtPath()) noteHolder(this.#directory)
+    if (identityAt(join(this.#directory, fileName)) === this.#identity) noteHolder(this.#directory)
   }
 
   release(): void {
@@ -86,15 +95,6 @@ class LockedDirectory implements DirectoryLock {
     // descriptor for a moment, and would keep the lock.
     this.#system.release(this.#file)
     closeSync(this.#file)
-  }
-
-  #isAtPath(): boolean {
-    try {
-      const { dev, ino } = statSync(join(this.#directory, fileName), { bigint: true })
-      return `${dev}:${ino}` === this.#identity
-    } catch {
-      return false
-    }
   }
 }
 
@@ -128,15 +128,6 @@ function giveToOwner(file: number, directory: string): void {
   }
 }
 
-/**
- * Identifies a lock file by device and inode. They are the same for all paths, links and mounts,
- * and the system does not reuse them while the file is open.
- */
-function identityOf(file: number): string {
-  const { dev, ino } = fstatSync(file, { bigint: true })
-  return `${dev}:${ino}`
-}
-
 function refusalOf(directory: string, isHeldHere: boolean): DirectoryLockRefusal {
   const holder = readHolder(directory)
   // A worker thread has its own `heldFiles`, but belongs to the same process.
@@ -145,7 +136,7 @@ function refusalOf(directory: string, isHeldHere: boolean): DirectoryLockRefusal
 }
 
 /**
- * Returns the lock files that this process holds. All copies of this package in the process share
+ * Returns the lock files that this thread holds. All copies of this package in the thread share
  * them.
  */
 function heldFiles(): Set<string> {

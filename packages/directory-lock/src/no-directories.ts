@@ -10,3 +10,5 @@ export const lockDirectory: typeof Contract.lockDirectory = () => ({
 export const describeLockHolder: typeof Contract.describeLockHolder = () => undefined
 
 export const lockForReading: typeof Contract.lockForReading = lockDirectory
+
+export const hasSystemLock: typeof Contract.hasSystemLock = () => false

@@ -47,13 +47,18 @@ class NativeLock implements SystemLock {
 }
 
 /**
- * Used without the addon. Then only `heldFiles` prevents a second lock, and only within this
- * process.
+ * Used without the addon. Then `heldFiles` and `other-threads.ts` prevent a second lock, but only
+ * within this process.
  */
 const noLock: SystemLock = { take: () => true, release: () => undefined }
 
 const code = 'GOETHE_WEAK_LOCK'
 let hasWarned = false
+
+/** False without the addon. A lock then keeps no other process out. */
+export function hasSystemLock(): boolean {
+  return systemLock() !== noLock
+}
 
 export function systemLock(): SystemLock {
   // Bun and Deno can load the addon, but crash when it calls functions of libuv that they lack. They get no

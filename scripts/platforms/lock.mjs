@@ -1,0 +1,21 @@
+// Runs the table of the directory's lock in Bun or Deno, which do not use the lock's addon.
+import assert from 'node:assert/strict'
+import { cpSync } from 'node:fs'
+import { join } from 'node:path'
+import { fetchRuntime, quietEnvironment } from '../smoke/runtimes.mjs'
+import { root, run } from '../support/run.mjs'
+import { newProject } from './project.mjs'
+
+/**
+ * @param {string} folder
+ * @param {'bun' | 'deno'} runtime
+ */
+export async function checkLock(folder, runtime) {
+  const { file, args } = await fetchRuntime(runtime)
+  const cwd = await newProject(folder, `lock-${runtime}`, ['classic-level@3'])
+  cpSync(join(root, 'tests/platforms/lock'), cwd, { recursive: true })
+  const printed = await run(file, [...args, 'table.mjs'], { cwd, env: quietEnvironment(cwd) })
+  // A runtime can exit with 0 while the program still waits for a promise.
+  assert.match(printed, /^\d+ rows\n$/)
+  return printed.trim()
+}
