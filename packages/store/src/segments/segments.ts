@@ -40,7 +40,7 @@ export class Segments {
   #named = 0
   #isClosed = false
   #reclaimedBytes = 0
-  /** Calls of `remove` whose files wait for readers, or are being deleted. */
+  /** Removed segments whose files wait for readers, or are being deleted. */
   readonly #deleting = new Set<Segment>()
   #hasDeletionFailed = false
   /** The current segment, and earlier ones whose end may not be durable. */

@@ -1,0 +1,114 @@
+import { MemoryLevel } from 'memory-level'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { FaultyLevel } from '../../../tests-support/faulty-level.js'
+import { mergedBlockCount } from '../../../tests-support/stored-blocks.js'
+import { EventLog, type LogEvent, type ReadOptions, type ReadTopics } from '../../index.js'
+import { manualClock } from '../../testing.js'
+import { views } from '../store/database.js'
+import { leftoversDelayMs } from '../tuning.js'
+import { Readers } from './readers.js'
+
+const order = { type: 'Placed', payload: 'x'.repeat(20_000) }
+const count = 200
+const upTo = (last: number): number[] => Array.from({ length: last }, (_, at) => at + 1)
+
+/** A log whose topic `orders` takes several steps to read. A store in memory has no job that would call `renew`. */
+async function newLog(orders = count) {
+  const database = new MemoryLevel<Uint8Array, Uint8Array>(views)
+  const level = new FaultyLevel(database)
+  const clock = manualClock()
+  const log = await EventLog.open(level, { clock })
+  onTestFinished(() => log.close())
+  const spy = vi.spyOn(Readers.prototype, 'read')
+  log.read('orders')
+  const readers = spy.mock.contexts[0] as Readers
+  spy.mockRestore()
+  for (let at = 0; at < orders; at++) await log.append('orders', order)
+  return { database, level, clock, log, renew: () => readers.renew() }
+}
+
+/** Calls `between` after each event, with the number of events so far. */
+async function sequencesOf(
+  reader: AsyncIterable<LogEvent>,
+  between: (seen: number) => Promise<unknown>,
+): Promise<number[]> {
+  const sequences: number[] = []
+  for await (const { sequence } of reader) await between(sequences.push(sequence))
+  return sequences
+}
+
+const reads: [ReadTopics, ReadOptions][] = [
+  ['orders', {}],
+  ['orders', { reverse: true }],
+  ['orders', { match: { types: ['Placed'] } }],
+  ['*', {}],
+  ['*', { reverse: true }],
+  [['orders', 'mails'], {}],
+]
+
+it.for(reads)('a renewed read of %s with %o keeps its end', async ([topics, options]) => {
+  const { log, renew } = await newLog()
+  const sequences = await sequencesOf(log.read(topics, options), async (seen) => {
+    if (seen < 10) await log.append('orders', order)
+    await renew()
+  })
+  expect(sequences).toEqual(options.reverse ? upTo(count).reverse() : upTo(count))
+})
+
+it.for(['orders', '*'])('a renewed live read of %s gets the later events', async (topics) => {
+  const { log, renew } = await newLog()
+  const reader = log.read(topics, { follow: true, limit: count + 10 })
+  const sequences = await sequencesOf(reader, async (seen) => {
+    if (seen <= 10) await log.append('orders', order)
+    // The next step must wait for it.
+    void renew()
+  })
+  expect(sequences).toEqual(upTo(count + 10))
+})
+
+it.for(['behind', 'ahead of'])('a loop that trims %s itself gets each event', async (where) => {
+  const { log, renew } = await newLog()
+  const sequences = await sequencesOf(log.read('orders'), async (seen) => {
+    await renew()
+    if (seen % 50 === 1) await log.trim('orders', { before: where === 'behind' ? seen : count })
+    await renew()
+  })
+  expect(sequences).toEqual(upTo(count))
+})
+
+it('a renewal loses nothing to a trim that the store has not reported yet', async () => {
+  const { level, log, renew } = await newLog()
+  level.faults.write = async (operations, write) => {
+    await write(operations)
+    await renew()
+  }
+  const sequences = await sequencesOf(log.read('orders'), async (seen) => {
+    if (seen === 1) await log.trim('orders', { before: count })
+  })
+  expect(sequences).toEqual(upTo(count))
+})
+
+it('renewed reads go on within blocks that were merged meanwhile', async () => {
+  const { database, clock, log, renew } = await newLog(0)
+  const append = async (events: number): Promise<void> => {
+    for (let at = 0; at < events; at++) await log.append('orders', { type: 'Placed', payload: 'x'.repeat(100) })
+  }
+  await append(800)
+  let merge!: () => void
+  const merged = new Promise<void>((resolve) => (merge = resolve)).then(async () => {
+    await append(1400)
+    clock.advance(leftoversDelayMs)
+    await expect.poll(() => mergedBlockCount(database)).toBeGreaterThan(0)
+    await renew()
+  })
+  let waiting = 0
+  await Promise.all(
+    reads.map(async ([topics, options]) => {
+      const sequences = await sequencesOf(log.read(topics, options), () => {
+        if (++waiting === reads.length) merge()
+        return merged
+      })
+      expect(sequences).toEqual(options.reverse ? upTo(800).reverse() : upTo(800))
+    }),
+  )
+})

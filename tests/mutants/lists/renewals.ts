@@ -1,0 +1,25 @@
+/** Bugs in how readers give up their snapshots. */
+import type { Mutant } from '../mutant.js'
+
+const inTopicScan = {
+  promise: 'No gap, no duplicate',
+  file: 'packages/core/src/level/read/topic-scan.ts',
+  tests: ['packages/core/src/level/read/renewal.test.ts'],
+}
+
+export const mutants: Mutant[] = [
+  {
+    ...inTopicScan,
+    name: 'a renewal closes a scan that needs a snapshot',
+    before: '!skipsTrimmed && nextId',
+    after: 'skipsTrimmed && nextId',
+    title: 'trims ahead of',
+  },
+  {
+    ...inTopicScan,
+    name: 'a renewal trusts the memory about trims',
+    before: 'this.#isStoredFrom(nextId)',
+    after: 'this.#isStoredFrom(this.#lastId)',
+    title: 'has not reported',
+  },
+]
