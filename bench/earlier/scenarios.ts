@@ -9,6 +9,7 @@ import { backgroundWork, mustEqual } from '../src/measure'
 import { batchSize, payloadBatches } from '../src/payloads'
 import type { Contestant, Run, Sample, Scenario } from '../src/scenario'
 import { repeatedCommands, withDecide, withEmmett } from './repeated-commands'
+import { scanBesideRetention } from './scan-beside-retention'
 import { type Open, type Store, levelStores, ownStore } from './stores'
 
 type Measure = (open: Open, run: Run, packages: Packages) => Promise<Sample[]>
@@ -39,6 +40,7 @@ export const scenarios: readonly Scenario[] = [
     'scan of such events in merged blocks',
     scan(taggedBatches, 100_000, appendAndMerge),
   ),
+  scenario('scan-retention', 'scan beside a busy retention', scanBesideRetention),
   ...Object.entries(levelStores).flatMap(([name, store]) => [
     scenario(`${name}-batches`, `batches on ${name}`, batches('os', small, 40_000), store),
     scenario(`${name}-appends`, `one append at a time on ${name}`, singles('os', 1, 600), store),
