@@ -23,7 +23,7 @@ import { join } from 'node:path'
 import type { DirectoryLock, DirectoryLockAttempt, DirectoryLockRefusal } from '../index.js'
 import { identityAt, identityOf } from './file-identity.js'
 import { describeHolder, isThisProcess, noteHolder, readHolder } from './lock-holder.js'
-import { openAlone } from './other-threads.js'
+import { openAlone, tieToThread } from './other-threads.js'
 import { type SystemLock, hasSystemLock, systemLock } from './system-lock.js'
 
 const fileName = 'goethe.lock'
@@ -49,7 +49,12 @@ export function lockForReading(directory: string): DirectoryLockAttempt {
   return { lock: { noteHolder: () => undefined, release: () => undefined } }
 }
 
-function lockFile(directory: string, name: string, open: () => number, isExclusive: boolean): DirectoryLockAttempt {
+function lockFile(
+  directory: string,
+  name: string,
+  open: () => number,
+  isExclusive: boolean,
+): DirectoryLockAttempt {
   const file = hasSystemLock() ? open() : openUnlessHeld(join(directory, name), open)
   if (file === undefined) return { refusal: refusalOf(directory, true) }
   const identity = identityOf(file)
@@ -73,6 +78,7 @@ class LockedDirectory implements DirectoryLock {
   readonly #file: number
   readonly #identity: string
   readonly #system: SystemLock
+  readonly #tie: number | undefined
   #isReleased = false
 
   constructor(directory: string, file: number, identity: string, system: SystemLock) {
@@ -80,6 +86,7 @@ class LockedDirectory implements DirectoryLock {
     this.#file = file
     this.#identity = identity
     this.#system = system
+    this.#tie = hasSystemLock() ? undefined : tieToThread(file)
   }
 
   noteHolder(): void {
@@ -94,6 +101,7 @@ class LockedDirectory implements DirectoryLock {
     // Closing the file is not enough: a child process that is just starting has a copy of the
     // descriptor for a moment, and would keep the lock.
     this.#system.release(this.#file)
+    if (this.#tie !== undefined) closeSync(this.#tie)
     closeSync(this.#file)
   }
 }

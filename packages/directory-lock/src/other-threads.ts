@@ -2,8 +2,19 @@
  * Keeps the threads of a process apart without the addon. They share no memory, but they share their descriptors, which
  * Linux lists. A thread has the lock while it has the lock file open for appending. It opens the file first and then
  * looks for other descriptors, so of two threads at least one sees the other.
+ *
+ * Bun does not close the descriptors of a thread that ends. So the holder also opens a file of /proc whose path names
+ * both its thread and its descriptor. If that path is gone, the descriptor no longer counts.
  */
-import { closeSync, constants, readFileSync, readdirSync, readlinkSync } from 'node:fs'
+import {
+  closeSync,
+  constants,
+  existsSync,
+  openSync,
+  readFileSync,
+  readdirSync,
+  readlinkSync,
+} from 'node:fs'
 import { basename } from 'node:path'
 import { identityAt } from './file-identity.js'
 
@@ -23,31 +34,38 @@ export function openAlone(path: string, open: () => number): number | undefined 
   return undefined
 }
 
+/** Makes the lock on this descriptor end with this thread. Close the result before the descriptor. */
+export function tieToThread(file: number): number | undefined {
+  return unlessFailed(() => openSync(`/proc/thread-self/fdinfo/${file}`, 'r'))
+}
+
 function isOpenElsewhere(path: string, ownFile?: number): boolean {
   const identity = identityAt(path)
-  if (identity === undefined) return false
-  const name = basename(path)
-  return openFiles().some((file) => file !== ownFile && appendsTo(file, name, identity))
-}
-
-function openFiles(): number[] {
-  try {
-    return process.platform === 'linux' ? readdirSync(descriptors).map(Number) : []
-  } catch {
-    // This system has no /proc, or this process may not use it.
-    return []
-  }
-}
-
-function appendsTo(file: number, name: string, identity: string): boolean {
-  const link = `${descriptors}/${file}`
-  try {
+  if (identity === undefined || process.platform !== 'linux') return false
+  const holders: number[] = []
+  const orphans = new Set<number>()
+  for (const file of unlessFailed(() => readdirSync(descriptors).map(Number)) ?? []) {
+    const target = unlessFailed(() => readlinkSync(`${descriptors}/${file}`)) ?? ''
+    const tie = /^(\/proc\/\d+\/task\/\d+)\/fdinfo\/(\d+)/.exec(target)
+    if (tie !== null && !existsSync(tie[1]!)) orphans.add(Number(tie[2]))
     // The name comes first, because a look at an unrelated file could wait for its network.
-    if (basename(readlinkSync(link)) !== name || identityAt(link) !== identity) return false
-    const flags = /^flags:\s*(\d+)/m.exec(readFileSync(`/proc/self/fdinfo/${file}`, 'utf8'))
-    return (Number.parseInt(flags?.[1] ?? '0', 8) & constants.O_APPEND) !== 0
+    if (basename(target) === basename(path) && appendsTo(file, identity)) holders.push(file)
+  }
+  return holders.some((file) => file !== ownFile && !orphans.has(file))
+}
+
+function appendsTo(file: number, identity: string): boolean {
+  if (identityAt(`${descriptors}/${file}`) !== identity) return false
+  const facts = unlessFailed(() => readFileSync(`/proc/self/fdinfo/${file}`, 'utf8')) ?? ''
+  const [, flags = '0'] = /^flags:\s*(\d+)/m.exec(facts) ?? []
+  return (Number.parseInt(flags, 8) & constants.O_APPEND) !== 0
+}
+
+/** A descriptor may be closed at any moment. The system may also lack /proc, or keep this process out of it. */
+function unlessFailed<Result>(look: () => Result): Result | undefined {
+  try {
+    return look()
   } catch {
-    // The file was closed meanwhile.
-    return false
+    return undefined
   }
 }

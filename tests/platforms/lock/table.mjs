@@ -81,7 +81,9 @@ async function openAtOnce({ way, directory, append }) {
   await main.call('open', way, directory)
   await append(main)
   await main.call('close')
-  const results = await Promise.allSettled(everybody.map(({ call }) => call('open', way, directory)))
+  const results = await Promise.allSettled(
+    everybody.map(({ call }) => call('open', way, directory)),
+  )
   for (const { reason } of results) if (reason && reason.code !== 'GOETHE_LOCKED') throw reason
   const opened = everybody.filter((_, at) => results[at].status === 'fulfilled')
   assert.equal(opened.length, way === 'shared' ? everybody.length : 1)
