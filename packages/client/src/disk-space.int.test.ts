@@ -77,7 +77,10 @@ async function newScene(store: keyof typeof stores) {
   const log = await EventLog.open(level, { clock, durability: 'os' })
   const server = await serve(log, { grpc: { port: 0 }, http: { port: 0 } })
   onTestFinished(async () => {
-    await server.stop()
+    const stopping = server.stop()
+    // After a failure, clients may still be waiting.
+    const timer = setInterval(() => clock.advance(60_000), 50)
+    await stopping.finally(() => clearInterval(timer))
     await log.close()
     await folder[Symbol.asyncDispose]()
   })
@@ -104,13 +107,15 @@ async function newScene(store: keyof typeof stores) {
           resolve({ goOn })
         })
       })
-      reading.catch(reject)
+      reading.then(() => reject(new Error('The reader has got no event')), reject)
     })
 
   const shrinksTo = async (size: number): Promise<void> => {
     const sizeLater = async (): Promise<number> => {
-      clock.advance(1000)
+      clock.advance(5000)
       if (level instanceof SegmentLevel) await level.freeSpace()
+      // LevelDB deletes replaced files when it next writes its buffer. This range has no keys.
+      else await level.compactRange('~', '~')
       return bytesIn(folder.path) / mebibyte
     }
     await expect.poll(sizeLater).toBeLessThan(size)

@@ -31,9 +31,10 @@ export const waitingReaders = {
   'a query by type': ({ log }, see) => loop(log.read('mails', { match: { types: ['Mail'] } }), see),
   'a query by tag': ({ log }, see) => loop(log.read('*', { match: { tags: ['mail'] } }), see),
   'a loop over a list': ({ log }, see) => loop(log.read(['mails', 'letters']), see),
-  'a loop over a prefix': ({ log }, see) => loop(log.read('mail*'), see),
+  'a loop over a prefix': ({ log }, see) => loop(log.read({ prefix: 'mail' }), see),
   'a loop over the log': async ({ log }, see) => {
-    for await (const { topic, sequence } of log.read('*')) if (topic === 'mails') await see(sequence)
+    for await (const { topic, sequence } of log.read('*'))
+      if (topic === 'mails') await see(sequence)
   },
   'a cursor': ({ log }, see) => loop(log.cursor('mails', 'archive').read(), see),
   'a dropped iterator': async ({ log }, see) => {

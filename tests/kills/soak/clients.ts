@@ -16,7 +16,9 @@ export async function useServer({ grpc, http }: Addresses): Promise<void> {
   const ways = [() => connect(grpc), () => connectOverHttp(http)]
   await Promise.all([
     write(connect(grpc)),
-    connect(grpc).consumer('samples', 'statistics').run(() => sleep(20), { concurrency: 1 }),
+    connect(grpc)
+      .consumer('samples', 'statistics')
+      .run(() => sleep(20), { concurrency: 1 }),
     ...ways.flatMap((open) => [
       readSlowly(open()),
       // Retention overtakes this reader, which stalls until its process is killed.

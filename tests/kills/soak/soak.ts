@@ -25,7 +25,10 @@ export async function soak(minutes: number): Promise<string> {
   await using folder = await tempFolder()
   await using processes = new Processes<Job, Message>(folder.path)
   processes.start({ directory: join(folder.path, 'log') })
-  const { addresses } = await processes.until('the server listens', (all) => ofType(all, 'ready')[0])
+  const { addresses } = await processes.until(
+    'the server listens',
+    (all) => ofType(all, 'ready')[0],
+  )
   const samples = () => ofType(processes.reports(), 'usage')
   for (let lap = 1; lap <= minutes * lapsPerMinute; lap++) {
     processes.fill(3, () => addresses)

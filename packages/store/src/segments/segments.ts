@@ -280,7 +280,9 @@ export class Segments {
   }
 
   async #deleteOrWarn(segment: Segment): Promise<void> {
-    const [result] = await Promise.allSettled([this.walkInTurn(segment, () => this.#delete(segment))])
+    const [result] = await Promise.allSettled([
+      this.walkInTurn(segment, () => this.#delete(segment)),
+    ])
     this.#deleting.delete(segment)
     if (result.status === 'rejected' && !this.#hasDeletionFailed)
       warnOfFailure('delete a segment', this.#store.path, this.#store.explain(result.reason))

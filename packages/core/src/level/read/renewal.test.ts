@@ -13,9 +13,10 @@ const count = 200
 const upTo = (last: number): number[] => Array.from({ length: last }, (_, at) => at + 1)
 
 /** A log whose topic `orders` takes several steps to read. A store in memory has no job that would call `renew`. */
-async function newLog(orders = count) {
-  const database = new MemoryLevel<Uint8Array, Uint8Array>(views)
-  const level = new FaultyLevel(database)
+async function newLog(
+  level: Parameters<typeof EventLog.open>[0] = new MemoryLevel(),
+  orders = count,
+) {
   const clock = manualClock()
   const log = await EventLog.open(level, { clock })
   onTestFinished(() => log.close())
@@ -24,7 +25,7 @@ async function newLog(orders = count) {
   const readers = spy.mock.contexts[0] as Readers
   spy.mockRestore()
   for (let at = 0; at < orders; at++) await log.append('orders', order)
-  return { database, level, clock, log, renew: () => readers.renew() }
+  return { clock, log, renew: () => readers.renew() }
 }
 
 /** Calls `between` after each event, with the number of events so far. */
@@ -66,6 +67,18 @@ it.for(['orders', '*'])('a renewed live read of %s gets the later events', async
   expect(sequences).toEqual(upTo(count + 10))
 })
 
+it('a renewal waits for the step in progress', async () => {
+  const { log, renew } = await newLog()
+  const batches = log.read('orders').batches()
+  const sequences: number[] = []
+  for (;;) {
+    const [{ done, value }] = await Promise.all([batches.next(), Promise.resolve().then(renew)])
+    if (done) break
+    for (const { sequence } of value) sequences.push(sequence)
+  }
+  expect(sequences).toEqual(upTo(count))
+})
+
 it.for(['behind', 'ahead of'])('a loop that trims %s itself gets each event', async (where) => {
   const { log, renew } = await newLog()
   const sequences = await sequencesOf(log.read('orders'), async (seen) => {
@@ -77,7 +90,8 @@ it.for(['behind', 'ahead of'])('a loop that trims %s itself gets each event', as
 })
 
 it('a renewal loses nothing to a trim that the store has not reported yet', async () => {
-  const { level, log, renew } = await newLog()
+  const level = new FaultyLevel(new MemoryLevel())
+  const { log, renew } = await newLog(level)
   level.faults.write = async (operations, write) => {
     await write(operations)
     await renew()
@@ -89,9 +103,11 @@ it('a renewal loses nothing to a trim that the store has not reported yet', asyn
 })
 
 it('renewed reads go on within blocks that were merged meanwhile', async () => {
-  const { database, clock, log, renew } = await newLog(0)
+  const database = new MemoryLevel<Uint8Array, Uint8Array>(views)
+  const { clock, log, renew } = await newLog(database, 0)
   const append = async (events: number): Promise<void> => {
-    for (let at = 0; at < events; at++) await log.append('orders', { type: 'Placed', payload: 'x'.repeat(100) })
+    for (let at = 0; at < events; at++)
+      await log.append('orders', { type: 'Placed', payload: 'x'.repeat(100) })
   }
   await append(800)
   let merge!: () => void

@@ -1,6 +1,7 @@
 /**
  * How a reader that waits lets the store free space. Its iterator has a snapshot, for which the store keeps everything
  * that is removed later, in any topic. So after a removal, and before the compaction, the log renews all scans.
+ * It repeats that as long as any scan is open, because a new iterator keeps the files that it began with.
  *
  * A renewal must not change what a reader gets. A program may trim the topic that it is reading, or retention may
  * overtake it, and a forward scan of that topic still returns the events of its snapshot. To close that scan would

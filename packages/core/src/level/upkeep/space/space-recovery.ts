@@ -15,6 +15,7 @@ import {
   compactionEntriesMin,
   compactionDelayMs,
   leftoversDelayMs,
+  renewalMs,
 } from '../../tuning.js'
 import type { EmptyRange, RemovedEvents, RemovedRange } from '../../store/removed-events.js'
 import type { Store } from '../../store/store.js'
@@ -22,8 +23,8 @@ import { StoreCompaction } from '../../store/store-compaction.js'
 import { throwReadError } from '../../store/store-errors.js'
 
 interface SpaceContext extends JobContext {
-  /** Makes readers give up the snapshots for which the store would keep removed events. */
-  renewReaders(): Promise<void>
+  /** Makes readers give up the snapshots for which the store would keep removed events. False if no scan is open. */
+  renewReaders(): Promise<boolean>
 }
 
 export class SpaceRecovery {
@@ -52,9 +53,15 @@ export class SpaceRecovery {
   start(): void {
     const compaction = this.#compaction
     if (compaction === undefined) return
+    // An iterator also keeps the files that a compaction replaces, and the segments that the store frees later.
+    const renewals: BackgroundJob = new BackgroundJob(this.#context, async () => {
+      if (await this.#context.renewReaders()) renewals.beginIn(renewalMs)
+    })
+    this.#jobs.push(renewals)
     const large = this.#newJob(async () => {
       await this.#context.renewReaders()
       await this.#compactRemoved(compaction, () => !this.#isClosed)
+      renewals.beginIn(renewalMs)
       joint.cancel()
       joint.beginIn(compactionDelayMs)
     })
