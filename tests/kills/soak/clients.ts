@@ -4,7 +4,7 @@ import { randomBytes, randomInt } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from '@goethe/client'
 import { connect as connectOverHttp } from '@goethe/client/web'
-import type { BasicLogApi } from '@goethe/core'
+import { type BasicLogApi, isGoetheError } from '@goethe/core'
 import { endWithParent } from '../processes.js'
 import { type Addresses, report } from './reports.js'
 
@@ -13,19 +13,30 @@ const visitedTopics = 200
 
 export async function useServer({ grpc, http }: Addresses): Promise<void> {
   endWithParent()
-  const ways = [() => connect(grpc), () => connectOverHttp(http)]
+  const ways = [() => reached(connect(grpc)), () => reached(connectOverHttp(http))]
+  const client = await reached(connect(grpc))
   await Promise.all([
-    write(connect(grpc)),
-    connect(grpc)
-      .consumer('samples', 'statistics')
-      .run(() => sleep(20), { concurrency: 1 }),
+    write(client),
+    client.consumer('samples', 'statistics').run(() => sleep(20), { concurrency: 1 }),
     ...ways.flatMap((open) => [
-      readSlowly(open()),
+      open().then(readSlowly),
       // Retention overtakes this reader, which stalls until its process is killed.
-      open().read('samples', { follow: true }).batches().next(),
+      open().then((log) => log.read('samples', { follow: true }).batches().next()),
       comeAndGo(open),
     ]),
   ])
+}
+
+/** A new client gives up after two seconds, which a busy machine may need for a connection. */
+async function reached(log: BasicLogApi): Promise<BasicLogApi> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      await log.describe('mails')
+      return log
+    } catch (error) {
+      if (attempt === 10 || !isGoetheError(error, 'GOETHE_UNAVAILABLE')) throw error
+    }
+  }
 }
 
 /** Large appends go to the segments, and small ones to LevelDB. */
@@ -45,9 +56,9 @@ async function readSlowly(log: BasicLogApi): Promise<void> {
   }
 }
 
-async function comeAndGo(open: () => BasicLogApi): Promise<void> {
+async function comeAndGo(open: () => Promise<BasicLogApi>): Promise<void> {
   for (; ; await sleep(500)) {
-    const log = open()
+    const log = await open()
     const topic = `visitor-${randomInt(visitedTopics)}`
     const { firstId } = await log.append(topic, 'Hello')
     await log.read(topic, { from: firstId, follow: true }).batches().next()
