@@ -37,7 +37,7 @@ describe.each(['a directory', 'classic-level'] as const)('in %s', (store) => {
       const readers = await Promise.all(Object.values(waitingReaders).map(begin))
       await Promise.all([remove(log), shrinksTo(20)])
       for (const [at, name] of Object.keys(waitingReaders).entries())
-        expect(await readers[at]!.goOn(), name).toEqual(sequences)
+        expect({ [name]: await readers[at]!.goOn() }).toEqual({ [name]: sequences })
     },
   )
 

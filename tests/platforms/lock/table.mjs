@@ -9,6 +9,7 @@ const [otherProject] = process.argv.slice(2)
 const main = await inThisThread()
 const thread = await inThread()
 const child = await inProcess()
+/** @type {[place: string, opener: typeof main, message: RegExp][]} */
 const seconds = [
   ['the same thread', await inThisThread(), /already open in this process/],
   ['another thread', thread, /already open in this process/],

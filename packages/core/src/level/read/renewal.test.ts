@@ -111,12 +111,14 @@ it('renewed reads go on within blocks that were merged meanwhile', async () => {
   }
   await append(800)
   let merge!: () => void
-  const merged = new Promise<void>((resolve) => (merge = resolve)).then(async () => {
+  const mergeLater = async (): Promise<void> => {
+    await new Promise<void>((resolve) => (merge = resolve))
     await append(1400)
     clock.advance(leftoversDelayMs)
     await expect.poll(() => mergedBlockCount(database)).toBeGreaterThan(0)
     await renew()
-  })
+  }
+  const merged = mergeLater()
   let waiting = 0
   await Promise.all(
     reads.map(async ([topics, options]) => {
