@@ -257,4 +257,77 @@ export const workflows: Program[] = [
     }),
     gives: { end: 'cancelled', effects: ['reserve'] },
   },
+  {
+    title: 'a charge tries three providers',
+    ...scenario(async ({ start, effect }) => {
+      await start((run) => {
+        const charge = (name: string, work: () => void) =>
+          run.step(name, work, { ...shielded, ...once })
+        return charge('first', decline)
+          .catch(() => charge('second', decline))
+          .catch(() => charge('third', effect('charge')))
+      })
+    }),
+    gives: { end: 'completed', effects: ['charge'] },
+    difference: {
+      reason: 'A failure that the function has caught gets no warning.',
+      released: { warns: ['GOETHE_NOT_AWAITED'] },
+    },
+  },
+  {
+    title: 'a declined refund falls back on a voucher',
+    ...scenario(async ({ start, cancel, effect }) => {
+      await start(async (run) => {
+        try {
+          await wait(run, 'shipped')
+        } catch (error) {
+          await run
+            .step('refund', decline, shielded)
+            .catch(() => run.step('voucher', effect('voucher'), shielded))
+          throw error
+        }
+      })
+      await cancel()
+    }),
+    gives: { end: 'cancelled', effects: ['voucher'] },
+    difference: {
+      reason: 'A failure that the function has caught gets no warning.',
+      released: { warns: ['GOETHE_NOT_AWAITED'] },
+    },
+  },
+  {
+    title: 'a failed check ends a loop of shielded payouts',
+    ...scenario(async ({ start, secondTry }) => {
+      async function payAll(run: Run): Promise<void> {
+        for (const id of ['a', 'b', 'c']) await run.step(`pay-${id}`, secondTry(id), shielded)
+      }
+      await start((run) => Promise.all([run.step('check', decline, once), payAll(run)]))
+    }),
+    gives: { end: 'failed', effects: ['a'] },
+    // The begun payout succeeds after the error.
+    warns: ['GOETHE_NOT_AWAITED'],
+    difference: {
+      reason: 'After an error, only a branch that has got an error begins further shielded steps.',
+      released: { gives: { end: 'failed', effects: ['a', 'b', 'c'] } },
+    },
+  },
+  {
+    title: 'a run is cancelled long after a release has removed its pause',
+    ...scenario(async ({ start, release, pass, cancel, effect }) => {
+      const trial = (hasPause: boolean) => async (run: Run) => {
+        if (hasPause) await run.sleep('pause', hourMs)
+        await run.step('mail', effect('mail'))
+        await wait(run, 'upgraded')
+      }
+      await start(trial(true))
+      await release(trial(false))
+      await pass()
+      await cancel()
+    }),
+    gives: { end: 'cancelled', effects: ['mail'] },
+    difference: {
+      reason: 'A removed wait whose time is over stops no cancellation.',
+      released: { gives: { end: 'stopped', effects: ['mail'] } },
+    },
+  },
 ]
