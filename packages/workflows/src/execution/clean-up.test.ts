@@ -261,3 +261,47 @@ test.each<[string, Program]>([
     expect(await story.summary()).toMatch(/^completed: (pay|owed) charge$/u)
   },
 )
+
+test('after an error, a branch that has got none finishes its shielded step, and begins no further one', async () => {
+  const story = await Story.begin({
+    job: (the) => Promise.all([the.act('check'), charge(the).then(() => the.act('pay', shielded))]),
+    broken: ['check', 'charge'],
+  })
+  story.broken.clear()
+  await story.pass(minute)
+  expect(await story.summary()).toBe('failed: charge')
+  await story.retry()
+  expect(await story.summary()).toBe('completed: charge check pay')
+})
+
+const withRemovedPause: Program = async (the) => {
+  const other = rest(the)
+  if (the.release === 0) await the.run.sleep('pause', day)
+  await other
+}
+
+test.each([
+  ['before', day, 'cancelled: '],
+  ['after', 0, 'stopped: '],
+])('a removed wait is over %s the cancellation', async (_, ms, summary) => {
+  const story = await Story.begin({ job: withRemovedPause })
+  await story.release(1)
+  await story.pass(ms)
+  await story.cancel()
+  await story.pass(day)
+  for (const _retry of [1, 2]) await story.retry()
+  expect(await story.summary()).toBe(summary)
+})
+
+test('a child that starts anew names the work that it will repeat', async () => {
+  const warnings = warningsWith('GOETHE_RETRY_UNCHECKED')
+  const story = await Story.begin({
+    job: (the) => Promise.all([the.run.child('c', 'part'), afterPause(the, () => the.act('car'))]),
+    part: (the) => charge(the).then(() => book(the)),
+    broken: ['car'],
+  })
+  await story.pass(1)
+  story.broken.clear()
+  await story.retry()
+  expect(warnings).toEqual([expect.stringContaining("repeat 'charge' with new keys")])
+})

@@ -35,8 +35,20 @@ test.each<[string, string[], string[], Program]>([
     hidden,
     (the) => withFinally(book(the), () => the.act('count')),
   ],
-  ['a catch hides it', ['refund'], hidden, (the) => book(the).catch(() => rest(the))],
+  ['a catch handles it', ['refund'], [], (the) => book(the).catch(() => rest(the))],
   ['allSettled hides it', ['refund'], hidden, (the) => settle([rest(the), book(the)])],
+  [
+    'the error of another branch hides it',
+    ['seat', 'ship', 'refund'],
+    hidden,
+    ({ act }) => Promise.all([act('ship').catch(() => act('refund', shielded)), act('seat')]),
+  ],
+  [
+    'a finally catches the error of its own step',
+    ['mail'],
+    [],
+    (the) => withFinally(rest(the), () => the.act('mail', shielded).catch(String)),
+  ],
   ['the function throws its error', ['refund'], [], book],
   [
     'a charge succeeds too late',
@@ -69,9 +81,9 @@ test.each<[string, string[], string[], Program]>([
     (the) => settle([book(the), pause(the).then(() => goOn(the))]),
   ],
   [
-    'the function returns despite a failed refund',
+    'the function returns the error of a refund',
     ['ship', 'refund'],
-    hidden,
+    [],
     ({ act }) => Promise.allSettled([act('ship').catch(() => act('refund', shielded))]),
   ],
   [
@@ -79,14 +91,15 @@ test.each<[string, string[], string[], Program]>([
     ['refund', 'mail'],
     ["'refund', 'mail'"],
     (the) =>
-      book(the)
-        .catch(() => the.act('mail', shielded))
-        .catch(() => rest(the)),
+      withFinally(
+        withFinally(book(the), () => the.act('mail', shielded)),
+        () => rest(the),
+      ),
   ],
   [
     'a fallback replaces the refund',
     ['refund'],
-    ['If that was a clean-up without a fallback'],
+    [],
     (the) => book(the).catch(() => the.act('voucher', shielded)),
   ],
   [
@@ -108,9 +121,9 @@ test.each<[string, string[], string[], Program]>([
     besideSeat((the) => the.act('wallet').catch(() => charge(the))),
   ],
   [
-    'a late step begins after the error',
+    'a late charge would lead to a further step',
     ['charge', 'seat'],
-    ["error: 'charge', 'capture'."],
+    late,
     besideSeat((the) => charge(the).then(() => the.act('capture', shielded))),
   ],
   [

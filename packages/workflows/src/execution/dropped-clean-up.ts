@@ -4,11 +4,11 @@
  */
 import { warn } from '@goethe/core/internal'
 import type { RunState } from '../journal/run-state.js'
-import { inventedResultsMax } from '../tuning.js'
 import { placeholder } from '../values/placeholder.js'
 import type { Settings } from './operation.js'
 import { type Turn, isWork } from './replay/path.js'
 import type { Replay } from './replay/replay.js'
+import { succeedFrom } from './replay/succeed-from.js'
 
 export const cleanUpAdvice =
   'Give each step that cleans up { shielded: true }. Sleeps, waits and children have no shield, so make such a clean-up a workflow of its own, and call flows.start() in a shielded step'
@@ -46,21 +46,6 @@ async function refusedCleanUp(replay: Replay): Promise<Turn | undefined> {
   return (usual.ending ? refused : [fatal ?? refused[0]!]).find(
     ({ cause }) => !usual.hasReached(cause!.name),
   )
-}
-
-/** Returns a dry run in which all operations succeed from this turn on. */
-async function succeedFrom(
-  replay: Replay,
-  { index }: Turn,
-  invent: () => unknown = placeholder,
-): Promise<Replay> {
-  const { turns } = replay.path
-  const dryRun = await replay.retrace(turns.slice(0, index))
-  for (const next of dryRun.open.values()) {
-    if (dryRun.ending || dryRun.path.turns.length > turns.length + inventedResultsMax) break
-    await dryRun.pass(next, invent())
-  }
-  return dryRun
 }
 
 /** The cancelled operations behind the function's error. */
