@@ -2,7 +2,7 @@ import { ArgumentError } from '@goethe/core'
 import { checkNumber, checkOptions, describeValue } from '@goethe/core/contract'
 import { checkFunction, checkId, checkTags } from './checks.js'
 import { started } from './journal/changes.js'
-import { type Draft, type RunData, strictFormat } from './journal/stored-form.js'
+import { type Draft, type RunData, undoFormat } from './journal/stored-form.js'
 import { storableValue } from './values/value.js'
 import type { Definitions, Workflow } from './workflows-api.js'
 
@@ -36,11 +36,19 @@ export class Catalog {
   }
 
   /** The definition that can execute a run, or else what this release lacks for it. */
-  definitionOf({ workflow, version, format }: RunData['Started']): Definition | { lacks: string } {
-    if (format > strictFormat) return { lacks: `format ${format} of the journal` }
+  definitionOf({
+    workflow,
+    version,
+    format,
+  }: Pick<RunData['Started'], 'workflow' | 'version' | 'format'>): Definition | { lacks: string } {
+    if (format > undoFormat) return { lacks: `format ${format} of the journal` }
     const definition = this.#byName.get(workflow)
     if (definition !== undefined && version <= definition.version) return definition
     return { lacks: `version ${version} of the workflow '${workflow}'` }
+  }
+
+  hasFunction(value: unknown): boolean {
+    return [...this.#byName.values()].some(({ run }) => run === value)
   }
 
   /** Finds a workflow by its name or its function. Throws ArgumentError if there is none. */

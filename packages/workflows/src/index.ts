@@ -2,7 +2,17 @@ export { workflows } from './workflows.js'
 export { workflowRuns } from './runs/workflow-runs.js'
 export { type StoredError, UnknownRunError } from './errors.js'
 export type { OperationKind } from './journal/stored-form.js'
-export type { Run, RunDecideOptions, Step, StepOptions, TypedRun, WaitOptions } from './run-api.js'
+export type {
+  Run,
+  RunDecideOptions,
+  Step,
+  StepOptions,
+  TypedRun,
+  Undo,
+  UndoInput,
+  UndoOptions,
+  WaitOptions,
+} from './run-api.js'
 export type {
   CancelOptions,
   CountRunsOptions,
@@ -15,6 +25,7 @@ export type {
   RunPage,
   RunStateName,
   RunStatus,
+  RunUndo,
   RunWait,
   TimelineEntry,
   WorkflowRuns,

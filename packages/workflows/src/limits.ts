@@ -25,6 +25,9 @@ export const outcomeTagsMax = 4000
 /** Each attempt of a step stores an error. */
 export const attemptsMax = 100
 
+/** With the default delays, the steps of an undo outlast an outage of a day. */
+export const undoAttemptsDefault = 36
+
 /** Characters of an error that the journal keeps. */
 export const errorMessageMax = 1000
 export const errorStackMax = 4000

@@ -33,24 +33,32 @@ export interface TypedRun<Type extends string, Received, Appended> {
    */
   readonly isReplaying: boolean
   /** A step whose result the journal changes, such as an instance of a class. The function gets the stored form. */
-  step<Value>(
+  step<Value, Given = any>(
     name: IfChanged<Value, string>,
     work: (step: Step) => Value | PromiseLike<Value>,
-    options?: StepOptions,
+    options?: StepOptions &
+      UndoOptions<Given, NoInfer<unknown extends Value ? any : Stored<Value> | undefined>>,
   ): Promise<Stored<Value>>
   /** Calls `work` at least once, retries it if it throws, and stores one result. */
-  step<Value>(
+  step<Value, Given = any>(
     name: string,
     work: (step: Step) => Value | PromiseLike<Value>,
-    options?: StepOptions,
+    options?: StepOptions &
+      UndoOptions<Given, NoInfer<unknown extends Value ? any : Stored<Value> | undefined>>,
   ): Promise<Value>
   /** Appends events exactly once. */
-  append(name: string, topic: string, events: Appended | readonly Appended[]): Promise<void>
-  /** Runs a command as `decide` does, and appends its events exactly once. Returns these events. */
-  decide<State, const Match extends AnyQuery = undefined>(
+  append<Given = any>(
     name: string,
     topic: string,
-    options: RunDecideOptions<State, Matching<Received, Match>, KnownQuery<Match, Type>>,
+    events: Appended | readonly Appended[],
+    options?: UndoOptions<Given, undefined>,
+  ): Promise<void>
+  /** Runs a command as `decide` does, and appends its events exactly once. Returns these events. */
+  decide<State, const Match extends AnyQuery = undefined, Given = any>(
+    name: string,
+    topic: string,
+    options: RunDecideOptions<State, Matching<Received, Match>, KnownQuery<Match, Type>> &
+      UndoOptions<Given, Appended[]>,
     callback: (state: State) => Decision<Appended, Type> | PromiseLike<Decision<Appended, Type>>,
   ): Promise<Appended[]>
   /** Waits by the log's clock. */
@@ -73,8 +81,20 @@ export interface TypedRun<Type extends string, Received, Appended> {
     workflow: (run: never, input: Input) => Result,
     ...input: undefined extends Input ? [input?: Input] : [input: Input]
   ): Promise<Awaited<Result>>
+  /** The same with an undo, which runs only if the child has completed. */
+  child<Input, Result, Given = any>(
+    name: string,
+    workflow: (run: never, input: Input) => Result,
+    input: Input,
+    options: UndoOptions<Given, NoInfer<Awaited<Result>>> | undefined,
+  ): Promise<Awaited<Result>>
   /** The same for the name of a workflow, which tells the compiler nothing about its input and result. */
-  child(name: string, workflow: string, input?: unknown): Promise<unknown>
+  child<Given = any>(
+    name: string,
+    workflow: string,
+    input?: unknown,
+    options?: UndoOptions<Given, any>,
+  ): Promise<unknown>
   /** Return its result from the function. The run then begins again under its id, with this input and no operations. */
   continueWith(input?: unknown): Promise<never>
 }
@@ -92,7 +112,7 @@ export interface Step {
 }
 
 export interface StepOptions {
-  /** Attempts before the step rejects, 1 to 100. A `PermanentError` ends them at once. Default: 3. */
+  /** Attempts before the step rejects, 1 to 100. A `PermanentError` ends them at once. Default: 3, or 36 within an undo. */
   maxAttempts?: number | undefined
   /**
    * The delay before the second attempt, in milliseconds. It doubles for each further one. Default: 1,000.
@@ -103,8 +123,34 @@ export interface StepOptions {
   retryDelayMsMax?: number | undefined
   /** After this many real milliseconds, the attempt fails with a 'TimeoutError', and its signal aborts. Default: none. */
   timeoutMs?: number | undefined
-  /** Makes a cancellation, and the end of a failing run, wait until this step is done, as for `append`. Use it for clean-ups. Default: false. */
+  /** Makes a cancellation, and the end of a failing run, wait until this step is done, as for `append`. Use it in a `catch` or a `finally`. Default: false. */
   shielded?: boolean | undefined
+}
+
+export interface UndoOptions<Input = any, Result = any> {
+  /**
+   * The workflow that takes this operation back if the run fails or is cancelled, or if the function returns without
+   * the operation's result. The log stores it before the operation begins. A step is undone whatever its outcome, and
+   * other operations only if they have succeeded. Default: none.
+   */
+  undo?: Undo<Input, Result> | undefined
+}
+
+/** A workflow that was passed to `workflows()`, alone or with its input. The compiler checks a function, but no name. */
+export type Undo<Input = any, Result = any> =
+  | ((run: never, undone: UndoInput<undefined, Result>) => unknown)
+  | readonly [workflow: (run: never, undone: UndoInput<Input, Result>) => unknown, input: Input]
+  | string
+  | readonly [workflow: string, input: unknown]
+
+/** The second argument of a workflow that undoes an operation. */
+export interface UndoInput<Input = unknown, Result = unknown> {
+  /** The second element of the option `undo`. */
+  readonly input: Input
+  /** The `key` of the step that is undone. */
+  readonly key: string
+  /** The operation's result. A step that has failed or was interrupted has none, but may have had its effect. */
+  readonly result: Result
 }
 
 export interface WaitOptions {

@@ -135,8 +135,8 @@ export class Starter {
   }
 }
 
-function hasEnded({ end }: RunState, before: bigint | undefined): boolean {
-  return end !== undefined && (before === undefined || end.id < before)
+function hasEnded({ end, isStoppedInDebt }: RunState, before: bigint | undefined): boolean {
+  return end !== undefined && !isStoppedInDebt && (before === undefined || end.id < before)
 }
 
 function uidOfTrigger(topic: string, causeId: bigint): string {

@@ -4,7 +4,7 @@ import { withSchemas } from '@goethe/extensions/schemas'
 import { expect, expectTypeOf, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
 import { memoryLog } from '../../client/tests-support/test-server.js'
-import { type Run, workflows } from './index.js'
+import { type Run, type UndoInput, workflows } from './index.js'
 
 async function shop() {
   const log = withSchemas(
@@ -126,4 +126,45 @@ test('erase finds a decision by the tags that its schema declares', async () => 
   await using _worker = await flows.work()
   await flows.run('join', 'r')
   expect(await flows.erase('customer:lotte')).toBe(1)
+})
+
+test('the compiler checks the input and the result of an undo', async () => {
+  const ofStep = (_run: Run, _undone: UndoInput<{ id: string }, number | undefined>): void => {}
+  const ofChild = (_run: Run, _undone: UndoInput<undefined, number>): void => {}
+  const ofAny = (_run: Run, _undone: UndoInput<'a' | 'b'>): void => {}
+  const word = (): string => 'one'
+  const anyState = { initial: () => 0, evolve: () => 0 }
+  async function order(run: Run) {
+    // @ts-expect-error The input has another type.
+    await run.step('a', () => 1, { undo: [ofStep, { id: 1 }] })
+    // @ts-expect-error The input lacks a field.
+    await run.step('b', () => 1, { undo: [ofStep, {}] })
+    // @ts-expect-error The input is missing.
+    await run.step('c', () => 1, { undo: ofStep })
+    // @ts-expect-error The result has another type.
+    await run.step('d', () => 'one', { undo: [ofStep, { id: 'a' }] })
+    // @ts-expect-error A step may have no result.
+    await run.step('e', () => 1, { undo: ofChild })
+    // @ts-expect-error The result has another type.
+    await run.child('f', word, undefined, { undo: ofChild })
+    // @ts-expect-error The input has another type.
+    await run.append('g', 'seats', 'held', { undo: [ofAny, 'c'] })
+    // @ts-expect-error The result of a decision is its events.
+    await run.decide('h', 'seats', { ...anyState, undo: ofChild }, () => [])
+    await run.decide('i', 'seats', { ...anyState, undo: [ofAny, 'a'] }, () => [])
+    return {
+      step: await run.step('j', async ({ attempt }) => attempt, { undo: [ofStep, { id: 'a' }] }),
+      named: await run.step<number>('k', () => 1, { undo: [ofStep, { id: 'a' }] }),
+      child: await run.child('l', double, 2, { undo: ofChild }),
+    }
+  }
+  expectTypeOf(order).returns.resolves.toEqualTypeOf<{
+    step: number
+    named: number
+    child: number
+  }>()
+  await using log = await memoryLog()
+  const flows = workflows(log, { order, double, word, ofStep, ofChild, ofAny })
+  await using _worker = await flows.work()
+  expect(await flows.run('order', 'r')).toEqual({ step: 1, named: 1, child: 4 })
 })

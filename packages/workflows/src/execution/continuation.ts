@@ -1,6 +1,7 @@
 /** `continueWith`: a new start under the same id replaces the run's end. */
 import type { Catalog } from '../catalog.js'
-import { type Change, continued, endedByCancellation } from '../journal/changes.js'
+import { type Change, continued, endedByCancellation, inheritedFormat } from '../journal/changes.js'
+import { lastingUidOf } from '../journal/identity.js'
 import type { RunState } from '../journal/run-state.js'
 import type { RunData } from '../journal/stored-form.js'
 
@@ -13,17 +14,15 @@ export function continuation(
   // Otherwise a function that ignores the error would go on forever.
   if (state.cancellation === 'delivered' || state.cancellation === 'repeated')
     return endedByCancellation(state)
-  const { id, data } = state.started!
-  const { workflow, tags, parent, parentUse, format, reusedAfter } = data!
+  const { workflow, tags, parent, parentUse, reusedAfter } = state.started!.data!
   const origin = {
     tags,
-    ...(state.isStrict && { format }),
+    ...(!state.isFormat1 && inheritedFormat(state.baseFormat!, state.isUndo)),
     ...(state.mayRepeatNames && { mayRepeatNames: state.mayRepeatNames }),
     ...(reusedAfter && { reusedAfter }),
     ...(parent && { parent }),
     ...(parentUse && { parentUse }),
-    // A random one would change the idempotency keys if a restore made the run continue once more.
-    uid: state.uid ?? id.toString(36),
+    uid: lastingUidOf(state),
     generation: state.generation + 1,
     continues,
   }

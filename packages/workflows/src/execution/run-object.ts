@@ -1,13 +1,14 @@
 import type { BasicLogApi, EventQuery } from '@goethe/core'
 import type { Definition } from '../catalog.js'
 import type { RunState } from '../journal/run-state.js'
-import type { Run, WaitOptions } from '../run-api.js'
+import type { Run, Step, StepOptions, WaitOptions } from '../run-api.js'
 import { copyOfValue } from '../values/value.js'
 import { append, decide } from './appends.js'
 import { child } from './child.js'
 import type { Operation, Settings } from './operation.js'
 import type { Call, Control } from './replay/replay.js'
 import { step } from './step.js'
+import { withOnlyUndo, withUndo } from '../undo/undo-option.js'
 import { sleep, waitFor } from './waits.js'
 
 export function callOf(
@@ -29,21 +30,24 @@ function runObject(
   settings: Settings,
   { open, continueWith, isReplaying }: Control<Operation>,
 ): Run {
+  const { catalog } = settings
   return {
     id,
     version,
     get isReplaying() {
       return isReplaying()
     },
-    step: (name, work, options) => open(name, () => step(settings, work, options)),
-    append: (name, topic, events) => open(name, () => append(topic, events)),
+    step: (name: string, work: (step: Step) => unknown, options?: StepOptions) =>
+      open(name, () => withUndo(catalog, step(settings, work, options), options)),
+    append: (name, topic, events, options) =>
+      open(name, () => withOnlyUndo(catalog, append(topic, events), options)),
     decide: (name, topic, options, callback) =>
-      open(name, () => decide(settings, topic, options, callback)),
+      open(name, () => withUndo(catalog, decide(settings, topic, options, callback), options)),
     sleep: (name, delayMs) => open(name, () => sleep(delayMs)),
     waitFor: (name: string, match: EventQuery, options?: WaitOptions) =>
       open(name, () => waitFor(settings, log, match, options)),
-    child: (name: string, workflow: unknown, input?: unknown) =>
-      open(name, () => child(settings, workflow, input)),
+    child: (name: string, workflow: unknown, input?: unknown, options?: unknown) =>
+      open(name, () => withOnlyUndo(catalog, child(settings, workflow, input), options)),
     continueWith,
   }
 }

@@ -38,16 +38,20 @@ export class RunWriter {
 
   /**
    * Stores a change together with entries for other topics. Returns false if a condition of those has failed.
-   * A change that depends on wake-ups is a function, which is called again if one comes first.
+   * A change that depends on wake-ups is a function, which is called again if one comes first. It may then be empty.
    */
-  write(given: Change | (() => Change), others: readonly AppendEntry[] = []): Promise<boolean> {
+  write(
+    given: Change | (() => Change | Promise<Change>),
+    others: readonly AppendEntry[] = [],
+  ): Promise<boolean> {
     return this.#turns.run(async () => {
       const { end } = this.state
       if (end !== undefined || this.#isContinued) throw new Superseded()
       for (;;) {
         const [change, reactions] = this.#withReactions(
-          typeof given === 'function' ? given() : given,
+          typeof given === 'function' ? await given() : given,
         )
+        if (change.events.length === 0) return true
         const firstId = await this.journal.write(this.state, this.view, change, others)
         if (firstId !== undefined) {
           this.reactions.splice(0, reactions)

@@ -3,7 +3,7 @@ import { isPermanent, warn } from '@goethe/core/internal'
 import { checkFunction } from '../checks.js'
 import { looksLikeBug, storedError } from '../errors.js'
 import { done, retrying } from '../journal/changes.js'
-import { attemptsMax, foreverMs } from '../limits.js'
+import { attemptsMax, foreverMs, undoAttemptsDefault } from '../limits.js'
 import type { Step, StepOptions } from '../run-api.js'
 import { presentContext, tryWork } from './attempt.js'
 import type { Operation, Settings } from './operation.js'
@@ -15,7 +15,14 @@ export function step(
   options: StepOptions = {},
 ): Operation {
   checkFunction('The work of a step', call)
-  checkOptions(options, ['maxAttempts', 'retryDelayMs', 'retryDelayMsMax', 'shielded', 'timeoutMs'])
+  checkOptions(options, [
+    'maxAttempts',
+    'retryDelayMs',
+    'retryDelayMsMax',
+    'shielded',
+    'timeoutMs',
+    'undo',
+  ])
   const { maxAttempts, delayMsAfter } = checkRetries(options, onError)
   const { timeoutMs } = options
   checkNumber('timeoutMs', timeoutMs, { default: 1, min: 1, max: foreverMs })
@@ -44,7 +51,8 @@ export function step(
       // The abort is the likely cause, so the attempt does not count.
       if (signal.aborted) return undefined
       const error = storedError(result.error)
-      if (isPermanent(result) || attempt >= maxAttempts) {
+      const isPatient = writer.state.isUndo && options.maxAttempts === undefined
+      if (isPermanent(result) || attempt >= (isPatient ? undoAttemptsDefault : maxAttempts)) {
         return done(writer.state, { kind: 'step', ...facts, error })
       }
       // Retries would hide such an error, perhaps for hours.

@@ -125,11 +125,18 @@ export class Journal {
     change: Change,
     others: readonly AppendEntry[] = [],
   ): Promise<bigint | undefined> {
-    const { events, schedule = [], unschedule } = change
+    const { copies = [], events, schedule = [], unschedule } = change
     const unless = { match: wakeUpsAndRecordsOf(id), after: view.fence }
     const payloads = events.map((event) => (runIdOf(event) === id ? withUse(event, use) : event))
-    const own = { topic: this.topic, payloads, unless, schedule, unschedule }
+    const own = {
+      topic: this.topic,
+      payloads: [...copies, ...payloads],
+      unless,
+      schedule,
+      unschedule,
+    }
     const hasEffects =
+      copies.length > 0 ||
       others.length > 0 ||
       schedule.length > 0 ||
       events.some(
@@ -137,7 +144,7 @@ export class Journal {
       )
     const guards = hasEffects ? [this.#unlessSwept(view.loadedAfter)] : []
     const receipts = await unlessConflict(this.log.appendAll([own, ...guards, ...others]))
-    return receipts?.[0]!.firstId
+    return receipts && receipts[0]!.firstId + BigInt(copies.length)
   }
 
   /** The last sweep that has begun: the id of its event, and the id before which it removes finished runs. */

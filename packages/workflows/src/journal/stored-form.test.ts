@@ -87,11 +87,11 @@ test('a worker leaves a run of a later version alone', async () => {
   const { log, deploy, errors } = await setUp(inMemory)
   await log.append('workflows', {
     ...version1[0],
-    data: { format: 4, workflow: 'order', version: 1, tags: [] },
+    data: { format: 5, workflow: 'order', version: 1, tags: [] },
   })
   await (await deploy({ order: orderFor(12) })).pass(minute)
   expect(errors.splice(0).map(String)).toEqual([
-    expect.stringContaining('lacks format 4 of the journal'),
+    expect.stringContaining('lacks format 5 of the journal'),
   ])
   expect(await log.read('workflows', { match: { tags: ['run:r'] } }).toArray()).toHaveLength(1)
 })

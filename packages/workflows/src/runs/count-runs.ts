@@ -1,7 +1,7 @@
 /** Counts runs by the same candidates as a list, so that the two agree. */
 import { checkNumber, checkOptions } from '@goethe/core/contract'
 import type { Journal } from '../journal/journal.js'
-import { runIdOf, runTag, withQuiet } from '../journal/stored-form.js'
+import { entryOf, isNote, runIdOf, runTag, withQuiet } from '../journal/stored-form.js'
 import { countedRunsDefault, candidatesPerCountedRun } from '../limits.js'
 import { isWanted } from './list-runs.js'
 import { type Candidate, checkState, candidatesOf, runsAt, states } from './candidates.js'
@@ -73,8 +73,12 @@ async function finalEnds(
     const match = open.map(({ id }) => ({ types, tags: [runTag(id!)] }))
     const [to, limit] = [BigInt(open.at(-1)!.position), ends.length + 1]
     const starts = await journal.read({ match, reverse: true, to, limit }).toArray()
-    const lastStartOf = ({ id }: Candidate): bigint =>
-      starts.find((start) => runIdOf(start) === id)?.id ?? 0n
+    const lastStartOf = ({ id }: Candidate): bigint => {
+      const start = starts.find((event) => runIdOf(event) === id)
+      if (start === undefined) return 0n
+      // The note of a stopped run directly follows its end. It takes back only the ends before that one.
+      return isNote(entryOf(start)) ? start.id - 2n : start.id
+    }
     final = final.filter((end) => lastStartOf(end) < BigInt(end.position))
     open = starts.length < limit ? [] : open.filter((end) => lastStartOf(end) === 0n)
   }

@@ -10,7 +10,8 @@ import type { RunDescription, RunOperation } from './runs-api.js'
 export async function describeRun(journal: Journal, id: string): Promise<RunDescription> {
   const run = await findRun(journal, id)
   const description = descriptionOf(run, await Queue.of(journal, [run]))
-  const afterFailure = run.end?.type === 'Failed' ? await cleanUpOf(journal, run) : []
+  const afterFailure =
+    run.end?.type === 'Failed' && !run.undoing ? await cleanUpOf(journal, run) : []
   return afterFailure.length === 0 ? description : { afterFailure, ...description }
 }
 

@@ -1,9 +1,11 @@
 /** Turns the state of a run into what callers see. */
 import { dateOf } from '@goethe/core/contract'
+import { hasEndedUndone } from '../journal/debts.js'
 import { type RunState, type Wait, deadlineOf, outcomeOf } from '../journal/run-state.js'
-import { type Entry, wakeUpTypes } from '../journal/stored-form.js'
+import { type Entry, isNote, wakeUpTypes } from '../journal/stored-form.js'
 import type { Queue } from './queue.js'
 import type { RunDescription, RunStateName, RunStatus, RunWait, TimelineEntry } from './runs-api.js'
+import { undosOf } from './undos.js'
 
 const stateOfEnd = { Completed: 'completed', Failed: 'failed', Cancelled: 'cancelled' } as const
 
@@ -35,7 +37,8 @@ export function statusOf(run: RunState, queue?: Queue): RunStatus {
 
 export function descriptionOf(run: RunState, queue: Queue): RunDescription {
   const { input, tags = [] } = run.started?.data ?? {}
-  return { ...statusOf(run, queue), input, tags, timeline: run.entries.flatMap(timelineEntryOf) }
+  const [timeline, undos] = [run.entries.flatMap(timelineEntryOf), undosOf(run)]
+  return { ...statusOf(run, queue), input, tags, timeline, ...(undos.length > 0 && { undos }) }
 }
 
 function timesOf(
@@ -62,6 +65,9 @@ function flagsOf(run: RunState, queue?: Queue): Partial<RunStatus> {
   return {
     ...(hasRequest && end === undefined && { isCancelling: true }),
     ...(hasRequest && end?.type === 'Completed' && { isCancelIgnored: true }),
+    ...(run.undoing && (end === undefined || run.isStoppedInDebt) && { isUndoing: true }),
+    ...(run.isStoppedInDebt && { isOwing: true }),
+    ...(hasEndedUndone(run) && { isUndone: true }),
     ...(queue?.has(run) && { isQueued: true }),
     ...(generation > 1 && { generation }),
     ...(run.isErased && { isErased: true }),
@@ -83,7 +89,7 @@ function waitOf(wait: Wait): RunWait {
 }
 
 function timelineEntryOf(entry: Entry): TimelineEntry | [] {
-  if (entry.type === 'Woken' || entry.type === 'Progress') return []
+  if (entry.type === 'Woken' || entry.type === 'Progress' || isNote(entry)) return []
   const head = { type: entry.type, time: dateOf(entry.id) }
   if (entry.data === undefined) return head
   switch (entry.type) {
@@ -95,7 +101,7 @@ function timelineEntryOf(entry: Entry): TimelineEntry | [] {
       return { ...head, ...waitOf({ since: entry.id, name, kind: 'step', delayMs }), ...attempt }
     }
     case 'Done': {
-      const { isCancelled: _, ...outcome } = entry.data
+      const { isCancelled: _, isUndone: _isUndone, ...outcome } = entry.data
       return { ...head, ...outcome }
     }
     case 'Completed':

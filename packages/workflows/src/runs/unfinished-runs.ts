@@ -1,4 +1,4 @@
-/** Visits the runs that are unfinished now, in flat memory, while workers and sweeps go on. */
+/** Visits the runs that are unfinished now or still owe an undo, in flat memory, while workers and sweeps go on. */
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import { entryOf, runIdOf, runTag, startTypes } from '../journal/stored-form.js'
@@ -8,7 +8,8 @@ import { candidatesOf, runsAt } from './candidates.js'
 /** Scheduled starts come first, so that one that falls due meanwhile is among the others. A run that moves may come twice. */
 export async function* unfinishedRuns(journal: Journal): AsyncGenerator<RunState> {
   for (const runs of [scheduledRuns, startedRuns])
-    for await (const run of runs(journal)) if (!run.end && !run.isErased) yield run
+    for await (const run of runs(journal))
+      if ((!run.end || run.isStoppedInDebt) && !run.isErased) yield run
 }
 
 async function* scheduledRuns(journal: Journal): AsyncGenerator<RunState> {

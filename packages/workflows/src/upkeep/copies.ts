@@ -11,6 +11,7 @@ import {
   journalEvent,
   wakeUpTypes,
   quietType,
+  undoFormat,
   withSince,
 } from '../journal/stored-form.js'
 import { describeExecutor, isHandled } from '../runs/queue.js'
@@ -47,6 +48,29 @@ export function copiesOf(run: RunState, events: readonly LogEvent[], workers: Wo
   const isDelayed = run.delay !== undefined && run.cancellation === undefined
   const hasWork = run.end === undefined && !isDelayed && (run.isErased || own.some(isOpenWakeUp))
   const isQuiet = isDelayed || (workers.wantQuiet && !run.isFormat1)
+  return copiedEvents(run, own, { hasWork, isQuiet })
+}
+
+/**
+ * Earlier releases look for the format only in a run's last `Started`, and read nothing before that. So a run changes
+ * its format by a whole copy. Its `Started` wakes a worker, because a sweep may trim the wake-up that is being handled.
+ */
+export function copiesInUndoFormat(run: RunState, events: readonly LogEvent[]): NewEvent[] {
+  const own = events.slice(-run.entries.length)
+  const [start, ...rest] = copiedEvents(run, own, { hasWork: true, isQuiet: false })
+  const data = {
+    ...withSince(own[0]!.json(), own[0]!),
+    format: undoFormat,
+    baseFormat: run.baseFormat,
+  }
+  return [{ ...start, payload: JSON.stringify(data) }, ...rest]
+}
+
+function copiedEvents(
+  run: RunState,
+  own: readonly LogEvent[],
+  { hasWork, isQuiet }: { hasWork: boolean; isQuiet: boolean },
+): NewEvent[] {
   return run.entries.flatMap((entry, index) => {
     if (!isNeeded(run, entry)) return []
     const isIdle = wakeUpTypes.includes(entry.type) && !(hasWork && entry === run.started)
@@ -78,7 +102,10 @@ function isNeeded(run: RunState, entry: Entry): boolean {
 function shortened(run: RunState, entry: Entry, event: LogEvent): Uint8Array | string {
   if (entry.type === 'Woken' && entry.data?.outcome !== undefined) {
     const { name, child } = entry.data
-    if (run.operations.get(name)?.done !== undefined) return JSON.stringify({ name, child })
+    const done = run.operations.get(name)?.done
+    // Only this wake-up tells whether a cancelled child has completed, and so needs its undo.
+    const isInDoubt = done?.isCancelled && run.debts.has(name)
+    if (done !== undefined && !isInDoubt) return JSON.stringify({ name, child })
   }
   const error = entry.type === 'Retrying' || entry.type === 'Done' ? entry.data?.error : undefined
   if (error === undefined || run.entries.length <= wholeCopyEvents) return event.payload

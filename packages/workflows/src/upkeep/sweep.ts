@@ -99,7 +99,8 @@ async function copyRun(
     const run = new RunState(id, events.map(entryOf))
     if (run.started === undefined) return 'goes'
     if (run.started.position >= before) return 'stays'
-    if (run.end !== undefined && (run.end.position < before || run.isErased)) return 'goes'
+    const isOld = run.end !== undefined && run.end.position < before && !run.isStoppedInDebt
+    if (isOld || (run.end !== undefined && run.isErased)) return 'goes'
     const copies = copiesOf(run, events, workers)
     const unless = { match, after: run.lastPosition }
     if (await unlessConflict(journal.log.append(journal.topic, copies, { unless }))) return 'copied'

@@ -8,6 +8,7 @@ import { testReleases } from './releases.js'
 import { testRivals } from './rivals.js'
 import { testManagement } from './management.js'
 import { testStarts } from './starts.js'
+import { testUndos } from './undos.js'
 import { testUpkeep } from './upkeep.js'
 
 /** Declares the tests that workflows must pass on every kind of log. */
@@ -21,5 +22,6 @@ export function testWorkflows(open: OpenLog): void {
   testReleases(open)
   testRivals(open)
   testStarts(open)
+  testUndos(open)
   testUpkeep(open)
 }

@@ -66,6 +66,7 @@ function followsAtOnce(state: RunState, path: Path, begun: Begun): boolean {
   if (since === undefined) return false
   for (const { id, type, data } of state.entries) {
     if (id <= since || (type !== 'Done' && type !== 'Waiting') || data === undefined) continue
+    if ('owes' in data) continue
     const other = path.begun.get(data.name)
     if (other === undefined) return state.operations.has(data.name)
     if (type === 'Done' && !other.isAdded) return false

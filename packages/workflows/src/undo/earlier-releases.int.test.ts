@@ -1,0 +1,112 @@
+/** Runs with undos beside the real code of the releases that know none. */
+import { describe, expect, test } from 'vitest'
+import {
+  buildReleasedWorkflows,
+  hasLastRelease,
+  lastRelease,
+  release06,
+  release07,
+  release08,
+} from '../../../../scripts/programs/released-engine.mjs'
+import { onlyInAll } from '../../../core/tests-support/all-tests.js'
+import { hasPostgres } from '../../../postgres/tests-support/postgres-server.js'
+import { useDatabase } from '../../../postgres/tests-support/test-database.js'
+import { type OpenLog, inMemory } from '../../tests-support/logs.js'
+import { inReusedSchema } from '../../tests-support/reused-schema.js'
+import { asRival } from '../../tests-support/rival.js'
+import { Gate, awaitPayment, fail, minute, paid, setUp } from '../../tests-support/set-up.js'
+import { Till } from '../../tests-support/till.js'
+import type { Run, Workflow, Workflows, workflows } from '../index.js'
+
+const orderWith = (pay: Till['payWithoutUndo']) => async (run: Run) => {
+  await pay(run, 'a')
+  await awaitPayment(run, 1)
+  await pay(run, 'b')
+  await run.waitFor('packed', { tags: ['order:2'] })
+  fail('No van')
+}
+
+/** The application's old code runs on the old release, and has no undos. */
+async function openShop(open: OpenLog, commit: string) {
+  const { log, clock, define, errors } = await setUp(open)
+  const released: { workflows: typeof workflows } = await import(
+    await buildReleasedWorkflows(commit)
+  )
+  const till = new Till()
+  const onError = (error: unknown): unknown =>
+    String(error).includes('lacks format') || errors.push(error)
+  const defineOld = (order: Workflow, own = log): Workflows =>
+    released.workflows(own, { order }, { watch: ['payments'], onError }) as Workflows
+  async function turns(...releases: Workflows[]): Promise<void> {
+    for (const flows of releases) {
+      clock.advance(minute)
+      await using worker = await flows.work()
+      await worker.idle()
+    }
+  }
+  const old = defineOld(orderWith((run, item) => till.payWithoutUndo(run, item)))
+  const present = define({ order: orderWith((run, item) => till.pay(run, item)), ...till.undos })
+  return { log, till, old, present, turns, defineOld }
+}
+
+function testBeside(open: OpenLog, commit: string): void {
+  test('a run that began without undos loses none through rollbacks and their sweeps', async () => {
+    const { log, till, old, present, turns } = await openShop(open, commit)
+    async function rollBack(): Promise<void> {
+      await turns(old)
+      await old.sweep({ keepMs: 0 })
+      await turns(old)
+      expect((await old.describe('r')).timeline).not.toContain(undefined)
+    }
+    await old.start('order', 'r')
+    await turns(old)
+    await log.append('payments', paid(1))
+    await turns(present)
+    await log.append('payments', paid(2))
+    await rollBack()
+    till.refused.add('a')
+    await turns(present)
+    expect(till.moves).toEqual(['+a', '+b', '-b'])
+    await rollBack()
+    expect(await present.describe('r')).toMatchObject({ state: 'failed', isOwing: true })
+    till.refused.clear()
+    await present.retry('r')
+    await rollBack()
+    await turns(present)
+    // The old release cannot refuse this retry.
+    expect(await old.retry('r')).toBe(true)
+    await turns(old, present)
+    expect(till.moves).toEqual(['+a', '+b', '-b', '-a'])
+    expect(await present.describe('r')).toMatchObject({ isUndone: true })
+    await expect(old.result('r')).rejects.toThrow('No van')
+  })
+
+  test('an old worker that is in the middle of a run cannot end it once it owes an undo', async () => {
+    const { log, till, old, present, turns, defineOld } = await openShop(open, commit)
+    const gate = new Gate()
+    await old.start('order', 'r')
+    const paused = await defineOld((run) => run.step('a', gate.work), asRival(log)).work()
+    till.charge('a', await gate.entered)
+    {
+      await using worker = await present.work()
+      await worker.idle()
+    }
+    gate.open('late')
+    await paused.close()
+    expect(await old.cancel('r')).toBe(true)
+    await turns(old, present)
+    expect([till.moves, (await old.describe('r')).state]).toEqual([['+a', '-a'], 'cancelled'])
+  })
+}
+
+describe.skipIf(!hasLastRelease())('undos', () => {
+  describe.each([
+    ...onlyInAll<[string, string]>(['0.6', release06], ['0.7', release07], ['0.8', release08]),
+    ['0.9', lastRelease],
+  ])('beside %s in memory', (_, commit) => {
+    testBeside(inMemory, commit)
+  })
+  describe.skipIf(!hasPostgres)('beside 0.9 in PostgreSQL', () => {
+    testBeside(inReusedSchema(useDatabase()), lastRelease)
+  })
+})

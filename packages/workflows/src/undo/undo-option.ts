@@ -1,0 +1,50 @@
+/** Checks the option `undo` when the function opens an operation, and so before that can have any effect. */
+import { ArgumentError } from '@goethe/core'
+import { describeValue } from '@goethe/core/contract'
+import type { Catalog, Definition } from '../catalog.js'
+import type { Debt } from '../journal/run-state.js'
+import { storableValue } from '../values/value.js'
+
+export interface Undoable extends Pick<Debt, 'kind'> {
+  readonly debt?: Debt
+}
+
+export function withUndo<Operation extends Undoable>(
+  catalog: Catalog,
+  operation: Operation,
+  options: unknown,
+): Operation {
+  const undo = (options as { undo?: unknown } | null | undefined)?.undo
+  if (undo === undefined) return operation
+  const parts: unknown[] = Array.isArray(undo) ? undo : [undo]
+  if (parts.length > 2)
+    throw new ArgumentError(`'undo' must have only one input; got ${parts.length - 1}`)
+  const { name: workflow, version } = definitionOf(catalog, parts[0])
+  const input = storableValue("The input of 'undo'", parts[1])
+  return { debt: { kind: operation.kind, workflow, version, input }, ...operation }
+}
+
+/** For `append` and `child`. Released programs may pass them anything here, so it refuses only a misplaced undo. */
+export function withOnlyUndo<Operation extends Undoable>(
+  catalog: Catalog,
+  operation: Operation,
+  options: unknown,
+): Operation {
+  if (options === undefined) return operation
+  const { undo: _, ...others } = Object(options) as Record<string, unknown>
+  if ([options, ...Object.values(others)].flat().some((value) => catalog.hasFunction(value)))
+    throw new ArgumentError(
+      `${operation.kind}() must get an undo as { undo: workflow } or { undo: [workflow, input] }; got ${describeValue(options)}`,
+    )
+  return withUndo(catalog, operation, options)
+}
+
+function definitionOf(catalog: Catalog, workflow: unknown): Definition {
+  try {
+    return catalog.find(workflow)
+  } catch (error) {
+    throw new ArgumentError(
+      `'undo' must be a workflow that you have passed to workflows(), or [workflow, input]. ${(error as Error).message}`,
+    )
+  }
+}

@@ -1,0 +1,395 @@
+import { beforeEach, expect, test } from 'vitest'
+import { inMemory } from '../../tests-support/logs.js'
+import {
+  type Bench,
+  type Deployed,
+  Gate,
+  aborted,
+  day,
+  fail,
+  minute,
+  setUp,
+} from '../../tests-support/set-up.js'
+import { Till } from '../../tests-support/till.js'
+import type { Definitions, Run, UndoInput, Workflow, Workflows } from '../index.js'
+import { idBytesMax, nameBytesMax, valueBytesMax } from '../limits.js'
+
+let till: Till
+let bench: Bench
+let deployed: Deployed | undefined
+let flows: Workflows
+
+beforeEach(async () => {
+  till = new Till()
+  deployed = undefined
+  bench = await setUp(inMemory)
+})
+
+const rest = (run: Run): Promise<void> => run.sleep('rest', day)
+const pause = (run: Run): Promise<void> => run.sleep('pause', 1)
+const bug = (): never => fail('A bug')
+const book = (run: Run): Promise<string> =>
+  till.pay(run, 'hotel').then((key) => rest(run).then(() => key))
+const payBoth = (run: Run): Promise<unknown> => till.pay(run, 'a').then(() => till.pay(run, 'b'))
+const asChild = (run: Run, workflow = 'book'): Promise<unknown> =>
+  run.child('c', workflow, undefined, { undo: till.refundResult })
+const withoutCancellation = (run: Run): Promise<string> =>
+  till.pay(run, 'hotel').then((key) => rest(run).then(bug, () => key))
+
+async function release(job: Workflow, others: Definitions = {}, strict = true): Promise<void> {
+  await deployed?.stopAtOnce()
+  deployed = await bench.deploy(
+    { job, book, ...till.undos, ...others },
+    { strict, keepMs: Infinity },
+  )
+  flows = deployed.flows
+}
+
+async function start(...code: Parameters<typeof release>): Promise<void> {
+  await release(...code)
+  await flows.start('job', 'r', undefined, { tags: ['customer:4'] })
+}
+
+async function summary(ms = 1): Promise<string> {
+  await deployed!.pass(ms)
+  const { state, error } = await flows.describe('r')
+  return [...till.moves, error?.name === 'Stopped' ? 'stopped' : state].join(' ')
+}
+
+async function cancel(force = false): Promise<string> {
+  await summary()
+  await flows.cancel('r', { force })
+  return summary()
+}
+
+async function retry(force = false): Promise<string> {
+  await flows.retry('r', { force })
+  return summary()
+}
+
+const undoStates = async (): Promise<unknown> =>
+  (await flows.describe('r')).undos?.map(({ state }) => state)
+
+test.each<[string, string, Workflow]>([
+  ['returns', '+a +b completed', payBoth],
+  ['throws', '+a +b -b -a failed', (run) => payBoth(run).then(bug)],
+  ['gets no answer', '+a -a failed', (run) => till.payInVain(run, 'a')],
+  [
+    'falls back',
+    '+a +b -a completed',
+    (run) => till.payInVain(run, 'a').catch(() => till.pay(run, 'b')),
+  ],
+  [
+    'throws between two attempts',
+    '+a -a failed',
+    (run) => Promise.all([till.payInVain(run, 'a', 3), pause(run).then(bug)]),
+  ],
+  ['throws before the step begins', 'failed', (run) => Promise.all([till.pay(run, 'a'), bug()])],
+  [
+    'leaves a child behind',
+    '+hotel -hotel completed',
+    (run) => Promise.race([asChild(run), pause(run)]),
+  ],
+  [
+    'continues',
+    '+a +b -b failed',
+    async (run, isLater) => {
+      if (isLater) bug()
+      await till.pay(run, 'a')
+      await till.payInVain(run, 'b').catch(String)
+      return run.continueWith(true)
+    },
+  ],
+])('a function that %s leads to %s', async (_, expected, job) => {
+  await start(job)
+  expect(await summary()).toBe(expected)
+  expect(await bench.log.scheduled('workflows')).toEqual([])
+})
+
+test.each([true, false])(
+  'with strict: %s, a cancelled run undoes a child that completes all the same',
+  async (strict) => {
+    await start(
+      (run) => till.pay(run, 'a').then(() => asChild(run, 'part')),
+      { part: withoutCancellation },
+      strict,
+    )
+    expect(await cancel()).toBe('+a +hotel -hotel -a cancelled')
+  },
+)
+
+test('a sweep keeps the result of a cancelled child for its undo', async () => {
+  await start(
+    (run) => asChild(run, 'part').catch(() => rest(run).then(bug)),
+    { part: withoutCancellation },
+    false,
+  )
+  await cancel()
+  await flows.sweep({ keepMs: 0 })
+  expect(await summary(day)).toBe('+hotel -hotel failed')
+})
+
+test('a step that a cancellation keeps from beginning owes nothing', async () => {
+  const gate = new Gate()
+  await start((run) => run.step('look', gate.work).then(() => till.pay(run, 'a')))
+  await gate.entered
+  await flows.cancel('r')
+  gate.open('seen')
+  expect(await summary()).toBe('cancelled')
+})
+
+test('a run aborts a step, and waits for the result that its undo needs', async () => {
+  await start((run) =>
+    Promise.all([
+      run.step('a', (step) => aborted(step).then(() => till.charge('a', step)), {
+        undo: till.refundResult,
+      }),
+      run.step('check', bug, { maxAttempts: 1 }),
+    ]),
+  )
+  expect(await summary()).toBe('+a -a failed')
+})
+
+test('an interrupted first step is undone, even after a sweep and without its code', async () => {
+  const gate = new Gate()
+  await start((run) => run.step('a', (step) => gate.work(step), { undo: till.refund }))
+  till.charge('a', await gate.entered)
+  await deployed!.stopAtOnce()
+  await flows.sweep({ keepMs: 0 })
+  await release(bug)
+  expect(await summary(minute)).toBe('+a -a failed')
+})
+
+test('a release can give an undo to a finished step, which keeps its place in the order', async () => {
+  await start((run) => till.payWithoutUndo(run, 'a').then(() => book(run)))
+  await summary()
+  await release((run) => till.pay(run, 'a').then(() => book(run)))
+  expect(await cancel()).toBe('+a +hotel -hotel -a cancelled')
+})
+
+test('that holds if the next replay ends the function at once', async () => {
+  await start((run) => till.payWithoutUndo(run, 'a').then(bug))
+  await summary()
+  await release((run) => till.pay(run, 'a').then(bug))
+  expect(await retry()).toBe('+a -a failed')
+})
+
+test('nobody calls the function again once its undos have begun', async () => {
+  till.refused.add('a')
+  await start((run) => till.pay(run, 'a').then(bug))
+  expect(await summary()).toBe('+a stopped')
+  await release(payBoth)
+  expect(await retry()).toBe('+a stopped')
+  expect(await flows.counts({ state: 'failed' })).toMatchObject({ failed: 2 })
+  expect(await flows.start('job', 'r', undefined, { reuse: 'ended' })).toBe(false)
+  till.refused.clear()
+  expect(await retry()).toBe('+a -a failed')
+  expect(await flows.describe('r')).toMatchObject({ isUndone: true, error: { message: 'A bug' } })
+})
+
+test('force skips only one undo', async () => {
+  till.refused.add('a').add('b')
+  await start((run) => payBoth(run).then(bug))
+  await summary()
+  expect(await retry(true)).toBe('+a +b stopped')
+  till.refused.clear()
+  expect(await retry()).toBe('+a +b -a failed')
+  expect(await undoStates()).toEqual(['skipped', 'undone'])
+})
+
+test('an undo that was retried by its own id does not run again', async () => {
+  till.refused.add('a')
+  await start((run) => till.payInVain(run, 'a'))
+  await summary()
+  till.refused.clear()
+  await flows.retry('r/a~undo')
+  await summary()
+  await flows.sweep({ keepMs: 0 })
+  expect(await retry()).toBe('+a -a failed')
+})
+
+test('a cancellation does not reach an undo, and a retry continues one that was cancelled by its own id', async () => {
+  const slow: Workflow = (run, undone) => rest(run).then(() => till.refund(run, undone))
+  await start((run) => run.step('a', (step) => till.charge('a', step), { undo: slow }).then(bug), {
+    slow,
+  })
+  expect(await cancel()).toBe('+a waiting')
+  expect((await flows.waiting()).runs).toHaveLength(2)
+  await flows.cancel('r/a~undo')
+  expect(await summary()).toBe('+a stopped')
+  await retry()
+  expect(await summary(day)).toBe('+a -a failed')
+})
+
+test('the retry of a parent continues the undos of its child, before its own', async () => {
+  till.refused.add('hotel')
+  await start((run) => till.pay(run, 'a').then(() => asChild(run)))
+  expect(await cancel()).toBe('+a +hotel stopped')
+  till.refused.clear()
+  expect(await retry()).toBe('+a +hotel -hotel -a cancelled')
+})
+
+test('force on a parent skips no undo of its child', async () => {
+  till.refused.add('a')
+  await start((run) => run.child('c', 'part'), { part: (run) => till.payInVain(run, 'a') })
+  expect(await summary()).toBe('+a stopped')
+  till.refused.clear()
+  expect(await retry(true)).toBe('+a -a failed')
+})
+
+test('the retry of a parent never runs an undone child again, even after a sweep', async () => {
+  let calls = 0
+  const part: Workflow = (run) =>
+    till.pay(run, 'a').then(() => run.step('ship', () => calls++ || bug(), { maxAttempts: 1 }))
+  await start((run) => run.child('c', part).finally((): unknown => rest(run)), { part })
+  await summary(day)
+  expect(await retry()).toBe('+a -a failed')
+  await flows.sweep({ keepMs: minute })
+  await expect(flows.describe('r/c')).rejects.toThrow('There is no run')
+  expect([await retry(), calls]).toEqual(['+a -a failed', 1])
+})
+
+test.each([
+  [false, '+a -a cancelled', 'undone'],
+  [true, '+a cancelled', 'skipped'],
+])(
+  'a stopped run keeps its debts until a cancellation with force: %s',
+  async (force, expected, state) => {
+    await start((run) => till.pay(run, 'a').then(() => till.pay(run, 'a')))
+    expect(await summary()).toBe('+a stopped')
+    await flows.sweep({ keepMs: 0 })
+    expect([await cancel(force), await undoStates()]).toEqual([expected, [state]])
+    expect(await flows.counts()).toMatchObject({ failed: 0, cancelled: 1 })
+    await flows.sweep({ keepMs: 0 })
+    expect((await flows.list()).runs).toEqual([])
+  },
+)
+
+test('the steps of an undo outlast an outage of a day', async () => {
+  const endsAt = bench.clock.now() + BigInt(day) * 1_000_000n
+  const patient: Workflow = (run) =>
+    run.step('refund', () => bench.clock.now() >= endsAt || fail('Down'))
+  await start((run) => run.step('a', bug, { maxAttempts: 1, undo: patient }), { patient })
+  for (let attempt = 0; attempt < 35; attempt++)
+    await deployed!.pass(Math.min(1000 * 2 ** attempt, 60 * minute))
+  expect(await undoStates()).toEqual(['undone'])
+})
+
+test('check() reports code without the workflow of an undo, whose workers leave it to others', async () => {
+  const old: Workflow = (run, undone) => till.refund(run, undone)
+  await start(
+    (run) => run.step('a', (step) => till.charge('a', step), { undo: old }).then(() => rest(run)),
+    { old },
+  )
+  await summary()
+  await release(rest)
+  expect((await flows.check().next()).value).toMatchObject({
+    id: 'r',
+    stop: expect.stringContaining("'old', so its workers could not undo 'a'"),
+  })
+  expect(await cancel()).toBe('+a waiting')
+  expect(bench.errors.splice(0).map(String)).toEqual([expect.stringContaining("workflow 'old'")])
+  await release(rest, { old })
+  expect(await summary(minute)).toBe('+a -a cancelled')
+})
+
+test('erase ends a run that owes an undo, and removes the input of that undo', async () => {
+  till.refused.add('nothing')
+  await start((run) => run.step('a', () => 1, { undo: [till.refund, 'Frauenplan 1'] }).then(bug))
+  expect(await summary()).toBe('stopped')
+  expect(await flows.erase('customer:4')).toBe(2)
+  expect(await summary()).toBe('cancelled')
+  const events = await bench.log.read('workflows').toArray()
+  expect(events.filter((event) => event.text().includes('Frauenplan'))).toEqual([])
+})
+
+test('an undo gets the largest values, under the longest id and name', async () => {
+  const value = { at: new Date(0), text: 'x'.repeat(valueBytesMax - 100) }
+  const got: UndoInput[] = []
+  const keep: Workflow = (run, undone) => run.step('keep', () => got.push(undone))
+  await release(
+    (run) => run.step('n'.repeat(nameBytesMax), () => value, { undo: [keep, value] }).then(bug),
+    { keep },
+  )
+  await expect(flows.run('job', 'i'.repeat(idBytesMax))).rejects.toThrow('A bug')
+  expect(got).toMatchObject([{ input: value, result: value }])
+})
+
+test('a run stops before its steps if their undos do not fit into it', async () => {
+  const undo = [till.refund, 'x'.repeat(valueBytesMax - 2)] as const
+  const payOne = (run: Run, name: string): Promise<string> =>
+    run.step(name, (step) => till.charge(name, step), { undo })
+  await start((run) => Promise.all(Array.from({ length: 17 }, (_, at) => payOne(run, `a${at}`))))
+  expect(await summary()).toBe('stopped')
+})
+
+test.each<[string, () => unknown]>([
+  ['passed to workflows()', () => ({ undo: () => undefined })],
+  ['passed to workflows()', () => ({ undo: null })],
+  ['only one input', () => ({ undo: [till.refund, 1, 2] })],
+  ['is a promise', () => ({ undo: [till.refund, Promise.resolve()] })],
+  ['undo', () => ({ undos: [till.refund, 1] })],
+  ['undo', () => [till.refund, 1]],
+])('a wrong undo is refused before any effect: %s', async (message, optionsOf) => {
+  const options = optionsOf() as object
+  await start((run) =>
+    Promise.allSettled([
+      run.step('a', (step) => till.charge('a', step), options),
+      run.child('b', book, undefined, options),
+      run.append('c', 'seats', 'held', options),
+      run.decide('d', 'seats', { initial: () => 0, evolve: () => 0, ...options }, () => ({
+        type: 'Held',
+      })),
+    ]),
+  )
+  expect(await flows.result('r')).toMatchObject(
+    Array.from({ length: 4 }, () => ({ reason: { message: expect.stringContaining(message) } })),
+  )
+  expect([till.moves, await bench.typesIn('seats')]).toEqual([[], []])
+})
+
+test('a run with an undo is stored in version 4', async () => {
+  till.refused.add('nothing')
+  await start((run) => run.step('a', () => 1, { undo: [till.refund, 7] }).then(bug))
+  await summary()
+  const eventsOf = (id: string): Promise<unknown> =>
+    bench.log.read('workflows', { match: { tags: [`run:${id}`] } }).toArray()
+  expect(await eventsOf('r')).toMatchObject([
+    { type: 'Started', data: { format: 3 } },
+    {
+      type: 'Started',
+      data: { format: 4, baseFormat: 3 },
+      metadata: { carriedFrom: expect.any(String) },
+    },
+    {
+      type: 'Done',
+      data: {
+        name: 'a#owed',
+        kind: 'step',
+        owes: { name: 'a', workflow: 'refund', version: 1 },
+        value: 7,
+      },
+    },
+    { type: 'Done', data: { name: 'a', value: 1 } },
+    {
+      type: 'Done',
+      data: {
+        name: '#undoing',
+        undoes: { names: ['a'], end: 'Failed' },
+        error: { message: 'A bug' },
+      },
+    },
+    { type: 'Waiting', data: { name: 'a#undo', kind: 'child', child: 'r/a~undo' } },
+    { type: 'Woken', data: { name: 'a#undo' } },
+    {
+      type: 'Failed',
+      data: { isOwing: true, error: { reason: 'unfinishedUndo', operation: 'a#undo' } },
+    },
+    { type: 'Retried', data: { isOwing: true }, metadata: { isIdle: true } },
+  ])
+  expect(await eventsOf('r/a~undo')).toMatchObject([
+    { data: { format: 4, baseFormat: 3, isUndo: true, input: { input: 7, result: 1 } } },
+    { type: 'Done' },
+    { type: 'Failed' },
+  ])
+})
