@@ -60,6 +60,10 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
       }
       return run.step('mail', () => 'thanks')
     },
+    async order(run: Run) {
+      await run.step('charge', () => 5, { undo: 'print' })
+      throw new Error('Sold out')
+    },
     insist: (run: Run) => run.sleep('rest', 86_400_000).catch(() => new Set([2n])),
     sell: (run: Run) => run.child('paper', 'print'),
   }
@@ -185,6 +189,23 @@ describe.skipIf(!hasChromium)('workflows in the console', () => {
     await state('Completed').waitFor()
     await page.getByText('The run was retried').waitFor()
     await page.getByText('"printed"').waitFor()
+  })
+
+  test('shows what a run owes, continues its undo, and then offers no retry', async () => {
+    await work({ clavigo: 'order' }, 'sales')
+    await logIn('admin', 'workflows/clavigo?topic=sales')
+    await state('Owes undos').waitFor()
+    await row(/^charge Failed print$/).waitFor()
+    await assertNoBarriers()
+    await button('Retry').click()
+    await page.getByLabel('skip the undo').waitFor()
+    await page.getByRole('dialog').getByRole('button', { name: 'Retry' }).click()
+    await state('Undoing').waitFor()
+    hasPaper = true
+    await work({}, 'sales')
+    await state('Failed and undone').waitFor()
+    await row(/^charge Undone print$/).waitFor()
+    expect(await button('Retry').count()).toBe(0)
   })
 
   test('cancels a run with its child, or ends one without a worker', async () => {

@@ -47,10 +47,10 @@ export function workflowsCommand(shell: Shell): Command {
       parseCount,
     )
     .option('--stacks', 'print the stack of each error in the timeline')
-    .option('--cancel', 'cancel the run, whose function can then clean up')
+    .option('--cancel', 'cancel the run, which then cleans up and runs its undos')
     .option(
       '--force',
-      'with --cancel: end the run at once, without a worker and without clean-up; with --retry: overrule a stop about names or a clean-up',
+      'with --cancel: end the run at once, without a worker and without clean-up or undos; with --retry: skip a failed undo, or overrule a stop about names or a clean-up',
     )
     .addOption(
       new Option('--retry', 'continue the failed run, or all failed runs of --workflow').conflicts(
@@ -71,7 +71,8 @@ attempt has ended. An unknown id gives the exit code ${exitCode.notFound}.`,
 retry of many runs ask for confirmation, unless you pass --yes. A retry repeats the operation that failed,
 and does not undo those that ran after it. A retry of many runs leaves children to their parents.
 If a run has stopped because a name could go to another call, check the outcomes that its error lists.
---retry --force then uses them again.`,
+--retry --force then uses them again. A run that has undone its work cannot be retried. If an undo has
+failed, --retry continues it.`,
       `On a server, you need permission to read the journal, and for --cancel and --retry to append to it.
 To see queued runs and workers, you need the permission consume.`,
     ],
@@ -164,7 +165,12 @@ async function cancel(
 ): Promise<void> {
   const { force = false } = options
   const name = escapeControls(id)
-  if ((await runs.describe(id)).endedAt === undefined) {
+  const { endedAt, isOwing, isUndoing } = await runs.describe(id)
+  if (isOwing && isUndoing && !force)
+    throw new Failure(`Run ${name} has stopped among its undos`, {
+      advice: '--retry continues them, and --cancel --force gives them up',
+    })
+  if (endedAt === undefined || isOwing) {
     const question = force ? `End run ${name} without clean-up?` : `Cancel run ${name}?`
     await confirm(shell, question, options)
     if (await runs.cancel(id, { force })) {
@@ -190,7 +196,11 @@ async function retry(
     await shell.notes.line(`The retry does not undo what ran after the failure: ${cleanUps}`)
   if (await runs.retry(id, { force: options.force }))
     return report(shell, options, { id, retried: true }, `${name} will be continued by a worker`)
-  const { state } = await runs.describe(id)
+  const { state, isUndone } = await runs.describe(id)
+  if (isUndone)
+    throw new Failure(`Run ${name} has undone its work, so it cannot be retried`, {
+      advice: 'Start a new run instead',
+    })
   throw new Failure(`Run ${name} is ${state}, but only a failed run can be retried`)
 }
 

@@ -56,7 +56,8 @@ export async function retryAll(
   options: ListOptions,
 ): Promise<void> {
   const { output, notes, signal } = shell
-  const { ids, children } = await failedRuns(shell, runs, options)
+  const { ids, children, undone } = await failedRuns(shell, runs, options)
+  if (undone > 0) await notes.line(`This leaves out ${plural(undone, 'undone run')}.`)
   if (children > 0)
     await notes.line(
       `This leaves out ${plural(children, 'child run')}. Retry their parents, which retries both.`,
@@ -79,14 +80,16 @@ async function failedRuns(
   shell: Shell,
   runs: WorkflowRuns,
   options: ListOptions,
-): Promise<{ ids: string[]; children: number }> {
+): Promise<{ ids: string[]; children: number; undone: number }> {
   const ids: string[] = []
   let children = 0
+  let undone = 0
   for await (const run of listed(shell, runs, { ...options, state: 'failed' })) {
-    if (run.parent !== undefined) children++
+    if (run.isUndone) undone++
+    else if (run.parent !== undefined) children++
     else if (!run.isErased) ids.push(run.id)
   }
-  return { ids: ids.reverse(), children }
+  return { ids: ids.reverse(), children, undone }
 }
 
 async function noteCleanUps(

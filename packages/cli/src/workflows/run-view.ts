@@ -5,6 +5,7 @@ import type {
   RunStateName,
   RunDescription,
   RunStatus,
+  RunUndo,
   RunWait,
   StoredError,
   TimelineEntry,
@@ -67,6 +68,7 @@ export function runLines(
     ['result', readableJson(run.result)],
     ...(error ? errorLines(error) : []).map((line, at) => [at === 0 ? 'error' : '', line] as const),
     ['after failure', aftermathText(run)],
+    ...(run.undos ?? []).map((undo) => ['undo', undoText(undo)] as const),
   ]
   const known = fields.flatMap(([name, text]) =>
     text ? [[name, escapeControls(text)] as const] : [],
@@ -108,14 +110,23 @@ function stateText({
   isCancelling,
   isCancelIgnored,
   isErased,
+  isUndoing,
+  isOwing,
+  isUndone,
 }: RunStatus): string {
   const name = isQueued ? (state === 'waiting' ? 'delayed' : 'queued') : state
   const marks = [
     isCancelling && 'cancelling',
     isCancelIgnored && 'despite cancellation',
+    isOwing ? 'owes undos' : isUndoing && 'undoing',
+    isUndone && 'undone',
     isErased && 'erased',
   ]
   return [name, ...marks].filter(Boolean).join(', ')
+}
+
+function undoText({ name, state, workflow, child }: RunUndo): string {
+  return `${name}: ${state}, workflow ${workflow}${child === undefined ? '' : `, run ${child}`}`
 }
 
 function tookText({ startedAt, endedAt }: RunStatus): string {

@@ -39,6 +39,10 @@ const definitions = {
     }
     return run.step('mail', () => 'thanks')
   },
+  async sell(run: Run) {
+    await run.step('charge', () => 5, { undo: 'print' })
+    throw new Error('Sold out')
+  },
   async collect(run: Run, order: number) {
     const payment = { types: ['Paid'], tags: [`order:${order}`] }
     await run.waitFor('paid', payment, { timeoutMs: 86_400_000 })
@@ -211,6 +215,24 @@ describe('in a directory', () => {
       stderr: expect.stringMatching(/leaves out 1 child run.*book ran after its failure: release/s),
     })
     expect(await results('--state failed')).toMatchObject([{ id: 'trip' }, { id: 'trip/seat' }])
+  })
+
+  test('shows what a run owes, and retries its undos but no undone run', async () => {
+    {
+      await using log = await place.open()
+      await workflows(log, definitions).start('sell', 'sale')
+    }
+    await work()
+    const { stdout } = await goethe('sale --text')
+    expect(stdout).toContain('failed, owes undos')
+    expect(stdout).toContain('charge: failed, workflow print, run sale/charge~undo')
+    expect((await goethe('sale --cancel --yes')).stderr).toContain('--retry continues them')
+    expect(await results('--workflow sell --retry --yes')).toEqual([{ retried: 1 }])
+    hasPaper = true
+    await work()
+    expect((await goethe('sale --text')).stdout).toContain('charge: undone')
+    expect((await goethe('--workflow sell --retry')).stderr).toContain('leaves out 1 undone run')
+    expect((await goethe('sale --retry')).stderr).toContain('has undone its work')
   })
 
   test('--force finishes one run whose retry has stopped', async () => {

@@ -28,6 +28,7 @@ interface FailedRuns {
   /** The operations that these runs ran after their failures, without counters. */
   readonly cleanUps: Set<string>
   children: number
+  undone: number
 }
 
 const namedOperationsMax = 10
@@ -36,7 +37,7 @@ const namedOperationsMax = 10
 export function RetryAll({ topic, tag, runs, onChange }: RetryAllProps): JSX.Element {
   const [asked, setAsked] = useState<string>()
   const workflows = new Set(
-    runs.flatMap(({ workflow, parent }) => (parent ? [] : (workflow ?? []))),
+    runs.flatMap(({ workflow, parent, isUndone }) => (parent || isUndone ? [] : (workflow ?? []))),
   )
   const close = (): void => {
     setAsked(undefined)
@@ -70,7 +71,7 @@ function RetryAllDialog(props: DialogProps): JSX.Element {
   const { result, problem } = useAnswer(workflow, {
     load: (_, { signal }) => failedRuns(props, signal),
   })
-  const { runs = [], cleanUps = [], children = 0 } = result ?? {}
+  const { runs = [], cleanUps = [], children = 0, undone = 0 } = result ?? {}
   const cleaned = runs.filter(({ hasCleanedUp }) => hasCleanedUp)
   const chosen = runs.filter(({ hasCleanedUp }) => withCleaned || !hasCleanedUp)
   const isOpen = useRef(true)
@@ -114,6 +115,7 @@ function RetryAllDialog(props: DialogProps): JSX.Element {
           This leaves out {plural(children, 'child run')}. Retry their parents, which retries both.
         </p>
       )}
+      {undone > 0 && <p>This leaves out {plural(undone, 'undone run')}.</p>}
       {done > 0 && <p role="status">{countText(done)} retried so far.</p>}
       <Problem text={problem} />
     </Dialog>
@@ -125,13 +127,14 @@ async function failedRuns(
   signal?: AbortSignal,
 ): Promise<FailedRuns> {
   const journal = await runsOf(topic)
-  const found: FailedRuns = { runs: [], cleanUps: new Set(), children: 0 }
+  const found: FailedRuns = { runs: [], cleanUps: new Set(), children: 0, undone: 0 }
   let after: string | undefined
   do {
     const page = await journal.list({ state: 'failed', workflow, tag, after })
     const described = page.runs.map(({ id }) => journal.describe(id).catch(unlessRemoved))
     for (const run of await Promise.all(described)) {
-      if (run?.parent !== undefined) found.children++
+      if (run?.isUndone) found.undone++
+      else if (run?.parent !== undefined) found.children++
       else if (run !== undefined && !run.isErased) {
         found.runs.unshift({ id: run.id, hasCleanedUp: run.afterFailure !== undefined })
         for (const { name } of run.afterFailure ?? [])

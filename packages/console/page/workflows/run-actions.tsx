@@ -27,10 +27,11 @@ interface RetryDialogProps extends ActionDialogProps {
   readonly run: RunDescription
 }
 
-/** Offers Cancel for an unfinished run, and Retry for a failed one. */
+/** Offers Cancel for an unfinished run, and Retry for a failed one. A stopped run that owes undos gets both. */
 export function RunActions({ topic, run, onChange }: RunActionsProps): JSX.Element {
   const [asked, setAsked] = useState<'Cancel' | 'Retry'>()
-  const canRetry = run.state === 'failed' && run.workflow !== undefined && !run.isErased
+  const canRetry =
+    run.state === 'failed' && run.workflow !== undefined && !run.isErased && !run.isUndone
   const action = run.endedAt === undefined ? 'Cancel' : canRetry ? 'Retry' : undefined
   const props: ActionDialogProps = {
     id: run.id,
@@ -63,6 +64,17 @@ export function RunActions({ topic, run, onChange }: RunActionsProps): JSX.Eleme
           {action}
         </button>
       )}
+      {run.isOwing && !run.isUndoing && (
+        <button
+          type="button"
+          class="dangerous"
+          onClick={() => {
+            setAsked('Cancel')
+          }}
+        >
+          Cancel
+        </button>
+      )}
       {asked === 'Cancel' && <CancelDialog {...props} />}
       {asked === 'Retry' && <RetryDialog {...props} topic={topic} run={run} />}
     </div>
@@ -82,7 +94,7 @@ function CancelDialog({ id, change, onClose }: ActionDialogProps): JSX.Element {
     >
       <p>
         A worker aborts the steps, waits and children of <b class="name">{id}</b>, and lets its
-        function clean up. A cancelled run cannot be retried.
+        function clean up. It then runs the undos. A cancelled run cannot be retried.
       </p>
       <label class="choice">
         <input
@@ -92,7 +104,7 @@ function CancelDialog({ id, change, onClose }: ActionDialogProps): JSX.Element {
             setForce(currentTarget.checked)
           }}
         />
-        End it at once, without a worker and without clean-up
+        End it at once, without a worker and without clean-up or undos
       </label>
     </Dialog>
   )
@@ -100,6 +112,9 @@ function CancelDialog({ id, change, onClose }: ActionDialogProps): JSX.Element {
 
 function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX.Element {
   const { parent, error } = run
+  // A parent repeats the error of its child, but cannot skip that child's undo.
+  const mayForce =
+    error?.['reason'] === 'unfinishedUndo' ? run.isUndoing : error?.message.includes("with 'force'")
   const [force, setForce] = useState(false)
   return (
     <Dialog
@@ -115,7 +130,7 @@ function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX
         stay.
       </p>
       <Aftermath topic={topic} run={run} />
-      {error?.name === 'Stopped' && error.message.includes("with 'force'") && (
+      {error?.name === 'Stopped' && mayForce && (
         <label class="choice">
           <input
             type="checkbox"
@@ -124,9 +139,11 @@ function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX
               setForce(currentTarget.checked)
             }}
           />
-          {error['reason'] === 'unfinishedCleanUp'
-            ? 'Force it: end the run without the rest of its clean-up'
-            : 'Force it: give each call the outcome that is stored under its name'}
+          {run.isUndoing
+            ? 'Force it: skip the undo or the child that the error names'
+            : error['reason'] === 'unfinishedCleanUp'
+              ? 'Force it: end the run without the rest of its clean-up'
+              : 'Force it: give each call the outcome that is stored under its name'}
         </label>
       )}
       {parent !== undefined && (

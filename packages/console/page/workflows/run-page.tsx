@@ -11,6 +11,7 @@ import { linkToRun, runsOf } from './journals.js'
 import { RunActions } from './run-actions.js'
 import { StateBadge, elapsedText, shownStateOf } from './run-parts.js'
 import { RunTimeline } from './run-timeline.js'
+import { RunUndos } from './run-undos.js'
 import { WorkerNotice, useStandstill } from './worker-notice.js'
 
 const refreshMs = 2000
@@ -70,6 +71,7 @@ function RunDetails({ topic, run }: { topic: string; run: RunDescription }): JSX
         </p>
       )}
       {!endedAt && standstill && <WorkerNotice topic={topic} reason={standstill} />}
+      {run.undos && <RunUndos topic={topic} undos={run.undos} />}
       <RunTimeline topic={topic} run={run} until={until} />
       <div class="values">
         <Value title="Input" value={run.input} />

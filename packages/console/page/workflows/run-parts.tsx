@@ -1,5 +1,5 @@
 /** What the list of runs and the page of a run both show. */
-import type { RunStateName, RunStatus, RunWait, StoredError } from '@goethe/workflows'
+import type { RunStateName, RunStatus, RunUndo, RunWait, StoredError } from '@goethe/workflows'
 import type { JSX } from 'preact'
 import { agoText } from '../parts/time.js'
 import type { RowState } from './timeline-rows.js'
@@ -8,6 +8,10 @@ import type { Standstill } from './worker-notice.js'
 type State =
   | RunStateName
   | RowState
+  | RunUndo['state']
+  | 'undoing'
+  | 'owes undos'
+  | 'failed and undone'
   | 'cancelling'
   | 'queued'
   | 'delayed'
@@ -28,6 +32,12 @@ const tones: Record<State, string> = {
   failed: 'failed',
   cancelled: 'redacted',
   dropped: 'redacted',
+  owed: 'caution',
+  undoing: 'caution',
+  undone: 'active',
+  skipped: 'redacted',
+  'owes undos': 'failed',
+  'failed and undone': 'failed',
 }
 
 export function StateBadge({ state }: { state: State }): JSX.Element {
@@ -36,6 +46,9 @@ export function StateBadge({ state }: { state: State }): JSX.Element {
 
 /** 'Running' must not claim work that nobody does. */
 export function shownStateOf(run: RunStatus, standstill: Standstill | undefined): State {
+  if (run.isOwing) return 'owes undos'
+  if (run.isUndoing) return 'undoing'
+  if (run.isUndone && run.state === 'failed') return 'failed and undone'
   if (run.isCancelling) return 'cancelling'
   if (run.isCancelIgnored) return 'completed despite cancellation'
   if (run.isQueued) return run.state === 'waiting' ? 'delayed' : 'queued'
