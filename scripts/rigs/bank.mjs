@@ -6,7 +6,8 @@ if (process.argv.includes('--help')) {
 npm run bank -- --from 4711 --trace       one seed, with all that happens
 npm run bank -- --way mixed --seeds 500   beside the last release; \`--way released\` runs that release alone
 npm run bank -- --way mixed --release 0.6  or 0.7 or 0.8
-npm run bank -- --sagas                   only cancelled sagas, which must refund their charges`)
+npm run bank -- --sagas                   only cancelled sagas, which must refund their charges
+npm run bank -- --undos                   only sagas that declare their refunds with \`undo\``)
   process.exit(0)
 }
 

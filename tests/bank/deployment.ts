@@ -1,6 +1,6 @@
 /** One life of the application's processes, on one log in memory. */
 import { allIdle } from '@goethe/core/testing'
-import type { Run, Worker, Workflows, workflows } from '@goethe/workflows'
+import type { Definitions, Run, Worker, Workflows, workflows } from '@goethe/workflows'
 import type { Machine } from '../../packages/workflows/tests-support/memory-image.js'
 import { type Host, type Input, perform } from './application.js'
 
@@ -14,6 +14,10 @@ export function hasStrictRuns(release: string): boolean {
   return release !== '0.6' && release !== '0.7'
 }
 
+function performing(host: Host): Definitions {
+  return { perform: (run: Run, input: Input) => perform(host, run, input) }
+}
+
 export class Deployment {
   readonly machine: Machine
   /** One for each library. The first starts the runs. */
@@ -21,16 +25,20 @@ export class Deployment {
   readonly #host: Host
   readonly #workers: Worker[] = []
 
-  constructor(machine: Machine, libraries: readonly Library[], host: Omit<Host, 'isDead'>) {
+  constructor(
+    machine: Machine,
+    libraries: readonly Library[],
+    host: Omit<Host, 'isDead'>,
+    definitionsOf: (host: Host, release: string) => Definitions = performing,
+  ) {
     this.machine = machine
     this.#host = { isDead: false, ...host }
-    const definitions = { perform: (run: Run, input: Input) => perform(this.#host, run, input) }
     const onError = (error: unknown): void => {
       if (this.#host.isDead || String(error).includes('leaves such runs to other workers')) return
       host.judge.findings.add('error', String((error as Error).stack))
     }
     this.flows = libraries.map(({ define, release }) =>
-      define(machine.log, definitions, {
+      define(machine.log, definitionsOf(this.#host, release), {
         watch: ['signals'],
         onError,
         ...(hasStrictRuns(release) && { strict: host.isStrict }),
@@ -50,6 +58,17 @@ export class Deployment {
   /** Closes the workers in an orderly way, except for the first `kept` ones. */
   async closeWorkers(kept = 0): Promise<void> {
     await Promise.all(this.#workers.splice(kept).map((worker) => worker.close()))
+  }
+
+  async traceJournal(): Promise<void> {
+    const hidden = ['stack', 'input', 'durationMs']
+    for (const event of await this.machine.log.read('workflows').toArray()) {
+      if (event.payload.length === 0) continue
+      const data = JSON.stringify(event.json(), (key, value: unknown) =>
+        hidden.includes(key) ? undefined : value,
+      )
+      this.#host.judge.findings.trace.push(`${event.tags[0]} ${event.type} ${data}`)
+    }
   }
 
   kill(): Promise<void> {

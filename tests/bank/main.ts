@@ -6,6 +6,7 @@ import { passTurns } from './application.js'
 import type { Library } from './deployment.js'
 import { type Fault, Findings } from './findings.js'
 import { Scenario } from './scenario.js'
+import { UndoScenario } from './undo-scenario.js'
 
 const { values: options } = parseArgs({
   options: {
@@ -13,6 +14,8 @@ const { values: options } = parseArgs({
     seeds: { type: 'string' },
     way: { type: 'string', default: 'present' },
     trace: { type: 'boolean', default: false },
+    /** Makes each seed a saga with undos, and not only each eighth. */
+    undos: { type: 'boolean', default: false },
     /** Makes each seed a saga, and not only each fourth. */
     sagas: { type: 'boolean', default: false },
     release: { type: 'string', default: '0.9' },
@@ -29,6 +32,13 @@ async function librariesOf(name: string): Promise<Library[]> {
   if (name === 'mixed') return [present, released]
   if (name === 'released') return [released]
   throw new Error(`--way must be present, mixed or released; got ${name}`)
+}
+
+function scenarioOf(seed: number): Scenario | UndoScenario {
+  const random = new Random(seed)
+  if (options.undos || (seed % 8 === 2 && !options.sagas && options.way !== 'released'))
+    return new UndoScenario(random, libraries, findings)
+  return new Scenario(random, libraries, findings, options.sagas || seed % 4 === 0)
 }
 
 function giveUp(seed: number): never {
@@ -53,12 +63,7 @@ for (let seed = first; seed < first + count; seed++) {
   findings = new Findings()
   const watchdog = setTimeout(giveUp, 120_000, seed)
   try {
-    const end = await new Scenario(
-      new Random(seed),
-      libraries,
-      findings,
-      options.sagas || seed % 4 === 0,
-    ).play()
+    const end = await scenarioOf(seed).play()
     ends.set(end, (ends.get(end) ?? 0) + 1)
   } catch (error) {
     findings.add('error', String((error as Error).stack))
@@ -77,7 +82,7 @@ for (const [fault, cases] of failures) {
   console.log(`${fault}: ${cases.length} seeds. The shortest are:`)
   for (const { seed, message } of cases.sort((a, b) => a.length - b.length).slice(0, 4)) {
     console.log(
-      `  npm run bank --${way}${options.sagas ? ' --sagas' : ''} --from ${seed} --trace   # ${message}`,
+      `  npm run bank --${way}${options.sagas ? ' --sagas' : ''}${options.undos ? ' --undos' : ''} --from ${seed} --trace   # ${message}`,
     )
   }
 }

@@ -83,7 +83,7 @@ export class Scenario {
       const reusesId = !this.#isSaga && this.#style.hasNewOptions && this.#random.chance(0.1)
       return reusesId && this.#findings.faults.size === 0 ? await this.#round(2) : end
     } finally {
-      if (this.#findings.faults.size > 0) await this.#traceJournal()
+      if (this.#findings.faults.size > 0) await this.#deployment.traceJournal()
       await this.#deployment.kill()
     }
   }
@@ -289,16 +289,5 @@ export class Scenario {
     const { repeatsNames, hasReleases } = this.#style
     if (repeatsNames === 'nowhere' && !hasReleases) findings.add('needless stop', stop.message)
     return 'stopped'
-  }
-
-  async #traceJournal(): Promise<void> {
-    const hidden = ['stack', 'input', 'durationMs']
-    for (const event of await this.#deployment.machine.log.read('workflows').toArray()) {
-      if (event.payload.length === 0) continue
-      const data = JSON.stringify(event.json(), (key, value: unknown) =>
-        hidden.includes(key) ? undefined : value,
-      )
-      this.#findings.trace.push(`${event.tags[0]} ${event.type} ${data}`)
-    }
   }
 }

@@ -1,4 +1,5 @@
-/** The load: each customer starts an order, pays it, and waits for its result. */
+/** The load: each customer starts an order, pays it, and waits for its result. Each also books a trip that fails. */
+import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Orders, orders, tagOf } from './orders.js'
 import type { Log } from './ways.js'
@@ -38,13 +39,22 @@ export class Customers implements AsyncDisposable {
   async order(round: number): Promise<void> {
     const ordering = Array.from({ length: ordersInRound }, async (_, at) => {
       await sleep(at * distanceMs)
-      await this.#orderOne(round * ordersInRound + at)
+      const order = round * ordersInRound + at
+      await Promise.all([this.#orderOne(order), this.#bookTrip(order)])
     })
     await Promise.all(ordering)
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#log[Symbol.asyncDispose]()
+  }
+
+  async #bookTrip(order: number): Promise<void> {
+    const id = `trip-${order}`
+    await this.#flows.start('trip', id, order)
+    this.open.add(id)
+    await assert.rejects(this.#flows.result(id), { message: 'No car' })
+    this.open.delete(id)
   }
 
   /** Every other payment comes before its wait. The others come after it, so they need the router. */

@@ -1,7 +1,7 @@
 /** Compares what the log has stored with what the orders must have done. It reads the events themselves. */
 import assert from 'node:assert/strict'
 import type { BasicLogApi, LogEvent } from '@goethe/core'
-import { counters, tagOf } from './orders.js'
+import { counters, tagOf, tripTagOf } from './orders.js'
 
 const linearizable = { consistency: 'linearizable' } as const
 
@@ -18,13 +18,29 @@ const orderRecords = [
   'Completed',
 ]
 const packRecords = ['Started', 'Done parcel', 'Done packed', 'Completed']
+const charges = ['flight', 'hotel', 'car']
+const tripRecords = [
+  'Started',
+  ...charges.flatMap((name) => [
+    `Done ${name}#owed`,
+    `Done ${name}`,
+    `Waiting ${name}#undo`,
+    `Done ${name}#undo`,
+  ]),
+  'Done booked',
+  'Done #undoing',
+  'Failed',
+]
+const refundRecords = ['Started', 'Done refund', 'Done refunded', 'Completed']
 
 /** `results` has what the caller of each order got. */
 export async function judge(
   log: BasicLogApi,
   results: readonly unknown[],
-): Promise<Record<'runs' | 'records' | 'events' | 'resumptions', number>> {
-  const journal = await log.read('workflows', linearizable).toArray()
+): Promise<Record<'runs' | 'records' | 'events' | 'refunds' | 'resumptions', number>> {
+  const stored = await log.read('workflows', linearizable).toArray()
+  // A run is copied when it stores its first undo.
+  const journal = stored.filter(({ metadata }) => metadata?.['carriedFrom'] === undefined)
   const ledger = await log.read('ledger', linearizable).toArray()
   const records = journal.filter(({ type }) => !repeatable.includes(type!))
   const [recordsOf, eventsOf] = [byTag(records), byTag(ledger)]
@@ -45,6 +61,11 @@ export async function judge(
       .json<{ value: string }>().value
     assert.deepEqual(result, { token, parcel, label, payment: order })
     assert.deepEqual(closed, result)
+    assertRecords(`trip-${order}`, recordsOf(`run:trip-${order}`), tripRecords)
+    for (const id of charges.map((name) => `trip-${order}/${name}~undo`))
+      assertRecords(id, recordsOf(`run:${id}`), refundRecords)
+    const [booked, ...refunded] = eventsOf(tripTagOf(order)).map(({ data }) => data)
+    assert.deepEqual(refunded, ['nothing', ...(booked as string[]).toReversed()])
   }
   for (let counter = 0; counter < counters; counter++) {
     const numbers = eventsOf(`counter:${counter}`).map(({ data }) => data)
@@ -54,7 +75,11 @@ export async function judge(
     )
   }
   const runs = records.filter(({ type }) => type === 'Started').length
-  assert.equal(runs, 2 * results.length, 'The journal has runs that nobody has started')
+  assert.equal(
+    runs,
+    (3 + charges.length) * results.length,
+    'The journal has runs that nobody has started',
+  )
   const timers = await log.scheduled('workflows', linearizable)
   assert.deepEqual(
     timers.filter(({ type }) => type === 'Woken'),
@@ -62,7 +87,8 @@ export async function judge(
     'A finished run has left a timer',
   )
   const resumptions = journal.filter(({ type }) => type === 'Resumed').length
-  return { runs, records: records.length, events: ledger.length, resumptions }
+  const refunds = ledger.filter(({ type }) => type === 'Refunded').length
+  return { runs, records: records.length, events: ledger.length, refunds, resumptions }
 }
 
 function assertRecords(

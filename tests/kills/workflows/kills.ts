@@ -58,14 +58,17 @@ export async function killAndCheck(way: Way, rounds: number): Promise<string> {
     await unlessStuck(customers, () => Promise.all([kill(round, owner), customers.order(round)]))
     if (round % 10 === 9) console.error(`${round + 1} of ${rounds} rounds`)
   }
-  const { runs, records, events, resumptions } = await judge(customers.log, customers.results)
+  const { runs, records, events, refunds, resumptions } = await judge(
+    customers.log,
+    customers.results,
+  )
   workers.assertRunning()
   const kills = Object.entries(killed)
     .filter(([, count]) => count > 0)
     .map(([who, count]) => `killed ${who}: ${count}`)
   return (
     `${way}, ${rounds} rounds (${kills.join(', ')}): ${runs} runs, ` +
-    `${resumptions} resumptions, ${records} records, ${events} appended events, 0 lost, 0 stuck, 0 doubled.`
+    `${resumptions} resumptions, ${records} records, ${events} appended events, ${refunds} refunds, 0 lost, 0 stuck, 0 doubled.`
   )
 }
 

@@ -1,18 +1,19 @@
-/** The workflows that the kills interrupt. An order uses each kind of operation. */
+/** The workflows that the kills interrupt. An order uses each kind of operation, and a trip fails and is refunded. */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BasicLogApi } from '@goethe/core'
-import { type Run, type Step, workflows } from '@goethe/workflows'
+import { type Run, type RunStatus, type Step, type UndoInput, workflows } from '@goethe/workflows'
 
 /** Orders draw their numbers from a few counters, so their decisions compete. */
 export const counters = 4
 
-/** The steps of an order and its child that report to `onStep`. */
-export const drawsOfOrder = 3
+/** The steps of an order, its trip and their children that report to `onStep`. */
+export const drawsOfOrder = 8
 
 export type Orders = ReturnType<typeof orders>
 
 export const tagOf = (order: number): string => `order:${order}`
+export const tripTagOf = (order: number): string => `trip:${order}`
 
 export function orders(log: BasicLogApi, onStep: () => void = () => undefined) {
   /** Each call has another result. So a step that is stored twice, or is repeated after its record, shows. */
@@ -59,6 +60,28 @@ export function orders(log: BasicLogApi, onStep: () => void = () => undefined) {
     return result
   }
 
+  async function refund(run: Run, { input: order, result }: UndoInput<number>): Promise<void> {
+    await run.step('refund', draw)
+    await run.append('refunded', 'ledger', {
+      type: 'Refunded',
+      tags: [tripTagOf(order)],
+      data: result ?? 'nothing',
+    })
+  }
+
+  /** It fails at its third charge, and so must refund all three. */
+  async function trip(run: Run, order: number): Promise<void> {
+    const undo = [refund, order] as const
+    const flight = await run.step('flight', draw, { undo })
+    const hotel = await run.step('hotel', draw, { undo })
+    await run.append('booked', 'ledger', {
+      type: 'Booked',
+      tags: [tripTagOf(order)],
+      data: [flight, hotel],
+    })
+    await run.step('car', () => Promise.reject(new Error('No car')), { maxAttempts: 1, undo })
+  }
+
   // A failover ends deliveries, so errors are no failure. But they may explain a stuck run.
   const reported = new Set<string>()
   function onError(error: unknown): void {
@@ -66,5 +89,9 @@ export function orders(log: BasicLogApi, onStep: () => void = () => undefined) {
     reported.add(String(error))
   }
 
-  return workflows(log, { fulfil, pack }, { watch: ['payments'], onError })
+  function onFailure({ error, isUndone }: RunStatus): void {
+    if (!isUndone) onError(error?.message)
+  }
+
+  return workflows(log, { fulfil, pack, trip, refund }, { watch: ['payments'], onError, onFailure })
 }
