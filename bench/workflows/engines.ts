@@ -1,7 +1,9 @@
 /** The same workflow of five trivial steps in each engine. Each has a database of its own, and 16 connections. */
+import type { UndoOptions } from '@goethe/workflows'
 import { addressOf, countOf, newPool, withPool } from '../postgres/database'
 import { crash } from '../postgres/queues/job-queue'
 import { type Packages, earlierPackages, ownPackages } from '../src/earlier-version'
+import { mustEqual } from '../src/measure'
 import type { Contestant, Run } from '../src/scenario'
 import { peerModule } from '../src/stores/peer-module'
 
@@ -36,25 +38,41 @@ export const goethe: EngineKind = {
   open: (database) => openGoethe(ownPackages, database),
 }
 
+export const goetheWithUndos: EngineKind = {
+  name: 'Goethe, with undos',
+  open: (database) => openGoethe(ownPackages, database, { undo: ['refund', 17] }),
+}
+
 export const earlierGoethe: EngineKind = {
   name: 'earlier version',
   open: (database, earlier) => openGoethe(earlierPackages(earlier!), database),
 }
 
-async function openGoethe(packages: Packages, database: string): Promise<Engine> {
+async function openGoethe(
+  packages: Packages,
+  database: string,
+  options?: UndoOptions,
+): Promise<Engine> {
   const { workflows } = await packages.workflows()
   const { openPostgresLog } = await packages.postgres()
   const log = await openPostgresLog(newPool(database, connections))
   const flows = workflows(
     log,
-    { five: (run) => fiveSteps((name, work) => run.step(name, work)) },
+    {
+      five: (run) => fiveSteps((name, work) => run.step(name, work, options)),
+      refund: () => crash(new Error('A completed run was undone')),
+    },
     { onError: crash },
   )
   const worker = await flows.work({ concurrency: runsAtOnceMax })
   return {
     run: (id) => flows.run('five', id),
-    countSteps: async () =>
-      (await log.read('workflows', { match: { types: ['Done'] } }).toArray()).length,
+    async countSteps() {
+      const records = await log.read('workflows', { match: { types: ['Done'] } }).toArray()
+      const undos = records.filter((record) => 'owes' in record.json<object>()).length
+      mustEqual('Stored undos', undos, options ? records.length / 2 : 0)
+      return records.length - undos
+    },
     async close() {
       await worker.close()
       await log.close()

@@ -8,6 +8,7 @@ import {
   eachEngine,
   earlierGoethe,
   goethe,
+  goetheWithUndos,
   runsAtOnceMax,
   steps,
 } from './engines'
@@ -17,6 +18,21 @@ const quick = { warmUpMs: 300, lapMs: 200, laps: 3 }
 
 export const oneRun: Scenario = scenarioOf('run', 1, 0.75)
 export const manyRuns: Scenario = scenarioOf('runs', runsAtOnceMax, 2.5)
+export const oneRunWithUndos: Scenario = undoScenarioOf('undo', 1)
+export const manyRunsWithUndos: Scenario = undoScenarioOf('undos', runsAtOnceMax)
+
+function undoScenarioOf(name: string, callers: number): Scenario {
+  return {
+    name,
+    title: `runs of five steps that each declare an undo, ${callers} at a time`,
+    unit: 'runs/s',
+    contestants: [goetheWithUndos, goethe].map((kind) => ({
+      name: kind.name,
+      run: (run) => measure(kind, callers, run),
+    })),
+    goals: [],
+  }
+}
 
 function scenarioOf(name: string, callers: number, atLeast: number): Scenario {
   return {

@@ -3,7 +3,7 @@ import { distant } from '../postgres/distant'
 import { serve } from '../postgres/server'
 import { installPeers } from '../src/install-peers'
 import type { Suite } from '../src/suite'
-import { manyRuns, oneRun } from './rates'
+import { manyRuns, manyRunsWithUndos, oneRun, oneRunWithUndos } from './rates'
 import { statementsOfRun } from './statements'
 import { waitingRuns } from './waiting'
 
@@ -11,7 +11,16 @@ import { waitingRuns } from './waiting'
 export const workflowsSuite: Suite = {
   name: 'workflows',
   description: 'Measures workflows in PostgreSQL against DBOS, and what waiting runs cost.',
-  scenarios: [statementsOfRun, oneRun, manyRuns, distant(oneRun), distant(manyRuns), waitingRuns],
+  scenarios: [
+    statementsOfRun,
+    oneRun,
+    manyRuns,
+    distant(oneRun),
+    distant(manyRuns),
+    oneRunWithUndos,
+    manyRunsWithUndos,
+    waitingRuns,
+  ],
   rounds: 1,
   async prepare(report) {
     return { ...(await installPeers(report)), postgresql: await preparePostgreSql(report) }
