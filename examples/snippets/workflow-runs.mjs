@@ -29,7 +29,8 @@ const runs = workflowRuns(log)
 let after
 do {
   const page = await runs.list({ state: 'failed', after })
-  for (const { id, parent, error } of page.runs) {
+  for (const { id, parent, error, isUndone } of page.runs) {
+    if (isUndone) continue
     const { afterFailure } = await runs.describe(id)
     if (!parent && !afterFailure) await runs.retry(id)
     else console.log(`Check ${id}: ${error.message}`) //=> Check fulfil-17: No paper

@@ -74,6 +74,7 @@ export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
   'Stored results stay with their steps': 'tests/bank/bank.e2e.test.ts',
   'A cancellation ends the work': 'tests/bank/bank.e2e.test.ts',
   'One run harms no other': 'tests/bank/bank.e2e.test.ts',
+  'No owed undo is lost': 'tests/bank/bank.e2e.test.ts',
   'A run finishes its clean-up': 'tests/bank/bank.e2e.test.ts',
   'Work that has succeeded does not fail': 'packages/workflows/src/misuse.test.ts',
   'No run stalls in silence': 'packages/workflows/src/generated.test.ts',

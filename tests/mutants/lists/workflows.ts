@@ -12,6 +12,7 @@ const noStall = 'No run stalls in silence'
 const meaning = 'Stored results stay with their steps'
 const ends = 'A cancellation ends the work'
 const cleansUp = 'A run finishes its clean-up'
+const undone = 'No owed undo is lost'
 const harmless = 'One run harms no other'
 const erased = 'An erased run keeps no data'
 
@@ -507,5 +508,32 @@ export const mutants: readonly Mutant[] = [
     after: 'history.includes === false',
     tests: [`${source}/costs.test.ts`],
     title: '900 children',
+  },
+  {
+    name: 'a step without a result is not undone',
+    promise: undone,
+    file: `${source}/journal/debts.ts`,
+    before: "if (kind === 'step') return true",
+    after: "if (kind === 'sleep') return true",
+    tests: [`${source}/undo/undo.test.ts`],
+    title: 'gets no answer',
+  },
+  {
+    name: 'earlier workers execute a run that owes an undo',
+    promise: undone,
+    file: `${source}/upkeep/copies.ts`,
+    before: 'format: undoFormat,',
+    after: 'format: undoFormat - 2,',
+    tests: [`${source}/undo/earlier-releases.int.test.ts`],
+    title: '0.9 in memory',
+  },
+  {
+    name: 'a sweep removes a stopped run that owes an undo',
+    promise: undone,
+    file: `${source}/upkeep/sweep.ts`,
+    before: ' && !run.isStoppedInDebt',
+    after: '',
+    tests: [`${source}/undo/undo.test.ts`],
+    title: 'keeps its debts',
   },
 ]
