@@ -4,6 +4,10 @@ import { newCommands } from './commands.mjs'
 
 const run = newCommands()
 if (isMainThread) {
-  process.on('message', async (command) => process.send(await run(command)))
+  process.on('message', (command) => void run(command).then((answer) => process.send(answer)))
   process.on('disconnect', () => process.exit())
-} else parentPort.on('message', async (command) => parentPort.postMessage(await run(command)))
+} else
+  parentPort.on(
+    'message',
+    (command) => void run(command).then((answer) => parentPort.postMessage(answer)),
+  )

@@ -100,7 +100,7 @@ async function endOwner({ way, directory, append }, owner) {
 
 /** The sizes of the segments and of LevelDB's logs, which a recovery cuts. */
 function sizesIn(directory) {
-  const names = readdirSync(directory, { recursive: true })
+  const names = readdirSync(directory, { recursive: true, encoding: 'utf8' })
   const cut = names.filter((name) => /^(\d+\.log$|segments.\d)/.test(name))
   return new Map(cut.map((name) => [name, statSync(join(directory, name)).size]))
 }

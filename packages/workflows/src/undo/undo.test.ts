@@ -84,7 +84,11 @@ test.each<[string, string, Workflow]>([
     '+a -a failed',
     (run) => Promise.all([till.payInVain(run, 'a', 3), pause(run).then(bug)]),
   ],
-  ['throws before the step begins', 'failed', (run) => Promise.all([till.pay(run, 'a'), bug()])],
+  [
+    'throws before the step begins',
+    'failed',
+    (run) => Promise.all([till.pay(run, 'a'), Promise.resolve(bug())]),
+  ],
   [
     'leaves a child behind',
     '+hotel -hotel completed',

@@ -47,7 +47,10 @@ export const mended: Program[] = [
     },
     gives: { rejects: 'GOETHE_ABORTED' },
     ways: allWays,
-    difference: { reason: 'The refused commit of an aborted loop rejects as aborted.', released: fenced },
+    difference: {
+      reason: 'The refused commit of an aborted loop rejects as aborted.',
+      released: fenced,
+    },
   },
   {
     title: 'an hourly job starts at a Date of five minutes ago, and reads only if it has a lag',
