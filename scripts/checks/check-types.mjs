@@ -26,11 +26,15 @@ export async function checkTypes() {
       cacheFolder,
       `${relative(root, project).replaceAll(/\W/g, '-')}.tsbuildinfo`,
     )
-    const checked = runTool(
-      'typescript-7/bin/tsc',
-      ['--project', project, '--checkers', checkers, '--incremental', '--tsBuildInfoFile', record],
-      { yielding: true },
-    )
+    const checked = runTool('typescript-7/bin/tsc', [
+      '--project',
+      project,
+      '--checkers',
+      checkers,
+      '--incremental',
+      '--tsBuildInfoFile',
+      record,
+    ])
     await checked.catch((error) => errors.push(error.message))
   }
   if (errors.length > 0) throw new Error(errors.join('\n'))

@@ -1,6 +1,5 @@
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { constants, setPriority } from 'node:os'
 import { fileURLToPath } from 'node:url'
 
 /** The root of the workspace, without a slash at its end. */
@@ -11,19 +10,14 @@ export class Skip extends Error {}
 
 /**
  * Runs a command, and resolves with its standard output. If the command fails, rejects with all its
- * output in the message. Prints nothing while the command runs, unless `loud` is set. With `yielding`,
- * the command has a low priority.
+ * output in the message. Prints nothing while the command runs, unless `loud` is set.
  *
  * @param {string} command
  * @param {string[]} args
- * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, loud?: boolean, yielding?: boolean }} [options]
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, loud?: boolean }} [options]
  * @returns {Promise<string>}
  */
-export function run(
-  command,
-  args,
-  { cwd = root, env = process.env, loud = false, yielding = false } = {},
-) {
+export function run(command, args, { cwd = root, env = process.env, loud = false } = {}) {
   return new Promise((resolve, reject) => {
     const { file, words, shell } = spawnable(command, args)
     const child = spawn(file, words, {
@@ -32,7 +26,6 @@ export function run(
       stdio: loud ? 'inherit' : ['ignore', 'pipe', 'pipe'],
       shell,
     })
-    if (yielding && child.pid !== undefined) lowerPriority(child.pid)
     let stdout = ''
     let output = ''
     child.stdout?.setEncoding('utf8').on('data', (text) => {
@@ -73,19 +66,10 @@ export function spawnable(command, args, platform = process.platform) {
  *
  * @param {string} file path below node_modules, such as `typescript/bin/tsc`
  * @param {string[]} args
- * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, loud?: boolean, yielding?: boolean, node?: string }} [options]
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, loud?: boolean, node?: string }} [options]
  */
 export function runTool(file, args, { node = process.execPath, ...options } = {}) {
   const path = `${root}/node_modules/${file}`
   if (!existsSync(path)) throw new Error(`${path} is missing: has the install been interrupted?`)
   return run(node, [path, ...args], options)
-}
-
-/** @param {number} pid */
-function lowerPriority(pid) {
-  try {
-    setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL)
-  } catch {
-    // The process has already ended, or the system refuses. Its result is the same.
-  }
 }

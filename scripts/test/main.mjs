@@ -260,7 +260,7 @@ function readArguments(args) {
  * @param {string[]} args
  */
 async function tool(file, ...args) {
-  await runTool(file, args, { yielding: true })
+  await runTool(file, args)
   return ''
 }
 
