@@ -231,7 +231,8 @@ export function cursorReadTests({ group, test }: Suite): void {
     })
 
     test("a seek with 'after' that passes no event of a page is a retry", async ({ log }) => {
-      for (const day of '135') await log.append('orders', day).then(() => log.append('others', day))
+      for (const number of range(1, 3))
+        for (const topic of ['orders', 'others']) await log.append(topic, placed(number))
       const cursor = log.cursor('orders', 'job')
       const [good, failed, last] = await cursor.read().toArray()
       await cursor.commit(good!)
