@@ -135,6 +135,14 @@ export function cursorReportTests({ group, test }: Suite): void {
         assertEqual([await log.cursors(), await drain(billing)], [[], [2, 3]])
       })
 
+      test('lag() stores a start right after the last event', async ({ log }) => {
+        for (const lag of [0, 1]) {
+          const { lastId: id } = await log.append('orders', 'Faust')
+          for (const [index, from] of [{ after: id }, id + 1n].entries())
+            assertEqual(await log.cursor(topics, `job-${index}`, { from }).lag(), lag)
+        }
+      })
+
       test(
         'lag() stores a start that depends on the present',
         { needs: ['clock', 'inProcess'] },

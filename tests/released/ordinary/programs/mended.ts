@@ -116,6 +116,25 @@ export const mended: Program[] = [
     difference: { reason: lagOfFixedStart, released: { gives: [4, 4, 1] } },
   },
   {
+    title: 'jobs compute their start from the latest event, and read only if they have a lag',
+    async run({ log }) {
+      async function tick() {
+        const { id, sequence } = (await log.seek('orders', 'end'))!
+        const pages = []
+        for (const [index, from] of [{ after: id }, id + 1n, sequence + 1].entries()) {
+          const cursor = log.cursor('orders', `job-${index}`, { from })
+          pages.push((await cursor.lag()) > 0 ? await poll(cursor) : [])
+        }
+        return pages
+      }
+      await tick()
+      await log.append('orders', numbered(7, 7))
+      return tick()
+    },
+    gives: [[7], [7], [7]],
+    ways: allWays,
+  },
+  {
     title: 'metrics ask for a lag before a new log gets its history',
     async run({ open }) {
       const fresh = await open()
