@@ -72,6 +72,8 @@ export class HandlerLoop {
   #hasEnded = false
   /** The functions that end the current waits for an event. */
   readonly #wakes: (() => void)[] = []
+  /** Ends the wait for a free handler. With `Promise.race`, a slow handler would keep each of these waits in memory. */
+  #onHandled: ((handled: Promise<void>) => void) | undefined
   #lateEnds = 0
   #failure: { readonly error: unknown } | undefined
 
@@ -167,7 +169,8 @@ export class HandlerLoop {
       const delivery = await this.#nextUnlessStopped(0)
       if (delivery === undefined) break
       void this.#start(delivery)
-      if (this.#running.size >= this.concurrency) await Promise.race(this.#running)
+      if (this.#running.size >= this.concurrency)
+        await new Promise<void>((resolve) => (this.#onHandled = resolve))
     }
   }
 
@@ -207,7 +210,10 @@ export class HandlerLoop {
   }
 
   #start(delivery: Delivery): Promise<void> {
-    const handled = this.#handle(delivery).finally(() => this.#running.delete(handled))
+    const handled = this.#handle(delivery).finally(() => {
+      this.#running.delete(handled)
+      this.#onHandled?.(handled)
+    })
     this.#running.add(handled)
     return handled
   }
