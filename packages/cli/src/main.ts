@@ -1,11 +1,14 @@
 #!/usr/bin/env node
 import { CommanderError } from 'commander'
+import { enableCompileCache } from './compile-cache.js'
 import { onEndSignal } from './end-signals.js'
 import { Ending } from './ending.js'
 import { exitCode } from './output/exit-code.js'
 import { Output } from './output/output.js'
 import { program } from './program.js'
 import type { Shell } from './shell.js'
+
+enableCompileCache(process.env)
 
 const stop = new AbortController()
 const end = (ending: Ending): void => {

@@ -1,0 +1,40 @@
+/** Lets Node.js 22.8 and later keep the compiled code of the commands for the next call. */
+import { mkdirSync, statSync } from 'node:fs'
+import nodeModule from 'node:module'
+import { isAbsolute, join } from 'node:path'
+
+export function enableCompileCache(environment: NodeJS.ProcessEnv): void {
+  const modules = nodeModule as { enableCompileCache?(folder: string): unknown }
+  const isDecided = environment['NODE_COMPILE_CACHE'] ?? environment['NODE_DISABLE_COMPILE_CACHE']
+  if (modules.enableCompileCache === undefined || isDecided !== undefined) return
+  const folder = ownCacheFolder(environment)
+  if (folder !== undefined) modules.enableCompileCache(folder)
+}
+
+/**
+ * Creates the folder, or returns undefined. The process runs the code that it finds there, so no other user may have
+ * a way to change it. Under `sudo`, for example, the home can be that of the caller.
+ */
+export function ownCacheFolder(environment: NodeJS.ProcessEnv): string | undefined {
+  try {
+    const caches = cachesOfUser(environment)
+    // The home of a service may be the log's own directory, so the command adds no folder to a home.
+    if (!isAbsolute(caches) || !isOwn(caches)) return undefined
+    const folder = join(caches, 'goethe')
+    mkdirSync(folder, { recursive: true, mode: 0o700 })
+    return isOwn(folder) ? folder : undefined
+  } catch {
+    return undefined
+  }
+}
+
+function cachesOfUser({ XDG_CACHE_HOME, LOCALAPPDATA = '', HOME = '' }: NodeJS.ProcessEnv): string {
+  if (XDG_CACHE_HOME) return XDG_CACHE_HOME
+  if (process.platform === 'win32') return LOCALAPPDATA
+  return join(HOME, process.platform === 'darwin' ? 'Library/Caches' : '.cache')
+}
+
+function isOwn(path: string): boolean {
+  const { uid, mode } = statSync(path)
+  return process.geteuid === undefined || (uid === process.geteuid() && (mode & 0o022) === 0)
+}
