@@ -4,7 +4,7 @@ import { mkdtemp, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout } from 'node:timers/promises'
-import { measureLaps } from '../laps'
+import { cpuTime, lapsInRound, measureLaps } from '../laps'
 import { backgroundWork, mustEqual, rateOf } from '../measure'
 import { batchSize, payloadBatches, pseudoRandom } from '../payloads'
 import type { DataSet, Goal, Run, Sample, Scenario } from '../scenario'
@@ -60,6 +60,7 @@ export const plainReadScenarios: Scenario[] = calls.map((call) => ({
 export const largeReadScenarios: Scenario[] = [
   atSize('batches', 'in batches', batchSize),
   atSize('lone', 'one by one', 1),
+  calls.slice(0, 2).map(warmingUp),
 ].flat()
 
 function atSize(suffix: string, how: string, each: number): Scenario[] {
@@ -92,6 +93,18 @@ function atSize(suffix: string, how: string, each: number): Scenario[] {
   return [...warm, cold]
 }
 
+function warmingUp(call: Call): Scenario {
+  const names = onDisk.filter((name) => name !== 'Goethe on classic-level')
+  return {
+    name: `warm-up-${call.name}`,
+    title: `${call.title}, from the first call on, among four million events that were appended in batches`,
+    unit: 'calls/s',
+    data,
+    contestants: plainContestants(names, (name, run) => measureWarmUp(name, run, call)),
+    goals: [],
+  }
+}
+
 function read(limit: number, reverse: boolean, atLeast: number[]): Call {
   return {
     name: `read-${limit}${reverse ? '-back' : ''}`,
@@ -118,6 +131,24 @@ async function measureWarm(
   const samples = await measureLaps(run, 300, () => repeat(300))
   await store.close()
   return samples
+}
+
+/** The files are in the system's cache, but the process is new. The rate is that of all its calls. */
+async function measureWarmUp(name: PlainStoreName, run: Run, call: Call): Promise<Sample> {
+  const stock = { events: run.scale.events(4_000_000), each: batchSize }
+  const store = await openStocked(name, run, stock, loadIntoPageCache)
+  const repeat = repeater(store, stock, call)
+  const metrics: Record<string, number> = {}
+  let [done, seconds] = [0, 0]
+  for (const last of [2000, 10_000, 20_000]) {
+    const count = (last - done) / lapsInRound
+    const laps = await measureLaps(run, count, () => repeat(count))
+    metrics[`CPU µs, calls ${done + 1} to ${last}`] = laps[0]!.metrics![cpuTime]!
+    for (const { rate } of laps) seconds += count / rate
+    done = last
+  }
+  await store.close()
+  return { rate: done / seconds, metrics }
 }
 
 async function measureCold(name: PlainStoreName, run: Run, stock: Stock): Promise<Sample> {
