@@ -1,4 +1,4 @@
-// What an opener of the table can do with a log.
+// These commands use a log that a thread or a process of the table has opened.
 import { ClassicLevel } from 'classic-level'
 import { EventLog, openLog } from 'goethe'
 
