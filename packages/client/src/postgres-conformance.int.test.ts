@@ -112,7 +112,7 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
     eventLogConformance({
       name: `over ${name}`,
       // The engine and each transport run all cases elsewhere.
-      ...sampleOf(name, all),
+      ...sampleOf(name, all, { oneOf: 16, hasGroups: false }),
       traits: ['clock', 'reopen'],
       lacks: transport.lacks,
       open: (options) => open(transport, schemas.take(), options),

@@ -1,5 +1,6 @@
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
+import { runsAll } from '../../core/tests-support/all-tests.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
 import { behindServer, inDirectory } from '../tests-support/logs.js'
@@ -7,9 +8,8 @@ import { inReusedSchema } from '../tests-support/reused-schema.js'
 import { testWorkflows } from '../tests-support/suite/all.js'
 import { UnknownRunError, workflows } from './index.js'
 
-describe('in a directory', () => {
-  testWorkflows(inDirectory)
-})
+// in-memory.test.ts has the same engine.
+if (runsAll) describe('in a directory', () => testWorkflows(inDirectory))
 describe('behind a server', () => {
   testWorkflows(behindServer)
 })

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { runsAll } from '../../../packages/core/tests-support/all-tests.js'
 import { hasEtcd } from '../../../packages/cluster/tests-support/etcd-process.js'
 import { hasPostgres } from '../../../packages/postgres/tests-support/postgres-server.js'
 import { runKills } from '../run-kills.js'
@@ -15,9 +16,10 @@ test.skipIf(!hasPostgres)('runs in PostgreSQL survive the kill of their worker',
   expect(await oneRound('postgres')).toMatch(/killed workers: 1\).* 0 lost, 0 stuck, 0 doubled/)
 })
 
-test.skipIf(!hasEtcd)(
-  'runs in a cluster survive the kills of their worker and the leader',
-  async () => {
-    expect(await oneRound('cluster')).toMatch(/killed leaders: 1\).* 0 lost, 0 stuck, 0 doubled/)
-  },
-)
+if (runsAll)
+  test.skipIf(!hasEtcd)(
+    'runs in a cluster survive the kills of their worker and the leader',
+    async () => {
+      expect(await oneRound('cluster')).toMatch(/killed leaders: 1\).* 0 lost, 0 stuck, 0 doubled/)
+    },
+  )

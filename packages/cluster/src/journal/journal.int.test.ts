@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { SegmentLevel } from '@goethe/store'
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it, vi } from 'vitest'
+import { runsAll } from '../../../core/tests-support/all-tests.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { ForgetfulDisk, faults } from '../../../store/tests-support/forgetful-disk.js'
 import { Random } from '../../../core/tests-support/random.js'
@@ -178,7 +179,7 @@ const lastOf = ({ base, entries }: Model): JournalPosition => {
 
 describe('a journal after random operations', () => {
   // In parts, so that only a hang meets the timeout.
-  it.for(Array.from({ length: 20 }, (_, at) => at + 1))(
+  it.for(Array.from({ length: runsAll ? 20 : 5 }, (_, at) => at + 1))(
     'keeps all acknowledged entries when the disk fails at any call, part %d',
     { timeout: randomTimeout },
     () =>

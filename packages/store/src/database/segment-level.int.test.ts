@@ -1,5 +1,6 @@
 import { storeConformance } from '@goethe/core/conformance'
 import { describe, expect, it, vi } from 'vitest'
+import { onlyInAll } from '../../../core/tests-support/all-tests.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { failuresOf } from '../../tests-support/abstract-level-suite.js'
 import { SegmentLevel } from '../index.js'
@@ -7,7 +8,7 @@ import { OpenTables } from '../leveldb/open-tables.js'
 
 describe("abstract-level's suite passes", () => {
   it.each([
-    ['with small values in LevelDB', 1024, true],
+    ...onlyInAll<[string, number, boolean]>(['with small values in LevelDB', 1024, true]),
     ['with every value in a segment, and checked reads', 0, false],
   ])('%s', async (_, largeBytes, areTablesOpen) => {
     using _tables = vi.spyOn(OpenTables.prototype, 'areAll').mockReturnValue(areTablesOpen)
