@@ -29,10 +29,10 @@ const runs = workflowRuns(log)
 let after
 do {
   const page = await runs.list({ state: 'failed', after })
-  for (const { id, parent, error, isUndone } of page.runs) {
+  for (const { id, parent, error, isUndone, isUndoing } of page.runs) {
     if (isUndone) continue
     const { afterFailure } = await runs.describe(id)
-    if (!parent && !afterFailure) await runs.retry(id)
+    if (isUndoing || (!parent && !afterFailure)) await runs.retry(id)
     else console.log(`Check ${id}: ${error.message}`) //=> Check fulfil-17: No paper
   }
   after = page.next

@@ -22,8 +22,11 @@ async function fulfil(run, { order, seat, cents }) {
   if (!held) return 'sold out'
 
   // Twelve attempts outlast an outage of half an hour.
-  const options = { maxAttempts: 12, timeoutMs: 30_000, undo: [refund, cents] }
-  const charge = await run.step('charge', ({ key }) => bank.charge(cents, { key }), options)
+  const charge = await run.step('charge', ({ key }) => bank.charge(cents, { key }), {
+    maxAttempts: 12,
+    timeoutMs: 30_000,
+    undo: [refund, cents],
+  })
   if (!charge.isPaid) throw new Error('The card was declined')
 
   const answer = await run.waitFor('answer', { tags: [`order:${order}`] }, { timeoutMs: 900_000 })

@@ -530,8 +530,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a sweep removes a stopped run that owes an undo',
     promise: undone,
-    file: `${source}/upkeep/sweep.ts`,
-    before: ' && !run.isStoppedInDebt',
+    file: `${source}/upkeep/needed-children.ts`,
+    before: ' && !isStoppedInDebt',
     after: '',
     tests: [`${source}/undo/undo.test.ts`],
     title: 'keeps its debts',

@@ -180,6 +180,10 @@ async function cancel(
     }
   }
   const { state } = await runs.describe(id)
+  if (state === 'running' || state === 'waiting')
+    throw new Failure(`Run ${name} undoes the work of another run`, {
+      advice: '--cancel --force ends it, and stops that other run',
+    })
   if (state !== 'cancelled') throw new Failure(`Run ${name} has already ${state}`)
   await report(shell, options, { id, cancelled: false }, `${name} was cancelled before`)
 }

@@ -75,7 +75,7 @@ export async function retryAll(
   await output.line(`${plural(retried, 'run')} will be continued by a worker`)
 }
 
-/** The oldest failure comes first. The retry of a child alone would do work that its parent has given up. */
+/** The oldest failure comes first. The retry of a child alone would do work that its parent has given up, unless only its undos are left. */
 async function failedRuns(
   shell: Shell,
   runs: WorkflowRuns,
@@ -86,7 +86,7 @@ async function failedRuns(
   let undone = 0
   for await (const run of listed(shell, runs, { ...options, state: 'failed' })) {
     if (run.isUndone) undone++
-    else if (run.parent !== undefined) children++
+    else if (run.parent !== undefined && !run.isUndoing) children++
     else if (!run.isErased) ids.push(run.id)
   }
   return { ids: ids.reverse(), children, undone }

@@ -43,6 +43,7 @@ const definitions = {
     await run.step('charge', () => 5, { undo: 'print' })
     throw new Error('Sold out')
   },
+  sellAll: (run: Run) => run.child('sale', 'sell'),
   async collect(run: Run, order: number) {
     const payment = { types: ['Paid'], tags: [`order:${order}`] }
     await run.waitFor('paid', payment, { timeoutMs: 86_400_000 })
@@ -233,6 +234,19 @@ describe('in a directory', () => {
     expect((await goethe('sale --text')).stdout).toContain('charge: undone')
     expect((await goethe('--workflow sell --retry')).stderr).toContain('leaves out 1 undone run')
     expect((await goethe('sale --retry')).stderr).toContain('has undone its work')
+  })
+
+  test('retries the undos of a child without its parent, and cancels no undo without --force', async () => {
+    {
+      await using log = await place.open()
+      await workflows(log, definitions).start('sellAll', 'all')
+    }
+    await work()
+    expect(await results('--workflow sell --retry --yes')).toEqual([{ retried: 1 }])
+    await goethe('all/sale/charge~undo --retry')
+    expect((await goethe('all/sale/charge~undo --cancel --yes')).stderr).toContain(
+      'undoes the work of another run',
+    )
   })
 
   test('--force finishes one run whose retry has stopped', async () => {

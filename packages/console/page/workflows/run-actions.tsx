@@ -89,7 +89,12 @@ function CancelDialog({ id, change, onClose }: ActionDialogProps): JSX.Element {
       action="Cancel the run"
       dismissal="Keep it"
       isDangerous
-      onAction={() => change((runs) => runs.cancel(id, { force }), 'The run has ended meanwhile.')}
+      onAction={() =>
+        change(
+          (runs) => runs.cancel(id, { force }),
+          'The run has ended meanwhile. If it is an undo, it ends only without clean-up.',
+        )
+      }
       onClose={onClose}
     >
       <p>

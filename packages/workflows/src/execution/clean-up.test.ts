@@ -262,16 +262,16 @@ test.each<[string, Program]>([
   },
 )
 
-test('after an error, a branch that has got none finishes its shielded step, and begins no further one', async () => {
+test('after an error, a branch that has got none finishes all its shielded steps', async () => {
   const story = await Story.begin({
     job: (the) => Promise.all([the.act('check'), charge(the).then(() => the.act('pay', shielded))]),
     broken: ['check', 'charge'],
   })
   story.broken.clear()
   await story.pass(minute)
-  expect(await story.summary()).toBe('failed: charge')
+  expect(await story.summary()).toBe('failed: charge pay')
   await story.retry()
-  expect(await story.summary()).toBe('completed: charge check pay')
+  expect(await story.summary()).toBe('completed: charge pay check')
 })
 
 const withRemovedPause: Program = async (the) => {

@@ -121,9 +121,9 @@ test.each<[string, string[], string[], Program]>([
     besideSeat((the) => the.act('wallet').catch(() => charge(the))),
   ],
   [
-    'a late charge would lead to a further step',
+    'a late step begins after the error',
     ['charge', 'seat'],
-    late,
+    ["error: 'charge', 'capture'."],
     besideSeat((the) => charge(the).then(() => the.act('capture', shielded))),
   ],
   [

@@ -212,14 +212,15 @@ test('an undo that was retried by its own id does not run again', async () => {
   expect(await retry()).toBe('+a -a failed')
 })
 
-test('a cancellation does not reach an undo, and a retry continues one that was cancelled by its own id', async () => {
+test('a cancellation does not reach an undo, and a retry continues one that was cancelled with force', async () => {
   const slow: Workflow = (run, undone) => rest(run).then(() => till.refund(run, undone))
   await start((run) => run.step('a', (step) => till.charge('a', step), { undo: slow }).then(bug), {
     slow,
   })
   expect(await cancel()).toBe('+a waiting')
   expect((await flows.waiting()).runs).toHaveLength(2)
-  await flows.cancel('r/a~undo')
+  expect([await flows.cancel('r/a~undo'), await summary()]).toEqual([false, '+a waiting'])
+  await flows.cancel('r/a~undo', { force: true })
   expect(await summary()).toBe('+a stopped')
   await retry()
   expect(await summary(day)).toBe('+a -a failed')
@@ -249,8 +250,92 @@ test('the retry of a parent never runs an undone child again, even after a sweep
   await summary(day)
   expect(await retry()).toBe('+a -a failed')
   await flows.sweep({ keepMs: minute })
-  await expect(flows.describe('r/c')).rejects.toThrow('There is no run')
   expect([await retry(), calls]).toEqual(['+a -a failed', 1])
+})
+
+test('an undone run outlasts its parent while a run above can be retried, so its keys are not used again', async () => {
+  let calls = 0
+  const part: Workflow = (run) =>
+    till.pay(run, 'a').then(() => run.step('ship', () => calls++ || bug(), { maxAttempts: 1 }))
+  const order: Workflow = (run) => run.child('p', part)
+  await start((run) => run.child('c', order).finally((): unknown => rest(run)), { order, part })
+  for (const _ of [1, 2]) {
+    await summary(day / 2)
+    await flows.sweep({ keepMs: minute })
+  }
+  await expect(flows.describe('r/c')).rejects.toThrow('There is no run')
+  expect(await retry()).toBe('+a -a +a completed')
+  await summary(day)
+  await flows.sweep({ keepMs: 0 })
+  expect((await flows.list()).runs).toEqual([])
+})
+
+test('a sweep keeps a failed undo, so a late retry repeats none of its appends', async () => {
+  till.refused.add('a')
+  const undo: Workflow = (run, undone) =>
+    run.append('release', 'seats', { type: 'Released' }).then(() => till.refund(run, undone))
+  await start((run) => run.step('a', (step) => till.charge('a', step), { undo }).then(bug), {
+    undo,
+  })
+  await summary()
+  await flows.sweep({ keepMs: 0 })
+  till.refused.clear()
+  expect([await retry(), await bench.typesIn('seats')]).toEqual(['+a -a failed', ['Released']])
+})
+
+test('an undo that has undone its own steps starts again with new keys', async () => {
+  let isDown = true
+  const undo: Workflow = (run) =>
+    till.pay(run, 'back').then(() => run.step('send', () => isDown && bug(), { maxAttempts: 1 }))
+  await start((run) => run.step('a', () => 1, { undo }).then(bug), { undo })
+  expect(await summary()).toBe('+back -back stopped')
+  isDown = false
+  expect(await retry()).toBe('+back -back +back failed')
+})
+
+test('the cancellation of a stopped run also undoes its stopped child', async () => {
+  const part: Workflow = (run) => till.pay(run, 'b').then(() => till.pay(run, 'b'))
+  await start((run) => till.pay(run, 'a').then(() => run.child('c', part)), { part })
+  expect(await cancel()).toBe('+a +b -b -a cancelled')
+})
+
+test.each([
+  ['returns', (): string => 'Frauenplan 1'],
+  ['throws', (): never => fail('Frauenplan 1')],
+])(
+  'the erasure of an undo that %s personal data leaves the other debts of its run',
+  async (_, end) => {
+    till.refused.add('a')
+    const undo: Workflow = (run) => run.append('note', 'people', { tags: ['guest:7'] }).then(end)
+    await start(
+      (run) =>
+        till
+          .pay(run, 'a')
+          .then(() => run.step('b', () => 1, { undo }))
+          .then(bug),
+      { undo },
+    )
+    await summary()
+    expect([await flows.erase('guest:7'), await summary()]).toEqual([1, '+a stopped'])
+    const events = await bench.log.read('workflows').toArray()
+    expect(events.filter((event) => event.text().includes('Frauenplan'))).toEqual([])
+  },
+)
+
+test('a release with an unregistered undo stops its runs, and a rollback continues them', async () => {
+  const jobWith =
+    (options: object): Workflow =>
+    (run) =>
+      till
+        .pay(run, 'a')
+        .then(() => run.step('ship', () => 1, options))
+        .then(() => rest(run))
+  await start(jobWith({}))
+  await summary()
+  await release(jobWith({ undo: bug }))
+  expect(await summary(day)).toBe('+a stopped')
+  await release(jobWith({}))
+  expect(await retry()).toBe('+a completed')
 })
 
 test.each([
@@ -336,19 +421,19 @@ test.each<[string, () => unknown]>([
   ['undo', () => [till.refund, 1]],
 ])('a wrong undo is refused before any effect: %s', async (message, optionsOf) => {
   const options = optionsOf() as object
-  await start((run) =>
-    Promise.allSettled([
-      run.step('a', (step) => till.charge('a', step), options),
-      run.child('b', book, undefined, options),
-      run.append('c', 'seats', 'held', options),
+  const jobs: Workflow[] = [
+    (run) => run.step('a', (step) => till.charge('a', step), options),
+    (run) => run.child('b', book, undefined, options),
+    (run) => run.append('c', 'seats', 'held', options),
+    (run) =>
       run.decide('d', 'seats', { initial: () => 0, evolve: () => 0, ...options }, () => ({
         type: 'Held',
       })),
-    ]),
-  )
-  expect(await flows.result('r')).toMatchObject(
-    Array.from({ length: 4 }, () => ({ reason: { message: expect.stringContaining(message) } })),
-  )
+  ]
+  for (const [index, job] of jobs.entries()) {
+    await release(job)
+    await expect(flows.run('job', `r${index}`)).rejects.toThrow(message)
+  }
   expect([till.moves, await bench.typesIn('seats')]).toEqual([[], []])
 })
 

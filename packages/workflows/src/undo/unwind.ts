@@ -2,10 +2,11 @@
  * Takes the place of the replay once the function's end is stored. It uses only the journal, so no release can change
  * what a run owes. The run first waits for its children, and then runs its undos as children, one at a time.
  */
-import { type StoredError, erasure, isStoppage, stoppage } from '../errors.js'
+import { type StoredError, erasure, isStoppage, stoppage, undoFailure } from '../errors.js'
 import {
   type Change,
   done,
+  givenUp,
   inheritedFormat,
   merged,
   retried,
@@ -14,7 +15,14 @@ import {
   stopped,
   waiting,
 } from '../journal/changes.js'
-import { childrenOf, hasEndedUndone, isUndoName, needsUndo, undoNameOf } from '../journal/debts.js'
+import {
+  allChildIdsOf,
+  childrenOf,
+  hasEndedUndone,
+  isUndoName,
+  needsUndo,
+  undoNameOf,
+} from '../journal/debts.js'
 import { lastingUidOf, stepKeyOf, undoIdOf } from '../journal/identity.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
@@ -66,9 +74,11 @@ async function settleChild(
     : isStoppage(outcome.error) && child !== undefined && !hasEndedUndone(child)
   if (!isInDoubt || run.skipped.includes(name))
     return done(run, { name, kind: 'child', ...outcome })
+  const wait = waiting(run.id, { name, kind: 'child', child: id })
+  const cancellation = child && givenUp(child)
+  if (cancellation !== undefined) return merged([wait, cancellation])
   if (child === undefined || !isRetriedSince(run, ended) || (await isSwept(journal, child)))
     return stop(run, name, `its child '${id}' has not ended properly`, outcome.error!)
-  const wait = waiting(run.id, { name, kind: 'child', child: id })
   return merged([wait, retried(child), { events: [draft(id, 'CancelRequested', {})] }])
 }
 
@@ -82,22 +92,32 @@ async function settleUndo(
   const wait = waiting(run.id, { name, kind: 'child', child: id })
   const ended = await endedChild(journal, run, name, id)
   if (ended === undefined) return run.operations.has(name) ? 'waiting' : wait
-  const { child } = ended
-  const { error } = ended.outcome
-  if (error === undefined) return done(run, { name, kind: 'child' })
+  const { child, outcome } = ended
+  if (outcome.error === undefined) return done(run, { name, kind: 'child' })
+  const error = child && isAboutOthers(child, run) ? undoFailure : outcome.error
   if (run.skipped.includes(name)) return done(run, { name, kind: 'child', error })
-  if (!isRetriedSince(run, ended) || ended.isIdTaken || error.message === erasure.message)
+  if (!isRetriedSince(run, ended) || ended.isIdTaken || outcome.error.message === erasure.message)
     return stop(run, name, `the undo of '${owed}' has failed in run '${id}'`, error)
+  // It has taken back its own steps, so it needs new keys.
+  if (child ? hasEndedUndone(child) : outcome.isUndone)
+    return undoStarted(run, owed, await freeId(journal, run, owed))
   // Under its old id, it keeps at least its idempotency keys.
   if (child === undefined || (await isSwept(journal, child))) return undoStarted(run, owed, id)
   const wasCancelled = child.cancellation !== undefined || child.end!.type === 'Cancelled'
   return merged([wait, wasCancelled ? revived(child, false) : retried(child)])
 }
 
+/** True if an erasure could remove the undo, and leave its run. */
+function isAboutOthers(undo: RunState, run: RunState): boolean {
+  const subjects = new Set(run.subjects)
+  return undo.subjects.some((subject) => !subjects.has(subject))
+}
+
 async function freeId(journal: Journal, run: RunState, owed: string): Promise<string> {
+  const used = allChildIdsOf(run)
   for (let count = 1; ; count++) {
     const id = undoIdOf(run, owed, count)
-    if (!(await journal.load(id)).exists) return id
+    if (!used.includes(id) && !(await journal.load(id)).exists) return id
   }
 }
 

@@ -20,6 +20,7 @@ import {
 import { sweptIdsMax } from '../tuning.js'
 import { type Workers, copiesOf, workersOf } from './copies.js'
 import { holdJournal, holdQuietCopies, releaseBefore } from './hold.js'
+import { NeededChildren, isOld, mayBeNeeded } from './needed-children.js'
 import { inParallel } from '../in-parallel.js'
 
 export interface SweepResult {
@@ -66,8 +67,9 @@ async function copyRuns(job: Job): Promise<void> {
   const [begun, retried] = [new Set<string>(), new Set<string>()]
   const copyAll = async (): Promise<void> => {
     if (job.workers.wantQuiet && begun.size + retried.size > 0) await holdQuietCopies(journal)
+    const needed = new NeededChildren(journal, before)
     await inParallel(new Set([...begun, ...retried]), async (id) => {
-      const result = await copyRun(job, id)
+      const result = await copyRun(job, needed, id)
       if (result === 'copied') job.carried++
       if (result === 'copied' || (result === 'stays' && begun.has(id))) job.removedRuns--
     })
@@ -80,7 +82,7 @@ async function copyRuns(job: Job): Promise<void> {
       if (!begun.has(id)) job.removedRuns++
       begun.add(id)
     } else if (retries.includes(event.type!)) retried.add(id)
-    else for (const ids of [begun, retried]) ids.delete(id)
+    else if (!mayBeNeeded(id, event)) for (const ids of [begun, retried]) ids.delete(id)
     if (begun.size + retried.size >= sweptIdsMax) await copyAll()
   }
   for await (const event of journal.read({ match: { types: retries }, from: before })) {
@@ -91,6 +93,7 @@ async function copyRuns(job: Job): Promise<void> {
 
 async function copyRun(
   { journal, before, workers }: Job,
+  needed: NeededChildren,
   id: string,
 ): Promise<'copied' | 'stays' | 'goes'> {
   const match = { tags: [runTag(id)] }
@@ -99,8 +102,8 @@ async function copyRun(
     const run = new RunState(id, events.map(entryOf))
     if (run.started === undefined) return 'goes'
     if (run.started.position >= before) return 'stays'
-    const isOld = run.end !== undefined && run.end.position < before && !run.isStoppedInDebt
-    if (isOld || (run.end !== undefined && run.isErased)) return 'goes'
+    if (run.end !== undefined && run.isErased) return 'goes'
+    if (isOld(run, before) && !(await needed.has(run))) return 'goes'
     const copies = copiesOf(run, events, workers)
     const unless = { match, after: run.lastPosition }
     if (await unlessConflict(journal.log.append(journal.topic, copies, { unless }))) return 'copied'

@@ -39,7 +39,7 @@ export function testUndos(open: OpenLog): void {
       'hold owed',
       'list owed',
     ])
-    expect(await flows.counts()).toMatchObject({ failed: 1, running: 0, waiting: 0 })
+    expect(await flows.counts()).toMatchObject({ failed: 2, running: 0, waiting: 0 })
     till.refused.clear()
     await flows.retry('r')
     await expect(flows.result('r')).rejects.toThrow('No visa')

@@ -296,20 +296,50 @@ export const workflows: Program[] = [
     },
   },
   {
-    title: 'a failed check ends a loop of shielded payouts',
+    title: 'a loop of shielded payouts outlasts the error of another branch',
     ...scenario(async ({ start, secondTry }) => {
       async function payAll(run: Run): Promise<void> {
         for (const id of ['a', 'b', 'c']) await run.step(`pay-${id}`, secondTry(id), shielded)
       }
       await start((run) => Promise.all([run.step('check', decline, once), payAll(run)]))
     }),
-    gives: { end: 'failed', effects: ['a'] },
-    // The begun payout succeeds after the error.
+    gives: { end: 'failed', effects: ['a', 'b', 'c'] },
+    // The payouts succeed after the error.
     warns: ['GOETHE_NOT_AWAITED'],
+  },
+  {
+    title: 'a declined card ends a loop of appends',
+    ...scenario(async ({ start, effect }) => {
+      async function holdAll(run: Run): Promise<void> {
+        for (let seat = 0; seat < 20; seat++) await run.append(`hold-${seat}`, 'seats', 'held')
+        await run.step('book', effect('book'), shielded)
+      }
+      await start((run) => Promise.all([run.step('charge', decline, once), holdAll(run)]))
+    }),
+    gives: { end: 'failed', effects: [] },
     difference: {
-      reason: 'After an error, only a branch that has got an error begins further shielded steps.',
-      released: { gives: { end: 'failed', effects: ['a', 'b', 'c'] } },
+      reason: 'After an error, a branch of plain appends begins no further one.',
+      released: { gives: { end: 'failed', effects: ['book'] }, warns: ['GOETHE_NOT_AWAITED'] },
     },
+  },
+  {
+    title: 'a function throws by itself, and refunds in two steps beside a mail that fails',
+    ...scenario(async ({ start, effect, secondTry }) => {
+      async function refund(run: Run): Promise<void> {
+        await run.step('unbook', secondTry('unbook'), shielded)
+        await run.step('refund', effect('refund'), shielded)
+      }
+      await start(async (run) => {
+        try {
+          if (!(await run.step('stock', () => false))) decline()
+        } catch (error) {
+          await Promise.all([refund(run), run.step('mail', decline, once)])
+          throw error
+        }
+      })
+    }),
+    gives: { end: 'failed', effects: ['unbook', 'refund'] },
+    warns: ['GOETHE_NOT_AWAITED'],
   },
   {
     title: 'a run is cancelled long after a release has removed its pause',
