@@ -123,6 +123,9 @@ const cases: Record<keyof typeof stops | 'foreignPromise' | 'largeResult', Case[
   outsideTurn: mistake(/inside a step.*Correct that/u, ({ run, act }) =>
     run.step('outer', () => void act('ship')),
   ),
+  wrongUndo: mistake(/wrong undo.*Correct the code/u, ({ run }) =>
+    run.step('ship', () => 1, { undo: 'unknown' }),
+  ),
   foreignPromise: mistake(/move that into a step/u, () => new Promise(() => undefined)),
   droppedContinuation: mistake(/return run.continueWith/u, ({ run }) => run.continueWith(1)),
   largeResult: mistake(/A retry repeats the step/u, ({ run }) =>
