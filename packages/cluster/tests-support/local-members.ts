@@ -44,6 +44,7 @@ export class LocalMembers {
   readonly #cut = new Set<string>()
   readonly #isolated = new Set<string>()
   readonly #waiting = new Set<() => void>()
+  #failure: GoetheError | undefined
 
   constructor(
     readonly folder: string,
@@ -109,6 +110,15 @@ export class LocalMembers {
     member.input({ type: 'peers', members, allVirgin: all && virgin })
   }
 
+  /** Ends all members, because nothing here restarts a halted one, and an append could wait for it for ever. */
+  noteHalt(name: string, reason: string): void {
+    this.#failure ??= new GoetheError('GOETHE_UNAVAILABLE', `${name} has halted: ${reason}`)
+    // A test that fails prints the warnings.
+    process.emitWarning(this.#failure.message)
+    for (const { member } of this.running.values()) void member.end(this.#failure)
+    this.changed()
+  }
+
   changed(): void {
     for (const resume of this.#waiting) resume()
     this.#waiting.clear()
@@ -119,6 +129,7 @@ export class LocalMembers {
    */
   async leader(other?: string): Promise<LocalMember> {
     for (;;) {
+      if (this.#failure !== undefined) throw this.#failure
       for (const member of this.running.values()) {
         if (member.leads && member.log !== undefined && member.name !== other) return member
       }
@@ -163,7 +174,6 @@ export class LocalMember {
   /** The log, which is open while the member leads. Followers open theirs with `follow`. */
   log: EventLog | undefined
   leads = false
-  halted: string | undefined
   /** Number of snapshots that have replaced the store. */
   replaced = 0
   member!: ReplicaDriver
@@ -171,6 +181,7 @@ export class LocalMember {
   store!: AppliedStore
   journal!: Journal
   sender!: SnapshotSender
+  readonly #openings: Promise<void>[] = []
   readonly #closing: (() => Promise<void>)[] = []
 
   private constructor(
@@ -214,7 +225,7 @@ export class LocalMember {
       listener: {
         onLead: () => {
           local.leads = true
-          void local.#openLog()
+          local.#openings.push(local.#openLog())
         },
         onFollow: () => {
           local.leads = false
@@ -230,10 +241,7 @@ export class LocalMember {
           local.#serve(store)
           cluster.changed()
         },
-        onHalt: (reason) => {
-          local.halted = reason
-          cluster.changed()
-        },
+        onHalt: (reason) => cluster.noteHalt(name, reason),
       },
       flushMs: 50,
       clock,
@@ -270,14 +278,9 @@ export class LocalMember {
   async #caughtUp(): Promise<void> {
     const { member: leading } = await this.cluster.leader()
     const { appliedLsn } = leading.status
-    while (this.member.status.appliedLsn < appliedLsn) {
-      await new Promise<void>((resolve) => {
-        const stop = this.member.onApplied(() => {
-          stop()
-          setImmediate(resolve)
-        })
-      })
-    }
+    if (this.member.status.appliedLsn >= appliedLsn) return
+    // `onApplied` would report neither a snapshot nor the empty entry that marks an epoch.
+    await new Promise((resolve) => this.member.whenApplied(appliedLsn, () => setImmediate(resolve)))
   }
 
   /** Stops the member without telling the others. */
@@ -293,6 +296,7 @@ export class LocalMember {
     await end()
     this.cluster.running.delete(this.name)
     this.leads = false
+    await Promise.allSettled(this.#openings)
     await this.log?.close()
     for (const close of this.#closing) await close()
   }
