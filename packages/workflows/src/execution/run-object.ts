@@ -8,7 +8,7 @@ import { child } from './child.js'
 import type { Operation, Settings } from './operation.js'
 import type { Call, Control } from './replay/replay.js'
 import { step } from './step.js'
-import { withOnlyUndo, withUndo } from '../undo/undo-option.js'
+import { withUndo } from '../undo/undo-option.js'
 import { sleep, waitFor } from './waits.js'
 
 export function callOf(
@@ -38,16 +38,18 @@ function runObject(
       return isReplaying()
     },
     step: (name: string, work: (step: Step) => unknown, options?: StepOptions) =>
-      open(name, () => withUndo(catalog, step(settings, work, options), options)),
+      open(name, () => withUndo(catalog, options, () => step(settings, work, options))),
     append: (name, topic, events, options) =>
-      open(name, () => withOnlyUndo(catalog, append(topic, events), options)),
+      open(name, () => withUndo(catalog, options, () => append(topic, events))),
     decide: (name, topic, options, callback) =>
-      open(name, () => withUndo(catalog, decide(settings, topic, options, callback), options)),
+      open(name, () =>
+        withUndo(catalog, options, () => decide(settings, topic, options, callback)),
+      ),
     sleep: (name, delayMs) => open(name, () => sleep(delayMs)),
     waitFor: (name: string, match: EventQuery, options?: WaitOptions) =>
       open(name, () => waitFor(settings, log, match, options)),
     child: (name: string, workflow: unknown, input?: unknown, options?: unknown) =>
-      open(name, () => withOnlyUndo(catalog, child(settings, workflow, input), options)),
+      open(name, () => withUndo(catalog, options, () => child(settings, workflow, input))),
     continueWith,
   }
 }

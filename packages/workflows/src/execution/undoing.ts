@@ -1,5 +1,5 @@
 /** The way from the end of a function to the end of a run that has something to undo. */
-import { storedError } from '../errors.js'
+import { stoppage, storedError } from '../errors.js'
 import { type Change, completed, endedUndone, merged } from '../journal/changes.js'
 import { namesInDebt } from '../journal/debts.js'
 import type { RunState, Undoing } from '../journal/run-state.js'
@@ -20,6 +20,15 @@ export function undoingOf(run: RunState, replay: Replay, ending: Ending): Undoin
   return names.length === 0 ? undefined : { names, ...end }
 }
 
+/** An undo must finish. If it took its own steps back after an error, a retry could neither continue nor repeat it. */
+export function unlessInUndo(run: RunState, replay: Replay, ending: Ending): Ending {
+  if (!run.isUndo || run.debts.size === 0 || !('thrown' in ending) || !replay.hasFailed)
+    return ending
+  const { message } = storedError(ending.thrown)
+  const stop = storedError({ cause: ending.thrown, ...stoppage(message) })
+  return { stop, again: replay.culpritsOf(ending.thrown) }
+}
+
 function endOf({ cancellation }: RunState, replay: Replay, ending: Ending): Omit<Undoing, 'names'> {
   if ('value' in ending) return { end: 'Completed', value: ending.value }
   if ('input' in ending && (cancellation === undefined || cancellation === 'requested'))
@@ -32,7 +41,9 @@ function endOf({ cancellation }: RunState, replay: Replay, ending: Ending): Omit
 /** If a release has removed the operation, earlier code has got its outcome. */
 function hasResult({ operations }: RunState, { path }: Replay, name: string): boolean {
   const [begun, done] = [path.begun.get(name), operations.get(name)?.done]
-  return begun ? hasSucceeded(begun) : done !== undefined && done.error === undefined
+  if (begun === undefined) return done !== undefined && done.error === undefined
+  // After a cancellation, the loser of a race still gets its outcome when the function has returned.
+  return hasSucceeded(begun) && begun.ended!.index <= (path.endingTurn?.index ?? Infinity)
 }
 
 /** Waits for the aborted steps whose undos may need their results, and for the appends that no undo must overtake. */

@@ -5,25 +5,31 @@
 import { ArgumentError } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
 import type { Catalog, Definition } from '../catalog.js'
+import { WrongUndo } from '../errors.js'
 import type { Debt } from '../journal/run-state.js'
 import { storableValue } from '../values/value.js'
 
 export interface Undoable extends Pick<Debt, 'kind'> {
   readonly debt?: Debt
-  readonly problem?: string
 }
 
 export function withUndo<Operation extends Undoable>(
   catalog: Catalog,
-  operation: Operation,
   options: unknown,
+  create: () => Operation,
 ): Operation {
-  const undo = (options as { undo?: unknown } | null | undefined)?.undo
-  if (undo === undefined) return operation
+  if (options === undefined) return create()
+  // Released programs may pass anything to `append` and `child`, so this refuses only a misplaced workflow.
+  const { undo, ...others } = Object(options) as Record<string, unknown>
+  if ([options, ...Object.values(others)].flat().some((value) => catalog.hasFunction(value)))
+    throw new WrongUndo(
+      `It must get an undo as { undo: workflow } or { undo: [workflow, input] }; got ${describeValue(options)}`,
+    )
+  const operation = create()
   try {
-    return { debt: debtOf(catalog, operation, undo), ...operation }
+    return undo === undefined ? operation : { debt: debtOf(catalog, operation, undo), ...operation }
   } catch (error) {
-    return { problem: (error as Error).message, ...operation }
+    throw new WrongUndo((error as Error).message)
   }
 }
 
@@ -34,22 +40,6 @@ function debtOf(catalog: Catalog, { kind }: Undoable, undo: unknown): Debt {
   const { name: workflow, version } = definitionOf(catalog, parts[0])
   const input = storableValue("The input of 'undo'", parts[1])
   return { kind, workflow, version, input }
-}
-
-/** For `append` and `child`. Released programs may pass them anything here, so it refuses only a misplaced undo. */
-export function withOnlyUndo<Operation extends Undoable>(
-  catalog: Catalog,
-  operation: Operation,
-  options: unknown,
-): Operation {
-  if (options === undefined) return operation
-  const { undo: _, ...others } = Object(options) as Record<string, unknown>
-  if ([options, ...Object.values(others)].flat().some((value) => catalog.hasFunction(value)))
-    return {
-      problem: `${operation.kind}() must get an undo as { undo: workflow } or { undo: [workflow, input] }; got ${describeValue(options)}`,
-      ...operation,
-    }
-  return withUndo(catalog, operation, options)
 }
 
 function definitionOf(catalog: Catalog, workflow: unknown): Definition {

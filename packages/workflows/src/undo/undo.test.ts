@@ -230,6 +230,7 @@ test('the retry of a parent continues the undos of its child, before its own', a
   till.refused.add('hotel')
   await start((run) => till.pay(run, 'a').then(() => asChild(run)))
   expect(await cancel()).toBe('+a +hotel stopped')
+  await expect(retry(true)).rejects.toThrow("its child 'r/c'")
   till.refused.clear()
   expect(await retry()).toBe('+a +hotel -hotel -a cancelled')
 })
@@ -264,7 +265,7 @@ test('an undone run outlasts its parent while a run above can be retried, so its
     await flows.sweep({ keepMs: minute })
   }
   await expect(flows.describe('r/c')).rejects.toThrow('There is no run')
-  expect(await retry()).toBe('+a -a +a completed')
+  expect(await retry()).toBe('+a -a failed')
   await summary(day)
   await flows.sweep({ keepMs: 0 })
   expect((await flows.list()).runs).toEqual([])
@@ -283,14 +284,66 @@ test('a sweep keeps a failed undo, so a late retry repeats none of its appends',
   expect([await retry(), await bench.typesIn('seats')]).toEqual(['+a -a failed', ['Released']])
 })
 
-test('an undo that has undone its own steps starts again with new keys', async () => {
-  let isDown = true
-  const undo: Workflow = (run) =>
-    till.pay(run, 'back').then(() => run.step('send', () => isDown && bug(), { maxAttempts: 1 }))
-  await start((run) => run.step('a', () => 1, { undo }).then(bug), { undo })
-  expect(await summary()).toBe('+back -back stopped')
-  isDown = false
-  expect(await retry()).toBe('+back -back +back failed')
+test.each(['itself', 'a child'])(
+  'an undo with own undos in %s stops at an error, and a retry continues it',
+  async (where) => {
+    let isDown = true
+    const part: Workflow = (run) =>
+      till.pay(run, 'back').then(() => run.step('send', () => isDown && bug(), { maxAttempts: 1 }))
+    const undo: Workflow = (run) =>
+      where === 'itself' ? part(run, undefined) : run.child('c', part)
+    await start((run) => run.step('a', () => 1, { undo }).then(bug), { undo, part })
+    expect(await summary()).toBe('+back stopped')
+    isDown = false
+    expect(await retry()).toBe('+back failed')
+  },
+)
+
+test('a child that has undone a step and returned keeps its result for a swept parent', async () => {
+  let calls = 0
+  const part: Workflow = (run) =>
+    run
+      .step('a', (step) => till.charge('a', step) && (calls++ || bug()), {
+        maxAttempts: 1,
+        undo: till.refund,
+      })
+      .catch(() => 0)
+  const order: Workflow = async (run) => (await run.child('p', part)) || bug()
+  await start((run) => run.child('c', order).finally((): unknown => rest(run)), { order, part })
+  await summary(day)
+  await flows.sweep({ keepMs: minute })
+  expect([await retry(), calls]).toEqual(['+a -a failed', 1])
+})
+
+test('the loser of a race is undone, even if a cancellation lets it finish after the return', async () => {
+  const late = (run: Run): Promise<string> =>
+    run.step('a', (step) => (step.attempt === 1 ? bug() : till.charge('a', step)), {
+      shielded: true,
+      undo: till.refund,
+    })
+  await start((run) => rest(run).catch(() => Promise.race([late(run), pause(run)])), {}, false)
+  await cancel()
+  expect(await summary(minute)).toBe('+a -a completed')
+})
+
+test('an error ends a loop of appends in another branch', async () => {
+  async function holdAll(run: Run): Promise<void> {
+    for (let seat = 0; seat < 20; seat++) await run.append(`hold-${seat}`, 'seats', 'held')
+    await run.append('book', 'seats', { type: 'Booked' })
+  }
+  await start((run) => Promise.all([till.payInVain(run, 'a'), holdAll(run)]))
+  expect(await summary()).toBe('+a -a failed')
+  expect(await bench.typesIn('seats')).not.toContain('Booked')
+})
+
+test('the erasure of a child that has stopped among its undos leaves the debts of its parent', async () => {
+  till.refused.add('b')
+  const part: Workflow = (run) =>
+    run.append('note', 'people', { tags: ['guest:7'] }).then(() => till.payInVain(run, 'b'))
+  await start((run) => till.pay(run, 'a').then(() => run.child('c', part)), { part })
+  await summary()
+  await flows.erase('guest:7')
+  expect(await cancel()).toBe('+a +b -a cancelled')
 })
 
 test('the cancellation of a stopped run also undoes its stopped child', async () => {
@@ -417,8 +470,8 @@ test.each<[string, () => unknown]>([
   ['passed to workflows()', () => ({ undo: null })],
   ['only one input', () => ({ undo: [till.refund, 1, 2] })],
   ['is a promise', () => ({ undo: [till.refund, Promise.resolve()] })],
-  ['undo', () => ({ undos: [till.refund, 1] })],
-  ['undo', () => [till.refund, 1]],
+  ['wrong undo', () => ({ undos: [till.refund, 1] })],
+  ['wrong undo', () => [till.refund, 1]],
 ])('a wrong undo is refused before any effect: %s', async (message, optionsOf) => {
   const options = optionsOf() as object
   const jobs: Workflow[] = [

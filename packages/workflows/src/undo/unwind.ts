@@ -2,7 +2,14 @@
  * Takes the place of the replay once the function's end is stored. It uses only the journal, so no release can change
  * what a run owes. The run first waits for its children, and then runs its undos as children, one at a time.
  */
-import { type StoredError, erasure, isStoppage, stoppage, undoFailure } from '../errors.js'
+import {
+  type StoredError,
+  erasure,
+  errorForParent,
+  isStoppage,
+  stoppage,
+  undoFailure,
+} from '../errors.js'
 import {
   type Change,
   done,
@@ -15,14 +22,7 @@ import {
   stopped,
   waiting,
 } from '../journal/changes.js'
-import {
-  allChildIdsOf,
-  childrenOf,
-  hasEndedUndone,
-  isUndoName,
-  needsUndo,
-  undoNameOf,
-} from '../journal/debts.js'
+import { childrenOf, hasEndedUndone, isUndoName, needsUndo, undoNameOf } from '../journal/debts.js'
 import { lastingUidOf, stepKeyOf, undoIdOf } from '../journal/identity.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
@@ -73,12 +73,23 @@ async function settleChild(
     ? run.undoing!.names.includes(name)
     : isStoppage(outcome.error) && child !== undefined && !hasEndedUndone(child)
   if (!isInDoubt || run.skipped.includes(name))
-    return done(run, { name, kind: 'child', ...outcome })
+    return done(run, {
+      name,
+      kind: 'child',
+      ...outcome,
+      ...(outcome.error && { error: errorForParent(outcome.error) }),
+    })
   const wait = waiting(run.id, { name, kind: 'child', child: id })
   const cancellation = child && givenUp(child)
   if (cancellation !== undefined) return merged([wait, cancellation])
+  if (child?.isStoppedInDebt && !isRetriedSince(run, ended)) return stopForChild(run, id)
   if (child === undefined || !isRetriedSince(run, ended) || (await isSwept(journal, child)))
-    return stop(run, name, `its child '${id}' has not ended properly`, outcome.error!)
+    return stop(
+      run,
+      name,
+      `its child '${id}' has not ended properly`,
+      errorForParent(outcome.error!),
+    )
   return merged([wait, retried(child), { events: [draft(id, 'CancelRequested', {})] }])
 }
 
@@ -98,9 +109,6 @@ async function settleUndo(
   if (run.skipped.includes(name)) return done(run, { name, kind: 'child', error })
   if (!isRetriedSince(run, ended) || ended.isIdTaken || outcome.error.message === erasure.message)
     return stop(run, name, `the undo of '${owed}' has failed in run '${id}'`, error)
-  // It has taken back its own steps, so it needs new keys.
-  if (child ? hasEndedUndone(child) : outcome.isUndone)
-    return undoStarted(run, owed, await freeId(journal, run, owed))
   // Under its old id, it keeps at least its idempotency keys.
   if (child === undefined || (await isSwept(journal, child))) return undoStarted(run, owed, id)
   const wasCancelled = child.cancellation !== undefined || child.end!.type === 'Cancelled'
@@ -114,10 +122,9 @@ function isAboutOthers(undo: RunState, run: RunState): boolean {
 }
 
 async function freeId(journal: Journal, run: RunState, owed: string): Promise<string> {
-  const used = allChildIdsOf(run)
   for (let count = 1; ; count++) {
     const id = undoIdOf(run, owed, count)
-    if (!used.includes(id) && !(await journal.load(id)).exists) return id
+    if (!(await journal.load(id)).exists) return id
   }
 }
 
@@ -151,7 +158,17 @@ async function isSwept(journal: Journal, { end, isStoppedInDebt }: RunState): Pr
 
 function stop(run: RunState, operation: string, problem: string, { message }: StoredError): Change {
   const text = `The run cannot undo its work, because ${problem}: ${message}. Remove the cause, and retry the run. If you undo that work yourself, retry '${run.id}' with 'force' to skip it`
+  return stopWith(run, text, { operation })
+}
+
+/** It names no operation that `force` could skip, because the child would still owe its undo. */
+function stopForChild(run: RunState, id: string): Change {
+  const text = `The run cannot undo its work, because its child '${id}' has stopped among its undos. Follow the error of that child, and then retry this run without 'force'`
+  return stopWith(run, text, {})
+}
+
+function stopWith(run: RunState, text: string, fields: { operation?: string }): Change {
   const { error } = run.undoing!
   const cause = error && { cause: { name: error.name, message: error.message } }
-  return stopped(run, { ...stoppage(text, 'unfinishedUndo'), operation, ...cause })
+  return stopped(run, { ...stoppage(text, 'unfinishedUndo'), ...fields, ...cause })
 }

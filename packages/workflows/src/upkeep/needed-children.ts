@@ -1,19 +1,19 @@
 /**
- * A retry starts a swept child again, under its old id and with its old keys. An undone child would then take its refunded
- * charges for paid, and a failed undo would repeat its appends. So both stay while a run above them can go on.
+ * A retry starts a swept child again, under its old id and with its old keys. A child that has undone work would then take its
+ * refunded charges for paid, and a failed undo would repeat its appends. So both stay while a run above them can go on.
  */
 import type { LogEvent } from '@goethe/core'
 import { allChildIdsOf, hasEndedUndone } from '../journal/debts.js'
 import { isAtOrBelow, possibleAncestorsOf } from '../journal/identity.js'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
-import { entryOf } from '../journal/stored-form.js'
+import { entryOf, undoFormat } from '../journal/stored-form.js'
 
-/** Looks only at a run's last event, so that a sweep need not load the other ended runs. */
-export function mayBeNeeded(id: string, end: LogEvent): boolean {
-  if (!id.includes('/') || end.type === 'Completed') return false
-  const { data } = entryOf(end)
-  return id.includes('~undo') || (data !== undefined && 'isUndone' in data)
+/** Looks only at a run's start, so that a sweep need not load the ended runs that never had an undo. */
+export function mayBeNeeded(id: string, start: LogEvent): boolean {
+  if (!id.includes('/')) return false
+  const { type, data } = entryOf(start)
+  return type === 'Started' && data?.format === undoFormat
 }
 
 /** True if a run has ended before the cut of a sweep, and owes nothing. */
@@ -34,7 +34,7 @@ export class NeededChildren {
   async has(run: RunState): Promise<boolean> {
     const parent = run.started?.data?.parent
     const isFailedUndo = run.isUndo && run.end?.type !== 'Completed'
-    if (parent === undefined || !(isFailedUndo || hasEndedUndone(run))) return false
+    if (parent === undefined || !(isFailedUndo || run.undoing)) return false
     // The runs in between may be gone already.
     for (const id of [parent.id, ...possibleAncestorsOf(parent.id)]) {
       if (!this.#children.has(id)) this.#children.set(id, this.#childrenIfOpen(id))

@@ -64,7 +64,7 @@ interface Job {
 async function copyRuns(job: Job): Promise<void> {
   const { journal, before } = job
   const retries = withQuiet(['Retried'])
-  const [begun, retried] = [new Set<string>(), new Set<string>()]
+  const [begun, retried, withUndos] = [new Set<string>(), new Set<string>(), new Set<string>()]
   const copyAll = async (): Promise<void> => {
     if (job.workers.wantQuiet && begun.size + retried.size > 0) await holdQuietCopies(journal)
     const needed = new NeededChildren(journal, before)
@@ -73,7 +73,7 @@ async function copyRuns(job: Job): Promise<void> {
       if (result === 'copied') job.carried++
       if (result === 'copied' || (result === 'stays' && begun.has(id))) job.removedRuns--
     })
-    for (const ids of [begun, retried]) ids.clear()
+    for (const ids of [begun, retried, withUndos]) ids.clear()
   }
   const match = { types: [...startTypes, ...retries, ...endTypes] }
   for await (const event of journal.read({ match, to: before })) {
@@ -81,8 +81,9 @@ async function copyRuns(job: Job): Promise<void> {
     if (startTypes.includes(event.type!)) {
       if (!begun.has(id)) job.removedRuns++
       begun.add(id)
+      if (mayBeNeeded(id, event)) withUndos.add(id)
     } else if (retries.includes(event.type!)) retried.add(id)
-    else if (!mayBeNeeded(id, event)) for (const ids of [begun, retried]) ids.delete(id)
+    else if (!withUndos.has(id)) for (const ids of [begun, retried]) ids.delete(id)
     if (begun.size + retried.size >= sweptIdsMax) await copyAll()
   }
   for await (const event of journal.read({ match: { types: retries }, from: before })) {

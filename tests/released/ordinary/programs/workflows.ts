@@ -308,19 +308,16 @@ export const workflows: Program[] = [
     warns: ['GOETHE_NOT_AWAITED'],
   },
   {
-    title: 'a declined card ends a loop of appends',
+    title: 'a clean-up releases its seats and then refunds, beside a mail that fails',
     ...scenario(async ({ start, effect }) => {
-      async function holdAll(run: Run): Promise<void> {
-        for (let seat = 0; seat < 20; seat++) await run.append(`hold-${seat}`, 'seats', 'held')
-        await run.step('book', effect('book'), shielded)
+      async function cleanUp(run: Run): Promise<void> {
+        for (let seat = 0; seat < 20; seat++) await run.append(`release-${seat}`, 'seats', 'free')
+        await run.step('refund', effect('refund'), shielded)
       }
-      await start((run) => Promise.all([run.step('charge', decline, once), holdAll(run)]))
+      await start((run) => Promise.all([run.step('mail', decline, once), cleanUp(run)]))
     }),
-    gives: { end: 'failed', effects: [] },
-    difference: {
-      reason: 'After an error, a branch of plain appends begins no further one.',
-      released: { gives: { end: 'failed', effects: ['book'] }, warns: ['GOETHE_NOT_AWAITED'] },
-    },
+    gives: { end: 'failed', effects: ['refund'] },
+    warns: ['GOETHE_NOT_AWAITED'],
   },
   {
     title: 'a function throws by itself, and refunds in two steps beside a mail that fails',
