@@ -7,7 +7,7 @@ import { manualClock } from '@goethe/core/testing'
 import { serve } from '@goethe/server'
 import { SegmentLevel, logDatabase } from '@goethe/store'
 import { ClassicLevel } from 'classic-level'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { type WaitingReader, eventCount, waitingReaders } from '../tests-support/waiting-readers.js'
 
@@ -40,6 +40,21 @@ describe.each(['a directory', 'classic-level'] as const)('in %s', (store) => {
         expect({ [name]: await readers[at]!.goOn() }).toEqual({ [name]: sequences })
     },
   )
+
+  it('a quiet log frees the space that a reader has kept through a compaction', async () => {
+    const { log, level, clock, fill, begin, shrinksTo } = await newScene(store)
+    await fill('Mail', 14)
+    const reader = await begin(waitingReaders['a loop'])
+    const compactions = vi.spyOn(level as ClassicLevel, 'compactRange')
+    await log.trim('mails', { before: eventCount })
+    const countLater = (): number => {
+      clock.advance(1000)
+      return compactions.mock.settledResults.filter(({ type }) => type === 'fulfilled').length
+    }
+    if (store === 'classic-level') await expect.poll(countLater).toBeGreaterThan(0)
+    expect(await reader.goOn()).toEqual(sequences)
+    await shrinksTo(5)
+  })
 
   it('readers that skip trimmed events keep no space of their own topic', async () => {
     const { log, fill, begin, shrinksTo } = await newScene(store)
@@ -114,13 +129,11 @@ async function newScene(store: keyof typeof stores) {
     const sizeLater = async (): Promise<number> => {
       clock.advance(5000)
       if (level instanceof SegmentLevel) await level.freeSpace()
-      // LevelDB deletes replaced files when it next writes its buffer. This range has no keys.
-      else await level.compactRange('~', '~')
       return bytesIn(folder.path) / mebibyte
     }
     await expect.poll(sizeLater).toBeLessThan(size)
   }
-  return { log, fill, begin, shrinksTo }
+  return { log, level, clock, fill, begin, shrinksTo }
 }
 
 function bytesIn(directory: string): number {

@@ -3,7 +3,7 @@
  * that is removed later, in any topic. So after a removal, and before the compaction, the log renews all scans.
  * It repeats that as long as any scan is open, because a new iterator keeps the files that it began with.
  *
- * A renewal must not change what a reader gets. A program may trim the topic that it is reading, or retention may
+ * A renewal must cost no reader an event on which it can rely. A program may trim the topic that it is reading, or retention may
  * overtake it, and a forward scan of that topic still returns the events of its snapshot. To close that scan would
  * be wrong even while nothing is lost, because the next trim may come before the reader goes on.
  *
@@ -20,4 +20,9 @@ export interface Renewal {
   readonly endId: bigint
   /** True if the reader has no use for events that were trimmed. */
   readonly skipsTrimmed: boolean
+  /** The scan calls this if it keeps its old snapshot. */
+  readonly onKept: () => void
 }
+
+/** What the open scans have after a renewal. 'old' means that at least one has kept its snapshot. */
+export type Snapshots = 'none' | 'new' | 'old'

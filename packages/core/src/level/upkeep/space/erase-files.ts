@@ -47,7 +47,11 @@ async function eraseSegments({ compaction, endReads, insists }: FileErasure): Pr
   return isErased
 }
 
-async function rewrite({ compaction, remove }: FileErasure, range: EmptyRange): Promise<void> {
+/** Unlike a plain compaction, it also reaches the entries that an earlier one had to keep for a snapshot. */
+export async function rewrite(
+  { compaction, remove }: Pick<FileErasure, 'compaction' | 'remove'>,
+  range: EmptyRange,
+): Promise<void> {
   const marks = [range.gte]
   for await (const { lte } of compaction.parts(range, erasureMarkBytes)) marks.push(lte)
   // Without an older snapshot, LevelDB would drop the deletions before they reach the last level.

@@ -198,19 +198,20 @@ export class Erasures {
           await store.openReads.ended()
           this.#assertActive()
         },
-        remove: (keys) => this.#remove(keys),
+        remove: (keys) => this.removeKeys(keys),
         step: (work) => this.#pauses.run(work),
       },
       taken.flatMap(([, erasure]) => rangesOf(store, erasure)),
     )
     if (!isErased) return false
     // LevelDB reports a failed compaction only by failing this write.
-    await this.#remove(taken.map(([, { key }]) => key))
+    await this.removeKeys(taken.map(([, { key }]) => key))
     for (const [name] of taken) this.#pending.delete(name)
     return true
   }
 
-  async #remove(keys: readonly Uint8Array[]): Promise<void> {
+  /** Deletes keys of the local database. */
+  async removeKeys(keys: readonly Uint8Array[]): Promise<void> {
     this.#assertActive()
     const { removeLocally } = this.#context.store.root
     if (this.#isReplica) await this.#compaction!.removeLocally(keys)

@@ -7,6 +7,7 @@ import { isGoetheError } from '../../../contract/errors.js'
 import { Serial } from '../../../contract/support/serial.js'
 import { BackgroundJob, type JobContext } from '../background-job.js'
 import { type SizedRange, bytesOfAll, jointRanges } from './joint-ranges.js'
+import { rewrite } from './erase-files.js'
 import { leftovers } from './leftovers.js'
 import { StepPauses } from '../step-pauses.js'
 import { closingCompactionMs } from '../../../contract/limits.js'
@@ -17,14 +18,16 @@ import {
   leftoversDelayMs,
   renewalMs,
 } from '../../tuning.js'
-import type { EmptyRange, RemovedEvents, RemovedRange } from '../../store/removed-events.js'
+import type { Snapshots } from '../../read/renewal.js'
+import { type EmptyRange, RemovedEvents, type RemovedRange } from '../../store/removed-events.js'
 import type { Store } from '../../store/store.js'
 import { StoreCompaction } from '../../store/store-compaction.js'
 import { throwReadError } from '../../store/store-errors.js'
 
 interface SpaceContext extends JobContext {
-  /** Makes readers give up the snapshots for which the store would keep removed events. False if no scan is open. */
-  renewReaders(): Promise<boolean>
+  /** Makes readers give up the snapshots for which the store would keep removed events. */
+  renewReaders(): Promise<Snapshots>
+  removeKeys(keys: readonly Uint8Array[]): Promise<void>
 }
 
 export class SpaceRecovery {
@@ -38,11 +41,17 @@ export class SpaceRecovery {
   readonly #small = new WeakMap<RemovedRange, number>()
   readonly #jobs: BackgroundJob[] = []
   readonly #serial = new Serial()
+  /** The ranges that were compacted while a reader had an old snapshot, and so still have their events. */
+  readonly #kept: RemovedEvents
+  #snapshots: Snapshots = 'none'
+  /** True if iterators may have kept the files that a compaction has replaced. */
+  #hasReplacedFiles = false
   #isClosed = false
 
   constructor(store: Store, removed: RemovedEvents, context: SpaceContext) {
     this.#store = store
     this.#removed = removed
+    this.#kept = new RemovedEvents(store.keyspaces.events)
     this.#context = context
     this.#elapsedMs = elapsedMsOf(context.clock)
     this.#pauses = new StepPauses(context.clock, 'background')
@@ -55,11 +64,17 @@ export class SpaceRecovery {
     if (compaction === undefined) return
     // An iterator also keeps the files that a compaction replaces, and the segments that the store frees later.
     const renewals: BackgroundJob = new BackgroundJob(this.#context, async () => {
-      if (await this.#context.renewReaders()) renewals.beginIn(renewalMs)
+      await this.#renewReaders()
+      if (this.#snapshots !== 'none') renewals.beginIn(renewalMs)
+      if (this.#hasReplacedFiles && this.#snapshots !== 'old') rest.begin()
+    })
+    const rest = this.#newJob(async () => {
+      await this.#freeRest(compaction)
+      if (this.#hasReplacedFiles) renewals.beginIn(renewalMs)
     })
     this.#jobs.push(renewals)
     const large = this.#newJob(async () => {
-      await this.#context.renewReaders()
+      await this.#renewReaders()
       await this.#compactRemoved(compaction, () => !this.#isClosed)
       renewals.beginIn(renewalMs)
       joint.cancel()
@@ -95,6 +110,26 @@ export class SpaceRecovery {
     return job
   }
 
+  async #renewReaders(): Promise<void> {
+    this.#snapshots = await this.#context.renewReaders()
+  }
+
+  /** Frees the space that readers have kept through a compaction. In a quiet log, LevelDB would never get to it. */
+  async #freeRest(compaction: StoreCompaction): Promise<void> {
+    const remove = (keys: readonly Uint8Array[]): Promise<void> => this.#context.removeKeys(keys)
+    for (const kept of this.#kept.ranges()) {
+      for await (const part of compaction.parts(kept.range)) {
+        if (this.#isClosed || this.#snapshots === 'old') return
+        if ((await compaction.sizeOf(part)) < compactionBytesMin) continue
+        await this.#pauses.run(() => rewrite({ compaction, remove }, part))
+      }
+      this.#kept.take(kept)
+    }
+    await this.#renewReaders()
+    await compaction.flush()
+    this.#hasReplacedFiles = this.#snapshots === 'old'
+  }
+
   async #compactRemoved(compaction: StoreCompaction, mayGoOn: () => boolean): Promise<void> {
     for (const removed of this.#removed.ranges()) {
       if (!mayGoOn()) return
@@ -126,6 +161,8 @@ export class SpaceRecovery {
     mayGoOn: () => boolean,
   ): Promise<void> {
     let isDone = false
+    if (this.#snapshots === 'old') for (const one of removed) this.#kept.add(one)
+    this.#hasReplacedFiles ||= this.#snapshots !== 'none'
     try {
       isDone = await this.#inParts(compaction, range, mayGoOn)
     } finally {
