@@ -6,7 +6,7 @@ import express from 'express'
 import fastify from 'fastify'
 import { Hono } from 'hono'
 import { MemoryLevel } from 'memory-level'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { withExpress, withFastify, withHono } from './event-stream.mjs'
 import { failOnWarnings } from '../snippets/fail-on-warnings.js'
 
@@ -15,23 +15,26 @@ failOnWarnings()
 type Fetch = (request: Request) => Response | Promise<Response>
 
 /** Returns a function that answers requests, as a server does with this framework. */
-const frameworks: Record<string, (log: EventLog) => Promise<[Fetch, () => unknown]>> = {
-  async express(log) {
+const frameworks: Record<
+  string,
+  (log: EventLog, signal?: AbortSignal) => Promise<[Fetch, () => unknown]>
+> = {
+  async express(log, signal) {
     const app = express()
-    withExpress(app, log)
+    withExpress(app, log, signal)
     const server = createServer(app).listen(0, '127.0.0.1')
     await once(server, 'listening')
     return [asking(server), () => server.close()]
   },
-  async fastify(log) {
+  async fastify(log, signal) {
     const app = fastify({ forceCloseConnections: true })
-    withFastify(app, log)
+    withFastify(app, log, signal)
     await app.listen({ port: 0, host: '127.0.0.1' })
     return [asking(app.server), () => app.close()]
   },
-  hono(log) {
+  hono(log, signal) {
     const app = new Hono()
-    withHono(app, log)
+    withHono(app, log, signal)
     return Promise.resolve([(request) => app.fetch(request), () => undefined])
   },
 }
@@ -79,3 +82,21 @@ test.each(Object.keys(frameworks))(
     await close()
   },
 )
+
+test.each(Object.keys(frameworks))('%s ends its responses at the signal', async (name) => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const stopping = new AbortController()
+  const [ask, close] = await frameworks[name]!(log, stopping.signal)
+  const response = await ask(new Request('http://localhost/orders/live'))
+  stopping.abort()
+  expect(await response.text()).toContain('id: 0')
+  await close()
+})
+
+test('the route for Express passes its errors on, because version 4 would crash', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const [get, next] = [vi.fn<(path: string, route: Function) => void>(), vi.fn<() => void>()]
+  withExpress({ get } as never, log)
+  await get.mock.calls[0]![1]({ get: () => 'no id' }, {}, next)
+  expect(next).toHaveBeenCalledWith(expect.any(SyntaxError))
+})

@@ -1,5 +1,6 @@
 /** What schemas do with the events that the callers of a server send. */
-import { ArgumentError, type NewEvent, type Payload } from '@goethe/core'
+import { ArgumentError, type NewEvent, type Payload, type TimeInput } from '@goethe/core'
+import { checkTime } from '@goethe/core/internal'
 import { cloudEventType } from '../cloudevents/media-type.js'
 import { keepingJournals } from './callers-journals.js'
 import { checkedInItsVersion, refuseUnnamedVersion } from './callers-versions.js'
@@ -8,7 +9,11 @@ import { asRefusal } from './schema-error.js'
 import type { FormOf } from './stored-form.js'
 import { unstoredEvent } from './unstored-event.js'
 
-export type Check = (event: Payload | NewEvent, topic: string) => Payload | NewEvent
+export type Check = (
+  event: Payload | NewEvent,
+  topic: string,
+  time?: TimeInput,
+) => Payload | NewEvent
 
 /** An event whose type has no schema passes, because callers have no other log for such events. */
 export function checkOfCallers(
@@ -16,7 +21,7 @@ export function checkOfCallers(
   formOf: FormOf,
   requireVersion: boolean,
 ): Check {
-  return (given, topic) => {
+  return (given, topic, time) => {
     const { type, metadata } = given as NewEvent
     const schemas = types.get(type ?? '')
     if (schemas === undefined) return given
@@ -30,7 +35,7 @@ export function checkOfCallers(
       try {
         if (requireVersion) refuseUnnamedVersion(schemas.read, event, topic)
         const checked = checkedInItsVersion(schemas, formOf, event, topic)
-        refuseUnreadable(schemas.read, checked, topic)
+        refuseUnreadable(schemas.read, checked, topic, time)
         return checked
       } catch (cause) {
         if (cause instanceof ArgumentError) throw cause
@@ -43,12 +48,18 @@ export function checkOfCallers(
 }
 
 /** One such event would make each later fold or command on its topic throw. */
-function refuseUnreadable(read: EventSchema, event: NewEvent, topic: string): void {
+function refuseUnreadable(
+  read: EventSchema,
+  event: NewEvent,
+  topic: string,
+  time?: TimeInput,
+): void {
   if (!read.hasReadSteps) return
   const subject = `The data that readers would get from an event '${event.type}'`
+  const id = time === undefined ? undefined : checkTime(time, undefined)
   try {
     // An upcast may copy the sequence into the data, so it must be one that a stored event can have.
-    read.assertReadable(unstoredEvent(event, topic, 1), subject)
+    read.assertReadable(unstoredEvent(event, topic, 1, id), subject)
   } catch (error) {
     throw asRefusal(error)
   }

@@ -45,7 +45,8 @@ export function refuseUnnamedVersion(read: EventSchema, event: NewEvent, topic: 
   if (named !== undefined || markOf(unstoredEvent(event, topic, 0))?.version === 1) return
   throw new ArgumentError(
     `An event '${event.type}' must name the version of its data, from 1 to ${read.version}, as 'schemaVersion' in its ` +
-      "metadata. A CloudEvent names it as 'goetheversion', and a client with withSchemas needs { exact: true }",
+      "metadata. A CloudEvent names it as 'goetheversion'. A client with withSchemas names version 1 only with " +
+      '{ exact: true }. If its schema transforms the data, append through the plain client instead',
   )
 }
 

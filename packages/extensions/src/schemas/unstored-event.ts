@@ -8,9 +8,14 @@ declare class TextEncoder {
 }
 
 /** Returns a caller's event as if the log had just stored it. */
-export function unstoredEvent(event: NewEvent, topic: string, sequence: number): LogEvent {
+export function unstoredEvent(
+  event: NewEvent,
+  topic: string,
+  sequence: number,
+  id = BigInt(Date.now()) * 1_000_000n,
+): LogEvent {
   const { type, tags = [], metadata, payload } = event
   const attributes = new EventAttributes(type, tags, JSON.stringify({ ...metadata }))
   const bytes = isBytes(payload) ? payload : new TextEncoder().encode(jsonOf(event))
-  return new LogEvent(BigInt(Date.now()) * 1_000_000n, sequence, topic, bytes, attributes)
+  return new LogEvent(id, sequence, topic, bytes, attributes)
 }

@@ -5,6 +5,7 @@ import {
   LogEvent,
   type NewEvent,
   type Payload,
+  type TimeInput,
 } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
 import {
@@ -106,11 +107,12 @@ export function withSchemas<
 }
 
 function checkedAppends(log: Appends, check: Check): Appends {
-  const checkIn = (topic: string) => (event: Payload | NewEvent, ownTopic?: string) =>
-    check(event, ownTopic ?? topic)
+  const checkIn =
+    (topic: string, time?: TimeInput) => (event: Payload | NewEvent, ownTopic?: string) =>
+      check(event, ownTopic ?? topic, time)
   return {
     async append(topic, events, options) {
-      const checkedOne = checkIn(topic)
+      const checkedOne = checkIn(topic, options?.time)
       const [payloads, own] = [mapEvents(events, checkedOne), mapScheduled(options, checkedOne)]
       if (own?.idempotencyKey === undefined) return log.append(topic, payloads, own)
       const given = {
@@ -123,7 +125,9 @@ function checkedAppends(log: Appends, check: Check): Appends {
     },
     schedule: async (topic, event, options) => log.schedule(topic, check(event, topic), options),
     async appendAll(entries, options) {
-      const checkedEntries = entries.map((entry) => mapEntry(entry, checkIn(entry?.topic)))
+      const checkedEntries = entries.map((entry) =>
+        mapEntry(entry, checkIn(entry?.topic, entry?.time)),
+      )
       if (options?.idempotencyKey === undefined) return log.appendAll(checkedEntries, options)
       return log.appendAll(checkedEntries, withGivenContent(options, entries))
     },
