@@ -12,5 +12,5 @@ test('a caller that may not read gets the lag from a fixed start', async () => {
   const server = await TestServer.start(log, { context })
   const client = connect(server.address)
   onTestFinished(() => client.close().then(() => server.stop()))
-  expect(await client.cursor('orders', 'billing', { from: 2 }).lag()).toBe(2)
+  expect(await client.cursor('orders', 'billing', { from: '2019-05-03' }).lag()).toBe(3)
 })

@@ -125,12 +125,11 @@ export function cursorReportTests({ group, test }: Suite): void {
         for (const cursor of [badge, reader]) await cursor.commit({ id, sequence: 3 })
       })
 
-      test('lag() stores no fixed start, so its history can come later', async ({ log }) => {
+      test('lag() stores no fixed time, so its history can come later', async ({ log }) => {
         const billing = log.cursor(topics, 'billing', { from: '2019-05-03' })
         assertEqual(await billing.lag(), 0)
         for (const day of '135') await log.append('orders', day, { time: `2019-05-0${day}` })
-        const { id } = (await log.seek('orders', 1))!
-        for (const from of ['2019-05-03', new Date('2019-05-03'), id + 1n, { after: id }])
+        for (const from of ['2019-05-03', new Date('2019-05-03')])
           assertEqual(await log.cursor(topics, 'metric', { from }).lag(), 2)
         assertEqual([await log.cursors(), await drain(billing)], [[], [2, 3]])
       })

@@ -8,7 +8,7 @@ import { type Context, type Program, allWays, embeddedWays } from '../program.js
 import { dataOf, endOf, loop, numbered, poll, startService } from './support.js'
 
 const fenced = { gives: { rejects: 'GOETHE_FENCED' } }
-const lagOfFixedStart = 'lag() stores the start of a cursor only if it depends on the present.'
+const lagOfFixedStart = 'lag() does not store a fixed time that is over a day old.'
 const committedRead = 'A read that has ended, and whose events are all committed, fences nothing.'
 
 export const mended: Program[] = [

@@ -21,8 +21,8 @@ export type CommittedEvent = EventReference | { readonly id: string; readonly se
 /** Options of `log.cursor`. */
 export interface CursorOptions {
   /**
-   * Where a cursor without a stored position starts. Its first read stores any position but 'start'. `lag()` stores one
-   * that depends on the present, such as 'end', '-5m' or `new Date()`. If it is a time
+   * Where a cursor without a stored position starts. Its first read stores any position but 'start'. So does `lag()`,
+   * except for a fixed time that is over a day old. If it is a time
    * more than a minute in the future, the cursor skips all earlier events. A time within the next minute means 'end'.
    * Default: 'start'.
    */
