@@ -37,7 +37,9 @@ const namedOperationsMax = 10
 export function RetryAll({ topic, tag, runs, onChange }: RetryAllProps): JSX.Element {
   const [asked, setAsked] = useState<string>()
   const workflows = new Set(
-    runs.flatMap(({ workflow, parent, isUndone }) => (parent || isUndone ? [] : (workflow ?? []))),
+    runs.flatMap(({ workflow, parent, isUndone, isUndoing }) =>
+      (parent && !isUndoing) || isUndone ? [] : (workflow ?? []),
+    ),
   )
   const close = (): void => {
     setAsked(undefined)
@@ -134,7 +136,7 @@ async function failedRuns(
     const described = page.runs.map(({ id }) => journal.describe(id).catch(unlessRemoved))
     for (const run of await Promise.all(described)) {
       if (run?.isUndone) found.undone++
-      else if (run?.parent !== undefined) found.children++
+      else if (run?.parent !== undefined && !run.isUndoing) found.children++
       else if (run !== undefined && !run.isErased) {
         found.runs.unshift({ id: run.id, hasCleanedUp: run.afterFailure !== undefined })
         for (const { name } of run.afterFailure ?? [])

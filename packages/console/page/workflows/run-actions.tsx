@@ -117,9 +117,11 @@ function CancelDialog({ id, change, onClose }: ActionDialogProps): JSX.Element {
 
 function RetryDialog({ id, topic, run, change, onClose }: RetryDialogProps): JSX.Element {
   const { parent, error } = run
-  // A parent repeats the error of its child, but cannot skip that child's undo.
+  // A parent cannot skip the undo of its child, so its error names no operation.
   const mayForce =
-    error?.['reason'] === 'unfinishedUndo' ? run.isUndoing : error?.message.includes("with 'force'")
+    error?.['reason'] === 'unfinishedUndo'
+      ? error['operation'] !== undefined
+      : error?.message.includes("with 'force'")
   const [force, setForce] = useState(false)
   return (
     <Dialog
