@@ -19,6 +19,7 @@ export function continuation(
     tags,
     ...(!state.isFormat1 && inheritedFormat(state.baseFormat!, state.isUndo)),
     ...(state.mayRepeatNames && { mayRepeatNames: state.mayRepeatNames }),
+    ...(state.hasUndoneWork && { hasUndoneWork: state.hasUndoneWork }),
     ...(reusedAfter && { reusedAfter }),
     ...(parent && { parent }),
     ...(parentUse && { parentUse }),

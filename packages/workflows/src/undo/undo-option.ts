@@ -13,6 +13,9 @@ export interface Undoable extends Pick<Debt, 'kind'> {
   readonly debt?: Debt
 }
 
+/** A program may register a whole module, and pass its helpers as these options. */
+const takingFunctions = new Set(['undo', 'retryDelayMs', 'initial', 'evolve'])
+
 export function withUndo<Operation extends Undoable>(
   catalog: Catalog,
   options: unknown,
@@ -20,8 +23,10 @@ export function withUndo<Operation extends Undoable>(
 ): Operation {
   if (options === undefined) return create()
   // Released programs may pass anything to `append` and `child`, so this refuses only a misplaced workflow.
-  const { undo, ...others } = Object(options) as Record<string, unknown>
-  if ([options, ...Object.values(others)].flat().some((value) => catalog.hasFunction(value)))
+  const given = Object(options) as Record<string, unknown>
+  const { undo } = given
+  const others = Object.keys(given).flatMap((key) => (takingFunctions.has(key) ? [] : given[key]))
+  if ([options, ...others].flat().some((value) => catalog.hasFunction(value)))
     throw new WrongUndo(
       `It must get an undo as { undo: workflow } or { undo: [workflow, input] }; got ${describeValue(options)}`,
     )

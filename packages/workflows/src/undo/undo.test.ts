@@ -299,21 +299,25 @@ test.each(['itself', 'a child'])(
   },
 )
 
-test('a child that has undone a step and returned keeps its result for a swept parent', async () => {
-  let calls = 0
-  const part: Workflow = (run) =>
-    run
-      .step('a', (step) => till.charge('a', step) && (calls++ || bug()), {
-        maxAttempts: 1,
-        undo: till.refund,
-      })
-      .catch(() => 0)
-  const order: Workflow = async (run) => (await run.child('p', part)) || bug()
-  await start((run) => run.child('c', order).finally((): unknown => rest(run)), { order, part })
-  await summary(day)
-  await flows.sweep({ keepMs: minute })
-  expect([await retry(), calls]).toEqual(['+a -a failed', 1])
-})
+test.each(['returned', 'continued'])(
+  'a child that has undone a step and %s keeps its result for a swept parent',
+  async (end) => {
+    let calls = 0
+    const part: Workflow = (run, isLater) =>
+      !isLater &&
+      run
+        .step('a', (step) => till.charge('a', step) && (calls++ || bug()), {
+          maxAttempts: 1,
+          undo: till.refund,
+        })
+        .catch(() => end === 'continued' && run.continueWith(true))
+    const order: Workflow = async (run) => (await run.child('p', part)) || bug()
+    await start((run) => run.child('c', order).finally((): unknown => rest(run)), { order, part })
+    await summary(day)
+    await flows.sweep({ keepMs: minute })
+    expect([await retry(), calls]).toEqual(['+a -a failed', 1])
+  },
+)
 
 test('the loser of a race is undone, even if a cancellation lets it finish after the return', async () => {
   const late = (run: Run): Promise<string> =>
@@ -324,6 +328,19 @@ test('the loser of a race is undone, even if a cancellation lets it finish after
   await start((run) => rest(run).catch(() => Promise.race([late(run), pause(run)])), {}, false)
   await cancel()
   expect(await summary(minute)).toBe('+a -a completed')
+})
+
+test('a helper among the workflows is no misplaced undo', async () => {
+  const one = (): number => 1
+  await start(
+    (run) =>
+      Promise.all([
+        run.step('a', one, { retryDelayMs: one }),
+        run.decide('b', 'seats', { initial: one, evolve: one }, () => []),
+      ]),
+    { one },
+  )
+  expect(await summary()).toBe('completed')
 })
 
 test('an error ends a loop of appends in another branch', async () => {

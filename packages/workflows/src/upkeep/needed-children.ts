@@ -13,7 +13,7 @@ import { entryOf, undoFormat } from '../journal/stored-form.js'
 export function mayBeNeeded(id: string, start: LogEvent): boolean {
   if (!id.includes('/')) return false
   const { type, data } = entryOf(start)
-  return type === 'Started' && data?.format === undoFormat
+  return type === 'Started' && (data?.format === undoFormat || data?.hasUndoneWork === true)
 }
 
 /** True if a run has ended before the cut of a sweep, and owes nothing. */
@@ -34,7 +34,7 @@ export class NeededChildren {
   async has(run: RunState): Promise<boolean> {
     const parent = run.started?.data?.parent
     const isFailedUndo = run.isUndo && run.end?.type !== 'Completed'
-    if (parent === undefined || !(isFailedUndo || run.undoing)) return false
+    if (parent === undefined || !(isFailedUndo || run.hasUndoneWork)) return false
     // The runs in between may be gone already.
     for (const id of [parent.id, ...possibleAncestorsOf(parent.id)]) {
       if (!this.#children.has(id)) this.#children.set(id, this.#childrenIfOpen(id))
