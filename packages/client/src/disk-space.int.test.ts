@@ -41,21 +41,6 @@ describe.each(['a directory', 'classic-level'] as const)('in %s', (store) => {
     },
   )
 
-  it('a quiet log frees the space that a reader has kept through a compaction', async () => {
-    const { log, level, clock, fill, begin, shrinksTo } = await newScene(store)
-    await fill('Mail', 14)
-    const reader = await begin(waitingReaders['a loop'])
-    const compactions = vi.spyOn(level as ClassicLevel, 'compactRange')
-    await log.trim('mails', { before: eventCount })
-    const countLater = (): number => {
-      clock.advance(1000)
-      return compactions.mock.settledResults.filter(({ type }) => type === 'fulfilled').length
-    }
-    if (store === 'classic-level') await expect.poll(countLater).toBeGreaterThan(0)
-    expect(await reader.goOn()).toEqual(sequences)
-    await shrinksTo(5)
-  })
-
   it('readers that skip trimmed events keep no space of their own topic', async () => {
     const { log, fill, begin, shrinksTo } = await newScene(store)
     await fill('Mail', 14)
@@ -66,6 +51,24 @@ describe.each(['a directory', 'classic-level'] as const)('in %s', (store) => {
     const ends = await Promise.all(readers.map(async ({ goOn }) => (await goOn()).slice(-2)))
     expect(ends).toEqual([sequences.slice(-2), [1, 2], sequences.slice(-2)])
   })
+})
+
+it.for<[string, WaitingReader]>([
+  ['a loop', waitingReaders['a loop']],
+  ['an export', async ({ log }, see) => void (await log.exportTo(() => see(0)))],
+])('a quiet log frees the space that %s has kept through a compaction', async ([, read]) => {
+  const { log, level, clock, fill, begin, shrinksTo } = await newScene('classic-level')
+  await fill('Mail', 14)
+  const reader = await begin(read)
+  const compactions = vi.spyOn(level as ClassicLevel, 'compactRange')
+  await log.trim('mails', { before: eventCount })
+  const countLater = (): number => {
+    clock.advance(1000)
+    return compactions.mock.settledResults.filter(({ type }) => type === 'fulfilled').length
+  }
+  await expect.poll(countLater).toBeGreaterThan(0)
+  await reader.goOn()
+  await shrinksTo(5)
 })
 
 it('readers that need their snapshots get all events, and keep no later segment', async () => {

@@ -27,6 +27,7 @@ import { throwReadError } from '../../store/store-errors.js'
 interface SpaceContext extends JobContext {
   /** Makes readers give up the snapshots for which the store would keep removed events. */
   renewReaders(): Promise<Snapshots>
+  isReadOnly: boolean
   removeKeys(keys: readonly Uint8Array[]): Promise<void>
 }
 
@@ -111,23 +112,31 @@ export class SpaceRecovery {
   }
 
   async #renewReaders(): Promise<void> {
-    this.#snapshots = await this.#context.renewReaders()
+    const ofScans = await this.#context.renewReaders()
+    // An export or a verification cannot renew its snapshot.
+    this.#snapshots = this.#store.openReads.snapshots > 0 ? 'old' : ofScans
   }
 
   /** Frees the space that readers have kept through a compaction. In a quiet log, LevelDB would never get to it. */
   async #freeRest(compaction: StoreCompaction): Promise<void> {
-    const remove = (keys: readonly Uint8Array[]): Promise<void> => this.#context.removeKeys(keys)
     for (const kept of this.#kept.ranges()) {
-      for await (const part of compaction.parts(kept.range)) {
-        if (this.#isClosed || this.#snapshots === 'old') return
-        if ((await compaction.sizeOf(part)) < compactionBytesMin) continue
-        await this.#pauses.run(() => rewrite({ compaction, remove }, part))
-      }
+      if (!(await this.#rewrite(compaction, kept.range))) return
       this.#kept.take(kept)
     }
     await this.#renewReaders()
     await compaction.flush()
     this.#hasReplacedFiles = this.#snapshots === 'old'
+  }
+
+  /** Rewrites the parts of a compacted range that are still large. Returns true if it reached the end of the range. */
+  async #rewrite(compaction: StoreCompaction, range: EmptyRange): Promise<boolean> {
+    const remove = (keys: readonly Uint8Array[]): Promise<void> => this.#context.removeKeys(keys)
+    for await (const part of compaction.parts(range)) {
+      if (this.#isClosed || this.#snapshots === 'old') return false
+      if ((await compaction.sizeOf(part)) >= compactionBytesMin)
+        await this.#pauses.run(() => rewrite({ compaction, remove }, part))
+    }
+    return true
   }
 
   async #compactRemoved(compaction: StoreCompaction, mayGoOn: () => boolean): Promise<void> {
@@ -161,7 +170,7 @@ export class SpaceRecovery {
     mayGoOn: () => boolean,
   ): Promise<void> {
     let isDone = false
-    if (this.#snapshots === 'old') for (const one of removed) this.#kept.add(one)
+    if (this.#snapshots === 'old') this.#kept.add({ topic: removed[0]!.topic, range })
     this.#hasReplacedFiles ||= this.#snapshots !== 'none'
     try {
       isDone = await this.#inParts(compaction, range, mayGoOn)
@@ -178,7 +187,9 @@ export class SpaceRecovery {
       if (!mayGoOn()) return
       const bytes = await compaction.sizeOf(range)
       if (bytes < compactionBytesMin) small.push({ range, bytes })
-      else await this.#inParts(compaction, range, mayGoOn)
+      // A reader of an earlier process may have kept these events through their compaction.
+      else if ((await this.#inParts(compaction, range, mayGoOn)) && !this.#context.isReadOnly)
+        await this.#rewrite(compaction, range)
     }
     for await (const { range } of jointRanges(compaction, small)) {
       await this.#inParts(compaction, range, mayGoOn)
