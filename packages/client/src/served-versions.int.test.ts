@@ -107,6 +107,24 @@ describe.each([true, false])('an event that readers would refuse, with exact: %s
     expect(await log.scheduled('paid')).toEqual([])
   })
 
+  const byYear = (_: unknown, { time }: { time: Date }) => ({
+    amount: 2020 - time.getUTCFullYear(),
+  })
+
+  test.each<EventSchemas[string]>([
+    first.prepare(inEuros, byYear, { output }),
+    { ...first.next(inEuros, byYear), output },
+    { schema: inEuros, upcasts: [byYear], output },
+  ])("is none whose upcast uses the append's time, form %$", async (Paid) => {
+    const { log, client } = await start({ Paid }, exact)
+    await client.append('paid', paid(euros, 1), { time: '2018-05-03' })
+    await client.appendAll([{ topic: 'paid', payloads: paid(euros, 1), time: '2019-05-03' }])
+    expect((await log.read('paid').toArray()).map(({ data }) => data)).toEqual([
+      { amount: 2 },
+      { amount: 1 },
+    ])
+  })
+
   test('is none whose upcast uses the sequence, or that only causes a warning', async () => {
     using warn = vi.spyOn(console, 'warn')
     const Paid = first.prepare(inEuros, (_, { sequence }) => ({ amount: sequence }), { output })

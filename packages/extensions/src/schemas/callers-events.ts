@@ -31,11 +31,12 @@ export function checkOfCallers(
           'Add onlyData=true to the URL, or send it in the binary mode',
       )
     }
+    const id = time === undefined ? undefined : checkTime(time, undefined)
     return keepingJournals(given as NewEvent, (event) => {
       try {
         if (requireVersion) refuseUnnamedVersion(schemas.read, event, topic)
-        const checked = checkedInItsVersion(schemas, formOf, event, topic)
-        refuseUnreadable(schemas.read, checked, topic, time)
+        const checked = checkedInItsVersion(schemas, formOf, event, topic, id)
+        refuseUnreadable(schemas.read, checked, topic, id)
         return checked
       } catch (cause) {
         if (cause instanceof ArgumentError) throw cause
@@ -52,11 +53,10 @@ function refuseUnreadable(
   read: EventSchema,
   event: NewEvent,
   topic: string,
-  time?: TimeInput,
+  id: bigint | undefined,
 ): void {
   if (!read.hasReadSteps) return
   const subject = `The data that readers would get from an event '${event.type}'`
-  const id = time === undefined ? undefined : checkTime(time, undefined)
   try {
     // An upcast may copy the sequence into the data, so it must be one that a stored event can have.
     read.assertReadable(unstoredEvent(event, topic, 1, id), subject)

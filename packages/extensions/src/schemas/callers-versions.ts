@@ -15,6 +15,7 @@ export function checkedInItsVersion(
   formOf: FormOf,
   event: NewEvent,
   topic: string,
+  id: bigint | undefined,
 ): NewEvent {
   const metadata: Record<string, unknown> = { ...event.metadata }
   const version = declaredVersion(event.type!, metadata['schemaVersion'] ?? 1, read.version)
@@ -28,7 +29,7 @@ export function checkedInItsVersion(
   }
   const isStated = (metadata['schemaVersion'] ?? metadata[markName]) !== undefined
   try {
-    return checkedEarlier(written, { version, isStated }, formOf, event, topic)
+    return checkedEarlier(written, { version, isStated }, formOf, event, topic, id)
   } catch (error) {
     if (isStated) throw error
     throw withAdvice(
@@ -68,8 +69,10 @@ function checkedEarlier(
   formOf: FormOf,
   event: NewEvent,
   topic: string,
+  id: bigint | undefined,
 ): NewEvent {
-  const upcast = (data: unknown): unknown => present.upcast(data, version, unstored(event, topic))
+  const upcast = (data: unknown): unknown =>
+    present.upcast(data, version, unstored(event, topic, id))
   const own = present.earlierVersion(version, upcast)
   const guarded: FormOf = (data) => {
     if (!isStated) refuseNewerFields(present, data)
@@ -84,7 +87,7 @@ function checkedEarlier(
 }
 
 /** The second argument of an upcast. It has no mark, because a caller's data counts as an input. */
-function unstored(event: NewEvent, topic: string): LogEvent {
+function unstored(event: NewEvent, topic: string, id: bigint | undefined): LogEvent {
   const metadata = { ...event.metadata, [markName]: undefined }
-  return unstoredEvent({ ...event, metadata }, topic, 0)
+  return unstoredEvent({ ...event, metadata }, topic, 0, id)
 }
