@@ -12,15 +12,17 @@ const checkers = availableParallelism() > 4 ? '4' : '1'
 /**
  * Runs tsc on the projects of the workspace, and throws with the errors of all of them. The programs of
  * the newest release are also checked against its declarations.
+ *
+ * @param {{ onlyRoot?: boolean }} [options] `onlyRoot` checks all that runs on Node.js, and so checks no source twice
  */
-export async function checkTypes() {
+export async function checkTypes({ onlyRoot = false } = {}) {
   const projects = members()
     .map((folder) => join(folder, 'tsconfig.json'))
     .filter((path) => existsSync(path) && !isPartOfRoot(path))
   projects.push(...releasedFiles('tsconfig.json').filter((path) => existsSync(path)))
   /** @type {string[]} */
   const errors = []
-  for (const project of projects) {
+  for (const project of onlyRoot ? [join(root, 'tsconfig.json')] : projects) {
     // The compiler notes here what it has checked, and skips that next time.
     const record = join(
       cacheFolder,
@@ -38,7 +40,7 @@ export async function checkTypes() {
     await checked.catch((error) => errors.push(error.message))
   }
   if (errors.length > 0) throw new Error(errors.join('\n'))
-  return `${projects.length} projects`
+  return onlyRoot ? 'all that runs on Node.js' : `${projects.length} projects`
 }
 
 /**

@@ -106,7 +106,12 @@ const checks = {
     beside: true,
     onSources: true,
   },
-  types: { title: 'Checking types', work: checkTypes, beside: true, onSources: true },
+  types: {
+    title: 'Checking types',
+    work: () => checkTypes({ onlyRoot: isQuickRun }),
+    beside: true,
+    onSources: true,
+  },
   lint: {
     title: 'Linting',
     work: () => tool('oxlint/bin/oxlint', ...lintOptions),
@@ -348,7 +353,7 @@ function summarize() {
   if (isQuickRun) {
     const left = Object.values(checks).flatMap(({ leftToCi }) => leftToCi ?? [])
     console.log(
-      `Left to CI, or to CI=true npm test: the build, the lint rules that need types, slow unit tests, most .int and all .e2e tests, ${left.join(', ')}`,
+      `Left to CI, or to CI=true npm test: the build, the types for browsers and of the last release, the lint rules that need types, slow unit tests, most .int and all .e2e tests, ${left.join(', ')}`,
     )
     console.log('To run all tests of what you have changed, name it: npm test -- packages/store')
   }
