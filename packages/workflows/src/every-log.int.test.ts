@@ -1,6 +1,5 @@
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
-import { runsAll } from '../../core/tests-support/all-tests.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
 import { behindServer, inDirectory } from '../tests-support/logs.js'
@@ -8,8 +7,9 @@ import { inReusedSchema } from '../tests-support/reused-schema.js'
 import { testWorkflows } from '../tests-support/suite/all.js'
 import { UnknownRunError, workflows } from './index.js'
 
-// in-memory.test.ts has the same engine.
-if (runsAll) describe('in a directory', () => testWorkflows(inDirectory))
+describe('in a directory', () => {
+  testWorkflows(inDirectory)
+})
 describe('behind a server', () => {
   testWorkflows(behindServer)
 })
