@@ -524,8 +524,8 @@ export const mutants: readonly Mutant[] = [
     file: `${source}/upkeep/copies.ts`,
     before: 'format: undoFormat,',
     after: 'format: undoFormat - 2,',
-    tests: [`${source}/undo/earlier-releases.int.test.ts`],
-    title: '0.9 in memory',
+    tests: [`${source}/undo/undo.test.ts`],
+    title: 'stored in version 4',
   },
   {
     name: 'a sweep removes a stopped run that owes an undo',
