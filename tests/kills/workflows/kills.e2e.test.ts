@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runsAll } from '../../../packages/core/tests-support/all-tests.js'
+import { onlyInAll } from '../../../packages/core/tests-support/all-tests.js'
 import { hasEtcd } from '../../../packages/cluster/tests-support/etcd-process.js'
 import { hasPostgres } from '../../../packages/postgres/tests-support/postgres-server.js'
 import { runKills } from '../run-kills.js'
@@ -16,10 +16,9 @@ test.skipIf(!hasPostgres)('runs in PostgreSQL survive the kill of their worker',
   expect(await oneRound('postgres')).toMatch(/killed workers: 1\).* 0 lost, 0 stuck, 0 doubled/)
 })
 
-if (runsAll)
-  test.skipIf(!hasEtcd)(
-    'runs in a cluster survive the kills of their worker and the leader',
-    async () => {
-      expect(await oneRound('cluster')).toMatch(/killed leaders: 1\).* 0 lost, 0 stuck, 0 doubled/)
-    },
-  )
+test.skipIf(!hasEtcd).each(onlyInAll('cluster'))(
+  'runs in a %s survive the kills of their worker and the leader',
+  async (way) => {
+    expect(await oneRound(way)).toMatch(/killed leaders: 1\).* 0 lost, 0 stuck, 0 doubled/)
+  },
+)
