@@ -46,7 +46,7 @@ async function openShop(open: OpenLog, commit: string) {
   }
   const old = defineOld(orderWith((run, item) => till.payWithoutUndo(run, item)))
   const present = define({ order: orderWith((run, item) => till.pay(run, item)), ...till.undos })
-  return { log, till, old, present, turns, defineOld }
+  return { log, till, old, present, turns, define, defineOld }
 }
 
 function testBeside(open: OpenLog, commit: string): void {
@@ -79,6 +79,25 @@ function testBeside(open: OpenLog, commit: string): void {
     expect(till.moves).toEqual(['+a', '+b', '-b', '-a'])
     expect(await present.describe('r')).toMatchObject({ isUndone: true })
     await expect(old.result('r')).rejects.toThrow('No van')
+  })
+
+  test('a retry does not run an undone child again that an old sweep has removed', async () => {
+    const { till, old, turns, define } = await openShop(open, commit)
+    let calls = 0
+    const ship = (): unknown => calls++ || fail('No van')
+    const part: Workflow = (run) =>
+      till.pay(run, 'a').then(() => run.step('ship', ship, { maxAttempts: 1 }))
+    const order: Workflow = (run) =>
+      run.child('c', part).finally((): unknown => run.sleep('rest', minute))
+    const flows = define({ order, part, ...till.undos })
+    await flows.start('order', 'r')
+    await turns(flows)
+    await old.sweep({ keepMs: 0 })
+    await expect(flows.describe('r/c')).rejects.toThrow('There is no run')
+    await turns(flows, flows)
+    expect(await flows.retry('r')).toBe(true)
+    await turns(flows)
+    expect([calls, (await flows.describe('r')).state]).toEqual([1, 'failed'])
   })
 
   test('an old worker that is in the middle of a run cannot end it once it owes an undo', async () => {
