@@ -24,6 +24,7 @@ export function ownCacheFolder(environment: NodeJS.ProcessEnv): string | undefin
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     return isOwn(folder) ? folder : undefined
   } catch {
+    // The cache only saves time, so a missing or read-only folder must not fail a command.
     return undefined
   }
 }
