@@ -23,10 +23,8 @@ const wholeForms = [
   new Date('2019-05-03T12:00Z'),
   '2019-05-03T14:00+02:00[Europe/Berlin]',
   temporal(noon),
-  temporal(noon + 1n),
-  temporal(noon + 999_999n),
 ]
-const exactForms = ['2019-05-03T12:00:00.000000001Z', noon + 1n]
+const exactForms = ['2019-05-03T12:00:00.000000001Z', temporal(noon + 1n)]
 const otherObjects = [
   [{ toZonedDateTime() {} }, 'toZonedDateTime(timeZone)'],
   [{ toJSDate() {} }, 'toJSDate()'],

@@ -56,3 +56,37 @@ it.each([
   now.mockReturnValue(3)
   for (dateMs of [1000, 500]) expect(elapsedMs()).toBe(expectedMs)
 })
+
+function builtIn<Method extends object>(method: Method): Method {
+  return Object.assign(method, { toString: () => 'function now() { [native code] }' })
+}
+
+function stubTime(now: () => number, instant: () => object): void {
+  vi.stubGlobal('Date', { now })
+  vi.stubGlobal('Temporal', { Now: { instant } })
+  onTestFinished(() => void vi.unstubAllGlobals())
+}
+
+it.each([
+  ["takes its digits from the runtime's Temporal", 5_700_000n, true, 5_700_000n],
+  ['ignores the digits of a polyfill', 5_700_000n, false, 5_000_000n],
+  ['follows Date if Temporal is behind', 4_999_999n, true, 5_000_000n],
+  ['follows Date if Temporal is ahead', 6_000_000n, true, 5_000_000n],
+])('the clock %s', (_, epochNanoseconds, isBuiltIn, expected) => {
+  const instant = () => ({ epochNanoseconds })
+  stubTime(
+    builtIn(() => 5),
+    isBuiltIn ? builtIn(instant) : instant,
+  )
+  expect(systemClock().now()).toBe(expected)
+})
+
+it('the clock ignores Temporal while a test fakes Date', () => {
+  stubTime(
+    builtIn(() => 5),
+    builtIn(() => ({ epochNanoseconds: 5_700_000n })),
+  )
+  const earlier = systemClock()
+  vi.stubGlobal('Date', { now: () => 5 })
+  expect([earlier.now(), systemClock().now()]).toEqual([5_000_000n, 5_000_000n])
+})

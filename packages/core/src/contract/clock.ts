@@ -84,17 +84,38 @@ class ElapsedTime {
   }
 }
 
+interface WithTemporal {
+  readonly Temporal?: { readonly Now?: { readonly instant: () => { epochNanoseconds: bigint } } }
+}
+
 /**
- * The clock of the machine. `Date` gives the wall clock in milliseconds and follows its
- * corrections; the monotonic clock since the start of that millisecond gives the digits below.
+ * Returns a function that reads the runtime's own `Temporal.Now`. It ignores a polyfill, which may invent its digits
+ * below the millisecond. It also gives nothing while a test fakes `Date`, so that the test's times stay predictable.
+ */
+function temporalReader(): () => bigint | undefined {
+  const instant = (globalThis as WithTemporal).Temporal?.Now?.instant
+  const dateNow = Date.now
+  if (instant === undefined || !isBuiltIn(instant) || !isBuiltIn(dateNow)) return () => undefined
+  return () => (Date.now === dateNow ? instant().epochNanoseconds : undefined)
+}
+
+function isBuiltIn(method: () => unknown): boolean {
+  return /^function \w+\(\) \{\s+\[native code\]/.test(String(method))
+}
+
+/**
+ * The clock of the machine. `Date` gives the wall clock in milliseconds and follows its corrections. The runtime's own
+ * `Temporal.Now` gives the digits below. Without it, they count from the clock's first reading in that millisecond.
  */
 export function systemClock(): Clock {
   let lastMs = 0
   let lastNs = 0n
   let lastTick = 0
+  const readTemporal = temporalReader()
   const elapsed = new ElapsedTime()
   return {
     now() {
+      const exact = readTemporal()
       const ms = Date.now()
       const tick = performance.now()
       if (ms !== lastMs) {
@@ -102,6 +123,7 @@ export function systemClock(): Clock {
         lastNs = BigInt(ms) * nanosecondsPerMs
         lastTick = tick
       }
+      if (exact !== undefined && exact >= lastNs && exact < lastNs + nanosecondsPerMs) return exact
       return lastNs + BigInt(Math.min((tick - lastTick) * 1e6, 999_999) | 0)
     },
     elapsedMs: elapsed.read,

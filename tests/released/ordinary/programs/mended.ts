@@ -237,19 +237,29 @@ export const mended: Program[] = [
     },
   },
   {
-    title: 'a program notes a Temporal instant, appends, and reads since that instant',
+    title: 'a program pages through one millisecond with Temporal instants',
+    async run({ log }) {
+      await log.append('ticks', numbered(1, 3))
+      const pages = []
+      let since = { epochNanoseconds: 0n }
+      for (let page = 0; page < 3; page++) {
+        const events = await log.read('ticks', { since, limit: 2 }).toArray()
+        pages.push(events.map(({ data }) => data))
+        for (const { id } of events) since = { epochNanoseconds: id + 1n }
+      }
+      return pages
+    },
+    gives: [[1, 2], [3], []],
+    ways: allWays,
+  },
+  {
+    title: 'a program appends, and reads until a Temporal instant of the same millisecond',
     async run({ log, clock }) {
-      // Below the millisecond, the digits of Temporal can be ahead of those of the log's ids.
-      const since = { epochNanoseconds: clock.now() + 900_000n }
-      await log.append('orders', { data: 7 })
-      return dataOf(log.read('orders', { since }))
+      await log.append('ticks', { data: 7 })
+      return dataOf(log.read('ticks', { until: { epochNanoseconds: clock.now() + 900_000n } }))
     },
     gives: [7],
     ways: allWays,
-    difference: {
-      reason: 'A Temporal object stands for its whole millisecond, as a Date does.',
-      released: { gives: [] },
-    },
   },
 ]
 

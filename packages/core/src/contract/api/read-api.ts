@@ -65,8 +65,8 @@ export type Position =
 export type IdInput = bigint | string | { readonly id: bigint | string }
 
 /**
- * A `Temporal.Instant` or a `Temporal.ZonedDateTime`. As a position, it stands for its whole millisecond, as a Date does.
- * For an exact position, pass its `epochNanoseconds`. As the `time` of an append, it keeps all its digits.
+ * A `Temporal.Instant` or a `Temporal.ZonedDateTime`. It means what its ISO text means, with all its digits.
+ * A polyfill's `Temporal.Now` may be ahead of the log's clock within a millisecond, so round it down before you read from it.
  */
 export interface TemporalTime {
   readonly epochNanoseconds: bigint

@@ -19,14 +19,6 @@ export function withoutTemporal<Other>(value: Other | TemporalTime): Other | Dat
   return rest > 0n ? date.toISOString().replace('Z', `${String(rest).padStart(6, '0')}Z`) : date
 }
 
-/**
- * Turns a Temporal time into the Date of its millisecond, for a search. Below that, the digits of `Temporal.Now` and of
- * the log's clock are unrelated, so a later event could seem earlier. Returns any other value as it is.
- */
-export function temporalAsDate<Other>(value: Other | TemporalTime): Other | Date {
-  return isTemporal(value) ? dateOf(value.epochNanoseconds) : value
-}
-
 /** Ends the error for a value that is no time. It says how to convert the value, if that may stand for one. */
 export function conversionHint(value: unknown): string {
   if (typeof value === 'number') return '. For a time in milliseconds, pass new Date(number)'
