@@ -19,12 +19,12 @@ describe.skipIf(process.platform === 'win32')('the folder of compiled code', () 
 
   it("lies among the user's caches", () => {
     expect([find(), find()]).toEqual([
-      join(caches, 'goethe-compile-cache'),
-      join(caches, 'goethe-compile-cache'),
+      join(caches, '.goethe-compile-cache'),
+      join(caches, '.goethe-compile-cache'),
     ])
     for (const name of ['.cache', 'Library/Caches'])
       mkdirSync(join(caches, name), { recursive: true, mode: 0o700 })
-    expect(ownCacheFolder({ HOME: caches })).toMatch(/(\.cache|Caches)\/goethe-compile-cache$/)
+    expect(ownCacheFolder({ HOME: caches })).toMatch(/(\.cache|Caches)\/\.goethe-compile-cache$/)
   })
 
   it('is not added to a home without caches, or to the working directory', () => {
@@ -33,7 +33,7 @@ describe.skipIf(process.platform === 'win32')('the folder of compiled code', () 
     expect(readdirSync(caches)).toEqual([])
   })
 
-  it.each(['', 'goethe-compile-cache'])("is not used if others can write to '%s'", (name) => {
+  it.each(['', '.goethe-compile-cache'])("is not used if others can write to '%s'", (name) => {
     find()
     chmodSync(join(caches, name), 0o777)
     expect(find()).toBeUndefined()
@@ -46,7 +46,7 @@ describe.skipIf(process.platform === 'win32')('the folder of compiled code', () 
   })
 
   it('is left out if it cannot be created', () => {
-    writeFileSync(join(caches, 'goethe-compile-cache'), '')
+    writeFileSync(join(caches, '.goethe-compile-cache'), '')
     expect(find()).toBeUndefined()
   })
 })

@@ -20,7 +20,8 @@ export function ownCacheFolder(environment: NodeJS.ProcessEnv): string | undefin
     const caches = cachesOfUser(environment)
     // The home of a service may be the log's own directory, so the command adds no folder to a home.
     if (!isAbsolute(caches) || !isOwn(caches)) return undefined
-    const folder = join(caches, 'goethe-compile-cache')
+    // A log may lie directly in the caches too, and it tolerates only hidden neighbours.
+    const folder = join(caches, '.goethe-compile-cache')
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     return isOwn(folder) ? folder : undefined
   } catch {
