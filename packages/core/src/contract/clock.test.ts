@@ -90,3 +90,19 @@ it('the clock ignores Temporal while a test fakes Date', () => {
   vi.stubGlobal('Date', { now: () => 5 })
   expect([earlier.now(), systemClock().now()]).toEqual([5_000_000n, 5_000_000n])
 })
+
+it.each([
+  ['Date, the digits go on', 3000.25, 5_750_000n],
+  ['performance too, the clock stays in its millisecond', 0, 5_000_000n],
+])('if a test begins to fake %s', (_, tick, expected) => {
+  stubTime(
+    builtIn(() => 5),
+    builtIn(() => ({ epochNanoseconds: 5_500_000n })),
+  )
+  using now = vi.spyOn(performance, 'now').mockReturnValue(3000)
+  const clock = systemClock()
+  clock.now()
+  vi.stubGlobal('Date', { now: () => 5 })
+  now.mockReturnValue(tick)
+  expect(clock.now()).toBe(expected)
+})

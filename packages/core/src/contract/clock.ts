@@ -123,8 +123,13 @@ export function systemClock(): Clock {
         lastNs = BigInt(ms) * nanosecondsPerMs
         lastTick = tick
       }
-      if (exact !== undefined && exact >= lastNs && exact < lastNs + nanosecondsPerMs) return exact
-      return lastNs + BigInt(Math.min((tick - lastTick) * 1e6, 999_999) | 0)
+      if (exact !== undefined && exact >= lastNs && exact < lastNs + nanosecondsPerMs) {
+        // If a test fakes `Date` next, the digits go on from these.
+        lastTick = tick - Number(exact - lastNs) / 1e6
+        return exact
+      }
+      // A fake `performance` begins at zero, so it can be behind the last tick.
+      return lastNs + BigInt(Math.min(Math.max(tick - lastTick, 0) * 1e6, 999_999) | 0)
     },
     elapsedMs: elapsed.read,
     setTimer(callback, delayMs, kind) {

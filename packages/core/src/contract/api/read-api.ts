@@ -66,7 +66,7 @@ export type IdInput = bigint | string | { readonly id: bigint | string }
 
 /**
  * A `Temporal.Instant` or a `Temporal.ZonedDateTime`. It means what its ISO text means, with all its digits.
- * A polyfill's `Temporal.Now` may be ahead of the log's clock within a millisecond, so round it down before you read from it.
+ * A polyfill's `Temporal.Now` may invent the digits below the millisecond, so round it down before you read from it.
  */
 export interface TemporalTime {
   readonly epochNanoseconds: bigint
