@@ -6,8 +6,8 @@ import { workflows } from 'goethe/workflows'
 const log = await openLog('./tickets')
 // This stands for another service, which answers a repeated key with its first result.
 const bank = {
-  charge: async (cents) => ({ isPaid: true, cents }),
-  refund: async ({ cents }) => console.log(`Refunded ${cents}`), //=> Refunded 4000
+  charge: async (cents, _options) => ({ isPaid: true, cents }),
+  refund: async ({ cents }, _options) => console.log(`Refunded ${cents}`), //=> Refunded 4000
 }
 
 async function fulfil(run, { order, seat, cents }) {
@@ -43,7 +43,7 @@ async function refund(run, { input: cents, key, result }) {
   if (charge.isPaid) await run.step('refund', (step) => bank.refund(charge, { key: step.key }))
 }
 
-const onFailure = ({ error }) => console.log(error.message) //=> The theatre has not confirmed
+const onFailure = ({ error }) => console.log(error?.message) //=> The theatre has not confirmed
 const settings = { strict: true, watch: ['theatre'], onFailure }
 const flows = workflows(log, { fulfil, release, refund }, settings)
 const worker = await flows.work()
