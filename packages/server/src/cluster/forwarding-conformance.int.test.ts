@@ -26,12 +26,16 @@ const needsOwnLog = /a time of its own|a position between events|before (a|that)
 /** The cursor of a client does this itself. A test below has the two calls that it then makes. */
 const isWorkOfClients = /cursor of .* > .*(warn|lag\(\))|skips its present event/
 
+/** A follower passes the leader's refusal on as GOETHE_INVALID_ARGUMENT, and only a client makes an ArgumentError of it. */
+const needsErrorOfClients = /a refused move fences no commit/
+
 const cases = collected.tests.filter(
   ({ title }) =>
     /^a follower > (append|expect|producer|unless|condition|decide|fold|attrib|cursor|trim|delete|redact|warnings of mistakes > a redaction|projections|a list of topics|failed and delayed|schedule > (the same recurrence|an unless on|runs a waiting))/.test(
       title,
     ) &&
     !needsOwnLog.test(title) &&
+    !needsErrorOfClients.test(title) &&
     !isWorkOfClients.test(title),
 )
 
