@@ -78,7 +78,10 @@ function countIn(results) {
     .flatMap((/** @type {any} */ file) => file.assertionResults)
     .flatMap((/** @type {any} */ test) => test.meta?.leftOutBecause ?? [])
   return {
-    failures: results.testResults.flatMap(failuresIn),
+    failures: [
+      ...results.testResults.flatMap(failuresIn),
+      ...results.testResults.flatMap(unfinishedIn),
+    ],
     times: results.testResults.map(timeOf),
     passed: results.numPassedTests,
     failed: results.numFailedTests,
@@ -98,6 +101,16 @@ function failuresIn({ name, status, assertionResults }) {
     const message = line.includes('STACK_TRACE_ERROR') ? 'it did not end in time' : line
     return `${path}: ${test.fullName}: ${message}`
   })
+}
+
+/**
+ * If the process of a file dies, vitest does not count its remaining tests as failed.
+ *
+ * @param {any} file what the reporter wrote of one file
+ */
+function unfinishedIn({ name, assertionResults }) {
+  const { length } = assertionResults.filter((/** @type {any} */ test) => test.status === 'pending')
+  return length === 0 ? [] : [`${relative(root, name)}: ${length} of its tests did not finish`]
 }
 
 /** @param {any} file what the reporter wrote of one file */
