@@ -1,4 +1,5 @@
 /** The suite through `serve` and `createHandler`. Each case starts a whole server, so CI runs a sample. */
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { EventLog, type EventLogApi, type EventLogOptions } from '@goethe/core'
 import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
 import { openPostgresLog } from '@goethe/postgres'
@@ -39,8 +40,11 @@ const ways = {
   },
   async 'fetch, with wrappers'(log: ServableLog) {
     const server = await mount(withSchemas(withTracing(log), {}))
-    const fetch: typeof globalThis.fetch = (url, init) =>
-      server.handler.fetch(new Request(url, init))
+    const fetch: typeof globalThis.fetch = async (url, init) => {
+      // A socket would take a turn too. Without one, a case that polls the log would starve all timers.
+      await nextTurn()
+      return server.handler.fetch(new Request(url, init))
+    }
     return { server, client: connectWeb(server.url, { fetch, clock: steadyClock() }) }
   },
 }
