@@ -1,5 +1,12 @@
 /** Runs the conformance cases about writes through a follower, which forwards them to the leader. */
-import type { CursorsOptions, EventLogApi, ReadOptions, ReadTopics } from '@goethe/core'
+import {
+  ArgumentError,
+  type CursorsOptions,
+  type EventLogApi,
+  type ReadOptions,
+  type ReadTopics,
+  isGoetheError,
+} from '@goethe/core'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sampleOf, withoutHeavyCases } from '../../../core/tests-support/heavy-cases.js'
@@ -26,16 +33,12 @@ const needsOwnLog = /a time of its own|a position between events|before (a|that)
 /** The cursor of a client does this itself. A test below has the two calls that it then makes. */
 const isWorkOfClients = /cursor of .* > .*(warn|lag\(\))|skips its present event/
 
-/** A follower passes the leader's refusal on as GOETHE_INVALID_ARGUMENT, and only a client makes an ArgumentError of it. */
-const needsErrorOfClients = /a refused move fences no commit/
-
 const cases = collected.tests.filter(
   ({ title }) =>
     /^a follower > (append|expect|producer|unless|condition|decide|fold|attrib|cursor|trim|delete|redact|warnings of mistakes > a redaction|projections|a list of topics|failed and delayed|schedule > (the same recurrence|an unless on|runs a waiting))/.test(
       title,
     ) &&
     !needsOwnLog.test(title) &&
-    !needsErrorOfClients.test(title) &&
     !isWorkOfClients.test(title),
 )
 
@@ -81,6 +84,8 @@ function followerLog(): EventLogApi {
   return new Proxy(log, {
     get(_, name) {
       if (name === 'close') return close
+      if (name === 'cursor')
+        return (...given: Parameters<typeof log.cursor>) => withErrorsOfClient(log.cursor(...given))
       // Clients send consumers to the leader themselves, and then read there. These reads stay with the follower,
       // so they wait until it has what the consumers wrote.
       hasConsumed ||= name === 'consumer'
@@ -92,6 +97,26 @@ function followerLog(): EventLogApi {
       const target = name === 'consumer' ? leading : log
       const value: unknown = Reflect.get(target, name)
       return typeof value === 'function' ? value.bind(target) : value
+    },
+  })
+}
+
+/** A follower passes the leader's refusal of a move on as GOETHE_INVALID_ARGUMENT. A client makes an ArgumentError of it. */
+function withErrorsOfClient<Target extends object>(target: Target): Target {
+  return new Proxy(target, {
+    get(_, name) {
+      const value: unknown = Reflect.get(target, name)
+      if (typeof value !== 'function') return value
+      return (...given: unknown[]) => {
+        const result = value.apply(target, given)
+        if (name === 'read') return withErrorsOfClient(result)
+        if (name !== 'seek' && name !== 'toArray') return result
+        return result.catch((error: Error) => {
+          throw isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')
+            ? new ArgumentError(error.message)
+            : error
+        })
+      }
     },
   })
 }
