@@ -92,8 +92,10 @@ it('the clock ignores Temporal while a test fakes Date', () => {
 })
 
 it.each([
-  ['Date, the digits go on', 3000.25, 5_750_000n],
-  ['performance too, the clock stays in its millisecond', 0, 5_000_000n],
+  ['Date, the digits go on', 3000.25, 5_625_000n],
+  ['Date, the remaining digits last for a millisecond', 3000.875, 5_937_500n],
+  ['Date, the clock stops at the end of that millisecond', 3002, 5_999_999n],
+  ['performance too, the clock stands still', 0, 5_500_000n],
 ])('if a test begins to fake %s', (_, tick, expected) => {
   stubTime(
     builtIn(() => 5),
@@ -105,4 +107,15 @@ it.each([
   vi.stubGlobal('Date', { now: () => 5 })
   now.mockReturnValue(tick)
   expect(clock.now()).toBe(expected)
+})
+
+it('if a test fakes another millisecond, its digits begin at zero', () => {
+  stubTime(
+    builtIn(() => 5),
+    builtIn(() => ({ epochNanoseconds: 5_500_000n })),
+  )
+  const clock = systemClock()
+  clock.now()
+  vi.stubGlobal('Date', { now: () => 7 })
+  expect(clock.now()).toBe(7_000_000n)
 })

@@ -111,6 +111,8 @@ export function systemClock(): Clock {
   let lastMs = 0
   let lastNs = 0n
   let lastTick = 0
+  /** The digits at `lastTick`. If a test fakes `Date` next, they go on from there. */
+  let lastDigits = 0
   const readTemporal = temporalReader()
   const elapsed = new ElapsedTime()
   return {
@@ -122,14 +124,17 @@ export function systemClock(): Clock {
         lastMs = ms
         lastNs = BigInt(ms) * nanosecondsPerMs
         lastTick = tick
+        lastDigits = 0
       }
       if (exact !== undefined && exact >= lastNs && exact < lastNs + nanosecondsPerMs) {
-        // If a test fakes `Date` next, the digits go on from these.
-        lastTick = tick - Number(exact - lastNs) / 1e6
+        lastTick = tick
+        lastDigits = Number(exact - lastNs)
         return exact
       }
       // A fake `performance` begins at zero, so it can be behind the last tick.
-      return lastNs + BigInt(Math.min(Math.max(tick - lastTick, 0) * 1e6, 999_999) | 0)
+      const passedMs = Math.max(tick - lastTick, 0)
+      // The remaining digits last for a whole millisecond, so that a frozen `Date` does not stop the clock at once.
+      return lastNs + BigInt(Math.min(lastDigits + passedMs * (1e6 - lastDigits), 999_999) | 0)
     },
     elapsedMs: elapsed.read,
     setTimer(callback, delayMs, kind) {
