@@ -24,6 +24,9 @@ export const releaseTests = [
   'examples/postgres/pglite.e2e.test.ts',
   // The other tests of the ledger.
   'examples/ledger/releases/rollout.test.ts',
+  // disk-space in packages/client, and cluster-erasure in packages/server.
+  'packages/bucket/src/kept-space.int.test.ts',
+  'packages/cluster/src/kept-space.int.test.ts',
   // The steps `packages` and `git-install`, and the check of rights.
   'scripts/release/release.e2e.test.ts',
 ]
