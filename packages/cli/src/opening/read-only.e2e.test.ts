@@ -40,9 +40,18 @@ describe.runIf(process.platform === 'linux')('a read-only directory', () => {
       .filter((path) => statSync(path).isFile())
       .map((path) => [path, readFileSync(path, 'base64')])
 
-  function protect(fileMode = 0o444): void {
-    for (const path of paths(data)) chmodSync(path, statSync(path).isDirectory() ? 0o555 : fileMode)
+  function setModes(directoryMode: number, fileMode: number): void {
+    for (const path of paths(data)) {
+      try {
+        chmodSync(path, statSync(path).isDirectory() ? directoryMode : fileMode)
+      } catch (error) {
+        // An open log renames and removes files in other threads.
+        if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+      }
+    }
   }
+
+  const protect = (fileMode = 0o444): void => setModes(0o555, fileMode)
 
   function goethe(...args: string[]): { status: number | null; stdout: string; stderr: string } {
     const [program, ...rest] = [...launcher, process.execPath, main, ...args, '--data', data]
@@ -129,7 +138,7 @@ describe.runIf(process.platform === 'linux')('a read-only directory', () => {
     await using _open = await written(data)
     protect()
     const { stderr } = goethe('read', 'orders')
-    for (const path of paths(data)) chmodSync(path, 0o755)
+    setModes(0o755, 0o755)
     expect(stderr).toContain('GOETHE_LOCKED')
   })
 })
