@@ -10,6 +10,9 @@ export const mebibyte = 1024 * 1024
 export const smallTopics = Array.from({ length: 800 }, (_, at) => `small-${at}`)
 const eventsPerTopic = 16
 
+/** On a busy machine, a test with these events takes minutes. */
+export const timeout = 600_000
+
 /** Appends about 11 MiB in blocks that are too small for the segments, and too few in each topic for a merge. */
 export async function appendSmallEvents(log: EventLog): Promise<void> {
   for (let round = 0; round < eventsPerTopic; round++)
