@@ -125,13 +125,12 @@ export function cursorReportTests({ group, test }: Suite): void {
         for (const cursor of [badge, reader]) await cursor.commit({ id, sequence: 3 })
       })
 
-      test('lag() stores no fixed time, so its history can come later', async ({ log }) => {
-        const billing = log.cursor(topics, 'billing', { from: '2019-05-03' })
-        assertEqual(await billing.lag(), 0)
+      test('lag() stores an old time for a reader without `from`', async ({ log }) => {
         for (const day of '135') await log.append('orders', day, { time: `2019-05-0${day}` })
-        for (const from of ['2019-05-03', new Date('2019-05-03')])
-          assertEqual(await log.cursor(topics, 'metric', { from }).lag(), 2)
-        assertEqual([await log.cursors(), await drain(billing)], [[], [2, 3]])
+        for (const [index, from] of ['2019-05-03', new Date('2019-05-03')].entries()) {
+          assertEqual(await log.cursor(topics, `billing-${index}`, { from }).lag(), 2)
+          assertEqual(await drain(log.cursor(topics, `billing-${index}`)), [2, 3])
+        }
       })
 
       test('lag() stores a start right after the last event', async ({ log }) => {

@@ -25,7 +25,8 @@ function cursorTests({ test }: Suite): void {
     for (const topics of ['orders', '*']) {
       const open = (): CursorApi =>
         log.cursor(topics, 'billing', { from: '2019-05-03', hold: true })
-      assertEqual([await open().lag(), await open().position()], [2, undefined])
+      assertEqual([await open().position(), await open().lag()], [undefined, 2])
+      assertEqual((await open().position()) !== undefined, true)
       assertEqual(await drain(open()), ['3', '5'])
       assertEqual([await open().lag(), await drain(open())], [0, []])
       await open().seek('start')

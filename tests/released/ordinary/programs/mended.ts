@@ -8,7 +8,6 @@ import { type Context, type Program, allWays, embeddedWays } from '../program.js
 import { dataOf, endOf, loop, numbered, poll, startService } from './support.js'
 
 const fenced = { gives: { rejects: 'GOETHE_FENCED' } }
-const lagOfFixedStart = 'lag() does not store a fixed time that is over a day old.'
 const committedRead = 'A read that has ended, and whose events are all committed, fences nothing.'
 
 export const mended: Program[] = [
@@ -107,13 +106,31 @@ export const mended: Program[] = [
     difference: { reason: committedRead, released: fenced },
   },
   {
-    title: 'a report counts the events since different dates with the lag of a new cursor',
+    title: 'a script sets up a cursor with a look at its lag, and a worker reads without `from`',
     async run({ log }) {
-      const count = (from: string) => log.cursor('orders', 'report', { from }).lag()
-      return [await count('2019-05-03'), await count('2019-05-05'), (await log.cursors()).length]
+      const lag = await log.cursor('orders', 'billing', { from: '2019-05-03' }).lag()
+      return [lag, await poll(log.cursor('orders', 'billing'))]
     },
-    gives: [4, 2, 0],
-    difference: { reason: lagOfFixedStart, released: { gives: [4, 4, 1] } },
+    gives: [4, [3, 4, 5, 6]],
+    ways: allWays,
+  },
+  {
+    title: 'a job starts at a Date of a week ago, and reads only once two events wait',
+    async run({ log, clock }) {
+      const dayMs = 86_400_000
+      const tick = async () => {
+        const from = new Date(Number(clock.now() / 1_000_000n) - 7 * dayMs)
+        const cursor = log.cursor('refunds', 'weekly', { from })
+        return (await cursor.lag()) >= 2 ? poll(cursor) : []
+      }
+      await log.append('refunds', { data: 7 })
+      await tick()
+      clock.advance(8 * dayMs)
+      await log.append('refunds', { data: 8 })
+      return tick()
+    },
+    gives: [7, 8],
+    ways: embeddedWays,
   },
   {
     title: 'jobs compute their start from the latest event, and read only if they have a lag',
@@ -135,21 +152,21 @@ export const mended: Program[] = [
     ways: allWays,
   },
   {
-    title: 'metrics ask for a lag before a new log gets its history',
+    title: 'metrics list the cursors before a new log gets its history',
     async run({ open }) {
       const fresh = await open()
       const billing = () => fresh.cursor('orders', 'billing', { from: '2019-05-03' })
-      await billing().lag()
+      await billing().position()
+      await fresh.cursors()
       for (const event of numbered(1, 4))
         await fresh.append('orders', event, { time: `2019-05-0${event.data}` })
       return poll(billing())
     },
     gives: [3, 4],
     ways: allWays,
-    difference: { reason: lagOfFixedStart, released: { gives: [1, 2, 3, 4] } },
   },
   {
-    title: 'metrics ask a spare log for a lag between two restores',
+    title: 'metrics list the cursors of a spare log, and count its events, between two restores',
     async run({ log, open }) {
       const [primary, spare] = [log, await open()] as [EventLogApi, EventLogApi]
       async function copy(after?: bigint): Promise<bigint> {
@@ -161,14 +178,14 @@ export const mended: Program[] = [
         return lastId
       }
       const copiedId = await copy()
-      await spare.cursor('orders', 'billing', { from: '2019-05-03' }).lag()
+      await spare.cursors()
+      await spare.histogram('orders', { since: '2019-05-03', until: '2019-05-08', interval: '1d' })
       await primary.append('orders', { data: 7 })
       await copy(copiedId)
       return dataOf(spare.read('orders'))
     },
     gives: [1, 2, 3, 4, 5, 6, 7],
     ways: [...embeddedWays, 'grpc'],
-    difference: { reason: lagOfFixedStart, released: { gives: { rejects: 'GOETHE_NOT_EMPTY' } } },
   },
   {
     title: 'an archiver with a hold trims behind itself, beside a topic that was trimmed before',

@@ -21,10 +21,9 @@ export type CommittedEvent = EventReference | { readonly id: string; readonly se
 /** Options of `log.cursor`. */
 export interface CursorOptions {
   /**
-   * Where a cursor without a stored position starts. Its first read stores any position but 'start'. So does `lag()`,
-   * except for a fixed time that is over a day old. If it is a time
-   * more than a minute in the future, the cursor skips all earlier events. A time within the next minute means 'end'.
-   * Default: 'start'.
+   * Where a cursor without a stored position starts. Its first read or `lag()` stores any position but 'start'. If it is
+   * a time more than a minute in the future, the cursor skips all earlier events. A time within the next minute means
+   * 'end'. Default: 'start'.
    */
   from?: CursorStart | undefined
   /**
