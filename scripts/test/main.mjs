@@ -99,6 +99,13 @@ const checks = {
     onSources: true,
     leftToCi: 'the install from git',
   },
+  site: {
+    title: 'Building the site of the manual',
+    work: buildSite,
+    beside: true,
+    leftToCi: 'the site of the manual',
+    onSources: true,
+  },
   format: {
     title: 'Checking the format (npm run format corrects it)',
     work: () => tool('oxfmt/bin/oxfmt', '--check'),
@@ -122,13 +129,6 @@ const checks = {
     work: () => checkApiPage().then(checkGenerated),
     beside: true,
     leftToCi: 'the comparison of generated code',
-    onSources: true,
-  },
-  site: {
-    title: 'Building the site of the manual',
-    work: buildSite,
-    beside: true,
-    leftToCi: 'the site of the manual',
     onSources: true,
   },
   etcd: {
