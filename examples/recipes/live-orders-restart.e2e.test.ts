@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { openLog } from 'goethe'
 import { type Browser, type Page, chromium } from 'playwright-core'
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { onlyInAll } from '../../packages/core/tests-support/all-tests.js'
 import { freePort } from '../../packages/core/tests-support/free-ports.js'
 import { chromiumOptions, hasChromium } from '../../tests/browser/chromium.js'
 import { hasNginx, startNginx } from '../../tests/browser/nginx-process.js'
@@ -44,7 +45,9 @@ describe.skipIf(!hasChromium || !hasNginx)('a live page', () => {
   test.each([
     'express-app.mjs',
     'fastify-app.mjs',
-    ...['next', 'express', 'fastify', 'hono'].map((name) => `live-orders-host.mjs ${name}`),
+    ...['next', ...onlyInAll('express', 'fastify'), 'hono'].map(
+      (name) => `live-orders-host.mjs ${name}`,
+    ),
   ])('of %s misses no event across a 502 of nginx', async (program) => {
     const site = `server { listen 127.0.0.1:80; location / { proxy_pass http://127.0.0.1:${port}; } }`
     await using nginx = await startNginx(folder, site)

@@ -14,6 +14,8 @@ export const releaseTests = [
   // The kills of a shared directory, PostgreSQL, workflows and buckets.
   'tests/kills/limits/kills.e2e.test.ts',
   'tests/kills/postgres-servers/kills.e2e.test.ts',
+  // interrupted-imports.int.test.ts, which checks the same property with simulated kills.
+  'packages/cli/src/append/killed-imports.e2e.test.ts',
   // The other files in tests/server, and the import of these events in examples/commits.
   'tests/server/real-data.e2e.test.ts',
   'examples/commits/demo.e2e.test.ts',
