@@ -35,6 +35,9 @@ async function commit(log: PostgresLog, pool: PostgresPool, text: string) {
     const staged = await log.within(client).append('a', text)
     await client.query('commit')
     return staged
+  } catch (error) {
+    await client.query('rollback')
+    throw error
   } finally {
     client.release()
   }
