@@ -12,7 +12,10 @@ export async function requireCounters(pool: Pool, { task, skip }: TestContext): 
   skip(leftOutBecause)
 }
 
-/** The pages of a schema's tables and indexes that `work` visits. The log must use `pool`, which has one connection. */
+/**
+ * The pages of a schema's tables and indexes that `work` visits. The log must use `pool`, which has one connection.
+ * The counters include background work, so open the log with `holdScheduled`.
+ */
 export async function pagesVisited(
   pool: Pool,
   schema: string,

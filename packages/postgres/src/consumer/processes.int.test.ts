@@ -106,7 +106,7 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     const pool = faultyPool(database.pool)
     // The program seems to take no time, however slow the machine is.
     const now = vi.spyOn(performance, 'now').mockReturnValue(0)
-    await using crashing = await openPostgresLog(pool, { schema, clock })
+    await using crashing = await openPostgresLog(pool, { schema, clock, holdScheduled: true })
     const first = crashing.consumer('jobs', 'worker', dead)
     for (let taken = 0; taken < 8; taken++) await (await nextOf(first)).ack()
     pool.intercept = async (_text, run) => {
@@ -146,7 +146,8 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
   test('waits without writing while another consumer works', async () => {
     const log = await database.open()
     const pool = faultyPool(database.pool)
-    await using idle = await openPostgresLog(pool, { schema: log.schema, pollIntervalMs: 1 })
+    const options = { schema: log.schema, pollIntervalMs: 1, holdScheduled: true }
+    await using idle = await openPostgresLog(pool, options)
     const writes = (): number => pool.statements.filter((text) => text.startsWith('call')).length
     const checks = (): number => pool.statements.filter((text) => text.includes('wakes_of')).length
     const startMs = performance.now()

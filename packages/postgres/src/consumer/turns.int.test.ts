@@ -139,7 +139,8 @@ describe.skipIf(!hasPostgres)('the turns of jobs in PostgreSQL', () => {
   test('cost a waiting worker no write for the events that its query leaves out', async () => {
     const log = await database.open()
     const pool = faultyPool(database.pool)
-    const waiting = await database.open({ schema: log.schema, pollIntervalMs: 1 }, pool)
+    const options = { schema: log.schema, pollIntervalMs: 1, holdScheduled: true }
+    const waiting = await database.open(options, pool)
     const count = (part: string): number =>
       pool.statements.filter((text) => text.includes(part)).length
     const mail = ask(waiting.consumer('jobs', 'mailer', { match: { types: ['Mail'] } }))

@@ -14,7 +14,7 @@ describe.skipIf(!hasPostgres)('with five times as many other events', () => {
   /** On each of 20 days, 101 carts, an account and the topic 'other' get events. Only the last differs between the sizes. */
   beforeAll(async () => {
     for (const [schema, others] of Object.entries(sizes)) {
-      await database.open({ schema })
+      await database.open({ schema, holdScheduled: true })
       await database.pool.query(`
         insert into ${schema}.stored_events (id, sequence, topic_bytes, topic, type, tags, payload)
         select id, row_number() over (partition by topic order by id), 0, topic, type, tags, ''
@@ -43,7 +43,7 @@ describe.skipIf(!hasPostgres)('with five times as many other events', () => {
     }
     const pool = database.newPool({ max: 1 })
     const before = await total()
-    const log = await database.open({ schema }, pool)
+    const log = await database.open({ schema, holdScheduled: true }, pool)
     await work(log)
     await log.close()
     await pool.query('select pg_stat_force_next_flush()')

@@ -9,7 +9,7 @@ describe.skipIf(!hasPostgres)('the cost of removals', () => {
   /** The rows and index entries that the calls read in a log with so many other events, topics and removals. */
   async function rowsRead(size: number): Promise<number> {
     const pool = database.newPool({ max: 1 })
-    const log = await database.open({}, pool)
+    const log = await database.open({ holdScheduled: true }, pool)
     const event = { type: 'Common', tags: ['all'], payload: 'x' }
     const topics = Array.from({ length: size }, (_, index) => `other/${index}`)
     await log.appendAll(

@@ -13,7 +13,7 @@ describe.skipIf(!hasPostgres)('the topics that retention visits', () => {
   /** A log with so many topics, each of which has two events and this retention. */
   async function open(size: number, retention: Retention) {
     const [clock, pool] = [manualClock(), database.newPool({ max: 1 })]
-    const log = await database.open({ clock, retentionIntervalMs: 1e9 }, pool)
+    const log = await database.open({ clock, retentionIntervalMs: 1e9, holdScheduled: true }, pool)
     const topics = Array.from({ length: size }, (_, n) => `device/${n}`)
     const append = (names: string[]) =>
       log.appendAll(names.map((topic) => ({ topic, payloads: ['a', 'b'] })))

@@ -23,12 +23,12 @@ describe.skipIf(!hasPostgres)('the cost of an erasure', () => {
     await running
   }
 
-  const count = async (from: string): Promise<number> =>
-    (await database.pool.query(`select count(*)::int from ${from}`)).rows[0].count
+  const count = async (from: string, pool = database.pool): Promise<number> =>
+    (await pool.query(`select count(*)::int from ${from}`)).rows[0].count
 
   async function pagesOfErasures(size: number): Promise<number[]> {
     const pool = database.newPool({ max: 1 })
-    const log = await database.open({}, pool)
+    const log = await database.open({ holdScheduled: true }, pool)
     const job = { type: 'Common', tags: ['customer:1'] }
     await log.append('jobs', Array(size).fill(job))
     await log.append('cart', [job, { tags: ['person:1'] }, 'x'])
@@ -44,7 +44,7 @@ describe.skipIf(!hasPostgres)('the cost of an erasure', () => {
       await nack({ delayMs: hourMs })
       break
     }
-    expect(await count(`${log.schema}.deliveries`)).toBe(2 * (size + 3))
+    expect(await count(`${log.schema}.deliveries`, pool)).toBe(2 * (size + 3))
     await pool.query(`
       insert into ${log.schema}.key_starts select cursor, limit_key, 1, id, id, 9e18, topic
         from ${log.schema}.deliveries where topic = 'jobs' and limit_key <> ''`)

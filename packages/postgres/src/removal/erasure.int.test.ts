@@ -25,7 +25,8 @@ describe.skipIf(!hasPostgres)('redactions and deletions', () => {
   async function openTwo() {
     const other = await database.open()
     const pool = faultyPool(database.pool)
-    return { other, pool, log: await database.open({ schema: other.schema }, pool as never) }
+    const log = await database.open({ schema: other.schema, holdScheduled: true }, pool as never)
+    return { other, pool, log }
   }
 
   /** The tables that have the text, also as bytes. */

@@ -26,7 +26,8 @@ describe.skipIf(!hasPostgres)('readers and the removals of another process', () 
   async function openTwo() {
     const other = await database.open()
     const pool = faultyPool(database.pool)
-    return { other, pool, log: await database.open({ schema: other.schema }, pool as never) }
+    const log = await database.open({ schema: other.schema, holdScheduled: true }, pool as never)
+    return { other, pool, log }
   }
 
   for (const topics of ['a', ['a', 'b'], { prefix: 'a' }, '*']) {

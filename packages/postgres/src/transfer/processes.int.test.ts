@@ -70,7 +70,7 @@ describe.skipIf(!hasPostgres)('exports and imports beside other processes', () =
 
   test('each step of an import may lose its answer', async () => {
     const pool = faultyPool(database.pool)
-    const [log, copy] = [await filled(), await database.open({}, pool)]
+    const [log, copy] = [await filled(), await database.open({ holdScheduled: true }, pool)]
     let calls = 0
     pool.intercept = async (_text, run) => {
       const answer = await run()
