@@ -9,7 +9,7 @@ import { checkQueues } from '../../tests-support/queue-invariants.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { nextOf, numbers, patiently, refusal, untilIdle } from '../../tests-support/workers.js'
 import { openPostgresLog } from '../index.js'
-import { instanceCallMs } from '../limits.js'
+import { dueLookMsMax, instanceCallMs } from '../limits.js'
 
 const dead = { maxAttempts: 2, deadLetter: 'dead' }
 
@@ -146,7 +146,9 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
   test('waits without writing while another consumer works', async () => {
     const log = await database.open()
     const pool = faultyPool(database.pool)
-    const options = { schema: log.schema, pollIntervalMs: 1, holdScheduled: true }
+    const holdScheduled = vi.fn<() => boolean>(() => true)
+    const openedMs = performance.now()
+    const options = { schema: log.schema, pollIntervalMs: 1, holdScheduled }
     await using idle = await openPostgresLog(pool, options)
     const writes = (): number => pool.statements.filter((text) => text.startsWith('call')).length
     const checks = (): number => pool.statements.filter((text) => text.includes('wakes_of')).length
@@ -162,6 +164,9 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     // It has joined and asked once. Besides, it shows at intervals that it lives.
     const signsOfLife = Math.ceil((performance.now() - startMs) / instanceCallMs)
     expect(writes()).toBeLessThanOrEqual(2 + signsOfLife)
+    // A check for scheduled events is a write too, so only the timer may start one here.
+    const timerTicks = Math.ceil((performance.now() - openedMs) / dueLookMsMax)
+    expect(holdScheduled.mock.calls.length).toBeLessThanOrEqual(timerTicks)
     await log.append('mails', 'mail')
     expect((await mail).event.text()).toBe('mail')
   })
