@@ -56,6 +56,18 @@ export async function firstHold(
   return earlier(first, await firstWanted(context, topic, withQueries, endId))
 }
 
+/** A consumer that holds an event of a topic, or whose hold the deletion of the topic would remove. */
+export async function holderOf(context: HoldContext, topic: string): Promise<string | undefined> {
+  for await (const { topics, consumer, key, value } of cursorsOf(context.store, topic)) {
+    if (topics !== topic) continue
+    if (reading('cursors', key, topic, () => decodeCursor(topics, value)).hold) return consumer
+  }
+  const { lastId, lastSequence, trimmed } = await context.states.load(topic)
+  if (trimmed.sequence === lastSequence) return undefined
+  const hold = await firstHold(context, topic, lastId)
+  return hold !== undefined && hold.id < lastId ? hold.consumer : undefined
+}
+
 /** The entries of the cursors that read a topic, alone or with others. */
 export async function* cursorsOf(
   store: Store,

@@ -6,8 +6,13 @@
 import type { TrimResult } from '../../../contract/api/topic-api.js'
 import { hasOpenReplays } from '../../../contract/removal/open-replays.js'
 import { planTrim } from './trim-plan.js'
-import { firstHold, firstReplayHold, hasEventThrough } from '../trim-holds.js'
-import { GoetheError } from '../../../contract/errors.js'
+import { firstHold, firstReplayHold, hasEventThrough, holderOf } from '../trim-holds.js'
+import {
+  type DeleteConditions,
+  hasOtherLastEvent,
+  hasScheduledEvents,
+  isHeldTopic,
+} from '../../../contract/removal/delete-conditions.js'
 import type { Effect } from '../../history/span-writer.js'
 import { deltasPrefix } from '../../store/cursor-entries.js'
 import { noteDeletion } from '../../store/deletion-notes.js'
@@ -76,15 +81,6 @@ export async function trimThrough(
   await removeExpiredProducers(context, topic)
 }
 
-/** Options of `deleteTopic` that only an embedded log has. */
-export interface OwnDeleteOptions {
-  /**
-   * Deletes the topic only if this is the id of its last event; otherwise rejects with
-   * GOETHE_CONFLICT, and later events stay. Default: any last event.
-   */
-  lastId?: bigint | undefined
-}
-
 interface DeleteSteps {
   /** Refuses while dead letters of the topic wait for their consumer. */
   keepsReplays?: boolean
@@ -96,7 +92,7 @@ interface DeleteSteps {
 export async function deleteTopic(
   context: TrimContext,
   topic: string,
-  { lastId: expected }: OwnDeleteOptions = {},
+  { lastId: expected, ifUnused = false }: Partial<DeleteConditions> = {},
   { keepsReplays = false, eraseCopies }: DeleteSteps = {},
 ): Promise<void> {
   const mayWait = (): boolean => context.format.has('schedules')
@@ -109,9 +105,10 @@ export async function deleteTopic(
   let done = false
   while (!done) {
     const { lastId } = await context.states.load(topic)
-    if (expected !== undefined && lastId !== expected) throw hasNewEvents(topic, lastId)
+    if (expected !== undefined && lastId !== expected) throw hasOtherLastEvent(topic, lastId)
+    if (ifUnused) await assertUnused(context, topic)
     await (keepsReplays ? trimUnlessReplayed : trimThrough)(context, topic, lastId)
-    if (mayWait()) await removeWaitingOf(context, topic)
+    if (mayWait() && !ifUnused) await removeWaitingOf(context, topic)
     await eraseCopies?.(lastId)
     let operations: StoreOperation[] = []
     let removesWaiting = false
@@ -122,6 +119,7 @@ export async function deleteTopic(
       prepare: async () => {
         const state = await context.states.load(topic)
         done = state.lastId === lastId && state.trimmed.sequence === state.lastSequence
+        if (ifUnused) await assertUnused(context, topic)
         operations = done ? await remains(context, state) : []
         if (done && mayWait()) operations = operations.concat(await waitingRemains(context, topic))
         removesWaiting = done && mayWait() && (await hasWaiting(context, topic))
@@ -150,12 +148,10 @@ async function trimUnlessReplayed(
   }
 }
 
-function hasNewEvents(topic: string, lastId: bigint): GoetheError {
-  return new GoetheError(
-    'GOETHE_CONFLICT',
-    `Topic '${topic}' was not deleted, because event ${lastId} was appended in the meantime; to remove that event too, delete the topic again`,
-    { details: { topic, lastId } },
-  )
+async function assertUnused(context: TrimContext, topic: string): Promise<void> {
+  const consumer = await holderOf(context, topic)
+  if (consumer !== undefined) throw isHeldTopic(topic, consumer)
+  if (await hasWaiting(context, topic)) throw hasScheduledEvents(topic)
 }
 
 interface TrimStep {

@@ -1,0 +1,53 @@
+/** The conditions of `deleteTopic`, and the errors with which every log refuses a deletion that breaks one. */
+import type { DeleteTopicOptions } from '../api/topic-api.js'
+import { checkBoolean, checkOptions } from '../arguments/arguments.js'
+import { describeValue } from '../arguments/names.js'
+import { beyondAllIds } from '../arguments/position.js'
+import { ArgumentError, GoetheError } from '../errors.js'
+
+export interface DeleteConditions {
+  readonly lastId: bigint | undefined
+  readonly ifUnused: boolean
+}
+
+/** Throws ArgumentError for wrong options. */
+export function checkDeleteOptions(options: DeleteTopicOptions | undefined): DeleteConditions {
+  checkOptions(options, ['lastId', 'ifUnused'])
+  const { lastId, ifUnused } = options ?? {}
+  if (
+    lastId !== undefined &&
+    (typeof lastId !== 'bigint' || lastId < 0n || lastId > beyondAllIds)
+  ) {
+    throw new ArgumentError(
+      `'lastId' must be the id of an event, as a bigint; got ${describeValue(lastId)}`,
+    )
+  }
+  return { lastId, ifUnused: checkBoolean('ifUnused', ifUnused) }
+}
+
+/** The error for a topic whose last event is not the expected one. `lastId` is the actual one. */
+export function hasOtherLastEvent(topic: string, lastId: bigint): GoetheError {
+  return new GoetheError(
+    'GOETHE_CONFLICT',
+    `Topic '${topic}' was not deleted, because event ${lastId} was appended in the meantime; to remove that event too, delete the topic again`,
+    { details: { topic, lastId } },
+  )
+}
+
+/** The error of `ifUnused` for a topic that a consumer holds. */
+export function isHeldTopic(topic: string, consumer: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_CONFLICT',
+    `Topic '${topic}' was not deleted, because consumer '${consumer}' holds it; release the hold, or delete the topic without 'ifUnused'`,
+    { details: { topic, consumer } },
+  )
+}
+
+/** The error of `ifUnused` for a topic with scheduled events. */
+export function hasScheduledEvents(topic: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_CONFLICT',
+    `Topic '${topic}' was not deleted, because it has scheduled events; unschedule them, or delete the topic without 'ifUnused'`,
+    { details: { topic } },
+  )
+}
