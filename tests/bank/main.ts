@@ -18,7 +18,7 @@ const { values: options } = parseArgs({
     undos: { type: 'boolean', default: false },
     /** Makes each seed a saga, and not only each fourth. */
     sagas: { type: 'boolean', default: false },
-    release: { type: 'string', default: '0.10' },
+    release: { type: 'string', default: '0.11' },
     /** The URL of the module of that release. */
     released: { type: 'string' },
   },

@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest'
 import {
   buildReleasedWorkflows,
   hasLastRelease,
-  lastRelease,
   release06,
   release07,
   release08,
   release09,
+  release010,
 } from '../../../../scripts/programs/released-engine.mjs'
 import { onlyInAll } from '../../../core/tests-support/all-tests.js'
 import { hasPostgres } from '../../../postgres/tests-support/postgres-server.js'
@@ -129,10 +129,10 @@ function testBeside(open: OpenLog, commit: string): void {
 }
 
 describe.skipIf(!hasLastRelease())('undos', () => {
-  test('an operator sees a stuck refund that workers of the last release begin, stop and finish', async () => {
+  test('an operator sees a stuck refund that workers of release 0.10 begin, stop and finish', async () => {
     const { log, clock, define } = await setUp(inMemory)
     const released: { workflows: typeof workflows } = await import(
-      await buildReleasedWorkflows(lastRelease)
+      await buildReleasedWorkflows(release010)
     )
     const warnings = warningsWith('GOETHE_UNDO_FAILING')
     let isFrozen = true

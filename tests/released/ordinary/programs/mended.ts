@@ -235,10 +235,6 @@ export const mended: Program[] = [
     },
     gives: ['GOETHE_FENCED', [3, 4, 5, 6]],
     ways: allWays,
-    difference: {
-      reason: 'A seek that stays behind the last commit is no skip.',
-      released: { gives: ['done', []] },
-    },
   },
   {
     title: 'a program pages through one millisecond with Temporal instants',

@@ -33,10 +33,6 @@ export const resources: Program[] = [
     },
     gives: { scansAgain: false },
     ways: ['memory'],
-    difference: {
-      reason: 'The log renews the scans of waiting readers only if there is space to free.',
-      released: { gives: { scansAgain: true } },
-    },
   },
   {
     title: 'a program opens its directory twice on a runtime that numbers its descriptors itself',
@@ -53,10 +49,6 @@ export const resources: Program[] = [
     gives: [1, 2],
     // Only Linux lists the descriptors of a process.
     ways: process.platform === 'linux' ? ['memory'] : [],
-    difference: {
-      reason: "An opening does not take its own descriptor for another thread's.",
-      released: { gives: { rejects: 'GOETHE_INVALID_STORE' } },
-    },
   },
 ]
 

@@ -374,9 +374,5 @@ function addedBeforeTry(what: string, isAllowed: (run: Run) => Promise<boolean>)
       await retry()
     }),
     gives: { end: 'cancelled', effects: ['charge', 'refund'] },
-    difference: {
-      reason: 'An invented answer does not prove that a release has removed a wait.',
-      released: { gives: { end: 'cancelled', effects: ['charge'] } },
-    },
   }
 }
