@@ -31,6 +31,7 @@ export type {
   DeadLetterAction,
   DeadLetterOrigin,
   DelayedEvent,
+  DeleteTopicOptions,
   Delivery,
   DescribeConsumerOptions,
   Durability,

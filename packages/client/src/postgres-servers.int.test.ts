@@ -271,7 +271,7 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
         isReachable: true,
         address: database.server.address,
         schema,
-        schemaVersion: 4,
+        schemaVersion: 5,
         synchronousCommit: 'on',
       },
     })

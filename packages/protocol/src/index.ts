@@ -97,12 +97,14 @@ export type { ArgumentsOf, Operation, OperationName, ResultOf, Send } from './op
 export { callOperation, sendOperation } from './operation.js'
 export {
   deleteTopicRequest,
+  operationFor,
   operations,
   redactEventsRequest,
   replayDeadLettersRequest,
   setRetentionRequest,
   trimTopicRequest,
 } from './operations.js'
+export { conditionalDeletion } from './conditional-deletion.js'
 export type { Codec, Method } from './service.js'
 export {
   appendAllMethod,

@@ -132,6 +132,7 @@ export const sections = {
     'EventLogApi.setRetention',
     'EventLogApi.deleteTopic',
     'TrimOptions',
+    'DeleteTopicOptions',
     'TrimResult',
     'Retention',
   ],

@@ -12,6 +12,7 @@ import type {
   CursorOptions,
   CursorsOptions,
   DeadLetterAction,
+  DeleteTopicOptions,
   DescribeConsumerOptions,
   ErasureOptions,
   EventOf,
@@ -87,6 +88,8 @@ import {
   seekByReads,
   shareRetentions,
   warnOfRedaction,
+  checkDeleteOptions,
+  hasConditions,
   warnOfWildcard,
   warnOfWildcardRetention,
   watchTimes,
@@ -423,11 +426,18 @@ export class WebClient implements WebLogApi {
     if (retention) warnOfWildcardRetention(this, topic)
   }
 
-  async deleteTopic(topic: string): Promise<void> {
+  async deleteTopic(topic: string, options?: DeleteTopicOptions): Promise<void> {
     this.#assertOpen()
     const path = pathOf(topic)
-    const call = deleting((onRetry) => this.#call({ method: 'DELETE', path, onRetry }))
-    await erasing(this, topic, call)
+    const conditions = checkDeleteOptions(options)
+    const { lastId, ifUnused } = conditions
+    const body = JSON.stringify({ lastId: lastId?.toString(), ifUnused })
+    // An earlier server would ignore conditions of DELETE, but it refuses the other route.
+    const request = hasConditions(conditions)
+      ? ({ method: 'POST', path: `${path}/delete`, body } as const)
+      : ({ method: 'DELETE', path } as const)
+    const remove = (): Promise<void> => deleting((onRetry) => this.#call({ onRetry, ...request }))
+    await erasing(this, topic, ifUnused ? this.#holds.after(remove) : remove())
   }
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {

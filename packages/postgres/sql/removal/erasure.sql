@@ -42,9 +42,7 @@ declare
   held_by text;
 begin
   if not jsonb_exists(request, 'options') then
-    if not exists (select from goethe.topics where topic = of_topic) and not goethe.is_topic_pending(of_topic)
-      and not exists (select from goethe.early_retentions where topic = of_topic)
-      and not exists (select from goethe.waiting where topic = of_topic) then
+    if not goethe.can_delete(of_topic) then
       -- A projection may have reported an error after an earlier deletion.
       perform goethe.clear_projection_messages(request->'topics');
       return null;
@@ -75,64 +73,6 @@ begin
       is_whole = is_caller and options is not null
     where name = job.name;
   return goethe.erasure_state(request->>'name');
-end $$;
-
-create function goethe.has_events_after(of_topic text, after bigint) returns boolean language sql stable as $$
-  select (goethe.topic_end(of_topic, goethe.last_id())).id > after or goethe.is_topic_pending(of_topic)
-$$;
-
--- One step of the stage 'events'. Until the last one, the topic only looks trimmed, and it takes appends.
-create function goethe.delete_events(request jsonb) returns jsonb language plpgsql with fixed plans as $$
-declare
-  job goethe.erasures := goethe.lock_erasure(request);
-  is_caller boolean := request->>'isCaller';
-  of_topic text := job.topics->>'topic';
-  t goethe.topics;
-  step record;
-  now bigint := goethe.now(request);
-begin
-  if job.name is null then return goethe.erasure_state(request->>'name'); end if;
-  perform goethe.lock_cursors();
-  perform goethe.lock_letters(of_topic);
-  select * into t from goethe.topics where topic = of_topic;
-  if is_caller then job.through_id := goethe.last_id(); end if;
-  job.held_by := goethe.replay_holder(of_topic);
-  if job.held_by is not null then job.through_id := least(job.through_id, t.trimmed_id); end if;
-  step := goethe.next_step(t, job.through_id, job.through_id, null, null);
-  job.is_whole := step.is_last and job.held_by is null and (is_caller or not goethe.has_events_after(of_topic, job.through_id));
-  -- The results of many producers go in steps of their own.
-  if job.is_whole and exists (select from goethe.producers
-    where topic = of_topic and at >= 0 and at <= job.began_at order by at offset 1000)
-  then
-    perform goethe.lock_log();
-    perform goethe.forget_producers(of_topic, job.began_at + 1);
-    return goethe.erasure_state(job.name);
-  end if;
-  if step.is_last then job.stage := 'content'; end if;
-  -- Their backlogs may be long, so the cursors go before the log is locked.
-  if job.is_whole then perform goethe.delete_cursors(of_topic); end if;
-  perform goethe.lock_log();
-  if is_caller and job.held_by is null then job.through_id := goethe.last_id(); end if;
-  if job.is_whole and goethe.has_events_after(of_topic, job.through_id) then
-    -- This brings the cursors back. The process repeats the step, which then keeps the topic.
-    raise 'The topic has got an event during the last step of its deletion' using errcode = 'serialization_failure';
-  end if;
-  -- The topic's first event may have come only now.
-  select * into t from goethe.topics where topic = of_topic;
-  perform goethe.remove_events(t, case when job.is_whole then job.through_id else step.end_id end, now);
-  if job.is_whole then
-    delete from goethe.topics where topic = of_topic;
-    if found then perform goethe.note_deletion(of_topic, now); end if;
-    delete from goethe.early_retentions where topic = of_topic;
-    -- The primary key would lead to each row that the earlier steps have deleted.
-    delete from goethe.producers where ctid = any (array(
-      select ctid from goethe.producers where topic = of_topic and at >= 0 order by at));
-    if is_caller then perform goethe.delete_waiting(of_topic); end if;
-  end if;
-  update goethe.erasures
-    set stage = job.stage, through_id = job.through_id, is_whole = job.is_whole, held_by = job.held_by
-    where name = job.name;
-  return goethe.erasure_state(job.name);
 end $$;
 
 -- The dead letters after an id whose events were in a { topic } or in one with a { prefix }. Null if it has more than

@@ -9,6 +9,7 @@ export const cursorLockers: ReadonlySet<Operation> = new Set<Operation>([
   'consume',
   'delete_cursor',
   'delete_events',
+  'delete_topic_if',
   'end_erasure',
   'heartbeat',
   'join_consumer',

@@ -1,4 +1,4 @@
-/** The operations of trim.sql, retention.sql, removals.sql and erasure.sql. */
+/** The operations of trim.sql, retention.sql, removals.sql, erasure.sql and deletion.sql. */
 import type { Retention } from '@goethe/core/engine'
 import type { Id, NoRequest, Search } from './fields.js'
 
@@ -34,6 +34,10 @@ export interface RemovalOperations {
   begin_erasure: { request: ErasureTask & { name: string }; answer: ErasureState | null }
   pass_waiting: { request: ErasureStep & { isCaller: boolean }; answer: ErasureState }
   delete_events: { request: ErasureStep & { isCaller: boolean }; answer: ErasureState }
+  delete_topic_if: {
+    request: { name: string; topic: string; lastId?: Id | undefined; ifUnused: boolean }
+    answer: { conflict?: DeletionConflict; erasure?: ErasureState } | null
+  }
   erasure_page: {
     request: { afterId: Id; search?: Search; topics?: ErasureTask['topics']; origin?: string }
     answer: { events: readonly EventToErase[]; afterId: Id; isLast: boolean }
@@ -86,6 +90,13 @@ export interface ClockReading {
   readonly now: Id
   readonly lastId: Id
 }
+
+/** Why a deletion with conditions has stopped. */
+export type DeletionConflict =
+  | { readonly lastId: Id }
+  | { readonly isScheduled: true }
+  | { readonly heldBy: string }
+  | { readonly replayedTo: string }
 
 /** What an erasure covers. */
 export interface ErasureTask {

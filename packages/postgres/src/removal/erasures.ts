@@ -1,5 +1,6 @@
 /** Begins redactions and deletions, and continues those that another process has left. */
 import {
+  type DeleteConditions,
   type ErasureOptions,
   type RedactOptions,
   type RedactResult,
@@ -8,6 +9,7 @@ import {
   checkErasureOptions,
   checkRedact,
   checkSelector,
+  hasConditions,
   hasOpenReplays,
   itemsOf,
   nameBytes,
@@ -20,6 +22,7 @@ import type { LogContext } from '../context.js'
 import { erasureIdleMs } from '../limits.js'
 import type { ErasureResult, ErasureState, ErasureTask } from '../operations/removals.js'
 import type { Readers } from '../read/readers.js'
+import { deletionStep } from './conditional-deletion.js'
 import { Erasure, countRedactions } from './erasure.js'
 
 export class Erasures {
@@ -43,14 +46,18 @@ export class Erasures {
     const tags = new RedactedTags(query)
     const count = dryRun
       ? await countRedactions(this.#context.database, task, tags)
-      : (await this.#erase(task, tags))!.count
+      : (await this.#run(this.#erase(task, tags)))!.count
     warnOfRedaction(this, options, tags.warnings)
     return { count }
   }
 
-  async deleteTopic(topic: string): Promise<void> {
+  async deleteTopic(topic: string, conditions: DeleteConditions): Promise<void> {
     nameBytes('topic', topic)
-    const result = await this.#erase({ topics: { topic } })
+    const result = await this.#run(
+      hasConditions(conditions)
+        ? this.#deleteIf(topic, conditions)
+        : this.#erase({ topics: { topic } }),
+    )
     if (result === undefined) throw topicNotFoundError(topic)
     if (result.heldBy !== null) throw hasOpenReplays(topic, result.heldBy)
     this.#context.emit('delete', topic)
@@ -74,9 +81,8 @@ export class Erasures {
     return this.#context.lifecycle.finish(() => this.#continue(erasureIdleMs))
   }
 
-  /** Resolves to undefined for the deletion of a topic that does not exist. */
-  async #erase(task: ErasureTask, tags?: RedactedTags): Promise<ErasureResult | undefined> {
-    const running = this.#eraseWholly(task, tags)
+  /** Lets `wait` know of a call. */
+  async #run<Result>(running: Promise<Result>): Promise<Result> {
     this.#running.add(running)
     try {
       return await running
@@ -85,7 +91,8 @@ export class Erasures {
     }
   }
 
-  async #eraseWholly(task: ErasureTask, tags?: RedactedTags): Promise<ErasureResult | undefined> {
+  /** Resolves to undefined for the deletion of a topic that does not exist. */
+  async #erase(task: ErasureTask, tags?: RedactedTags): Promise<ErasureResult | undefined> {
     const { database } = this.#context
     let total: ErasureResult | undefined
     // If another process takes some of the steps, it leaves out the newest events. A second erasure covers them.
@@ -98,6 +105,19 @@ export class Erasures {
       total = { ...state, count: (total?.count ?? 0) + state.count + erasure.scheduledCount }
     }
     return total
+  }
+
+  /** Rejects if a condition does not hold, or if the topic does not exist. */
+  async #deleteIf(topic: string, conditions: DeleteConditions): Promise<ErasureResult> {
+    const { database } = this.#context
+    await database.requireSchema(5, "A deletion with 'lastId' or 'ifUnused'")
+    const name = database.newCall()
+    let state: ErasureState | undefined
+    while (state === undefined)
+      state = await this.#noted(deletionStep(database, name, topic, conditions))
+    const erasure = new Erasure(database, name, { topics: { topic } }, true)
+    while (state.stage !== 'done') state = await this.#noted(erasure.step(state))
+    return state
   }
 
   async #continue(idleMs: number | undefined): Promise<void> {
@@ -113,7 +133,7 @@ export class Erasures {
   }
 
   /** Tells the readers and consumers of this process of a step. One that has failed may have erased events too. */
-  async #noted(step: Promise<ErasureState>): Promise<ErasureState> {
+  async #noted<State>(step: Promise<State>): Promise<State> {
     try {
       return await step
     } finally {

@@ -12,6 +12,7 @@ import due from '../../sql/schedule/due.sql'
 import dueFloor from '../../sql/schedule/due-floor.sql'
 import erasedKeys from '../../sql/removal/erased-keys.sql'
 import erasedWork from '../../sql/removal/erased-work.sql'
+import deletion from '../../sql/removal/deletion.sql'
 import erasure from '../../sql/removal/erasure.sql'
 import events from '../../sql/append/events.sql'
 import exporting from '../../sql/transfer/export.sql'
@@ -106,6 +107,7 @@ const files = [
   trim,
   retention,
   erasure,
+  deletion,
   erasedKeys,
   erasedWork,
   exporting,

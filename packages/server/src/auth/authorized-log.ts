@@ -23,7 +23,7 @@ import {
   type LogStatus,
   type NewEvent,
   type OwnCursorsOptions,
-  type OwnDeleteOptions,
+  type DeleteTopicOptions,
   type OwnErasureOptions,
   type OwnReplayOptions,
   type Payload,
@@ -321,7 +321,7 @@ class AuthorizedLog implements ServedLog {
     return this.#log.setRetention(topic, retention)
   }
 
-  async deleteTopic(topic: string, options?: OwnDeleteOptions): Promise<void> {
+  async deleteTopic(topic: string, options?: DeleteTopicOptions): Promise<void> {
     this.#check('admin', topic)
     return this.#log.deleteTopic(topic, options)
   }

@@ -124,6 +124,9 @@ const questions: Record<string, ReturnType<typeof needs>> = {
     create(m.ReplayDeadLettersRequestSchema, { topic }),
   ]),
   deleteTopic: needs('admin', (topic) => [create(m.DeleteTopicRequestSchema, { topic })]),
+  deleteTopicIf: needs('admin', (topic) => [
+    create(m.DeleteTopicIfRequestSchema, { topic, lastId: 1n }),
+  ]),
   legacyProduce: needs('append', (id) => [
     create(m.LegacyEventSchema, { topic: { id }, payload: payloads[0]! }),
   ]),

@@ -94,6 +94,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'POST /v1/topics/{topic}/trim': needs('admin', (topic) => [
     ['POST', `/v1/topics/${topic}/trim`, { before: 'seq:1' }],
   ]),
+  'POST /v1/topics/{topic}/delete': needs('admin', (topic) => [
+    ['POST', `/v1/topics/${topic}/delete`, { lastId: '1' }],
+  ]),
   'POST /v1/redact': needs('admin', (topic) => [
     ['POST', '/v1/redact', { topics: topic, match: { tags: ['person:1'] }, reason: 'x' }],
   ]),

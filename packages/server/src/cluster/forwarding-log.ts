@@ -11,7 +11,6 @@ import {
   type ReadTopics,
   type Receipt,
   isGoetheError,
-  type OwnDeleteOptions,
 } from '@goethe/core'
 import {
   CursorShell,
@@ -31,6 +30,7 @@ import {
   appendToSend,
   eventLogMethods as methods,
   explainRefusal,
+  operationFor,
   operations,
   receiptFromMessage,
   sendOperation,
@@ -114,11 +114,10 @@ export class ForwardingLog extends ReopenableLog {
     name: Name,
     args: ArgumentsOf<Name>,
   ): Promise<ResultOf<Name>> {
-    const operation = operations[name]
+    const operation = operationFor(name, args)
     // Only the leader knows which projections run, but each member knows the rest.
     if (name === 'projections') return this.#preferLeader(name, args)
-    if (operation.kind === 'read' || isConditionalDelete(name, args))
-      return super.operate(name, args)
+    if (operation.kind === 'read') return super.operate(name, args)
     const request = operation.request(...args)
     return this.#forwarder.whenLed((target) => {
       if (target === undefined) return super.operate(name, args)
@@ -161,11 +160,6 @@ function topicsOf(entries: readonly AppendEntry[]): string[] {
   return Array.isArray(entries)
     ? Array.from(entries, (entry?: AppendEntry) => entry?.topic ?? '')
     : []
-}
-
-/** Requests cannot carry the condition, so a follower refuses such a call and names the leader. */
-function isConditionalDelete(name: OperationName, [, options]: readonly unknown[]): boolean {
-  return name === 'deleteTopic' && (options as OwnDeleteOptions | undefined)?.lastId !== undefined
 }
 
 /** Names the leader at the start of a sentence. */

@@ -3,6 +3,7 @@ import {
   type Method,
   type Operation,
   type OperationName,
+  conditionalDeletion,
   create,
   eventLogMethods as methods,
   messages,
@@ -22,6 +23,7 @@ interface UnaryService<Request = unknown, Response = unknown> {
 
 export const unaryServices: readonly UnaryService[] = [
   ...Object.values(operations),
+  conditionalDeletion,
   service('read', methods.getCursor, getCursor),
   service('write', methods.openCursor, openCursor),
   service('write', methods.commitCursor, commitCursor),

@@ -27,7 +27,7 @@ export const selectingOptions = ['dryRun', 'match', 'type', 'types', 'tag', 'tag
 /** The options of other routes with which a caller may mean to remove less. */
 const narrowingOptions = [
   ...selectingOptions,
-  ...['before', 'ageMs', 'bytes', 'count', 'keepTags', 'expect'],
+  ...['before', 'ageMs', 'bytes', 'count', 'keepTags', 'expect', 'lastId', 'ifUnused'],
   ...['from', 'to', 'since', 'until', 'limit', 'sequence', 'after'],
 ]
 
@@ -86,7 +86,7 @@ function optionsOf({ properties = {} }: Schema = {}): string[] {
 
 function has(part: unknown, name: string): boolean {
   const fields = fieldsOf(part)
-  if (name === 'dryRun') return fields[name] === true
+  if (name === 'dryRun' || name === 'ifUnused') return fields[name] === true
   const { entries } = fields
   return (
     name in fields || (Array.isArray(entries) && entries.some((entry) => name in Object(entry)))
@@ -94,7 +94,8 @@ function has(part: unknown, name: string): boolean {
 }
 
 function asksNothing(name: string, value: unknown): boolean {
-  return value === null || (name === 'dryRun' && /^"?(false|0)"?$/i.test(JSON.stringify(value)))
+  const isFlag = name === 'dryRun' || name === 'ifUnused'
+  return value === null || (isFlag && /^"?(false|0)"?$/i.test(JSON.stringify(value)))
 }
 
 /** Some REST clients send a resource back when they delete it. The `count` and `bytes` of a topic are no options. */

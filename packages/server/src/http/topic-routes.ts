@@ -23,6 +23,7 @@ import {
 } from './schemas.js'
 import {
   bucketsSchema,
+  deleteBody,
   histogramQuery,
   redactBody,
   retentionBody,
@@ -300,7 +301,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     '/topics/:topic',
     {
       config: removal(
-        'DELETE removes the whole topic, and takes no options. To remove less, use POST /v1/topics/{topic}/trim or POST /v1/redact',
+        'DELETE removes the whole topic, and takes no options. For conditions, use POST /v1/topics/{topic}/delete. To remove less, use POST /v1/topics/{topic}/trim or POST /v1/redact',
       ),
       schema: {
         operationId: 'deleteTopic',
@@ -312,6 +313,27 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     },
     async (request, reply) => {
       await logOf(request).deleteTopic(request.params.topic)
+      return sendJson(reply, toJson({ deleted: request.params.topic }))
+    },
+  )
+  // An earlier server would ignore conditions of DELETE, but it refuses this route.
+  app.post<{ Params: TopicParams; Body: { lastId?: string; ifUnused?: boolean } }>(
+    '/topics/:topic/delete',
+    {
+      config: removal("A deletion takes only 'lastId' and 'ifUnused', in the body"),
+      schema: {
+        operationId: 'deleteTopicIf',
+        summary: 'Remove a topic if it has no newer event, or if it is unused',
+        tags,
+        params: topicParams,
+        body: deleteBody,
+        response: answers(object({ deleted: { type: 'string' } })),
+      },
+    },
+    async (request, reply) => {
+      const { lastId, ifUnused } = request.body
+      const options = { lastId: lastId === undefined ? undefined : BigInt(lastId), ifUnused }
+      await logOf(request).deleteTopic(request.params.topic, options)
       return sendJson(reply, toJson({ deleted: request.params.topic }))
     },
   )

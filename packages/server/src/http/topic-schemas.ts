@@ -52,6 +52,18 @@ export const retentionBody = object({
 
 export const trimBody = object({ before: position }, ['before'])
 
+export const deleteBody = object({
+  lastId: {
+    ...idSchema,
+    description: 'Deletes the topic only if this is the id of its last event',
+  },
+  ifUnused: {
+    type: 'boolean',
+    description:
+      'Deletes the topic only if it has no scheduled event and no cursor with a hold, and if no cursor of several topics holds one of its events',
+  },
+})
+
 export const redactBody = object(
   {
     topics: {

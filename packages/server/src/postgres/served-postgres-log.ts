@@ -1,5 +1,4 @@
 import {
-  ArgumentError,
   type Commit,
   type GoetheError,
   type LogStatus,
@@ -53,12 +52,6 @@ export class ServedPostgresLog extends ReopenableLog {
     this.#totals.commits++
     this.#totals.appendedEvents += events
     this.#totals.appendedBytes += bytes
-  }
-
-  override deleteTopic: ServedLog['deleteTopic'] = async (topic, options) => {
-    if (options?.lastId !== undefined)
-      throw new ArgumentError("A log in PostgreSQL does not have the option 'lastId'")
-    await this.operate('deleteTopic', [topic])
   }
 
   override read<Shape extends EventShape = never>(

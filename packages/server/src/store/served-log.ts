@@ -15,7 +15,6 @@ import type {
   LogEvent,
   LogStatus,
   OwnCursorsOptions,
-  OwnDeleteOptions,
   OwnDelivery,
   OwnErasureOptions,
   OwnReplayOptions,
@@ -44,7 +43,6 @@ export interface ServedLog extends EventLogApi {
   cursor(topics: ReadTopics, consumer: string, options?: ServedCursorOptions): ServedCursor
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ServedConsumer
   cursors(options?: OwnCursorsOptions): Promise<CursorDescription[]>
-  deleteTopic(topic: string, options?: OwnDeleteOptions): Promise<void>
   waitForErasure(options?: OwnErasureOptions): Promise<void>
   replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult>
   settleDeadLetter(

@@ -30,6 +30,7 @@ import type {
 } from './read-api.js'
 import type { RunOutcome, ScheduledOptions } from './schedule-api.js'
 import type {
+  DeleteTopicOptions,
   HistogramBucket,
   HistogramOptions,
   Retention,
@@ -363,15 +364,17 @@ export interface EventLogApi {
    * The log redacts the dead letters of the events, and erases the old bytes as after `redact`.
    *
    * @example
-   * await log.append('scratch', 'a test')
-   * await log.deleteTopic('scratch') // You cannot undo this.
+   * const { lastId } = await log.append('scratch', 'a test')
+   * // You cannot undo this. With `lastId`, the topic stays if it has got another event.
+   * await log.deleteTopic('scratch', { lastId })
    *
-   * @throws GOETHE_CONFLICT while the topic has unhandled replays of dead letters.
+   * @throws GOETHE_CONFLICT if a condition does not hold, and while the topic has unhandled replays of dead letters.
+   * @throws GOETHE_INVALID_ARGUMENT or GOETHE_FORMAT if a server or a schema is too old for conditions. Nothing is deleted.
    * @throws The errors of `trim`.
-   * @see {@link EventLogApi.trim}
+   * @see {@link DeleteTopicOptions}, {@link EventLogApi.trim}
    * @see `goethe/docs/2-build/events.md#delete-old-events-trims-and-retention`
    */
-  deleteTopic(topic: string): Promise<void>
+  deleteTopic(topic: string, options?: DeleteTopicOptions): Promise<void>
   /**
    * Returns the current point of the log's history, and tells whether that history includes an earlier point. It
    * does not if the log was restored to a time before that point, or was copied before it. All points survive a

@@ -25,6 +25,10 @@ export function checkDeleteOptions(options: DeleteTopicOptions | undefined): Del
   return { lastId, ifUnused: checkBoolean('ifUnused', ifUnused) }
 }
 
+export function hasConditions({ lastId, ifUnused }: DeleteConditions): boolean {
+  return lastId !== undefined || ifUnused
+}
+
 /** The error for a topic whose last event is not the expected one. `lastId` is the actual one. */
 export function hasOtherLastEvent(topic: string, lastId: bigint): GoetheError {
   return new GoetheError(

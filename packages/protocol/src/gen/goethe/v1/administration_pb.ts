@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/administration.proto.
  */
 export const file_goethe_v1_administration: GenFile = /*@__PURE__*/
-  fileDesc("Ch5nb2V0aGUvdjEvYWRtaW5pc3RyYXRpb24ucHJvdG8SCWdvZXRoZS52MSKdAQoRTGlzdFRvcGljc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBWFmdGVyGAIgASgJEg0KBWxpbWl0GAMgASgNEhoKDXRyaW1tZWRfYWZ0ZXIYBCABKAZIAIgBARIaCg1kZWxldGVkX2FmdGVyGAUgASgGSAGIAQFCEAoOX3RyaW1tZWRfYWZ0ZXJCEAoOX2RlbGV0ZWRfYWZ0ZXIiOgoSTGlzdFRvcGljc1Jlc3BvbnNlEg4KBnRvcGljcxgBIAMoCRIUCgxvbmx5X3RyaW1tZWQYAiABKAgiUgoURGVzY3JpYmVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkSKwoLY29uc2lzdGVuY3kYAiABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kizwEKFURlc2NyaWJlVG9waWNSZXNwb25zZRINCgV0b3BpYxgBIAEoCRIVCg1jcmVhdGVkX2F0X21zGAIgASgEEiQKBWZpcnN0GAMgASgLMhUuZ29ldGhlLnYxLkV2ZW50UGxhY2USIwoEbGFzdBgEIAEoCzIVLmdvZXRoZS52MS5FdmVudFBsYWNlEg0KBWNvdW50GAUgASgEEg0KBWJ5dGVzGAYgASgEEicKCXJldGVudGlvbhgHIAEoCzIULmdvZXRoZS52MS5SZXRlbnRpb24iKgoKRXZlbnRQbGFjZRIKCgJpZBgBIAEoBhIQCghzZXF1ZW5jZRgCIAEoBCJnCglSZXRlbnRpb24SEwoGYWdlX21zGAEgASgESACIAQESEgoFYnl0ZXMYAiABKARIAYgBARISCgVjb3VudBgDIAEoBEgCiAEBQgkKB19hZ2VfbXNCCAoGX2J5dGVzQggKBl9jb3VudCLfAQoQSGlzdG9ncmFtUmVxdWVzdBIjCgZ0b3BpY3MYASABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISEQoEZnJvbRgCIAEoBkgAiAEBEg8KAnRvGAMgASgGSAGIAQESEAoIaW50ZXJ2YWwYBCABKAkSEgoFc2luY2UYBSABKAZIAogBARISCgV1bnRpbBgGIAEoBkgDiAEBEhYKCXRpbWVfem9uZRgHIAEoCUgEiAEBQgcKBV9mcm9tQgUKA190b0IICgZfc2luY2VCCAoGX3VudGlsQgwKCl90aW1lX3pvbmUiVwoRSGlzdG9ncmFtUmVzcG9uc2USKwoHYnVja2V0cxgBIAMoCzIaLmdvZXRoZS52MS5IaXN0b2dyYW1CdWNrZXQSFQoNa25vd3NfcGVyaW9kcxgCIAEoCCJBCg9IaXN0b2dyYW1CdWNrZXQSEAoIc3RhcnRfbXMYASABKAMSDQoFY291bnQYAiABKAQSDQoFYnl0ZXMYAyABKAQiTQoTU2V0UmV0ZW50aW9uUmVxdWVzdBINCgV0b3BpYxgBIAEoCRInCglyZXRlbnRpb24YAiABKAsyFC5nb2V0aGUudjEuUmV0ZW50aW9uIhYKFFNldFJldGVudGlvblJlc3BvbnNlIkYKEFRyaW1Ub3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkSIwoGYmVmb3JlGAIgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uIk0KEVRyaW1Ub3BpY1Jlc3BvbnNlEg0KBWNvdW50GAEgASgEEhgKEHRocm91Z2hfc2VxdWVuY2UYAiABKAQSDwoHaGVsZF9ieRgDIAEoCSKcAQoTUmVkYWN0RXZlbnRzUmVxdWVzdBIjCgZ0b3BpY3MYASABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISIwoFbWF0Y2gYAiADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEg4KBnJlYXNvbhgDIAEoCRIrCghzZXR0aW5ncxgEIAEoCzIZLmdvZXRoZS52MS5SZWRhY3RTZXR0aW5ncyJECg5SZWRhY3RTZXR0aW5ncxIOCgZyZWFzb24YASABKAkSEQoJa2VlcF90YWdzGAIgAygJEg8KB2RyeV9ydW4YAyABKAgiNwoUUmVkYWN0RXZlbnRzUmVzcG9uc2USDQoFY291bnQYASABKAQSEAoId2FybmluZ3MYAiADKAkiJgoVV2FpdEZvckVyYXN1cmVSZXF1ZXN0Eg0KBXVwX3RvGAEgASgGIjcKFldhaXRGb3JFcmFzdXJlUmVzcG9uc2USDgoGZXJhc2VkGAEgASgIEg0KBXVwX3RvGAIgASgGIiMKEkRlbGV0ZVRvcGljUmVxdWVzdBINCgV0b3BpYxgBIAEoCSIVChNEZWxldGVUb3BpY1Jlc3BvbnNlIg8KDVZlcmlmeVJlcXVlc3QidAoOVmVyaWZ5UmVzcG9uc2USLQoIcHJvZ3Jlc3MYASABKAsyGS5nb2V0aGUudjEuVmVyaWZ5UHJvZ3Jlc3NIABIrCgdwcm9ibGVtGAIgASgLMhguZ29ldGhlLnYxLlZlcmlmeVByb2JsZW1IAEIGCgRzdGVwIjAKDlZlcmlmeVByb2dyZXNzEg0KBXBoYXNlGAEgASgJEg8KB2NoZWNrZWQYAiABKAQieQoNVmVyaWZ5UHJvYmxlbRIQCghrZXlzcGFjZRgBIAEoCRISCgV0b3BpYxgCIAEoCUgAiAEBEgsKA2tleRgDIAEoCRIPCgdtZXNzYWdlGAQgASgJEhEKBGZpbGUYBSABKAlIAYgBAUIICgZfdG9waWNCBwoFX2ZpbGUiDwoNU3RhdHVzUmVxdWVzdCLbAgoOU3RhdHVzUmVzcG9uc2USDgoGbG9nX2lkGAEgASgJEg8KB3ZlcnNpb24YAiABKAkSDwoHbGFzdF9pZBgDIAEoBhIpCgpkdXJhYmlsaXR5GAQgASgOMhUuZ29ldGhlLnYxLkR1cmFiaWxpdHkSGQoRaW5kZXhfaW50ZXJ2YWxfbXMYBSABKAQSEAoId3JpdGFibGUYBiABKAgSDgoGcmVhc29uGAcgASgJEgsKA25vdxgIIAEoBhIXCg9ldmVudF9ieXRlc19tYXgYCSABKAQSGQoRbWVzc2FnZV9ieXRlc19tYXgYCiABKAQSGAoQcGVuZGluZ19lcmFzdXJlcxgLIAEoBBInCgZidWNrZXQYDCABKAsyFy5nb2V0aGUudjEuQnVja2V0U3RhdHVzEisKCHBvc3RncmVzGA0gASgLMhkuZ29ldGhlLnYxLlBvc3RncmVzU3RhdHVzIvgBCg5Qb3N0Z3Jlc1N0YXR1cxIUCgxpc19yZWFjaGFibGUYASABKAgSDwoHYWRkcmVzcxgCIAEoCRIOCgZzY2hlbWEYAyABKAkSFgoOc2VydmVyX3ZlcnNpb24YBCABKAkSFgoOc2NoZW1hX3ZlcnNpb24YBSABKA0SFQoNcm91bmRfdHJpcF9tcxgGIAEoARIaChJzeW5jaHJvbm91c19jb21taXQYByABKAkSIAoYaGFzX3N5bmNocm9ub3VzX3N0YW5kYnlzGAggASgIEhQKDGxvY2tfd2FpdGVycxgJIAEoDRIUCgxsb2NrX3dhaXRfbXMYCiABKAEi1wEKDEJ1Y2tldFN0YXR1cxILCgN1cmwYASABKAkSDAoEcm9sZRgCIAEoCRIUCgxhY2tub3dsZWRnZXMYAyABKAgSEQoJYmVoaW5kX21zGAQgASgEEhQKDGJlaGluZF9ieXRlcxgFIAEoBBIcCg9yZXN0b3JhYmxlX2Zyb20YBiABKAZIAIgBARISCgplcnJvcl9jb2RlGAcgASgJEhUKDWVycm9yX21lc3NhZ2UYCCABKAkSEAoId2FybmluZ3MYCSADKAlCEgoQX3Jlc3RvcmFibGVfZnJvbSIUChJQdXJnZUJ1Y2tldFJlcXVlc3QiFQoTUHVyZ2VCdWNrZXRSZXNwb25zZUIUWhJnb2V0aGUvdjE7Z29ldGhldjFiBnByb3RvMw", [file_goethe_v1_append, file_goethe_v1_read]);
+  fileDesc("Ch5nb2V0aGUvdjEvYWRtaW5pc3RyYXRpb24ucHJvdG8SCWdvZXRoZS52MSKdAQoRTGlzdFRvcGljc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBWFmdGVyGAIgASgJEg0KBWxpbWl0GAMgASgNEhoKDXRyaW1tZWRfYWZ0ZXIYBCABKAZIAIgBARIaCg1kZWxldGVkX2FmdGVyGAUgASgGSAGIAQFCEAoOX3RyaW1tZWRfYWZ0ZXJCEAoOX2RlbGV0ZWRfYWZ0ZXIiOgoSTGlzdFRvcGljc1Jlc3BvbnNlEg4KBnRvcGljcxgBIAMoCRIUCgxvbmx5X3RyaW1tZWQYAiABKAgiUgoURGVzY3JpYmVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkSKwoLY29uc2lzdGVuY3kYAiABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kizwEKFURlc2NyaWJlVG9waWNSZXNwb25zZRINCgV0b3BpYxgBIAEoCRIVCg1jcmVhdGVkX2F0X21zGAIgASgEEiQKBWZpcnN0GAMgASgLMhUuZ29ldGhlLnYxLkV2ZW50UGxhY2USIwoEbGFzdBgEIAEoCzIVLmdvZXRoZS52MS5FdmVudFBsYWNlEg0KBWNvdW50GAUgASgEEg0KBWJ5dGVzGAYgASgEEicKCXJldGVudGlvbhgHIAEoCzIULmdvZXRoZS52MS5SZXRlbnRpb24iKgoKRXZlbnRQbGFjZRIKCgJpZBgBIAEoBhIQCghzZXF1ZW5jZRgCIAEoBCJnCglSZXRlbnRpb24SEwoGYWdlX21zGAEgASgESACIAQESEgoFYnl0ZXMYAiABKARIAYgBARISCgVjb3VudBgDIAEoBEgCiAEBQgkKB19hZ2VfbXNCCAoGX2J5dGVzQggKBl9jb3VudCLfAQoQSGlzdG9ncmFtUmVxdWVzdBIjCgZ0b3BpY3MYASABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISEQoEZnJvbRgCIAEoBkgAiAEBEg8KAnRvGAMgASgGSAGIAQESEAoIaW50ZXJ2YWwYBCABKAkSEgoFc2luY2UYBSABKAZIAogBARISCgV1bnRpbBgGIAEoBkgDiAEBEhYKCXRpbWVfem9uZRgHIAEoCUgEiAEBQgcKBV9mcm9tQgUKA190b0IICgZfc2luY2VCCAoGX3VudGlsQgwKCl90aW1lX3pvbmUiVwoRSGlzdG9ncmFtUmVzcG9uc2USKwoHYnVja2V0cxgBIAMoCzIaLmdvZXRoZS52MS5IaXN0b2dyYW1CdWNrZXQSFQoNa25vd3NfcGVyaW9kcxgCIAEoCCJBCg9IaXN0b2dyYW1CdWNrZXQSEAoIc3RhcnRfbXMYASABKAMSDQoFY291bnQYAiABKAQSDQoFYnl0ZXMYAyABKAQiTQoTU2V0UmV0ZW50aW9uUmVxdWVzdBINCgV0b3BpYxgBIAEoCRInCglyZXRlbnRpb24YAiABKAsyFC5nb2V0aGUudjEuUmV0ZW50aW9uIhYKFFNldFJldGVudGlvblJlc3BvbnNlIkYKEFRyaW1Ub3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkSIwoGYmVmb3JlGAIgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uIk0KEVRyaW1Ub3BpY1Jlc3BvbnNlEg0KBWNvdW50GAEgASgEEhgKEHRocm91Z2hfc2VxdWVuY2UYAiABKAQSDwoHaGVsZF9ieRgDIAEoCSKcAQoTUmVkYWN0RXZlbnRzUmVxdWVzdBIjCgZ0b3BpY3MYASABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISIwoFbWF0Y2gYAiADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEg4KBnJlYXNvbhgDIAEoCRIrCghzZXR0aW5ncxgEIAEoCzIZLmdvZXRoZS52MS5SZWRhY3RTZXR0aW5ncyJECg5SZWRhY3RTZXR0aW5ncxIOCgZyZWFzb24YASABKAkSEQoJa2VlcF90YWdzGAIgAygJEg8KB2RyeV9ydW4YAyABKAgiNwoUUmVkYWN0RXZlbnRzUmVzcG9uc2USDQoFY291bnQYASABKAQSEAoId2FybmluZ3MYAiADKAkiJgoVV2FpdEZvckVyYXN1cmVSZXF1ZXN0Eg0KBXVwX3RvGAEgASgGIjcKFldhaXRGb3JFcmFzdXJlUmVzcG9uc2USDgoGZXJhc2VkGAEgASgIEg0KBXVwX3RvGAIgASgGIiMKEkRlbGV0ZVRvcGljUmVxdWVzdBINCgV0b3BpYxgBIAEoCSIVChNEZWxldGVUb3BpY1Jlc3BvbnNlIloKFERlbGV0ZVRvcGljSWZSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhQKB2xhc3RfaWQYAiABKAZIAIgBARIRCglpZl91bnVzZWQYAyABKAhCCgoIX2xhc3RfaWQiFwoVRGVsZXRlVG9waWNJZlJlc3BvbnNlIg8KDVZlcmlmeVJlcXVlc3QidAoOVmVyaWZ5UmVzcG9uc2USLQoIcHJvZ3Jlc3MYASABKAsyGS5nb2V0aGUudjEuVmVyaWZ5UHJvZ3Jlc3NIABIrCgdwcm9ibGVtGAIgASgLMhguZ29ldGhlLnYxLlZlcmlmeVByb2JsZW1IAEIGCgRzdGVwIjAKDlZlcmlmeVByb2dyZXNzEg0KBXBoYXNlGAEgASgJEg8KB2NoZWNrZWQYAiABKAQieQoNVmVyaWZ5UHJvYmxlbRIQCghrZXlzcGFjZRgBIAEoCRISCgV0b3BpYxgCIAEoCUgAiAEBEgsKA2tleRgDIAEoCRIPCgdtZXNzYWdlGAQgASgJEhEKBGZpbGUYBSABKAlIAYgBAUIICgZfdG9waWNCBwoFX2ZpbGUiDwoNU3RhdHVzUmVxdWVzdCLbAgoOU3RhdHVzUmVzcG9uc2USDgoGbG9nX2lkGAEgASgJEg8KB3ZlcnNpb24YAiABKAkSDwoHbGFzdF9pZBgDIAEoBhIpCgpkdXJhYmlsaXR5GAQgASgOMhUuZ29ldGhlLnYxLkR1cmFiaWxpdHkSGQoRaW5kZXhfaW50ZXJ2YWxfbXMYBSABKAQSEAoId3JpdGFibGUYBiABKAgSDgoGcmVhc29uGAcgASgJEgsKA25vdxgIIAEoBhIXCg9ldmVudF9ieXRlc19tYXgYCSABKAQSGQoRbWVzc2FnZV9ieXRlc19tYXgYCiABKAQSGAoQcGVuZGluZ19lcmFzdXJlcxgLIAEoBBInCgZidWNrZXQYDCABKAsyFy5nb2V0aGUudjEuQnVja2V0U3RhdHVzEisKCHBvc3RncmVzGA0gASgLMhkuZ29ldGhlLnYxLlBvc3RncmVzU3RhdHVzIvgBCg5Qb3N0Z3Jlc1N0YXR1cxIUCgxpc19yZWFjaGFibGUYASABKAgSDwoHYWRkcmVzcxgCIAEoCRIOCgZzY2hlbWEYAyABKAkSFgoOc2VydmVyX3ZlcnNpb24YBCABKAkSFgoOc2NoZW1hX3ZlcnNpb24YBSABKA0SFQoNcm91bmRfdHJpcF9tcxgGIAEoARIaChJzeW5jaHJvbm91c19jb21taXQYByABKAkSIAoYaGFzX3N5bmNocm9ub3VzX3N0YW5kYnlzGAggASgIEhQKDGxvY2tfd2FpdGVycxgJIAEoDRIUCgxsb2NrX3dhaXRfbXMYCiABKAEi1wEKDEJ1Y2tldFN0YXR1cxILCgN1cmwYASABKAkSDAoEcm9sZRgCIAEoCRIUCgxhY2tub3dsZWRnZXMYAyABKAgSEQoJYmVoaW5kX21zGAQgASgEEhQKDGJlaGluZF9ieXRlcxgFIAEoBBIcCg9yZXN0b3JhYmxlX2Zyb20YBiABKAZIAIgBARISCgplcnJvcl9jb2RlGAcgASgJEhUKDWVycm9yX21lc3NhZ2UYCCABKAkSEAoId2FybmluZ3MYCSADKAlCEgoQX3Jlc3RvcmFibGVfZnJvbSIUChJQdXJnZUJ1Y2tldFJlcXVlc3QiFQoTUHVyZ2VCdWNrZXRSZXNwb25zZUIUWhJnb2V0aGUvdjE7Z29ldGhldjFiBnByb3RvMw", [file_goethe_v1_append, file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.ListTopicsRequest
@@ -612,6 +612,53 @@ export const DeleteTopicResponseSchema: GenMessage<DeleteTopicResponse> = /*@__P
   messageDesc(file_goethe_v1_administration, 19);
 
 /**
+ * The call fails with GOETHE_CONFLICT if a condition does not hold.
+ *
+ * @generated from message goethe.v1.DeleteTopicIfRequest
+ */
+export type DeleteTopicIfRequest = Message<"goethe.v1.DeleteTopicIfRequest"> & {
+  /**
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * Deletes the topic only if this is the id of its last event.
+   *
+   * @generated from field: optional fixed64 last_id = 2;
+   */
+  lastId?: bigint | undefined;
+
+  /**
+   * Deletes the topic only if it has no scheduled event and no cursor with a hold, and if no
+   * cursor of several topics holds one of its events.
+   *
+   * @generated from field: bool if_unused = 3;
+   */
+  ifUnused: boolean;
+};
+
+/**
+ * Describes the message goethe.v1.DeleteTopicIfRequest.
+ * Use `create(DeleteTopicIfRequestSchema)` to create a new message.
+ */
+export const DeleteTopicIfRequestSchema: GenMessage<DeleteTopicIfRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 20);
+
+/**
+ * @generated from message goethe.v1.DeleteTopicIfResponse
+ */
+export type DeleteTopicIfResponse = Message<"goethe.v1.DeleteTopicIfResponse"> & {
+};
+
+/**
+ * Describes the message goethe.v1.DeleteTopicIfResponse.
+ * Use `create(DeleteTopicIfResponseSchema)` to create a new message.
+ */
+export const DeleteTopicIfResponseSchema: GenMessage<DeleteTopicIfResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 21);
+
+/**
  * @generated from message goethe.v1.VerifyRequest
  */
 export type VerifyRequest = Message<"goethe.v1.VerifyRequest"> & {
@@ -622,7 +669,7 @@ export type VerifyRequest = Message<"goethe.v1.VerifyRequest"> & {
  * Use `create(VerifyRequestSchema)` to create a new message.
  */
 export const VerifyRequestSchema: GenMessage<VerifyRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 20);
+  messageDesc(file_goethe_v1_administration, 22);
 
 /**
  * @generated from message goethe.v1.VerifyResponse
@@ -651,7 +698,7 @@ export type VerifyResponse = Message<"goethe.v1.VerifyResponse"> & {
  * Use `create(VerifyResponseSchema)` to create a new message.
  */
 export const VerifyResponseSchema: GenMessage<VerifyResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 21);
+  messageDesc(file_goethe_v1_administration, 23);
 
 /**
  * @generated from message goethe.v1.VerifyProgress
@@ -677,7 +724,7 @@ export type VerifyProgress = Message<"goethe.v1.VerifyProgress"> & {
  * Use `create(VerifyProgressSchema)` to create a new message.
  */
 export const VerifyProgressSchema: GenMessage<VerifyProgress> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 22);
+  messageDesc(file_goethe_v1_administration, 24);
 
 /**
  * @generated from message goethe.v1.VerifyProblem
@@ -722,7 +769,7 @@ export type VerifyProblem = Message<"goethe.v1.VerifyProblem"> & {
  * Use `create(VerifyProblemSchema)` to create a new message.
  */
 export const VerifyProblemSchema: GenMessage<VerifyProblem> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 23);
+  messageDesc(file_goethe_v1_administration, 25);
 
 /**
  * @generated from message goethe.v1.StatusRequest
@@ -735,7 +782,7 @@ export type StatusRequest = Message<"goethe.v1.StatusRequest"> & {
  * Use `create(StatusRequestSchema)` to create a new message.
  */
 export const StatusRequestSchema: GenMessage<StatusRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 24);
+  messageDesc(file_goethe_v1_administration, 26);
 
 /**
  * @generated from message goethe.v1.StatusResponse
@@ -834,7 +881,7 @@ export type StatusResponse = Message<"goethe.v1.StatusResponse"> & {
  * Use `create(StatusResponseSchema)` to create a new message.
  */
 export const StatusResponseSchema: GenMessage<StatusResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 25);
+  messageDesc(file_goethe_v1_administration, 27);
 
 /**
  * What the server has found at the last check of its database.
@@ -914,7 +961,7 @@ export type PostgresStatus = Message<"goethe.v1.PostgresStatus"> & {
  * Use `create(PostgresStatusSchema)` to create a new message.
  */
 export const PostgresStatusSchema: GenMessage<PostgresStatus> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 26);
+  messageDesc(file_goethe_v1_administration, 28);
 
 /**
  * How a log and its bucket differ.
@@ -991,7 +1038,7 @@ export type BucketStatus = Message<"goethe.v1.BucketStatus"> & {
  * Use `create(BucketStatusSchema)` to create a new message.
  */
 export const BucketStatusSchema: GenMessage<BucketStatus> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 27);
+  messageDesc(file_goethe_v1_administration, 29);
 
 /**
  * @generated from message goethe.v1.PurgeBucketRequest
@@ -1004,7 +1051,7 @@ export type PurgeBucketRequest = Message<"goethe.v1.PurgeBucketRequest"> & {
  * Use `create(PurgeBucketRequestSchema)` to create a new message.
  */
 export const PurgeBucketRequestSchema: GenMessage<PurgeBucketRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 28);
+  messageDesc(file_goethe_v1_administration, 30);
 
 /**
  * @generated from message goethe.v1.PurgeBucketResponse
@@ -1017,5 +1064,5 @@ export type PurgeBucketResponse = Message<"goethe.v1.PurgeBucketResponse"> & {
  * Use `create(PurgeBucketResponseSchema)` to create a new message.
  */
 export const PurgeBucketResponseSchema: GenMessage<PurgeBucketResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 29);
+  messageDesc(file_goethe_v1_administration, 31);
 
