@@ -10,12 +10,19 @@ export type { ServerStatus } from './server-status.js'
 export type { ClusterCoordinator, ClusterMember, ClusterStatus } from '@goethe/protocol'
 export * from './log-exports.js'
 export {
+  type Batch,
+  type BatchHandler,
+  type BatchOptions,
   type DecideOptions,
   type DecideResult,
   type Decision,
+  type ExpireOptions,
+  type ExpireResult,
   type FoldOptions,
   type FoldResult,
   type Snapshot,
   decide,
+  expireTopics,
   fold,
+  runBatches,
 } from '@goethe/core'

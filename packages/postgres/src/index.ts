@@ -33,7 +33,9 @@ export {
   GoetheError,
   PermanentError,
   decide,
+  expireTopics,
   fold,
   isGoetheError,
+  runBatches,
   silenceWarnings,
 } from '@goethe/core/engine'

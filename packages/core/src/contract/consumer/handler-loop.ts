@@ -24,7 +24,7 @@ interface HandledConsumer {
   /** Default: that of `ConsumerOptions`. */
   readonly ackTimeoutMs?: number
   /**
-   * Only with a limit: the most events that the worker may hold. The loop then asks for one event for each free
+   * Only with a limit or batches: the most events that the worker may hold. The loop then asks for one event for each free
    * handler, so that the log knows how many places this worker could use.
    */
   readonly placesMax?: number | undefined
@@ -35,6 +35,8 @@ interface HandledConsumer {
   turnOf?(event: LogEvent): HandlerTurn | undefined
   /** Called for each failure that no retry can help. */
   onPermanent?(): void
+  /** Called when the loop takes no more events. It may be called again. */
+  onStop?(): void
   /** Called before the handler. */
   onDelivery?(delivery: Delivery): void
   /** Called when the handler has failed. */
@@ -146,6 +148,7 @@ export class HandlerLoop {
     this.#isStopped = true
     this.#isDraining ||= this.#consumer.placesMax !== undefined
     for (const wake of this.#wakes) wake()
+    this.#consumer.onStop?.()
     return !this.#hasEnded
   }
 

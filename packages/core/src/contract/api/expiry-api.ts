@@ -1,0 +1,40 @@
+import type { Clock } from '../clock.js'
+import type { AbortSignalLike } from './abort-signal.js'
+import type { BasicLogApi } from './api.js'
+import type { LogEvent } from './log-event.js'
+import type { ReadOptions, ReadTopics } from './read-api.js'
+import type { DeleteTopicOptions } from './topic-api.js'
+
+/** What `expireTopics` needs from a log. A wrapper must pass on the conditions of `deleteTopic`. */
+export type ExpiryLog = Pick<BasicLogApi, 'topics' | 'describe' | 'trim'> & {
+  deleteTopic(topic: string, options: DeleteTopicOptions): Promise<void>
+  read(
+    topics: ReadTopics,
+    options?: ReadOptions,
+  ): AsyncIterable<Pick<LogEvent, 'id' | 'topic' | 'payload'>>
+}
+
+/** Options of `expireTopics`. */
+export interface ExpireOptions {
+  /** Removes the events that are older than this, in milliseconds. */
+  ageMs: number
+  /**
+   * Also deletes each topic whose last event is that old, unless it has a hold or a scheduled event. A deleted
+   * topic loses its cursors and its retention, and begins again at sequence 1. Default: false.
+   */
+  deleteEmpty?: boolean | undefined
+  /** Ends the run with GOETHE_ABORTED, once its calls in flight have ended. */
+  signal?: AbortSignalLike | undefined
+  /** Tells the present time. Default: the clock of a log in this process, and otherwise the system clock. */
+  clock?: Clock | undefined
+}
+
+/** What a run of `expireTopics` has done. Runs that overlap may both count the same deletion. */
+export interface ExpireResult {
+  /** Number of events removed. */
+  events: number
+  /** Number of topics deleted. */
+  topics: number
+  /** Number of topics in which a consumer keeps old events; see `TrimResult.heldBy`. */
+  held: number
+}

@@ -1,0 +1,98 @@
+/** One call of the handler, with its signal and its timeout. */
+import type { Batch, BatchHandler } from '../api/batch-api.js'
+import type { Delivery, NackOptions } from '../api/consumer-api.js'
+import { checkNack, checkPostpone } from '../consumer/consumer-options.js'
+import { LazySignal } from '../consumer/lazy-signal.js'
+import { GoetheError } from '../errors.js'
+import type { BatchSettings } from './batch-settings.js'
+
+/** An event for which `run` waits. */
+export interface BatchItem<Event> {
+  readonly event: Event
+  readonly delivery: Delivery
+  /** True once the handler has settled the delivery itself. A call with invalid options does not count. */
+  isSettled: boolean
+  /** These end the wait, as if a handler of `run` had returned or thrown. */
+  resolve(): void
+  reject(error: unknown): void
+}
+
+export class BatchCall<Event> extends LazySignal {
+  readonly #items: readonly BatchItem<Event>[]
+  readonly #settings: BatchSettings
+  /** Set while the call lasts. */
+  #giveUp: ((reason: unknown) => void) | undefined
+  #stopTimer: (() => void) | undefined
+
+  constructor(items: readonly BatchItem<Event>[], settings: BatchSettings) {
+    super()
+    this.#items = items
+    this.#settings = settings
+  }
+
+  /** Like `run`, it stops waiting for the handler after a timeout, but not after the loss of an event. */
+  async run(handler: BatchHandler<Event>): Promise<void> {
+    const items = this.#items
+    const onLoss = (): void => {
+      if (this.isAborted) return
+      const lost = items.find(({ delivery, isSettled }) => delivery.signal.aborted && !isSettled)
+      if (lost !== undefined) this.abort(lost.delivery.signal.reason)
+    }
+    for (const { delivery } of items) delivery.signal.addEventListener('abort', onLoss)
+    const batch = { signal: this.signal, deliveries: items.map((item) => this.#deliveryOf(item)) }
+    try {
+      await new Promise((resolve, reject) => {
+        this.#giveUp = reject
+        this.#restartTimer()
+        const events = items.map(({ event }) => event)
+        Promise.resolve(handler(events, batch)).then(resolve, reject)
+      })
+      // A handler that returns at its signal has not handled all events.
+      if (this.isAborted) throw this.signal.reason
+    } finally {
+      this.#giveUp = undefined
+      this.#stopTimer?.()
+      for (const { delivery } of items) delivery.signal.removeEventListener('abort', onLoss)
+    }
+  }
+
+  #restartTimer(): void {
+    if (this.#giveUp === undefined) return
+    const { clock, handlerTimeoutMs } = this.#settings
+    const expire = (): void => {
+      const message = `The handler did not end within ${handlerTimeoutMs} ms; if it needs longer, raise 'handlerTimeoutMs'`
+      const reason = new GoetheError('GOETHE_DELIVERY_EXPIRED', message)
+      this.#giveUp?.(reason)
+      this.abort(reason)
+    }
+    this.#stopTimer?.()
+    this.#stopTimer = clock.setTimer(expire, handlerTimeoutMs, 'background')
+  }
+
+  /** After the signal, `nack` and `postpone` change nothing, because the event is not to blame and is repeated. */
+  #deliveryOf(item: BatchItem<Event>): Batch<Event>['deliveries'][number] {
+    const { event, delivery } = item
+    const settle = (call: () => Promise<void>): Promise<void> => {
+      item.isSettled = true
+      return call()
+    }
+    return {
+      event,
+      attempt: delivery.attempt,
+      signal: this.signal,
+      ack: () => settle(() => delivery.ack()),
+      nack: async (options: NackOptions = {}) => {
+        checkNack(options)
+        if (!this.isAborted) await settle(() => delivery.nack(options))
+      },
+      postpone: async (options) => {
+        checkPostpone(options)
+        if (!this.isAborted) await settle(() => delivery.postpone(options))
+      },
+      extend: () => {
+        delivery.extend()
+        this.#restartTimer()
+      },
+    }
+  }
+}

@@ -1,0 +1,79 @@
+import type { BatchHandler, BatchOptions, BatchWorker } from '../api/batch-api.js'
+import type { LogEvent } from '../api/log-event.js'
+import { describeValue } from '../arguments/names.js'
+import { systemClock } from '../clock.js'
+import { type LinkedOptions, type LinkedWorker, batchLinkKey } from '../consumer/batch-link.js'
+import { ackTimeoutMsDefault } from '../consumer/consumer-options.js'
+import { ArgumentError } from '../errors.js'
+import { BatchQueue } from './batch-queue.js'
+import { checkBatchOptions, settingsFor } from './batch-settings.js'
+import { BatchSplitter } from './batch-splitter.js'
+
+declare const console: { error(...values: unknown[]): void }
+
+/**
+ * Like `worker.run`, but calls the handler with arrays of events. If a call throws or times out, its events are
+ * repeated in two halves. So only an event that fails alone uses an attempt, and the handler must tolerate repeats.
+ * With `orderBy`, a batch has at most one event of each value.
+ *
+ * @example
+ * const worker = log.consumer('orders', 'warehouse')
+ * process.once('SIGTERM', () => void worker.close({ timeoutMs: 20_000 }))
+ * // An event can arrive twice, so make the handler idempotent.
+ * await runBatches(worker, (events) => console.log(events.length), { size: 100, waitMs: 50 })
+ * await log.close()
+ *
+ * @see {@link BatchOptions}
+ * @see `goethe/docs/2-build/consumers.md#handle-events-in-batches`
+ */
+export async function runBatches<Event = LogEvent>(
+  worker: BatchWorker<Event>,
+  handler: BatchHandler<Event>,
+  options: BatchOptions<Event> = {},
+): Promise<void> {
+  if (typeof worker?.run !== 'function') {
+    throw new ArgumentError(
+      `The first argument must be a worker, as log.consumer() returns it; got ${describeValue(worker)}`,
+    )
+  }
+  if (typeof handler !== 'function') {
+    throw new ArgumentError(`runBatches() needs a function; got ${describeValue(handler)}`)
+  }
+  const eventsMax = checkBatchOptions(options)
+  const { onError, onBatchError = printBatchError } = options
+  let failure: { readonly error: unknown } | undefined
+  const report = (error: unknown, events: Event[]): void => {
+    try {
+      onBatchError(error, events)
+    } catch (thrown) {
+      failure ??= { error: thrown }
+      // `run` rejects if the worker cannot close.
+      worker.close().catch(() => undefined)
+    }
+  }
+  const queueFor = (linked: LinkedWorker): BatchQueue<Event> => {
+    const settings = settingsFor(options, linked)
+    return new BatchQueue(new BatchSplitter(handler, report, settings), settings)
+  }
+  let queue: BatchQueue<Event> | undefined
+  const runOptions: LinkedOptions = {
+    concurrency: eventsMax,
+    // Each call has its own timer. That of `run` would fail a whole batch, and the one that waits behind it.
+    handlerTimeoutMs: Number.MAX_SAFE_INTEGER,
+    onError,
+    [batchLinkKey]: {
+      start: (linked) => void (queue = queueFor(linked)),
+      stop: () => queue?.stopWaiting(),
+    },
+  }
+  await worker.run((event, delivery) => {
+    // The worker of an earlier release does not know the link.
+    queue ??= queueFor({ clock: systemClock(), ackTimeoutMs: ackTimeoutMsDefault })
+    return queue.add(event, delivery)
+  }, runOptions)
+  if (failure !== undefined) throw failure.error
+}
+
+function printBatchError(error: unknown, events: readonly unknown[]): void {
+  console.error(`A batch of ${events.length} events failed, but none of them failed alone:`, error)
+}
