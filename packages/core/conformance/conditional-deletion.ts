@@ -72,12 +72,6 @@ export function conditionalDeletionTests({ group, test }: Suite): void {
       assertEqual(await log.topics(), ['ab'])
     })
 
-    test('ifUnused sees the hold of a cursor that was just created', async ({ log }) => {
-      await log.append('a', 'old')
-      log.cursor('a', 'audit', { hold: true })
-      await assertRejects('GOETHE_CONFLICT', log.deleteTopic('a', { ifUnused }))
-    })
-
     test('it deletes a long topic, and redacts its dead letters', async ({ log }) => {
       const { lastId } = await log.append('a', numbered('o', 2000))
       const worker = log.consumer('a', 'worker', { maxAttempts: 1, deadLetter: 'failed' })

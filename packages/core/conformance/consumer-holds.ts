@@ -3,6 +3,7 @@ import type { EventLogApi } from '../src/contract/api/api.js'
 import {
   assert,
   assertEqual,
+  assertRejects,
   assertRejectsWithArgumentError,
   assertThrowsArgumentError,
 } from './assert.js'
@@ -132,6 +133,12 @@ export function consumerHoldTests({ group, test }: Suite): void {
       await log.append('a', 'a1')
       await log.cursor('a', 'reader', { hold: true }).read({ limit: 0 }).toArray()
       assertEqual(await leftByTrim(log), ['a1'])
+    })
+
+    test('deleteTopic with ifUnused sees the hold of a cursor that was just created', async ({ log }) => {
+      await log.append('a', 'old')
+      log.cursor('a', 'audit', { hold: true })
+      await assertRejects('GOETHE_CONFLICT', log.deleteTopic('a', { ifUnused: true }))
     })
 
     test('a release creates no cursor, and only booleans count', async ({ log }) => {
