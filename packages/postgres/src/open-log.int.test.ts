@@ -3,10 +3,12 @@ import { join } from 'node:path'
 import { inspect } from 'node:util'
 import { Client, Pool } from 'pg'
 import { describe, expect, test } from 'vitest'
+import { printedBy } from '../../core/conformance/printed-warnings.js'
 import { freePort } from '../../core/tests-support/free-ports.js'
 import { hasPostgres } from '../tests-support/postgres-server.js'
 import { useDatabase } from '../tests-support/test-database.js'
 import { ArgumentError, openPostgresLog, schemaSql } from './index.js'
+import { inspectSchema } from './schema/inspect-schema.js'
 
 const failureOf = (pending: Promise<unknown>) =>
   pending.then(
@@ -192,6 +194,73 @@ describe.skipIf(!hasPostgres)('opening', () => {
     await (await database.open({ schema })).append('a', 'x')
     await database.pool.query(`update ${schema}.log set oldest_version = version`)
     expect(await failureOf(database.open({ schema }))).toMatchObject({ code: 'GOETHE_FORMAT' })
+  })
+
+  test('opening reads no more of the catalog beside the relations of other logs', async () => {
+    const pool = database.newPool({ max: 1 })
+    const { schema } = await database.open({ holdScheduled: true }, pool)
+    // The connection's own counters show nothing of autovacuum.
+    async function rowsRead(): Promise<number> {
+      const connection = await pool.connect()
+      const count = async (): Promise<number> => {
+        const { rows } =
+          await connection.query(`select sum(seq_tup_read + idx_tup_fetch)::int as count
+          from pg_stat_xact_sys_tables where relname in ('pg_class', 'pg_depend', 'pg_proc')`)
+        return rows[0].count
+      }
+      await connection.query('begin')
+      const inspect = () =>
+        inspectSchema(async (text, values) => (await connection.query(text, values)).rows, schema)
+      // The first calls fill the caches of the connection.
+      await inspect()
+      await count()
+      const before = await count()
+      await inspect()
+      const after = await count()
+      await connection.query('rollback').finally(() => connection.release())
+      return after - before
+    }
+    await pool.query('analyze pg_class, pg_depend, pg_proc')
+    const alone = await rowsRead()
+    for (const part of [1, 2, 3, 4]) {
+      const views = Array.from({ length: 500 }, (_, at) => `create view v${at} as select`)
+      await pool.query(`create schema others_${part} ${views.join(' ')}`)
+    }
+    await pool.query('analyze pg_class, pg_depend, pg_proc')
+    expect(alone).toBeGreaterThan(0)
+    expect(await rowsRead()).toBeLessThan(alone * 1.2)
+  })
+
+  describe('a schema that gets another log', () => {
+    const replace = (schema: string) =>
+      database.pool.query(`drop schema ${schema} cascade; ${schemaSql({ schema })}`)
+
+    test('makes a running process warn once, and go on', async () => {
+      const log = await database.open({ holdScheduled: true })
+      await replace(log.schema)
+      const warnings = await printedBy(async () => {
+        await Promise.all([log.append('a', 'x'), log.setRetention('a', { count: 5 })])
+        await log.append('a', 'y')
+      })
+      expect(warnings).toEqual(['GOETHE_LOG_REPLACED'])
+      expect(await log.describe('a')).toMatchObject({ count: 2, retention: { count: 5 } })
+    })
+
+    test('is refused with requireSameLog, unlike one that was only emptied', async () => {
+      const options = { holdScheduled: true, requireSameLog: true }
+      const log = await database.open(options)
+      const { schema } = log
+      const other = await database.open({ schema, ...options })
+      await database.pool.query(`truncate ${schema}.log`)
+      await log.append('a', 'x')
+      await replace(schema)
+      const refused = { code: 'GOETHE_INVALID_STORE', message: expect.stringContaining(log.id) }
+      await expect(log.append('a', 'y')).rejects.toMatchObject(refused)
+      await expect(log.topics()).rejects.toMatchObject(refused)
+      await expect(other.setHold('a', 'siem', true)).rejects.toMatchObject(refused)
+      const fresh = await database.open({ schema })
+      expect([await fresh.topics(), await fresh.cursors()]).toEqual([[], []])
+    })
   })
 
   test('a read-only connection reads, and is told why it cannot append', async () => {

@@ -25,6 +25,11 @@ export interface PostgresLogOptions {
   schema?: string | undefined
   /** Creates the log, and upgrades its schema if the role owns it. Turn it off if your migrations run `schemaSql()`. Default: true. */
   createSchema?: boolean | undefined
+  /**
+   * Makes calls reject with GOETHE_INVALID_STORE once the schema has another log, as after it was dropped and created
+   * again. Each change checks that, and reads fail from then on. Default: false, which warns once and uses the new log.
+   */
+  requireSameLog?: boolean | undefined
   /** The most connections of the pool that the log opens for an address. It keeps two while it is idle. Default: 8. */
   connectionsMax?: number | undefined
   /** How long a call waits and retries while the database fails, up to five minutes. Default: 30,000. */
@@ -56,6 +61,7 @@ export interface PostgresLogOptions {
 export interface CheckedOptions {
   readonly schema: string
   readonly createSchema: boolean
+  readonly requireSameLog: boolean
   readonly deadlineMs: number
   readonly pollIntervalMs: number
   readonly listen: string | undefined
@@ -69,6 +75,7 @@ export interface CheckedOptions {
 const optionNames = [
   'schema',
   'createSchema',
+  'requireSameLog',
   'connectionsMax',
   'deadlineMs',
   'pollIntervalMs',
@@ -95,6 +102,7 @@ export function checkPostgresOptions(options: PostgresLogOptions = {}): CheckedO
   return {
     schema: checkSchemaName(options.schema),
     createSchema: checkBoolean('createSchema', options.createSchema ?? true),
+    requireSameLog: checkBoolean('requireSameLog', options.requireSameLog),
     deadlineMs: checkNumber('deadlineMs', options.deadlineMs, {
       default: deadlineMsDefault,
       min: 1,

@@ -203,8 +203,10 @@ begin
   set transaction isolation level read committed;
   set local synchronous_commit = off;
   -- One query usually does the work of both `admit` and `is_untidy`.
-  select oldest_version, tidied_at into l from goethe.log;
-  if goethe.knows_enough(request, l.oldest_version) is not true then perform goethe.admit(request); end if;
+  select id, oldest_version, tidied_at into l from goethe.log;
+  if goethe.knows_enough(request, l.oldest_version) is not true or l.id::text <> request->>'openedLog' then
+    perform goethe.admit(request);
+  end if;
   outcomes := goethe.write(this_call, request, payloads);
   commit;
 

@@ -1,20 +1,26 @@
 -- What each change checks first: whether its process may still use this schema, and whether the log has its first rows.
 --
 -- Each request has { knows }, the newest version of the schema that its process knows, and { openedLog }, the id of the
--- log that it has opened. A request without them comes from release 0.5.
+-- log that it has opened. A request without them comes from release 0.5. With { checksLog }, a change is refused if the
+-- schema has another log now; log-identity.ts decides what follows.
 
 create function goethe.knows_enough(request jsonb, oldest_version int) returns boolean language sql immutable as $$
   select coalesce((request->>'knows')::int, 1) >= oldest_version
 $$;
 
--- Refuses a process that an upgrade has shut out. Returns false if the log has no first rows.
+-- Refuses a process that is too old for the schema, or that expects another log. Returns false if the log has no first rows.
 create function goethe.check_caller(request jsonb) returns boolean language plpgsql stable as $$
 declare
-  oldest int := (select oldest_version from goethe.log);
+  oldest int;
+  log_id uuid;
 begin
+  select oldest_version, id into oldest, log_id from goethe.log;
   if not goethe.knows_enough(request, oldest) then
     raise 'The log needs a program that knows version % of its schema, but this one knows only version %',
       oldest, coalesce(request->>'knows', '1') using errcode = 'GT020';
+  end if;
+  if (request->'checksLog')::boolean and log_id <> (request->>'openedLog')::uuid then
+    raise 'The schema has another log than the one that this process has opened' using errcode = 'GT024';
   end if;
   return oldest is not null;
 end $$;

@@ -153,8 +153,9 @@ export class AppendQueue {
     const nowMs = hasCron(appends) ? await database.ask('time_ms') : undefined
     const { request, payloads } = writeRequestOf(appends, nowMs)
     const schedules = appends.some(({ parts }) => parts.some(({ changes }) => changes)) || undefined
-    const text = database.textOf({ schedules, ...request } satisfies Append['request'])
-    const values = [database.newCall(), text, payloads]
+    const whole = { schedules, ...request } satisfies Append['request']
+    const call = database.newCall()
+    const values = (): unknown[] => [call, database.textOf(whole), payloads]
     const startMs = performance.now()
     const [row] = await database.write('call goethe.append($1, $2, $3)', values)
     const { outcomes, isUntidy, dueInMs } = JSON.parse(row!['answer']!) as Answer

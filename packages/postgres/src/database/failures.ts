@@ -39,6 +39,7 @@ const refusals: readonly [start: string, code: GoetheErrorCode, advice: string][
     'GOETHE_INVALID_STORE',
     'A new schema has a few rows. Truncate all its tables, and load the dump again',
   ],
+  ['GT024', 'GOETHE_INVALID_STORE', 'Check the address and the schema, and open the log again'],
   ['GT022', 'GOETHE_UNAVAILABLE', 'Nothing has changed; run the upgrade again later'],
   ['22', 'GOETHE_INTERNAL', 'Please report this bug in Goethe'],
   ['54', 'GOETHE_LIMIT', 'Send less in one call'],
@@ -77,6 +78,11 @@ export function isPanic(error: unknown): boolean {
 /** True if a standby, or a server that is read-only for another reason, has refused a write. */
 export function isReadOnly(error: unknown): boolean {
   return sqlStateOf(error) === '25006'
+}
+
+/** True if admission.sql has refused a change, because the schema has another log now. */
+export function isOtherLog(error: unknown): boolean {
+  return sqlStateOf(error) === 'GT024'
 }
 
 /** True if the server, the database or the role has reached its limit of connections. */
@@ -118,6 +124,10 @@ export function refusalOf(error: unknown, wasSent: boolean): GoetheError | undef
   if ((state === '42P10' || state === '55000') && publicationMessages.test(message)) {
     const advice =
       "Give the log's tables their default replica identity, and publish all their columns"
+    return refused('GOETHE_INVALID_STORE', message, advice, error)
+  }
+  if (wasSent && lacksFeature(error)) {
+    const advice = 'The log needs plain PostgreSQL, with all its tables on one server'
     return refused('GOETHE_INVALID_STORE', message, advice, error)
   }
   if (!wasSent && message.includes('after calling end on the pool')) {
@@ -172,6 +182,19 @@ export function unreachableError(cause: unknown): GoetheError {
     cause,
     details: { service, retryDelayMs },
   })
+}
+
+/**
+ * True if the server does not support a statement. Two errors with the same SQLSTATE pass: a cached plan that an upgrade
+ * has outdated, and SERIALIZABLE on a standby that is about to be promoted. A server translates only the message.
+ */
+function lacksFeature(error: unknown): boolean {
+  if (sqlStateOf(error) !== '0A000') return false
+  const { routine = '' } = error as { routine?: string }
+  return (
+    !/cached plan must not change result type|in a hot standby/.test(messageOf(error)) &&
+    !/^(RevalidateCachedQuery|GetSerializableTransactionSnapshot)$/.test(routine)
+  )
 }
 
 function refused(

@@ -54,6 +54,17 @@ test.each([
   expect(refusalOf(serverError(code, message), false)?.code).toBe('GOETHE_INVALID_STORE')
 })
 
+test.each([
+  ['this statement is not supported', 'exec_stmt_raise', 'GOETHE_INVALID_STORE'],
+  ['cached plan must not change result type', undefined, undefined],
+  ['gecachter Plan darf den Ergebnistyp nicht ändern', 'RevalidateCachedQuery', undefined],
+  ['cannot use serializable mode in a hot standby', undefined, undefined],
+])('only a missing feature makes 0A000 final: %s', (message, routine, code) => {
+  expect(refusalOf(Object.assign(serverError('0A000', message), { routine }), true)?.code).toBe(
+    code,
+  )
+})
+
 test.each(['42P10', '55000'])('a publication that prevents an update refuses it: %s', (code) => {
   const error = serverError(code, 'cannot update table "cursors"')
   expect(refusalOf(error, true)?.message).toMatch(/default replica identity/)

@@ -10,7 +10,7 @@ const routines = new SqlRoutines(routinesSql())
 const allCode = schemaSql().replaceAll(/--.*/g, '')
 
 /** `Database.textOf` adds these to each request. */
-const commonKeys = ['now', 'reading', 'knows', 'openedLog']
+const commonKeys = ['now', 'reading', 'knows', 'openedLog', 'checksLog']
 
 /** These operations share `due_time` with `append_due`, and never send its flag. */
 const neverSent: Record<string, string[]> = {

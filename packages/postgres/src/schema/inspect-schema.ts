@@ -3,6 +3,7 @@ import { GoetheError } from '@goethe/core/engine'
 import type { Query } from '../database/attempt.js'
 import { foreignDriver } from '../database/failures.js'
 import { schemaVersion, upgradeAdvice } from '../database/versions.js'
+import { relationsSql } from './relations.js'
 import { hiddenRows, hiddenTableSql, isLogFilteredSql } from './row-security.js'
 
 export interface SchemaState {
@@ -19,21 +20,24 @@ export interface SchemaState {
 /** PostgreSQL 14 is the oldest version that computes times with all their digits. */
 const serverVersionMin = 140_000
 
-/** Reads only the catalog, which needs no rights. */
+/** Reads only the catalog, which needs no rights. For an existing log, it reads no rows of other schemas. */
 const inspection = `
   with own as (select oid from pg_catalog.pg_namespace where nspname = $1),
     routines as (select proname, prosrc from pg_catalog.pg_proc
-      where proname in ('change', 'schema_version') and pronamespace = (select oid from own))
+      where proname in ('change', 'schema_version') and pronamespace = (select oid from own)),
+    relations as (${relationsSql})
   select current_setting('server_version_num') as version, current_setting('server_encoding') as encoding,
     jsonb_typeof($2) as probe,
-    current_setting('transaction_read_only') as readonly, count(*)::text as relations,
+    current_setting('transaction_read_only') as readonly,
+    (case when count(*) > 0 then false
+      else not exists (select from pg_catalog.pg_class where relnamespace = (select oid from own)) end)::text as empty,
     (count(*) filter (where relname in ('log', 'stored_events', 'marks')))::text as known,
     (bool_and(pg_has_role(relowner, 'usage')) and current_setting('transaction_read_only') = 'off')::text as owned,
     (select substring(prosrc from '\\d+') from routines where proname = 'schema_version') as declared,
     (select (strpos(prosrc, '"' || $1 || '".') = 0)::text from routines where proname = 'change') as renamed,
     (select (strpos(prosrc, '.admit(') > 0)::text from routines where proname = 'change') as admits,
     ${hiddenTableSql} as hidden, ${isLogFilteredSql} as filtered
-  from pg_catalog.pg_class where relnamespace = (select oid from own)`
+  from relations`
 
 /** Resolves to undefined if the schema is missing or empty. Rejects if it can hold no log for this release. */
 export async function inspectSchema(
@@ -44,7 +48,7 @@ export async function inspectSchema(
   // Another driver may encode the JSON of requests a second time, as postgres.js does, or reshape the rows.
   if (found?.['probe'] !== 'object') throw foreignDriver()
   checkServer(Number(found['version']), found['encoding'])
-  if (found['relations'] === '0') return undefined
+  if (found['empty'] === 'true') return undefined
   if (found['known'] !== '3') throw foreignSchema(schema)
   if (found['hidden']) throw hiddenRows(schema, found['hidden'])
   const [log] = await query(

@@ -1,15 +1,15 @@
 /** Row-level security hides rows without an error. A log that misses some would store an event twice, or stall. */
 import { GoetheError } from '@goethe/core/engine'
+import { relationsSql } from './relations.js'
 
 /**
  * An SQL expression for a table of the schema $1 whose rows the role may read, change or delete, although no policy
  * lets it. Nothing can tell whether a policy hides only some rows, so doctor warns of each.
  */
 export const hiddenTableSql = `
-  (select min(relname) from pg_catalog.pg_class own,
+  (select min(relname) from (${relationsSql}) own,
       (values ('select', 'r'), ('update', 'w'), ('delete', 'd')) as commands (privilege, letter)
-    where relnamespace = (select oid from pg_catalog.pg_namespace where nspname = $1) and relrowsecurity
-      and row_security_active(own.oid) and has_table_privilege(own.oid, privilege)
+    where relrowsecurity and row_security_active(own.oid) and has_table_privilege(own.oid, privilege)
       and not exists (select from pg_catalog.pg_policy, unnest(polroles) granted
         where polrelid = own.oid and polpermissive and polcmd::text in ('*', letter)
           and case when granted = 0 then true else pg_has_role(granted, 'usage') end))`

@@ -59,6 +59,7 @@ export type WarningCode =
   // PostgreSQL
   | 'GOETHE_SMALL_POOL'
   | 'GOETHE_OLD_SCHEMA'
+  | 'GOETHE_LOG_REPLACED'
   | 'GOETHE_BACKGROUND_FAILED'
   | 'GOETHE_QUEUE_REPAIRED'
   // Directories
