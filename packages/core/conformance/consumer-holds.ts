@@ -135,7 +135,9 @@ export function consumerHoldTests({ group, test }: Suite): void {
       assertEqual(await leftByTrim(log), ['a1'])
     })
 
-    test('deleteTopic with ifUnused sees the hold of a cursor that was just created', async ({ log }) => {
+    test('deleteTopic with ifUnused sees the hold of a cursor that was just created', async ({
+      log,
+    }) => {
       await log.append('a', 'old')
       log.cursor('a', 'audit', { hold: true })
       await assertRejects('GOETHE_CONFLICT', log.deleteTopic('a', { ifUnused: true }))

@@ -376,6 +376,20 @@ export function trimTests({ group, test }: Suite): void {
       assertEqual(texts(await log.cursor(topic, 'mailer').read().toArray()), ['n1', 'n2'])
     })
 
+    test('a reader of the old topic hears that its cursor may be deleted', async ({ log }) => {
+      await log.append(topic, 'old')
+      const cursor = log.cursor(topic, 'mailer')
+      const iterator = iterate(cursor.read({ follow: true }))
+      await cursor.commit(await nextOf(iterator))
+      await log.deleteTopic(topic)
+      await log.append(topic, 'new')
+      const { message } = await assertRejects('GOETHE_FENCED', async () =>
+        cursor.commit(await nextOf(iterator)),
+      )
+      assert(message.includes('was deleted'), `the error is '${message}'`)
+      await iterator.return?.()
+    })
+
     test("the log emits 'delete'", { needs: ['inProcess'] }, async ({ log, inProcess }) => {
       const deleted: string[] = []
       inProcess.on('delete', (name) => deleted.push(name))

@@ -55,7 +55,7 @@ export class LogParts {
     })
     this.erasures = new Erasures(context, this.readers)
     this.retentions = new Retentions(context, log)
-    this.consumers = new Consumers(context, this.readers, async () => {
+    this.consumers = new Consumers(log, context, this.readers, async () => {
       await database.catchUp().catch((error: unknown) => reportFailure(context, error))
       await this.dueEvents.settle()
     })

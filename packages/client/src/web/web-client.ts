@@ -92,6 +92,7 @@ import {
   hasConditions,
   warnOfWildcard,
   warnOfWildcardRetention,
+  warnOfWildcardUnschedule,
   watchTimes,
 } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
@@ -200,6 +201,7 @@ export class WebClient implements WebLogApi {
 
   async unschedule(topic: string, key: string): Promise<void> {
     await this.append(topic, [], { unschedule: [{ key }] })
+    await warnOfWildcardUnschedule(this, topic)
   }
 
   async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {

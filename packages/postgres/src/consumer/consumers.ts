@@ -12,6 +12,7 @@ import {
   checkOptions,
   checkPauseConsumer,
   checkSetHold,
+  noteNewHold,
   nameBytes,
   unknownConsumerError,
 } from '@goethe/core/engine'
@@ -27,6 +28,7 @@ import type { Worker } from './worker.js'
 
 export class Consumers implements LocalWorkers {
   readonly holds = new DeclaredHolds((...given) => this.setHold(...given))
+  readonly #log: object
   readonly #context: LogContext
   readonly #readers: Readers
   readonly #appendDue: () => Promise<void>
@@ -35,7 +37,8 @@ export class Consumers implements LocalWorkers {
   readonly #handlers = new RunningHandlers()
   readonly #workers = new Set<Worker>()
 
-  constructor(context: LogContext, readers: Readers, appendDue: () => Promise<void>) {
+  constructor(log: object, context: LogContext, readers: Readers, appendDue: () => Promise<void>) {
+    this.#log = log
     this.#context = context
     this.#readers = readers
     this.#appendDue = appendDue
@@ -95,11 +98,13 @@ export class Consumers implements LocalWorkers {
 
   async setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
     const request = { topics: checkSetHold(topics, consumer, hold).name, consumer, hold }
-    const { database, lifecycle } = this.#context
+    const { database, lifecycle, clock } = this.#context
     return await lifecycle.finish(async () => {
       await database.requireSchema(3, 'setHold()')
       // A repetition must not undo the later call of another process.
-      return await database.changeOnce('set_hold', request)
+      const outcome = await database.changeOnce('set_hold', request)
+      if (outcome === 'new') noteNewHold(this.#log, request.topics, consumer, clock.now())
+      return outcome !== false
     })
   }
 

@@ -27,7 +27,7 @@ export interface CursorOperations {
       | { passed: StoredPosition }
   }
   delete_cursor: { request: CursorName; answer: void }
-  set_hold: { request: CursorName & { hold: boolean }; answer: boolean }
+  set_hold: { request: CursorName & { hold: boolean }; answer: boolean | 'new' }
   pause_consumer: { request: CursorName & { isPaused: boolean }; answer: boolean }
   cursor_position: { request: CursorName; answer: Id | null }
   describe_position: { request: CursorName; answer: (StoredPosition & { updatedAt: Id }) | null }

@@ -18,8 +18,8 @@ export function takenOverError(topics: string, consumer: string): GoetheError {
   return fencedError(
     topics,
     consumer,
-    'taken over by another reader, or moved. A cursor has one reader at a time. To share the events among several ' +
-      'instances, use a consumer (log.consumer). If this is the only instance, read again',
+    'deleted, perhaps with its topic, or moved, or taken over by another reader. If this is the only instance, read again. ' +
+      'A cursor has one reader at a time, so use a consumer (log.consumer) to share the events among several instances',
   )
 }
 

@@ -3,6 +3,7 @@ import type { BasicLogApi, EventLogApi } from '../api/api.js'
 import type { CursorDescription } from '../api/cursor-api.js'
 import { checkCursorTopics, describeTopics } from '../arguments/cursor-topics.js'
 import { isGoetheError } from '../errors.js'
+import { isNewHold } from './new-holds.js'
 import { excuse, isExcused, isSilenced, warn } from '../warnings/warn.js'
 
 export type HoldingLog = Pick<BasicLogApi, 'cursors'> &
@@ -48,12 +49,15 @@ export async function warnOfUnmovedHolds(
   const before = new Date(Number(longHeldBefore(now) / 1_000_000n))
   try {
     for (const cursor of await log.cursors({ topic })) {
+      const { topic: topics, consumer, updatedAt } = cursor
+      if (isNewHold(log, topics, consumer, longHeldBefore(now))) continue
       if (!standsStill(cursor, before) || (await hasWorker(log, cursor))) continue
-      const { topic: topics, consumer } = cursor
+      // A cursor has no time before its first position.
+      const moved = updatedAt.getTime() === 0 ? 'ever moved it' : `moved it for ${unmovedDays} days`
       warn(
         'GOETHE_OLD_HOLD',
-        `Cursor '${consumer}' of ${describeTopics(topics)} has a hold, but no worker has moved it for ${unmovedDays} ` +
-          `days, so topic '${topic}' keeps its old events. Start its worker. If you have renamed or removed that ` +
+        `Cursor '${consumer}' of ${describeTopics(topics)} has a hold, but no worker has ${moved}, ` +
+          `so topic '${topic}' keeps its old events. Start its worker. If you have renamed or removed that ` +
           `consumer, call log.cursor('${topics}', '${consumer}').delete()`,
         { scope: log, subject: `${topics}:${consumer}` },
       )

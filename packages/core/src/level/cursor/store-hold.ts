@@ -1,11 +1,13 @@
 import type { ReadTopics } from '../../contract/api/read-api.js'
 import { checkSetHold } from '../../contract/cursor/declared-holds.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import { noteNewHold } from '../../contract/removal/new-holds.js'
 import type { CursorContext } from './cursor-context.js'
 
 /** See `EventLogApi.setHold`. It writes nothing if the cursor is already as it should be. */
 export async function storeHold(
-  { cursors, store }: CursorContext,
+  log: object,
+  { cursors, store, clock }: CursorContext,
   topics: ReadTopics,
   consumer: string,
   hold: boolean,
@@ -19,6 +21,7 @@ export async function storeHold(
   await cursors.inTurn(topic, consumer, undefined, () =>
     cursors.changeAll([{ topic, consumer }], (records) => records.map(change)),
   )
+  if (isChanged && hold) noteNewHold(log, topic, consumer, clock.now())
   if (isChanged) return true
   // A former leader would answer from an outdated state.
   await store.confirm()
