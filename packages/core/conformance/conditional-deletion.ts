@@ -2,7 +2,7 @@
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { DeleteTopicOptions } from '../src/contract/api/topic-api.js'
 import { isGoetheError } from '../src/contract/errors.js'
-import { assertEqual, assertRejects, assertRejectsWithArgumentError } from './assert.js'
+import { assert, assertEqual, assertRejects, assertRejectsWithArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
 import { assertSound, eventsOf, numbered, range, texts } from './support.js'
 
@@ -52,7 +52,8 @@ export function conditionalDeletionTests({ group, test }: Suite): void {
       await log.append('a', 'old')
       await log.cursor('a', 'audit', { hold: true }).seek('end')
       const call = log.deleteTopic('a', { ifUnused })
-      assertEqual((await assertRejects('GOETHE_CONFLICT', call)).details.consumer, 'audit')
+      const { message } = await assertRejects('GOETHE_CONFLICT', call)
+      assert(message.includes("consumer 'audit'"), `the error is '${message}'`)
       assertEqual(await countsOf(log), { events: 1, scheduled: 0, cursors: 1 })
       await log.setHold('a', 'audit', false)
       await log.deleteTopic('a', { ifUnused })

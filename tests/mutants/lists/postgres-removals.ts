@@ -16,7 +16,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an abandoned deletion in PostgreSQL removes later events',
     promise: 'Acknowledged events are stored',
-    file: 'packages/postgres/sql/removal/erasure.sql',
+    file: 'packages/postgres/sql/removal/deletion.sql',
     before: 'if is_caller then job.through_id := goethe.last_id(); end if;',
     after: 'job.through_id := goethe.last_id();',
     tests: [erasure],
