@@ -15,6 +15,7 @@ import { originOf, topicsOf } from '../../contract/format/dead-letter-origin.js'
 import { SequenceRanges } from '../../contract/format/sequence-ranges.js'
 import { countedLettersMax, listedLagStepsMax } from '../../contract/limits.js'
 import { Serial } from '../../contract/support/serial.js'
+import { SharedScans } from '../store/shared-scans.js'
 import { deadLetterTopics } from '../store/erasure-records.js'
 import { ownerOf } from './letter-owners.js'
 
@@ -50,7 +51,8 @@ export class LetterCounts {
     return this.#serial.run(async () => {
       const tallies = new Map<string, Tally>()
       const budget = new ReadBudget(this.#context, listedLagStepsMax)
-      for (const topic of this.#inTurn(await deadLetterTopics(this.#context.store))) {
+      const { store } = this.#context
+      for (const topic of this.#inTurn(await deadLetterTopics(store, new SharedScans(store)))) {
         const hadBudget = !budget.isSpent
         try {
           while (!(await this.#updateUpToDamage(topic, tallies, budget)));

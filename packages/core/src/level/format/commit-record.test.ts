@@ -11,20 +11,15 @@ const names: fc.Arbitrary<BlockName[]> = fc.array(
   { maxLength: 20 },
 )
 
-it('a commit without some blocks of a topic lists all others', () => {
+it('a commit without some blocks lists all others', () => {
   fc.assert(
-    fc.property(
-      names,
-      fc.constantFrom('a', 'ab', 'größe'),
-      fc.bigInt({ min: 0n, max: 5n }),
-      (all, topic, end) => {
-        const left = all.filter((name) => name.topic !== topic || name.lastId >= end)
-        const bytes = encodeCommit(all)
-        const result = withoutBlocksOf(bytes, Buffer.from(topic), (lastId) => lastId < end)
-        if (left.length === all.length) expect(result).toBe(bytes)
-        else expect(result && decodeCommit(result)).toEqual(left.length === 0 ? undefined : left)
-      },
-    ),
+    fc.property(names, fc.bigInt({ min: 0n, max: 5n }), (all, end) => {
+      const left = all.filter((name) => name.lastId >= end)
+      const bytes = encodeCommit(all)
+      const result = withoutBlocksOf(bytes, (lastId) => lastId < end)
+      if (left.length === all.length) expect(result).toBe(bytes)
+      else expect(result && decodeCommit(result)).toEqual(left.length === 0 ? undefined : left)
+    }),
     checking(500),
   )
 })

@@ -7,11 +7,13 @@ import { type CheckedSelector, checkSelector } from '../../contract/arguments/po
 import { GoetheError } from '../../contract/errors.js'
 import { bareLettersPrefix } from '../store/erasure-records.js'
 import { within } from '../store/keyspace.js'
+import type { SharedScans } from '../store/shared-scans.js'
 import type { Store } from '../store/store.js'
 import { textOfBytes } from '../../contract/text/utf8.js'
 
 interface LetterContext {
   store: Store
+  scans: SharedScans
   read(topics: CheckedSelector, match: undefined, afterId: bigint): AsyncIterable<LogEvent>
 }
 
@@ -22,7 +24,7 @@ export async function checkBareLetters(
 ): Promise<Set<string>> {
   const prefix = bareLettersPrefix(context.store, topic)
   const letterTopics = new Set<string>()
-  for await (const [key] of context.store.scan(within(prefix), { keysOnly: true })) {
+  for (const key of await context.scans.keys(within(prefix))) {
     letterTopics.add(textOfBytes(key, prefix.length, key.length))
   }
   for (const letterTopic of letterTopics) {

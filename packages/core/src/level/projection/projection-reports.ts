@@ -35,6 +35,7 @@ import { isRedacted } from '../../contract/format/redaction-mark.js'
 import { lowerVersionMs, projectionsMax, queueBytesPerPayload } from '../../contract/limits.js'
 import type { EventSpan } from '../store/erasure-records.js'
 import { isReportKey, reportKey, reportsRange, reportsSpan } from '../store/projection-keys.js'
+import type { SharedScans } from '../store/shared-scans.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { decoded } from '../store/stored-entry.js'
@@ -51,6 +52,7 @@ import { reportedQuery } from '../../contract/cursor/reported-query.js'
 
 interface ReportsContext {
   store: Store
+  scans: SharedScans
   format: StoreFormat
   committer: Committer
   clock: Clock
@@ -220,6 +222,9 @@ export class ProjectionReports {
     const withMessages = async (): Promise<ReportEntry[]> =>
       (await this.all()).filter(({ report }) => report.error?.message !== undefined)
     await this.settled()
+    const { store, scans } = this.#context
+    // Most logs have no reports, and deletions that wait together share this look.
+    if ((await scans.keys(reportsRange(store), 1)).length === 0) return
     const entries = await withMessages()
     if (entries.length === 0) return
     // Appends must not wait for these reads. A later report checks its own event.

@@ -1,6 +1,7 @@
 /** Removes many scheduled events, for a redaction or the deletion of a topic. */
 import type { Committer } from '../append/committer.js'
 import { deletesPerBatch, dueBytesMax } from '../tuning.js'
+import type { SharedScans } from '../store/shared-scans.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { deleteWaiting, nameOfKey, storedPosition, waitingRange } from '../store/waiting-entries.js'
 
@@ -59,9 +60,13 @@ export async function* findWaiting(
 }
 
 /** The operations that remove all scheduled events whose names start with a text. */
-export async function removalOfAll(store: Store, nameStart: string): Promise<StoreOperation[]> {
+export async function removalOfAll(
+  store: Store,
+  scans: SharedScans,
+  nameStart: string,
+): Promise<StoreOperation[]> {
   const operations: StoreOperation[] = []
-  for await (const [key, record] of store.scan(waitingRange(store, nameStart))) {
+  for await (const [key, record] of scans.entries(waitingRange(store, nameStart))) {
     const name = nameOfKey(store, key)
     operations.push(...deleteWaiting(store, name, storedPosition(name, record)))
   }

@@ -1,7 +1,7 @@
 import { type TopicFilter, matches } from './recent.js'
 
-/** A reader that has missed more erasures takes its own topics for changed. */
-const rememberedMax = 64
+/** A reader that has missed more erasures takes its own topics for changed. One write may have those of 128 topics. */
+const rememberedMax = 1024
 
 /** The topics whose events were erased lately. Readers drop what they have read ahead of these. */
 export class ErasedTopics {

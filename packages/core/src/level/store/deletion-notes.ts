@@ -16,21 +16,22 @@ import type { Deletion } from '../../contract/transfer/export-writer.js'
 const keyStart = 'deleted:'
 const idDigits = 20
 
-/** Notes a deletion, and drops some old notes. `atId` is the last id of the log. */
-export async function noteDeletion(
+/** Notes deletions, and drops some old notes. `atId` is the last id of the log. */
+export async function noteDeletions(
   store: Store,
-  { topic, lastId }: { readonly topic: string; readonly lastId: bigint },
+  deleted: readonly { readonly topic: string; readonly lastId: bigint }[],
   atId: bigint,
 ): Promise<StoreOperation[]> {
-  // The second of two concurrent deletions finds no events. Its note would replace the true one.
-  if (lastId === 0n || isOwnTopic(topic)) return []
-  const operations = [noteOf(store, { topic, lastId, atId })]
+  const operations = deleted
+    // The second of two concurrent deletions finds no events. Its note would replace the true one.
+    .filter(({ topic, lastId }) => lastId > 0n && !isOwnTopic(topic))
+    .map(({ topic, lastId }) => noteOf(store, { topic, lastId, atId }))
+  const limit = operations.length * expiredNotesPerDeletion
   const expiredId = atId - BigInt(deletionNoteMs) * 1_000_000n
-  if (expiredId <= 0n) return operations
+  if (limit === 0 || expiredId <= 0n) return operations
   const expired = { gte: noteKey(store, 0n), lt: noteKey(store, expiredId) }
-  for await (const [key] of store.scan(expired, { keysOnly: true })) {
-    if (operations.push({ type: 'del', key }) > expiredNotesPerDeletion) break
-  }
+  for await (const [key] of store.scan(expired, { keysOnly: true, limit }))
+    operations.push({ type: 'del', key })
   return operations
 }
 

@@ -14,6 +14,7 @@ import { RecordReader, RecordWriter, idBytes } from '../../contract/format/recor
 import { bytesOfText, textOfBytes } from '../../contract/text/utf8.js'
 import { appendId, compareBytes, trailingId, within } from './keyspace.js'
 import { randomLogId } from './meta.js'
+import type { SharedScans } from './shared-scans.js'
 import type { Store, StoreOperation } from './store.js'
 import type { StoreEntry } from './store-scan.js'
 import { reading } from './stored-entry.js'
@@ -126,11 +127,15 @@ export function lettersPrefix({ keyspaces }: Store, topic: string): Uint8Array {
 }
 
 /** The topics that have had dead letters of one topic, or of any. */
-export async function deadLetterTopics(store: Store, of?: string): Promise<Set<string>> {
+export async function deadLetterTopics(
+  store: Store,
+  scans: SharedScans,
+  of?: string,
+): Promise<Set<string>> {
   const prefix = store.keyspaces.meta.key('letters:')
   const range = within(of === undefined ? prefix : lettersPrefix(store, of))
   const letterTopics = new Set<string>()
-  for await (const [key] of store.scan(range, { keysOnly: true })) {
+  for (const key of await scans.keys(range)) {
     const names = textOfBytes(key, prefix.length, key.length)
     letterTopics.add(names.slice(names.indexOf(':') + 1))
   }
@@ -138,8 +143,8 @@ export async function deadLetterTopics(store: Store, of?: string): Promise<Set<s
 }
 
 /** Keeps the holders of a topic's dead letters known, because these outlive the topic and its notes. */
-export async function letterTopicNotes(store: Store, deleted: string): Promise<StoreOperation[]> {
-  return Array.from(await deadLetterTopics(store, deleted), (letterTopic) => ({
+export function letterTopicNotes(store: Store, letterTopics: Iterable<string>): StoreOperation[] {
+  return Array.from(letterTopics, (letterTopic) => ({
     type: 'put',
     key: store.keyspaces.meta.key(`letters::${letterTopic}`),
     value: new RecordWriter().seal(),

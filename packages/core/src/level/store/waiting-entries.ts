@@ -63,7 +63,7 @@ export function nameOfKey({ keyspaces }: Keys, key: Uint8Array): string {
 }
 
 /** The records whose names start with this text. */
-export function waitingRange(store: Keys, nameStart = ''): KeyRange {
+export function waitingRange(store: Keys, nameStart = ''): Required<Pick<KeyRange, 'gte' | 'lt'>> {
   return within(waitingKey(store, nameStart))
 }
 

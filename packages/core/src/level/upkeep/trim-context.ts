@@ -24,8 +24,4 @@ export interface TrimContext extends HoldContext {
   now(): bigint
   /** Called before a trim or a deletion removes the events of these blocks up to an id. */
   onRemove(blocks: readonly IdSpan[], throughId: bigint): void
-  /** Called while a topic is being deleted, because its cursors are deleted with it. */
-  forgetCursors(topic: string): void
-  /** Grows each time that a cursor begins to keep more events. */
-  holds(): number
 }

@@ -13,11 +13,13 @@ import { findSequence, idOf } from '../read/time-index.js'
 import type { TopicStates } from '../state/topic-state.js'
 import { loadCursor } from '../store/cursor-entries.js'
 import { within } from '../store/keyspace.js'
+import type { SharedScans } from '../store/shared-scans.js'
 import type { Store } from '../store/store.js'
 import { decoded, reading } from '../store/stored-entry.js'
 
 export interface HoldContext {
   store: Store
+  scans: SharedScans
   states: TopicStates
   intervalNs: bigint
   /** Reads the matching events after an id. It rejects at the first damage, because a cursor may want the damaged events. */
@@ -43,7 +45,7 @@ export async function firstHold(
 ): Promise<Hold | undefined> {
   let first = await firstReplayHold(context, topic)
   const withQueries: QueryHold[] = []
-  for await (const { topics, consumer, key, value } of cursorsOf(context.store, topic)) {
+  for await (const { topics, consumer, key, value } of cursorsOf(context, topic)) {
     const record = reading('cursors', key, topic, () => decodeCursor(topics, value))
     if (!record.hold) continue
     const hold = { consumer, id: record.id }
@@ -58,7 +60,7 @@ export async function firstHold(
 
 /** A consumer that holds an event of a topic, or whose hold the deletion of the topic would remove. */
 export async function holderOf(context: HoldContext, topic: string): Promise<string | undefined> {
-  for await (const { topics, consumer, key, value } of cursorsOf(context.store, topic)) {
+  for await (const { topics, consumer, key, value } of cursorsOf(context, topic)) {
     if (topics !== topic) continue
     if (reading('cursors', key, topic, () => decodeCursor(topics, value)).hold) return consumer
   }
@@ -70,13 +72,13 @@ export async function holderOf(context: HoldContext, topic: string): Promise<str
 
 /** The entries of the cursors that read a topic, alone or with others. */
 export async function* cursorsOf(
-  store: Store,
+  { store, scans }: HoldContext,
   topic: string,
 ): AsyncGenerator<{ topics: string; consumer: string; key: Uint8Array; value: Uint8Array }> {
   const { cursors } = store.keyspaces
   // All cursors over several topics have keys with the same prefix.
   for (const prefix of [cursors.topicPrefix(topic), cursors.topicPrefix(allTopics)]) {
-    for await (const [key, value] of store.scan(within(prefix))) {
+    for await (const [key, value] of scans.entries(within(prefix))) {
       const { topic: topics, name: consumer } = cursors.names(key)
       if (selects(topicsOfCursor(topics), topic)) yield { topics, consumer, key, value }
     }

@@ -51,21 +51,19 @@ export async function importRedactions(
   blocks: readonly Block[],
   throughId: bigint,
 ): Promise<void> {
-  for (const topic of new Set(blocks.map((block) => block.topic))) {
-    const redacted = blocks
-      .flatMap((block) => (block.topic === topic ? block.events() : []))
-      .filter(
-        ({ id, payload, attributes }) =>
-          id <= throughId && payload.length === 0 && isRedacted(attributes),
-      )
-    const byId = new Map(redacted.map(({ id, attributes }) => [id, attributes!]))
-    await redactStored(context, topic, [...byId.keys()], (event) => {
-      const { tags, metadata } = byId.get(event.id)!
-      const mark = metadata!['redacted'] as { lost?: true }
-      // This log has a good copy of what the exported one has lost.
-      if (mark.lost === true) return undefined
-      const kept = event.tags.filter((tag) => tags.includes(tag))
-      return redactedEvent(event, JSON.stringify({ redacted: mark }), kept)
-    })
-  }
+  const redacted = blocks
+    .flatMap((block) => block.events())
+    .filter(
+      ({ id, payload, attributes }) =>
+        id <= throughId && payload.length === 0 && isRedacted(attributes),
+    )
+  const byId = new Map(redacted.map(({ id, attributes }) => [id, attributes!]))
+  await redactStored(context, redacted, (event) => {
+    const { tags, metadata } = byId.get(event.id)!
+    const mark = metadata!['redacted'] as { lost?: true }
+    // This log has a good copy of what the exported one has lost.
+    if (mark.lost === true) return undefined
+    const kept = event.tags.filter((tag) => tags.includes(tag))
+    return redactedEvent(event, JSON.stringify({ redacted: mark }), kept)
+  })
 }

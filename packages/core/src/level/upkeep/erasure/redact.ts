@@ -1,6 +1,6 @@
 /**
  * Replaces the content of events, and of their dead letters, by a mark that says when and why. Ids,
- * sequences and types stay, so that readers and cursors notice nothing. Each step rewrites a block in one
+ * sequences and types stay, so that readers and cursors notice nothing. Each step rewrites many blocks in one
  * atomic batch, so a crash between two steps leaves some events for the next call.
  */
 import type { TopicSelector } from '../../../contract/api/read-api.js'
@@ -15,13 +15,10 @@ import {
 import { isGoetheError } from '../../../contract/errors.js'
 import type { Redactor } from '../../../contract/format/redaction-mark.js'
 import type { Reader } from '../../../contract/read/reader.js'
-import { deadLetterTopics } from '../../store/erasure-records.js'
-import { within } from '../../store/keyspace.js'
 import type { TrimContext } from '../trim-context.js'
-import { checkBareLetters } from '../../legacy/bare-letters.js'
-import { earlierLetterNotes } from '../../legacy/earlier-letters.js'
-import { redactStored } from './redact-block.js'
-import { redactorOfLetters, redactorOfMatches } from '../../../contract/removal/redactors.js'
+import { redactedBlocksMax } from '../../tuning.js'
+import { type EventName, redactStored } from './redact-block.js'
+import { redactorOfMatches } from '../../../contract/removal/redactors.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
 import { eraseFormerWaiting, redactWaiting } from './waiting-events.js'
 import { RedactedTags, warnOfRedaction } from '../../../contract/removal/redacted-tags.js'
@@ -94,54 +91,11 @@ function notingTags(redact: Redactor, removed: Set<string>): Redactor {
   }
 }
 
-/** Erases the values of `limitEach` that the consumers of a topic have stored, because it is being deleted with them. */
-export async function eraseStartsIn(context: RedactContext, topic: string): Promise<void> {
-  const { cursors } = context.store.keyspaces
-  const names: string[] = []
-  for await (const [key] of context.store.scan(within(cursors.topicPrefix(topic)), {
-    keysOnly: true,
-  }))
-    names.push(cursors.text(key))
-  if (names.length > 0) await context.eraseStartsOf(names)
-}
-
-/** Redacts the dead letters of a topic's events up to an id, because the topic is being deleted. */
-export async function redactLettersOf(
-  context: RedactContext,
-  topic: string,
-  throughId: bigint,
-): Promise<void> {
-  const { store } = context
-  const redact = redactorOfLetters(topic, throughId, context.now())
-  await redactInMemory(context, redact, [topic])
-  const bare = await checkBareLetters(context, topic)
-  if (bare.size > 0) await eraseTrimmedRemains(context, (name) => bare.has(name))
-  await context.eraseMessages({ type: 'topic', topic })
-  const notes = await earlierLetterNotes(store)
-  if (notes !== undefined) {
-    // No search finds trimmed dead letters.
-    await eraseTrimmedRemains(context, () => false)
-    await context.committer.change(async () => notes)
-  }
-  const letterTopics = new Set<string>()
-  const findLetterTopics = async (): Promise<string[]> => {
-    for (const letterTopic of await deadLetterTopics(store, topic)) letterTopics.add(letterTopic)
-    return [...letterTopics]
-  }
-  if ((await findLetterTopics()).length === 0) return
-  await redactCopies(context, redact, 0n, async (afterId) =>
-    (await findLetterTopics()).map((letterTopic) =>
-      context.read(checkSelector(letterTopic), undefined, afterId),
-    ),
-  )
-  await eraseTrimmedRemains(context, (name) => letterTopics.has(name))
-}
-
 /**
  * Redacts what consumers hold, and the dead letters after an id. A consumer may copy a dead letter while
  * this goes on, so it searches the end of the log until it finds nothing.
  */
-async function redactCopies(
+export async function redactCopies(
   context: RedactContext,
   redact: Redactor,
   afterId: bigint,
@@ -155,7 +109,7 @@ async function redactCopies(
 }
 
 /** Also waits for the dead letters that are in the queue, so that a search finds them. */
-async function redactInMemory(
+export async function redactInMemory(
   context: RedactContext,
   redact: Redactor,
   topics?: readonly string[],
@@ -170,14 +124,18 @@ async function redactFound(
   redact: Redactor,
 ): Promise<number> {
   let count = 0
-  for await (const ranges of reader.blocks()) {
-    const found = new Map<string, bigint[]>()
-    for (const event of ranges.flatMap((range) => range.events())) {
-      if (redact(event) === undefined) continue
-      if (!found.has(event.topic)) found.set(event.topic, [])
-      found.get(event.topic)!.push(event.id)
+  const found: EventName[] = []
+  try {
+    for await (const ranges of reader.blocks()) {
+      for (const event of ranges.flatMap((range) => range.events())) {
+        if (redact(event) !== undefined) found.push({ topic: event.topic, id: event.id })
+      }
+      if (found.length >= redactedBlocksMax)
+        count += await redactStored(context, found.splice(0), redact)
     }
-    for (const [topic, ids] of found) count += await redactStored(context, topic, ids, redact)
+  } finally {
+    // The reader reports damage after the intact events, which must not keep their content.
+    count += await redactStored(context, found, redact)
   }
   return count
 }

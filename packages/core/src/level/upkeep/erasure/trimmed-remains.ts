@@ -8,7 +8,7 @@ import { deletesPerBatch } from '../../tuning.js'
 import { type EventSpan, redactionNote } from '../../store/erasure-records.js'
 import { reading } from '../../store/stored-entry.js'
 import type { TrimContext } from '../trim-context.js'
-import { blockFrom, rewrite } from './redact-block.js'
+import { type RewriteStep, blockFrom, rewriteInSteps } from './rewrite-steps.js'
 
 /** Tells exports of a redaction, even if it has found trimmed events only. */
 const noEvents: EventSpan = { topic: '*', firstId: 0n, lastId: 0n }
@@ -21,39 +21,54 @@ export async function eraseTrimmedRemains(
   context: TrimContext,
   isRequired: (topic: string) => boolean,
 ): Promise<void> {
-  const { store, committer, erasures, rewrites } = context
+  const { store, committer, erasures } = context
   const { topics } = store.keyspaces
+  let damage: Error | undefined
   const spans: EventSpan[] = []
-  const oblige = (): Promise<void> =>
-    committer.change(async () => [
+  const noteDamage = (topic: string, error: unknown): void => {
+    if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+    if (isRequired(topic)) damage ??= error
+    spans.push({ topic, firstId: 0n, lastId: context.lastId() })
+  }
+  const erase = async (trimmed: readonly string[]): Promise<void> => {
+    await rewriteInSteps(context, trimmed, async (step, topic) => {
+      try {
+        spans.push(await cutFirstBlock(context, step, topic))
+      } catch (error) {
+        noteDamage(topic, error)
+      }
+    })
+    if (spans.length === 0) return
+    await committer.change(async () => [
       ...erasures.oblige(spans.splice(0)),
       redactionNote(store, context.lastId(), noEvents, new Uint8Array(0)),
     ])
-  let damage: Error | undefined
+  }
+  const trimmed: string[] = []
   for await (const [key, value] of store.scan(topics.range())) {
     const topic = topics.text(key)
     try {
-      if (reading('topics', key, topic, () => decodeTopicRecord(value)).trimmed.sequence === 0)
-        continue
-      spans.push(await rewrites.run(() => cutFirstBlock(context, topic)))
+      const record = reading('topics', key, topic, () => decodeTopicRecord(value))
+      if (record.trimmed.sequence > 0) trimmed.push(topic)
     } catch (error) {
-      if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
-      if (isRequired(topic)) damage ??= error
-      spans.push({ topic, firstId: 0n, lastId: context.lastId() })
+      noteDamage(topic, error)
     }
-    if (spans.length === deletesPerBatch) await oblige()
+    if (trimmed.length + spans.length >= deletesPerBatch) await erase(trimmed.splice(0))
   }
-  if (spans.length > 0) await oblige()
+  await erase(trimmed)
   if (damage !== undefined) throw damage
 }
 
 /** Returns where trimmed events were. That includes the first block: a trim may have written it again. */
-async function cutFirstBlock(context: TrimContext, topic: string): Promise<EventSpan> {
-  const state = await context.states.load(topic)
+async function cutFirstBlock(
+  { store, states }: TrimContext,
+  step: RewriteStep,
+  topic: string,
+): Promise<EventSpan> {
+  const state = await states.load(topic)
   const { id } = state.trimmed
-  const block = await blockFrom(context.store, state, id + 1n)
-  if (block !== undefined && block.firstId <= id) {
-    await rewrite(context, block, block.slice(block.indexOf(id + 1n), block.count))
-  }
+  const block = await blockFrom(store, state, id + 1n)
+  if (block !== undefined && block.firstId <= id)
+    step.add(block, block.slice(block.indexOf(id + 1n), block.count))
   return { topic, firstId: 0n, lastId: block?.lastId ?? id }
 }

@@ -4,12 +4,7 @@ import { type CheckedQuery, isMatch } from '../../../contract/arguments/event-qu
 import { checkSelector } from '../../../contract/arguments/position.js'
 import { waitingName } from '../../../contract/arguments/waiting-position.js'
 import { decodeWaiting } from '../../../contract/format/waiting-record.js'
-import {
-  type WaitingFilter,
-  findWaiting,
-  removalOfAll,
-  removeWaiting,
-} from '../../schedule/waiting-removal.js'
+import { type WaitingFilter, findWaiting, removeWaiting } from '../../schedule/waiting-removal.js'
 import { waitingSpan } from '../../store/erasure-records.js'
 import type { StoreOperation } from '../../store/store.js'
 import { decoded } from '../../store/stored-entry.js'
@@ -43,24 +38,20 @@ export async function eraseFormerWaiting(
   await context.committer.change(async () => oblige(context, nameStartOf(checkSelector(topics))))
 }
 
-export async function hasWaiting({ store }: TrimContext, topic: string): Promise<boolean> {
-  return (await store.first(waitingRange(store, waitingName(topic, '')))) !== undefined
+export async function hasWaiting(
+  { store, scans, format }: TrimContext,
+  topic: string,
+): Promise<boolean> {
+  const range = waitingRange(store, waitingName(topic, ''))
+  return format.has('schedules') && (await scans.keys(range, 1)).length > 0
 }
 
 /** Removes the scheduled events of a topic, in batches. */
 export async function removeWaitingOf(context: TrimContext, topic: string): Promise<void> {
+  if (!(await hasWaiting(context, topic))) return
   const nameStart = waitingName(topic, '')
   const all = (): boolean => true
   await removeWaiting(context, nameStart, all, () => oblige(context, nameStart))
-}
-
-/** For the last batch of a deletion: removes what was scheduled meanwhile, and obliges the log to erase. */
-export async function waitingRemains(
-  context: TrimContext,
-  topic: string,
-): Promise<StoreOperation[]> {
-  const nameStart = waitingName(topic, '')
-  return [...(await removalOfAll(context.store, nameStart)), ...oblige(context, nameStart)]
 }
 
 function oblige({ erasures }: TrimContext, nameStart: string): StoreOperation[] {

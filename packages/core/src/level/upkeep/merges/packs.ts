@@ -70,14 +70,15 @@ export class Packs {
   }
 
   /**
-   * Returns the operations that delete the packs with any of these ids, which ascend. Call it in the step of
+   * Returns the operations that delete the packs with any of these ids. Call it in the step of
    * `rewrites` that changes their blocks.
    */
   async without(spans: readonly IdSpan[]): Promise<StoreOperation[]> {
     const { store, format } = this.#context
     const operations: StoreOperation[] = []
     if (!format.has('packs')) return operations
-    for await (const pack of packsWith(store, spans)) {
+    const ascending = spans.toSorted((one, other) => (one.firstId < other.firstId ? -1 : 1))
+    for await (const pack of packsWith(store, ascending)) {
       operations.push(
         { type: 'del', key: spanKey(store, 'pack:', pack), options: replacing },
         { type: 'put', key: spanKey(store, 'repack:', pack), value: new RecordWriter().seal() },
@@ -151,7 +152,7 @@ export class Packs {
   }
 }
 
-/** Yields each pack once that overlaps one of the spans, which ascend. */
+/** Yields each pack once that overlaps one of the spans, whose first ids ascend. */
 async function* packsWith(store: Store, spans: readonly IdSpan[]): AsyncGenerator<IdSpan> {
   let id = 0n
   let pack: IdSpan | undefined

@@ -9,7 +9,8 @@ import type { Committer } from '../../append/committer.js'
 import { beyondAllIds } from '../../../contract/arguments/position.js'
 import { GoetheError, abortedError, isGoetheError, closedError } from '../../../contract/errors.js'
 import { closingErasureMs, labelBytesMax, nameBytesMax } from '../../../contract/limits.js'
-import { compactionDelayMs } from '../../tuning.js'
+import { elapsedMsOf } from '../../../contract/clock.js'
+import { compactionDelayMs, erasureDelayMsMax } from '../../tuning.js'
 import {
   type EventSpan,
   type PendingErasure,
@@ -60,6 +61,9 @@ export class Erasures {
   /** Returns why this log erases nothing, if so. */
   #refusal: (() => GoetheError) | undefined
   #insists: boolean
+  readonly #elapsedMs: () => number
+  /** The time by which the deferred run must begin; undefined if the planned run is a retry. */
+  #latestMs: number | undefined
 
   constructor(context: ErasuresContext) {
     const { store, clock, readOnly } = context
@@ -69,6 +73,7 @@ export class Erasures {
     this.#refusal = this.#isReplica ? undefined : readOnly
     this.#insists = store.root.isOffline !== true
     this.#job = new BackgroundJob(context, () => this.#run())
+    this.#elapsedMs = elapsedMsOf(clock)
     this.#pauses = new StepPauses(clock)
   }
 
@@ -104,7 +109,16 @@ export class Erasures {
   note(erasure: PendingErasure): void {
     if (this.#compaction === undefined) return
     this.#pending.set(hexadecimalKey(erasure.key), erasure)
-    if (this.#refusal === undefined) this.#job.beginIn(compactionDelayMs)
+    if (this.#refusal === undefined) this.#defer()
+  }
+
+  /** Each erasure rewrites files, so it waits for a pause of the removals, up to a longest delay. */
+  #defer(): void {
+    const nowMs = this.#elapsedMs()
+    if (!this.#job.isPlanned) this.#latestMs = nowMs + erasureDelayMsMax
+    // A retry keeps its time.
+    else if (this.#latestMs === undefined) return
+    this.#job.postpone(Math.max(Math.min(compactionDelayMs, this.#latestMs - nowMs), 0))
   }
 
   /** See `EventLog.waitForErasure`. */
@@ -180,8 +194,9 @@ export class Erasures {
     }
     // The delay before the next run begins now.
     this.#job.cancel()
+    this.#latestMs = undefined
     if (this.#waiters.size > 0) this.#job.beginIn(compactionDelayMs, { keepsProcess: true })
-    else if (isErased && this.pending > 0) this.#job.beginIn(compactionDelayMs)
+    else if (isErased && this.pending > 0) this.#defer()
     return isErased
   }
 

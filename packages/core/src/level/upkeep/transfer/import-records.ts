@@ -21,8 +21,9 @@ import { StoredBeside } from './stored-beside.js'
 import { reading } from '../../store/stored-entry.js'
 import { type TopicRecord, encodeTopicRecord } from '../../../contract/format/topic-record.js'
 import type { TopicStates } from '../../state/topic-state.js'
-import { deleteTopic, trimThrough } from '../trim/trim.js'
-import type { TrimContext } from '../trim-context.js'
+import { deleteTopic } from '../trim/delete-topic.js'
+import { trimThrough } from '../trim/trim.js'
+import type { RemovalContext } from '../trim/trim-queue.js'
 import { isReportKey, reportsSpan } from '../../store/projection-keys.js'
 import type { Retention } from '../../../contract/api/topic-api.js'
 
@@ -30,7 +31,7 @@ export interface RecordsContext {
   store: Store
   states: TopicStates
   /** The parts of the log that trimming and deleting topics use. */
-  trim: TrimContext
+  trim: RemovalContext
 }
 
 export class RecordsImport {

@@ -1,38 +1,45 @@
-import { nameBytes } from '../../../contract/arguments/names.js'
 import { encodeCommit, withoutBlocksOf } from '../../format/commit-record.js'
 import { trailingId } from '../../store/keyspace.js'
 import type { Store, StoreOperation } from '../../store/store.js'
 import type { StoreEntry, StoreScan } from '../../store/store-scan.js'
 import { decoded } from '../../store/stored-entry.js'
 import { blocksOfCommit } from '../../store/commit-blocks.js'
+import type { CommitKeys } from './commit-keys.js'
 
 /**
- * Returns the operations that remove these blocks of a topic from the `commits` entries; their last
- * ids ascend. They delete a commit without blocks, unless it is the last one, which holds the log's
- * last id.
+ * Returns the operations that remove blocks from the `commits` entries. The last id of a block is unique in the log. They
+ * delete a commit without blocks, unless it is the last one, which holds the log's last id.
  */
 export async function withoutBlocks(
   store: Store,
-  topic: string,
-  lastIds: readonly bigint[],
+  known: CommitKeys,
+  blockIds: readonly bigint[],
   lastCommitId: bigint,
 ): Promise<StoreOperation[]> {
+  const lastIds = blockIds.toSorted((one, other) => (one < other ? -1 : 1))
+  const guesses = await guessedCommits(store, known, lastIds)
   const search = new CommitSearch(store)
-  const name = nameBytes('topic', topic)
   const operations: StoreOperation[] = []
   try {
     for (let at = 0; at < lastIds.length;) {
-      const found = await search.next(lastIds[at]!)
-      if (found === undefined) break
-      const [key, bytes] = found
-      const gone = new Set<bigint>()
-      for (; at < lastIds.length && lastIds[at]! <= trailingId(key); at++) gone.add(lastIds[at]!)
-      const isGone = (lastId: bigint): boolean => gone.has(lastId)
-      const edited = decoded(() => withoutBlocksOf(bytes, name, isGone))
-      const left = edited instanceof Error ? await leftOfDamaged(store, found, isGone) : edited
+      const guess = guesses[at]
+      let edit = guess && editOf(guess, lastIds, at)
+      // A guess is right if that commit lists the block.
+      if (edit?.hasFirst !== true) {
+        const found = await search.next(lastIds[at]!)
+        if (found === undefined) break
+        edit = editOf(found, lastIds, at)
+      }
+      const { entry, gone } = edit
+      const [key, bytes] = entry
+      const id = trailingId(key)
+      at += gone.length
+      const left = edit.left instanceof Error ? await leftOfDamaged(store, entry, gone) : edit.left
       if (left === bytes) continue
+      if (left === undefined) known.delete(id)
+      else known.add(id)
       if (left !== undefined) operations.push({ type: 'put', key, value: left })
-      else if (trailingId(key) !== lastCommitId) operations.push({ type: 'del', key })
+      else if (id !== lastCommitId) operations.push({ type: 'del', key })
       else operations.push({ type: 'put', key, value: encodeCommit([]) })
     }
   } finally {
@@ -41,14 +48,52 @@ export async function withoutBlocks(
   return operations
 }
 
+interface CommitEdit {
+  readonly entry: StoreEntry
+  /** The blocks to remove that end before the commit does. */
+  readonly gone: readonly bigint[]
+  /** True if the commit lists the first of them. */
+  readonly hasFirst: boolean
+  /** See `withoutBlocksOf`. */
+  readonly left: Uint8Array | Error | undefined
+}
+
+function editOf(entry: StoreEntry, lastIds: readonly bigint[], from: number): CommitEdit {
+  const commitId = trailingId(entry[0])
+  let end = from
+  while (end < lastIds.length && lastIds[end]! <= commitId) end++
+  const gone = lastIds.slice(from, end)
+  const unseen = new Set(gone)
+  const left = decoded(() => withoutBlocksOf(entry[1], (lastId) => unseen.delete(lastId)))
+  return { entry, gone, hasFirst: !unseen.has(gone[0]!) && !(left instanceof Error), left }
+}
+
+/** For each block, the commit that probably lists it. One read fetches all. */
+async function guessedCommits(
+  store: Store,
+  known: CommitKeys,
+  lastIds: readonly bigint[],
+): Promise<(StoreEntry | undefined)[]> {
+  const guesses = lastIds.map((id) => known.guess(id))
+  const ids = [...new Set(guesses)].filter((id) => id !== undefined)
+  const keys = ids.map((id) => store.keyspaces.commits.idKey(id))
+  const entries = new Map<bigint | undefined, StoreEntry>()
+  for (const [at, value] of (await store.getMany(keys)).entries()) {
+    if (value === undefined) known.delete(ids[at]!)
+    else entries.set(ids[at], [keys[at]!, value])
+  }
+  // A guess serves only the first block before it, so that a wrong one is decoded once.
+  return guesses.map((id, at) => (id === guesses[at - 1] ? undefined : entries.get(id)))
+}
+
 /** A damaged commit stays as it is until its last block goes. */
 async function leftOfDamaged(
   store: Store,
   commit: StoreEntry,
-  isGone: (lastId: bigint) => boolean,
+  gone: readonly bigint[],
 ): Promise<Uint8Array | undefined> {
   const names = await blocksOfCommit(store, commit)
-  return names.every(({ lastId }) => isGone(lastId)) ? undefined : commit[1]
+  return names.every(({ lastId }) => gone.includes(lastId)) ? undefined : commit[1]
 }
 
 /** Bytes of commits to read at a time. */

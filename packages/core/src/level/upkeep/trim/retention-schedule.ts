@@ -11,11 +11,13 @@ import {
   longHeldBefore,
 } from '../../../contract/removal/unmoved-holds.js'
 import { reading } from '../../store/stored-entry.js'
-import { decodeTopicRecord } from '../../../contract/format/topic-record.js'
+import { decodeTopicRecord, isSameRetention } from '../../../contract/format/topic-record.js'
 import type { Effect } from '../../history/span-writer.js'
 import { trimTopic } from './trim.js'
 import { BackgroundJob } from '../background-job.js'
-import type { TrimContext } from '../trim-context.js'
+import type { RemovalContext } from './trim-queue.js'
+import type { TopicState } from '../../state/topic-state.js'
+import { retentionTopicsMax } from '../../tuning.js'
 import { hasEventThrough } from '../trim-holds.js'
 
 interface RetentionListener {
@@ -30,7 +32,7 @@ interface RetentionListener {
   error(error: unknown): void
 }
 
-interface RetentionContext extends TrimContext {
+interface RetentionContext extends RemovalContext {
   /** True during an import and after an incomplete one. The cursors that hold events come last. */
   isImporting(): boolean
   /** True while the log has no other events than those that an import gave it. */
@@ -153,28 +155,60 @@ export class RetentionSchedule {
     if (this.#context.isImporting()) return
     if (!this.#hasLooked) await this.#find()
     this.#time.arrived(this.#context.lastId())
-    let isHeld = false
-    for (const topic of this.#topics) {
-      if (this.#job.isClosed || this.#context.isImporting()) return
-      if (this.#isWithin(topic)) continue
-      const visit: Visit = { isWithin: false }
-      this.#visits.set(topic, visit)
-      // During a trim, the state may still count blocks that are gone. Later ones would go in their place.
-      const beyond = await this.#context.rewrites.run(async () =>
-        beyondRetention(this.#context, await this.#context.states.load(topic), this.#time),
-      )
-      isHeld ||= beyond.isHeld
-      visit.isWithin = beyond.throughId === undefined
-      visit.young = beyond.young
-      if (beyond.throughId === undefined) continue
-      const result = await trimTopic(this.#context, topic, beyond.throughId, effect)
-      if (result.count > 0) this.#on.trim(topic, result)
-      if (result.heldBy !== undefined) await this.#noteHold(topic)
-    }
+    const isHeld = await this.#visitAll(effect)
+    if (this.#isInterrupted) return
     const wasHeld = this.#heldMs > 0
     this.#heldMs = isHeld ? this.#time.aheadMs : 0
     if (isHeld && !wasHeld) this.#on.held(this.#heldMs)
     if (this.#topics.size > 0) await this.#storeTime()
+  }
+
+  get #isInterrupted(): boolean {
+    return this.#job.isClosed || this.#context.isImporting()
+  }
+
+  /**
+   * Visits many topics at a time, so that their trims share steps. Resolves with whether an untrusted clock has kept events.
+   * If a topic fails, it rejects after the others.
+   */
+  async #visitAll(effect: Effect | undefined): Promise<boolean> {
+    const topics = this.#topics.values()
+    const errors: unknown[] = []
+    let isHeld = false
+    const visitNext = async (): Promise<void> => {
+      for (const topic of topics) {
+        if (this.#isInterrupted) return
+        if (this.#isWithin(topic)) continue
+        if (await this.#visit(topic, effect).catch((error: unknown) => void errors.push(error)))
+          isHeld = true
+      }
+    }
+    await Promise.all(Array.from({ length: retentionTopicsMax }, visitNext))
+    if (errors.length > 0) throw errors[0]
+    return isHeld
+  }
+
+  async #visit(topic: string, effect: Effect | undefined): Promise<boolean> {
+    const { rewrites, states } = this.#context
+    const visit: Visit = { isWithin: false }
+    this.#visits.set(topic, visit)
+    let retention: Retention | null = null
+    // During a trim, the state may still count blocks that are gone. Later ones would go in their place.
+    const beyond = await rewrites.run(async () => {
+      const state = await states.load(topic)
+      retention = state.record?.retention ?? null
+      return beyondRetention(this.#context, state, this.#time)
+    })
+    visit.isWithin = beyond.throughId === undefined
+    visit.young = beyond.young
+    if (beyond.throughId === undefined) return beyond.isHeld
+    // The program may loosen the retention while the trim waits.
+    const isWanted = ({ record }: TopicState): boolean =>
+      !this.#isInterrupted && isSameRetention(record?.retention ?? null, retention)
+    const result = await trimTopic(this.#context, topic, beyond.throughId, effect, isWanted)
+    if (result.count > 0) this.#on.trim(topic, result)
+    if (result.heldBy !== undefined) await this.#noteHold(topic)
+    return beyond.isHeld
   }
 
   async #noteHold(topic: string): Promise<void> {

@@ -1,16 +1,15 @@
-/** Decides what one step of a trim removes. */
+/** Decides what one step of a trim removes from one topic. */
 import type { Block } from '../../../contract/format/block.js'
 import { encodeEvents } from '../../../contract/format/block-parts.js'
 import { intervalStart } from '../../format/time-index-entry.js'
 import type { IdSpan } from '../../format/pack.js'
 import type { Trimmed } from '../../../contract/format/topic-record.js'
-import { blockBytesMax, deletesPerBatch } from '../../tuning.js'
+import { blockBytesMax } from '../../tuning.js'
 import type { TopicState } from '../../state/topic-state.js'
 import { trailingId, within } from '../../store/keyspace.js'
 import type { Store, StoreOperation } from '../../store/store.js'
-import { withoutBlocks } from './commit-edit.js'
+import type { StoreEntry } from '../../store/store-scan.js'
 import { replaceBlock } from '../rewrites.js'
-import type { Packs } from '../merges/packs.js'
 import type { TrimThrottle } from '../trim-throttle.js'
 import { blockAt } from '../../store/stored-entry.js'
 import { damageAround } from '../../store/damaged-range.js'
@@ -18,19 +17,26 @@ import { damagedBytes } from './damaged-bytes.js'
 
 interface PlanContext {
   store: Store
-  packs: Packs
   throttle: TrimThrottle
   intervalNs: bigint
-  lastId(): bigint
 }
 
-interface TrimPlan {
-  /** Without the record of the topic. */
+export interface TrimPlan {
+  /** The changes of the topic's blocks and time index. */
   readonly operations: StoreOperation[]
   readonly trimmed: Trimmed
+  /** The last ids of the blocks of which all events go. */
+  readonly gone: readonly bigint[]
   /** Covers all blocks that lose events. */
   readonly changed: readonly IdSpan[]
+  /** The size of the block that is written again without its first events. */
+  readonly rewrittenBytes: number
   readonly isLast: boolean
+}
+
+/** How far a step gets. `rest` replaces the block in which it ends. */
+interface Reach extends Pick<TrimPlan, 'trimmed' | 'isLast'> {
+  readonly rest?: StoreEntry
 }
 
 /** Returns undefined if there is nothing to remove. */
@@ -38,87 +44,84 @@ export async function planTrim(
   context: PlanContext,
   state: TopicState,
   throughId: bigint,
+  blocksMax: number,
 ): Promise<TrimPlan | undefined> {
-  const { store } = context
   const through = throughId < state.lastId ? throughId : state.lastId
   if (state.record === undefined || through <= state.trimmed.id) return undefined
-  const { gone, ...plan } = await planBlocks(context, state, through)
-  if (plan.trimmed.id === state.trimmed.id) return undefined
-  const operations: StoreOperation[] = [
-    ...gone.map((id): StoreOperation => ({ type: 'del', key: state.eventKey(id) })),
-    ...plan.operations,
-    ...(await context.packs.without(plan.changed)),
-    ...(await withoutBlocks(store, state.topic, gone, context.lastId())),
-    ...(await staleTimeIndex(context, state, plan.trimmed.id)),
+  const blocks = { gone: [], changed: [] }
+  const { trimmed, isLast, rest } = await readBlocks(context, state, through, blocksMax, blocks)
+  if (trimmed.id === state.trimmed.id) return undefined
+  const keys = [
+    ...blocks.gone.map((id) => state.eventKey(id)),
+    ...(await staleTimeIndex(context, state, blocks.changed, trimmed.id)),
   ]
-  return { ...plan, operations }
+  const operations = keys.map((key): StoreOperation => ({ type: 'del', key }))
+  if (rest !== undefined) operations.push(replaceBlock(...rest))
+  return { operations, trimmed, rewrittenBytes: rest?.[1].length ?? 0, isLast, ...blocks }
 }
 
-/** `gone` has the last ids of the blocks of which all events go. */
-async function planBlocks(
+/** Adds the blocks that the step removes or changes to the two lists. */
+async function readBlocks(
   context: PlanContext,
   state: TopicState,
   through: bigint,
-): Promise<TrimPlan & { gone: bigint[] }> {
+  blocksMax: number,
+  { gone, changed }: { gone: bigint[]; changed: IdSpan[] },
+): Promise<Reach> {
   const { store, throttle } = context
   const { topic, lastSequence } = state
-  const gone: bigint[] = []
-  const changed: IdSpan[] = []
   let { trimmed } = state
   // LevelDB would otherwise walk through everything that earlier steps have deleted.
   const range = { ...within(state.eventsPrefix), gte: state.eventKey(trimmed.id + 1n) }
-  throttle.begin()
+  // Retention often removes a single block, so the first reads are small.
+  const step = { next: 2 }
   // Reads little at a time, because appends wait while this process checks a block.
-  for await (const [key, value] of store.scan(range, { bytesAtATime: blockBytesMax })) {
-    const id = trailingId(key)
-    if (id <= trimmed.id) continue
-    const block = blockAt(topic, key, value)
-    if (block instanceof Error) {
-      // Damaged events in a row go together or stay, because nothing tells the id of each.
-      const damage = await damageAround(store, { topic, lastId: id })
-      if (damage.lastId > through) return { gone, changed, operations: [], trimmed, isLast: true }
-      changed.push({ firstId: trimmed.id + 1n, lastId: damage.lastId })
-      for (const blockId of damage.blockIds) gone.push(blockId)
-      trimmed = behind(trimmed, damage, await damagedBytes(context, state, damage))
-    } else {
-      // A pack may still have a block that is missing here.
-      const firstId = block.firstSequence > trimmed.sequence + 1 ? trimmed.id + 1n : block.firstId
-      if (firstId <= through) changed.push({ firstId, lastId: id })
-      if (id > through) return { gone, changed, ...cut(block, key, trimmed, through) }
-      gone.push(id)
-      await throttle.afterRead(value.length)
-      trimmed = behind(trimmed, block, block.payloadBytes)
+  for await (const entries of store.scan(range, { bytesAtATime: blockBytesMax, step }).batches()) {
+    for (const [key, value] of entries) {
+      const id = trailingId(key)
+      if (id <= trimmed.id) continue
+      const block = blockAt(topic, key, value)
+      if (block instanceof Error) {
+        // Damaged events in a row go together or stay, because nothing tells the id of each.
+        const damage = await damageAround(store, { topic, lastId: id })
+        if (damage.lastId > through) return { trimmed, isLast: true }
+        changed.push({ firstId: trimmed.id + 1n, lastId: damage.lastId })
+        for (const blockId of damage.blockIds) gone.push(blockId)
+        trimmed = behind(trimmed, damage, await damagedBytes(context, state, damage))
+      } else {
+        // A pack may still have a block that is missing here.
+        const firstId = block.firstSequence > trimmed.sequence + 1 ? trimmed.id + 1n : block.firstId
+        if (firstId <= through) changed.push({ firstId, lastId: id })
+        if (id > through) return cut(block, key, trimmed, through)
+        gone.push(id)
+        trimmed = behind(trimmed, block, block.payloadBytes)
+      }
+      if (trimmed.id === through) return { trimmed, isLast: true }
+      if (gone.length >= blocksMax) return { trimmed, isLast: false }
     }
-    if (gone.length >= deletesPerBatch && trimmed.id < through) {
-      return { gone, changed, operations: [], trimmed, isLast: false }
-    }
+    await throttle.afterRead(entries.reduce((sum, [, value]) => sum + value.length, 0))
+    step.next = Math.max(Math.min(16 * gone.length, blocksMax - gone.length), 1)
   }
   if (trimmed.sequence < lastSequence)
     changed.push({ firstId: trimmed.id + 1n, lastId: state.lastId })
-  trimmed = { ...trimmed, id: through, sequence: lastSequence }
-  return { gone, changed, operations: [], trimmed, isLast: true }
+  return { trimmed: { ...trimmed, id: through, sequence: lastSequence }, isLast: true }
 }
 
 /**
  * Ends a trim at a block that stays. Readers skip its trimmed events. A merged block is written without
  * them, because their own blocks would have gone.
  */
-function cut(
-  block: Block,
-  key: Uint8Array,
-  before: Trimmed,
-  throughId: bigint,
-): Omit<TrimPlan, 'changed'> {
+function cut(block: Block, key: Uint8Array, before: Trimmed, throughId: bigint): Reach {
   const kept = block.indexOf(throughId + 1n)
   // The id of a removed event, so that a reader can tell whether it has missed one.
   const lastId = kept === 0 ? 0n : block.idAt(kept - 1)
   const id = lastId > before.id ? lastId : before.id
   const { bytes } = before
   const trimmed = { id, sequence: block.firstSequence + kept - 1, bytes }
-  if (kept === 0 || !block.isMerged) return { operations: [], trimmed, isLast: true }
+  if (kept === 0 || !block.isMerged) return { trimmed, isLast: true }
   trimmed.bytes += block.payloadBytesBefore(kept)
   const rest = encodeEvents(block.slice(kept, block.count), { isMerged: true })
-  return { operations: [replaceBlock(key, rest)], trimmed, isLast: true }
+  return { trimmed, isLast: true, rest: [key, rest] }
 }
 
 /** What is trimmed after some more events. */
@@ -130,17 +133,24 @@ function behind(
   return { id: lastId, sequence: lastSequence, bytes: bytes + payloadBytes }
 }
 
-/** Index entries of the intervals before the first remaining event. */
+/** The keys of the time index for the intervals before the last trimmed event. */
 async function staleTimeIndex(
   { store, intervalNs }: PlanContext,
   state: TopicState,
+  changed: readonly IdSpan[],
   trimmedId: bigint,
-): Promise<StoreOperation[]> {
-  const gte = state.indexKey(intervalStart(state.trimmed.id, intervalNs))
-  const lt = state.indexKey(intervalStart(trimmedId, intervalNs))
-  const operations: StoreOperation[] = []
-  for await (const [key] of store.scan({ gte, lt }, { keysOnly: true })) {
-    operations.push({ type: 'del', key })
+): Promise<Uint8Array[]> {
+  const startOf = (id: bigint): bigint => intervalStart(id, intervalNs)
+  const [from, end] = [startOf(state.trimmed.id), startOf(trimmedId)]
+  if (from === end) return []
+  // The blocks tell the intervals with events, unless some are damaged or the log was indexed again with shorter intervals.
+  if (changed.every(({ firstId, lastId }) => startOf(firstId) === startOf(lastId))) {
+    const starts = new Set(changed.map(({ lastId }) => startOf(lastId)))
+    if (state.trimmed.id > 0n) starts.add(from)
+    return [...starts].filter((start) => start < end).map((start) => state.indexKey(start))
   }
-  return operations
+  const range = { gte: state.indexKey(from), lt: state.indexKey(end) }
+  const keys: Uint8Array[] = []
+  for await (const [key] of store.scan(range, { keysOnly: true })) keys.push(key)
+  return keys
 }
