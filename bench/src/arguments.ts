@@ -5,6 +5,17 @@ import { storePath } from './earlier-version'
 import type { Scenario } from './scenario'
 import type { Suite } from './suite'
 
+const comparingSuites: readonly Suite['name'][] = [
+  'embedded',
+  'server',
+  'earlier',
+  'files',
+  'large',
+  'postgres',
+  'removal',
+  'workflows',
+]
+
 export const usage = (suites: readonly Suite[]) => `Measures Goethe.
 
   npm run bench -- [suite] [options]
@@ -12,10 +23,10 @@ export const usage = (suites: readonly Suite[]) => `Measures Goethe.
 ${suites.map(({ name, description }) => `  ${name.padEnd(20)}${description}`).join('\n')}
 
   --quick             fewer events and rounds, for a first impression
-  --only <names>      only these scenarios, separated by commas; --list shows them
-  --rounds <n>        how often each contestant takes its turn (5; with --quick 3; in postgres and workflows 1)
+  --only <names>      only these scenarios, separated by commas; * stands for any text; --list shows them
+  --rounds <n>        how often each contestant takes its turn (5; with --quick 3; in postgres, removal and workflows 1)
   --directory <path>  where to make the stores (the system's temporary directory)
-  --earlier <path>    a built checkout of an earlier version, for the suites embedded, server, earlier, files, large, postgres and workflows
+  --earlier <path>    a built checkout of an earlier version, for the suites ${comparingSuites.join(', ')}
   --cpu-prof          write CPU profiles of the last round to bench/results/profiles
   --list              show the scenarios of the suite
   --help              show this`
@@ -61,15 +72,8 @@ export function parseArguments(args: string[], suites: readonly Suite[]): Argume
   if (!help && !list && suite.name === 'earlier' && earlier === undefined) {
     throw new Error('The suite earlier needs --earlier')
   }
-  if (
-    earlier !== undefined &&
-    !['embedded', 'server', 'earlier', 'files', 'large', 'postgres', 'workflows'].includes(
-      suite.name,
-    )
-  ) {
-    throw new Error(
-      'Only the suites embedded, server, earlier, files, large, postgres and workflows take --earlier',
-    )
+  if (earlier !== undefined && !comparingSuites.includes(suite.name)) {
+    throw new Error(`Only the suites ${comparingSuites.join(', ')} take --earlier`)
   }
   if (earlier !== undefined && !existsSync(storePath(earlier))) {
     throw new Error(
@@ -79,7 +83,7 @@ export function parseArguments(args: string[], suites: readonly Suite[]): Argume
   const selected =
     values.only === undefined
       ? scenarios.filter(({ extra }) => !(quick && extra === true))
-      : values.only.split(',').map((name) => named('scenario', name, scenarios))
+      : values.only.split(',').flatMap((pattern) => matching(pattern, scenarios))
   return {
     suite,
     help,
@@ -91,6 +95,12 @@ export function parseArguments(args: string[], suites: readonly Suite[]): Argume
     earlier,
     cpuProfiles: values['cpu-prof'],
   }
+}
+
+function matching(pattern: string, scenarios: readonly Scenario[]): Scenario[] {
+  const expression = new RegExp(`^${pattern.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`)
+  const found = scenarios.filter(({ name }) => expression.test(name))
+  return found.length > 0 ? found : [named('scenario', pattern, scenarios)]
 }
 
 function named<T extends { name: string }>(what: string, name: string, all: readonly T[]): T {

@@ -14,6 +14,7 @@ export interface Suite {
     | 'postgres'
     | 'workflows'
     | 'files'
+    | 'removal'
     | 'earlier'
     | 'size'
     | 'large'

@@ -5,6 +5,7 @@ import { eventsSuite } from '../events/suite'
 import { everydaySuite } from '../everyday/suite'
 import { filesSuite } from '../files/suite'
 import { postgresSuite } from '../postgres/suite'
+import { removalSuite } from '../removal/suite'
 import { scheduleSuite } from '../schedule/suite'
 import { serverSuite } from '../server/suite'
 import { largeSuite, sizeSuite } from '../size/suite'
@@ -24,6 +25,7 @@ export const suites: readonly Suite[] = [
   postgresSuite,
   workflowsSuite,
   filesSuite,
+  removalSuite,
   earlierSuite,
   sizeSuite,
   largeSuite,

@@ -1,0 +1,43 @@
+import type { EventLog, EventLogApi } from '@goethe/core'
+import type { Trail, TrailEvent } from './trail'
+import type { TrailStore } from './trail-store'
+
+type Log = EventLogApi & Pick<EventLog, 'enforceRetention'>
+
+/** The trail in a log of either engine. */
+export function inLog(log: Log, trail: Trail): TrailStore {
+  const forEach = (topics: readonly string[], call: (topic: string) => Promise<unknown>) =>
+    Promise.all(topics.map((topic) => call(topic)))
+  return {
+    append: (events) =>
+      Promise.all(
+        events.map(({ topic, ms, person, data }) =>
+          log.append(topic, { type: 'Done', tags: [person], data }, { time: new Date(ms) }),
+        ),
+      ),
+    addCursors: () =>
+      forEach(trail.topics, (topic) => log.cursor(topic, 'archive', { hold: true }).seek('end')),
+    async erase(person) {
+      await log.redact('*', { match: { tags: [person] }, reason: 'asked' })
+      await log.waitForErasure()
+    },
+    async retain(count) {
+      await forEach(trail.topics, (topic) => log.setRetention(topic, { count }))
+      await log.enforceRetention()
+    },
+    trim: (topics, beforeMs) =>
+      forEach(topics, (topic) => log.trim(topic, { before: new Date(beforeMs) })),
+    delete: (topics) => forEach(topics, (topic) => log.deleteTopic(topic)),
+    finishErasure: () => log.waitForErasure(),
+    firstPage: (limit) => log.read('*', { limit }).toArray(),
+    async kept() {
+      const found: number[] = []
+      for await (const event of log.read('*')) {
+        if (event.redacted || event.type !== 'Done') continue
+        found.push((event.data as TrailEvent['data']).number)
+      }
+      return found
+    },
+    close: () => log.close(),
+  }
+}
