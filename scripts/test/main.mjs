@@ -167,6 +167,11 @@ const checks = {
     work: () => findDebian('nginx', 'openssl'),
     leftToCi: 'tests behind nginx',
   },
+  nats: {
+    title: 'Looking for NATS, for the example of a relay',
+    work: () => findDebian('nats-server'),
+    leftToCi: 'the relay to NATS',
+  },
   nemesis: {
     title: 'Checking the tools that simulate several machines, for the nemesis',
     work: () => findDebian(...nemesisPackages),

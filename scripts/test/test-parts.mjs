@@ -26,7 +26,17 @@ export const parts = {
   processes: {
     title: 'Testing processes and clusters',
     paths: /\.e2e\.|cluster.*\.int\.|^tests\/deploy\//,
-    needs: ['etcd', 'postgresql', 'minio', 'python', 'go', 'nginx', 'nemesis', 'kubernetes'],
+    needs: [
+      'etcd',
+      'postgresql',
+      'minio',
+      'python',
+      'go',
+      'nginx',
+      'nats',
+      'nemesis',
+      'kubernetes',
+    ],
   },
   integration: {
     title: 'Testing stores, servers and clients',

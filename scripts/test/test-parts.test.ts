@@ -29,6 +29,7 @@ const uses = {
   python: /condaProgram\('python'\)|\bhasPython\b/,
   go: /\bhasGo\b/,
   nginx: /\bhasNginx\b/,
+  nats: /\bhasNats\b/,
   nemesis: /\bwhatIsMissing\(/,
   kubernetes: /\bkubernetesTools\(/,
 }

@@ -1,0 +1,131 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { jetstream, jetstreamManager } from '@nats-io/jetstream'
+import { connect } from '@nats-io/transport-node'
+import { openPostgresLog } from 'goethe/postgres'
+import pg from 'pg'
+import { expect, onTestFinished, test } from 'vitest'
+import { onlyInAll, runsAll } from '../../packages/core/tests-support/all-tests.js'
+import {
+  PostgresServer,
+  copyTemplate,
+  hasPostgres,
+} from '../../packages/postgres/tests-support/postgres-server.js'
+import { failOnWarnings } from '../snippets/fail-on-warnings.js'
+import { NatsServer, hasNats } from './tests-support/nats-server.js'
+
+failOnWarnings()
+
+const victims = runsAll
+  ? ['relay', 'relay', 'broker', 'relay', 'relay']
+  : ['relay', 'broker', 'relay']
+const eventsInRound = runsAll ? 1200 : 200
+const orders = 20
+
+test.skipIf(!hasNats || !hasPostgres)(
+  'through kills of the relay and the broker, each event arrives once and in order for its key',
+  async () => {
+    await using database = await PostgresServer.start([], copyTemplate)
+    await using broker = await NatsServer.start()
+    await using acme = await openPostgresLog(database.address, { schema: 'acme' })
+    await using bolt = await openPostgresLog(database.address, { schema: 'bolt' })
+    const nats = await connect({
+      servers: broker.address,
+      maxReconnectAttempts: -1,
+      reconnectTimeWait: 50,
+    })
+    onTestFinished(() => nats.close())
+    const manager = await jetstreamManager(nats)
+    const stored = (): Promise<number> =>
+      manager.streams.info('orders').then(
+        ({ state }) => state.messages,
+        () => -1,
+      )
+
+    function startRelay(tenant: string): ChildProcess {
+      const env = { TENANT: tenant, DATABASE_URL: database.address, NATS_URL: broker.address }
+      const child = spawn(process.execPath, [join(import.meta.dirname, 'relay.mjs')], {
+        env: { ...process.env, ...env },
+      })
+      // The relay reports each publish that fails.
+      child.stderr.on('data', () => {})
+      onTestFinished(() => void child.kill('SIGKILL'))
+      return child
+    }
+
+    /** Spares CI the wait until the leases of a killed relay have run out. */
+    async function letLeasesRunOut(): Promise<void> {
+      const client = new pg.Client(database.address)
+      await client.connect()
+      await client.query('update acme.cursors set clock_offset = clock_offset + 60e9')
+      await client.end()
+    }
+
+    // The first events of the two tenants have the same id.
+    const time = '2019-05-03'
+    const first = { type: 'Placed', tags: ['order:Gretchen’s'], data: -1 }
+    const receipt = await acme.append('orders', first, { time })
+    expect((await bolt.append('orders', first, { time })).firstId).toBe(receipt.firstId)
+    await acme.append('orders', { tags: ['person:4'], data: 'erased' })
+    await acme.redact('orders', { match: { tags: ['person:4'] }, reason: 'asked' })
+    const others = ['bolt', ...onlyInAll('acme')].map(startRelay)
+    let relay = startRelay('acme')
+    await expect.poll(stored).toBe(2)
+
+    let appended = 0
+    for (const victim of victims) {
+      // The kill comes while the relay publishes the events of this round.
+      const middle = appended + eventsInRound / 4
+      const published = nats.subscribe('orders.acme')
+      await nats.flush()
+      const events = Array.from({ length: eventsInRound }, () => ({
+        tags: [`order:${Math.floor(appended / 3) % orders}`],
+        data: appended++,
+      }))
+      await acme.append('orders', events)
+      for await (const message of published) if (message.json<number>() >= middle) break
+      if (victim === 'broker') {
+        await broker.kill()
+        await broker.resume()
+        await expect.poll(stored).toBeGreaterThan(0)
+      } else {
+        relay.kill('SIGKILL')
+        await once(relay, 'exit')
+        // Only the relay's hold keeps the events that it has not published.
+        await acme.trim('orders', { before: appended })
+        if (!runsAll) await letLeasesRunOut()
+        relay = startRelay('acme')
+      }
+    }
+    const lag = async (): Promise<number | undefined> => (await acme.cursors())[0]?.lag
+    await expect.poll(lag).toBe(0)
+
+    // A kill need not cause a repetition, but this does.
+    await acme.cursor('orders', 'relay').seek(appended)
+    await expect.poll(lag).toBe(0)
+
+    for (const child of [relay, ...others]) {
+      child.kill('SIGTERM')
+      expect(await once(child, 'exit')).toEqual([0, null])
+    }
+
+    expect(await stored()).toBe(2 + appended)
+    const byOrder: Record<string, number[]> = {}
+    const reader = await jetstream(nats).consumers.get('orders')
+    for await (const message of await reader.consume()) {
+      const [tag] = JSON.parse(message.headers!.get('Event-Tags')) as string[]
+      const key = `${message.subject} ${tag} ${message.headers!.get('Event-Type')}`.trim()
+      ;(byOrder[key] ??= []).push(message.json<number>())
+      if (message.seq === 2 + appended) break
+    }
+    const expected: Record<string, number[]> = {
+      'orders.acme order:Gretchen’s Placed': [-1],
+      'orders.bolt order:Gretchen’s Placed': [-1],
+    }
+    for (let number = 0; number < appended; number++) {
+      ;(expected[`orders.acme order:${Math.floor(number / 3) % orders}`] ??= []).push(number)
+    }
+    expect(byOrder).toEqual(expected)
+  },
+)
