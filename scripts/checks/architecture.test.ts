@@ -3,9 +3,15 @@ import { expect, test } from 'vitest'
 
 const packages = new URL('../../packages/', import.meta.url)
 const page = readFileSync(new URL('../../ARCHITECTURE.md', import.meta.url), 'utf8')
-const sources = readdirSync(packages).flatMap((name) => filesIn(new URL(`${name}/src/`, packages)))
+const packageNames = readdirSync(packages).filter((name) => name !== 'README.md')
+const sources = packageNames.flatMap((name) => filesIn(new URL(`${name}/src/`, packages)))
 
-test.each(readdirSync(packages))('src/README.md names every folder of %s', (name) => {
+test('packages/README.md links to every package', () => {
+  const list = readFileSync(new URL('README.md', packages), 'utf8')
+  expect(packageNames.filter((name) => !list.includes(`[${name}](${name}/`))).toEqual([])
+})
+
+test.each(packageNames)('src/README.md names every folder of %s', (name) => {
   const folders = readdirSync(new URL(`${name}/src`, packages), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map((entry) => `${entry.name}/\``)
@@ -24,7 +30,7 @@ test.each(['contract', 'level'])("core's README has a row for every folder of %s
 })
 
 test('these pages and ARCHITECTURE.md name no file that does not exist', () => {
-  const all = [page, ...readdirSync(packages).map(pageOf)].join('\n')
+  const all = [page, ...packageNames.map(pageOf)].join('\n')
   const named = [...all.matchAll(/`((?:[a-z]+\/)*[a-z0-9-]+\.ts)`/g)].map(([, path]) => path ?? '')
   expect(named.length).toBeGreaterThan(20)
   const exists = (path: string): boolean => sources.some((source) => source.endsWith(`/${path}`))

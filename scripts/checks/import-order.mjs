@@ -14,7 +14,8 @@ import { root } from '../support/run.mjs'
  */
 export function sourceImports() {
   const packages = join(root, 'packages')
-  const folders = readdirSync(packages).flatMap((name) =>
+  const names = readdirSync(packages).filter((name) => name !== 'README.md')
+  const folders = names.flatMap((name) =>
     readdirSync(join(packages, name))
       .filter((folder) => folder === 'src' || folder === 'page')
       .map((folder) => `${name}/${folder}`),
