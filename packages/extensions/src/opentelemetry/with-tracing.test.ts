@@ -7,7 +7,7 @@ import {
   type ReadableSpan,
   SimpleSpanProcessor,
 } from '@opentelemetry/sdk-trace-base'
-import { EventLog, type LogEvent } from '@goethe/core'
+import { EventLog, type LogEvent, runBatches } from '@goethe/core'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { MemoryLevel } from 'memory-level'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
@@ -45,6 +45,18 @@ function traceparentOf(span: ReadableSpan | undefined): string {
   const { traceId, spanId } = span!.spanContext()
   return `00-${traceId}-${spanId}-01`
 }
+
+test('the span of a batch links to the append of each event', async () => {
+  await log.append('orders', placed)
+  await log.append('orders', placed)
+  const worker = log.consumer('orders', 'warehouse')
+  const handler = (events: LogEvent[]) => withEventSpan(events, () => worker.close())
+  await runBatches(worker, handler, { size: 2, waitMs: 3_600_000 })
+  const [first, second, batch] = spans()
+  expect(batch!.links.map((link) => link.context.spanId)).toEqual(
+    [first, second].map((span) => span!.spanContext().spanId),
+  )
+})
 
 test("a workflow's step has a span, which is the parent of its appends", async () => {
   const order = (run: Run): Promise<unknown> =>

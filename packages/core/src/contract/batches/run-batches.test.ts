@@ -1,0 +1,149 @@
+import { MemoryLevel } from 'memory-level'
+import { beforeEach, expect, expectTypeOf, test, vi } from 'vitest'
+import { until } from '../../../tests-support/faulty-level.js'
+import { EventLog } from '../../level/event-log.js'
+import { type ManualClock, manualClock } from '../../testing.js'
+import type { BatchHandler, BatchWorker } from '../api/batch-api.js'
+import type { Delivery } from '../api/consumer-api.js'
+import type { EventOf } from '../api/read-api.js'
+import { PermanentError } from '../consumer/permanent-error.js'
+import { nextTurn } from '../support/next-turn.js'
+import { runBatches } from './run-batches.js'
+
+let clock: ManualClock
+let log: EventLog
+
+beforeEach(async () => {
+  clock = manualClock()
+  log = await EventLog.open(new MemoryLevel(), { clock })
+  await log.append('a', Array(100).fill('e'))
+  return () => log.close()
+})
+
+const silent = { onError() {}, onBatchError() {} }
+const full = { size: 100, waitMs: 1000, ...silent }
+const once = { maxAttempts: 1, deadLetter: 'dead' }
+const deadCount = async () => (await log.read('dead').toArray()).length
+
+test('a worker with dead letters asks for a whole batch at once', async () => {
+  const worker = log.consumer('a', 'w', once)
+  const sizes: number[] = []
+  await runBatches(worker, (events) => {
+    sizes.push(events.length)
+    return worker.close()
+  })
+  expect(sizes).toEqual([100])
+})
+
+test('an outage slows the calls down, until one succeeds', async () => {
+  const worker = log.consumer('a', 'w')
+  const handler = vi.fn<BatchHandler>().mockRejectedValue(new Error('down'))
+  const running = runBatches(worker, handler, full)
+  await until(() => handler.mock.calls.length >= 32)
+  clock.advance(99)
+  await nextTurn()
+  expect(handler).toHaveBeenCalledTimes(32)
+  clock.advance(1)
+  await nextTurn()
+  expect(handler).toHaveBeenCalledTimes(33)
+  handler.mockResolvedValue(undefined)
+  clock.advance(100)
+  await worker.idle()
+  await worker.close()
+  await running
+  expect(await log.cursor('a', 'w').lag()).toBe(0)
+})
+
+test('close() in an outage gives the remaining events back without an attempt', async () => {
+  const worker = log.consumer('a', 'w', once)
+  const handler = vi.fn<BatchHandler>().mockRejectedValue(new Error('down'))
+  const running = runBatches(worker, handler, full)
+  await until(() => handler.mock.calls.length >= 32)
+  await worker.close()
+  await running
+  const lone = handler.mock.calls.filter(([events]) => events.length === 1)
+  expect([handler.mock.calls.length, await deadCount()]).toEqual([32, lone.length])
+  expect(await log.cursor('a', 'w').lag()).toBe(100 - lone.length)
+})
+
+test.for([
+  ['permanent errors', new PermanentError('bad'), {}],
+  ['retryDelayMs: 0', new Error('down'), { retryDelayMs: 0 }],
+] as const)('calls do not pause with %s', async ([, error, options]) => {
+  const worker = log.consumer('a', 'w', { ...once, ...options })
+  const running = runBatches(worker, () => Promise.reject(error), full)
+  await worker.idle()
+  await worker.close()
+  await running
+  expect(await deadCount()).toBe(100)
+})
+
+test('extend() restarts the timeout of the call', async () => {
+  const worker = log.consumer('a', 'w')
+  const handler: BatchHandler = async (_, { signal, deliveries }) => {
+    await nextTurn()
+    clock.advance(9)
+    deliveries[0]!.extend()
+    clock.advance(9)
+    seen.push(signal.aborted)
+    clock.advance(1)
+    seen.push(signal.aborted)
+    await worker.close()
+  }
+  const seen: boolean[] = []
+  const first = vi.fn<BatchHandler>().mockImplementationOnce(handler)
+  await runBatches(worker, first, { ...full, handlerTimeoutMs: 10 })
+  expect(seen).toEqual([false, true])
+})
+
+test('after the loss of one event, the others are repeated once the handler has ended', async () => {
+  const controllers = [1, 2].map(() => new AbortController())
+  let outcomes: unknown
+  // This worker does not know of batches, like one of an earlier release.
+  const worker: BatchWorker<number> = {
+    async run(handle) {
+      const work = controllers.map(({ signal }, index) => handle(index, { signal } as Delivery))
+      outcomes = await Promise.allSettled(work)
+    },
+    close: async () => undefined,
+  }
+  const steps: unknown[] = []
+  await runBatches(worker, async (events, { signal }) => {
+    steps.push(events)
+    controllers[0]!.abort('lost')
+    await nextTurn()
+    steps.push(signal.reason)
+  })
+  expect(steps).toEqual([[0, 1], 'lost', [1], undefined])
+  expect(outcomes).toMatchObject([{ reason: 'lost' }, { status: 'fulfilled' }])
+})
+
+test('an error of onBatchError ends the run', async () => {
+  const handler = vi.fn<BatchHandler>().mockRejectedValueOnce(new Error('too large'))
+  const onBatchError = (error: unknown): never => {
+    throw error
+  }
+  const running = runBatches(log.consumer('a', 'w'), handler, { ...full, onBatchError })
+  await expect(running).rejects.toThrow('too large')
+})
+
+test('a handler may declare the events that it expects', async () => {
+  const worker = log.consumer('a', 'w')
+  await runBatches(worker, (events: EventOf<{ type: 'Paid'; data: number }>[]) => {
+    expectTypeOf(events).items.toHaveProperty('data').toEqualTypeOf<number>()
+    return worker.close()
+  })
+})
+
+test.for<[object, string]>([
+  [{ size: 0 }, "'size' must be a whole number from 1 to 10000"],
+  [{ size: 257 }, "'size' must be at most 256"],
+  [{ waitMs: -1 }, "'waitMs' must be"],
+  [{ concurrency: 0 }, "'concurrency' must be"],
+  [{ handlerTimeoutMs: 0 }, "'handlerTimeoutMs' must be"],
+  [{ onError: true }, "'onError' must be"],
+  [{ onBatchError: true }, "'onBatchError' must be"],
+  [{ batchSize: 10 }, "Unknown option 'batchSize'"],
+])('the options %j are refused', async ([options, message]) => {
+  await expect(runBatches(log.consumer('a', 'w'), () => {}, options)).rejects.toThrow(message)
+})
