@@ -106,6 +106,11 @@ export const commandTable: Readonly<Record<string, readonly ListedCommand[]>> = 
       load: async () => (await import('./commands/trim.js')).trimCommand,
     },
     {
+      synopsis: 'expire [options] <topics>',
+      description: 'Remove the old events of all topics with a prefix.',
+      load: async () => (await import('./commands/expire.js')).expireCommand,
+    },
+    {
       synopsis: 'redact [options] <topics>',
       description: 'Replace the content of events by a mark that says when and why.',
       load: async () => (await import('./commands/redact.js')).redactCommand,

@@ -16,7 +16,7 @@ const elsewhere = new Map([
  * Commands that remove something. They are never suggested, so that a typing error cannot lead to
  * them.
  */
-const removing = new Set(['delete', 'recover', 'remove', 'restore', 'retention', 'trim'])
+const removing = new Set(['delete', 'expire', 'recover', 'remove', 'restore', 'retention', 'trim'])
 
 /** Answers an unknown command with a suggestion of the one that was probably meant. */
 export function explainUnknownCommands(group: Command): void {

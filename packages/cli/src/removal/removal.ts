@@ -1,5 +1,5 @@
 /** Computes what a command is about to remove from a topic, so that the command can announce it. */
-import type { EventLogApi, Retention, TopicDescription } from '@goethe/core'
+import type { EventLogApi, PositionInput, Retention, TopicDescription } from '@goethe/core'
 import { cursorPages } from '../listing/cursor-pages.js'
 import { escapeControls } from '../output/payload.js'
 import { formatCount, plural } from '../output/quantity-text.js'
@@ -19,10 +19,10 @@ interface Removal {
 export function removalBefore(
   log: EventLogApi,
   topic: string,
-  before: bigint | number,
+  before: PositionInput,
 ): Promise<Removal> {
   return removalOf(log, topic, async ({ last }) => {
-    const kept = await log.seek(topic, before)
+    const kept = before === 'end' ? undefined : await log.seek(topic, before)
     return kept === undefined ? last.sequence : kept.sequence - 1
   })
 }

@@ -1,0 +1,51 @@
+import { join } from 'node:path'
+import { beforeEach, expect, test } from 'vitest'
+import { openLog } from '@goethe/store'
+import { type RunResult, jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
+import { temporaryFolder } from '../../tests-support/temporary-folder.js'
+
+let data: string
+
+beforeEach(async () => {
+  const { folder, remove } = await temporaryFolder()
+  data = join(folder, 'log')
+  await using log = await openLog(data)
+  const topics = ['s-old', 's-used', 's-held', 's-shared-1', 's-scheduled', 'other']
+  for (const [day, topic] of topics.entries())
+    await log.append(topic, ['a', 'b'], { time: `2019-05-0${day + 1}` })
+  await log.append('s-used', 'new')
+  await log.setHold('s-held', 'w', true)
+  await log.setHold({ prefix: 's-shared' }, 'w', true)
+  await log.schedule('s-scheduled', 'later', { key: 'k', delayMs: 86_400_000 })
+  return remove
+})
+
+const expire = ['expire', 's-*', '--age', '30d']
+
+test.for([
+  [[], 0],
+  [['--delete-empty'], 1],
+] as const)('a dry run with %j predicts what the run removes', async ([flags, topics]) => {
+  const result = { prefix: 's-', events: 6, topics, held: 2 }
+  const run = async (flag: string) => jsonLines((await goethe(...expire, ...flags, flag)).stdout)
+  expect(await run('--dry-run')).toEqual([{ dryRun: true, ...result }])
+  expect(await run('--yes')).toEqual([result])
+  expect(await run('--yes')).toEqual([{ ...result, events: 0, topics: 0 }])
+})
+
+test('without --yes, the command announces the removal and removes nothing', async () => {
+  const { code, stderr } = await goethe(...expire, '--delete-empty')
+  expect(stderr).toContain(
+    'This removes 6 events and 1 topic of s-*; consumers hold old events of 2 topics.',
+  )
+  expect([code, jsonLines((await goethe('read', '*')).stdout).length]).toEqual([2, 13])
+})
+
+test.for(['s-', '*'])('the topics %s are refused', async (topics) => {
+  const { code, stderr } = await goethe('expire', topics, '--age', '30d', '--yes')
+  expect([code, stderr]).toEqual([2, expect.stringContaining('Pass a prefix with a star')])
+})
+
+function goethe(...args: string[]): Promise<RunResult> {
+  return runGoethe([...args, '--data', data])
+}
