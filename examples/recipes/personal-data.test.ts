@@ -58,6 +58,13 @@ describe('data about a person', () => {
     expect(await read()).toEqual([undefined, address])
   })
 
+  test('a missing key is an error, until the person is erased', async () => {
+    await query('DELETE FROM person_keys WHERE person = $1', ['p-1'])
+    await expect(read()).rejects.toThrow('key of person p-1 is missing')
+    await erase(query, 'p-1')
+    expect(await read()).toEqual([undefined, address])
+  })
+
   test('a person who was erased gets no new key', async () => {
     await erase(query, 'p-1')
     await expect(encrypt(query, 'p-1', address)).rejects.toThrow('person p-1 is erased')

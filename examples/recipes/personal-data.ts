@@ -21,13 +21,18 @@ export async function encrypt(query: Query, person: string, data: unknown): Prom
   return { person, encrypted }
 }
 
+/** The row stays, so that `decrypt` can tell an erased key from a lost one. */
 export const erase = (query: Query, person: string) =>
-  query('UPDATE person_keys SET key = NULL WHERE person = $1', [person])
+  query('INSERT INTO person_keys VALUES ($1, NULL) ON CONFLICT (person) DO UPDATE SET key = NULL', [
+    person,
+  ])
 
-/** Returns undefined if the person's key was erased. */
+/** Returns undefined if the person's key was erased. Rejects if the table lacks the person, as after a wrong restore. */
 export async function decrypt(query: Query, { person, encrypted }: Encrypted) {
   const [row] = await query('SELECT key FROM person_keys WHERE person = $1', [person])
-  if (!row?.key) return undefined // erased
+  if (row === undefined)
+    throw new Error(`The key of person ${person} is missing; restore person_keys`)
+  if (row.key === null) return undefined // erased
   const bytes = Buffer.from(encrypted, 'base64')
   const key = Buffer.from(row.key, 'base64')
   const decipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, 12))
