@@ -2,21 +2,17 @@ import { EventLog } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())
-const topics = Array.from({ length: 1200 }, (_, number) => `session-${number}`)
-await Promise.all(
-  [...topics, 'users'].map((topic) => log.append(topic, 'old', { time: '2019-05' })),
-)
-await log.append('session-7', 'new')
+for (const topic of ['session-1', 'session-2', 'users'])
+  await log.append(topic, 'old', { time: '2019-05' })
+await log.append('session-2', 'new')
 
 //#region
-const prefix = 'session-'
-let page = await log.topics({ prefix })
-while (page.length > 0) {
-  await Promise.all(page.map((topic) => log.trim(topic, { before: '-30d' })))
-  page = await log.topics({ prefix, after: page.at(-1) })
-}
+import { expireTopics } from 'goethe'
+
+const ageMs = 30 * 24 * 3_600_000
+const { events, topics } = await expireTopics(log, 'session-', { ageMs, deleteEmpty: true })
+console.log(events, 'events and', topics, 'topic removed') //=> 2 events and 1 topic removed
 //#endregion
 
-const left = await log.read('*').toArray()
-console.log(left.map(({ topic }) => topic)) //=> [ 'users', 'session-7' ]
+console.log(await log.topics()) //=> [ 'session-2', 'users' ]
 await log.close()

@@ -255,7 +255,7 @@ export interface EventLogApi {
    * }
    *
    * @see {@link TopicsOptions}, {@link EventLogApi.describe}
-   * @see `goethe/docs/2-build/events.md#list-all-topics-and-expire-them-by-prefix`
+   * @see `goethe/docs/2-build/events.md#list-all-topics`
    */
   topics(options?: TopicsOptions): Promise<string[]>
   /**

@@ -1,0 +1,20 @@
+import { EventLog, expireTopics } from 'goethe/core'
+import { MemoryLevel } from 'memory-level'
+
+const log = await EventLog.open(new MemoryLevel())
+const ageMs = 30 * 24 * 3_600_000
+await log.append('session-1', 'old', { time: '2019-05' })
+
+//#region
+await log.schedule('expiry', { type: 'ExpiryDue' }, { key: 'nightly', cron: '0 3 * * *' })
+const worker = log.consumer('expiry', 'sessions', { maxAttempts: 5, deadLetter: 'expiry-failed' })
+//#endregion
+const [nightly] = await log.scheduled('expiry')
+await log.runScheduled('expiry', nightly.position)
+void worker.idle().then(() => worker.close())
+//#region
+await worker.run((_, { signal }) => expireTopics(log, 'session-', { ageMs, signal }))
+//#endregion
+
+console.log((await log.describe('session-1')).count) //=> 0
+await log.close()
