@@ -18,6 +18,12 @@ const contract = 'packages/core/src/contract/api/'
 /** The variables that the examples in these files may use without declaring them. */
 const contexts: Record<string, string> = {
   [contract]: "declare const log: import('goethe').EventLog",
+  'packages/core/src/contract/batches/': `
+    import { runBatches } from 'goethe'
+    declare const log: import('goethe').EventLog`,
+  'packages/core/src/contract/expiry/': `
+    import { expireTopics } from 'goethe'
+    declare const log: import('goethe').EventLog`,
   'packages/postgres/': `
     import { type PostgresLog, errorOfCommit } from 'goethe/postgres'
     import { type SQL, sql } from 'drizzle-orm/sql/sql'
