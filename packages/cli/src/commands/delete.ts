@@ -1,6 +1,6 @@
-import { type EventLogApi, isGoetheError } from '@goethe/core'
+import { type DeleteTopicOptions, type EventLogApi, isGoetheError } from '@goethe/core'
 import { isOverSeveral } from '@goethe/core/contract'
-import type { Command } from 'commander'
+import { type Command, InvalidArgumentError, Option } from 'commander'
 import { confirm } from '../removal/confirm.js'
 import { type NamedConsumer, namedConsumer } from '../removal/named-consumer.js'
 import { ifAllowed } from '../listing/if-allowed.js'
@@ -13,7 +13,7 @@ import type { Shell } from '../shell.js'
 import { formatTime } from '../arguments/time.js'
 import { type WaitOptions, awaitErasure, waitOption } from '../removal/erasure-wait.js'
 
-interface Options extends LogCommandOptions, WaitOptions {
+interface Options extends LogCommandOptions, WaitOptions, DeleteTopicOptions {
   consumer?: string
   yes?: true
 }
@@ -25,6 +25,17 @@ export function deleteCommand(shell: Shell): Command {
   )
     .argument('<topic>', "a topic; with --consumer also 'prefix*', or '*' for all topics")
     .option('-c, --consumer <name>', 'delete only this consumer and keep the topic')
+    .addOption(
+      new Option('--last-id <id>', 'delete the topic only if this is the id of its last event')
+        .argParser(parseId)
+        .conflicts('consumer'),
+    )
+    .addOption(
+      new Option(
+        '--if-unused',
+        'delete the topic only if it has no scheduled event and no hold',
+      ).conflicts('consumer'),
+    )
     .addOption(waitOption())
     .option('-y, --yes', 'do not ask for confirmation')
     .action(async (topic: string, options: Options) => {
@@ -77,11 +88,17 @@ async function deleteTopic(
       : `This removes ${name} with ${events}, from ${formatTime(description.first.time)} to ` +
           `${formatTime(description.last.time)}, its consumers and settings.`,
   )
-  if (await hasWaitingEvents(log, topic))
+  const { lastId, ifUnused } = options
+  if (!ifUnused && (await hasWaitingEvents(log, topic)))
     await shell.notes.line('It also removes the scheduled events of the topic.')
   await confirm(shell, `Remove ${name} with ${events} for good?`, options)
-  await log.deleteTopic(topic)
+  await log.deleteTopic(topic, { lastId, ifUnused })
   await awaitErasure(shell, log, options)
+}
+
+function parseId(text: string): bigint {
+  if (/^\d{1,19}$/.test(text)) return BigInt(text)
+  throw new InvalidArgumentError('It must be the id of an event, such as 1769860800000000001.')
 }
 
 /** Only for the announcement, so no right to read, damage and an earlier server do not stop the deletion. */

@@ -51,6 +51,18 @@ test.for(['a', 'unborn', 'a*', '*', '*::a:b'])(
   },
 )
 
+test('delete keeps a topic that has a newer event or is in use', async () => {
+  const ids = jsonLines((await goethe(['read', 'a', '--json'])).stdout).map(({ id }) => String(id))
+  const remove = async (...flags: string[]) =>
+    (await goethe(['delete', 'a', '--yes', ...flags])).stderr
+  await goethe(['hold', 'a', 'billing'])
+  expect(await remove('--last-id', ids[1]!)).toContain(`event ${ids[2]} was appended`)
+  expect(await remove('--if-unused')).toContain("consumer 'billing' holds it")
+  expect(await remove('--last-id', 'seq:3')).toContain('must be the id of an event')
+  expect(await remove('--if-unused', '--consumer', 'billing')).toContain('cannot be used with')
+  expect((await goethe(['delete', 'a', '--yes', '--last-id', ids[2]!])).code).toBe(0)
+})
+
 test('delete tells how to name a consumer of several topics', async () => {
   await goethe(['hold', 'a*', 'billing'])
   const { code, stderr } = await goethe(['delete', 'a', '--consumer', 'billing', '--yes'])
