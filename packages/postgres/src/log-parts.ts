@@ -14,6 +14,7 @@ import type { CheckedOptions } from './options.js'
 import { Readers } from './read/readers.js'
 import { Erasures } from './removal/erasures.js'
 import { Retentions } from './removal/retention.js'
+import { SharedTrims } from './removal/shared-trims.js'
 import { ProjectionReports } from './reports/projection-reports.js'
 import { DueEvents } from './schedule/due-events.js'
 import { CommitWatch } from './transaction/commit-watch.js'
@@ -29,6 +30,7 @@ export class LogParts {
   readonly appends: AppendQueue
   readonly readers: Readers
   readonly erasures: Erasures
+  readonly trims: SharedTrims
   readonly retentions: Retentions
   readonly consumers: Consumers
   readonly imports: Imports
@@ -54,7 +56,8 @@ export class LogParts {
       onDue,
     })
     this.erasures = new Erasures(context, this.readers)
-    this.retentions = new Retentions(context, log)
+    this.trims = new SharedTrims(database)
+    this.retentions = new Retentions(context, this.trims, log)
     this.consumers = new Consumers(log, context, this.readers, async () => {
       await database.catchUp().catch((error: unknown) => reportFailure(context, error))
       await this.dueEvents.settle()

@@ -2,6 +2,8 @@
 --
 -- A process calls `trim` until it is done. Each call takes the log's lock, and removes a bounded number of events from
 -- the start of the topic. So between two calls, and after a crash, everybody sees the result of a shorter trim.
+--
+-- Small trims that begin together, as those of retention do, share one call of `trim_topics`, and so one commit.
 
 -- The last event that one step should remove, or null for none, and whether that step is the last. An event goes if
 -- its id is at most `through_id`, if its sequence is at most `through_sequence`, or if it lies within the topic's
@@ -13,14 +15,21 @@ language plpgsql stable as $$
 declare
   count_max constant int := 1000;
   bytes_max constant int := 16 * 1024 * 1024;
+  rows_max int := count_max;
 begin
+  -- If only one of the bounds removes events, the search ends there.
+  if (excess_bytes > 0) is not true then
+    if (through_sequence > t.trimmed_sequence) is not true then last_id := least(last_id, through_id);
+    elsif through_id <= t.trimmed_id then rows_max := least(count_max, through_sequence - t.trimmed_sequence);
+    end if;
+  end if;
   select max(id) filter (where bytes - size < bytes_max),
       count(*) < count_max and count(*) filter (where bytes - size >= bytes_max) = 0
     into end_id, is_last
     from (select *, sum(size) over (rows unbounded preceding) as bytes
       from (select e.id, e.sequence, octet_length(e.payload) as size from goethe.stored_events e
         where e.topic = any (array[t.topic]) and e.id > t.trimmed_id and e.id <= last_id
-        order by e.topic, e.id limit count_max) first_events) summed
+        order by e.topic, e.id limit rows_max) first_events) summed
     where id <= through_id or sequence <= through_sequence or (excess_bytes > 0 and bytes <= excess_bytes);
 end $$;
 
@@ -85,30 +94,36 @@ begin
     head.bytes - t.trimmed_bytes - (retention->>'bytes')::bigint);
 end $$;
 
--- One step of a trim of { topic } through { throughId }. With { retention }, it also removes what exceeds that count
--- and those bytes, and it removes nothing if the topic has got another retention. A later step passes the { lastId }
--- of the first, so that appends cannot prolong the trim. Answers null if there is no such topic.
-create function goethe.trim(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+-- The searches of a step that must not run under the log's lock. Returns { scanned } for `hold_up_to`, and the
+-- { unfinished } events of consumers up to { searchedId }. The caller shares the lock of the topic's dead letters.
+create function goethe.prepare_trim(request jsonb) returns jsonb language plpgsql stable as $$
+declare
+  t goethe.topics;
+  searched_id bigint;
+  unfinished jsonb := '{}';
+begin
+  if exists (select from goethe.unprotected_consumers(request->>'topic')) then
+    select * into t from goethe.topics where topic = request->>'topic';
+    if found then searched_id := coalesce((goethe.requested_step(t, request)).end_id, 0); end if;
+    unfinished := goethe.unfinished_events(t.topic, t.trimmed_id, searched_id);
+  end if;
+  return jsonb_build_object('scanned', goethe.scan_holds(request->>'topic'), 'searchedId', searched_id, 'unfinished', unfinished);
+end $$;
+
+-- Takes the step that `prepare_trim` has prepared, and returns the response of `trim`. The caller holds the log's lock.
+create function goethe.apply_trim(request jsonb, prepared jsonb) returns jsonb language plpgsql as $$
 declare
   retention jsonb := request->'retention';
-  scanned jsonb := goethe.scan_holds(request->>'topic');
+  unfinished jsonb := prepared->'unfinished';
+  searched_id bigint := prepared->>'searchedId';
   t goethe.topics;
   last_id bigint;
-  unfinished jsonb := '{}';
-  searched_id bigint;
   step record;
   hold record;
   held_by text;
   removed int := 0;
   now bigint;
 begin
-  perform goethe.share_letters(request->>'topic');
-  if exists (select from goethe.unprotected_consumers(request->>'topic')) then
-    select * into t from goethe.topics where topic = request->>'topic';
-    if found then searched_id := coalesce((goethe.requested_step(t, request)).end_id, 0); end if;
-    unfinished := goethe.unfinished_events(t.topic, t.trimmed_id, searched_id);
-  end if;
-  perform goethe.lock_log();
   select * into t from goethe.topics where topic = request->>'topic';
   if not found then return null; end if;
   now := goethe.now(request);
@@ -117,7 +132,7 @@ begin
   if retention is not null and retention is distinct from t.retention then
     step.is_last := true;
   elsif step.end_id is not null then
-    hold := goethe.hold_up_to(t.topic, step.end_id, scanned);
+    hold := goethe.hold_up_to(t.topic, step.end_id, prepared->'scanned');
     if hold.through_id < step.end_id then
       held_by := hold.consumer;
       step.end_id := hold.through_id;
@@ -134,4 +149,52 @@ begin
   perform goethe.forget_producers(t.topic, now - (request->>'producerExpiryMs')::bigint * 1000000);
   return jsonb_build_object('count', removed, 'throughSequence', t.trimmed_sequence + removed,
     'heldBy', held_by, 'isLast', step.is_last, 'lastId', last_id::text);
+end $$;
+
+-- One step of a trim of { topic } through { throughId }. With { retention }, it also removes what exceeds that count
+-- and those bytes, and it removes nothing if the topic has got another retention. A later step passes the { lastId }
+-- of the first, so that appends cannot prolong the trim. Answers null if there is no such topic.
+create function goethe.trim(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+declare
+  prepared jsonb;
+begin
+  perform goethe.share_letters(request->>'topic');
+  prepared := goethe.prepare_trim(request);
+  perform goethe.lock_log();
+  return goethe.apply_trim(request, prepared);
+end $$;
+
+-- About what part of the largest step the next step of a trim is. The work for the topic itself counts as 30 events.
+create function goethe.weight_of_trim(request jsonb) returns numeric language plpgsql stable as $$
+declare
+  t goethe.topics;
+  reached record;
+begin
+  select * into t from goethe.topics where topic = request->>'topic';
+  reached := goethe.topic_end(t.topic, coalesce((goethe.requested_step(t, request)).end_id, 0));
+  return greatest((30 + coalesce(reached.sequence - t.trimmed_sequence, 0)) / 1000.0,
+    (reached.bytes - t.trimmed_bytes) / (16.0 * 1024 * 1024));
+end $$;
+
+-- One step of each of the first { trims }, which are requests of `trim`. It takes as many as keep appends waiting no longer
+-- than one large step does, and at least one. Answers their responses; the process sends the other trims again.
+create function goethe.trim_topics(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+declare
+  trims jsonb[] := array(select (request - 'trims') || own from jsonb_array_elements(request->'trims') own);
+  weight numeric := 0;
+  prepared jsonb[] := '{}';
+  responses jsonb[] := '{}';
+begin
+  -- All calls take these locks in the same order.
+  perform goethe.share_letters(own->>'topic') from (select own from unnest(trims) own order by hashtext(own->>'topic')) sorted;
+  for n in 1 .. cardinality(trims) loop
+    weight := weight + goethe.weight_of_trim(trims[n]);
+    exit when weight > 1 and n > 1;
+    prepared := array_append(prepared, goethe.prepare_trim(trims[n]));
+  end loop;
+  perform goethe.lock_log();
+  for n in 1 .. cardinality(prepared) loop
+    responses := array_append(responses, goethe.apply_trim(trims[n], prepared[n]));
+  end loop;
+  return to_jsonb(responses);
 end $$;

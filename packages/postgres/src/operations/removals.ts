@@ -1,18 +1,11 @@
-/** The operations of trim.sql, retention.sql, removals.sql, erasure.sql and deletion.sql. */
+/** The operations of trim.sql, retention.sql, removals.sql, erasure.sql, deletion.sql and redaction.sql. */
 import type { Retention } from '@goethe/core/engine'
 import type { Id, NoRequest, Search } from './fields.js'
 
 export interface RemovalOperations {
-  trim: {
-    request: {
-      topic: string
-      throughId: Id
-      lastId?: Id | undefined
-      retention?: Retention | undefined
-      producerExpiryMs: number
-    }
-    answer: TrimStep | null
-  }
+  trim: { request: TrimRequest; answer: TrimStep | null }
+  /** Since version 5 of the schema. */
+  trim_topics: { request: { trims: readonly TrimRequest[] }; answer: (TrimStep | null)[] }
   set_retention: { request: { topic: string; retention: Retention | null }; answer: boolean }
   retained_topics: { request: { after: string; limit: number }; answer: RetainedTopic[] }
   note_growth: { request: { throughId: Id }; answer: boolean }
@@ -34,6 +27,7 @@ export interface RemovalOperations {
   begin_erasure: { request: ErasureTask & { name: string }; answer: ErasureState | null }
   pass_waiting: { request: ErasureStep & { isCaller: boolean }; answer: ErasureState }
   delete_events: { request: ErasureStep & { isCaller: boolean }; answer: ErasureState }
+  /** Since version 5 of the schema. */
   delete_topic_if: {
     request: { name: string; topic: string; lastId?: Id | undefined; ifUnused: boolean }
     answer: { conflict?: DeletionConflict; erasure?: ErasureState } | null
@@ -56,6 +50,14 @@ export interface RemovalOperations {
       state: ErasureState
     }[]
   }
+}
+
+export interface TrimRequest {
+  readonly topic: string
+  readonly throughId: Id
+  readonly lastId?: Id | undefined
+  readonly retention?: Retention | undefined
+  readonly producerExpiryMs: number
 }
 
 export interface TrimStep {

@@ -13,9 +13,16 @@ import { reportFailure } from '../background-failures.js'
 import type { LogContext } from '../context.js'
 import { dueTopics, longHeldTopics } from './due-topics.js'
 import { RetentionClock, type RetentionRun, type RunCause } from './retention-clock.js'
+import type { SharedTrims } from './shared-trims.js'
 import { trimTopic } from './trim.js'
 
 const dayNs = 24n * 3600n * 1_000_000_000n
+
+interface DueTrim {
+  readonly topic: string
+  readonly throughId: bigint
+  readonly retention: Retention
+}
 
 export class Retentions {
   /** The jump of the clock because of which the last run of this process has kept events; otherwise 0. */
@@ -23,11 +30,13 @@ export class Retentions {
   readonly known: KnownRetentions = new KnownRetentions()
   readonly #context: LogContext
   readonly #log: HoldingLog
+  readonly #trims: SharedTrims
   readonly #clock: RetentionClock
   #cancelTimer: (() => void) | undefined
   #running: Promise<void> | undefined
 
-  constructor(context: LogContext, log: HoldingLog) {
+  constructor(context: LogContext, trims: SharedTrims, log: HoldingLog) {
+    this.#trims = trims
     this.#log = log
     this.#context = context
     this.#clock = new RetentionClock(context)
@@ -72,6 +81,7 @@ export class Retentions {
     const { time } = run
     const { lifecycle, emit } = this.#context
     let isHeld = false
+    const due: DueTrim[] = []
     for await (const { topic, retention, firstId, isTooLarge } of dueTopics(this.#context, run)) {
       if (lifecycle.isClosed) return
       this.known.note(topic, retention)
@@ -81,13 +91,20 @@ export class Retentions {
       const youngerByNs = BigInt(firstId) - throughId
       isHeld ||= ageMs !== undefined && youngerByNs > 0n && youngerByNs <= time.aheadMs * 1e6
       if (youngerByNs <= 0n || isTooLarge)
-        await trimTopic(this.#context, topic, {
-          throughId: throughId > 0n ? throughId : 0n,
-          retention,
-        })
+        due.push({ topic, throughId: throughId > 0n ? throughId : 0n, retention })
+      if (due.length >= this.#trims.countMax) await this.#trimTogether(due.splice(0))
     }
+    if (lifecycle.isClosed) return
+    await this.#trimTogether(due)
     if (isHeld && this.heldMs === 0) emit('retentionHeld', { clockAheadMs: time.aheadMs })
     this.heldMs = isHeld ? time.aheadMs : 0
+  }
+
+  /** Settles only when all of these trims have, so that closing waits for them. */
+  async #trimTogether(due: readonly DueTrim[]): Promise<void> {
+    const trims = due.map((one) => trimTopic(this.#context, this.#trims, one.topic, one))
+    await Promise.allSettled(trims)
+    await Promise.all(trims)
   }
 
   /** Each forgotten deletion makes `fold` check all its kept states, so the log forgets a whole day at a time. */
