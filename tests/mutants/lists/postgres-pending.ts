@@ -54,9 +54,9 @@ export const mutants: Mutant[] = [
   {
     name: 'a deletion takes a topic with only pending events for a missing one',
     promise: 'Erasure is finished',
-    file: 'packages/postgres/sql/removal/erasure.sql',
-    before: ' and not goethe.is_topic_pending(of_topic)',
-    after: '',
+    file: 'packages/postgres/sql/removal/deletion.sql',
+    before: 'topic = of_topic) or goethe.is_topic_pending(of_topic)',
+    after: 'topic = of_topic)',
     tests,
     title: 'is erased by a deletion',
   },

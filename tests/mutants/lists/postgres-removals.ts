@@ -7,7 +7,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction in PostgreSQL leaves the tags in their index',
     promise: 'Erasure is finished',
-    file: 'packages/postgres/sql/removal/erasure.sql',
+    file: 'packages/postgres/sql/removal/redaction.sql',
     before: 'continue when lost_tag = any (kept_tags);',
     after: 'continue when lost_tag = all (kept_tags);',
     tests: [erasure],
@@ -25,7 +25,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a redaction in PostgreSQL overwrites another one',
     promise: 'Erasure is finished',
-    file: 'packages/postgres/sql/removal/erasure.sql',
+    file: 'packages/postgres/sql/removal/redaction.sql',
     before: 'where e.id = event_id and goethe.hash_of(e.tags, e.metadata) = hash;',
     after: 'where e.id = event_id;',
     tests: [erasure],

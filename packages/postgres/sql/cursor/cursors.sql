@@ -1,54 +1,31 @@
--- Cursors: the named positions of readers and consumers.
+-- Stores the named positions of readers and consumers, and decides who may move them.
 --
--- An event is handled if its id is at most the cursor's `read_id` and it has no row in `deliveries`. A reader moves
--- `read_id` with each commit. A consumer moves it when it adds deliveries, so its position is before the first of them.
+-- A cursor is a row in `cursors`. An event is handled if its id is at most the cursor's `read_id` and it has no row in
+-- `deliveries`. A reader moves `read_id` with each commit. A consumer moves it when it adds deliveries, so its position is
+-- before the first of them.
+--
+-- A cursor has one owner, which `session` identifies. A read or a seek gives the cursor a new session, and `commit_cursor`
+-- refuses a commit with an earlier one. All workers of a consumer share one session, which is also stored as `team`.
+--
+-- Each change locks the row with `lock_cursor`, passes a copy of it through functions that return the changed copy, and
+-- writes it once with `save_cursor`.
 --
 -- Locks come in this order: the lock of all cursors, the row of one cursor, the row of one limit, the dead letters of one
 -- topic, the log. Work on one cursor shares the first lock. The rare work on several cursors, such as a replay or a
 -- redaction, takes it alone and needs no row.
 
-create function goethe.is_several(topics text) returns boolean language sql immutable as $$
-  select topics = '*' or starts_with(topics, '*:')
-$$;
-
--- The topics that a name lists; null for a prefix.
-create function goethe.list_in(topics text) returns text[] language sql immutable as $$
-  select case
-    when starts_with(topics, '*::') then string_to_array(substr(topics, 4), ':')
-    when not goethe.is_several(topics) then array[topics] end
-$$;
-
-create function goethe.reads(topics text, topic text) returns boolean language sql immutable as $$
-  select coalesce(topic = any (goethe.list_in(topics)), starts_with(topic, substr(topics, 3)))
-$$;
-
--- The search for the events that a consumer of these topics gets with this query.
-create function goethe.search_in(topics text, query jsonb) returns jsonb language sql stable as $$
-  select jsonb_build_object(
-    'topics', goethe.list_in(topics),
-    'prefix', case when goethe.list_in(topics) is null then substr(topics, 3) end,
-    'items', query,
-    'skips_copies', goethe.is_several(topics))
-$$;
-
-create function goethe.matches(query jsonb, e goethe.stored_events) returns boolean language plpgsql immutable as $$
-begin
-  if query is null then return true; end if;
-  return exists (select from jsonb_to_recordset(query) as item (types text[], tags text[])
-    where (item.types is null or e.type = any (item.types)) and (item.tags is null or e.tags @> item.tags));
-end $$;
-
--- The cursor of a dead-letter topic that tells which of its dead letters are settled.
+-- Whether this is the cursor with which a dead-letter topic records the dead letters that were retried or discarded.
 create function goethe.is_notes(c goethe.cursors) returns boolean language sql immutable as $$
   select c.consumer = 'dead-letter-replay' and not goethe.is_several(c.topics)
 $$;
 
--- Waits until no other transaction changes a cursor, and keeps it so. Call it before `lock_log`.
+-- Waits until no other transaction changes a cursor, and blocks such changes until this transaction ends.
+-- Call it before `lock_log`.
 create function goethe.lock_cursors() returns void language sql as $$
   select pg_advisory_xact_lock('goethe.cursors'::regclass::oid::int, 0)
 $$;
 
--- Waits for the work on several cursors, and keeps it out.
+-- Waits for a transaction that has called `lock_cursors`, and blocks the next one.
 create function goethe.share_cursors() returns void language sql as $$
   select pg_advisory_xact_lock_shared('goethe.cursors'::regclass::oid::int, 0)
 $$;
@@ -59,6 +36,7 @@ begin
   return (select c from goethe.cursor_named((request->>'topics') || ':' || (request->>'consumer')) c);
 end $$;
 
+-- As `cursor_of`, but it locks the row. With `creates`, it inserts a missing cursor.
 create function goethe.lock_cursor(request jsonb, creates boolean) returns goethe.cursors language plpgsql as $$
 declare
   of_name text := (request->>'topics') || ':' || (request->>'consumer');
@@ -66,7 +44,7 @@ declare
 begin
   perform goethe.share_cursors();
   loop
-    -- See hot-rows.sql.
+    -- hot-rows.sql explains why this search is faster than one with `=`.
     select * into c from goethe.cursors where name between of_name and of_name order by name desc limit 1 for no key update;
     if found or not creates then return c; end if;
     insert into goethe.cursors (topics, consumer) values (request->>'topics', request->>'consumer')
@@ -119,7 +97,8 @@ begin
   select e.id, e.sequence into id, sequence from goethe.topic_end(topics, id) e;
 end $$;
 
--- Gives the cursor a new owner with { hold, query }. With `ends_workers`, the workers of its consumer are fenced too.
+-- Gives the cursor a new owner with { hold, query }. With `ends_workers`, the workers of its consumer lose
+-- their leases and their session too.
 create function goethe.take_over(inout c goethe.cursors, request jsonb, ends_workers boolean) language plpgsql as $$
 begin
   if ends_workers and c.team is not null then
@@ -135,8 +114,22 @@ begin
   if c.hold then perform goethe.lock_log(); end if;
 end $$;
 
+-- Puts a cursor at a position, forwards or backwards. Its open jobs go, except for replayed dead letters.
+create function goethe.move_cursor(inout c goethe.cursors, to_id bigint, to_sequence bigint, now bigint)
+language plpgsql as $$
+begin
+  c := goethe.end_leases(c);
+  perform goethe.drop_deliveries(c, array(select id from goethe.deliveries where cursor = c.number and not is_replay));
+  delete from goethe.inherited where cursor = c.number;
+  c.read_id := to_id;
+  c.read_sequence := to_sequence;
+  c.updated_at := now;
+  if goethe.is_notes(c) then c := goethe.pass_letters(c); end if;
+end $$;
+
 -- Takes the cursor over, and moves it to the position { to } if there is one. Its workers go on from there.
--- Answers { id, sequence, session }, or { movesNotesBack } if the position { isStart }.
+-- Answers { id, sequence, session }. The cursor of `is_notes` never moves back. If that was asked for with { isStart },
+-- the response is { movesNotesBack }.
 create function goethe.begin_cursor(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
   c goethe.cursors := goethe.lock_cursor(request, true);
@@ -150,22 +143,16 @@ begin
       pos.id := c.read_id;
       pos.sequence := c.read_sequence;
     end if;
-    c := goethe.end_leases(c);
-    perform goethe.drop_deliveries(c, array(select id from goethe.deliveries where cursor = c.number and not is_replay));
-    delete from goethe.inherited where cursor = c.number;
-    c.read_id := pos.id;
-    c.read_sequence := pos.sequence;
-    c.updated_at := goethe.now(request);
-    if goethe.is_notes(c) then c := goethe.pass_letters(c); end if;
+    c := goethe.move_cursor(c, pos.id, pos.sequence, goethe.now(request));
   end if;
-  -- This passes over the dropped deliveries, so it comes before `take_over` may lock the log.
+  -- This search reads the dead rows of the dropped deliveries, so it comes before `take_over` may lock the log.
   pos := goethe.position_of(c);
   c := goethe.take_over(c, request, not jsonb_exists(request, 'to'));
   perform goethe.save_cursor(c), goethe.note_change();
   return jsonb_build_object('id', pos.id::text, 'sequence', pos.sequence, 'session', c.session);
 end $$;
 
--- Null if a cursor of these topics can stand at the event. Otherwise the last position at which it can.
+-- Checks the event of a commit. Returns null if the topics have that event or have had it, and otherwise their last position.
 create function goethe.end_if_missing(topics text, event_id bigint, event_sequence numeric) returns jsonb
 language plpgsql stable as $$
 declare
@@ -183,28 +170,16 @@ begin
   return (select jsonb_build_object('id', id::text, 'sequence', sequence) from goethe.topic_end(topics, mark));
 end $$;
 
--- Commits the event { id, sequence } in the { session }. Without a session, it takes the cursor over.
--- Answers { session }, or why not: { notFound: the last position }, { isFenced } or { passed: the position }.
-create function goethe.commit_cursor(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+-- Counts all events up to { id, sequence } as handled. `position_id` is the cursor's position, and not after that event.
+create function goethe.advance_cursor(inout c goethe.cursors, position_id bigint, request jsonb) language plpgsql as $$
 declare
-  c goethe.cursors := goethe.lock_cursor(request, false);
   event_id bigint := request->>'id';
-  session bigint := request->>'session';
-  last jsonb := goethe.end_if_missing(request->>'topics', event_id, (request->>'sequence')::numeric);
-  pos record;
   passed bigint[];
 begin
-  if last is not null then return jsonb_build_object('notFound', last); end if;
-  if session is not null and session is distinct from c.session then return '{"isFenced": true}'; end if;
-  if c.number is null then c := goethe.lock_cursor(request, true); end if;
-  pos := goethe.position_of(c);
-  if event_id < pos.id then
-    return jsonb_build_object('passed', jsonb_build_object('id', pos.id::text, 'sequence', pos.sequence));
-  end if;
-  if event_id > pos.id then
+  if event_id > position_id then
     passed := array(select id from goethe.deliveries where cursor = c.number and not is_replay and id <= event_id);
     if passed <> '{}' then
-      -- The next worker brings its order back.
+      -- This drops the lanes of `orderBy`, and the next worker builds them again.
       c := goethe.keep_orders(c, '{}');
       perform goethe.drop_deliveries(c, passed);
     end if;
@@ -215,6 +190,26 @@ begin
     if not goethe.is_several(c.topics) then c.read_sequence := (request->>'sequence')::numeric; end if;
     if goethe.is_notes(c) then c := goethe.pass_letters(c); end if;
   end if;
+end $$;
+
+-- Commits the event { id, sequence } in the { session }. Without a session, it takes the cursor over.
+-- Answers { session }, or why not: { notFound: the last position }, { isFenced } or { passed: the position }.
+create function goethe.commit_cursor(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+declare
+  c goethe.cursors := goethe.lock_cursor(request, false);
+  event_id bigint := request->>'id';
+  session bigint := request->>'session';
+  last jsonb := goethe.end_if_missing(request->>'topics', event_id, (request->>'sequence')::numeric);
+  pos record;
+begin
+  if last is not null then return jsonb_build_object('notFound', last); end if;
+  if session is not null and session is distinct from c.session then return '{"isFenced": true}'; end if;
+  if c.number is null then c := goethe.lock_cursor(request, true); end if;
+  pos := goethe.position_of(c);
+  if event_id < pos.id then
+    return jsonb_build_object('passed', jsonb_build_object('id', pos.id::text, 'sequence', pos.sequence));
+  end if;
+  c := goethe.advance_cursor(c, pos.id, request);
   -- This may lock the log, so it comes after the work on the backlog.
   if session is null or c.team is not null or c.hold <> (request->'hold')::boolean then
     c := goethe.take_over(c, request, true);
@@ -236,7 +231,7 @@ begin
   return 'true';
 end $$;
 
--- The caller has the lock of all cursors.
+-- Deletes a cursor with all rows that belong to it. The caller has the lock of all cursors.
 create function goethe.drop_cursor(c goethe.cursors) returns void language plpgsql as $$
 begin
   perform goethe.withdraw_letters(c);

@@ -184,7 +184,9 @@ begin
   select * into t from goethe.topics where topic = of_topic;
   step := goethe.next_step(t, checked_id, checked_id, null, null);
   is_last := step.is_last and not goethe.has_many_producers(of_topic, now) and goethe.excess_scheduled(of_topic) is null;
-  conflict := coalesce(goethe.conflict_of_events(request), goethe.conflict_of_cursors(request));
+  -- A pending event gets its id only under the log's lock.
+  if not goethe.is_topic_pending(of_topic) then conflict := goethe.conflict_of_events(request); end if;
+  conflict := coalesce(conflict, goethe.conflict_of_cursors(request));
   if conflict is null then conflict := goethe.lock_for_deletion(request, checked_id, is_last); end if;
   if conflict is not null then return jsonb_build_object('conflict', conflict); end if;
 

@@ -1,17 +1,19 @@
--- Redacts events, and deletes topics. Both are erasures: they must leave the content in no table.
+-- Keeps track of redactions and deletions of topics. Both are called erasures, because they must leave the content of their
+-- events in no table.
 --
--- An erasure takes many steps, so it is a row in `erasures` until it ends. Any process can take the next step, and
+-- An erasure takes many transactions, so it is a row in `erasures` until it ends. Any process can take the next step, and
 -- one does if the caller has died. Each step names the stage and the position that it expects, and does nothing if
 -- another process was faster. The stages are:
 --
--- 1. 'waiting': the process removes the scheduled events. One that is appended meanwhile is then a stored event.
--- 2. 'events', only for a deletion: each step is a trim, and the last one also removes the topic.
--- 3. 'content': the process walks up the log, and replaces the content of matching events and of dead letters. A dead
---    letter has a higher id than its event, and no consumer writes one during a step. So it either copies the redacted
---    event, or the walk still meets it. The walk ends when one snapshot has nothing more to change up to the last id.
+-- 1. 'waiting': the process removes the scheduled events (scheduled.sql). One that is appended meanwhile is then a stored event.
+-- 2. 'events', only for a deletion: the steps remove the events, and then the topic (deletion.sql).
+-- 3. 'content': the steps replace the content of matching events and of dead letters (redaction.sql).
 --
--- Only the caller's own steps raise `through_id`. A process that continues an erasure much later must not remove the
--- events that were appended in the meantime.
+-- `end_erasure` then removes what consumers and projections have stored about these events (erased-work.sql).
+--
+-- An erasure covers the events up to its `through_id`. Only the steps of its caller raise that id, because a process that
+-- continues an erasure much later must not remove the events that were appended in the meantime. If that has spared some
+-- events, the result is not `isWhole`, and a caller that is still alive begins a second erasure.
 
 -- What each step answers: { stage, beganAt, throughId, afterId }, or else { stage: 'done', count, isWhole, heldBy }.
 create function goethe.erasure_state(of_name text) returns jsonb language plpgsql stable as $$
@@ -35,13 +37,16 @@ begin
   return job;
 end $$;
 
--- Begins the erasure { name, topics, options }. Answers null for the deletion of a topic that does not exist.
+-- Begins the erasure { name, topics, options }; a deletion has no options. Answers null for the deletion of a topic that
+-- does not exist, and a result with { heldBy } if a consumer has yet to handle the topic's replayed dead letters.
 create function goethe.begin_erasure(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
   of_topic text := request->'topics'->>'topic';
+  is_deletion boolean := not jsonb_exists(request, 'options');
+  first_stage text := 'waiting';
   held_by text;
 begin
-  if not jsonb_exists(request, 'options') then
+  if is_deletion then
     if not goethe.can_delete(of_topic) then
       -- A projection may have reported an error after an earlier deletion.
       perform goethe.clear_projection_messages(request->'topics');
@@ -54,8 +59,9 @@ begin
   end if;
   -- This fails during an import. A stored erasure would go on after that, although its call has failed.
   perform goethe.lock_log();
-  insert into goethe.erasures (name, topics, options, began_at, through_id)
-    values (request->>'name', request->'topics', request->>'options', goethe.now(request), goethe.last_id());
+  if is_deletion and not exists (select from goethe.waiting where topic = of_topic) then first_stage := 'events'; end if;
+  insert into goethe.erasures (name, topics, options, began_at, stage, through_id)
+    values (request->>'name', request->'topics', request->>'options', goethe.now(request), first_stage, goethe.last_id());
   return goethe.erasure_state(request->>'name');
 end $$;
 
@@ -75,127 +81,9 @@ begin
   return goethe.erasure_state(request->>'name');
 end $$;
 
--- The dead letters after an id whose events were in a { topic } or in one with a { prefix }. Null if it has more than
--- `count_max` of them, or more than 100 topics with dead letters.
-create function goethe.few_letters_from(topics jsonb, after bigint, count_max int) returns bigint[]
-language plpgsql stable as $$
-declare
-  first_tag text := goethe.origin_tag(coalesce(topics->>'topic', topics->>'prefix'));
-  own text := (select t.tag from goethe.tags t where t.tag >= first_tag order by t.tag, t.id limit 1);
-  ids bigint[] := '{}';
-begin
-  for n in 1 .. 100 loop
-    if (own = first_tag or (jsonb_exists(topics, 'prefix') and starts_with(own, first_tag))) is not true then return ids; end if;
-    ids := ids || array(select t.id from goethe.tags t where t.tag = own and t.id > after order by t.id limit count_max + 1);
-    exit when cardinality(ids) > count_max;
-    own := (select t.tag from goethe.tags t where t.tag > own order by t.tag, t.id limit 1);
-  end loop;
-  return null;
-end $$;
-
--- The next events that a redaction must look at. Its { search } covers the whole log, because dead letters may be in any
--- topic. But if its { topics } have few dead letters, it takes all of these, and searches only its own topics.
-create function goethe.ids_to_redact(request jsonb, after bigint, last_id bigint, count_max int) returns bigint[]
-language plpgsql stable as $$
-declare
-  search jsonb := request->'search';
-  erased jsonb := request->'topics';
-  letters bigint[] := case when erased <> '{"prefix": ""}' then goethe.few_letters_from(erased, after, count_max) end;
-begin
-  if letters is not null then
-    search := search || jsonb_build_object('prefix', erased->'prefix',
-      'topics', case when jsonb_exists(erased, 'topic') then array[erased->>'topic'] end);
-  end if;
-  return array(select id from goethe.find(search, after, last_id, count_max) union select unnest(letters)
-    order by 1 limit count_max);
-end $$;
-
--- The next events after { afterId } that the walk must look at: those of a { search }, or the dead letters of the
--- topic { origin }. Answers { events, afterId, isLast }. Unlike a read, it also sees events without a mark.
-create function goethe.erasure_page(request jsonb) returns jsonb language plpgsql stable with fixed plans as $$
-declare
-  count_max constant int := 500;
-  bytes_left int := 16 * 1024 * 1024;
-  after bigint := request->>'afterId';
-  last_id bigint := goethe.last_id();
-  ids bigint[];
-  event_id bigint;
-  event record;
-  events jsonb[] := '{}';
-begin
-  if jsonb_exists(request, 'search') then
-    ids := goethe.ids_to_redact(request, after, last_id, count_max);
-  else
-    ids := array(select t.id from goethe.tags t
-      where t.tag = goethe.origin_tag(request->>'origin') and t.id > after order by t.id limit count_max);
-  end if;
-  foreach event_id in array ids loop
-    select jsonb_build_array(e.id::text, e.sequence, e.topic, e.type, e.tags, e.metadata,
-        goethe.hash_of(e.tags, e.metadata)) as fields, goethe.size_of(e) as size
-      into event from goethe.stored_events e where e.id = event_id;
-    events := array_append(events, event.fields);
-    bytes_left := bytes_left - event.size;
-    if bytes_left <= 0 or cardinality(events) = count_max then
-      return jsonb_build_object('events', events, 'afterId', event_id::text, 'isLast', false);
-    end if;
-  end loop;
-  return jsonb_build_object('events', events, 'afterId', last_id::text, 'isLast', true);
-end $$;
-
--- Tells whether an event is still as the process has read it.
-create function goethe.hash_of(tags text[], metadata text) returns text language sql stable as $$
-  select encode(sha256(convert_to(concat(tags, metadata), 'UTF8')), 'base64')
-$$;
-
--- Takes the payload of an event, and replaces its tags and its metadata. Returns its topic, or null if the event is
--- gone or has another hash. The caller holds the lock.
-create function goethe.redact_event(event_id bigint, hash text, kept_tags text[], mark text) returns text
-language plpgsql as $$
-declare
-  old record;
-  lost_tag text;
-begin
-  select e.topic, e.tags, octet_length(e.payload) as size into old from goethe.stored_events e
-    where e.id = event_id and goethe.hash_of(e.tags, e.metadata) = hash;
-  if not found then return null; end if;
-  update goethe.stored_events set payload = '', tags = kept_tags, metadata = mark where id = event_id;
-  foreach lost_tag in array old.tags loop
-    continue when lost_tag = any (kept_tags);
-    delete from goethe.tags t where t.tag = lost_tag and t.id = event_id;
-  end loop;
-  -- A cursor with a query may hold the event no longer.
-  update goethe.topics set trimmed_bytes = trimmed_bytes + old.size,
-    held_by = '', due_at = case when held_by = '' then due_at else 0 end where topic = old.topic;
-  return old.topic;
-end $$;
-
--- One step of the stage 'content'. It stores { events }, each as [id, hash, tags, metadata], and moves the walk to
--- { nextId }. If another removal has changed one of the events meanwhile, the walk stays, and reads them again.
-create function goethe.redact_events(request jsonb) returns jsonb language plpgsql with fixed plans as $$
-declare
-  job goethe.erasures := goethe.lock_erasure(request);
-  event_count int := jsonb_array_length(request->'events');
-  -- The topic of each redacted event.
-  redacted text[] := '{}';
-begin
-  if job.name is null then return goethe.erasure_state(request->>'name'); end if;
-  if event_count > 0 then
-    perform goethe.lock_cursors();
-    perform goethe.lock_log();
-    redacted := array_remove(array(
-      select goethe.redact_event((e->>0)::bigint, e->>1, string_to_array(e->>2, E'\t'), e->>3)
-      from jsonb_array_elements(request->'events') e), null);
-    perform goethe.forget_redacted(array(select (e->>0)::bigint from jsonb_array_elements(request->'events') e));
-    perform goethe.note_redaction(redacted, goethe.now(request));
-  end if;
-  update goethe.erasures set count = count + cardinality(redacted),
-      after_id = case when cardinality(redacted) = event_count then (request->>'nextId')::bigint else after_id end
-    where name = job.name;
-  return goethe.erasure_state(job.name);
-end $$;
-
--- The last step. The process repeats it while many errors or many values of removed events are left.
--- Stored errors may quote the events. They go last, because none is stored about a redacted event.
+-- The last step. It removes the copies that are no events: the hashes of tags by which consumers order and limit their jobs,
+-- and the stored errors, which may quote an event. It comes last, because no new error is stored about a redacted event.
+-- If there are many copies, it removes only some, and the process repeats it.
 create function goethe.end_erasure(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
   count_max constant int := 1000;

@@ -7,7 +7,7 @@ const retryDelayMs = 1000
 const service = 'postgres'
 
 /**
- * Errors that another attempt cannot mend, by the start of their SQLSTATE. All others may pass: poolers and managed
+ * Errors that another attempt cannot fix, by the start of their SQLSTATE. All others may pass: poolers and managed
  * services have codes of their own, and each version of PostgreSQL adds some.
  */
 const refusals: readonly [start: string, code: GoetheErrorCode, advice: string][] = [
@@ -113,7 +113,7 @@ export function endsStatement(error: unknown): boolean {
   return state !== undefined && !state.startsWith('08') && state !== 'XX000'
 }
 
-/** The error for a failure that another attempt cannot mend; undefined if it may pass. The call had no effect. */
+/** The error for a failure that another attempt cannot fix; undefined if it may pass. The call had no effect. */
 export function refusalOf(error: unknown, wasSent: boolean): GoetheError | undefined {
   if (isGoetheError(error)) return error
   const state = sqlStateOf(error)

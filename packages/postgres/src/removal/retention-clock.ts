@@ -11,7 +11,7 @@ import type { ClockReading, ClockState } from '../operations/removals.js'
 
 /**
  * What starts a run. 'enforce' confirms the database's clock, and runs even if no run is due. A process that calls
- * 'appendDue' may be new, and then cannot tell how much time has passed. It confirms a clock that agrees with its own.
+ * 'appendDue' may be new, and then cannot tell how much time has passed. It confirms a clock that shows about the same time as its own.
  */
 export type RunCause = 'timer' | 'appendDue' | 'enforce'
 

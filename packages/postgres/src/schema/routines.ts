@@ -5,6 +5,7 @@ import callerRights from '../../sql/served/caller-rights.sql'
 import consume from '../../sql/consumer/consume.sql'
 import cursorCounts from '../../sql/cursor/cursor-counts.sql'
 import cursorReports from '../../sql/cursor/cursor-reports.sql'
+import cursorTopics from '../../sql/cursor/cursor-topics.sql'
 import cursors from '../../sql/cursor/cursors.sql'
 import deadLetters from '../../sql/consumer/dead-letters.sql'
 import deliveries from '../../sql/consumer/deliveries.sql'
@@ -12,6 +13,7 @@ import due from '../../sql/schedule/due.sql'
 import dueFloor from '../../sql/schedule/due-floor.sql'
 import erasedKeys from '../../sql/removal/erased-keys.sql'
 import erasedWork from '../../sql/removal/erased-work.sql'
+import redaction from '../../sql/removal/redaction.sql'
 import deletion from '../../sql/removal/deletion.sql'
 import erasure from '../../sql/removal/erasure.sql'
 import events from '../../sql/append/events.sql'
@@ -74,6 +76,7 @@ const files = [
   topics,
   histograms,
   hotRows,
+  cursorTopics,
   cursors,
   deliveries,
   transitions,
@@ -108,6 +111,7 @@ const files = [
   retention,
   erasure,
   deletion,
+  redaction,
   erasedKeys,
   erasedWork,
   exporting,
