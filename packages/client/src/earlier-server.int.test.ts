@@ -1,3 +1,6 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { promisify } from 'node:util'
 import {
   Server,
@@ -19,6 +22,7 @@ import { earlierLog } from '../tests-support/earlier-log.js'
 import { textsOf } from '../tests-support/served.js'
 import { TestServer, memoryLog } from '../tests-support/test-server.js'
 import { type Client, connect } from './index.js'
+import { connect as connectWeb } from './web/index.js'
 
 describe('with a server that does not know types, tags, metadata and conditions', () => {
   let log: EventLog
@@ -85,6 +89,40 @@ describe('with a server that does not know types, tags, metadata and conditions'
     expect(found.map(({ id }) => id)).toEqual(expected.map(({ id }) => id))
     expect(found).toHaveLength(7)
   })
+})
+
+it('a deletion with conditions deletes nothing on a server that would skip them', async () => {
+  const deleted: string[] = []
+  const server = new Server()
+  server.addService(
+    { deleteTopic: methodDefinition(eventLogMethods.deleteTopic) },
+    {
+      deleteTopic(_call: unknown, answer: sendUnaryData<messages.DeleteTopicResponse>) {
+        deleted.push('over gRPC')
+        answer(null, create(messages.DeleteTopicResponseSchema))
+      },
+    },
+  )
+  const bind = promisify(server.bindAsync.bind(server))
+  const port = await bind('127.0.0.1:0', ServerCredentials.createInsecure())
+  const web = createServer(({ method, url }, response) => {
+    if (method === 'DELETE') deleted.push('over HTTP')
+    const problem = { code: 'GOETHE_INVALID_ARGUMENT', message: `There is no ${method} ${url}` }
+    response.writeHead(method === 'DELETE' ? 200 : 404).end(JSON.stringify(problem))
+  })
+  await once(web.listen(0, '127.0.0.1'), 'listening')
+  for (const client of [
+    connect(`goethe://127.0.0.1:${port}`),
+    connectWeb(`http://127.0.0.1:${(web.address() as AddressInfo).port}`),
+  ]) {
+    for (const options of [{ lastId: 0n }, { ifUnused: true }])
+      await expect(client.deleteTopic('t', options)).rejects.toThrow(/upgrade (it|the server)/i)
+    await client.deleteTopic('t', { lastId: undefined, ifUnused: false })
+    await client.close()
+  }
+  server.forceShutdown()
+  web.close()
+  expect(deleted).toEqual(['over gRPC', 'over HTTP'])
 })
 
 it('a consumer or a cursor with a query says that such a server must be upgraded', async () => {

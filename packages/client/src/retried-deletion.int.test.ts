@@ -1,4 +1,4 @@
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { TcpProxy } from '../tests-support/tcp-proxy.js'
 import { TestServer, memoryLog } from '../tests-support/test-server.js'
 import { WebServer } from '../tests-support/web-server.js'
@@ -26,5 +26,22 @@ it.each(['gRPC', 'HTTP'])(
     await expect(client.deleteTopic('orders')).rejects.toMatchObject({
       code: 'GOETHE_TOPIC_NOT_FOUND',
     })
+
+    const first = await client.append('orders', 'Egmont')
+    log.once('delete', () => proxy.cut())
+    await client.deleteTopic('orders', { lastId: first.lastId })
+
+    // The retry meets a new topic with the same name.
+    const { lastId } = await client.append('orders', 'Stella')
+    const deleteTopic = log.deleteTopic.bind(log)
+    vi.spyOn(log, 'deleteTopic').mockImplementationOnce(async (...given) => {
+      await deleteTopic(...given)
+      await log.append('orders', 'Clavigo')
+      proxy.cut()
+    })
+    await expect(client.deleteTopic('orders', { lastId })).rejects.toMatchObject({
+      code: 'GOETHE_CONFLICT',
+    })
+    expect((await log.seek('orders', 'start'))?.text()).toBe('Clavigo')
   },
 )
