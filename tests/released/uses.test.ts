@@ -1,6 +1,6 @@
 // The programs in `uses` guard the released types only while nobody adapts them to a change.
 import { createHash } from 'node:crypto'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { releasedFiles } from '../../scripts/support/releases.mjs'
@@ -17,6 +17,16 @@ test('the programs of all releases but the newest are unchanged', () => {
     }
     expect(checksumsOf(release), `Undo the change in uses/${basename(release)}`).toBe(
       readFileSync(file, 'utf8'),
+    )
+  }
+})
+
+// No release keeps the declarations of `goethe`, so these programs have their checksums from the start.
+test('the programs that import the package goethe are unchanged', async () => {
+  const uses = join(import.meta.dirname, 'uses')
+  for (const name of readdirSync(uses).filter((one) => one.endsWith('-goethe'))) {
+    await expect(checksumsOf(name), `Undo the change in uses/${name}`).toMatchFileSnapshot(
+      join(uses, `${name}.sha256`),
     )
   }
 })
