@@ -2,7 +2,7 @@ import { readFileSync, readdirSync, statSync } from 'node:fs'
 import { openLog } from 'goethe'
 
 const isInFiles = () =>
-  readdirSync('my-log', { recursive: true })
+  readdirSync('my-log', { recursive: true, encoding: 'utf8' })
     .map((name) => `my-log/${name}`)
     .some((path) => statSync(path).isFile() && readFileSync(path).includes('Lotte Buff'))
 

@@ -9,8 +9,7 @@ await log.append('session-1', 'old', { time: '2019-05' })
 await log.schedule('expiry', { type: 'ExpiryDue' }, { key: 'nightly', cron: '0 3 * * *' })
 const worker = log.consumer('expiry', 'sessions', { maxAttempts: 5, deadLetter: 'expiry-failed' })
 //#endregion
-const [nightly] = await log.scheduled('expiry')
-await log.runScheduled('expiry', nightly.position)
+for (const { position } of await log.scheduled('expiry')) await log.runScheduled('expiry', position)
 void worker.idle().then(() => worker.close())
 //#region
 await worker.run((_, { signal }) => expireTopics(log, 'session-', { ageMs, signal }))

@@ -94,7 +94,7 @@ export function batchTests(suite: Suite): void {
       const events = range(0, 8).map((number) => ({ tags: [`customer:${number % 3}`] }))
       await log.append('a', events)
       const calls: number[][] = []
-      const handler: BatchHandler = (batch) => calls.push(sequences(batch).sort())
+      const handler: BatchHandler = (batch) => calls.push(sequences(batch).sort((a, b) => a - b))
       await drain(log.consumer('a', 'w', { orderBy: 'customer' }), handler, { size: 3, waitMs })
       assertEqual(calls, [range(1, 3), range(4, 6), range(7, 9)])
     })

@@ -133,6 +133,7 @@ test('a handler may declare the events that it expects', async () => {
     expectTypeOf(events).items.toHaveProperty('data').toEqualTypeOf<number>()
     return worker.close()
   })
+  expect(await log.cursor('a', 'w').lag()).toBe(0)
 })
 
 test.for<[object, string]>([
