@@ -7,6 +7,7 @@ import { Serial, assert } from '@goethe/core/contract'
 import type { ValuePlace } from '../format/pointer.js'
 import { startsWith } from '../format/written-once.js'
 import { BlockPostings, idBytes } from './block-postings.js'
+import { EmptySpans } from './empty-spans.js'
 import { LabelHashes } from './label-hashes.js'
 import { type PostingSource, field, idAt } from '../format/posting.js'
 import { RecentPostings } from './recent-postings.js'
@@ -42,6 +43,7 @@ export class DerivedIndex {
   readonly prefix: Buffer
   readonly hashes: LabelHashes
   readonly files: RunFiles
+  readonly empty = new EmptySpans()
   /** The oldest first. */
   sources: readonly PostingSource[]
   /** The calls of `extend` since the opening, or since the last `discard`. */
@@ -80,6 +82,11 @@ export class DerivedIndex {
   /** Undefined if the index is complete. */
   get builtTo(): Uint8Array | undefined {
     return this.#builtTo
+  }
+
+  /** No block has a higher id. */
+  get lastId(): bigint {
+    return this.#lastId
   }
 
   /** Changes with each `discard`. */
@@ -230,6 +237,7 @@ export class DerivedIndex {
   #derive(name: Uint32Array, value: Uint8Array, place: ValuePlace | undefined): void {
     const id = idAt(name, field.blockId)
     if (id > this.#lastId) this.#lastId = id
+    this.empty.noteBlock(id)
     this.#blocks.derive(value, place, this.#current.add)
   }
 

@@ -42,6 +42,11 @@ export class RemovedEvents {
     this.add({ topic: ofCommits, range: { gte: key, lte: key }, entries: 1 })
   }
 
+  /** Where the deleted commits are that wait for a compaction. */
+  commits(): RemovedRange | undefined {
+    return this.#ranges.get(ofCommits)
+  }
+
   /** The ranges that wait for a compaction. */
   ranges(): RemovedRange[] {
     return [...this.#ranges.values()]

@@ -50,6 +50,13 @@ export type StoreOperation =
 /** How a log wants to use its store. `soleWriter` is the option of that name. */
 export type StoreRole = 'reader' | 'writer' | 'soleWriter'
 
+/** The ids between which a short read has listed the commits, and the bytes of their entries. */
+export interface CrossedCommits {
+  readonly firstId: bigint
+  readonly lastId: bigint
+  readonly bytes: number
+}
+
 const lazyWrite = { sync: false }
 
 /**
@@ -91,6 +98,8 @@ export class Store {
   reads = 0
   /** True while a write that deletes keys is in flight. No other write runs at the same time. */
   isDeleting = false
+  /** Readers call this, so that the log can compact deleted commits in their way. */
+  onCrossed: (commits: CrossedCommits) => void = () => undefined
   readonly openReads = new OpenReads()
   /** What the application has passed: a database or a sublevel, without an adapter. */
   readonly #given: AnyDatabase

@@ -9,6 +9,7 @@ import { BackgroundJob, type JobContext } from '../background-job.js'
 import { type SizedRange, bytesOfAll, jointRanges } from './joint-ranges.js'
 import { rewrite } from './erase-files.js'
 import { leftovers } from './leftovers.js'
+import { PassedCommits } from './passed-commits.js'
 import { StepPauses } from '../step-pauses.js'
 import { closingCompactionMs } from '../../../contract/limits.js'
 import {
@@ -16,6 +17,7 @@ import {
   compactionEntriesMin,
   compactionDelayMs,
   leftoversDelayMs,
+  passedCommitsPauseMs,
   renewalMs,
 } from '../../tuning.js'
 import type { RenewedScans, Snapshots } from '../../read/renewal.js'
@@ -98,6 +100,7 @@ export class SpaceRecovery {
       large.beginIn(compactionDelayMs)
     }
     this.#newJob(() => this.#compactLeftovers(compaction)).beginIn(leftoversDelayMs)
+    this.#watchReads(compaction)
   }
 
   /**
@@ -116,6 +119,34 @@ export class SpaceRecovery {
     // The next opening finds what a failure leaves.
     const rest = this.#compactRemoved(this.#compaction, hasTime).catch(() => undefined)
     if (closesFiles) await rest
+  }
+
+  /** Compacts the deleted commits that short reads pass. */
+  #watchReads(compaction: StoreCompaction): void {
+    const passed = new PassedCommits(this.#store, this.#removed)
+    const job: BackgroundJob = this.#newJob(async () => {
+      const range = await passed.take(compaction)
+      if (range === undefined) return
+      await this.#dropDeleted(compaction, range)
+      job.cancel()
+      job.beginIn(passedCommitsPauseMs)
+    })
+    this.#store.onCrossed = (crossed) => {
+      passed.note(crossed)
+      job.beginIn(compactionDelayMs)
+    }
+  }
+
+  /** If entries and their deletions are in one table, a plain compaction may not reach them. Only a write helps then. */
+  async #dropDeleted(compaction: StoreCompaction, range: EmptyRange): Promise<void> {
+    const { isReadOnly, removeKeys: remove } = this.#context
+    const mayWrite = !isReadOnly || this.#store.root.localCopy !== undefined
+    await this.#renewReaders('all')
+    for await (const part of compaction.parts(range)) {
+      if (this.#isClosed || this.#snapshots === 'old') return
+      await (mayWrite ? rewrite({ compaction, remove }, part) : compaction.compact(part))
+      this.#planRenewal()
+    }
   }
 
   /** Only one of these jobs compacts at a time. */
@@ -187,7 +218,6 @@ export class SpaceRecovery {
   async #compactJoint(compaction: StoreCompaction, isQuiet: () => boolean): Promise<void> {
     if (!isQuiet()) return
     const small = this.#smallRanges()
-    if (bytesOfAll(small) < compactionBytesMin) return
     for await (const { range, parts } of jointRanges(compaction, small)) {
       const taken = parts.map((part) => this.#removed.take(part))
       await this.#compactTaken(compaction, range, taken, () => !this.#isClosed)
