@@ -4,15 +4,15 @@ import { encodeEvents } from '../../../contract/format/block-parts.js'
 import { intervalStart } from '../../format/time-index-entry.js'
 import type { IdSpan } from '../../format/pack.js'
 import type { Trimmed } from '../../../contract/format/topic-record.js'
-import { blockBytesMax } from '../../tuning.js'
 import type { TopicState } from '../../state/topic-state.js'
-import { trailingId, within } from '../../store/keyspace.js'
+import { trailingId } from '../../store/keyspace.js'
 import type { Store, StoreOperation } from '../../store/store.js'
 import type { StoreEntry } from '../../store/store-scan.js'
 import { replaceBlock } from '../rewrites.js'
 import type { TrimThrottle } from '../trim-throttle.js'
 import { blockAt } from '../../store/stored-entry.js'
 import { damageAround } from '../../store/damaged-range.js'
+import { oldestBlocks } from './oldest-blocks.js'
 import { damagedBytes } from './damaged-bytes.js'
 
 interface PlanContext {
@@ -71,12 +71,7 @@ async function readBlocks(
   const { store, throttle } = context
   const { topic, lastSequence } = state
   let { trimmed } = state
-  // LevelDB would otherwise walk through everything that earlier steps have deleted.
-  const range = { ...within(state.eventsPrefix), gte: state.eventKey(trimmed.id + 1n) }
-  // Retention often removes a single block, so the first reads are small.
-  const step = { next: 2 }
-  // Reads little at a time, because appends wait while this process checks a block.
-  for await (const entries of store.scan(range, { bytesAtATime: blockBytesMax, step }).batches()) {
+  for await (const entries of oldestBlocks(store, state, blocksMax)) {
     for (const [key, value] of entries) {
       const id = trailingId(key)
       if (id <= trimmed.id) continue
@@ -95,12 +90,11 @@ async function readBlocks(
         if (id > through) return cut(block, key, trimmed, through)
         gone.push(id)
         trimmed = behind(trimmed, block, block.payloadBytes)
+        if (id === through) return { trimmed, isLast: true }
       }
-      if (trimmed.id === through) return { trimmed, isLast: true }
-      if (gone.length >= blocksMax) return { trimmed, isLast: false }
+      if (gone.length >= blocksMax && trimmed.id < through) return { trimmed, isLast: false }
     }
     await throttle.afterRead(entries.reduce((sum, [, value]) => sum + value.length, 0))
-    step.next = Math.max(Math.min(16 * gone.length, blocksMax - gone.length), 1)
   }
   if (trimmed.sequence < lastSequence)
     changed.push({ firstId: trimmed.id + 1n, lastId: state.lastId })

@@ -1,0 +1,56 @@
+/** Reads the blocks of a topic from its first event on, for a trim that may stop after any of them. */
+import { indexedBlocks } from '../../read/indexed-blocks.js'
+import type { TopicState } from '../../state/topic-state.js'
+import { trailingId, within } from '../../store/keyspace.js'
+import type { Store } from '../../store/store.js'
+import type { StoreEntry } from '../../store/store-scan.js'
+import { blockBytesMax } from '../../tuning.js'
+
+/** An iterator costs about as much as to read this many blocks by their keys. */
+const keyedBlocksMax = 32
+
+/** Yields a few blocks at a time. Retention often removes a single one, so the reads begin small and grow. */
+export async function* oldestBlocks(
+  store: Store,
+  state: TopicState,
+  blocksMax: number,
+): AsyncGenerator<StoreEntry[], void, undefined> {
+  // LevelDB would otherwise walk through everything that earlier steps have deleted.
+  let fromId = state.trimmed.id + 1n
+  let count = 0
+  const step = { next: Math.min(2, blocksMax) }
+  const grow = (entries: readonly StoreEntry[], factor: number): void => {
+    count += entries.length
+    step.next = Math.max(Math.min(factor * count, blocksMax - count), 1)
+  }
+  while (count + step.next <= keyedBlocksMax) {
+    const entries = await blocksByKeys(store, state, fromId, step.next)
+    if (entries === undefined) break
+    yield entries
+    fromId = trailingId(entries.at(-1)![0]) + 1n
+    grow(entries, 7)
+  }
+  const range = { ...within(state.eventsPrefix), gte: state.eventKey(fromId) }
+  // Reads little at a time, because appends wait while this process checks a block.
+  for await (const entries of store.scan(range, { bytesAtATime: blockBytesMax, step }).batches()) {
+    yield entries
+    grow(entries, 15)
+  }
+}
+
+/** Resolves with undefined unless the event index names some small blocks, and the store has exactly these. */
+async function blocksByKeys(
+  store: Store,
+  state: TopicState,
+  fromId: bigint,
+  count: number,
+): Promise<StoreEntry[] | undefined> {
+  await store.root.dueTurn?.()
+  const hits = indexedBlocks(store, state.topic, fromId, false, count) ?? []
+  const bytes = hits.reduce((sum, { length }) => sum + length!, 0)
+  if (hits.length === 0 || bytes > blockBytesMax) return undefined
+  const keys = hits.map(({ id }) => state.eventKey(id))
+  const values = await store.getMany(keys)
+  if (values.some((value, at) => value?.length !== hits[at]!.length)) return undefined
+  return keys.map((key, at) => [key, values[at]!])
+}
