@@ -12,8 +12,9 @@ import { consistencyOption } from './consistency-option.js'
 import { type MatchOptions, matchOf, withMatchOptions } from './match-options.js'
 import { idOrTimeParser, parseStart, withTimeAsText } from './position.js'
 import { parseCount } from './quantity.js'
+import { type ZoneOptions, withZoneOption } from './zone-option.js'
 
-export interface FilterOptions extends ConsistencyOptions, MatchOptions {
+export interface FilterOptions extends ConsistencyOptions, MatchOptions, ZoneOptions {
   from?: ReadOptions['from']
   to?: TimeInput
   since?: bigint
@@ -24,7 +25,7 @@ export interface FilterOptions extends ConsistencyOptions, MatchOptions {
 }
 
 export function withFilterOptions(command: Command): Command {
-  return withMatchOptions(command)
+  withMatchOptions(command)
     .option(
       '-f, --from <position>',
       'start position, or before:ID to read backwards (default: start; with --reverse: end)',
@@ -49,6 +50,8 @@ export function withFilterOptions(command: Command): Command {
         .conflicts(['from', 'reverse']),
     )
     .addOption(consistencyOption())
+  const subject = 'dates without an offset, and of the times in CSV and text'
+  return withZoneOption(command, ['from', 'to', 'since', 'until'], subject)
 }
 
 /** Returns the options for `log.read`. For --tail, it reads the log to find the start. */

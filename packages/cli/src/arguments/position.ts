@@ -12,7 +12,7 @@ import { valueOfText } from './parsed-text.js'
 /** Describes all forms of positions, for the help of every command that takes one. */
 export const positionHelp = `Positions:
   start, end           the first event; after the last event
-  2019-05-03           a time, in UTC unless it has an offset: 2019-05-03T12:00+02:00
+  2019-05-03           a time, in --time-zone or UTC unless it has an offset: 2019-05-03T12:00+02:00
   -5m, -1h30m, -7d     a time before now (ms, s, min, h, d, w); now is valid, too
   seq:42, or 42        the event with this sequence (single topic only)
   1767225600123456789  the event with this id

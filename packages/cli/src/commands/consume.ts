@@ -29,8 +29,10 @@ import { parseCount } from '../arguments/quantity.js'
 import { ProcessGroups } from '../consume/process-groups.js'
 import type { Shell } from '../shell.js'
 import { warnOfExpandedVariable } from '../arguments/expanded-variables.js'
+import { type ZoneOptions, withZoneOption } from '../arguments/zone-option.js'
 
-interface Options extends LogCommandOptions, MatchOptions, LimitOptions, CommandOptions {
+interface Options
+  extends LogCommandOptions, MatchOptions, LimitOptions, CommandOptions, ZoneOptions {
   consumer: string
   orderBy?: string
   exec?: string
@@ -149,6 +151,7 @@ export function consumeCommand(shell: Shell): Command {
       )
       shell.signal.throwIfAborted()
     })
+  withZoneOption(command, ['from'], 'a date without an offset, and of the times in text')
   return withManual(withLimitOptions(command), {
     details: [
       `Workers with the same consumer name share the events: each event goes to one of them, at least
@@ -255,14 +258,14 @@ async function consume(
 
 function printer({ output }: Shell, topics: TopicSelector, options: Options): DeliveryHandler {
   const json = isJson(options, output)
-  const { payload: form } = options
+  const { payload: form, timeZone } = options
   const { colors } = output
   const withTopic = typeof topics !== 'string' || isOverSeveral(topics)
   return async (delivery, onHandled) => {
     const { event, attempt } = delivery
     const text = json
       ? jsonLine({ ...eventFields(event, form), attempt })
-      : `${eventLine(event, { form, withTopic, colors })}\n`
+      : `${eventLine(event, { form, withTopic, colors, timeZone })}\n`
     if (!(await output.deliver(text))) return 'interrupted'
     onHandled()
     return delivery.ack()

@@ -102,6 +102,10 @@ export function readCommand(shell: Shell): Command {
         'goethe read orders --since 2019-05 --until 2019-06 --reverse',
         'print a month, the newest event first',
       ],
+      [
+        'goethe read orders --since 2019-05 --until 2019-06 --time-zone Europe/Berlin',
+        'print a local month',
+      ],
       ["goethe read '*' --reverse --limit 1", 'print the last event of the log'],
       ['goethe read orders --tail 10 --follow', 'print the last ten events, then new ones'],
       [
@@ -145,7 +149,7 @@ function printerOf(
   topics: TopicSelector,
   options: Options,
 ): (events: readonly LogEvent[]) => string | Uint8Array {
-  const { payload: form, separator, format } = options
+  const { payload: form, separator, format, timeZone } = options
   if (format === 'csv') return csvPrinter(options, output.isTerminal)
   if (form === 'raw') {
     if (output.isTerminal) return (events) => joined(events, (event) => showPayload(event.payload))
@@ -157,7 +161,8 @@ function printerOf(
   }
   const withTopic = isSeveral(topics)
   const { colors } = output
-  return (events) => joined(events, (event) => eventLine(event, { form, withTopic, colors }))
+  return (events) =>
+    joined(events, (event) => eventLine(event, { form, withTopic, colors, timeZone }))
 }
 
 function joined(events: readonly LogEvent[], line: (event: LogEvent) => string): string {

@@ -10,6 +10,7 @@ import { hasLoss } from '@goethe/core/internal'
 import { openInput } from '@goethe/input'
 import type { Command } from 'commander'
 import { idOrTimeParser } from '../arguments/position.js'
+import { withZoneOption } from '../arguments/zone-option.js'
 import { backupChain, backupsIn } from '../backup/backup-name.js'
 import { credentialsHelp, isBucketUrl, withBucketOptions } from '../opening/bucket-place.js'
 import { exportRefusal } from '../backup/export-refusal.js'
@@ -55,7 +56,7 @@ export function restoreCommand(shell: Shell): Command {
         if (last?.lackingTopics) await shell.notes.line(lackNote(last.lackingTopics))
       })
     })
-  return withManual(withBucketOptions(command), {
+  return withManual(withBucketOptions(withZoneOption(command, ['at'])), {
     details: [
       `The log must be new, or contain only the previous backups. The command restores events with their
 ids and sequences, retention and consumers. If it is interrupted, run the same command again: it

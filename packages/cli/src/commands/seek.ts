@@ -15,8 +15,9 @@ import type { Shell } from '../shell.js'
 import { withTimesAgo } from '../arguments/times-ago.js'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { checkNamedTopic, topicsOfText } from '../arguments/named-topic.js'
+import { type ZoneOptions, positionInUtc, withZoneOption } from '../arguments/zone-option.js'
 
-interface Options extends LogCommandOptions, MatchOptions {
+interface Options extends LogCommandOptions, MatchOptions, ZoneOptions {
   consumer?: string
   hold?: boolean
   nearest?: NonNullable<SeekOptions['nearest']>
@@ -47,8 +48,9 @@ export function seekCommand(shell: Shell): Command {
       parsePayloadForm,
       'auto',
     )
-    .action(async (topic: string, position: PositionInput, options: Options) => {
-      const { consumer } = options
+    .action(async (topic: string, given: PositionInput, options: Options) => {
+      const { consumer, timeZone } = options
+      const position = typeof given === 'string' ? positionInUtc(given, timeZone) : given
       check(position, options)
       await withLog(shell, options, { create: false }, async (log) => {
         const topics = await topicsOfText(log, topic)
@@ -68,6 +70,7 @@ export function seekCommand(shell: Shell): Command {
         await print(shell, event, options, isSeveral(topics))
       })
     })
+  withZoneOption(command, [], 'a date without an offset, and of the time in text')
   return withManual(withTimesAgo(command), {
     details: [
       `Without --consumer, the command changes nothing. With --consumer, processes that use this consumer
@@ -167,13 +170,14 @@ async function print(
   options: Options,
   withTopic = false,
 ): Promise<void> {
-  const { consumer, payload: form } = options
+  const { consumer, payload: form, timeZone } = options
   const { colors } = output
   if (isJson(options, output)) {
     const next = event === undefined ? null : eventFields(event, form)
     return output.json(consumer === undefined ? next : { consumer, next })
   }
-  const line = event === undefined ? undefined : eventLine(event, { form, withTopic, colors })
+  const line =
+    event === undefined ? undefined : eventLine(event, { form, withTopic, colors, timeZone })
   if (consumer === undefined) return output.line(line ?? 'no event')
   await output.line(
     line === undefined

@@ -11,6 +11,7 @@ import { plural } from '../output/quantity-text.js'
 import { removalBefore, removalText } from '../removal/removal.js'
 import type { Shell } from '../shell.js'
 import { noteHolders } from '../removal/holders.js'
+import { withZoneOption } from '../arguments/zone-option.js'
 
 interface Options extends LogCommandOptions {
   before: bigint | number
@@ -64,7 +65,7 @@ export function trimCommand(shell: Shell): Command {
         )
       })
     })
-  return withManual(command, {
+  return withManual(withZoneOption(command, ['before']), {
     details: [
       `Removed events cannot be restored. The remaining events keep their sequences and ids. Events that a
 consumer with hold has not processed are kept. To remove old events continuously, use goethe

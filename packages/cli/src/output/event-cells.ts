@@ -1,5 +1,6 @@
 /** The fields of an event as the cells of a table. */
 import type { LogEvent } from '@goethe/core'
+import type { TimeZone } from '@goethe/core/internal'
 import {
   base64Of,
   compactJson,
@@ -9,18 +10,24 @@ import {
   textOf,
 } from '@goethe/protocol/text'
 import { type PayloadForm, onOneLine, payloadCell } from './payload.js'
+import { formatZonedTime } from './zoned-time.js'
 
-type Cell = (event: LogEvent, form: PayloadForm) => string
+interface CellStyle {
+  readonly form: PayloadForm
+  readonly timeZone: TimeZone | undefined
+}
+
+type Cell = (event: LogEvent, style: CellStyle) => string
 
 const plainCells = new Map<string, Cell>([
-  ['time', ({ time }) => time.toISOString()],
+  ['time', ({ time }, { timeZone }) => formatZonedTime(time, timeZone)],
   ['topic', ({ topic }) => topic],
   ['sequence', ({ sequence }) => String(sequence)],
   ['id', ({ id }) => String(id)],
   ['type', ({ type }) => type ?? ''],
   ['tags', ({ tags }) => (tags.length === 0 ? '' : JSON.stringify(tags))],
   ['metadata', ({ attributes }) => onOneLine(attributes?.metadataJson ?? '')],
-  ['payload', ({ payload }, form) => payloadCell(payload, form)],
+  ['payload', ({ payload }, { form }) => payloadCell(payload, form)],
   ['payloadBase64', ({ payload }) => base64Of(payload)],
 ])
 
@@ -41,12 +48,12 @@ export function isField(name: string): boolean {
 }
 
 /** Returns a cell for each field. */
-export function cellsOf(event: LogEvent, fields: readonly string[], form: PayloadForm): string[] {
+export function cellsOf(event: LogEvent, fields: readonly string[], style: CellStyle): string[] {
   let data: Members | undefined
   let metadata: Members | undefined
   return fields.map((field) => {
     const plain = plainCells.get(field)
-    if (plain !== undefined) return plain(event, form)
+    if (plain !== undefined) return plain(event, style)
     const members = field.startsWith('data.')
       ? (data ??= membersOfText(textOf(event.payload)))
       : (metadata ??= membersOfText(event.attributes?.metadataJson))
@@ -67,12 +74,14 @@ function membersOf(json: string): Members {
   return new Map(elements.map((element, index) => [String(index), element]))
 }
 
-/** As in the options of `import`, a name with a dot comes before a path. */
+/** A name may have dots at each level. The whole path comes first, and then the shortest name. */
 function jsonAt(members: Members, path: string): string | undefined {
-  const dot = path.indexOf('.')
-  if (dot < 0 || members.has(path)) return members.get(path)
-  const inner = members.get(path.slice(0, dot))
-  return inner && jsonAt(membersOf(inner), path.slice(dot + 1))
+  let found = members.get(path)
+  for (let dot = -1; found === undefined && (dot = path.indexOf('.', dot + 1)) !== -1;) {
+    const inner = members.get(path.slice(0, dot))
+    found = inner && jsonAt(membersOf(inner), path.slice(dot + 1))
+  }
+  return found
 }
 
 function cellOfJson(json: string | undefined): string {

@@ -1,5 +1,6 @@
 /** Formats events as CSV. */
 import type { LogEvent } from '@goethe/core'
+import type { TimeZone } from '@goethe/core/internal'
 import { stringify } from 'csv-stringify/sync'
 import { cellsOf, defaultFields } from './event-cells.js'
 import { type PayloadForm, escapeControls } from './payload.js'
@@ -9,11 +10,12 @@ interface CsvStyle {
   delimiter?: string
   payload?: PayloadForm
   escapeFormulas: boolean
+  timeZone?: TimeZone
 }
 
 /** Returns a function that formats rows. Its first result begins with the header, even without events. */
 export function csvPrinter(
-  { fields = defaultFields, delimiter = ',', payload = 'auto', escapeFormulas }: CsvStyle,
+  { fields = defaultFields, delimiter = ',', payload = 'auto', escapeFormulas, timeZone }: CsvStyle,
   isTerminal: boolean,
 ): (events: readonly LogEvent[]) => string {
   const options = {
@@ -28,8 +30,9 @@ export function csvPrinter(
     return isTerminal ? escapeControls(text) : text
   }
   const header = [fields]
+  const style = { form: payload, timeZone }
   return (events) => {
-    const rows = [...header.splice(0), ...events.map((event) => cellsOf(event, fields, payload))]
+    const rows = [...header.splice(0), ...events.map((event) => cellsOf(event, fields, style))]
     return stringify(
       rows.map((cells) => cells.map(escape)),
       options,

@@ -1,4 +1,5 @@
 import type { LogEvent } from '@goethe/core'
+import type { TimeZone } from '@goethe/core/internal'
 import { JsonText } from './json-line.js'
 import type { Colors } from './output.js'
 import {
@@ -8,6 +9,7 @@ import {
   onOneLine,
   showPayload,
 } from './payload.js'
+import { formatZonedTime } from './zoned-time.js'
 
 /**
  * Returns an event as JSON fields for programs. `export` writes the same fields, and `import` reads
@@ -30,16 +32,23 @@ function attributeFields({ attributes }: LogEvent): object {
   }
 }
 
+interface LineStyle {
+  form: PayloadForm
+  withTopic: boolean
+  colors: Colors
+  timeZone?: TimeZone | undefined
+}
+
 /**
  * Formats an event as one line for people: its place, type and tags, then the payload, and at the
  * end the metadata, which is often long.
  */
 export function eventLine(
   event: LogEvent,
-  { form, withTopic, colors }: { form: PayloadForm; withTopic: boolean; colors: Colors },
+  { form, withTopic, colors, timeZone }: LineStyle,
 ): string {
   const topic = withTopic ? `${colors.cyan(escapeControls(event.topic))} ` : ''
-  const place = `${colors.dim(event.time.toISOString())} ${topic}${colors.dim(`#${event.sequence}`)}`
+  const place = `${colors.dim(formatZonedTime(event.time, timeZone))} ${topic}${colors.dim(`#${event.sequence}`)}`
   const payload = showPayload(event.payload, form)
   if (event.attributes === undefined) return `${place} ${payload}`
   const { type, tags, metadataJson } = event.attributes
