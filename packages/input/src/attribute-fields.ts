@@ -11,6 +11,7 @@ import {
   textAt,
   valueAt,
 } from './json-fields.js'
+import { withArrayAdvice } from './array-advice.js'
 import { jsonOfCell } from './cell-values.js'
 import { InputError } from './input-error.js'
 
@@ -118,13 +119,14 @@ export function namedField(text: string): NamedField {
 function typeOf(
   { json, names, path }: FoundField,
   fallback: string | undefined,
-  { place }: InputRecord,
+  { place, isRow }: InputRecord,
 ): string {
   const found = fieldAt(json, names)
   if (typeof found === 'string' && found.trim() !== '') return found.trim()
   if (!hasValue(found) && fallback !== undefined) return fallback
+  const advice = 'To give such events a type, pass --type, too'
   throw new InputError(`${place} has no type: its field '${path}' is ${describeField(found)}`, {
-    advice: 'To give such events a type, pass --type, too',
+    advice: isRow || found !== undefined ? advice : () => withArrayAdvice(advice, json, path),
   })
 }
 

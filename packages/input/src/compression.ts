@@ -4,6 +4,7 @@
 import { CompressionDamage, type ZlibStream, decompressed } from './decompressor.js'
 import { lookAhead } from './look-ahead.js'
 import { InputError } from './input-error.js'
+import { formatOfName } from './input-format.js'
 import { splitAtFrames } from './zstandard-frames.js'
 import * as zlib from 'node:zlib'
 
@@ -27,7 +28,19 @@ const zstandard: Omit<Compression, 'signature'> = {
   unpack:
     createZstdDecompress &&
     ((packed) => decompressed(splitAtFrames(packed), createZstdDecompress())),
-  command: 'zstd -dc',
+  // Without --long, zstd refuses a large window too.
+  command: 'zstd -dc --long=31',
+}
+
+/** Why zlib refuses a file that may be sound, by the code of its error. */
+const refusals: Readonly<Record<string, { reason: string; command?: string }>> = {
+  ZSTD_error_frameParameter_windowTooLarge: {
+    reason: 'a window of more than 128 MiB, which needs more memory than this command allows',
+  },
+  ZSTD_error_dictionary_wrong: {
+    reason: 'a dictionary, which this command does not have',
+    command: `${zstandard.command} -D DICTIONARY`,
+  },
 }
 
 const compressions: readonly Compression[] = [
@@ -38,8 +51,11 @@ const compressions: readonly Compression[] = [
     command: 'gzip -dc',
   },
   { signature: [0x28, 0xb5, 0x2f, 0xfd], ...zstandard },
-  // The files of pzstd begin with a skippable frame.
-  { signature: [0x50, 0x2a, 0x4d, 0x18], ...zstandard },
+  // A file may begin with a skippable frame, as those of pzstd do. Such frames have 16 magic numbers.
+  ...Array.from({ length: 16 }, (_, low) => ({
+    signature: [0x50 + low, 0x2a, 0x4d, 0x18],
+    ...zstandard,
+  })),
   { name: 'xz', signature: [0xfd, 0x37, 0x7a, 0x58, 0x5a, 0x00], command: 'xz -dc' },
   {
     name: 'bzip2',
@@ -74,15 +90,27 @@ async function* unpackedBy(
   packed: AsyncIterable<Uint8Array>,
   name: string,
 ): AsyncGenerator<Uint8Array> {
+  // A pipe has no name from which the format would follow.
+  const format = formatOfName(name)
+  const rest = `goethe …${format === 'auto' ? '' : ` --format ${format}`}`
+  const adviceWith = (unpacker: string): string =>
+    `Unpack it first, and name - as the file: \`${unpacker} FILE | ${rest}\`${hint}`
   if (unpack === undefined) {
     throw new InputError(`${name} is compressed (${kind}), which this command cannot unpack`, {
-      advice: `Unpack it first: \`${command} FILE | goethe …\`${hint}`,
+      advice: adviceWith(command),
     })
   }
   try {
     yield* unpack(packed)
   } catch (cause) {
     if (!(cause instanceof CompressionDamage)) throw cause
+    const refusal = refusals[(cause.cause as NodeJS.ErrnoException | undefined)?.code ?? '']
+    if (refusal !== undefined) {
+      throw new InputError(`${name} is compressed (${kind}) with ${refusal.reason}`, {
+        advice: adviceWith(refusal.command ?? command),
+        cause,
+      })
+    }
     throw new InputError(`${name} is damaged or incomplete: ${cause.message}`, { cause })
   }
 }

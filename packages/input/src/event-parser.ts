@@ -10,6 +10,7 @@ import { type InputOptions, type OnNote, checkInputOptions } from './input-recor
 import { type RecordParser, recordParser } from './line-events.js'
 import { exportedRecordParser, noteOfWrittenEvent, writtenEventParser } from './written-events.js'
 import { InputError } from './input-error.js'
+import { repeatedHourRules } from './local-times.js'
 
 /** Options that say what the records of an input mean. */
 export interface EventOptions extends InputOptions, AttributeFieldOptions, TimeOptions {
@@ -17,8 +18,6 @@ export interface EventOptions extends InputOptions, AttributeFieldOptions, TimeO
   timeField?: string
   /** The events will be sorted, so they must have times. */
   sort?: boolean
-  /** Like `sort`, for an input that runs backwards. */
-  newestFirst?: boolean
   /** A string in `dataField` is the payload itself. Default: the payload is its JSON, with quotation marks. */
   dataAsText?: boolean
 }
@@ -55,6 +54,7 @@ export class EventParser {
     this.#times = times
     checkInputOptions(options)
     checkFieldsExist(options, isImport)
+    checkRepeatedHour(options)
     if (options.format === 'events') {
       checkNoFields(options)
       if (!isImport) checkNoSort(options, 'To keep the times of such events, use goethe import')
@@ -91,6 +91,12 @@ export class EventParser {
       if (note !== undefined) void onNote(note)
       return parse(record)
     }
+  }
+
+  /** Says what to do if the last event lies before the previous one only because of a change of the clocks. */
+  get adviceOnOrder(): string | undefined {
+    if (!this.#times.hasGoneBack) return undefined
+    return 'The clocks show this hour twice. If the row belongs to its second pass, pass --repeated-hour order'
   }
 
   /** Reports the local times that fell into a change of the clocks. Call it instead of `end` if the input fails. */
@@ -137,6 +143,19 @@ function checkFieldsExist(options: EventOptions, isImport: boolean): void {
       fault: 'options',
     })
   }
+}
+
+function checkRepeatedHour({ repeatedHour, timeZone }: EventOptions): void {
+  if (repeatedHour === undefined) return
+  if (!repeatedHourRules.includes(repeatedHour)) {
+    const message = `--repeated-hour must be ${repeatedHourRules.join(' or ')}`
+    throw new InputError(message, { fault: 'options' })
+  }
+  if (timeZone !== undefined) return
+  throw new InputError('--repeated-hour needs the zone whose clocks go back', {
+    advice: 'Pass --time-zone ZONE',
+    fault: 'options',
+  })
 }
 
 function checkNoFields(options: EventOptions): void {

@@ -1,14 +1,14 @@
 import { type ParsedText, calendarDatesOfDigits, timeOfText } from '@goethe/core/contract'
 import { type DateParts, datePartsOf, timeOfParts } from '@goethe/core/internal'
-import { LocalTimes } from './local-times.js'
+import { LocalTimes, type OrderOptions } from './local-times.js'
 import { formatsAdvice } from './time-format-advice.js'
 import { TimeFormat } from './time-format.js'
 
 /** Options that say how the times of an input are written. */
-export interface TimeOptions {
+export interface TimeOptions extends OrderOptions {
   /** The form of all times, with the directives of strptime: `%d.%m.%Y %H:%M`. Default: ISO 8601, or UNIX time. */
   timeFormat?: string
-  /** The zone of times that have no offset, such as `Europe/Berlin`. Default: UTC. */
+  /** The zone of times that have no offset, such as `Europe/Berlin` or `-07:00`. Default: UTC. */
   timeZone?: string
 }
 
@@ -39,10 +39,11 @@ export class FieldTimes {
   #hasTimes = false
 
   /** `onEarly` gets the first such time. Throws for a wrong format or zone. */
-  constructor(onEarly: (time: bigint) => void, { timeFormat, timeZone }: TimeOptions = {}) {
+  constructor(onEarly: (time: bigint) => void, options: TimeOptions = {}) {
+    const { timeFormat, timeZone } = options
     this.#onEarly = onEarly
     this.#format = timeFormat === undefined ? undefined : new TimeFormat(timeFormat)
-    this.#localTimes = timeZone === undefined ? undefined : new LocalTimes(timeZone)
+    this.#localTimes = timeZone === undefined ? undefined : new LocalTimes(timeZone, options)
   }
 
   /** Says how many of the times so far fell into a change of the clocks. */
@@ -50,31 +51,49 @@ export class FieldTimes {
     return this.#localTimes?.notes ?? []
   }
 
-  of(value: unknown): ParsedText<bigint> {
-    const time = isScalar(value) ? this.#ofText(String(value).trim()) : outOfRange
+  /** Whether the last time lies before the previous one only because it was taken for the first pass of a repeated hour. */
+  get hasGoneBack(): boolean {
+    return this.#localTimes?.hasGoneBack ?? false
+  }
+
+  /** Takes the times in the order of their rows. */
+  of(value: unknown, topic?: string): ParsedText<bigint> {
+    const time = isScalar(value) ? this.#ofText(String(value).trim(), topic) : outOfRange
     this.#hasTimes ||= 'value' in time
     return time
   }
 
-  /** Says what the user can do about a value that `of` has refused. */
-  adviceOn(value: unknown): string {
+  /** Returns `adviceOn` for later, with what is known now. */
+  lazyAdviceOn(value: unknown): () => string {
+    const hasTimes = this.#hasTimes
+    return () => this.adviceOn(value, hasTimes)
+  }
+
+  /** Says what the user can do about a value that `of` has refused. That is slow, because it tries many formats. */
+  adviceOn(value: unknown, hasTimes = this.#hasTimes): string {
     const text = isScalar(value) ? String(value).trim() : ''
     const correct = 'Correct or remove the row. --dry-run lists such rows'
-    if (!/\d/.test(text)) return correct
+    const leaveOut =
+      'To leave out comments or a footer, pass --comment PREFIX or --skip-footer COUNT'
+    if (!/\d/.test(text)) return `${correct}. ${leaveOut}`
     const parts = this.#partsOf(text)
-    if (parts !== undefined && 'value' in timeOfParts(parts)) {
+    const wall = parts && timeOfParts(parts)
+    if (wall !== undefined && 'value' in wall) {
+      if (this.#localTimes?.isRepeated(wall.value)) return this.#localTimes.adviceOnOrder
       return 'An id cannot hold this time. Remove such rows, or leave out --time-field: the events then get the present time'
     }
     const formats = formatsAdvice(text)
-    if (this.#hasTimes) {
-      if (formats === undefined) return correct
+    if (hasTimes) {
+      if (formats === undefined) return `${correct}. ${leaveOut}`
       return `${correct}. If the earlier rows were misread, use a new log and pass ${formats}`
     }
     const zone = this.#localTimes === undefined && !formats?.includes('%z')
     return (
       (formats === undefined
         ? "Correct the row, or describe its time with --time-format, such as '%d.%m.%Y %H:%M'. Months need numbers or English names"
-        : `Pass ${formats}`) + (zone ? '. For local times, also pass --time-zone ZONE' : '')
+        : `Pass ${formats}`) +
+      (zone ? '. For local times, also pass --time-zone ZONE' : '') +
+      (formats === undefined ? `. ${leaveOut}` : '')
     )
   }
 
@@ -82,15 +101,18 @@ export class FieldTimes {
     return this.#format === undefined ? datePartsOf(text) : this.#format.partsOf(text)
   }
 
-  #ofText(text: string): ParsedText<bigint> {
+  #ofText(text: string, topic: string | undefined): ParsedText<bigint> {
     const parts = this.#partsOf(text)
-    if (parts === undefined) {
-      if (this.#format === undefined) return this.#ofNumber(text)
+    if (parts === undefined && this.#format !== undefined) {
       return { expected: `a date in the form '${this.#format.text}'` }
     }
-    const time = timeOfParts(parts)
-    const zone = parts.offsetMinutes === undefined ? this.#localTimes : undefined
-    return withinRange(zone && 'value' in time ? { value: zone.timeOf(time.value) } : time)
+    const time = parts === undefined ? this.#ofNumber(text) : timeOfParts(parts)
+    const zone = this.#localTimes
+    if (zone === undefined || 'expected' in time) return withinRange(time)
+    const isLocal = parts !== undefined && parts.offsetMinutes === undefined
+    return withinRange(
+      isLocal ? zone.timeOf(time.value, topic) : { value: zone.follow(time.value, topic) },
+    )
   }
 
   #ofNumber(value: string): ParsedText<bigint> {

@@ -5,24 +5,24 @@
  */
 import { type EventLogApi, isGoetheError } from '@goethe/core'
 import { dateText } from './field-time.js'
-import { ImportedEvents } from './imported-events.js'
+import { type ComparisonOptions, type Difference, ImportedEvents } from './imported-events.js'
 import { InputError } from './input-error.js'
 import { lastIdOf } from './last-id.js'
 import type { InputEvent } from './new-event.js'
 
-interface ImportPlanOptions {
+interface ImportPlanOptions extends ComparisonOptions {
   /** The topic's existing events come from an earlier run of this import. */
   resume: boolean
   /** Like `resume`, but only for the events after this id, which was the log's last one when the import began. */
   resumeAfter?: bigint | undefined
   /** The import adds to existing events from elsewhere. */
   add: boolean
-  /** Times may be earlier than the last event. */
-  allowLate: boolean
-  /** A skipped event must have its own time in the log. Use it if equal payloads do not prove equal times. */
-  comparesTimes?: boolean
   /** The events come sorted by their times. */
   sort?: boolean
+  /** Gets a note about a result that the user may not intend, before the next event is appended. */
+  onNote?: (note: string) => Promise<void>
+  /** Returns better advice than sorting for the last event, whose time goes back. */
+  adviceOnOrder?: () => string | undefined
 }
 
 interface TopicProgress {
@@ -37,6 +37,7 @@ export class ImportPlan {
   readonly #log: EventLogApi | undefined
   readonly #options: ImportPlanOptions
   readonly #topics = new Map<string, TopicProgress>()
+  readonly #noted = new Set<string>()
   #lastTime: bigint | undefined
 
   /** Without a log, the plan is that of an import into a new one. */
@@ -57,6 +58,8 @@ export class ImportPlan {
       this.skipped++
       return undefined
     }
+    // An import that continues an earlier one has had this note.
+    if (event.time === undefined && this.skipped === 0) await this.#notePresent(where)
     await this.#checkTime(event, where)
     return sequence - 1
   }
@@ -78,8 +81,7 @@ export class ImportPlan {
   }
 
   async #begin(name: string): Promise<TopicProgress> {
-    const { resume, resumeAfter = resume ? 0n : undefined, add, allowLate } = this.#options
-    const mayBeLate = allowLate || !this.#options.comparesTimes
+    const { resume, resumeAfter = resume ? 0n : undefined, add } = this.#options
     const stored = await this.#log?.describe(name).catch((error: unknown) => {
       if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return undefined
       throw error
@@ -87,7 +89,11 @@ export class ImportPlan {
     const imported =
       stored === undefined || resumeAfter === undefined || stored.last.id <= resumeAfter
         ? undefined
-        : new ImportedEvents(this.#log!, stored, { mayBeLate, advice: this.#adviceOnOtherInput })
+        : new ImportedEvents(this.#log!, stored, {
+            ...this.#options,
+            adviceOn: (difference) => this.#adviceOnOtherInput(difference),
+            onDoubt: (kind, note) => this.#noteOnce(kind, note),
+          })
     const sequence = (await imported?.countUpTo(resumeAfter!)) ?? stored?.last.sequence ?? 0
     if (sequence > 0 && !add) {
       const mayResume = resumeAfter === undefined && this.#topics.size === 0
@@ -103,6 +109,20 @@ export class ImportPlan {
     return topic
   }
 
+  async #notePresent(where: string): Promise<void> {
+    await this.#noteOnce(
+      'present',
+      `${where} gets the present time, as does each event without a time of its own. After that, no topic of the log ` +
+        'can get an earlier time. To keep the times of the input, use a new log, and name their field with --time-field',
+    )
+  }
+
+  async #noteOnce(kind: string, note: string): Promise<void> {
+    if (this.#noted.has(kind)) return
+    this.#noted.add(kind)
+    await this.#options.onNote?.(note)
+  }
+
   async #checkTime({ time }: InputEvent, where: string): Promise<void> {
     if (time === undefined || this.#options.allowLate) return
     const followsLog = this.#lastTime === undefined
@@ -112,21 +132,32 @@ export class ImportPlan {
     const remedy = followsLog
       ? 'The log already has that later event, or had it before a trim or a deletion. Import into a new log'
       : 'Import into a new log with --sort, which orders the input by time, or with --newest-first if the input runs backwards'
+    const advice =
+      (followsLog && this.skipped === 0 ? undefined : this.#options.adviceOnOrder?.()) ??
+      `${remedy}. Or pass --allow-late: then such events get the next free id`
     throw new InputError(
       `${where} has the time ${dateText(time)}, which is before the previous event ` +
         `(${dateText(previous)}), but ids always increase`,
-      { advice: `${remedy}. Or pass --allow-late: then such events get the next free id` },
+      { advice },
     )
   }
 
-  get #adviceOnOtherInput(): string {
-    if (this.#options.resumeAfter !== undefined) {
-      return 'Pass the files and the options of that import, and the id that it printed. If a trim has removed some of its events, remove the imported rows from the input, and leave out --resume-after'
+  /** It proposes to add the whole input only if the log cannot have any of its rows. */
+  #adviceOnOtherInput({ mayBeChanged, isNewInput }: Difference): string {
+    const { resumeAfter, allowChanged, allowLate } = this.#options
+    const changed =
+      mayBeChanged && !allowChanged
+        ? 'If it is the same input, and its source has edited imported rows but removed none, also pass --allow-changed. '
+        : ''
+    if (resumeAfter !== undefined) {
+      return `${changed}Pass the files and the options of that import, and the id that it printed. If a trim has removed some of its events, remove the imported rows from the input, and leave out --resume-after`
     }
-    return (
-      'If that import printed a --resume-after, pass it instead of --resume. To append the whole input after the ' +
-      `existing events, pass --add instead of --resume${this.#adviceOnSort}`
-    )
+    // With --allow-late, old rows may follow a new one.
+    const add =
+      isNewInput && this.skipped === 0 && !allowLate
+        ? 'To append the whole input after the existing events, pass --add instead of --resume'
+        : 'Otherwise pass the options of that import, or remove all rows that the log has from the input, and import only the new ones with --add'
+    return `${changed}If that import printed a --resume-after, pass it instead of --resume. ${add}${this.#adviceOnSort}`
   }
 
   get #adviceOnSort(): string {

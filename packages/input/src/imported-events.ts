@@ -9,12 +9,35 @@ import { dateText } from './field-time.js'
 import { InputError } from './input-error.js'
 import type { InputEvent } from './new-event.js'
 
-interface Options {
-  /** Whether a stored event may have a later time than its row. */
-  readonly mayBeLate: boolean
-  /** What the user can do if the input is another one. */
-  readonly advice: string
+export interface ComparisonOptions {
+  /** Times may be earlier than the last event. */
+  allowLate: boolean
+  /** Skipped rows may differ from their events, if the last one of each topic is the same or has the same time. */
+  allowChanged?: boolean
+  /** A skipped event must have its own time in the log. Use it if equal payloads do not prove equal times. */
+  comparesTimes?: boolean
+  /** Like `comparesTimes`, but accepts an event that may have got the next free id because it was late. */
+  comparesShiftedTimes?: boolean
 }
+
+/** What the comparison knows about a row that differs from its event. */
+export interface Difference {
+  /** Whether `allowChanged` may accept it. */
+  readonly mayBeChanged: boolean
+  /** Whether it is the topic's first row, and later than all of its events. */
+  readonly isNewInput: boolean
+}
+
+interface Options extends ComparisonOptions {
+  /** Says what the user can do. */
+  readonly adviceOn: (difference: Difference) => string
+  /** Gets a note about a row that differs from its event, if that is no error. */
+  readonly onDoubt: (kind: 'time' | 'content', note: string) => Promise<void>
+}
+
+const timeAdvice =
+  'Pass the same --time-format and --time-zone as before, and --allow-late if the event got a later id. ' +
+  'If the stored times are wrong, import into a new log'
 
 /** It has no payload, because an import keeps one of these for each topic. */
 interface SkippedEvent {
@@ -32,6 +55,9 @@ export class ImportedEvents {
   readonly #stored: TopicDescription
   readonly #options: Options
   #unchecked: SkippedEvent | undefined
+  #skipped = 0
+  /** The first row that differs from its event, if `allowChanged` has accepted it. */
+  #changed: SkippedEvent | undefined
 
   constructor(log: EventLogApi, stored: TopicDescription, options: Options) {
     this.lastSequence = stored.last.sequence
@@ -60,42 +86,71 @@ export class ImportedEvents {
   async check(event: InputEvent, sequence: number, place: string): Promise<void> {
     const { time } = event
     const { first, last } = this.#stored
+    this.#skipped++
     // No event has an id before its time. That tells a newer input also from trimmed events.
     const isNewer = time !== undefined && time > last.id
     if (first !== undefined && sequence >= first.sequence && !isRedacted(event)) {
       this.#unchecked = { sequence, place, time, digest: digestOf(event) }
-      if (!this.isConfirmed || isNewer || sequence === last.sequence) await this.checkLatest()
+      if (!this.isConfirmed || isNewer) await this.#compare(sequence === last.sequence)
     }
-    if (isNewer) throw this.#otherInput(place, sequence)
+    if (isNewer) throw this.#otherInput({ place, sequence, time }, false)
+    if (sequence === last.sequence) await this.checkLatest()
   }
 
-  /** Compares the latest skipped event with the log, unless that is done. */
+  /** Compares the latest skipped event with the log, unless that is done. Call it when no more are skipped. */
   async checkLatest(): Promise<void> {
-    if (this.#unchecked === undefined) return
-    const { sequence, place, time, digest } = this.#unchecked
+    await this.#compare(true)
+    if (this.#changed !== undefined && !this.isConfirmed)
+      throw this.#otherInput(this.#changed, false)
+  }
+
+  async #compare(isLast: boolean): Promise<void> {
+    const skipped = this.#unchecked
+    if (skipped === undefined) return
+    const { sequence, time, digest } = skipped
     this.#unchecked = undefined
     const stored = await this.#log.seek(this.#stored.topic, sequence)
     if (stored?.sequence !== sequence) return
     if (digestOf(stored) === digest) this.isConfirmed = true
-    else if (stored.redacted === undefined) throw this.#otherInput(place, sequence)
-    if (time === undefined) return
-    if (time <= stored.id && (this.#options.mayBeLate || !isLate(time, stored.id))) return
-    throw new InputError(
-      `${place} has the time ${dateText(time)}, but event #${sequence} of ${stored.topic} has ${dateText(stored.id)}`,
-      {
-        advice:
-          'Pass the same --time-format and --time-zone as before, and --allow-late if the event got a later id. ' +
-          'If the stored times are wrong, import into a new log',
-        concernsAllRows: true,
-      },
-    )
+    else if (stored.redacted === undefined) {
+      const hasItsTime = time !== undefined && time <= stored.id && !isLate(time, stored.id)
+      const mayBeChanged = hasItsTime || (!isLast && (time ?? 0n) <= stored.id)
+      if (!mayBeChanged || !this.#options.allowChanged)
+        throw this.#otherInput(skipped, mayBeChanged)
+      this.#changed ??= skipped
+      if (isLast) {
+        this.isConfirmed = true
+        await this.#options.onDoubt(
+          'content',
+          `${skipped.place} differs from event #${sequence} of ${stored.topic}, but has its time, so it is skipped as an ` +
+            'edited row. If the source has removed rows, the log now lacks new ones',
+        )
+      }
+    }
+    if (time !== undefined) await this.#compareTime(skipped, time, stored.id)
   }
 
-  #otherInput(place: string, sequence: number): InputError {
+  async #compareTime({ place, sequence }: SkippedEvent, time: bigint, id: bigint): Promise<void> {
+    if (time <= id && !isLate(time, id)) return
+    const { allowLate, comparesTimes, comparesShiftedTimes, onDoubt } = this.#options
+    // Another zone or format shifts a time by whole seconds. The id of a late event is one nanosecond after another id.
+    const isShifted = (id - time) % 1_000_000_000n === 0n
+    const fault = `${place} has the time ${dateText(time)}, but event #${sequence} of ${this.#stored.topic} has ${dateText(id)}`
+    if (time > id || (!allowLate && (comparesTimes || (comparesShiftedTimes && isShifted)))) {
+      throw new InputError(fault, { advice: timeAdvice, concernsAllRows: true })
+    }
+    if (isShifted || !allowLate) await onDoubt('time', `${fault}. ${timeAdvice}`)
+  }
+
+  #otherInput(
+    { place, sequence, time = 0n }: Omit<SkippedEvent, 'digest'>,
+    mayBeChanged: boolean,
+  ): InputError {
+    const isNewInput = this.#skipped === 1 && time > this.#stored.last.id
     return new InputError(
       `${place} differs from event #${sequence} of ${this.#stored.topic} in the log: this is not the input of the ` +
         'interrupted import',
-      { advice: this.#options.advice, concernsAllRows: true },
+      { advice: this.#options.adviceOn({ mayBeChanged, isNewInput }), concernsAllRows: true },
     )
   }
 }

@@ -4,7 +4,7 @@ export type InputFault = 'content' | 'options' | 'missing'
 /** An input that cannot be read or appended. The message names the place, such as a line. */
 export class InputError extends Error {
   /** What a person can do about it. */
-  readonly advice: string | undefined
+  declare readonly advice: string | undefined
   readonly fault: InputFault
   /** True if the advice removes lines that may be stored, so that the user cannot resume by skipping lines. */
   readonly removesEarlierLines: boolean
@@ -14,7 +14,8 @@ export class InputError extends Error {
   constructor(
     message: string,
     options: {
-      advice?: string
+      /** A function runs only when the advice is read, because a dry run lists few of its errors. */
+      advice?: string | (() => string)
       fault?: InputFault
       cause?: unknown
       removesEarlierLines?: boolean
@@ -22,7 +23,9 @@ export class InputError extends Error {
     } = {},
   ) {
     super(message, 'cause' in options ? { cause: options.cause } : undefined)
-    this.advice = options.advice
+    const { advice } = options
+    if (typeof advice !== 'function') this.advice = advice
+    else Object.defineProperty(this, 'advice', { get: advice, enumerable: true })
     this.fault = options.fault ?? 'content'
     this.removesEarlierLines = options.removesEarlierLines ?? false
     this.concernsAllRows = options.concernsAllRows ?? false

@@ -1,6 +1,5 @@
 /** Recognises the format of a text by its file name and its beginning. */
 import { elementsOfJson, isJson } from '@goethe/protocol/text'
-import type { Input } from './input.js'
 import { lineBytesMax } from './lines.js'
 import { type LookedAhead, lookAhead } from './look-ahead.js'
 import { LeadingRemarks, beforeComment, possibleRemarkOf } from './remarks.js'
@@ -36,7 +35,7 @@ interface RecognizedText extends LookedAhead {
  */
 export async function recognizeText(
   text: AsyncIterable<Uint8Array>,
-  { name, sizeBytes }: Pick<Input, 'name' | 'sizeBytes'>,
+  { name, sizeBytes }: { name: string; sizeBytes: number | undefined },
 ): Promise<RecognizedText> {
   const isPipe = sizeBytes === undefined
   const remarks = new LeadingRemarks()

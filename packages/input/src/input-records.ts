@@ -3,6 +3,9 @@
  * written: its compression, its encoding, and whether it has lines, JSON documents or a table.
  */
 import { isJson } from '@goethe/protocol/text'
+import { arrayRecordsOf } from './array-records.js'
+import { withoutComments } from './comment-lines.js'
+import { withoutLastLines } from './footer-lines.js'
 import type { Input } from './input.js'
 import { type InputFormat, formatOfName, opensJsonLines, recognizeText } from './input-format.js'
 import { withoutFragments } from './json-fragments.js'
@@ -23,6 +26,12 @@ export interface InputOptions {
   delimiter?: string
   /** How many lines precede the data or its header. Default: the reader of a table detects titles and comments. */
   skipLines?: number
+  /** How many lines follow the data. Empty lines at the end do not count. */
+  skipFooter?: number
+  /** Leaves out each line that begins with one of these texts, unless it is part of a quoted value of a table. */
+  comment?: readonly string[]
+  /** The name or path of an array in each JSON document. Its elements are the records. */
+  arrayField?: string
   /** The names of the columns of a table without a header. */
   columns?: readonly string[]
   /** Gives the missing last cells of a row empty values. Default: such a row is an error. */
@@ -44,10 +53,13 @@ export async function* recordsOf(
 ): AsyncGenerator<InputRecord[]> {
   checkInputOptions(options)
   const { format: asked = 'auto', encoding, delimiter, skipLines, columns, needsJson } = options
+  const { skipFooter, comment = [], arrayField } = options
   const { name } = input
-  const format = asked === 'auto' && encoding !== bytesEncoding ? formatOfName(name) : asked
+  const isNamed = asked === 'auto' && encoding !== bytesEncoding && arrayField === undefined
+  const format = isNamed ? formatOfName(name) : asked
   const whole = utf8TextOf(input, name, encoding)
-  const text = skipLines ? withoutFirstLines(skipLines, whole, name) : whole
+  const rest = skipLines ? withoutFirstLines(skipLines, whole, name) : whole
+  const body = skipFooter ? withoutLastLines(skipFooter, rest, name, onNote) : rest
   const bytesMax = needsJson || format === 'events' ? describingBytesMax : lineBytesMax
   const textOptions = { name, linesBefore: skipLines ?? 0, bytesMax }
   if (
@@ -55,11 +67,16 @@ export async function* recordsOf(
     format === 'tsv' ||
     (format === 'auto' && (delimiter ?? columns) !== undefined)
   ) {
-    yield* tableRecordsOf(text, name, {
+    yield* tableRecordsOf(body, name, {
       ...options,
       delimiter: delimiter ?? (format === 'tsv' ? '\t' : undefined),
       onNote,
     })
+    return
+  }
+  const text = comment.length > 0 ? withoutComments(body, comment) : body
+  if (arrayField !== undefined) {
+    yield* arrayRecordsOf(text, arrayField, textOptions)
   } else if (format === 'json') {
     yield* jsonRecordsOf(text, textOptions)
   } else if (format === 'lines' || encoding === bytesEncoding) {
@@ -78,12 +95,22 @@ export async function* recordsOf(
 }
 
 /** Throws for options that describe no input. */
-export function checkInputOptions({ format = 'auto', skipLines = 0, columns }: InputOptions): void {
+export function checkInputOptions(options: InputOptions): void {
+  const { format = 'auto', skipLines = 0, skipFooter = 0, comment = [], columns } = options
   const refuse = (message: string): never => {
     throw new InputError(message, { fault: 'options' })
   }
   if (!Number.isSafeInteger(skipLines) || skipLines < 0)
     refuse('--skip-lines must be a whole number from 0')
+  if (!Number.isSafeInteger(skipFooter) || skipFooter < 0)
+    refuse('--skip-footer must be a whole number from 0')
+  if (!Array.isArray(comment) || !comment.every((prefix: string) => /^\S[^\r\n]*$/.test(prefix)))
+    refuse(
+      "--comment must be the first characters of a line, such as '#', without white space before them",
+    )
+  if (options.arrayField === '') refuse('--array-field must be the name or the path of a field')
+  const rival = options.arrayField === undefined ? undefined : optionWithoutJson(options)
+  if (rival !== undefined) refuse(`--array-field works only with JSON, not with ${rival}`)
   if (columns === undefined) return
   if (!['auto', 'csv', 'tsv'].includes(format)) {
     refuse(`--columns works only with tables, not with --format ${format}`)
@@ -93,6 +120,15 @@ export function checkInputOptions({ format = 'auto', skipLines = 0, columns }: I
   }
   const repeated = columns.find((name, column) => columns.indexOf(name) !== column)
   if (repeated !== undefined) refuse(`--columns must not have the name '${repeated}' twice`)
+}
+
+/** Returns an option which says that the input is no JSON. */
+function optionWithoutJson(options: InputOptions): string | undefined {
+  const { format = 'auto', delimiter, columns, encoding } = options
+  if (['lines', 'csv', 'tsv'].includes(format)) return `--format ${format}`
+  if (delimiter !== undefined) return '--delimiter'
+  if (columns !== undefined) return '--columns'
+  return encoding === bytesEncoding ? '--encoding bytes' : undefined
 }
 
 async function* lineRecordsOf(
@@ -121,7 +157,9 @@ async function* withoutSilence(
   let hasJson = false
   const notes: string[] = []
   const remarks = new StoredRemarks((remark, place) => {
-    notes.push(`${place} looks like ${remark}. Such lines are stored as text, like all others`)
+    notes.push(
+      `${place} looks like ${remark}. Such lines are stored as text, like all others, unless --comment names their prefix`,
+    )
   })
   try {
     for await (const records of lines) {

@@ -21,7 +21,8 @@ export function jsonObjectOf({ payload, place }: InputRecord): JsonObject {
     throw new InputError(`${place} is not JSON`, {
       advice: /^[{[]/.test(text)
         ? `It starts like JSON: ${(cause as Error).message.replaceAll(/\s+/g, ' ')}`
-        : 'If it is a table with a header, pass --format csv',
+        : 'If it is a table with a header, pass --format csv. For lines of plain text, such as an access log, goethe import --help has a recipe. ' +
+          'To leave out such lines, pass --skip-lines COUNT, --skip-footer COUNT or --comment PREFIX',
       cause,
     })
   }
@@ -31,9 +32,23 @@ export function jsonObjectOf({ payload, place }: InputRecord): JsonObject {
   throw new InputError(`${place} is not a JSON object, so it has no fields`)
 }
 
-/** Splits the path of a field, such as `data.created`. A field can also have a dot in its name. */
+/**
+ * Splits the path of a field, such as `data.created`. A name may have dots at each level. The whole path comes first, and
+ * then the shortest names.
+ */
 export function namesOfPath({ value }: JsonObject, path: string): string[] {
-  return Object.hasOwn(value, path) ? [path] : path.split('.')
+  return Object.hasOwn(value, path) ? [path] : (namesIn(value, path) ?? path.split('.'))
+}
+
+function namesIn(value: unknown, path: string): string[] | undefined {
+  if (typeof value !== 'object' || value === null) return undefined
+  for (let dot = -1; (dot = path.indexOf('.', dot + 1)) !== -1;) {
+    const name = path.slice(0, dot)
+    if (!Object.hasOwn(value, name)) continue
+    const rest = namesIn((value as JsonObject['value'])[name], path.slice(dot + 1))
+    if (rest !== undefined) return [name, ...rest]
+  }
+  return Object.hasOwn(value, path) ? [path] : undefined
 }
 
 /** Returns the value of a field, or undefined if it is missing. */

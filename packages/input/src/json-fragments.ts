@@ -34,7 +34,8 @@ export async function* withoutFragments(
 
 function refuse(message: string): never {
   throw new InputError(message, {
-    advice: 'Remove all but the JSON. To store each line as text, pass --format lines',
+    advice:
+      'Remove all but the JSON, or leave out lines with --comment PREFIX. To store each line as text, pass --format lines',
     removesEarlierLines: true,
   })
 }

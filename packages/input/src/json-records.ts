@@ -7,16 +7,14 @@ import { compactJson } from '@goethe/protocol/text'
 import type { InputRecord } from './input-record.js'
 import type { TextOptions } from './lines.js'
 import { InputError } from './input-error.js'
-import { beforeComment, refuseRemark } from './remarks.js'
+import { JsonValueEnd } from './json-value-end.js'
+import { beforeComment, refuseRemark, remarkStarts } from './remarks.js'
 
-const quote = 0x22
 const comma = 0x2c
 const minus = 0x2d
-const backslash = 0x5c
 const openArray = 0x5b
 const closeArray = 0x5d
 const openObject = 0x7b
-const closeObject = 0x7d
 const lineFeed = 0x0a
 
 export async function* jsonRecordsOf(
@@ -55,11 +53,6 @@ type Place =
   /** In an array of objects, after an object. */
   | 'behind'
 
-/** Between values, one byte tells a remark, because JSON has none of these there. */
-const remarkStarts = new Map(
-  ['```', '~~~', '#', '//', '<!--'].map((start) => [start.charCodeAt(0), start]),
-)
-
 class JsonSplitter {
   readonly #name: string
   readonly #bytesMax: number
@@ -72,9 +65,7 @@ class JsonSplitter {
   #startLine = 1
   #parts: Uint8Array[] = []
   #bytes = 0
-  #depth = 0
-  #inString = false
-  #escaped = false
+  readonly #valueEnd = new JsonValueEnd()
 
   constructor({ name, linesBefore, bytesMax }: TextOptions) {
     this.#line = linesBefore + 1
@@ -89,7 +80,7 @@ class JsonSplitter {
       const byte = chunk[at]!
       if (byte === lineFeed) this.#line++
       if (this.#place === 'value') {
-        if (!this.#endsValue(byte)) continue
+        if (!this.#valueEnd.isAt(byte)) continue
         this.#keep(chunk.subarray(start, at + 1))
         records.push(this.#record())
         this.#dataLine = this.#line
@@ -131,38 +122,24 @@ class JsonSplitter {
     }
     if (byte === openObject) {
       this.#isElement = this.#place !== 'outside'
-      this.#open(this.#line, 1)
+      this.#open(this.#line, openObject)
       return true
     }
     if (this.#place === 'begun') {
       // An array of other values is one event, including its opening bracket.
       this.#isElement = false
-      this.#open(this.#startLine, 1)
+      this.#open(this.#startLine, openArray)
       this.#keep(Buffer.from(`[${'\n'.repeat(this.#line - this.#startLine)}`))
-      this.#endsValue(byte)
+      this.#valueEnd.isAt(byte)
       return true
     }
     throw this.#wrong(this.#line, 'expected the start of an object or array')
   }
 
-  #open(line: number, depth: number): void {
+  #open(line: number, bracket: number): void {
     this.#place = 'value'
     this.#startLine = line
-    this.#depth = depth
-  }
-
-  /** Processes a byte of a value. Returns true if it is the last one. */
-  #endsValue(byte: number): boolean {
-    if (this.#inString) {
-      if (this.#escaped) this.#escaped = false
-      else if (byte === backslash) this.#escaped = true
-      else if (byte === quote) this.#inString = false
-      return false
-    }
-    if (byte === quote) this.#inString = true
-    else if (byte === openObject || byte === openArray) this.#depth++
-    else if (byte === closeObject || byte === closeArray) this.#depth--
-    return this.#depth === 0
+    this.#valueEnd.isAt(bracket)
   }
 
   #keep(part: Uint8Array): void {
@@ -218,7 +195,8 @@ class JsonSplitter {
   #wrong(line: number, what: string, cause?: unknown): InputError {
     return new InputError(`${this.#name} is not valid JSON from line ${line} on: ${what}`, {
       advice:
-        'Correct it. If each line is an event, pass --format lines; to store all of it as one event, use goethe append --whole',
+        'Correct it. If each line is an event, pass --format lines; to store all of it as one event, use goethe append --whole. ' +
+        'If the events are in an array within an object, pass --array-field FIELD. To leave out the last lines, pass --skip-footer COUNT',
       cause,
     })
   }

@@ -1,6 +1,7 @@
 import { escapeTopic } from '@goethe/core'
 import type { EventAttributes } from '@goethe/core/contract'
 import { compactJson } from '@goethe/protocol/text'
+import { withArrayAdvice } from './array-advice.js'
 import type { FieldTimes } from './field-time.js'
 import type { AttributeFields } from './attribute-fields.js'
 import type { InputRecord } from './input-record.js'
@@ -55,8 +56,9 @@ export function recordParser(format: RecordFormat): RecordParser {
     const json = hasCellValues ? withCellValues(plain, fields?.tagPaths ?? []) : plain
     // As text, a cell stays unchanged even if it holds JSON.
     const data = format.dataAsText && Object.hasOwn(plain.value, dataField!) ? plain : json
+    const ownTopic = topicField === undefined ? topic! : topicOf(json, topicField, topic, record)
     return {
-      topic: topicField === undefined ? topic! : topicOf(json, topicField, topic, record),
+      topic: ownTopic,
       payload:
         dataField === undefined ? payload : Buffer.from(dataOf(data, dataField, record, format)),
       attributes:
@@ -67,7 +69,7 @@ export function recordParser(format: RecordFormat): RecordParser {
               attributes,
               place,
             ),
-      time: timeField === undefined ? undefined : timeOf(json, timeField, times, record),
+      time: timeField === undefined ? undefined : timeOf(json, timeField, times, record, ownTopic),
     }
   }
 }
@@ -109,14 +111,20 @@ function topicOf(
   throw wrongField(json, field, record, `no topic: its field '${field}' is ${describeField(found)}`)
 }
 
-function timeOf(json: JsonObject, field: string, times: FieldTimes, record: InputRecord): bigint {
+function timeOf(
+  json: JsonObject,
+  field: string,
+  times: FieldTimes,
+  record: InputRecord,
+  topic: string,
+): bigint {
   const own = fieldOf(json, field)
   const found = own === undefined && field.includes(',') ? joinedFields(json, field, record) : own
-  const time = times.of(found)
+  const time = times.of(found, topic)
   if ('value' in time) return time.value
   const fault = `no time: its field '${field}' is ${describeField(found)}, but should be ${time.expected}`
   if (found === undefined) throw wrongField(json, field, record, fault)
-  throw new InputError(`${record.place} has ${fault}`, { advice: times.adviceOn(found) })
+  throw new InputError(`${record.place} has ${fault}`, { advice: times.lazyAdviceOn(found) })
 }
 
 /** Joins the parts of a time, such as a date and a time of day, whose fields have commas between their names. */
@@ -138,8 +146,10 @@ function wrongField(
   fault: string,
 ): InputError {
   const isMissing = !Object.hasOwn(json.value, namesOfPath(json, field)[0]!)
+  const advice = isMissing ? adviceOnFields(json, record) : 'Correct or remove the row'
+  const mayHoldEvents = !record.isRow && fieldOf(json, field) === undefined
   return new InputError(`${record.place} has ${fault}`, {
-    advice: isMissing ? adviceOnFields(json, record) : 'Correct or remove the row',
+    advice: mayHoldEvents ? () => withArrayAdvice(advice, json, field) : advice,
     concernsAllRows: isMissing && record.isRow === true,
   })
 }

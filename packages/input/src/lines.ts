@@ -56,6 +56,7 @@ export async function* linesOf(
     if (pendingBytes > bytesMax) {
       throw new InputError(
         `Line ${count + 1} of ${name} is longer than ${Math.round(bytesMax / 1024 / 1024)} MiB`,
+        { advice: 'If it is a JSON object whose events are in an array, pass --array-field FIELD' },
       )
     }
   }

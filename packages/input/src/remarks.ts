@@ -1,5 +1,6 @@
 /** Recognises lines that people and chat programs put around data. */
 import { InputError } from './input-error.js'
+import { shellWord } from './shell-word.js'
 
 export type Remark = 'a Markdown fence' | 'a comment'
 
@@ -16,6 +17,11 @@ const blockEnds = [
   [/^\/\*[^./]/, '*/'],
   [/^<!--/, '-->'],
 ] as const
+
+/** The beginnings of remarks, by their first byte. Between the values of JSON, that byte tells a remark. */
+export const remarkStarts: ReadonlyMap<number, string> = new Map(
+  ['```', '~~~', '#', '//', '<!--'].map((start) => [start.charCodeAt(0), start]),
+)
 
 /** The bytes with which a remark begins: ` ~ # / - < */
 const firstBytes = new Set(Buffer.from('`~#/-<'))
@@ -85,11 +91,27 @@ export function remarkOfRefused(line: string): Remark | undefined {
   return /^\s*(```|~~~)/.test(line) ? 'a Markdown fence' : possibleRemarkOf(line)
 }
 
+/** Returns the value of --comment that leaves out a remark, unless the remark may continue in the next line. */
+export function commentPrefixOf(line: string): string | undefined {
+  return /^[ \t]*(#|\/\/|--|```|~~~|\/\*(?=.*\*\/\s*$)|<!--(?=.*-->\s*$))/.exec(line)?.[1]
+}
+
+/** Returns a sentence about --comment with a full stop before it, or nothing. */
+export function commentAdvice(prefix: string | undefined): string {
+  if (prefix === undefined) return ''
+  return `. To leave out each line that begins with ${prefix}, pass --comment ${shellWord(prefix)}`
+}
+
 /** Throws if a line that cannot be data is a remark. `expected` is what should be there. */
-export function refuseRemark(line: string, place: string, expected: string): void {
+export function refuseRemark(
+  line: string,
+  place: string,
+  expected: string,
+  moreAdvice = commentAdvice(commentPrefixOf(line)),
+): void {
   const remark = remarkOfRefused(line)
   if (remark === undefined) return
   throw new InputError(`${place} is ${remark}, not ${expected}`, {
-    advice: 'Remove such remarks from the input, but keep any data on their lines',
+    advice: `Remove such remarks from the input, but keep any data on their lines${moreAdvice}`,
   })
 }

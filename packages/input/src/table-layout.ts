@@ -1,4 +1,5 @@
 /** Reads as much of a table as it needs to know its delimiter and its header, because a pipe may be slow. */
+import { CommentFilter, type QuotingSyntax, withoutComments } from './comment-lines.js'
 import { InputError } from './input-error.js'
 import { type LookedAhead, lookAhead, withoutFirst } from './look-ahead.js'
 import { type TableShape, columnsOfTable, shapeOfTable } from './table-delimiter.js'
@@ -7,6 +8,7 @@ import type { RowSyntax } from './table-rows.js'
 import {
   cellsOf,
   completeRowsOf,
+  delimiters,
   hasEnoughData,
   lineEndOf,
   rowsOf,
@@ -21,6 +23,8 @@ export interface LayoutOptions {
   columns?: readonly string[] | undefined
   /** How many lines the caller has removed. If it is defined, no further title or comment precedes the table. */
   skipLines?: number | undefined
+  /** The prefixes of the lines to leave out. */
+  comment?: readonly string[] | undefined
   allowShortRows?: boolean | undefined
   /** Receives a sentence about each part of the input that was left out, or that may be no data. */
   onNote: (note: string) => Promise<void>
@@ -40,9 +44,12 @@ export async function layoutOf(
   name: string,
   options: LayoutOptions,
 ): Promise<TableLayout> {
-  const { delimiter, columns, skipLines } = options
-  const { start, all, isWhole } = await readSample(source, name, options)
-  const { text, named, bytesBefore } = textOf(start)
+  const { delimiter, columns, skipLines, comment = [] } = options
+  // Many comments would fill the sample.
+  const leading = { isOnlyLeading: true, ...anySyntax(delimiter) }
+  const table = comment.length > 0 ? withoutComments(source, comment, leading) : source
+  const { start, all, isWhole } = await readSample(table, name, options)
+  const { text, named, bytesBefore } = textOf(start, options)
   if (options.allowShortRows && (delimiter ?? named) === undefined) {
     throw new InputError(`With --allow-short-rows, the delimiter of ${name} cannot be detected`, {
       advice: "Pass --delimiter ',' or ';' or tab",
@@ -57,15 +64,20 @@ export async function layoutOf(
   if (shape.columns === 1 && start.length >= sampleBytesMax && !hasEnoughData(text)) {
     throw new InputError(`${name} begins with too many comments to find its header`, {
       advice:
-        'Remove the comments, or pass --skip-lines COUNT. To store each line unchanged, pass --format lines',
+        'Remove the comments, or pass --skip-lines COUNT or --comment PREFIX. To store each line unchanged, pass --format lines',
     })
   }
-  return {
-    ...shape,
+  const syntax = {
     lineEnd: lineEndOf(text, shape.delimiter),
     isSpaced: columns === undefined && isSpaced(sample, shape),
+  }
+  const lines = withoutFirst(bytesBefore, all)
+  const quoting = { delimiters: [shape.delimiter], ...syntax }
+  return {
+    ...shape,
+    ...syntax,
     linesBefore: (skipLines ?? 0) + (named === undefined ? 0 : 1),
-    text: withoutFirst(bytesBefore, all),
+    text: comment.length > 0 ? withoutComments(lines, comment, quoting) : lines,
   }
 }
 
@@ -77,7 +89,7 @@ async function readSample(
   let timer: NodeJS.Timeout | undefined
   try {
     return await lookAhead(source, (start) => {
-      const { text, named } = textOf(start)
+      const { text, named } = textOf(start, options)
       const rows = completeRowsOf(text)
       if (start.length >= sampleBytesMax || hasEnoughData(rows)) return true
       const delimiter = options.delimiter ?? named
@@ -109,14 +121,27 @@ function waitingNote(name: string, delimiter: string | undefined): string {
 }
 
 /** Excel reads the delimiter from a first line such as `sep=;`. */
-function textOf(start: Uint8Array): {
+function textOf(
+  start: Uint8Array,
+  { delimiter, comment = [] }: LayoutOptions,
+): {
   text: string
   named: string | undefined
   bytesBefore: number
 } {
   const text = String(start)
   const [first = '', named] = /^sep=(.)(?:\1*|[,;|\t ]*)(?:\r{0,2}\n|\r|$)/i.exec(text) ?? []
-  return { text: text.slice(first.length), named, bytesBefore: Buffer.byteLength(first) }
+  const bytesBefore = Buffer.byteLength(first)
+  if (comment.length === 0) return { text: text.slice(first.length), named, bytesBefore }
+  const kept = new CommentFilter(comment, anySyntax(delimiter ?? named)).push(
+    start.subarray(bytesBefore),
+  )
+  return { text: String(kept), named, bytesBefore }
+}
+
+/** The sample must allow for each syntax that the table may have. Its rows are filtered again when that is known. */
+function anySyntax(delimiter: string | undefined): QuotingSyntax {
+  return { delimiters: delimiter ? [delimiter] : delimiters, lineEnd: '\r', isSpaced: false }
 }
 
 function shapeOf(sample: string, delimiter: string | undefined, name: string): TableShape {

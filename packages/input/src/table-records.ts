@@ -11,7 +11,14 @@ import { type Row, tableRowsOf } from './table-rows.js'
 import { titlesMax } from './table-sample.js'
 import { describeField } from './json-fields.js'
 import { InputError } from './input-error.js'
-import { type Remark, refuseRemark, remarkOf, remarkOfRefused } from './remarks.js'
+import {
+  type Remark,
+  commentAdvice,
+  commentPrefixOf,
+  refuseRemark,
+  remarkOf,
+  remarkOfRefused,
+} from './remarks.js'
 import { StoredRemarks } from './stored-remarks.js'
 import { TotalsRow } from './totals-row.js'
 
@@ -58,12 +65,15 @@ export async function* tableRecordsOf(
 }
 
 const skipAdvice = 'If other lines precede the header, pass --skip-lines COUNT'
+const footerAdvice = 'To leave out the last lines, pass --skip-footer COUNT'
 
 class Table {
   /** Notes about the last rows, to be shown to the user. */
   readonly notes: string[] = []
   readonly #totals = new TotalsRow()
   readonly #remarks = new StoredRemarks((remark, place) => this.#noteRemark(remark, place, 'a row'))
+  /** The prefixes of comments with which stored rows begin. */
+  readonly #storedPrefixes = new Set<string | undefined>()
   #titles = 0
   /** Says what the first skipped line seems to be. */
   #firstSkipped: string | undefined
@@ -116,9 +126,10 @@ class Table {
       if (this.#shape.columns === 1 && this.#titles > 0) {
         this.#refuseSkipped('one column, but comments with several above it')
       }
-      const payload = this.#object(record, place)
+      const payload = this.#object(row, place)
       if (!this.#hasRow && this.#columns !== undefined) this.#noteFirstRow(record, place)
-      if (!this.#remarks.take(leading, place)) this.#remarks.takeOtherData()
+      if (this.#remarks.take(leading, place)) this.#storedPrefixes.add(commentPrefixOf(row.raw))
+      else this.#remarks.takeOtherData()
       this.#totals.take(record, place)
       this.#hasRow = true
       return { payload, place, isRow: true }
@@ -133,7 +144,7 @@ class Table {
       throw new InputError(
         `${place} is a comment with an open quotation mark, so it includes the next lines`,
         {
-          advice: 'Remove the comment, or pass --skip-lines COUNT',
+          advice: `Remove the comment, or pass --skip-lines COUNT${this.#adviceOnComment(row)}`,
         },
       )
     }
@@ -233,15 +244,18 @@ class Table {
 
   #noteRemark(remark: Remark | undefined, place: string, role: string): void {
     if (remark === undefined) return
-    this.notes.push(`${place} looks like ${remark}, but is read as ${role} of the table`)
+    this.notes.push(
+      `${place} looks like ${remark}, but is read as ${role} of the table, unless --comment names its prefix`,
+    )
   }
 
-  #object(record: readonly string[], place: string): Uint8Array {
+  #object(row: Row, place: string): Uint8Array {
+    const { record } = row
     const names = this.#names!
     if (record.length < names.length && !this.#allowsShortRows) {
       const fault = `has ${record.length} values for ${names.length} columns`
       this.#refuse(
-        record,
+        row,
         place,
         fault,
         'Correct or remove the row, or pass the right --delimiter. If rows omit empty last cells, also pass --allow-short-rows',
@@ -253,7 +267,7 @@ class Table {
       if (value.trim() === '') return []
       if (column < this.#indexNames.length) return [this.#indexMember(column, value)]
       return this.#refuse(
-        record,
+        row,
         place,
         `has a value in column ${column + 1}, which has no name`,
         `Add the column name to ${this.#columns ? '--columns' : 'the header'}, or quote values that contain the delimiter`,
@@ -273,26 +287,37 @@ class Table {
   }
 
   /** Throws for a row with too few or too many values, and says what the row seems to be. */
-  #refuse(record: readonly string[], place: string, fault: string, advice: string): never {
+  #refuse(row: Row, place: string, fault: string, advice: string): never {
+    const { record } = row
+    const comment = this.#adviceOnComment(row)
     const first = leadingCellOf(record, this.#shape.delimiter)
-    if (record.length === 1 || remarkOf(first)) refuseRemark(first, place, 'a row of the table')
+    if (record.length === 1 || remarkOf(first))
+      refuseRemark(first, place, 'a row of the table', comment)
     if (this.#totals.isTotals(record)) {
       throw new InputError(`${place} looks like a row of totals, and ${fault}`, {
-        advice: `Remove the row. If it is data: ${advice}`,
+        advice: `Remove the row. ${footerAdvice}. If it is data: ${advice}`,
       })
     }
     const remark = remarkOfRefused(first)
     const totals = this.#totals.places.at(-1)
+    const general = [comment.slice(2), advice, skipAdvice, footerAdvice].filter(Boolean).join('. ')
     const text = describeField(record.join(this.#shape.delimiter))
     throw new InputError(
       `${place} ${remark ? `looks like ${remark}, and ` : ''}${fault}: ${text}`,
       {
         advice:
           totals === undefined
-            ? `${advice}. ${skipAdvice}`
-            : `${totals} looks like a row of totals. Remove it and the lines after it`,
+            ? general
+            : `${totals} looks like a row of totals. Remove it and the lines after it. ${footerAdvice}`,
       },
     )
+  }
+
+  /** Proposes --comment, unless that would also leave out rows that are read already. */
+  #adviceOnComment({ raw }: Row): string {
+    const prefix = commentPrefixOf(raw)
+    const followsCell = raw.startsWith(this.#shape.delimiter) || /^ *\t/.test(raw)
+    return followsCell || this.#storedPrefixes.has(prefix) ? '' : commentAdvice(prefix)
   }
 }
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { FieldTimes, type TimeOptions, dateText } from './field-time.js'
+import { InputError } from './input-error.js'
 
 const timesWith = (options: TimeOptions = {}) => new FieldTimes(() => undefined, options)
 
@@ -126,4 +127,13 @@ describe('a zone', () => {
       )
     },
   )
+})
+
+test('an error works out its advice only when that is read, from what was known at its row', () => {
+  const times = timesWith()
+  const adviceOn = vi.spyOn(times, 'adviceOn')
+  const error = new InputError('No time', { advice: times.lazyAdviceOn('24/03/2022') })
+  times.of('2022-03-25')
+  expect(adviceOn).not.toHaveBeenCalled()
+  expect(error.advice).toMatch(/^Pass --time-format '%d\/%m\/%Y'/)
 })

@@ -55,7 +55,8 @@ export class TotalsRow {
     const early = this.#placesIn(this.#early)
     const first = early[0] ?? this.#firstLater
     const named = [...(first === undefined ? [] : [first]), ...this.places].map(
-      (place) => `${place} looks like a row of totals, but is read as an event like the other rows`,
+      (place) =>
+        `${place} looks like a row of totals, but is read as an event like the other rows. --skip-footer COUNT leaves out the last lines`,
     )
     const count = early.length + this.#laterCount - 1
     if (count <= 0) return named

@@ -10,6 +10,7 @@ import {
   isJson,
   lostNumberOfJson,
 } from '@goethe/protocol/text'
+import { withArrayAdvice } from './array-advice.js'
 import { type Attributes, joinedAttributes } from './new-event.js'
 import type { FieldTimes } from './field-time.js'
 import type { InputRecord } from './input-record.js'
@@ -44,7 +45,11 @@ export function exportedRecordParser(attributes: EventAttributes | undefined): R
         ? `${place} is a row of a table, so its event needs a topic`
         : `${place} is not from \`goethe export\`: topic, id or payload is missing`,
       {
-        advice: 'For other input, pass --topic NAME or --topic-field FIELD, and --time-field FIELD',
+        advice: () =>
+          withArrayAdvice(
+            'For other input, pass --topic NAME or --topic-field FIELD, and --time-field FIELD',
+            json,
+          ),
       },
     )
   }
@@ -72,18 +77,22 @@ export function writtenEventParser(format: WrittenFormat): RecordParser {
       throw new InputError(
         `${place} has the field '${unknown.slice(0, 60)}', which events do not have`,
         {
-          advice:
-            'An event can have only type, tags, metadata, and data or payload. To store whole lines as payloads, ' +
-            'leave out --format events',
+          advice: () =>
+            withArrayAdvice(
+              'An event can have only type, tags, metadata, and data or payload. To store whole lines as payloads, ' +
+                'leave out --format events',
+              json,
+            ),
         },
       )
     }
     const attributes = joinedAttributes(attributesOf(json, place), all, place)
+    const ownTopic = topic ?? topicOf(json, place)
     return {
-      topic: topic ?? topicOf(json, place),
+      topic: ownTopic,
       payload: contentOf(json, place) ?? (attributes && new Uint8Array()) ?? empty(place),
       attributes,
-      time: times && timeOf(json, times, place),
+      time: times && timeOf(json, times, place, ownTopic),
     }
   }
 }
@@ -123,7 +132,12 @@ function topicOf({ value }: JsonObject, place: string): string {
   )
 }
 
-function timeOf(json: JsonObject, times: FieldTimes, place: string): bigint | undefined {
+function timeOf(
+  json: JsonObject,
+  times: FieldTimes,
+  place: string,
+  topic: string,
+): bigint | undefined {
   const { id } = json.value
   if (id !== undefined) {
     const time = typeof id === 'string' ? idOfText(id) : undefined
@@ -131,9 +145,9 @@ function timeOf(json: JsonObject, times: FieldTimes, place: string): bigint | un
   }
   const written = fieldAt(json, ['time'])
   if (written === undefined) return undefined
-  const time = times.of(written)
+  const time = times.of(written, topic)
   if ('value' in time) return time.value
-  return wrong(place, 'time', written, time.expected, { advice: times.adviceOn(written) })
+  return wrong(place, 'time', written, time.expected, { advice: times.lazyAdviceOn(written) })
 }
 
 /** Some programs write null for what an event does not have. */
@@ -204,7 +218,7 @@ function wrong(
   field: string,
   value: unknown,
   expected: string,
-  options?: { advice: string },
+  options?: { advice: () => string },
 ): never {
   throw new InputError(
     `${place} has a wrong field '${field}': it is ${describeField(value)}, but should be ${expected}`,

@@ -18,12 +18,28 @@ export interface PlanOptions extends EventOptions {
   resumeAfter?: bigint
   add?: true
   allowLate?: true
+  allowChanged?: true
 }
 
-export function planOf(log: EventLogApi | undefined, options: PlanOptions): ImportPlan {
+export function planOf(
+  { notes }: Shell,
+  log: EventLogApi | undefined,
+  { options, parser }: EventSource & { options: PlanOptions },
+): ImportPlan {
   const { resume = false, resumeAfter, add = false, allowLate = false, sort = false } = options
-  const comparesTimes = (options.timeFormat ?? options.timeZone ?? options.dataField) !== undefined
-  return new ImportPlan(log, { resume, resumeAfter, add, allowLate, sort, comparesTimes })
+  return new ImportPlan(log, {
+    resume,
+    resumeAfter,
+    add,
+    allowLate,
+    allowChanged: options.allowChanged ?? false,
+    sort,
+    comparesTimes: (options.timeFormat ?? options.timeZone) !== undefined,
+    comparesShiftedTimes: options.dataField !== undefined,
+    onNote: (note) => notes.line(note),
+    // Sorted events come long after their rows were parsed.
+    adviceOnOrder: () => (sort ? undefined : parser.adviceOnOrder),
+  })
 }
 
 export async function runImport(
@@ -34,7 +50,7 @@ export async function runImport(
 ): Promise<void> {
   const { output, notes } = shell
   const { options, parser } = source
-  const plan = planOf(log, options)
+  const plan = planOf(shell, log, source)
   const appender = new BatchAppender(log)
   const refused = new RefusedRows()
   const startId = options.resumeAfter ?? (options.resume ? 0n : await lastIdOf(log))

@@ -71,6 +71,7 @@ async function readFile(
         if (++seen === 1) sink.onFirstRecord?.(record)
         try {
           if (seen > skip) await sink.add(parser.parse(record), record.place)
+          else if (options.repeatedHour !== undefined) parseSkipped(parser, record)
         } catch (error) {
           onBadRow(error)
         }
@@ -80,6 +81,15 @@ async function readFile(
     }
   } finally {
     progress?.stop()
+  }
+}
+
+/** A time in the repeated hour depends on the rows above it, also on skipped ones. Those may be bad rows. */
+function parseSkipped(parser: EventParser, record: InputRecord): void {
+  try {
+    parser.parse(record)
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error
   }
 }
 
@@ -95,7 +105,7 @@ async function readSorted(shell: Shell, source: EventSource, sink: EventSink): P
         direction.add(event.time!)
       }
       await readFile(shell, file, source, { ...sink, ...(sink.title && { title: 'Sorting' }), add })
-      if (!newestFirst) await shell.notes.lines(direction.notesOn(nameOfInput(file)))
+      await shell.notes.lines(direction.notesOn(nameOfInput(file), newestFirst))
     }
     const title = sink.title ?? 'Appending'
     progress = new Progress(shell, { title, unit: 'events', total: sorter.count })

@@ -52,7 +52,7 @@ export class RefusedRows {
       return [
         'GOETHE_EVENT_TOO_LARGE',
         `an event of ${formatCount(bytes)} bytes, which is more than ${formatCount(this.#eventBytesMax)}`,
-        'Remove the row, or store only a part of it with --data-field',
+        'Remove the row, or store only a part of it with --data-field. If it holds an array of events, pass --array-field FIELD',
       ]
     }
     try {

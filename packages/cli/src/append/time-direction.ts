@@ -1,4 +1,4 @@
-/** Notices an input that runs backwards and has equal times, because --sort leaves those in their order. */
+/** Notices an input that has equal times and runs the other way than the options say, because those then end up reversed. */
 export class TimeDirection {
   #last: bigint | undefined
   #rises = false
@@ -14,10 +14,12 @@ export class TimeDirection {
     this.#last = time
   }
 
-  notesOn(name: string): string[] {
-    if (this.#rises || !this.#falls || !this.#repeats) return []
+  notesOn(name: string, newestFirst = false): string[] {
+    if (!this.#repeats || this.#rises !== newestFirst || this.#falls === newestFirst) return []
     return [
-      `${name} has its newest event first, but --sort keeps the order of events with the same time. To reverse those too, pass --newest-first`,
+      newestFirst
+        ? `${name} has its oldest event first, but --newest-first reverses events with the same time. To keep their order, pass --sort instead`
+        : `${name} has its newest event first, but --sort keeps the order of events with the same time. To reverse those too, pass --newest-first`,
     ]
   }
 }

@@ -1,4 +1,7 @@
+import { shellWord } from '@goethe/input'
 import type { Command } from 'commander'
+
+export { shellWord }
 
 /** An address of a database that has no room for a password. */
 const publicAddress = /^postgres(ql)?:\/\/([\w.-]+@)?[\w.-]+(:\d+)?\/[\w-]*$/
@@ -33,9 +36,4 @@ export function commandLinesOf(
   })
   const words = ['goethe', command.name(), ...command.args.map(shellWord), ...options]
   return [`  ${words.join(' ')}`, ...hints]
-}
-
-/** Quotes a text if necessary, so that a shell reads it as one word. */
-export function shellWord(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`
 }

@@ -1,6 +1,7 @@
 /** The options that say how an input is written. */
 import { bytesEncoding, inputFormats } from '@goethe/input'
 import { type Command, InvalidArgumentError, Option } from 'commander'
+import { repeatable } from './repeatable.js'
 
 /** Adds these options, and --dry-run, which tries them. */
 export function withInputOptions(command: Command): Command {
@@ -18,6 +19,18 @@ export function withInputOptions(command: Command): Command {
       '--skip-lines <count>',
       'leave out this many lines above the header or the data of each file',
     ).argParser(parseLineCount),
+    new Option(
+      '--skip-footer <count>',
+      'leave out this many lines at the end of each file; empty lines after them do not count',
+    ).argParser(parseLineCount),
+    new Option(
+      '--comment <prefix>',
+      "leave out each line that begins with this text, such as '#'; repeat it for several",
+    ).argParser(repeatable((prefix) => prefix)),
+    new Option(
+      '--array-field <field>',
+      'JSON field whose array holds the events, such as Records or hits.hits',
+    ),
     new Option(
       '--columns <names>',
       'names of the columns of a table without a header, such as day,item,price',

@@ -1,7 +1,8 @@
 /** The options that say how the times of an input are written and ordered. */
+import { repeatedHourRules } from '@goethe/input'
 import { type Command, Option } from 'commander'
 
-/** Adds --time-field, --time-format, --time-zone, --sort and --newest-first to a command that appends. */
+/** Adds these options to a command that appends. */
 export function withTimeOptions(command: Command): Command {
   const options = [
     new Option(
@@ -11,8 +12,12 @@ export function withTimeOptions(command: Command): Command {
     new Option('--time-format <format>', "form of the times, such as '%d.%m.%Y %H:%M'"),
     new Option(
       '--time-zone <zone>',
-      'zone of times without an offset, such as Europe/Berlin (default: UTC)',
+      'zone of times without an offset, such as Europe/Berlin or -07:00 (default: UTC)',
     ),
+    new Option(
+      '--repeated-hour <rule>',
+      'let the order of the rows tell apart the times that the clocks show twice',
+    ).choices(repeatedHourRules),
     new Option('--sort', 'order all events by their times first'),
     new Option(
       '--newest-first',
@@ -28,8 +33,10 @@ export const timeHelp = `A time is a date such as 2022-03-24 18:30, or a UNIX ti
 µs or ns. Describe any other form with --time-format. A space joins two fields of --time-field.
   %Y 2022   %y 22 (up to 68 means 20xx)   %m 03   %b Mar   %B March   %d or %e 24   %a Thu   %A Thursday
   %H 18   %I 06 with %p PM   %M 30   %S 59   %f decimals of the second   %z +01:00 or Z   %% %
-Leading zeros are optional between separators. With --time-zone, a time that the clocks show twice
-means the earlier instant, and a time that they skip moves ahead.
+Leading zeros are optional between separators. With --time-zone, a time that the clocks skip moves
+ahead. A time that they show twice means the earlier instant, unless you pass --repeated-hour:
+  order   the second pass of the hour begins where the time goes back; rows may share a time
+  series  it also begins where a time repeats; for one row per topic and time, as in hourly readings
 
 With --sort, the command first reads the whole input, and then appends its events from the oldest to
 the newest. Events with the same time keep their order, unless you pass --newest-first. A large input

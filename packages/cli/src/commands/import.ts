@@ -8,6 +8,8 @@ import { timeHelp, withTimeOptions } from '../arguments/time-options.js'
 import { withEventOptions } from '../arguments/event-options.js'
 import { inputHelp, withInputOptions } from '../arguments/input-options.js'
 import { type LogCommandOptions, logCommand } from '../opening/log-command.js'
+import { exitCode } from '../output/exit-code.js'
+import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../opening/open-log.js'
 import type { Shell } from '../shell.js'
@@ -17,6 +19,14 @@ interface Options extends LogCommandOptions, EventOptions, AttributeOptions, Pla
   topic?: string
   dryRun?: true
 }
+
+const plainTextHelp = `Lines of plain text need a program that puts the time into a field. For an access log:
+  jq -Rc '{line: ., time: split("[")[1][:26]}' access.log | goethe import --topic web --sort \\
+    --time-field time --time-format '%d/%b/%Y:%H:%M:%S %z' --data-field line --data-as-text
+For syslog, whose times have no year and no zone:
+  jq -Rc '{line: ., time: ("2024 " + .[:15])}' syslog | goethe import --topic system \\
+    --time-field time --time-format '%Y %b %e %H:%M:%S' --time-zone Europe/Berlin \\
+    --data-field line --data-as-text`
 
 export function importCommand(shell: Shell): Command {
   const command = logCommand('import', 'Append archived events with their original times.')
@@ -43,7 +53,16 @@ export function importCommand(shell: Shell): Command {
       '--allow-late',
       'accept events that are older than the last event; they get the next free id',
     )
+    .option(
+      '--allow-changed',
+      'with --resume or --resume-after: accept imported rows that their source has edited since',
+    )
     .action(async (files: string[], options: Options) => {
+      if (options.allowChanged && !options.resume && options.resumeAfter === undefined) {
+        throw new Failure('--allow-changed needs --resume or --resume-after', {
+          exitCode: exitCode.wrongUsage,
+        })
+      }
       const parser = new EventParser(options, {
         topic: options.topic,
         isImport: true,
@@ -51,7 +70,7 @@ export function importCommand(shell: Shell): Command {
         onNote: (note) => shell.notes.line(note),
       })
       const source = { files, parser, options }
-      if (options.dryRun) return dryRun(shell, source, (log) => planOf(log, options))
+      if (options.dryRun) return dryRun(shell, source, (log) => planOf(shell, log, source))
       await withLog(shell, options, { create: true }, (log) => {
         return countingLateEvents(() => runImport(shell, log, source, command))
       })
@@ -63,6 +82,7 @@ export function importCommand(shell: Shell): Command {
 restores the topics, ids, types, tags, metadata and payloads. With --format events, --topic puts all of
 them into another topic. Otherwise, each whole line becomes a payload, or the field of --data-field.`,
       inputHelp,
+      plainTextHelp,
       `Topic names cannot contain a colon, so it is escaped: the topic of the source https://example.com is
 https%3A//example.com. Two sources never share a topic.
 
@@ -73,8 +93,10 @@ into a new log or into one whose last event is older, and pass --sort if the lin
 
 An interrupted import has appended the first events of its input and no others. To continue, run the
 same command with --resume. An import with --add prints a --resume-after to pass instead. To detect a
-wrong file, the command compares the first and the last skipped event of each topic with the log. If
-another process appends to one of these topics, the import stops with exit code 4.`,
+wrong file, the command compares the first and the last skipped event of each topic with the log. With
+--allow-changed, only the last one must be the same, or have the same time; the log keeps its old
+version of an edited row. If another process appends to one of these topics, the import stops with
+exit code 4.`,
     ],
     examples: [
       [
@@ -92,6 +114,14 @@ another process appends to one of these topics, the import stops with exit code 
       [
         'goethe import 2024.ndjson 2025.ndjson --topic orders --time-field created',
         'import two files',
+      ],
+      [
+        'goethe import trail.json.gz --array-field Records --topic trail --time-field eventTime --sort',
+        'import the elements of an array within an object',
+      ],
+      [
+        "goethe import web.log --topic web --comment '#' --delimiter ' ' --columns day,clock,page --time-field day,clock",
+        'import a table that has comments and no header',
       ],
       ['goethe export --data old | goethe import --data new', 'copy the events of another log'],
       [

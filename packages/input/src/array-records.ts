@@ -1,0 +1,231 @@
+/**
+ * Reads the elements of the array that --array-field names, in each document of a JSON text. As without that option, each
+ * object of an outermost array is a document. Only the current element is in memory: the reader enters the objects and
+ * arrays on the path, and passes over all other values.
+ */
+import { compactJson } from '@goethe/protocol/text'
+import { InputError } from './input-error.js'
+import type { InputRecord } from './input-record.js'
+import { JsonValueEnd } from './json-value-end.js'
+import type { TextOptions } from './lines.js'
+import { refuseRemark, remarkStarts } from './remarks.js'
+
+const lineFeed = 0x0a
+
+/** A message lists so many fields of a document that lacks the array. */
+const listedFieldsMax = 20
+
+export async function* arrayRecordsOf(
+  source: AsyncIterable<Uint8Array>,
+  path: string,
+  options: TextOptions,
+): AsyncGenerator<InputRecord[]> {
+  const reader = new ArrayReader(path, options)
+  for await (const chunk of source) {
+    try {
+      reader.push(chunk)
+    } finally {
+      // The elements before an error count, also if they have arrived together with it.
+      if (reader.records.length > 0) yield reader.records.splice(0)
+    }
+  }
+  reader.end()
+}
+
+/** An object or array that the reader has entered. */
+interface Container {
+  readonly role: 'documents' | 'path' | 'events'
+  readonly close: '}' | ']'
+  /** The path of its members so far, with a dot at its end. It is empty for a document. */
+  readonly prefix: string
+  expected: 'first' | 'name' | 'colon' | 'value' | 'comma'
+  /** The name of the current member of an object. */
+  name: string
+  /** How many values have begun. */
+  count: number
+}
+
+/** A name, an element or another value that the reader does not enter. */
+interface Token {
+  readonly role: 'name' | 'event' | 'other'
+  readonly line: number
+  /** A number, true, false or null, which only the next byte ends. */
+  readonly isBare: boolean
+  readonly parts: Uint8Array[]
+  bytes: number
+}
+
+class ArrayReader {
+  readonly records: InputRecord[] = []
+  readonly #path: string
+  readonly #options: TextOptions
+  readonly #open: Container[] = []
+  readonly #valueEnd = new JsonValueEnd()
+  #token: Token | undefined
+  #line: number
+  #document = { line: 0, hasArray: false, fields: [] as string[] }
+
+  constructor(path: string, options: TextOptions) {
+    this.#path = path
+    this.#options = options
+    this.#line = options.linesBefore + 1
+  }
+
+  push(chunk: Uint8Array): void {
+    let start = 0
+    for (let at = 0; at < chunk.length; at++) {
+      const byte = chunk[at]!
+      if (this.#token?.isBare && /[\s,\]}]/.test(String.fromCharCode(byte))) {
+        this.#endToken(chunk.subarray(start, at))
+      }
+      if (this.#token === undefined && !isSpace(byte)) {
+        this.#between(String.fromCharCode(byte))
+        start = at
+      }
+      if (this.#token?.isBare === false && this.#valueEnd.isAt(byte)) {
+        this.#endToken(chunk.subarray(start, at + 1))
+      }
+      if (byte !== lineFeed) continue
+      // A line that is cut off within a string would turn the strings of the next lines inside out.
+      if (this.#valueEnd.inString) throw this.#wrong('the line ends within a string')
+      this.#line++
+    }
+    if (this.#token !== undefined) this.#keep(this.#token, chunk.subarray(start))
+  }
+
+  end(): void {
+    if (this.#open.length > 0) throw this.#wrong('the input ends within a JSON document')
+  }
+
+  /** Takes a character outside of tokens. */
+  #between(character: string): void {
+    const container = this.#open.at(-1)
+    if (container === undefined) {
+      if (character === '[') return this.#enter('documents', character)
+      return this.#beginDocument(character)
+    }
+    const { expected, close } = container
+    const member = close === '}' ? 'name' : 'value'
+    if (character === close && (expected === 'first' || expected === 'comma')) return this.#leave()
+    if (expected === 'comma') {
+      if (character !== ',') this.#refuse(character, `a comma or ${close}`)
+      container.expected = member
+    } else if (expected === 'colon') {
+      if (character !== ':') this.#refuse(character, 'a colon')
+      container.expected = 'value'
+    } else if ((expected === 'first' ? member : expected) === 'name') {
+      if (character !== '"') this.#refuse(character, 'the name of a field')
+      container.expected = 'colon'
+      this.#beginToken('name', character)
+    } else {
+      container.expected = 'comma'
+      container.count++
+      this.#beginValue(container, character)
+    }
+  }
+
+  #beginDocument(character: string): void {
+    if (character !== '{') this.#refuse(character, `an object with the array '${this.#path}'`)
+    this.#document = { line: this.#line, hasArray: false, fields: [] }
+    this.#enter('path', character)
+  }
+
+  #beginValue({ role, prefix, close, name, count }: Container, character: string): void {
+    if (role === 'documents') return this.#beginDocument(character)
+    if (!/[{["\dtfn-]/.test(character)) this.#refuse(character, 'a value')
+    if (role === 'events') return this.#beginToken('event', character)
+    const path = prefix + (close === '}' ? name : count - 1)
+    if (path === this.#path && character === '[') {
+      if (this.#document.hasArray) throw this.#wrongDocument('more than one array')
+      this.#document.hasArray = true
+      return this.#enter('events', character)
+    }
+    if (this.#path.startsWith(`${path}.`) && '{['.includes(character)) {
+      return this.#enter('path', character, `${path}.`)
+    }
+    const { fields } = this.#document
+    if (fields.length < listedFieldsMax) fields.push(path.slice(0, 60))
+    this.#beginToken('other', character)
+  }
+
+  #enter(role: Container['role'], character: string, prefix = ''): void {
+    const close = character === '{' ? '}' : ']'
+    this.#open.push({ role, close, prefix, expected: 'first', name: '', count: 0 })
+  }
+
+  #leave(): void {
+    const { role, prefix } = this.#open.pop()!
+    if (role !== 'path' || prefix !== '' || this.#document.hasArray) return
+    const fields = this.#document.fields.join(', ').replaceAll(/\p{Cc}/gu, ' ')
+    throw this.#wrongDocument(
+      'no array',
+      `${fields && `Its fields are ${fields}. `}Pass the path of the array to --array-field, such as data.items`,
+    )
+  }
+
+  #beginToken(role: Token['role'], character: string): void {
+    const isBare = !'{["'.includes(character)
+    this.#token = { role, line: this.#line, isBare, parts: [], bytes: 0 }
+  }
+
+  #keep(token: Token, part: Uint8Array): void {
+    if (token.role === 'other') return
+    token.parts.push(part)
+    token.bytes += part.length
+    const { bytesMax } = this.#options
+    if (token.bytes <= bytesMax) return
+    const size = `${Math.round(bytesMax / 1024 / 1024)} MiB`
+    throw new InputError(`${this.#placeOf(token)} has more than ${size}`)
+  }
+
+  #endToken(last: Uint8Array): void {
+    const token = this.#token!
+    this.#token = undefined
+    this.#keep(token, last)
+    if (token.role === 'other') return
+    const text = String(Buffer.concat(token.parts))
+    const place = this.#placeOf(token)
+    let value: unknown
+    try {
+      value = JSON.parse(text)
+    } catch (cause) {
+      for (const [at, line] of text.split('\n').entries()) {
+        if (at > 0) refuseRemark(line, `Line ${token.line + at} of ${this.#options.name}`, 'JSON')
+      }
+      const reason = (cause as Error).message.replaceAll(/\s+/g, ' ')
+      throw new InputError(`${place} is not valid JSON: ${reason}`, { advice: 'Correct it', cause })
+    }
+    if (token.role === 'name') this.#open.at(-1)!.name = value as string
+    else this.records.push({ payload: Buffer.from(compactJson(text)), place })
+  }
+
+  #placeOf({ role, line }: Token): string {
+    const what = role === 'name' ? 'A name' : `Element ${this.#open.at(-1)!.count} of ${this.#path}`
+    return `${what} in line ${line} of ${this.#options.name}`
+  }
+
+  #refuse(character: string, expected: string): never {
+    const remark = remarkStarts.get(character.charCodeAt(0))
+    if (remark) refuseRemark(remark, `Line ${this.#line} of ${this.#options.name}`, 'JSON')
+    throw this.#wrong(`expected ${expected}`)
+  }
+
+  #wrong(what: string): InputError {
+    return new InputError(
+      `${this.#options.name} cannot be read from line ${this.#line} on: ${what}`,
+      {
+        advice:
+          'Correct the JSON. To leave out other lines, pass --skip-lines COUNT or --skip-footer COUNT. If the input has no such array, leave out --array-field',
+      },
+    )
+  }
+
+  #wrongDocument(fault: string, advice = 'Correct it'): InputError {
+    const place = `The object in line ${this.#document.line} of ${this.#options.name}`
+    return new InputError(`${place} has ${fault} '${this.#path}'`, { advice })
+  }
+}
+
+function isSpace(byte: number): boolean {
+  return byte === 0x20 || byte === 0x0a || byte === 0x0d || byte === 0x09
+}

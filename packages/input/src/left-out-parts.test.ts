@@ -1,0 +1,176 @@
+import { PassThrough, Readable } from 'node:stream'
+import { parse } from 'csv-parse/sync'
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { withoutComments } from './comment-lines.js'
+import type { InputError } from './input-error.js'
+import { type InputOptions, recordsOf } from './input-records.js'
+import { openInput } from './input.js'
+
+const { signal } = new AbortController()
+
+function chunksOf(text: string, size: number): Readable {
+  const bytes = Buffer.from(text)
+  const length = Math.ceil(bytes.length / size)
+  return Readable.from(
+    Array.from({ length }, (_, at) => bytes.subarray(at * size, (at + 1) * size)),
+  )
+}
+
+/** Returns the payloads, and then the error with its advice. The result must not depend on how a pipe splits the input. */
+async function read(
+  text: string,
+  options: InputOptions,
+  notes: string[] = [],
+  smallSize = 1,
+): Promise<string[]> {
+  const results: string[][] = []
+  for (const size of [smallSize, 2 ** 16]) {
+    const found: string[] = []
+    results.push(found)
+    const input = await openInput('-', { input: chunksOf(text, size), signal })
+    try {
+      for await (const records of recordsOf(input, options, async (note) => void notes.push(note)))
+        found.push(...records.map(({ payload }) => String(payload)))
+    } catch (error) {
+      found.push(`${(error as InputError).message}. ${(error as InputError).advice}`)
+    }
+  }
+  expect(results[0]).toEqual(results[1])
+  return results[0]!
+}
+
+describe('--array-field', () => {
+  test.each([
+    ['Records', '{"Records":[{"a":1.0},{"a":"ä]"}]}'],
+    [
+      'Records',
+      '{"x":"\\"}","y":[{"Records":[7]}],"n":-1e3,\n"Records" : [\n{ "a": 1.0 },\n{"a":"ä]"}\n], "z":null}',
+    ],
+    ['Records', '{"Records":[{"a":1.0}]}{"Records":[]}\n{"\\u0052ecords":[{"a":"ä]"}]}\n'],
+    ['Records', '[{"Records":[{"a":1.0}]},{"Records":[{"a":"ä]"}]}]'],
+    ['hits.hits', '{"hits":{"total":{"hits":[7]},"hits":[{"a":1.0},{"a":"ä]"}]}}'],
+    ['a.b.1.c.d', '{"a":{"x":1},"a.b":[{"c.d":[7]},{"c.d":[{"a":1.0},{"a":"ä]"}]}]}'],
+  ])('%s names the array in %s', async (arrayField, text) => {
+    expect(await read(text, { arrayField })).toEqual(['{"a":1.0}', '{"a":"ä]"}'])
+  })
+
+  test('any values are read, and any others are passed over', () =>
+    fc.assert(
+      fc.asyncProperty(fc.jsonValue(), fc.array(fc.jsonValue()), async (other, items) => {
+        const text = JSON.stringify({ before: other, items, after: other })
+        const expected = items.map((item) => JSON.stringify(item))
+        expect(await read(text, { arrayField: 'items' })).toEqual(expected)
+      }),
+      { numRuns: 20 },
+    ))
+
+  test.each([
+    [
+      '{"a":[1]}\n{"b":[2],"a":null}',
+      "line 2 of standard input has no array 'a'. Its fields are b, a",
+    ],
+    ['{"a":[1],"a":[2]}', "more than one array 'a'"],
+    ['{"a":[1,{"b":}]}', 'Element 2 of a in line 1 of standard input is not valid JSON'],
+    ['{"a":[1 2]}', 'expected a comma'],
+    ['{"a":[1,]}', 'expected a value'],
+    ['{"a":[1]', 'ends within a JSON document'],
+    ['{"a":[1],"b":"cut\n{"a":[2],"b":"cut\n', 'ends within a string'],
+    ['{"a":[1]}\n# end', "--comment '#'"],
+  ])('%j is refused after its first element', async (text, fault) => {
+    expect(await read(text, { arrayField: 'a' })).toEqual(['1', expect.stringContaining(fault)])
+  })
+
+  test('an element arrives before its line ends, also with --comment', async () => {
+    const pipe = new PassThrough()
+    const input = await openInput('-', { input: pipe, signal })
+    const records = recordsOf(input, { arrayField: 'a', comment: ['#'] }, async () => undefined)
+    pipe.write('# first\n{"a":[{"b":1},{"b"')
+    expect((await records.next()).value).toEqual([
+      { payload: Buffer.from('{"b":1}'), place: 'Element 1 of a in line 2 of standard input' },
+    ])
+    await records.return(undefined)
+  })
+})
+
+describe('--comment', () => {
+  const rows = ['{"a":"1","b":"x"}', '{"a":"2","b":"#y"}']
+
+  test.each<[string, InputOptions]>([
+    ['# 5" disks, "new\na;b\n1;x\n#;\n  ¶ c\n2;#y\n#end', { format: 'csv' }],
+    ['#a\r\na,b\r\n#,"\r\n1,x\r\n2,#y\r\n', { format: 'csv' }],
+    ['#a\ra,b\r1,x\r#,"\r2,#y\r', { format: 'csv' }],
+    ['#Fields: a b\n1 x\n#Fields: a b\n2 #y\n', { delimiter: ' ', columns: ['a', 'b'] }],
+    [`#a\n${rows[0]}\n\t¶ c\n${rows[1]}`, {}],
+    [`¶ "\n[\n${rows[0]},\n  # c\n${rows[1]}\n]`, {}],
+  ])('leaves out the comments of %j', async (text, options) => {
+    const notes: string[] = []
+    expect(await read(text, { comment: ['#', '¶ '], ...options }, notes)).toEqual(rows)
+    expect(notes).toEqual([])
+  })
+
+  test('keeps quoted values, an empty first cell, and the numbers of the lines', async () => {
+    const text = 'a\tb\n"#1"\t"x""\n#2"\n#\n\t#3\n#\nshort\n'
+    expect(await read(text, { format: 'tsv', comment: ['#'] })).toEqual([
+      '{"a":"#1","b":"x\\"\\n#2"}',
+      '{"a":"","b":"#3"}',
+      expect.stringContaining('Line 7 '),
+    ])
+  })
+
+  test('finds a header below more comments than a sample holds', async () => {
+    const text = `${`#${'x'.repeat(2000)}\n`.repeat(600)}a;b\n1;x\n2;#y\n`
+    expect(await read(text, { format: 'csv', comment: ['#'] }, [], 1000)).toEqual(rows)
+  })
+
+  test('keeps a last line that is only the beginning of a prefix', async () => {
+    expect(await read('a\n/', { comment: ['//'] })).toEqual(['a', '/'])
+  })
+
+  test('sees the same quoted values as the parser of tables', () =>
+    fc.assert(
+      fc.asyncProperty(
+        fc.array(fc.constantFrom('"', ',', '\n', '\n#', 'a', ' '), { size: 'medium' }),
+        async (parts) => {
+          const text = `${parts.join('')}\n`
+          const options = { relax_quotes: true, relax_column_count: true, skip_empty_lines: true }
+          const rowsOf = (table: string, more = {}): unknown => {
+            try {
+              return parse(table, { ...options, ...more })
+            } catch {
+              return 'invalid'
+            }
+          }
+          const syntax = { delimiters: [','], lineEnd: '\n', isSpaced: false } as const
+          let kept = ''
+          for await (const chunk of withoutComments(chunksOf(text, 3), ['#'], syntax))
+            kept += String(chunk)
+          expect(rowsOf(kept)).toEqual(rowsOf(text, { comment: '#', comment_no_infix: true }))
+        },
+      ),
+    ))
+
+  test('the error does not propose a prefix with which a stored row begins', async () => {
+    expect((await read('a,b\n1,2\n# c\n', { format: 'csv' })).at(-1)).toContain("--comment '#'")
+    expect((await read('a,b\n#1,2\n# c\n', { format: 'csv' })).at(-1)).not.toContain('--comment')
+  })
+})
+
+describe('--skip-footer', () => {
+  test.each([
+    ['a,b\n1,ä\nTotal,"3\n(1 row)', 2],
+    ['a,b\r\n1,ä\r\n\r\nTotal,3\r\n\r\n \r\n', 1],
+    ['a,b\r\r\n1,ä\r\r\n\r\r\nTotal,3\r\r\n', 2],
+    ['a,b\r1,ä\rTotal,3\r', 1],
+  ])('leaves out the end of %j, and shows it', async (text, skipFooter) => {
+    const notes: string[] = []
+    expect(await read(text, { format: 'csv', skipFooter }, notes)).toEqual(['{"a":"1","b":"ä"}'])
+    expect(notes[0]).toContain('It begins with: Total,')
+  })
+
+  test('refuses to leave nothing', async () => {
+    expect(await read('a\nb\n', { skipFooter: 2 })).toEqual([
+      expect.stringContaining('leaves nothing'),
+    ])
+  })
+})
