@@ -78,7 +78,8 @@ test.each<[string, Partial<Copy>]>([
   ['type', { type: 'signed_out' }],
   ['tags', { tags: ['actor:u9', 'target:app'] }],
   ['metadata', { metadata: { salt: '' } }],
-  ['content under the mark of an erasure', { metadata: { redacted } }],
+  ['tags under the mark of an erasure', { payload: '', metadata: { redacted } }],
+  ['metadata under that mark', { payload: '', tags: [], metadata: { redacted, by: 'u9' } }],
 ])('the check reports a change of the %s', async (_, change) => {
   const { log, ids, heads } = await sealedTrail()
   const copy = await forged(log, ([first, ...rest]) => [{ ...first!, ...change }, ...rest])

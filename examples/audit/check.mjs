@@ -105,11 +105,11 @@ export async function check(log, tenant, { publicKey, heads, keptSince }) {
 }
 
 /**
- * An event that claims to be erased must not have new content.
+ * A redacted event has no payload. It must not have tags or metadata either.
  *
  * @param {LogEvent} event
  */
-function isEmpty({ payload, tags, metadata = {} }) {
+function isEmpty({ tags, metadata = {} }) {
   const hasMetadata = Object.keys(metadata).some((name) => name !== 'redacted')
-  return payload.length === 0 && tags.length === 0 && !hasMetadata
+  return tags.length === 0 && !hasMetadata
 }

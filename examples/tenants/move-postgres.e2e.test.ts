@@ -116,6 +116,9 @@ describe.skipIf(!hasPostgres)('with two servers', () => {
     await expect(openTenants({ acme: addressOf(from, 'app') })).rejects.toMatchObject({
       code: 'GOETHE_INVALID_STORE',
     })
+    // If it is still running, it must not go on in a log that somebody else creates.
+    await run(create)
+    await expect(append(old, 'lost')).rejects.toMatchObject({ code: 'GOETHE_INVALID_STORE' })
   })
 
   function run(commands: string): Promise<unknown> {

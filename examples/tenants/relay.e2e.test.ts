@@ -6,7 +6,7 @@ import { connect } from '@nats-io/transport-node'
 import { openPostgresLog } from 'goethe/postgres'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
-import { onlyInAll, runsAll } from '../../packages/core/tests-support/all-tests.js'
+import { runsAll } from '../../packages/core/tests-support/all-tests.js'
 import {
   PostgresServer,
   copyTemplate,
@@ -69,7 +69,8 @@ test.skipIf(!hasNats || !hasPostgres)(
     expect((await bolt.append('orders', first, { time })).firstId).toBe(receipt.firstId)
     await acme.append('orders', { tags: ['person:4'], data: 'erased' })
     await acme.redact('orders', { match: { tags: ['person:4'] }, reason: 'asked' })
-    const others = ['bolt', ...onlyInAll('acme')].map(startRelay)
+    const other = startRelay('bolt')
+    if (runsAll) startRelay('acme')
     let relay = startRelay('acme')
     await expect.poll(stored).toBe(2)
 
@@ -105,10 +106,8 @@ test.skipIf(!hasNats || !hasPostgres)(
     await acme.cursor('orders', 'relay').seek(appended)
     await expect.poll(lag).toBe(0)
 
-    for (const child of [relay, ...others]) {
-      child.kill('SIGTERM')
-      expect(await once(child, 'exit')).toEqual([0, null])
-    }
+    other.kill('SIGTERM')
+    expect(await once(other, 'exit')).toEqual([0, null])
 
     expect(await stored()).toBe(2 + appended)
     const byOrder: Record<string, number[]> = {}

@@ -26,7 +26,8 @@ await manager.streams.add({
   max_age: nanos(7 * 24 * hourMs),
 })
 const broker = jetstream(nats)
-const log = await openPostgresLog(database, { schema: tenant, createSchema: false })
+const options = { schema: tenant, createSchema: false, requireSameLog: true }
+const log = await openPostgresLog(database, options)
 log.on('error', (error) => console.error(error.message))
 
 //#region

@@ -18,8 +18,9 @@ export async function openTenants(addresses) {
     for (const [tenant, address] of Object.entries(addresses)) {
       //#region
       if (!pools.has(address)) pools.set(address, await createPool(address))
-      // A wrong address must fail, and must not create an empty log.
-      const log = await openPostgresLog(pools.get(address), { schema: tenant, createSchema: false })
+      // An outdated address must fail, and must not lead to a new, empty log.
+      const options = { schema: tenant, createSchema: false, requireSameLog: true }
+      const log = await openPostgresLog(pools.get(address), options)
       //#endregion
       log.on('error', (error) => console.error(`The log of ${tenant}: ${error.message}`))
       logs.set(tenant, log)
