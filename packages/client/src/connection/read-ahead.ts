@@ -38,6 +38,9 @@ function readAhead(socket: Socket, bytesMax: number): Socket {
   // A stream enlarges its buffer to the size that a reader asks for. It has fewer bytes, and keeps them.
   socket.read(bytesMax)
   const outer = new StreamSocket(socket)
+  // When the peer hangs up, the inner socket ends itself, and its close destroys the outer one. If the outer one
+  // shut down too, the next write of HTTP/2 would fail an assertion of Node.js, which ends the process.
+  outer.allowHalfOpen = true
   // grpc-js lets the process exit while no call runs.
   outer.ref = () => (socket.ref(), outer)
   outer.unref = () => (socket.unref(), outer)
