@@ -13,6 +13,7 @@ import type { ServedTls } from '../tls/served-tls.js'
 import type { Address, ServerContext } from '../server-context.js'
 import { secureContextOf, tlsOptionsOf } from '../tls/tls-files.js'
 import { UnheardConnections } from '../limits/unheard-connections.js'
+import { OpenSockets } from './open-sockets.js'
 
 /** The first bytes of every HTTP/2 connection (RFC 9113, 3.4). */
 const preface = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n')
@@ -36,14 +37,14 @@ interface GrpcListenerOptions {
 export class GrpcListener {
   readonly address: Address
   readonly #server: Server
-  readonly #sockets: ReadonlySet<Socket>
+  readonly #sockets: OpenSockets
   /** The connections that were not handed over yet. */
   readonly #unheard: UnheardConnections
   readonly #endRenewal: (() => void) | undefined
 
   private constructor(
     server: Server,
-    sockets: ReadonlySet<Socket>,
+    sockets: OpenSockets,
     unheard: UnheardConnections,
     endRenewal: (() => void) | undefined,
   ) {
@@ -63,12 +64,9 @@ export class GrpcListener {
     const { host, port } = context.config.grpc
     const { server, endRenewal } = createPort(context, tls)
     context.connections.limit(server, 'grpc')
-    const sockets = new Set<Socket>()
+    const sockets = new OpenSockets()
     const unheard = new UnheardConnections(server)
-    server.on('connection', (socket: Socket) => {
-      sockets.add(socket)
-      socket.once('close', () => sockets.delete(socket))
-    })
+    server.on('connection', (socket: Socket) => sockets.add(socket))
     server.on(tls === undefined ? 'connection' : 'secureConnection', (socket: Socket) => {
       awaitPreface(socket, context, () => {
         unheard.heard(socket)
@@ -101,7 +99,7 @@ export class GrpcListener {
 
   /** Closes all connections at once. */
   cutOff(): void {
-    for (const socket of this.#sockets) socket.destroy()
+    this.#sockets.destroy()
   }
 }
 

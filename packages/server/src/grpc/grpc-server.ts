@@ -31,6 +31,7 @@ import { joinedWrites } from './joined-writes.js'
 import { legacyService } from './legacy-service.js'
 import { messageAdmission } from './message-admission.js'
 import { lazyDefinition, methodDefinition, titleOf } from './method-definition.js'
+import { OpenSockets } from './open-sockets.js'
 import type { ReceivedMessage } from './received-message.js'
 import { read, readEvents } from './read-service.js'
 import { readPages } from './page-service.js'
@@ -84,11 +85,18 @@ export function createGrpc(context: ServerContext): GrpcServices {
   addHealthService(server, context)
   addReflectionService(server, context)
   const { injectConnection } = server.createConnectionInjector(ServerCredentials.createInsecure())
+  const sockets = new OpenSockets()
   return {
-    accept: injectConnection,
+    accept: (socket) => {
+      sockets.add(socket)
+      injectConnection(socket)
+    },
     stop: async (deadlineMs, listener) => {
       // No program can return now, so no timeout may run while the server waits for other calls.
-      await Promise.all([stop(server, listener, deadlineMs, clock), consumers.close('detached')])
+      await Promise.all([
+        stop({ server, sockets, listener }, deadlineMs, clock),
+        consumers.close('detached'),
+      ])
       await consumers.close()
     },
   }
@@ -206,22 +214,24 @@ function serviceOf({ path }: { path: string }): string {
   return path.slice(1, path.lastIndexOf('/'))
 }
 
+/**
+ * Asks the clients to leave, and closes their connections at the deadline. It watches the sockets itself, because
+ * grpc-js never calls back if a client has just destroyed its session, and closes no session without channelz.
+ */
 async function stop(
-  server: Server,
-  listener: GrpcListener | undefined,
+  parts: { server: Server; sockets: OpenSockets; listener: GrpcListener | undefined },
   deadlineMs: number,
   clock: ServerContext['clock'],
 ): Promise<void> {
+  const { server, sockets, listener } = parts
   const closed = listener?.close()
   const cancel = clock.setTimer(() => {
     server.forceShutdown()
+    sockets.destroy()
     listener?.cutOff()
   }, deadlineMs)
-  await new Promise<void>((resolve) => {
-    server.tryShutdown(() => {
-      resolve()
-    })
-  })
+  server.tryShutdown(() => undefined)
+  await sockets.closed()
   await closed
   cancel()
 }

@@ -1,7 +1,11 @@
+import { once } from 'node:events'
+import { connect as connectHttp2, constants } from 'node:http2'
+import { type AddressInfo, type Socket, connect, createServer } from 'node:net'
 import { Client, type ClientDuplexStream, credentials, status } from '@grpc/grpc-js'
 import { type Method, create, eventLogMethods, messages } from '@goethe/protocol'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { type GrpcTestServer, startGrpcTestServer } from '../../tests-support/grpc-test-server.js'
+import { createGrpc } from './grpc-server.js'
 import { methodDefinition } from './method-definition.js'
 
 const encoder = new TextEncoder()
@@ -87,5 +91,46 @@ describe('a server that stops ends', () => {
     const stream = open(methods.import)
     stream.write(create(messages.ImportRequestSchema, { chunk: new Uint8Array(0) }))
     expect(await endOf(stream[Symbol.asyncIterator]())).toBe(status.UNAVAILABLE)
+  })
+})
+
+describe('the services stop although a client', () => {
+  /** Returns both ends of a connection to the services. The client's end stays open when the server's closes. */
+  async function connected() {
+    const server = await startGrpcTestServer()
+    const services = createGrpc(server.context)
+    const port = createServer(services.accept).listen(0, '127.0.0.1')
+    await once(port, 'listening')
+    const { port: number } = port.address() as AddressInfo
+    const socket = connect({ port: number, host: '127.0.0.1', allowHalfOpen: true })
+    onTestFinished(async () => {
+      socket.destroy()
+      port.close()
+      await server[Symbol.asyncDispose]()
+    })
+    const [accepted] = (await once(port, 'connection')) as [Socket]
+    return { services, accepted, socket: socket.on('error', () => undefined) }
+  }
+
+  test('has just given up its connection', async () => {
+    const { services, accepted, socket } = await connected()
+    const session = connectHttp2('http://localhost', { createConnection: () => socket })
+    await once(
+      session.on('error', () => undefined),
+      'remoteSettings',
+    )
+    // At this moment, the server's session is destroyed, but not closed. The deadline is too late to help.
+    const stopped = new Promise((resolve) =>
+      accepted.once('finish', () => resolve(services.stop(3_600_000))),
+    )
+    session.goaway(constants.NGHTTP2_INTERNAL_ERROR)
+    await stopped
+    expect(accepted.destroyed).toBe(true)
+  })
+
+  test('never closes its connection', async () => {
+    const { services, accepted } = await connected()
+    await services.stop(1)
+    expect(accepted.destroyed).toBe(true)
   })
 })
