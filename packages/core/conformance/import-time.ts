@@ -79,6 +79,19 @@ export function importTimeTests({ group, test }: Suite): void {
       await assertSound(log)
     })
 
+    test('appends in flight keep their times across topics', async ({ log }) => {
+      const times = range(1, 150).map((second) => BigInt(second) * 1_000_000_000n)
+      const calls = times.map(async (time, at) => {
+        const topic = at % 25 === 24 ? `rare-${at}` : 'busy'
+        if (at === 110) return (await log.appendAll([{ topic: 'all', payloads: 'x', time }]))[0]!
+        return log.append(topic, 'x', { time, ...(at === 124 && { expect: 'empty' }) })
+      })
+      assertEqual(
+        (await Promise.all(calls)).map(({ firstId }) => firstId),
+        times,
+      )
+    })
+
     test('an append that crosses intervals of the index is whole', async ({ log }) => {
       // Its events lie on both sides of an hour, a nanosecond apart.
       const time = BigInt(hourMs) * 1_000_000n - 2n

@@ -101,7 +101,7 @@ export class Group {
   sends = 0
   /** The last refusal. */
   refusal: GoetheError | undefined
-  /** Number of groups in other lanes that must be sent first, because they share a topic with it. */
+  /** Number of groups that must be sent first, because they share a topic with it, or also have a time. */
   waitsFor = 0
   /** The groups that wait for this one. */
   followers: Group[] | undefined

@@ -1,6 +1,7 @@
 /**
  * Appends that are not sent yet, in one lane for each topic. Lanes that may send take turns, so
- * that a busy topic does not block the others.
+ * that a busy topic does not block the others. Only appends with a time keep their order across all
+ * lanes, because the log would give an overtaken one a later time.
  */
 import type { GoetheError } from '@goethe/core'
 import type { StreamedAppend } from '@goethe/protocol'
@@ -23,6 +24,8 @@ export class AppendQueue implements CallerCount {
   readonly #lanes = new Map<string, AppendLane>()
   /** For each topic, the last waiting append to several topics, until an append to it alone follows. */
   readonly #lastOfSeveral = new Map<string, Group>()
+  /** The last waiting append with a time. */
+  #lastTimed: Group | undefined
   #lanesMade = 0
   #lanesMax = idleLanesMax
   /** Lanes with a group that may be sent. */
@@ -41,6 +44,10 @@ export class AppendQueue implements CallerCount {
     const lane = this.#lane(part.also === undefined ? part.topic : severalTopics)
     lane.add(part, member, bytes, deadline, this.groupBytesMax)
     if (part.also !== undefined || this.#lastOfSeveral.size > 0) this.#order(member.group!)
+    if (hasTime(part) || part.also?.some(hasTime) === true) {
+      follow(member.group!, this.#lastTimed)
+      this.#lastTimed = member.group
+    }
     this.#list(lane)
   }
 
@@ -96,6 +103,7 @@ export class AppendQueue implements CallerCount {
     }
     this.#lanes.clear()
     this.#lastOfSeveral.clear()
+    this.#lastTimed = undefined
     this.#ready = new Fifo()
   }
 
@@ -129,6 +137,7 @@ export class AppendQueue implements CallerCount {
       follower.waitsFor--
       this.#list(follower.lane)
     })
+    if (group === this.#lastTimed) this.#lastTimed = undefined
     if (part.also === undefined) return
     for (const { topic } of [part, ...part.also]) {
       if (this.#lastOfSeveral.get(topic) === group) this.#lastOfSeveral.delete(topic)
@@ -158,6 +167,10 @@ export class AppendQueue implements CallerCount {
     for (const [topic, { idle }] of this.#lanes) if (idle) this.#lanes.delete(topic)
     this.#lanesMax = Math.max(idleLanesMax, 2 * this.#lanes.size)
   }
+}
+
+function hasTime({ time }: Pick<StreamedAppend, 'time'>): boolean {
+  return time !== undefined
 }
 
 function follow(group: Group, earlier: Group | undefined): void {

@@ -1,6 +1,7 @@
 /**
  * Sends appends in few requests: while some are in flight, further ones gather and go together. The
- * appends to a topic keep their order, because only one request at a time has events for it.
+ * appends to a topic keep their order, because only one request at a time has events for it. So do the
+ * appends with a time across all topics, because the log would give an overtaken one a later time.
  */
 import { type AbortSignalLike, GoetheError, type Receipt } from '@goethe/core'
 import {
@@ -33,10 +34,13 @@ const batchBytesMax = 1024 * 1024
 const batchEventsMax = 4096
 
 /**
- * Appends with a time in a request. Each has a sequence of its own, of which a server remembers 64
- * for each topic; those between them may need as many.
+ * Appends with a time to one topic in a request. Each has a sequence of its own, of which a server
+ * remembers 64 for each topic; those between them may need as many.
  */
 const batchTimesMax = 30
+
+/** Appends with a time all count as appends to this topic too. No real topic has this name. */
+const timedTopic = '*'
 
 /** All appends of a request share the deadline of the first, so the others come soon after it. */
 const gatherMs = 1000
@@ -101,6 +105,7 @@ export class AppendSender {
     return new Promise((resolve) => {
       const call: Call = {
         parts,
+        topics: topicsOf(parts),
         gathers,
         bytes: bytesOf(parts),
         deadline: this.#requests.deadline(),
@@ -145,23 +150,24 @@ export class AppendSender {
     const taken: Call[] = []
     const passed: Call[] = []
     const blocked = new Set(this.#busy)
-    let [at, bytes, events, times] = [0, 0, 0, 0]
+    const times = new Map<string, number>()
+    let [at, bytes, events] = [0, 0, 0]
     while (at < this.#waiting.length && passed.length < passedMax) {
       const call = this.#waiting[at++]!
       const [first] = taken
-      const isNext = !call.parts.some(({ topic }) => blocked.has(topic))
+      const isNext = !call.topics.some((topic) => blocked.has(topic))
       if (isNext && (first === undefined || mayJoin(call, first, { bytes, events, times }))) {
         taken.push(call)
         bytes += call.bytes
         for (const part of call.parts) {
           events += eventsOf(part)
-          if (part.time !== undefined) times++
+          if (part.time !== undefined) times.set(part.topic, (times.get(part.topic) ?? 0) + 1)
         }
         this.#listening.get(call)?.()
         if (!call.gathers) break
       } else {
         passed.push(call)
-        for (const { topic } of call.parts) blocked.add(topic)
+        for (const topic of call.topics) blocked.add(topic)
       }
     }
     this.#waiting = [...passed, ...this.#waiting.slice(at)]
@@ -169,7 +175,7 @@ export class AppendSender {
   }
 
   async #send(batch: Batch): Promise<void> {
-    const { topics } = batch
+    const topics = batch.calls.flatMap((call) => call.topics)
     for (const topic of topics) this.#busy.add(topic)
     this.#inFlight++
     await this.#deliver(batch)
@@ -232,18 +238,24 @@ function lastError(failure: unknown, mayBeStored: boolean): unknown {
   return mayBeStored ? unknownOutcome(failure) : failure
 }
 
+function topicsOf(parts: readonly AppendPart[]): string[] {
+  const topics = parts.map(({ topic }) => topic)
+  if (parts.some(({ time }) => time !== undefined)) topics.push(timedTopic)
+  return topics
+}
+
 /** True if an append may share the request of others. */
 function mayJoin(
   { gathers, parts, bytes, deadline }: Call,
   first: Call,
-  size: { bytes: number; events: number; times: number },
+  size: { bytes: number; events: number; times: ReadonlyMap<string, number> },
 ): boolean {
   return (
     gathers &&
     size.bytes + bytes <= batchBytesMax &&
     kindOf(parts[0]!) === kindOf(first.parts[0]!) &&
     size.events + eventsOf(parts[0]!) <= batchEventsMax &&
-    (parts[0]!.time === undefined || size.times < batchTimesMax) &&
+    (parts[0]!.time === undefined || (size.times.get(parts[0]!.topic) ?? 0) < batchTimesMax) &&
     deadline - first.deadline <= gatherMs
   )
 }

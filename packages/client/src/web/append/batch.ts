@@ -9,6 +9,8 @@ import { appendRequest } from './append-request.js'
 /** An append that the program waits for. */
 export interface Call {
   readonly parts: readonly AppendPart[]
+  /** It must not overtake an earlier call that has one of these topics. */
+  readonly topics: readonly string[]
   /** True if it has no conditions except perhaps a time, so that others may share its request. */
   readonly gathers: boolean
   readonly bytes: number
@@ -42,10 +44,6 @@ export class Batch {
     this.calls = calls
     const [first, ...others] = calls[0]!.gathers ? this.#gathered() : this.#alone()
     this.part = others.length === 0 ? first! : ({ ...first!, also: others } as NumberedAppend)
-  }
-
-  get topics(): string[] {
-    return this.#entries.map(({ topic }) => topic)
   }
 
   get deadline(): number {
