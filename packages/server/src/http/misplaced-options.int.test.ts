@@ -33,8 +33,6 @@ test('a request that would remove too much or lose its condition changes nothing
     ['POST', '/v1/redact?dryRun=true', { ...redaction, dryRun: false }],
     ['PUT', `${orders}/retention?dryRun=true`, { count: 1 }],
     ['DELETE', `${orders}?expect=empty`],
-    ['DELETE', '/v1/stream/orders?before=seq:2'],
-    ['DELETE', '/v1/stream/orders', { before: 'seq:2' }],
     ['DELETE', orders, { createdAt: '2019-05-03', dryRun: true }],
     ['POST', '/v1/redact?keepTags=order', redaction],
     ['DELETE', `${orders}?lastId=1`],
@@ -56,10 +54,14 @@ test('a request that would remove too much or lose its condition changes nothing
 })
 
 test('other misplaced options warn in the header and in the JSON', async () => {
+  const lastId = (await server.server.log.seek('orders', 'end'))!.id
   const rows: Row[] = [
     ['POST', `${orders}/consumers/a/take`, { max: 5 }],
     ['POST', `${orders}/consumers/b/take`, '{"from":"end"}'],
     ['POST', `${orders}/cursors/c/seek?hold=true`, { to: 'start' }],
+    ['POST', `${orders}/cursors/d/begin?from=end`, {}],
+    ['POST', `${orders}/cursors/d/commit?session=1`, { id: String(lastId), sequence: 2 }],
+    ['POST', `${orders}/replay?limit=1`, {}],
     ['POST', '/v1/append-all?producerId=p', { entries: [entry] }],
     ['PUT', `${orders}/retention?ageMs=1000`, { count: 100 }],
     ['PUT', `${orders}/scheduled/key?timeZone=UTC`, scheduled],
@@ -80,6 +82,7 @@ test('foreign parameters, payloads and options in both places pass in silence', 
     ['POST', `${orders}/consumers/a/take?max=1`, { max: 1, busy: [], trace: 'x' }],
     ['POST', `${orders}/events`, { expect: 'empty' }],
     ['POST', '/v1/append-all?expect=exists', { entries: [{ ...entry, expect: 'exists' }] }],
+    ['POST', `${orders}/cursors/c/begin?ifUnused=true&from=end&trace=x`, { from: 'end' }],
     ['POST', '/v1/redact?dryRun=false', redaction],
     ['POST', `${orders}/trim?before=seq:2`, { before: 'seq:2' }],
     ['DELETE', `${orders}?key=gateway&api-version=1`, { reason: 'old', before: null }],
@@ -87,6 +90,20 @@ test('foreign parameters, payloads and options in both places pass in silence', 
   for (const row of rows) {
     const { status, headers } = await server.send(...row)
     expect([row, status, headers.get('goethe-warning')]).toEqual([row, 200, null])
+  }
+})
+
+test('the routes of Durable Streams ignore the parameters that a client adds', async () => {
+  const path = '/v1/stream/chat?type=chat&tag=v2&from=ann&to=bob'
+  const rows: Row[] = [
+    ['PUT', path, []],
+    ['POST', path, { text: 'Hello' }],
+    ['GET', path],
+    ['DELETE', path],
+  ]
+  for (const row of rows) {
+    const { status, headers } = await server.send(...row)
+    expect([row, status < 300, headers.get('goethe-warning')]).toEqual([row, true, null])
   }
 })
 

@@ -1,6 +1,6 @@
 /**
- * Notices options that stand in the query instead of the body, or the other way round. A part of a request that has a
- * schema rejects unknown fields. A part without one must keep ignoring them, because gateways add their own.
+ * Notices options that stand in the query instead of the body, or the other way round. Most parts of a request that have a
+ * schema reject unknown fields. The other parts must keep ignoring them, because gateways add their own.
  */
 import { GoetheError } from '@goethe/core'
 import { warningText } from '@goethe/core/internal'
@@ -19,6 +19,7 @@ type Fields = Record<string, unknown>
 interface Schema {
   properties?: Record<string, Schema>
   items?: Schema
+  additionalProperties?: unknown
 }
 
 /** The options with which a caller may mean to remove only certain events, or none. */
@@ -41,25 +42,31 @@ export function checkOptionPlaces(app: FastifyInstance): void {
     const { querystring, body } = (route.schema ?? {}) as { querystring?: Schema; body?: Schema }
     const { neverIgnores, takesEvents } = route.config ?? {}
     // Any field is valid in a body that is a payload.
-    if (querystring !== undefined && (body !== undefined || takesEvents === true)) return
-    const names = new Set([...optionsOf(querystring ?? body), ...(neverIgnores?.names ?? [])])
+    if (querystring !== undefined && takesEvents === true) return
+    const hasBoth = querystring !== undefined && body !== undefined
+    if (hasBoth && querystring.additionalProperties === false) return
+    // The schema of a body rejects what belongs in the query, so only the query of such a route needs a check.
+    const ofQuery = hasBoth ? optionsOf(querystring) : []
+    const names = new Set([...optionsOf(body ?? querystring), ...(neverIgnores?.names ?? [])])
+    for (const name of ofQuery) names.delete(name)
     if (names.size === 0 || route.method === 'HEAD') return
-    const [right, wrong] = querystring === undefined ? ['body', 'query'] : ['query', 'body']
+    const takesQuery = querystring !== undefined && !hasBoth
+    const [right, wrong] = takesQuery ? ['query', 'body'] : ['body', 'query']
 
     const check = (request: FastifyRequest): string | undefined => {
       if (request.method === 'GET') return unreadBodyWarning(request)
       const ignored = {
-        ...(!querystring && (request.query as Fields)),
+        ...(!takesQuery && (request.query as Fields)),
         ...(!body && withoutSizes(fieldsOf(request.body))),
       }
-      const used = querystring ? request.query : body && request.body
+      const used = takesQuery ? request.query : body && request.body
       const found = Object.keys(ignored).filter(
         (name) => names.has(name) && !has(used, name) && !asksNothing(name, ignored[name]),
       )
       if (found.length === 0) return undefined
       const rejected = found.filter((name) => neverIgnores?.names.includes(name))
       if (rejected.length === 0)
-        return `The server has ignored ${listOf(found)} in the ${wrong}. Pass the options of this route in the ${right}`
+        return `The server has ignored ${listOf(found)} in the ${wrong}. Pass ${hasBoth ? listOf(found) : 'the options of this route'} in the ${right}`
       throw new GoetheError(
         'GOETHE_INVALID_ARGUMENT',
         `This route would ignore ${listOf(rejected)}, so the server has changed nothing. ${neverIgnores!.remedy}`,

@@ -19,7 +19,6 @@ import {
 } from '@goethe/durable-streams'
 import { itemCosts } from '@goethe/protocol'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { removal } from '../misplaced-options.js'
 import { refusalOf } from '../../auth/authorized-log.js'
 import { allows } from '../../grants.js'
 import { spenderOf } from '../body-cost.js'
@@ -125,10 +124,7 @@ export async function streamRoutes(app: FastifyInstance, context: ServerContext)
   readRoutes(app, streams, context)
   app.delete<StreamRoute>(
     path,
-    {
-      schema: schemaOf('deleteStream', 'Delete a stream'),
-      config: removal('DELETE removes the whole stream, and takes no options'),
-    },
+    { schema: schemaOf('deleteStream', 'Delete a stream') },
     async (request, reply) => {
       await cleaner.clean(await deleteStream(streams, locks, topicOf(request)))
       return reply.code(204).send()
