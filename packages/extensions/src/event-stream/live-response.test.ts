@@ -50,10 +50,27 @@ it('sends the first id with data, because Firefox ignores it otherwise', async (
   expect(await response.text()).toBe('id: 0\nevent: position\ndata: "0"\nretry: 1000\n\n')
 })
 
-it.each(['x', '-1', '0x10', '9'.repeat(20)])('has status 400 for the id %s', async (id) => {
-  for (const request of [requestOf(`?from=after:${id}`), requestOf('', { 'last-event-id': id })])
-    expect((await liveResponse(log, 'orders', request)).status).toBe(400)
+it('resumes after a low id if the log has such ids', async () => {
+  await log.close()
+  log = await EventLog.open(new MemoryLevel())
+  await log.append('orders', ['one', 'two'], { time: 1_700_000_000_001n })
+  expect(await received(requestOf('?from=after:1700000000001'))).toEqual(['two', 'new'])
 })
+
+it('rejects wrong topics, whatever the position', async () => {
+  const response = liveResponse(log, '', requestOf('?from=after:1700000000001'))
+  await expect(response).rejects.toThrow('A topic must')
+})
+
+const times = ['1700000000', '1700000000001', '1700000000000001']
+
+it.each(['x', '-1', '0x10', '9'.repeat(20), ...times])(
+  'has status 400 for the id %s',
+  async (id) => {
+    for (const request of [requestOf(`?from=after:${id}`), requestOf('', { 'last-event-id': id })])
+      expect((await liveResponse(log, 'orders', request)).status).toBe(400)
+  },
+)
 
 it.each<[string, LiveRequest, string | null, number]>([
   ['a browser on HTTP/1', requestOf('', { connection: 'keep-alive' }), 'close', 1000],

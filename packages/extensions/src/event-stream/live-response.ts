@@ -24,6 +24,9 @@ export interface LiveLog {
   read(topics: ReadTopics, options: ReadOptions): EventBatches
 }
 
+/** Lower ids are in early 1970. A log may take such a number for a sequence, or for a time in the wrong unit. */
+const usualIdMin = 10n ** 16n
+
 /** How long a browser waits before it reconnects. */
 const retryMs = 1000
 
@@ -48,6 +51,9 @@ export async function liveResponse(
     const message = "Last-Event-ID must be the id of an event, and 'from' must be after:<id>\n"
     return new Response(message, { status: 400 })
   }
+  const refusal =
+    resumeId === undefined ? undefined : await refusalOf(log, topics, resumeId, signal)
+  if (refusal !== undefined) return new Response(`${refusal}\n`, { status: 400 })
   const closes = isKnownHttp1(request)
   const headers = {
     'content-type': 'text/event-stream',
@@ -73,6 +79,30 @@ export async function liveResponse(
   }
   // The process is stopping. After an error status, the browser would not reconnect.
   return new Response(`${position}retry: ${closes ? retryMs : idleRetryMs}\n\n`, { headers })
+}
+
+/**
+ * Returns why the log refuses to read after this id, if it does. Only the log knows whether it has very low ids, and it
+ * says so when a read begins. That would be too late for the status, and the browser would reconnect forever.
+ */
+async function refusalOf(
+  log: LiveLog,
+  topics: ReadTopics,
+  after: bigint,
+  signal: LiveOptions['signal'],
+): Promise<string | undefined> {
+  if (after === 0n || after >= usualIdMin || signal?.aborted === true) return undefined
+  // Wrong topics are the program's mistake, and throw here.
+  const batches = log.read(topics, { from: { after }, limit: 1, signal }).batches()
+  try {
+    await batches.next()
+    await batches.return?.()
+  } catch (error) {
+    // The live read reports all other errors.
+    if (error instanceof ArgumentError || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT'))
+      return error.message
+  }
+  return undefined
 }
 
 function checkLiveOptions(options: LiveOptions): LiveOptions {

@@ -20,6 +20,7 @@ import { endOf } from './call-end.js'
 import { eventFeed, oneAhead } from './event-feed.js'
 import type { PayloadFormat } from './event-json.js'
 import { sendPage } from './event-page.js'
+import { checkLowStart } from './low-start.js'
 import { matchOf } from './match.js'
 import { cloudEventsPage, jsonPage } from './page-format.js'
 import { parseEventId, parseStart, parseTime, withTimeAsText } from './position.js'
@@ -149,6 +150,7 @@ async function read(
   if (consistency === 'linearizable') await log.confirm()
   // Other servers on a database move the end without this one's knowledge.
   else if (context.database !== undefined && options.from === 'end') await log.confirm()
+  await checkLowStart(log, topics, options.from)
   // The framework would read the whole feed, only to discard it.
   if (request.method === 'HEAD') return sendFeed(reply, format, Readable.from([]))
   const beginsAfter = options.follow === true ? idBefore(options.from, log) : undefined

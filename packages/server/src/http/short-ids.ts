@@ -6,10 +6,8 @@ import { GoetheError } from '@goethe/core'
 import { topicsOfCursor } from '@goethe/core/contract'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { logOf } from './call.js'
+import { longIdMin } from './low-start.js'
 import { topicsOf } from './read-routes.js'
-
-/** The lowest id with 17 digits. */
-const longIdMin = 10n ** 16n
 
 type Fields = Record<string, unknown> | null | undefined
 
