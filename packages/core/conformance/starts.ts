@@ -101,6 +101,24 @@ function cursorTests({ test }: Suite): void {
     assertEqual(await log.cursor('orders', 'billing', { from: midnight }).lag(), 0)
   })
 
+  test('a start beyond the next sequence warns, and means the end', async ({ log }) => {
+    await log.append('orders', ['1', '2', '3'])
+    const ways: ((name: string, from: number) => Promise<unknown>)[] = [
+      (name, from) => log.cursor('orders', name, { from }).read().toArray(),
+      (name, from) => log.cursor('orders', name, { from }).lag(),
+      (name, from) => log.cursor('orders', name).read({ from }).toArray(),
+      (name, from) => log.cursor('orders', name).seek(from),
+    ]
+    for (const [at, way] of ways.entries()) {
+      const codesOf = async (from: number): Promise<string[]> => [
+        ...new Set(await printedBy(async () => void (await way(`${at}-${from}`, from)))),
+      ]
+      assertEqual([at, await codesOf(4), await codesOf(5)], [at, [], ['GOETHE_FUTURE_POSITION']])
+    }
+    await log.append('orders', '4')
+    for (const at of ways.keys()) assertEqual(await drain(log.cursor('orders', `${at}-5`)), ['4'])
+  })
+
   test('a second reader makes the first one learn of consumers', async ({ log }) => {
     await log.append('orders', ['Faust', 'Egmont'])
     const first = log.cursor('orders', 'billing')

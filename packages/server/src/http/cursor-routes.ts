@@ -276,8 +276,9 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
     reply: FastifyReply,
     cursor: ServedCursor,
     target: Position | undefined,
+    place: { id: bigint; sequence: number } | undefined,
   ): Promise<Warnings> =>
-    warnCaller(reply, await starts.warningOfMove(logOf(reply.request), cursor, target))
+    warnCaller(reply, await starts.warningOfMove(logOf(reply.request), cursor, target, place))
   app.post<{
     Params: ConsumerParams
     Querystring: { ifUnused?: boolean }
@@ -306,7 +307,10 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
         return sendJson(reply, toJson({ topic, consumer }))
       }
       const event = await cursor.begin(position)
-      return sendJson(reply, answerOf(cursor, event, await warnOfMove(reply, cursor, position)))
+      return sendJson(
+        reply,
+        answerOf(cursor, event, await warnOfMove(reply, cursor, position, event)),
+      )
     },
   )
   app.post<{
@@ -358,8 +362,8 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
       const cursor = logOf(request).cursor(topic, consumer, options)
       const target = withoutCursor(parsePosition('to', to, context.clock.now()))
       await cursor.seek(target)
-      const warned = await warnOfMove(reply, cursor, target)
       const position = await cursor.position()
+      const warned = await warnOfMove(reply, cursor, target, position)
       return sendJson(reply, answerOf(cursor, position ?? { id: 0n, sequence: 0 }, warned))
     },
   )

@@ -66,6 +66,25 @@ test('a consumer from a future time takes nothing, and a move there warns', asyn
   expect(moved.json['warnings']).toEqual(warned('FUTURE_POSITION'))
 })
 
+test('a stream that is to resume after a time in milliseconds gets status 400', async () => {
+  await server.server.log.append('orders', 'first')
+  const headers = { accept: 'text/event-stream', 'last-event-id': '1700000000001' }
+  expect(await server.get(`${orders}/events`, headers)).toMatchObject({
+    status: 400,
+    text: expect.stringContaining('looks like milliseconds'),
+  })
+})
+
+test('a move beyond the next sequence warns', async () => {
+  await server.server.log.append('orders', 'first')
+  for (const [route, field] of Object.entries({ seek: 'to', begin: 'from' })) {
+    const move = async (position: string) =>
+      (await server.send('POST', `${orders}/cursors/billing/${route}`, { [field]: position })).json
+    expect((await move('seq:2'))['warnings']).toBeUndefined()
+    expect((await move('seq:3'))['warnings']).toEqual(warned('FUTURE_POSITION'))
+  }
+})
+
 test("each route refuses a sequence behind 'after:', unless the topic has such early ids", async () => {
   await server.server.log.append('early', ['a', 'b', 'c'], { time: 1n })
   await server.server.log.append('orders', ['a', 'b', 'c'])

@@ -203,12 +203,14 @@ export class CursorShell implements CursorApi {
     this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
     const target = this.#positions.check(position) as Exclude<Position, { cursor: string }>
-    // Only `begin` carries the query, by which the log counts and holds events.
-    const move = this.#hasQuery
-      ? this.#takeOver(target)
-      : this.#inTurn(async () => (this.#session = await this.#transport.seek(target)))
-    await Promise.all([move, this.#fence.noteMove(target, move)])
-    await this.#positions.noteMove(target)
+    // Only `begin` carries the query, by which the log counts and holds events. And only its response tells whether the
+    // cursor has reached a sequence.
+    const move: Promise<EventReference | undefined> =
+      this.#hasQuery || typeof target === 'number'
+        ? this.#takeOver(target)
+        : this.#inTurn(async () => void (this.#session = await this.#transport.seek(target)))
+    const [place] = await Promise.all([move, this.#fence.noteMove(target, move)])
+    await this.#positions.noteMove(target, place)
   }
 
   async lag(options?: ConsistencyOptions): Promise<number> {
