@@ -344,6 +344,12 @@ export const workflows: Program[] = [
       await cancel()
     }),
     gives: { end: 'cancelled', effects: ['mail'] },
+    warns: ['GOETHE_WAIT_NOT_REACHED'],
+    difference: {
+      reason:
+        'The worker cannot tell a removed wait from one that a release has hidden with its catch.',
+      released: { gives: { end: 'cancelled', effects: ['mail'] } },
+    },
   },
   addedBeforeTry('an approval', async (run) => {
     const answer = await run.waitFor('approval', { tags: ['order:17'] })
@@ -355,10 +361,10 @@ export const workflows: Program[] = [
   ),
 ]
 
-/** The run must stop, so that a rollback and a retry can refund. */
+/** The run skips its refund, so a person must learn of it. */
 function addedBeforeTry(what: string, isAllowed: (run: Run) => Promise<boolean>): Program {
   return {
-    title: `a cancelled order keeps its refund after a release has added ${what} before its try`,
+    title: `a cancelled order warns of its refund after a release has added ${what} before its try`,
     ...scenario(async ({ start, release, pass, cancel, retry, effect }) => {
       const order = (asks: boolean) => async (run: Run) => {
         await run.step('charge', effect('charge'))
@@ -373,6 +379,11 @@ function addedBeforeTry(what: string, isAllowed: (run: Run) => Promise<boolean>)
       await release(order(false))
       await retry()
     }),
-    gives: { end: 'cancelled', effects: ['charge', 'refund'] },
+    gives: { end: 'cancelled', effects: ['charge'] },
+    warns: ['GOETHE_WAIT_NOT_REACHED'],
+    difference: {
+      reason: 'The stop also held up the undos of correct runs whose wait a release had removed.',
+      released: { gives: { end: 'cancelled', effects: ['charge', 'refund'] } },
+    },
   }
 }
