@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { root, run } from '../support/run.mjs'
 import { unlessDone } from '../support/unless-done.mjs'
+import { serveFolder } from './site-server.mjs'
 
 const site = join(root, 'site')
 const modules = join(site, 'node_modules')
@@ -23,5 +24,12 @@ export async function buildSite() {
  * @param {string} port
  */
 export async function serveSite(port) {
-  await run(process.execPath, [vitepress, 'preview', '--port', port], { cwd: site, loud: true })
+  const base = process.env.GOETHE_SITE_BASE ?? '/'
+  try {
+    await serveFolder(join(site, 'dist'), Number(port), base)
+    console.log(`The site is at http://127.0.0.1:${port}${base}`)
+  } catch (error) {
+    console.error(`${String(error)}\nChoose another port with: npm run docs -- --port NUMBER`)
+    process.exitCode = 1
+  }
 }
