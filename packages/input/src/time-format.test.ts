@@ -97,6 +97,11 @@ describe('a zone', () => {
     ['Europe/Berlin', '2024-10-27 03:00', '2024-10-27T02:00', undefined],
     ['Europe/Berlin', '2024-03-31 02:30', '2024-03-31T01:30', 'skip'],
     ['America/New_York', '2024-11-03 01:30', '2024-11-03T05:30', 'show twice'],
+    // In the west, a change in the evening comes on the next day in UTC.
+    ['America/Sao_Paulo', '2018-02-17 23:30', '2018-02-18T01:30', 'show twice'],
+    ['America/Nuuk', '2022-03-26 23:30', '2022-03-27T01:30', undefined],
+    // In the east, a change in the morning comes on the day before in UTC.
+    ['Pacific/Auckland', '2024-09-29 01:30', '2024-09-28T13:30', undefined],
     ['America/Sao_Paulo', '2017-10-15', '2017-10-15T03:00', 'skip'],
     ['Australia/Lord_Howe', '2024-10-06 02:15', '2024-10-05T15:45', 'skip'],
     ['Pacific/Apia', '2011-12-30 12:00', '2011-12-30T22:00', 'skip'],

@@ -6,7 +6,9 @@ import { EventLog, type LogEvent, type ReadOptions, type ReadTopics } from '../.
 import { manualClock } from '../../testing.js'
 import { views } from '../store/database.js'
 import { leftoversDelayMs, shortTopicBytesMax } from '../tuning.js'
+import { LogScan } from './log-scan.js'
 import { Readers } from './readers.js'
+import { TopicScan } from './topic-scan.js'
 
 const order = { type: 'Placed', payload: 'x'.repeat(20_000) }
 const count = 200
@@ -54,6 +56,23 @@ it.for(reads)('a renewed read of %s with %o keeps its end', async ([topics, opti
     await renew()
   })
   expect(sequences).toEqual(options.reverse ? upTo(count).reverse() : upTo(count))
+})
+
+// Such a scan would never end beside a fast writer.
+it.for([
+  ['orders', TopicScan],
+  ['*', LogScan],
+] as const)('further renewals do not move the end of a scan of %s', async ([topics, Scan]) => {
+  const { log } = await newLog()
+  const next = vi.spyOn(Scan.prototype, 'next')
+  onTestFinished(() => next.mockRestore())
+  let endId = (await log.seek('orders', 'end'))!.id
+  const sequences = await sequencesOf(log.read(topics), async (seen) => {
+    const scan = next.mock.contexts[0] as TopicScan | LogScan
+    await scan.renew({ endId, skipsTrimmed: false, onKept: () => undefined })
+    if (seen <= count) endId = (await log.append('orders', order)).lastId
+  })
+  expect(sequences).toEqual(upTo(count))
 })
 
 it.for(['orders', '*'])('a renewed live read of %s gets the later events', async (topics) => {
