@@ -1,3 +1,4 @@
+import type { GoetheError } from '../errors.js'
 import type { Receipt } from './append-api.js'
 import type { LogEvent } from './log-event.js'
 import type { TrimResult } from './topic-api.js'
@@ -29,4 +30,25 @@ export type SharedEventMap = {
   consumerNarrowed: (narrowed: { topic: string; consumer: string; after: bigint }) => void
   /** The log has closed. */
   close: () => void
+}
+
+/**
+ * Lets a program listen to a log that is either an `EventLog` or in PostgreSQL. TypeScript cannot call the generic
+ * methods of their union, so both also have these overloads for the events that they share.
+ */
+export type SharedListeners = Listeners<'error', (error: GoetheError) => void> &
+  Listeners<'retentionHeld', (clock: { clockAheadMs: number }) => void> &
+  Listeners<'append', SharedEventMap['append']> &
+  Listeners<'trim', SharedEventMap['trim']> &
+  Listeners<'delete', SharedEventMap['delete']> &
+  Listeners<'deadLetter', SharedEventMap['deadLetter']> &
+  Listeners<'consumerNarrowed', SharedEventMap['consumerNarrowed']> &
+  Listeners<'close', SharedEventMap['close']>
+
+interface Listeners<Name, Listener> {
+  on(event: Name, listener: Listener): this
+  once(event: Name, listener: Listener): this
+  off(event: Name, listener: Listener): this
+  addListener(event: Name, listener: Listener): this
+  removeListener(event: Name, listener: Listener): this
 }
