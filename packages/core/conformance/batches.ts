@@ -32,7 +32,7 @@ export function batchTests(suite: Suite): void {
     test('events that have arrived together do not wait, and share a batch', async ({ log }) => {
       await log.append('a', numbered('e', 60))
       const sizes: number[] = []
-      await drain(log.consumer('a', 'w'), (events) => sizes.push(events.length))
+      await drain(log.consumer('a', 'w', once), (events) => sizes.push(events.length))
       assert(sizes.length < 60, `the batches have ${sizes.join(', ')} events`)
     })
 
