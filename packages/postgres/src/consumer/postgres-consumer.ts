@@ -1,6 +1,8 @@
 import {
   type AbortSignalLike,
   ConsumerShell,
+  type LinkedOptions,
+  batchLinkKey,
   type Delivery,
   type EventHandler,
   type GoetheError,
@@ -39,7 +41,9 @@ export class PostgresConsumer extends ConsumerShell {
 
   override async run(handler: EventHandler, options?: RunOptions): Promise<void> {
     const { database, settings } = this.#context
-    const worker = { concurrency: options?.concurrency ?? 1, onWarning: settings.onWarning }
+    const { concurrency = 1 } =
+      (options as LinkedOptions | undefined)?.[batchLinkKey] ?? options ?? {}
+    const worker = { concurrency, onWarning: settings.onWarning }
     const watched: EventHandler = (event, delivery) => {
       const work = handler(event, delivery)
       database.demand.check()

@@ -1,3 +1,5 @@
+import { setImmediate } from 'node:timers/promises'
+import { runBatches } from '@goethe/core/engine'
 import { Pool } from 'pg'
 import { describe, expect, test } from 'vitest'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
@@ -39,5 +41,25 @@ describe.skipIf(!hasPostgres)('handlers on a small pool', () => {
     await log.close()
     await pool.end()
     expect(warnings).toEqual(expected)
+  })
+
+  test('count as one if they share a batch', async () => {
+    const pool = new Pool({ ...database.pool.options, max: 2 })
+    const log = await database.open({}, pool)
+    await log.append('jobs', 'report')
+    const warnings: string[] = []
+    const worker = log.consumer('jobs', 'writer', { onWarning: (text) => warnings.push(text) })
+    await runBatches(worker, async () => {
+      // Another part of the program has the second connection.
+      const clients = [await pool.connect(), await pool.connect()]
+      const described = log.describe('jobs')
+      await setImmediate()
+      for (const client of clients) client.release()
+      await described
+      await worker.close()
+    })
+    await log.close()
+    await pool.end()
+    expect(warnings).toEqual([])
   })
 })

@@ -62,6 +62,7 @@ export async function runBatches<Event = LogEvent>(
     handlerTimeoutMs: Number.MAX_SAFE_INTEGER,
     onError,
     [batchLinkKey]: {
+      concurrency: options.concurrency ?? 1,
       start: (linked) => void (queue = queueFor(linked)),
       stop: () => queue?.stopWaiting(),
     },

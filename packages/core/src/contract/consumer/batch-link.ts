@@ -25,6 +25,8 @@ export interface LinkedWorker {
 }
 
 export interface BatchLink {
+  /** How many calls of the program's handler run at once. The `concurrency` of `run` counts their events. */
+  readonly concurrency: number
   /** Called before the first delivery. Throws ArgumentError if the worker can never fill a batch. */
   start(worker: LinkedWorker): void
   /** Called when the worker takes no more events. */
