@@ -11,6 +11,7 @@ import { costs } from './scenarios/costs'
 import { disk } from './scenarios/disk'
 import { tenfoldEvents, tenfoldLane, tenfoldRetries, tenfoldTopics } from './scenarios/growth'
 import { imports } from './scenarios/imports'
+import { inserts } from './scenarios/inserts'
 import {
   batchedJobs,
   bullMqBatches,
@@ -53,6 +54,7 @@ const scenarios: readonly PostgresScenario[] = [
   ...[
     bullMqJobs,
     bullMqBatches,
+    inserts,
     idleService,
     sparseService,
     quietService,
