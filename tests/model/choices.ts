@@ -11,7 +11,9 @@ export const deadLetterTopic = 'dead'
 export const types = ['Opened', 'Joined', 'Closed']
 
 export class Choices {
-  readonly topicNames: readonly string[]
+  readonly topicNames: string[]
+  /** The topics that calls choose from. */
+  #chosen: readonly string[]
   readonly #plainShare: number
 
   constructor(
@@ -22,6 +24,7 @@ export class Choices {
   ) {
     const others = random.shuffle(['a.b', 'ab', 'b', 'ä\u{1F40E}', 'z'.repeat(255)])
     this.topicNames = ['a', ...others.slice(0, random.pick([0, 1, 1, 2, 2, 5]))]
+    this.#chosen = [...this.topicNames]
     this.#plainShare = random.pick([0, 0, 0.2, 0.2, 0.5, 1])
   }
 
@@ -30,7 +33,17 @@ export class Choices {
   }
 
   topic(): string {
-    return this.random.pick(this.topicNames)
+    return this.random.pick(this.#chosen)
+  }
+
+  /** Adds many topics, which calls choose only while the work runs. */
+  async withCrowd(work: () => Promise<void>): Promise<void> {
+    const usual = this.#chosen
+    for (let left = this.random.pick([4, 8, 16]); left > 0; left--)
+      this.topicNames.push(`${this.random.pick(['a.', 'c'])}${left}`)
+    this.#chosen = this.topicNames
+    await work()
+    this.#chosen = usual
   }
 
   topics(): TopicSelector {

@@ -9,6 +9,7 @@ import { makeFolder } from './disk/folder.js'
 import { startServer } from './postgres/server.js'
 import { contracts, guarantees, ofBuckets } from './promises.js'
 import { type SeedOptions, runSeed } from './seed.js'
+import { Situations, situations } from './situations.js'
 import { type WayName, wayNames, wayOf } from './ways/index.js'
 
 const help = `npm run model -- [options]
@@ -19,11 +20,12 @@ const help = `npm run model -- [options]
   --way NAME       ${wayNames.join(', ')} (default: the seed decides)
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
+  --situations     prints how often the seeds have met each situation of situations.ts
   --keep-traces DIR
                    writes the trace of each failed seed into DIR, for the ways that do not repeat exactly
   --without A,B    leaves out these operations of operations/index.ts, or branches, command, damage,
-                   before, exists, idle, keepTags, keys, lists, reload, replace, reports,
-                   waitingReaders, within
+                   before, burst, crowds, deleteConditions, exists, idle, keepTags, keys, lists, reload,
+                   replace, reports, waitingReaders, within
   --damage-open-leveldb
                    also damages the files of LevelDB while the log is open, which the store can miss
   --checkout DIR   tests the packages of another installed clone`
@@ -31,6 +33,7 @@ const help = `npm run model -- [options]
 interface Report {
   failure?: string
   checked: string[]
+  counts: Situations['counts']
   cpuMs: number
 }
 
@@ -46,6 +49,7 @@ const { values } = parseArgs({
     without: text,
     checkout: text,
     trace: flag,
+    situations: flag,
     'keep-traces': text,
     'damage-open-leveldb': flag,
     help: flag,
@@ -67,11 +71,13 @@ function serve(): void {
   })
   process.on('message', (options: SeedOptions) => {
     const before = process.cpuUsage()
-    void runSeed(options).then((failure) => {
+    const met = new Situations()
+    void runSeed(options, met).then((failure) => {
       const { user, system } = process.cpuUsage(before)
       process.send!({
         failure: failure ?? broken,
         checked: [...checked],
+        counts: met.counts,
         cpuMs: (user + system) / 1000,
       })
     })
@@ -142,7 +148,9 @@ async function ask(child: ChildProcess, options: SeedOptions): Promise<Report> {
   const answered = new AbortController()
   child.send(options)
   const ended = once(child, 'exit', answered).then((how) => {
-    return [{ failure: `The process has ended with ${how.join('')}`, checked: [], cpuMs: 0 }]
+    return [
+      { failure: `The process has ended with ${how.join('')}`, checked: [], counts: {}, cpuMs: 0 },
+    ]
   })
   const [report] = await Promise.race([once(child, 'message', answered), ended])
   answered.abort()
@@ -158,6 +166,13 @@ function summarize(reports: readonly (Report & { way: WayName })[], from: number
   for (const promise of values.way === 'bucket' ? ofBuckets : [...guarantees, ...contracts]) {
     if (!reports.some((report) => report.checked.includes(promise)))
       console.log(`Not checked: ${promise}`)
+  }
+  for (const situation of values.way === 'bucket' ? [] : situations) {
+    const counts = reports.flatMap((report) => report.counts[situation] ?? [])
+    const times = counts.reduce((sum, count) => sum + count, 0)
+    if (times === 0) console.log(`Not checked: ${situation}`)
+    else if (values.situations)
+      console.log(`${situation}: ${times} times in ${counts.length} seeds`)
   }
   const passed = reports.filter(({ failure }) => failure === undefined).length
   console.log(`${passed} of ${reports.length} seeds from ${from} pass`)

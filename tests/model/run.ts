@@ -23,7 +23,8 @@ type NamedOperation = Operation & { readonly name: string }
 
 export async function run(world: World, damage: DamageOptions): Promise<void> {
   const { random, way, without } = world
-  const { operations, consumers, projections, backups, schedules } = featuresOf(world)
+  const features = featuresOf(world)
+  const { operations, consumers, projections, backups, schedules } = features
   // Each seed leaves some operations out and favours others, so that rare pairs meet often.
   const mix = Object.entries<Operation>(operations).flatMap(([name, operation]) => {
     const factor = name === 'append' ? 1 : random.pick([0, 1, 1, 3])
@@ -43,6 +44,8 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
       projections.noteRestore()
     }
   }
+  if (!without.includes('crowds') && random.chance(0.4))
+    await world.choose.withCrowd(() => runCrowd(world, features, mix))
   const mayWait = !['waitingReaders', 'trim', 'waitForErasure'].some((name) =>
     without.includes(name),
   )
@@ -82,6 +85,46 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
   } else if (!without.includes('branches')) await runBranches(world)
 }
 
+/** Removes from many topics at a time: beside all other calls, then with a fault, and then alone, where each result is exact. */
+async function runCrowd(
+  world: World,
+  { operations, consumers, crowds, keepers, schedules }: ReturnType<typeof featuresOf>,
+  mix: readonly NamedOperation[],
+): Promise<void> {
+  const { random, way, without } = world
+  const removals = (['burst', 'burst', 'burst', 'retain', 'redact', 'redact'] as const)
+    .filter((name) => !without.includes(name))
+    .map((name) => ({ name, run: () => crowds[name](), weight: 1, effect: 'removes' as const }))
+  if (removals.length === 0) return
+  const fill = () =>
+    inRound(world, 4, async () => {
+      await keepers.releaseAll()
+      await crowds.fill()
+      if (!without.includes('consume')) await consumers.leaveDeadLetters({ prefix: 'c' })
+    })
+  const remove = (beside: () => Promise<unknown>) => {
+    const { name, run } = random.pick(removals)
+    return inRound(world, name === 'burst' ? 4 : 1, async () => {
+      await Promise.all([beside(), world.attempt(name, run)])
+      if (!without.includes('waitForErasure')) await operations.waitForErasure.run()
+    })
+  }
+  const crowded = [...mix, ...mix.filter((_, at) => at % 3 === 0).map(() => random.pick(removals))]
+  await fill()
+  await inRound(world, random.pick([2, 4]), () =>
+    schedules.during(() => callAtRandom(world, crowded)),
+  )
+  await fill()
+  await remove(async () => {
+    world.round.mayLoseAnswers = way.log !== way.embedded
+    await world.pause(0.9)
+    await strike(world, random.pick(['interrupt', way.disconnect ? 'disconnect' : 'interrupt']))
+  })
+  await fill()
+  await remove(() => Promise.resolve())
+  await inRound(world, 1, () => keepers.releaseAll())
+}
+
 async function inRound(world: World, callers: number, work: () => Promise<unknown>): Promise<void> {
   const { way } = world
   const round = (world.round = new Round(callers))
@@ -106,8 +149,8 @@ async function callAtRandom(world: World, mix: readonly NamedOperation[]): Promi
   ])
   // If a receipt is lost and its events are removed, nobody can tell that they were stored.
   const isHarmless = fault === undefined || (fault === 'disconnect' && way.repeatsCalls)
-  const losesAnswers = !isHarmless && way.log !== way.embedded
-  const barred = losesAnswers && random.pick(['adds', 'removes', 'removes'])
+  round.mayLoseAnswers = !isHarmless && way.log !== way.embedded
+  const barred = round.mayLoseAnswers && random.pick(['adds', 'removes', 'removes'])
   const allowed = mix.filter(({ effect }) => effect !== barred)
   const faultAt = random.int(0, callsPerRound / 2)
   let striking: Promise<void> | undefined

@@ -9,6 +9,7 @@ import { Random } from '../../packages/core/tests-support/random.js'
 import { runOnBucket } from './bucket/run.js'
 import { BrokenPromise, show } from './check.js'
 import { recentBytesMax, run } from './run.js'
+import type { Situations } from './situations.js'
 import { shrinkLimits } from './sizes.js'
 import { type WayName, ways } from './ways/index.js'
 import type { Way } from './ways/way.js'
@@ -34,7 +35,10 @@ const hangMs = 120_000
 type Trace = (...facts: unknown[]) => void
 
 /** Resolves to what is wrong, if anything. */
-export async function runSeed(options: SeedOptions): Promise<string | undefined> {
+export async function runSeed(
+  options: SeedOptions,
+  situations: Situations,
+): Promise<string | undefined> {
   const { seed, way, keepTraces } = options
   const lines: string[] = []
   const trace: Trace = (...facts) => {
@@ -43,7 +47,7 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
   }
   const failure = await (way === 'bucket'
     ? runBucketSeed(options, trace)
-    : runLogSeed({ ...options, way }, trace))
+    : runLogSeed({ ...options, way }, trace, situations))
   if (failure !== undefined && keepTraces !== undefined) {
     await mkdir(keepTraces, { recursive: true })
     await writeFile(join(keepTraces, `${way}-${seed}.txt`), [...lines, failure, ''].join('\n'))
@@ -54,6 +58,7 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
 async function runLogSeed(
   options: SeedOptions & { way: keyof typeof ways },
   onTrace: Trace,
+  situations: Situations,
 ): Promise<string | undefined> {
   const random = new Random(options.seed)
   const clock = manualClock(options.way === 'memory' ? undefined : new Date())
@@ -76,10 +81,16 @@ async function runLogSeed(
     return { ...sizes, ...hold, clock, retentionIntervalMs: 1e12 }
   }
   trace('limits', shrinkLimits(options.seed, options.way === 'postgres' ? 'postgres' : 'core'))
-  const way: Way = ways[options.way]({ random, database: options.database, trace, logOptions })
+  const way: Way = ways[options.way]({
+    random,
+    database: options.database,
+    trace,
+    logOptions,
+    situations,
+  })
   const without = [...options.without, ...(way.lacks ?? [])]
   const over = new AbortController()
-  const world: World = new World(random, clock, way, without, trace, over.signal)
+  const world: World = new World(random, clock, way, without, trace, over.signal, situations)
   const running = run(world, { ofOpenLevelDb: options.damagesOpenLevelDb }).then(() => way.close())
   try {
     await Promise.race([running, keepTime(world, () => lastTraced), uncaught(over.signal)])

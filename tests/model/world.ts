@@ -13,6 +13,7 @@ import { Choices } from './choices.js'
 import type { Instant } from './history/attempts.js'
 import { History } from './history/history.js'
 import type { Span } from './history/span.js'
+import type { Situations } from './situations.js'
 import type { Upkeep, Way } from './ways/way.js'
 
 /** The errors of calls that meet a crash, a closing log or a change of the leader. */
@@ -37,6 +38,8 @@ export class Round {
   isInterrupted = false
   /** The client may have sent calls twice. */
   hasLostConnections = false
+  /** A fault may come that costs a client its answers. */
+  mayLoseAnswers = false
   /** The path of the log leads to another directory, or to none. */
   hasOtherDirectory = false
   /** A file is damaged. Calls may fail if they say so. */
@@ -82,6 +85,7 @@ export class World {
     readonly without: readonly string[],
     readonly trace: (...facts: unknown[]) => void,
     readonly signal: AbortSignal,
+    readonly situations: Situations,
   ) {
     const keepsTags = random.chance(0.3) && !without.includes('keepTags')
     this.history = new History(keepsTags ? ['course'] : [])

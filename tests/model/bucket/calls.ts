@@ -41,7 +41,7 @@ export const writes = {
     )
     moments.mayAppend(texts)
     const events = texts.map((payload) => ({ payload, tags: [tag] }))
-    const { firstId } = await log.append(random.pick(topics), events)
+    const { firstId } = await log.append(random.pick(['a', 'b']), events)
     secrets.set(firstId, texts[0]!.slice(0, 27))
   },
   async redact({ random, moments }, { log }) {
@@ -53,6 +53,29 @@ export const writes = {
     if (!moments.state.events.some(({ topic }) => topic === 'b')) return
     moments.mayRemove(({ topic }) => topic === 'b')
     await (random.chance(0.5) ? log.trim('b', { before: random.int(1, 4) }) : log.deleteTopic('b'))
+  },
+  /** One commit gets blocks of all topics. */
+  async spread({ random, moments, secrets }, { log }) {
+    const tag = `person:${random.int(1, 2)}`
+    const texts = topics.map(() => `${tag} ${Buffer.from(random.bytes(9)).toString('hex')}`)
+    moments.mayAppend(texts)
+    const receipts = await log.appendAll(
+      topics.map((topic, at) => ({ topic, payloads: [{ payload: texts[at]!, tags: [tag] }] })),
+    )
+    for (const [at, { firstId }] of receipts.entries()) secrets.set(firstId, texts[at]!)
+  },
+  /** Trims and deletions that share their steps. Only the topic of the cursor stays as it is. */
+  async burst({ random, moments }, { log }) {
+    const doomed = new Set(moments.state.events.map(({ topic }) => topic))
+    doomed.delete('a')
+    moments.mayRemove(({ topic }) => doomed.has(topic))
+    const calls = [...doomed].flatMap((topic): Promise<unknown>[] =>
+      random.chance(0.3)
+        ? [log.deleteTopic(topic)]
+        : [2, 5].map((most) => log.trim(topic, { before: random.int(1, most) })),
+    )
+    await Promise.allSettled(calls)
+    await Promise.all(calls)
   },
   async commit({ moments }, { log }) {
     const [last] = await log.read('a', { reverse: true, limit: 1 }).toArray()

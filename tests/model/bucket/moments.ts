@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { EventLog } from '@goethe/core'
 import { check } from '../check.js'
 
-export const topics = ['a', 'b']
+export const topics = ['a', 'b', 'c', 'd']
 
 export interface Seen {
   readonly id: bigint

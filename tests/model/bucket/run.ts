@@ -19,7 +19,9 @@ import { handOverJobs } from './workers.js'
 
 const calls = { ...writes, ...others, newcomer, lose, markTime, restoreToTime, standby }
 const weights = {
-  append: 9,
+  append: 7,
+  spread: 4,
+  burst: 2,
   redact: 2,
   trim: 2,
   commit: 1,
@@ -153,7 +155,7 @@ async function work(scene: Scene, writer: Writer, without: readonly string[]): P
       trace('fails', String(error))
       if (error instanceof BrokenPromise) throw error
       // A removal that finds nothing asks the bucket, like a linearizable read.
-      const mayAsk = writer.durability === 'bucket' && (name === 'redact' || name === 'trim')
+      const mayAsk = writer.durability === 'bucket' && ['redact', 'trim', 'burst'].includes(name)
       if (name in writes && !mayAsk && !writer.network.isKilled) throw error
       excuse(error, writer.network)
       continue
@@ -162,7 +164,7 @@ async function work(scene: Scene, writer: Writer, without: readonly string[]): P
     moments.add(await stateOf(writer.log))
     if (writer.durability === 'bucket') moments.shipped = moments.last
     // An append always waits for the disk.
-    if (writer.durability === 'fsync' && name === 'append') stored = moments.last
+    if (writer.durability === 'fsync' && ['append', 'spread'].includes(name)) stored = moments.last
   }
   return stored
 }

@@ -36,13 +36,23 @@ export interface Change {
   mustReach(event: StoredEvent): boolean
 }
 
+/** A call of `deleteTopic`. */
+export interface Deletion {
+  readonly topic: string
+  readonly span: Span
+  readonly ifUnused: boolean
+  isDone: boolean
+  /** True if a condition has kept the topic and its cursors. Some of its events may be gone. */
+  isRefused: boolean
+}
+
 export class History {
   readonly events: StoredEvent[] = []
   readonly appends: Append[] = []
   readonly scheduled: ScheduledEvent[] = []
   readonly removals: Change[] = []
   readonly redactions: Change[] = []
-  readonly deletions: { readonly topic: string; readonly span: Span; isDone: boolean }[] = []
+  readonly deletions: Deletion[] = []
   /** The events that the log had after the last round. */
   present: StoredEvent[] = []
   readonly #byId = new Map<bigint, StoredEvent>()
@@ -67,7 +77,16 @@ export class History {
   }
 
   mayBeDeleted(topic: unknown, during: Span): boolean {
-    return this.deletions.some((one) => one.topic === topic && overlap(one.span, during))
+    return this.deletionsOf(topic, during).some(({ isRefused }) => !isRefused)
+  }
+
+  /** True if a deletion may have removed the holds of a topic, or events that they hold. */
+  mayLoseHolds(topic: unknown, during: Span): boolean {
+    return this.deletionsOf(topic, during).some(({ ifUnused }) => !ifUnused)
+  }
+
+  deletionsOf(topic: unknown, during: Span): Deletion[] {
+    return this.deletions.filter((one) => one.topic === topic && overlap(one.span, during))
   }
 
   /** When an event was redacted together with all its copies. */

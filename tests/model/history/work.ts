@@ -73,7 +73,7 @@ export class Work {
     const { hold, topics, narrow } = this.consumer
     const first = this.deliveries[0]?.span ?? never
     if (!hold || !isBefore(first, call)) return false
-    if (this.history.mayBeDeleted(topics, { ...call, begun: 0 })) return false
+    if (this.history.mayLoseHolds(topics, { ...call, begun: 0 })) return false
     if (!event.isOf(this.#wanted(narrow), this.history.erasureOf(event).begun < Infinity))
       return false
     const mayBeDone = this.#deliveriesOf(event).some(({ ack }) => mayBeBefore(ack, call))

@@ -63,11 +63,12 @@ export class Consumers {
   }
 
   /** Starts an instance. It ends after some deliveries, or with the round. */
-  async start(): Promise<void> {
+  async start(
+    work = this.world.random.pick(this.#works),
+    failures = this.world.random.pick([0, 0.3, 0.7]),
+  ): Promise<void> {
     const { world } = this
     const { random } = world
-    const work = random.pick(this.#works)
-    const failures = random.pick([0, 0.3, 0.7])
     let left = random.int(1, 20)
     const options = {
       match: random.pick([work.consumer.narrow, work.consumer.wide]),
@@ -90,6 +91,22 @@ export class Consumers {
     })
     world.round.stops.push(stop)
     await world.pause(0.85)
+  }
+
+  /** Lets a consumer of many topics give up some of their events. */
+  async leaveDeadLetters(topics: ReadTopics): Promise<void> {
+    const { world } = this
+    const name = 'careless'
+    if (!this.#works.some(({ consumer }) => consumer.name === name)) {
+      const everything = { narrow: undefined, wide: undefined, orderBy: undefined }
+      const { placesReplays } = this.#works[0]!.consumer
+      this.#works.push(new Work(world.history, { name, topics, ...everything, placesReplays }))
+    }
+    await this.start(
+      this.#works.find(({ consumer }) => consumer.name === name),
+      0.9,
+    )
+    await world.pause(0.95)
   }
 
   /** Waits for a consumer as a script does, which knows neither its query nor its order. It may pause or resume it. */

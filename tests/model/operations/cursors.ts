@@ -47,7 +47,7 @@ export class Cursors {
       const stay = known.stays.find(({ begun, ended }) => begun < call.begun && call.ended < ended)
       if (!known.hold || !stay?.exists || event.id <= stay.id) return false
       if (!event.isOf(known, this.world.history.erasureOf(event).begun < Infinity)) return false
-      return !this.world.history.mayBeDeleted(known.topics, { ...call, begun: stay.usedAt })
+      return !this.world.history.mayLoseHolds(known.topics, { ...call, begun: stay.usedAt })
     })
   }
 

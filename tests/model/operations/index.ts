@@ -5,11 +5,14 @@ import { Backups } from './backups.js'
 import { describe, histogram, listTopics, verify } from './catalog.js'
 import { runCommands } from './commands.js'
 import { Consumers } from './consumers.js'
+import { Crowds } from './crowds.js'
 import { Cursors } from './cursors.js'
+import { Deletions } from './deletions.js'
 import { waitForErasure } from './erasure.js'
+import { Keepers } from './keepers.js'
 import { Projections } from './projections.js'
 import { follow, load, readSome, scribble, seek } from './reads.js'
-import { Removals } from './removals.js'
+import { type Holders, Removals } from './removals.js'
 import { Schedules } from './schedules.js'
 
 export interface Operation {
@@ -24,10 +27,16 @@ export type OperationName = keyof ReturnType<typeof featuresOf>['operations']
 export function featuresOf(world: World) {
   const cursors = new Cursors(world)
   const consumers = new Consumers(world)
-  const removals = new Removals(world, {
-    mayHold: (topic) => cursors.mayHold(topic) || consumers.mayHold(topic),
-    mustHold: (event, call) => cursors.mustHold(event, call) || consumers.mustHold(event, call),
-  })
+  const keepers = new Keepers(world)
+  const all = [cursors, consumers, keepers]
+  const holders: Holders = {
+    mayHold: (topic) => all.some((one) => one.mayHold(topic)),
+    mustHold: (event, call) => all.some((one) => one.mustHold(event, call)),
+    cameDuring: (heldBy, call) => keepers.cameDuring(heldBy, call),
+  }
+  const removals = new Removals(world, holders)
+  const deletions = new Deletions(world, holders, removals)
+  const crowds = new Crowds(world, removals, deletions, keepers)
   const projections = new Projections(world)
   const backups = new Backups(world)
   const usesCommand = (): boolean => !world.without.includes('command') && world.random.chance(0.4)
@@ -72,7 +81,7 @@ export function featuresOf(world: World) {
     deleteTopic: {
       weight: world.history.keptTags.length > 0 ? 0 : 2,
       effect: 'removes',
-      run: () => removals.deleteTopic(),
+      run: () => deletions.delete(),
     },
     backUp: { weight: 2, run: () => world.alone(backups, () => backups.backUp()) },
     schedule: { weight: 8, effect: 'adds', run: () => schedules.change() },
@@ -86,5 +95,5 @@ export function featuresOf(world: World) {
     },
     moveClock: { weight: 4, run: () => world.moveClock() },
   } satisfies Record<string, Operation>
-  return { operations, consumers, projections, backups, schedules }
+  return { operations, consumers, projections, backups, schedules, crowds, keepers }
 }

@@ -1,44 +1,61 @@
-/** Trims, retention, redactions and deleted topics. The history checks their effects. */
+/** Trims, retention and redactions. The history checks their effects. */
 import type { EventQuery, Retention, TopicSelector, TrimResult } from '@goethe/core'
 import { check } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
 import { compare } from '../history/answers.js'
-import type { Change } from '../history/history.js'
-import { type Span, isBefore, mayBeBefore, overlap } from '../history/span.js'
+import { type Span, isBefore, mayBeBefore, never, overlap } from '../history/span.js'
 import { type StoredEvent, selects } from '../history/stored-event.js'
-import { type World, orCode } from '../world.js'
+import { type Round, type World, orCode } from '../world.js'
 import { judgeExistence } from './catalog.js'
-import type { Cursors } from './cursors.js'
+import type { Keepers } from './keepers.js'
 import { loadAll } from './reads.js'
 
 const promise = 'Removals do what they say'
 
+/** All cursors and consumers with a hold. */
+export type Holders = Pick<Keepers, 'mayHold' | 'mustHold' | 'cameDuring'>
+
+interface Trim {
+  readonly topic: string
+  readonly span: Span
+  readonly round: Round
+  result?: TrimResult
+}
+
 export class Removals {
   /** What each topic may have as its retention. */
   readonly #retentions = new Map<string, Retention[]>()
+  readonly #trims: Trim[] = []
+  /** The last round that has enforced the retentions. */
+  #enforcedIn: Round | undefined
 
   constructor(
     private readonly world: World,
-    private readonly holders: Pick<Cursors, 'mayHold' | 'mustHold'>,
+    private readonly holders: Holders,
   ) {}
 
-  async trim(): Promise<void> {
+  mayHaveRetention(topic: string): boolean {
+    return this.#retentions.has(topic)
+  }
+
+  async trim(topic = this.#trimmedTopic()): Promise<void> {
     const { world, holders } = this
     const { random, choose, history, round } = world
     const letters = history.of(deadLetterTopic)
-    const topic = letters.length > 0 && random.chance(0.3) ? deadLetterTopic : choose.topic()
     // A dead letter must stay until the history has it.
     const before =
       topic === deadLetterTopic
         ? random.pick(letters).id + 1n
         : random.pick([choose.time(), choose.sequence(topic)])
     const span = world.begin('trim', { topic, before })
-    let result: TrimResult | undefined
+    const trim: Trim = { topic, span, round }
+    this.#trims.push(trim)
     const isCovered = (event: StoredEvent) => event.topic === topic && compare(event, before) < 0
     history.removals.push({
       span,
       mayReach: (event) => isCovered(event) && !holders.mustHold(event, span),
       mustReach: ({ sequence }) => {
+        const { result } = trim
         // A trim that ends among damaged events leaves them all.
         const mayStop = result?.heldBy !== undefined || round.isDamaged
         return result !== undefined && (!mayStop || sequence <= result.throughSequence)
@@ -46,44 +63,40 @@ export class Removals {
     })
     const answer = await this.#change(topic, span, world.log.trim(topic, { before }))
     if (typeof answer === 'string') return
-    result = answer
+    trim.result = answer
+    world.situations.note(
+      'a hold stops a trim that has begun',
+      holders.cameDuring(answer.heldBy, span),
+    )
     round.judges.push(() => {
+      this.#judgeBesideOthers(trim, answer)
       if (history.mayBeDeleted(topic, span)) return
       const { count, heldBy } = answer
       const gone = history.of(topic).filter(({ removed }) => overlap(removed, span))
+      const covered = gone.filter(isCovered)
       const isAlone =
         round.callers === 1 &&
         !round.hasFault &&
         gone.every(({ removed }) => removed.begun === span.begun && removed.ended === span.ended)
-      check(promise, isAlone ? count === gone.length : count <= gone.length, answer, 'for', gone)
+      check(promise, isAlone ? count === gone.length : count <= covered.length, answer, 'for', gone)
       const mayBeHeld = topic === deadLetterTopic || holders.mayHold(topic)
       check(promise, heldBy === undefined || mayBeHeld, answer, 'but no cursor holds')
     })
   }
 
-  /** Changes the retention of a topic, and enforces that of all. */
-  async retain(): Promise<void> {
+  /** Changes the retention of some topics, and enforces that of all. */
+  async retain(topics = [this.world.choose.topic()]): Promise<void> {
     const { world, holders } = this
-    const { random, history } = world
-    const topic = world.choose.topic()
-    const count = random.int(1, 12)
-    const retention = random.pick<Retention | null>([
-      { count },
-      { count },
-      { bytes: count * 50 },
-      { ageMs: 30_000 },
-      null,
-    ])
-    const own = retention === null ? [] : [retention]
-    this.#retentions.set(topic, [...(this.#retentions.get(topic) ?? []), ...own])
-    const set = world.begin('setRetention', { topic, retention })
-    const call = world.log.setRetention(topic, retention)
-    // Only an earlier schema in PostgreSQL needs the topic.
-    const refusal = await this.#change(topic, set, call, () => true)
-    this.#retentions.set(topic, own)
+    const { history, round } = world
+    const settled = await Promise.allSettled(topics.map((topic) => this.#setRetention(topic)))
+    const changes = settled.flatMap((one) => {
+      if (one.status === 'rejected') throw one.reason
+      return one.value ?? []
+    })
     const { upkeep } = world
-    if (refusal !== undefined || upkeep === undefined) return
+    if (changes.length === 0 || upkeep === undefined) return
 
+    this.#enforcedIn = round
     const span = world.begin('enforceRetention')
     const retentions = new Map(this.#retentions)
     const newer = (event: StoredEvent) => history.of(event.topic).filter(({ id }) => id > event.id)
@@ -98,37 +111,21 @@ export class Removals {
       mustReach: (event) =>
         // A log that closes leaves the rest for later.
         !world.round.isInterrupted &&
-        event.topic === topic &&
-        !holders.mayHold(topic) &&
-        !history.mayBeDeleted(topic, { ...span, begun: set.begun }) &&
-        newer(event).filter(({ stored }) => isBefore(stored, span)).length >=
-          (retention?.count ?? Infinity),
+        changes.some(
+          ({ topic, retention, set }) =>
+            event.topic === topic &&
+            !holders.mayHold(topic) &&
+            !history.mayBeDeleted(topic, { ...span, begun: set.begun }) &&
+            newer(event).filter(({ stored }) => isBefore(stored, span)).length >=
+              (retention?.count ?? Infinity),
+        ),
     })
     await world.end(span, upkeep.enforceRetention())
-  }
-
-  async deleteTopic(): Promise<void> {
-    const { world } = this
-    const topic = world.choose.topic()
-    const span = world.begin('deleteTopic', { topic })
-    const deletion = { topic, span, isDone: false }
-    world.history.deletions.push(deletion)
-    const change: Change = {
-      span,
-      mayReach: (event) => event.topic === topic,
-      mustReach: () => true,
-    }
-    world.history.removals.push(change)
-    // Dead letters of its events stay, but redacted.
-    world.history.redactions.push(change)
-    const { way, round } = world
-    // A client that repeats the call takes a missing topic for the work of its first attempt.
-    const mayBeRepeated = (): boolean =>
-      round.hasFault && way.log !== way.embedded && !way.repeatsCalls
-    // The call also deletes a retention that waits for its topic.
-    const mayLackTopic = (): boolean => mayBeRepeated() || this.#retentions.has(topic)
-    const call = world.log.deleteTopic(topic)
-    deletion.isDone = (await this.#change(topic, span, call, mayLackTopic)) === undefined
+    round.judges.push(() => {
+      const gone = history.events.filter(({ removed }) => removed.begun === span.begun)
+      const trimmed = new Set(gone.map(({ topic }) => topic))
+      world.situations.note('retention trims several topics', trimmed.size > 1)
+    })
   }
 
   async redact(): Promise<void> {
@@ -178,6 +175,65 @@ export class Removals {
       const most = own.length + history.scheduled.filter(({ state }) => state !== 'over').length
       check(promise, certain.length <= count && count <= most, span, count, { certain, own })
     })
+  }
+
+  #trimmedTopic(): string {
+    const { random, choose, history } = this.world
+    const hasLetters = history.of(deadLetterTopic).length > 0
+    return hasLetters && random.chance(0.3) ? deadLetterTopic : choose.topic()
+  }
+
+  /** Trims that share a step must each get their own result, and no event may count twice. */
+  #judgeBesideOthers(trim: Trim, { throughSequence }: TrimResult): void {
+    const { history, situations } = this.world
+    const { topic, span, round } = trim
+    const all = this.#trims.filter((one) => one.round === round && one.topic === topic)
+    const others = all.filter((one) => one !== trim && overlap(one.span, span))
+    situations.note('two trims of one topic overlap', others.length > 0)
+    const deletions = history.deletionsOf(topic, span)
+    situations.note('a trim and a deletion of one topic overlap', deletions.length > 0)
+    const since = { ...never, begun: all[0]!.span.begun }
+    if (round.hasFault || history.deletionsOf(topic, since).length > 0) return
+
+    const ofTopic = history.of(topic)
+    const events = ofTopic.slice(ofTopic.findLastIndex(({ sequence }) => sequence === 1))
+    const least = events.findLast(({ removed }) => removed.ended <= span.ended)?.sequence ?? 0
+    const most = events.findLast(({ removed }) => mayBeBefore(removed, span))?.sequence ?? 0
+    const isRight = least <= throughSequence && throughSequence <= most
+    check(promise, isRight, topic, span, { throughSequence, least, most })
+    if (this.#enforcedIn === round) return
+    const gone = events.filter(({ removed }) => overlap(removed, since))
+    const counted = all.reduce((sum, { result }) => sum + (result?.count ?? 0), 0)
+    check(
+      promise,
+      counted === gone.length,
+      topic,
+      all.map(({ result }) => result),
+      'for',
+      gone,
+    )
+  }
+
+  /** Resolves with undefined if the log refuses. */
+  async #setRetention(topic: string) {
+    const { world } = this
+    const { random } = world
+    const count = random.int(1, 12)
+    const retention = random.pick<Retention | null>([
+      { count },
+      { count },
+      { bytes: count * 50 },
+      { ageMs: 30_000 },
+      null,
+    ])
+    const own = retention === null ? [] : [retention]
+    this.#retentions.set(topic, [...(this.#retentions.get(topic) ?? []), ...own])
+    const set = world.begin('setRetention', { topic, retention })
+    const call = world.log.setRetention(topic, retention)
+    // Only an earlier schema in PostgreSQL needs the topic.
+    const refusal = await this.#change(topic, set, call, () => true)
+    this.#retentions.set(topic, own)
+    return refusal === undefined ? { topic, retention, set } : undefined
   }
 
   /** A call that needs its topic to exist. If it `mayLackTopic`, its success proves nothing. */

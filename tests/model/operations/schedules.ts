@@ -15,6 +15,7 @@ import { type Span, isBefore, mayBeBefore } from '../history/span.js'
 import { type Selection, StoredEvent } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
 import { append, entryFor } from './appends.js'
+import { hasDeleteConditions } from './deletions.js'
 import { Recurrences } from './recurrences.js'
 import { inTransaction, usesTransaction } from './transactions.js'
 
@@ -55,17 +56,17 @@ export class Schedules {
   }
 
   /** Schedules or unschedules, alone or within an append that may be refused. */
-  async change(): Promise<void> {
+  async change(topic = this.world.random.chance(0.8) ? dueTopic : laterTopic): Promise<void> {
     const { world } = this
     const { random, choose, log } = world
-    const name = { topic: random.chance(0.8) ? dueTopic : laterTopic, key: `k:${random.int(1, 6)}` }
+    const name = { topic, key: `k:${random.int(1, 6)}` }
     const planned = random.chance(0.8) ? this.#plan(name) : undefined
     const options = planned && { key: name.key, at: planned.at, unless: planned.unless }
     const register = (span: Span, tookEffect: ScheduleCall['tookEffect']): ScheduleCall => {
       const call = this.#note(
         span,
         tookEffect,
-        ({ topic, key }) => topic === name.topic && key === name.key,
+        (one) => one.topic === topic && one.key === name.key,
       )
       if (planned) world.history.scheduled.push(Object.assign(planned, { call }))
       return call
@@ -97,6 +98,12 @@ export class Schedules {
 
   async deleteTopic(): Promise<void> {
     const { world } = this
+    if (hasDeleteConditions(world) && world.random.chance(0.5)) {
+      const rival = () => (world.round.mayLoseAnswers ? undefined : this.change(laterTopic))
+      const deleting = world.pause(0.7).then(() => this.#deleteIfUnused())
+      await Promise.all([world.attempt('schedule', rival), world.attempt('delete', () => deleting)])
+      return
+    }
     const span = world.begin('deleteTopic', { topic: laterTopic })
     let isDone: true | undefined
     this.#note(
@@ -164,6 +171,32 @@ export class Schedules {
       'no event is due',
       async () => (await world.log.scheduled(dueTopic, linearizable)).length === 0,
     )
+  }
+
+  /** This call may remove no scheduled event, so the end of the round would miss any that it takes. */
+  async #deleteIfUnused(): Promise<void> {
+    const { world } = this
+    const { history, round } = world
+    const span = world.begin('deleteTopic', { topic: laterTopic, ifUnused: true })
+    const call = world.log.deleteTopic(laterTopic, { ifUnused: true })
+    const answer = await world.end(span, orCode(call, 'GOETHE_TOPIC_NOT_FOUND', 'GOETHE_CONFLICT'))
+    round.judges.push(() => {
+      const own = history.scheduled.filter(({ topic }) => topic === laterTopic)
+      if (answer === 'GOETHE_CONFLICT') {
+        const mayWait = own.some(
+          (event) => mayBeBefore(event.call.span, span) && !this.#mustBeRemoved(event, span),
+        )
+        check('A refusal has a reason', mayWait, span, 'meets no scheduled event')
+        return world.situations.note('a deletion with ifUnused meets a scheduled event')
+      }
+      const waiting = own.find(
+        (event) =>
+          event.call.tookEffect() &&
+          isBefore(event.call.span, span) &&
+          !this.#mayBeRemoved(event, span),
+      )
+      check('Removals do what they say', waiting === undefined, span, 'overlooks', waiting)
+    })
   }
 
   #plan(name: { topic: string; key: string }): Omit<ScheduledEvent, 'call'> {

@@ -34,11 +34,11 @@ export class LevelDbWay implements Way {
   }
 
   async reopen(how?: 'empty'): Promise<void> {
-    const { random, logOptions } = this.options
+    const { random, logOptions, situations } = this.options
     await (how === 'empty' ? this.close() : this.log.close())
     if (how === 'empty') this.#isClassic = random.chance(0.5)
     const Level = this.#isClassic ? ClassicLevel : PlainLevel
-    this.log = await EventLog.open(new Level(this.#directory), logOptions())
+    this.log = await EventLog.open(situations.watch(new Level(this.#directory)), logOptions())
   }
 
   async close(): Promise<void> {

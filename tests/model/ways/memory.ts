@@ -37,7 +37,8 @@ export class MemoryWay implements Way {
 
   async reopen(how?: 'empty'): Promise<void> {
     await this.close()
-    if (how === 'empty') this.#level = new PackingLevel(this.options.random)
+    if (how === 'empty')
+      this.#level = this.options.situations.watch(new PackingLevel(this.options.random))
     this.#level.isBroken = false
     this.log = await EventLog.open(this.#level, this.options.logOptions())
   }

@@ -92,7 +92,7 @@ export class SegmentsWay implements Way {
       checkedTableBytes: largeBytes === 200 ? 0 : undefined,
       segmentBytes: random.pick([2048, 8192, 32_768, 131_072]),
     })
-    await this.#open(() => EventLog.open(level, options))
+    await this.#open(() => EventLog.open(this.options.situations.watch(level), options))
   }
 
   async close(): Promise<void> {

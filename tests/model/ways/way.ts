@@ -1,6 +1,7 @@
 import type { EventLog, EventLogApi, EventLogOptions, GoetheErrorCode } from '@goethe/core'
 import type { TransactionLog } from '@goethe/postgres'
 import type { Random } from '../../../packages/core/tests-support/random.js'
+import type { Situations } from '../situations.js'
 
 /** A way into a log, and the faults that can happen on it. */
 export interface Way {
@@ -86,6 +87,7 @@ export interface WayOptions {
   readonly random: Random
   /** The address of PostgreSQL, for the way that needs it. */
   readonly database: string | undefined
+  readonly situations: Situations
   trace(...facts: unknown[]): void
   /** Returns other options for each time that a log opens. */
   logOptions(): EventLogOptions
