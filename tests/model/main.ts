@@ -170,7 +170,7 @@ function summarize(reports: readonly (Report & { way: WayName })[], from: number
   for (const situation of values.way === 'bucket' ? [] : situations) {
     const counts = reports.flatMap((report) => report.counts[situation] ?? [])
     const times = counts.reduce((sum, count) => sum + count, 0)
-    if (times === 0) console.log(`Not checked: ${situation}`)
+    if (times === 0) console.log(`Not met: ${situation}`)
     else if (values.situations)
       console.log(`${situation}: ${times} times in ${counts.length} seeds`)
   }

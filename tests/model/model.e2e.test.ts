@@ -13,7 +13,10 @@ beforeAll(async () => {
   program = await bundleModel()
 })
 
-/** Runs seeds, by default the first ones, and returns the promises that none of them has checked. */
+/**
+ * Runs seeds, by default the first ones, and returns the promises that none of them has checked. In memory, it adds the
+ * situations that none has met. The other ways would need too many seeds to meet all by chance.
+ */
 async function assertPasses(
   seeds: number,
   way: string,
@@ -24,7 +27,8 @@ async function assertPasses(
     execFile(process.execPath, [program, ...options], (_, out, errors) => resolve(out + errors))
   })
   expect(output).toContain(`\n${seeds} of ${seeds} seeds from ${from} pass`)
-  return output.match(/(?<=Not checked: ).*/g) ?? []
+  const missed = way === 'memory' ? /(?<=Not (?:checked|met): ).*/g : /(?<=Not checked: ).*/g
+  return output.match(missed) ?? []
 }
 
 /** CI runs a third of the seeds. */
