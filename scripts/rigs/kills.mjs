@@ -20,6 +20,7 @@ const startsServers = new Map([
   ['postgres', false],
   ['postgres-servers', true],
   ['limits', false],
+  ['expiry', false],
   ['soak', false],
   ['workflows', !args.includes('--way') || args.some((word) => word.endsWith('cluster'))],
   ['bucket', args.includes('--cluster')],
