@@ -1,0 +1,102 @@
+/** `expireTopics`, above the trims and deletions of each log. */
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ExpireOptions, ExpiryLog } from '../src/contract/api/expiry-api.js'
+import type { Clock } from '../src/contract/clock.js'
+import { expireTopics } from '../src/contract/expiry/expire-topics.js'
+import { assertEqual } from './assert.js'
+import type { Suite } from './suite.js'
+import { assertSound, eventsOf, texts } from './support.js'
+
+const ageMs = 30 * 86_400_000
+
+export function expiryTests({ group, test }: Suite): void {
+  group('expireTopics', () => {
+    test('trims the old events of a prefix, and keeps their topics', async ({ log, clock }) => {
+      await appendOld(log, 's-1', 's-2', 's-2', 'other')
+      await log.append('s-2', 'new')
+      const result = await expireTopics(log, 's-', { ageMs, clock })
+      assertEqual(result, { events: 3, topics: 0, held: 0 })
+      assertEqual(await counts(log), { other: 1, 's-1': 0, 's-2': 1 })
+    })
+
+    test('deletes the topics whose last event is old', async ({ log, clock }) => {
+      await appendOld(log, 's-1', 's-1', 's-2', 'other')
+      await log.append('s-2', 'new')
+      await log.append('s-3', 'new')
+      await log.trim('s-3', { before: 2 })
+      const result = await expireTopics(log, 's-', deleting(clock))
+      assertEqual(result, { events: 3, topics: 1, held: 0 })
+      assertEqual(await counts(log), { other: 1, 's-2': 1, 's-3': 0 })
+      await assertSound(log)
+    })
+
+    test('takes the time from the clock of the log', { needs: ['inProcess'] }, async (subject) => {
+      const { log, clock } = subject
+      await log.append('s-1', 'a')
+      clock.advance(1000)
+      assertEqual((await expireTopics(log, 's-', { ageMs: 1000 })).events, 0)
+      clock.advance(1)
+      assertEqual((await expireTopics(log, 's-', { ageMs: 1000 })).events, 1)
+    })
+
+    test('holds keep their events and topics', async ({ log, clock }) => {
+      await appendOld(log, 's-own', 's-shared-1', 's-free')
+      await log.setHold('s-own', 'w', true)
+      await log.setHold({ prefix: 's-shared' }, 'w', true)
+      const result = await expireTopics(log, 's-', deleting(clock))
+      assertEqual(result, { events: 1, topics: 1, held: 2 })
+      assertEqual(await counts(log), { 's-own': 1, 's-shared-1': 1 })
+    })
+
+    test('a topic in use is emptied, and deleted once it is unused', async ({ log, clock }) => {
+      await appendOld(log, 's-held', 's-scheduled')
+      await log.setHold('s-held', 'w', true)
+      await log.cursor('s-held', 'w').seek('end')
+      await log.schedule('s-scheduled', 'later', { key: 'k', delayMs: ageMs })
+      await expireTopics(log, 's-', deleting(clock))
+      assertEqual(await counts(log), { 's-held': 0, 's-scheduled': 0 })
+      assertEqual((await log.scheduled('s-scheduled')).length, 1)
+      await log.setHold('s-held', 'w', false)
+      await log.unschedule('s-scheduled', 'k')
+      assertEqual((await expireTopics(log, 's-', deleting(clock))).topics, 2)
+      assertEqual(await log.topics(), [])
+    })
+
+    test('an event that comes right before the deletion stays', async ({ log, clock }) => {
+      await appendOld(log, 's-1')
+      const racing: ExpiryLog = {
+        read: (topics, options) => log.read(topics, options),
+        topics: (options) => log.topics(options),
+        describe: (topic) => log.describe(topic),
+        trim: (topic, options) => log.trim(topic, options),
+        async deleteTopic(topic, options) {
+          await log.append(topic, 'new')
+          await (log as ExpiryLog).deleteTopic(topic, options)
+        },
+      }
+      const result = await expireTopics(racing, 's-', deleting(clock))
+      assertEqual(result, { events: 1, topics: 0, held: 0 })
+      assertEqual(texts(await eventsOf(log, 's-1')), ['new'])
+    })
+
+    test('runs may overlap', async ({ log, clock }) => {
+      await appendOld(log, 's-1', 's-2', 's-3', 's-4')
+      await Promise.all([1, 2, 3].map(() => expireTopics(log, 's-', deleting(clock))))
+      assertEqual(await log.topics(), [])
+    })
+  })
+}
+
+function deleting(clock: Clock): ExpireOptions {
+  return { ageMs, deleteEmpty: true, clock }
+}
+
+async function appendOld(log: EventLogApi, ...topics: string[]): Promise<void> {
+  for (const [index, topic] of topics.entries())
+    await log.append(topic, 'old', { time: new Date(Date.UTC(2019, 4, 1 + index)) })
+}
+
+async function counts(log: EventLogApi): Promise<Record<string, number>> {
+  const descriptions = await Promise.all((await log.topics()).map((topic) => log.describe(topic)))
+  return Object.fromEntries(descriptions.map(({ topic, count }) => [topic, count]))
+}
