@@ -27,11 +27,14 @@ export async function findCoverage(
   level: LevelLosses,
   segments: SegmentFiles,
 ): Promise<Coverage> {
-  const { runs, state, reached, durable } = segments
+  const { runs, state, watermark, durable } = segments
   const { first, last } = runs.at(-1) ?? { first: Infinity, last: 0 }
   // The store frees only segments that the tables have.
   const guess = Math.max(segments.applied.group, Math.min(first - 1, last))
-  const flushed = Math.max(state?.flushed.group ?? (reached ? 0 : guess), reached?.checkpoint ?? 0)
+  const flushed = Math.max(
+    state?.flushed.group ?? (watermark ? 0 : guess),
+    watermark?.checkpoint ?? 0,
+  )
   const { isAhead, hasBeginning, firstKept, firstForgotten } = await compare(
     versions,
     level,
@@ -97,7 +100,7 @@ async function compare(
       continue
     if (level === undefined && !isHidden(holes, key))
       found.firstForgotten = Math.min(found.firstForgotten, group)
-    else if (level && segments.agrees(level.value, segment))
+    else if (level && segments.matches(level.value, segment))
       found.firstKept = Math.min(found.firstKept, group)
   }
   // Writes behind the last run may have deleted the keys.

@@ -105,7 +105,7 @@ export class StoreRemains implements Remains {
     if (!isLast && !mayBeOld) return chosen(inLevel, false)
     if (!isLast && level && inLevel === undefined) return chosen(undefined, true)
     if (segment.isErased) {
-      if (segments.agrees(level?.value, segment)) return chosen(inLevel, mayBeOld)
+      if (segments.matches(level?.value, segment)) return chosen(inLevel, mayBeOld)
       return { state: inLevel ? 'outdated' : 'stored', content: inLevel, isDoubtful: !isLast }
     }
     const { content } = segment
