@@ -3,18 +3,18 @@ import '../support/check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
 const { parseArgs } = await import('node:util')
-const { buildSite, serveSite } = await import('./site.mjs')
+const { buildSite, serveSite, writeSite } = await import('./site.mjs')
 const { step } = await import('../support/step.mjs')
 
 const usage = `npm run docs                 builds the site, and serves it on port 4173
 npm run docs -- --port 8080  serves it on another port
-npm run docs -- --build      only writes it to site/dist`
+npm run docs -- --build      writes it to site/dist, and tests its search`
 
 const { build, help, port } = readOptions()
 if (help) {
   console.log(usage)
 } else {
-  const { result } = await step('site', 'Building the site', buildSite)
+  const { result } = await step('site', 'Building the site', build ? buildSite : writeSite)
   if (result !== 'ok') process.exitCode = 1
   else if (!build) await serveSite(port)
 }

@@ -8,8 +8,15 @@ const site = join(root, 'site')
 const modules = join(site, 'node_modules')
 const vitepress = join(modules, 'vitepress/bin/vitepress.js')
 
-/** Writes the site, and returns its folder. A link to a missing page fails the build. */
+/** Writes the site, tests the ranking of its search, and returns its folder. */
 export async function buildSite() {
+  const folder = await writeSite()
+  await run(process.execPath, ['--test', 'search.test.mjs'], { cwd: site })
+  return folder
+}
+
+/** Writes the site, and returns its folder. A link to a missing page fails the build. */
+export async function writeSite() {
   const manifests = ['package.json', 'package-lock.json'].map((name) => join(site, name))
   await unlessDone('install', manifests, [vitepress], join(modules, '.cache'), () =>
     run('npm', ['ci', '--include=dev', '--no-audit', '--no-fund'], { cwd: site }),
