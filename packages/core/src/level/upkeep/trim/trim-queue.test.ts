@@ -171,7 +171,7 @@ it.each(['1h', '1m'] as const)(
         await log.append('a', 'event')
         clock.advance(6000)
       }
-      await until(() => log.status().features.includes('merges'))
+      await until(() => log.status().features?.includes('merges') === true)
     }
     await using log = await EventLog.open(database, { clock, index: { interval } })
     for (const before of [5, 700, 1500, 2101]) await log.trim('a', { before })
