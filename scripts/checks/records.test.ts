@@ -1,10 +1,10 @@
-/** Keeps docs/internals/records.md complete: a new kind of record must appear there. */
+/** Keeps the list of stored records complete: a new kind of record must appear there. */
 import { readFileSync, readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 const root = new URL('../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8')
-const records = read('docs/internals/records.md')
+const records = read('packages/core/src/level/store/README.md')
 const jobs = read('packages/core/src/level/upkeep/README.md')
 
 function sourcesIn(folder: string): string[] {

@@ -87,8 +87,8 @@ describe('a journal of format 1', () => {
     await expect(openJournal(disk)).rejects.toThrow('it begins after entry 4 of epoch 1')
   })
 
-  it('has the bytes that docs/internals/journal.md shows', async () => {
-    const page = read('../../../../../docs/internals/journal.md')
+  it('has the bytes that its README and docs/internals/journal.md show', async () => {
+    const page = read('README.md') + read('../../../../../docs/internals/journal.md')
     const shown = new Map(blocksOf(page))
     const hex = ['file header', 'entries group', 'restart group'].map((name) => shown.get(name))
     const meta = Buffer.from(/^\w{8} \{"format":1,.*\n/m.exec(page)![0])
