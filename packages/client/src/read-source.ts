@@ -94,7 +94,8 @@ export class ReadSource implements RangeSource {
     this.#from = request.from
     this.#left = request.limit
     this.#mayUsePage = !request.follow && request.consistency === 'local'
-    if (request.follow && request.from === 'end') this.#letAppendsGo = connection.gate.shut()
+    if (request.follow && request.from === 'end')
+      this.#letAppendsGo = connection.gate.delayAppends()
   }
 
   /** Resolves with all events if the server sends them at once. Otherwise `next` goes on, and reports errors. */

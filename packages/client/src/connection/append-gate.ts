@@ -4,11 +4,11 @@
  * their own, which may overtake the others.
  */
 export class AppendGate {
-  #shutCount = 0
+  #delayCount = 0
   #onOpen: (() => void) | undefined
 
   get closed(): boolean {
-    return this.#shutCount > 0
+    return this.#delayCount > 0
   }
 
   /** Registers a callback for when appends may continue. */
@@ -17,13 +17,13 @@ export class AppendGate {
   }
 
   /** Delays appends until the returned function is called. */
-  shut(): () => void {
-    this.#shutCount++
+  delayAppends(): () => void {
+    this.#delayCount++
     let isActive = true
     return () => {
       if (!isActive) return
       isActive = false
-      if (--this.#shutCount === 0) this.#onOpen?.()
+      if (--this.#delayCount === 0) this.#onOpen?.()
     }
   }
 }

@@ -30,7 +30,7 @@ export class StartAtEnd {
     if (!this.#isDue) return request
     this.#isDue = false
     const asking = new AbortController()
-    const openGate = this.#gate.shut()
+    const openGate = this.#gate.delayAppends()
     const end = (): void => {
       stopTimer()
       asking.abort()

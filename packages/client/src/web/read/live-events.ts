@@ -51,7 +51,7 @@ export class LiveEvents implements EventSource {
     this.#request = request
     if (request.from.type !== 'end') return
     // Appends wait until the server has fixed the end, so that the reader gets their events.
-    const release = requests.gate.shut()
+    const release = requests.gate.delayAppends()
     const stopTimer = requests.options.clock.setTimer(release, endMs, 'background')
     this.#letAppendsGo = () => {
       stopTimer()
