@@ -179,6 +179,26 @@ function consumerTests({ test }: Suite): void {
     ])
   })
 
+  test('a sequence beyond the next one warns, and means the end', async ({ log }) => {
+    await log.append('orders', ['1', '2', '3'])
+    for (const topic of ['refunds', 'trimmed']) {
+      await log.append(topic, ['1', '2', '3'])
+      if (topic === 'trimmed') await log.trim(topic, { before: 4 })
+      assertEqual(await work(log, topic, { from: 4 }), [])
+    }
+    for (const topic of ['orders', 'missing']) {
+      let onWarning!: (text: string) => void
+      const warning = new Promise<string>((resolve) => (onWarning = resolve))
+      const worker = log.consumer(topic, 'billing', { from: 5, onWarning })
+      const next = nextOf(iterate(worker))
+      assertEqual(codeOf(await warning), 'GOETHE_FUTURE_POSITION')
+      await worker.idle()
+      await log.append(topic, 'early')
+      assertEqual((await next).event.text(), 'early')
+      await worker.close()
+    }
+  })
+
   test('the wait ends with the signal, and with the log', async ({ log }) => {
     const controller = abortController()
     const workers = [controller.signal, undefined].map((signal) =>

@@ -21,6 +21,15 @@ export const mutants: Mutant[] = [
     title: 'beyond the next sequence',
   },
   {
+    name: 'a consumer begins before its sequence in silence',
+    promise: 'Input is not taken for something else',
+    file: 'packages/core/src/contract/consumer/worker-checks.ts',
+    before: 'start <= last.sequence + 1',
+    after: 'start <= last.sequence + 2',
+    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'beyond the next one',
+  },
+  {
     name: 'a closing client writes to a socket that has shut down',
     promise: 'Streams continue',
     file: 'packages/client/src/connection/read-ahead.ts',

@@ -4,6 +4,7 @@ import type { Delivery, RunOptions } from '../api/consumer-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import { checkCursorTopics, describeTopics, topicsOfCursor } from '../arguments/cursor-topics.js'
 import { type CheckedTopics, isTopicList, readsTopic } from '../arguments/position.js'
+import { isGoetheError } from '../errors.js'
 import { warnOfWildcard } from '../read/wildcard-warning.js'
 import { isSilenced, warningText } from '../warnings/warn.js'
 import type { WarningCode } from '../warnings/warning-codes.js'
@@ -12,7 +13,7 @@ import { orderKeysOf } from './order-keys.js'
 
 export type CheckedSettings = Pick<
   ConsumerSettings,
-  'deadLetter' | 'onWarning' | 'limit' | 'limitEach' | 'maxInFlight'
+  'deadLetter' | 'onWarning' | 'limit' | 'limitEach' | 'maxInFlight' | 'start'
 >
 
 export type CheckedLog = Pick<BasicLogApi, 'describe'> & Partial<Pick<BasicLogApi, 'read'>>
@@ -59,7 +60,11 @@ export class WorkerChecks {
   }
 
   checkStart(): void {
-    if (this.#log) warnOfWildcard(this.#log, topicsOfCursor(this.#topics), this.#settings.onWarning)
+    if (this.#log === undefined) return
+    const { start, onWarning } = this.#settings
+    warnOfWildcard(this.#log, topicsOfCursor(this.#topics), onWarning)
+    if (typeof start === 'number' && start > 1 && !isSilenced('GOETHE_FUTURE_POSITION'))
+      void this.#checkSequence(this.#log, start)
   }
 
   checkRun(options: RunOptions | undefined): void {
@@ -84,6 +89,24 @@ export class WorkerChecks {
     this.#warn(
       'GOETHE_FAILS_ON_REDACTED',
       "has failed on a redacted event, which has no data. To skip those, add 'if (event.redacted) return'",
+    )
+  }
+
+  /** A consumer cannot wait for a sequence, so it gets all new events if its topic has not come that far. It never rejects. */
+  async #checkSequence(log: CheckedLog, start: number): Promise<void> {
+    try {
+      // A read waits out an outage. Unlike `describe`, it does not delay the close of a client meanwhile.
+      const latest = await log.read?.(this.#topics, { reverse: true, limit: 1 }).toArray()
+      if (start <= (latest?.[0]?.sequence ?? 0) + 1) return
+      const { last } = await log.describe(this.#topics, { consistency: 'linearizable' })
+      if (start <= last.sequence + 1) return
+    } catch (error) {
+      if (!isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return
+    }
+    this.#warn(
+      'GOETHE_FUTURE_POSITION',
+      `cannot begin at sequence ${start}, which is beyond the next one, so it gets all new events. ` +
+        "To begin at that sequence, skip the earlier events in your program. If you mean the end, pass 'end'",
     )
   }
 
