@@ -56,8 +56,8 @@ export const mutants: Mutant[] = [
     name: 'a deletion with ifUnused cancels an event that is scheduled during its step',
     promise: 'Events do not change',
     file: 'packages/core/src/level/upkeep/trim/topic-remains.ts',
-    before: 'this.#keepsScheduled && scheduled.length > 0',
-    after: 'this.#keepsScheduled && scheduled.length > 1',
+    before: 'this.#ifUnused && scheduled.length > 0',
+    after: 'this.#ifUnused && scheduled.length > 1',
     tests: [steps],
   },
   {

@@ -3,6 +3,8 @@
  * other entries in one batch. After a crash between these, the topic still exists, so the caller can delete it again.
  *
  * With `lastId`, the last event stays until that batch. So a crash leaves no empty topic, which a sweep of old events would never find.
+ *
+ * Without `lastId`, a new event makes it begin again. A busy topic would never go, so that batch then takes new events too.
  */
 import {
   type DeleteConditions,
@@ -29,10 +31,12 @@ export async function deleteTopic(
   copies?: EventCopies,
 ): Promise<void> {
   await assertExists(context, topic)
+  let takesNewEvents = false
   const attempt = (hasNewHold: () => boolean): Promise<boolean> =>
-    tryToDelete(context, topic, conditions, copies, () => !hasNewHold())
+    tryToDelete(context, topic, { ...conditions, takesNewEvents }, copies, () => !hasNewHold())
   while (!(await context.cursors.holds.during(topic, attempt))) {
     if (conditions.lastId !== undefined) await assertExists(context, topic)
+    else takesNewEvents = true
   }
 }
 
@@ -40,7 +44,7 @@ export async function deleteTopic(
 async function tryToDelete(
   context: RemovalContext,
   topic: string,
-  { lastId: expected, ifUnused }: DeleteConditions,
+  { lastId: expected, ifUnused, takesNewEvents }: DeleteConditions & { takesNewEvents: boolean },
   copies: EventCopies | undefined,
   mayGoOn: () => boolean,
 ): Promise<boolean> {
@@ -57,10 +61,12 @@ async function tryToDelete(
   if (!ifUnused) await removeWaitingOf(context, topic)
   await copies?.erase(lastId, keptId)
 
-  const deletion = new TopicRemains(context, topic, ifUnused)
+  const deletion = new TopicRemains(context, topic, { ifUnused, takesNewEvents })
   const { status } = await context.trims.run({ deletion, ...order })
   if (keptId !== undefined && status !== 'stopped')
     await copies?.eraseLate(lastId, deletion.letterTopics)
+  else if (takesNewEvents && status === 'deleted')
+    await copies?.eraseLate(deletion.throughId, deletion.letterTopics)
   return status === 'deleted'
 }
 

@@ -41,7 +41,7 @@ export class EventCopies {
     await this.#eraseStarts()
   }
 
-  /** Erases the copies of the kept event once it is gone. The deletion has removed the notes that named `letterTopics`. */
+  /** Erases the copies of the events that went in the last batch. The deletion has removed the notes that named `letterTopics`. */
   async eraseLate(throughId: bigint, letterTopics: Iterable<string>): Promise<void> {
     const redact = redactorOfLetters(this.#topic, throughId, this.#context.now())
     await redactInMemory(this.#context, redact, [this.#topic])

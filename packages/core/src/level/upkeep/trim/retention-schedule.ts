@@ -113,6 +113,16 @@ export class RetentionSchedule {
     this.#visits.delete(topic)
   }
 
+  /** Call this after a deletion. The program may have set a new retention since its write. */
+  async noteDeletion(topic: string): Promise<void> {
+    const { states, earlyRetentions } = this.#context
+    const wasKnown = this.#topics.delete(topic)
+    this.#visits.delete(topic)
+    if (!wasKnown) return
+    if (earlyRetentions.byTopic.has(topic) || (await states.load(topic)).record?.retention)
+      this.#topics.add(topic)
+  }
+
   /** False if appends need not call `noteAppend`. */
   get watchesAppends(): boolean {
     return this.#visits.size > 0

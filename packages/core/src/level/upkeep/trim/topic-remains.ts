@@ -1,5 +1,5 @@
 /** Finds the entries that the last step of a deletion removes beside the events. */
-import { hasScheduledEvents } from '../../../contract/removal/delete-conditions.js'
+import { hasScheduledEvents, isHeldTopic } from '../../../contract/removal/delete-conditions.js'
 import { waitingName } from '../../../contract/arguments/waiting-position.js'
 import type { Effect } from '../../history/span-writer.js'
 import { removalOfAll } from '../../schedule/waiting-removal.js'
@@ -16,20 +16,29 @@ import { within } from '../../store/keyspace.js'
 import type { SharedScans } from '../../store/shared-scans.js'
 import type { StoreOperation } from '../../store/store.js'
 import type { TrimContext } from '../trim-context.js'
+import { holderOf } from '../trim-holds.js'
 
 export class TopicRemains {
   /** The topics that had dead letters of this one when it was deleted. */
   letterTopics: ReadonlySet<string> = new Set()
+  /** The last id of the log when the topic was deleted. */
+  throughId = 0n
+  /** Whether the last step also removes the events that arrive before its commit. */
+  readonly takesNewEvents: boolean
   readonly #context: TrimContext
   readonly #topic: string
-  readonly #keepsScheduled: boolean
+  readonly #ifUnused: boolean
   #ofEvents: StoreOperation[] = []
 
-  /** With `keepsScheduled`, a scheduled event prevents the deletion. */
-  constructor(context: TrimContext, topic: string, keepsScheduled: boolean) {
+  constructor(
+    context: TrimContext,
+    topic: string,
+    { ifUnused, takesNewEvents }: { ifUnused: boolean; takesNewEvents: boolean },
+  ) {
     this.#context = context
     this.#topic = topic
-    this.#keepsScheduled = keepsScheduled
+    this.#ifUnused = ifUnused
+    this.takesNewEvents = takesNewEvents
   }
 
   /** Finds the entries that only a rewrite or a new event can add. Call it in the step, before its commit. */
@@ -41,6 +50,13 @@ export class TopicRemains {
     const prefixes = [state.timeIndexPrefix, redactionsPrefix(store, this.#topic)]
     const ranges = [trimmedBlocks, ...prefixes.map(within)]
     this.#ofEvents = deletionsOf(await Promise.all(ranges.map((range) => scans.keys(range))))
+  }
+
+  /** Call this within the commit if new events go too. A cursor over several topics may hold them. */
+  async prepareAgain(): Promise<void> {
+    const consumer = this.#ifUnused ? await holderOf(this.#context, this.#topic) : undefined
+    if (consumer !== undefined) throw isHeldTopic(this.#topic, consumer)
+    await this.prepare()
   }
 
   /** Deletes the topic's entries, and stores a pending erasure of its events. Call it within the commit. */
@@ -62,8 +78,9 @@ export class TopicRemains {
       mayWait ? removalOfAll(store, scans, nameStart) : [],
       ...prefixes.map((prefix) => scans.keys(within(prefix))),
     ])
-    if (this.#keepsScheduled && scheduled.length > 0) throw hasScheduledEvents(topic)
+    if (this.#ifUnused && scheduled.length > 0) throw hasScheduledEvents(topic)
     this.letterTopics = letterTopics
+    this.throughId = lastId()
     const events = { topic, firstId: 0n, lastId: lastId() }
     const operations: StoreOperation[] = [
       { type: 'del', key: topics.key(topic) },

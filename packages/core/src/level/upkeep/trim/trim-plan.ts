@@ -17,7 +17,7 @@ import { damagedBytes } from './damaged-bytes.js'
 
 interface PlanContext {
   store: Store
-  throttle: TrimThrottle
+  throttle: Pick<TrimThrottle, 'afterRead'>
   intervalNs: bigint
 }
 

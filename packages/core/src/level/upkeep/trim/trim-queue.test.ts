@@ -179,6 +179,75 @@ it.each(['1h', '1m'] as const)(
   },
 )
 
+describe('the deletion of a busy topic', () => {
+  /** Queues an append during each of the next 500 writes. Returns the number of appends so far. */
+  function keepBusy({ level, log }: { level: FaultyLevel; log: EventLog }): () => number {
+    let count = 0
+    level.faults.write = async (operations, write) => {
+      const isLast = operations.some(({ type, key }) => type === 'del' && text(key) === '!topics!a')
+      if (isLast) delete level.faults.write
+      else if (count++ < 500)
+        void log.appendAll(['a', 'stays'].map((topic) => ({ topic, payloads: 'new' })))
+      await write(operations)
+    }
+    return () => count
+  }
+
+  it.each([{}, { ifUnused: true }])('ends with the options %j', async (options) => {
+    const opened = await filled(['a'], 3)
+    await using log = opened.log
+    const appends = keepBusy(opened)
+    await log.deleteTopic('a', options)
+    expect(appends()).toBeLessThan(500)
+    // The append that has waited behind the deletion begins the topic again.
+    await log.append('a', 'last')
+    const { last, count } = await log.describe('a')
+    expect([last.sequence, count]).toEqual([2, 2])
+    expect(await log.read('*').toArray()).toHaveLength(appends() + 2)
+    expect(await problemsOf(log)).toEqual([])
+  })
+
+  it.each([1, 2, 3, 4])('with ifUnused spares a held event that follows write %i', async (due) => {
+    const opened = await filled(['a'], 3)
+    await using log = opened.log
+    const match = { types: ['Held'] }
+    const worker = log.consumer('*', 'audit', { hold: true, match })
+    await Promise.all([worker.run(() => undefined), worker.idle().then(() => worker.close())])
+    let count = 0
+    const appends: Promise<unknown>[] = []
+    opened.level.faults.write = (operations, write) => {
+      if (++count <= due) appends.push(log.append('a', { type: count === due ? 'Held' : 'Other' }))
+      return write(operations)
+    }
+    await log.deleteTopic('a', { ifUnused: true }).catch((error: unknown) => {
+      expect(error).toMatchObject({ code: 'GOETHE_CONFLICT' })
+    })
+    await Promise.all(appends)
+    expect(await log.read('a', { match }).toArray()).toHaveLength(count >= due ? 1 : 0)
+  })
+})
+
+it.each([undefined, 'lastId'])('a retention right behind a deletion works: %s', async (option) => {
+  const { level, log } = await filled(['a'], 1)
+  await using _ = log
+  await log.enforceRetention()
+  const lastId = option && (await log.describe('a')).last.id
+  let setting: Promise<void> | undefined
+  level.faults.write = async (operations, write) => {
+    if (operations.some(({ type, key }) => type === 'del' && text(key) === '!topics!a')) {
+      const { queuedBytes } = log.status()
+      setting = log.setRetention('a', { count: 1 })
+      await until(() => log.status().queuedBytes > queuedBytes)
+    }
+    await write(operations)
+  }
+  await log.deleteTopic('a', lastId ? { lastId } : {})
+  await setting
+  await log.append('a', ['first', 'second'])
+  await log.enforceRetention()
+  expect(await countsOf(log, ['a'])).toEqual([1])
+})
+
 describe('a deletion with conditions', () => {
   it('removes the last event in the write that removes the topic', async () => {
     const { log, writes } = await filled(['a'], 3)

@@ -10,12 +10,13 @@ import type { TopicState } from '../../state/topic-state.js'
 import { noteDeletions } from '../../store/deletion-notes.js'
 import { SharedScans } from '../../store/shared-scans.js'
 import type { StoreOperation } from '../../store/store.js'
+import { deletesPerBatch } from '../../tuning.js'
 import type { TrimContext } from '../trim-context.js'
 import { withoutBlocks } from './commit-edit.js'
 import type { CommitKeys } from './commit-keys.js'
 import type { TopicRemains } from './topic-remains.js'
 import type { StepLoss, TrimLosses } from './trim-losses.js'
-import type { TrimPlan } from './trim-plan.js'
+import { type TrimPlan, planTrim } from './trim-plan.js'
 
 /** Asks for the removal of a topic's events up to an id. */
 export interface TrimOrder {
@@ -25,7 +26,7 @@ export interface TrimOrder {
   /** The commit of each step asks this. After false, the order removes nothing more. */
   readonly mayGoOn?: ((state: TopicState) => boolean) | undefined
   readonly losses?: TrimLosses | undefined
-  /** If this is set, the last step also deletes the topic, unless it has got a later event. */
+  /** If this is set, the last step also deletes the topic, unless it has got a later event that must stay. */
   readonly deletion?: TopicRemains | undefined
 }
 
@@ -77,7 +78,7 @@ async function write(
       const scans = new SharedScans(store)
       await Promise.all(changes.map((change) => change.confirm(scans)))
       confirmed = changes.filter(({ isConfirmed }) => isConfirmed)
-      if (confirmed.length < changes.length)
+      if (confirmed.length < changes.length || confirmed.some(({ hasNewPlan }) => hasNewPlan))
         shared = await sharedOperations(context, commits, confirmed)
       deleted = confirmed.flatMap((change) => change.deleted ?? [])
       notes = await noteDeletions(store, deleted, context.lastId())
@@ -111,7 +112,8 @@ function strongest(effects: readonly (Effect | undefined)[]): Effect | undefined
 
 /** What a step does to one topic. */
 class TopicChange {
-  readonly plan: TrimPlan | undefined
+  plan: TrimPlan | undefined
+  hasNewPlan = false
   /** Undefined while the commit has yet to decide. */
   result: PromiseSettledResult<StepOutcome> | undefined
   isConfirmed = false
@@ -145,11 +147,16 @@ class TopicChange {
   /** Decides within the commit. */
   async confirm(scans: SharedScans): Promise<void> {
     const { store, states } = this.#context
-    const { plan } = this
-    const { topic, throughId, effect, mayGoOn } = this.#order
+    const { topic, effect, mayGoOn } = this.#order
+    let { throughId } = this.#order
     try {
       const state = await states.load(topic)
       if (mayGoOn?.(state) === false) return this.#end(0, 'stopped')
+      if (this.#deletion?.takesNewEvents && state.lastId > throughId) {
+        throughId = state.lastId
+        await this.#planAgain(state)
+      }
+      const { plan } = this
       const trimmed = plan?.trimmed ?? state.trimmed
       const isEmpty = state.lastId === throughId && trimmed.sequence === state.lastSequence
       const remains = isEmpty ? await this.#deletion?.removal(scans) : undefined
@@ -178,6 +185,15 @@ class TopicChange {
 
   fail(reason: unknown): void {
     if (this.result?.status !== 'rejected') this.result = { status: 'rejected', reason }
+  }
+
+  /** Extends a deletion to the events that have arrived since its plan. Appends wait now, so it takes no pause. */
+  async #planAgain(state: TopicState): Promise<void> {
+    const { store, intervalNs } = this.#context
+    await this.#deletion!.prepareAgain()
+    const unthrottled = { store, intervalNs, throttle: { afterRead: async () => undefined } }
+    this.plan = await planTrim(unthrottled, state, state.lastId, deletesPerBatch)
+    this.hasNewPlan = true
   }
 
   #end(count: number, status: StepOutcome['status']): void {
