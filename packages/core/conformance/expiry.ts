@@ -79,6 +79,18 @@ export function expiryTests({ group, test }: Suite): void {
       assertEqual(texts(await eventsOf(log, 's-1')), ['new'])
     })
 
+    test('a consumer is told of the events that it loses with a topic', async ({ log, clock }) => {
+      await appendOld(log, 's-1', 's-2', 's-2')
+      const worker = log.consumer({ prefix: 's-' }, 'w', { maxInFlight: 1, onWarning: () => {} })
+      for await (const delivery of worker) {
+        await delivery.ack()
+        break
+      }
+      await worker.close()
+      assertEqual((await expireTopics(log, 's-', deleting(clock))).topics, 2)
+      assertEqual((await log.cursors())[0]?.lost, 2)
+    })
+
     test('runs may overlap', async ({ log, clock }) => {
       await appendOld(log, 's-1', 's-2', 's-3', 's-4')
       await Promise.all([1, 2, 3].map(() => expireTopics(log, 's-', deleting(clock))))

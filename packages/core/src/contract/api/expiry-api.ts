@@ -20,7 +20,8 @@ export interface ExpireOptions {
   ageMs: number
   /**
    * Also deletes each topic whose last event is that old, unless it has a hold or a scheduled event. A deleted
-   * topic loses its cursors and its retention, and begins again at sequence 1. Default: false.
+   * topic loses its cursors and its retention, and begins again at sequence 1. The log redacts its dead letters, even
+   * young ones. Default: false.
    */
   deleteEmpty?: boolean | undefined
   /** Ends the run with GOETHE_ABORTED, once its calls in flight have ended. */

@@ -102,12 +102,13 @@ test.for(['GOETHE_CORRUPT', 'GOETHE_FORBIDDEN'] as const)(
   },
 )
 
-test('a log that refuses the conditions of a deletion ends the run, and loses nothing', async () => {
+test('a log that refuses the conditions of a deletion ends the run, and keeps all topics', async () => {
   await fill(names(60))
   const refusal = new ArgumentError("Unknown option 'ifUnused'")
   const deleteTopic = vi.spyOn(log, 'deleteTopic').mockRejectedValue(refusal)
   await expect(expire({ deleteEmpty: true })).rejects.toBe(refusal)
-  expect([deleteTopic.mock.calls.length, await left()]).toEqual([50, names(60)])
+  expect([deleteTopic.mock.calls.length, await log.topics()]).toEqual([50, names(60)])
+  expect(await left()).toEqual(names(60).slice(50))
 })
 
 test('the signal ends a run after its calls in flight', async () => {

@@ -87,15 +87,18 @@ export class ExpiryRun {
 
   async #expire(topic: string): Promise<void> {
     const { before, deleteEmpty } = this.#settings
-    const { first, last, count } = await this.#log.describe(topic)
-    if (deleteEmpty && last.time < before && (await this.#delete(topic, last.id))) {
-      this.#result.topics++
-      this.#result.events += count
-    } else if (first !== undefined && first.time < before) {
+    const { first, last } = await this.#log.describe(topic)
+    // The trim comes first, because only a trim tells consumers of the unfinished events that they lose.
+    if (first !== undefined && first.time < before) {
       const trimmed = await this.#log.trim(topic, { before })
       this.#result.events += trimmed.count
-      if (trimmed.heldBy !== undefined) this.#result.held++
+      if (trimmed.heldBy !== undefined) {
+        this.#result.held++
+        return
+      }
     }
+    if (deleteEmpty && last.time < before && (await this.#delete(topic, last.id)))
+      this.#result.topics++
   }
 
   /** Resolves with false if the topic has a new event, a hold or a scheduled event. */
