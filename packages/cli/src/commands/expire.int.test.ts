@@ -1,5 +1,7 @@
+import { createHash } from 'node:crypto'
 import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
+import { serve } from '@goethe/server'
 import { openLog } from '@goethe/store'
 import { type RunResult, jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
 import { temporaryFolder } from '../../tests-support/temporary-folder.js'
@@ -39,6 +41,21 @@ test('without --yes, the command announces the removal and removes nothing', asy
     'This removes 6 events and 1 topic of s-*; consumers hold old events of 2 topics.',
   )
   expect([code, jsonLines((await goethe('read', '*')).stdout).length]).toEqual([2, 13])
+})
+
+test('a dry run that lacks a permission does not claim to have expired topics', async () => {
+  await using log = await openLog(data)
+  const token = 'a-token-that-may-only-read'
+  const sha256 = createHash('sha256').update(token).digest('hex')
+  const tokens = [
+    { name: 'reader', sha256, grants: [{ topics: 's-*', rights: ['read' as const] }] },
+  ]
+  await using server = await serve(log, { http: { port: 0 }, grpc: { port: 0 }, auth: { tokens } })
+  const address = `127.0.0.1:${server.addresses.grpc!.port}`
+  const { stderr } = await runGoethe([...expire, '--dry-run', '--server', address], {
+    environment: { GOETHE_TOKEN: token },
+  })
+  expect(stderr).toMatch(/^goethe: Missing permission/)
 })
 
 test.for(['s-', '*'])('the topics %s are refused', async (topics) => {

@@ -1,4 +1,4 @@
-import { type ExpireResult, expireTopics } from '@goethe/core'
+import { type ExpireResult, expireTopics, isGoetheError } from '@goethe/core'
 import { type Command, InvalidArgumentError } from 'commander'
 import { parseAge } from '../arguments/duration.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
@@ -36,7 +36,9 @@ export function expireCommand(shell: Shell): Command {
       const name = escapeControls(`${prefix}*`)
       await withLog(shell, options, { create: false }, async (log) => {
         if (options.dryRun || !options.yes) {
-          const planned = await expireTopics(withoutRemovals(log), prefix, expiry)
+          const planned = await expireTopics(withoutRemovals(log), prefix, expiry).catch(
+            throwOfTopic,
+          )
           const text = `This removes ${amountText(planned)} of ${name}${heldText(planned)}.`
           if (options.dryRun && json) return output.json({ prefix, dryRun: true, ...planned })
           if (options.dryRun) return output.line(text)
@@ -72,6 +74,13 @@ consumer with a query holds all of its unprocessed events, so the command may re
       ],
     ],
   })
+}
+
+/** After the error of one topic, a run says that it has expired the others. A dry run has expired none. */
+function throwOfTopic(error: unknown): never {
+  const isOfTopic =
+    isGoetheError(error, 'GOETHE_CORRUPT') || isGoetheError(error, 'GOETHE_FORBIDDEN')
+  throw isOfTopic && isGoetheError(error.cause) ? error.cause : error
 }
 
 /** Without the star, a name would also select the topics that only begin with it. */
