@@ -51,4 +51,10 @@ interface Listeners<Name, Listener> {
   off(event: Name, listener: Listener): this
   addListener(event: Name, listener: Listener): this
   removeListener(event: Name, listener: Listener): this
+  prependListener(event: Name, listener: Listener): this
+  prependOnceListener(event: Name, listener: Listener): this
+  removeAllListeners(event?: Name): this
+  listenerCount(event: Name): number
+  listeners(event: Name): Listener[]
+  rawListeners(event: Name): Listener[]
 }
