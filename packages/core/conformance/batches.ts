@@ -90,6 +90,24 @@ export function batchTests(suite: Suite): void {
       assertEqual(await log.cursor('a', 'w').lag(), 1)
     })
 
+    test('a call that throws is aborted before its events are repeated', async ({ log }) => {
+      await log.append('a', numbered('e', 2))
+      const steps: unknown[] = []
+      const handler: BatchHandler = (events, { signal, deliveries }) => {
+        if (steps.push(sequences(events)) > 1) return
+        signal.addEventListener('abort', () => {
+          steps.push((signal.reason as { code: string }).code)
+          for (const { nack } of deliveries) void nack()
+        })
+        throw new Error('bad')
+      }
+      await drain(log.consumer('a', 'w', once), handler, { size: 2, waitMs, ...silent })
+      assertEqual(
+        [steps, await deadTexts(log)],
+        [[[1, 2], 'GOETHE_DELIVERY_EXPIRED', [1], [2]], []],
+      )
+    })
+
     test('with orderBy, a batch has one event of each value', async ({ log }) => {
       const events = range(0, 8).map((number) => ({ tags: [`customer:${number % 3}`] }))
       await log.append('a', events)

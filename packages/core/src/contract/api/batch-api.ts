@@ -17,8 +17,8 @@ export type BatchHandler<Event = LogEvent> = {
 /** One call of a `BatchHandler`. */
 export interface Batch<Event = LogEvent> {
   /**
-   * Aborts when the call times out, or when the worker loses one of its events; see `Delivery.signal`. The call
-   * then counts as failed, even if the handler returns.
+   * Aborts when the call throws or times out, or when the worker loses one of its events; see `Delivery.signal`. The
+   * call then counts as failed, even if the handler returns. Pass it to all work that the handler starts.
    */
   readonly signal: RuntimeAbortSignal
   /**
@@ -40,7 +40,10 @@ export interface BatchOptions<Event = LogEvent> {
    * Default: 0, so that a batch has the events that have arrived.
    */
   waitMs?: number | undefined
-  /** How many batches to handle concurrently. Default: 1. */
+  /**
+   * How many batches to handle concurrently. Together they have at most the consumer's `maxInFlight` events, which
+   * is 256 unless you raise it. Default: 1.
+   */
   concurrency?: number | undefined
   /**
    * Milliseconds after which a call counts as hung. It then fails with GOETHE_DELIVERY_EXPIRED, and its signal

@@ -49,6 +49,12 @@ export class BatchCall<Event> extends LazySignal {
       })
       // A handler that returns at its signal has not handled all events.
       if (this.isAborted) throw this.signal.reason
+    } catch (cause) {
+      // A handler with `Promise.all` throws while its other work goes on, which must not overtake the repetition.
+      const message = 'The handler has failed, so the rest of its call must stop'
+      if (!this.isAborted)
+        this.abort(new GoetheError('GOETHE_DELIVERY_EXPIRED', message, { cause }))
+      throw cause
     } finally {
       this.#giveUp = undefined
       this.#stopTimer?.()

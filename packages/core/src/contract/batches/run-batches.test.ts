@@ -118,6 +118,20 @@ test('after the loss of one event, the others are repeated once the handler has 
   expect(outcomes).toMatchObject([{ reason: 'lost' }, { status: 'fulfilled' }])
 })
 
+test('the warning of a redacted event advises a filter, because a return would skip the others', async () => {
+  await log.append('b', { tags: ['person:4'], data: 1 })
+  await log.redact('b', { match: { tags: ['person:4'] }, reason: 'asked' })
+  const onWarning = vi.fn()
+  const worker = log.consumer('b', 'w', { ...once, onWarning })
+  const running = runBatches(worker, (events) => events.map((event) => event.json()), silent)
+  await worker.idle()
+  await worker.close()
+  await running
+  expect(onWarning.mock.calls).toEqual([
+    [expect.stringContaining("use 'events.filter((event) => !event.redacted)'")],
+  ])
+})
+
 test('an error of onBatchError ends the run', async () => {
   const handler = vi.fn<BatchHandler>().mockRejectedValueOnce(new Error('too large'))
   const onBatchError = (error: unknown): never => {

@@ -84,11 +84,15 @@ export class WorkerChecks {
     if (this.#unseenTag !== undefined) this.#checkTag(this.#unseenTag, event)
   }
 
-  checkFailure({ event }: Delivery): void {
+  checkFailure({ event }: Delivery, usesBatches: boolean): void {
     if (!event.redacted) return
+    // In a loop over a batch, `return` would acknowledge the remaining events without handling them.
+    const remedy = usesBatches
+      ? "use 'events.filter((event) => !event.redacted)'"
+      : "add 'if (event.redacted) return'"
     this.#warn(
       'GOETHE_FAILS_ON_REDACTED',
-      "has failed on a redacted event, which has no data. To skip those, add 'if (event.redacted) return'",
+      `has failed on a redacted event, which has no data. To skip those, ${remedy}`,
     )
   }
 
