@@ -159,7 +159,7 @@ class ArrayReader {
     const fields = this.#document.fields.join(', ').replaceAll(/\p{Cc}/gu, ' ')
     throw this.#wrongDocument(
       'no array',
-      `${fields && `Its fields are ${fields}. `}Pass the path of the array to --array-field, such as data.items`,
+      `${fields && `Its fields are ${fields}. `}Pass the path of the array to --array-field, such as data.items. If the events are in no inner array, leave out that option`,
     )
   }
 

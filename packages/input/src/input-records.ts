@@ -13,6 +13,7 @@ import type { InputRecord } from './input-record.js'
 import { jsonRecordsOf } from './json-records.js'
 import { InputError } from './input-error.js'
 import { type TextOptions, describingBytesMax, lineBytesMax, linesOf } from './lines.js'
+import { withLiteralQuotes } from './literal-quotes.js'
 import { withoutFirstLines } from './skipped-lines.js'
 import { beginsLikeRemark } from './remarks.js'
 import { StoredRemarks } from './stored-remarks.js'
@@ -36,6 +37,8 @@ export interface InputOptions {
   columns?: readonly string[]
   /** Gives the missing last cells of a row empty values. Default: such a row is an error. */
   allowShortRows?: boolean
+  /** Takes quotation marks in a table as ordinary characters. Default: they quote values, as in CSV. */
+  literalQuotes?: boolean
   /** Gets the error of each row that does not fit its table, and lets the reading continue. Default: it throws. */
   onBadRow?: ((error: InputError) => void) | undefined
   /** True if the caller refuses a line that is not JSON, so that no note may say that it is stored. */
@@ -62,16 +65,20 @@ export async function* recordsOf(
   const body = skipFooter ? withoutLastLines(skipFooter, rest, name, onNote) : rest
   const bytesMax = needsJson || format === 'events' ? describingBytesMax : lineBytesMax
   const textOptions = { name, linesBefore: skipLines ?? 0, bytesMax }
+  const knownDelimiter = delimiter ?? (format === 'tsv' ? '\t' : undefined)
+  if (options.literalQuotes && knownDelimiter === undefined) {
+    throw new InputError('--literal-quotes needs the delimiter of a table', {
+      advice: "Pass --delimiter ',' or ' ' or tab",
+      fault: 'options',
+    })
+  }
   if (
     format === 'csv' ||
     format === 'tsv' ||
     (format === 'auto' && (delimiter ?? columns) !== undefined)
   ) {
-    yield* tableRecordsOf(body, name, {
-      ...options,
-      delimiter: delimiter ?? (format === 'tsv' ? '\t' : undefined),
-      onNote,
-    })
+    const table = options.literalQuotes ? withLiteralQuotes(body, knownDelimiter!, name) : body
+    yield* tableRecordsOf(table, name, { ...options, delimiter: knownDelimiter, onNote })
     return
   }
   const text = comment.length > 0 ? withoutComments(body, comment) : body

@@ -21,7 +21,8 @@ export function jsonObjectOf({ payload, place }: InputRecord): JsonObject {
     throw new InputError(`${place} is not JSON`, {
       advice: /^[{[]/.test(text)
         ? `It starts like JSON: ${(cause as Error).message.replaceAll(/\s+/g, ' ')}`
-        : 'If it is a table with a header, pass --format csv. For lines of plain text, such as an access log, goethe import --help has a recipe. ' +
+        : 'If it is a table with a header, pass --format csv. For one without a header, pass --delimiter CHARACTER and --columns NAMES. ' +
+          'For lines of plain text, such as an access log, goethe import --help has a recipe. ' +
           'To leave out such lines, pass --skip-lines COUNT, --skip-footer COUNT or --comment PREFIX',
       cause,
     })
@@ -93,7 +94,9 @@ export function adviceOnFields({ value }: JsonObject, { isRow }: InputRecord): s
     .replaceAll(/\p{Cc}/gu, ' ')
     .slice(0, 300)
   if (!isRow) return `Its fields are ${names}`
-  return `The columns are ${names}. If that is not the header, pass --skip-lines COUNT or --columns NAMES`
+  const advice = `The columns are ${names}. If that is not the header, pass --skip-lines COUNT or --columns NAMES`
+  if (Object.keys(value).length > 1) return advice
+  return `${advice}. If the rows have several values, name the character between them, as in --delimiter ' '`
 }
 
 /** Describes the value of a field for a message. */

@@ -174,3 +174,26 @@ describe('--skip-footer', () => {
     ])
   })
 })
+
+describe('--literal-quotes', () => {
+  test.each([
+    ['\t', '\n'],
+    [' ', '\r\n'],
+    ['§', '\r'],
+  ])('keeps each mark between %j and %j', async (delimiter, lineEnd) => {
+    const values = ['"open', 'close"', '"both"', '"', '""', 'in"side', '"ä"ö']
+    const rows = values.map((value) => `${value}${delimiter}${value}`)
+    const text = [`a${delimiter}b`, ...rows].join(`${lineEnd}#${delimiter}"${lineEnd}`)
+    expect(await read(text, { delimiter, comment: ['#'], literalQuotes: true })).toEqual(
+      values.map((value) => JSON.stringify({ a: value, b: value })),
+    )
+  })
+
+  test.each(['a\tb\n1\t"x\n2\ty\n', 'a\tb\n1\t"x\n2\t"y\n'])(
+    'the error for %j names it',
+    async (text) => {
+      expect((await read(text, { format: 'tsv' })).at(-1)).toContain('--literal-quotes')
+      expect(await read(text, { format: 'tsv', literalQuotes: true })).toHaveLength(2)
+    },
+  )
+})

@@ -79,7 +79,7 @@ export class LocalTimes {
       this.#rule === 'series'
         ? 'If rows can share a time, pass --repeated-hour order, or --topic-field for several series'
         : 'If the input runs backwards, pass --newest-first'
-    return `${other}. Otherwise correct the order, or give these times an offset. If earlier rows were misread, use a new log`
+    return `${other}. Otherwise correct the order, give these times an offset, or leave out --repeated-hour: then each means the earlier instant. If earlier rows were misread, use a new log`
   }
 
   /** `local` is what the clocks show, read as UTC. Both times are in nanoseconds. */

@@ -65,6 +65,7 @@ export async function* tableRecordsOf(
 }
 
 const skipAdvice = 'If other lines precede the header, pass --skip-lines COUNT'
+const quoteAdvice = 'If the table never quotes its values, as in many logs, pass --literal-quotes'
 const footerAdvice = 'To leave out the last lines, pass --skip-footer COUNT'
 
 class Table {
@@ -192,7 +193,7 @@ class Table {
     const reason = error.message.replace(/ at line \d+/, '')
     return new InputError(
       `${this.#name} is not a valid table: ${reason}, in the row at line ${this.#lines + 1}`,
-      { cause: error },
+      { cause: error, ...(error.code === 'CSV_QUOTE_NOT_CLOSED' && { advice: quoteAdvice }) },
     )
   }
 
@@ -208,8 +209,7 @@ class Table {
         throw new InputError(
           `Line ${line} of ${this.#name} opens a quotation mark that closes in the middle of a value in line ${lastLine}`,
           {
-            advice:
-              'Put each value that has a quotation mark into quotation marks, and double the marks within it',
+            advice: `Put each value that has a quotation mark into quotation marks, and double the marks within it. ${quoteAdvice}`,
           },
         )
       }

@@ -45,11 +45,20 @@ describe.each([
     missing: '--skip-footer',
     inputOf: (times: string[]) => table('at,n', [...times.map((at) => `${at},1`), '(6 rows)']),
   },
+  {
+    options: `${berlin} --literal-quotes`,
+    missing: '--literal-quotes',
+    inputOf: (times: string[]) =>
+      table(
+        'at,agent',
+        times.map((at) => `${at},"Mozilla`),
+      ),
+  },
 ])('$missing with --repeated-hour', ({ options, missing, inputOf }) => {
   const line = `${options} --repeated-hour order`
 
   test('the error names the option, and a dry run takes it', async () => {
-    const without = line.replace(/ --(array-field|comment|skip-footer) \S+/, '')
+    const without = line.replace(/ --((array-field|comment|skip-footer) \S+|literal-quotes)/, '')
     expect(
       (await goethe(`import --topic a ${without} --dry-run`, inputOf(halfHours))).stderr,
     ).toContain(missing)
@@ -116,6 +125,7 @@ describe('the repeated hour', () => {
   ])('%s refuses a third pass', async ([rule, times, advice]) => {
     const { code, stderr } = await load(night(times!), `--repeated-hour ${rule}`)
     expect(stderr).toMatch(new RegExp(`Line 4 .* in order with the rows above.*\n.*${advice}`))
+    expect(stderr).toContain('leave out --repeated-hour')
     expect(code).toBe(1)
   })
 
@@ -126,6 +136,17 @@ describe('the repeated hour', () => {
     },
   )
 })
+
+test.for(['', ' --format csv'])(
+  'the error for a log without a header names the options that it needs%s',
+  async (more) => {
+    const line = `import --topic a --time-field day,clock --comment #${more}`
+    const log = '#Fields: day clock page\n2024-03-01 12:00:00 /a\n2024-03-01 12:00:01 /b\n'
+    const { stderr } = await goethe(line, log)
+    expect(stderr).toContain('--delimiter')
+    expect(stderr).toContain('--columns')
+  },
+)
 
 describe('a note', () => {
   test.for(['', ' --dry-run'])('tells once that import%s takes the present', async (more) => {
@@ -229,6 +250,8 @@ test.for([
 test.for([
   ['append a --array-field b --format csv', 'only with JSON'],
   ['append a Faust --comment #', 'only with lines'],
+  ['append a Faust --literal-quotes', 'only with lines'],
+  ['append a --literal-quotes', 'Pass --delimiter'],
   ['append a --comment=', 'first characters'],
   ['append a --time-field at --repeated-hour order', 'Pass --time-zone'],
   ['import --topic a --allow-changed', 'needs --resume'],

@@ -40,6 +40,10 @@ export function withInputOptions(command: Command): Command {
       'take the missing last cells of a row as empty; needs --delimiter',
     ),
     new Option(
+      '--literal-quotes',
+      'take quotation marks as ordinary characters, as in Zeek logs; needs --delimiter or TSV',
+    ),
+    new Option(
       '--dry-run',
       'store nothing; show the first events, their count and period, and the first 20 bad rows',
     ),

@@ -61,6 +61,7 @@ const optionsOfLines = {
   arrayField: '--array-field',
   columns: '--columns',
   allowShortRows: '--allow-short-rows',
+  literalQuotes: '--literal-quotes',
   dataAsText: '--data-as-text',
   dryRun: '--dry-run',
 } satisfies Partial<Record<keyof Options, string>>

@@ -23,7 +23,7 @@ interface Options extends LogCommandOptions, EventOptions, AttributeOptions, Pla
 const plainTextHelp = `Lines of plain text need a program that puts the time into a field. For an access log:
   jq -Rc '{line: ., time: split("[")[1][:26]}' access.log | goethe import --topic web --sort \\
     --time-field time --time-format '%d/%b/%Y:%H:%M:%S %z' --data-field line --data-as-text
-For syslog, whose times have no year and no zone:
+For syslog, whose times have no year and no zone (import each year by itself):
   jq -Rc '{line: ., time: ("2024 " + .[:15])}' syslog | goethe import --topic system \\
     --time-field time --time-format '%Y %b %e %H:%M:%S' --time-zone Europe/Berlin \\
     --data-field line --data-as-text`
