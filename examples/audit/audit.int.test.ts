@@ -140,6 +140,22 @@ test('an erasure passes once its record is sealed, and a repetition completes it
   expect(await problemsOf(log, heads)).toEqual([`Event ${ids[2]} was erased without a record`])
 })
 
+test('the check reports an erasure whose reason is another request', async () => {
+  const { log, ids, heads } = await sealedTrail()
+  await erase(log, 'acme', { person: 'u1', request: 'request-8' })
+  heads.push(await seal(log, 'acme', privateKey))
+  const metadata = { redacted }
+  const copy = await forged(log, ([first, ...rest]) => [{ ...first!, metadata }, ...rest])
+  expect(await problemsOf(copy, heads)).toEqual([`Event ${ids[0]} was erased without a record`])
+})
+
+test('an erasure ends only once the data has left the files', async () => {
+  const { log } = await sealedTrail()
+  vi.spyOn(log, 'waitForErasure').mockRejectedValueOnce(new Error('disk full'))
+  const erasure = { person: 'u1', request: 'request-9' }
+  await expect(erase(log, 'acme', erasure)).rejects.toThrow('disk full')
+})
+
 test('after an erasure, the log has nothing that confirms a right guess', async () => {
   const log = await emptyLog()
   await log.append(topic, [entry('Gretchen'), entry('Gretchen')])
@@ -193,6 +209,12 @@ test('pages are filtered, and have the entries of one tenant', async () => {
   expect(await readPage(log, 'acme', { target: 'i7' })).toHaveLength(1)
   expect(await readPage(log, 'acme', { until: keptSince })).toEqual([])
   await expect(readPage(log, '*')).rejects.toThrow("A tenant's name must")
+})
+
+test('a page begins at the start of its period', async () => {
+  const { log, ids } = await sealedTrail()
+  const page = await readPage(log, 'acme', { since: new Date(Number(ids[1]! / 1_000_000n)) })
+  expect(page.map(({ id }) => id)).toEqual([ids[2], ids[1]].map(String))
 })
 
 test('the stream repeats a batch that has failed, and a trim waits for it', async () => {

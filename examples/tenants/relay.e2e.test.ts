@@ -73,6 +73,7 @@ test.skipIf(!hasNats || !hasPostgres)(
     if (runsAll) startRelay('acme')
     let relay = startRelay('acme')
     await expect.poll(stored).toBe(2)
+    expect((await manager.streams.info('orders')).config.duplicate_window).toBe(3600e9)
 
     let appended = 0
     for (const victim of victims) {
