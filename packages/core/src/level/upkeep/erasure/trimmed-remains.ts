@@ -6,6 +6,8 @@ import { isGoetheError } from '../../../contract/errors.js'
 import { decodeTopicRecord } from '../../../contract/format/topic-record.js'
 import { deletesPerBatch } from '../../tuning.js'
 import { type EventSpan, redactionNote } from '../../store/erasure-records.js'
+import type { Store } from '../../store/store.js'
+import type { StoreEntry } from '../../store/store-scan.js'
 import { reading } from '../../store/stored-entry.js'
 import type { TrimContext } from '../trim-context.js'
 import { type RewriteStep, blockFrom, rewriteInSteps } from './rewrite-steps.js'
@@ -14,12 +16,13 @@ import { type RewriteStep, blockFrom, rewriteInSteps } from './rewrite-steps.js'
 const noEvents: EventSpan = { topic: '*', firstId: 0n, lastId: 0n }
 
 /**
- * Goes through all topics, because any of them may have had dead letters. Rejects at the end with
+ * Goes through all topics, because any of them may have had dead letters, unless `only` names them. Rejects at the end with
  * GOETHE_CORRUPT if a topic is damaged that `isRequired`.
  */
 export async function eraseTrimmedRemains(
   context: TrimContext,
   isRequired: (topic: string) => boolean,
+  only?: Iterable<string>,
 ): Promise<void> {
   const { store, committer, erasures } = context
   const { topics } = store.keyspaces
@@ -45,7 +48,7 @@ export async function eraseTrimmedRemains(
     ])
   }
   const trimmed: string[] = []
-  for await (const [key, value] of store.scan(topics.range())) {
+  for await (const [key, value] of topicEntries(store, only)) {
     const topic = topics.text(key)
     try {
       const record = reading('topics', key, topic, () => decodeTopicRecord(value))
@@ -57,6 +60,19 @@ export async function eraseTrimmedRemains(
   }
   await erase(trimmed)
   if (damage !== undefined) throw damage
+}
+
+async function* topicEntries(
+  store: Store,
+  only: Iterable<string> | undefined,
+): AsyncGenerator<StoreEntry> {
+  const { topics } = store.keyspaces
+  if (only === undefined) return yield* store.scan(topics.range())
+  for (const topic of only) {
+    const key = topics.key(topic)
+    const value = await store.get(key)
+    if (value !== undefined) yield [key, value]
+  }
 }
 
 /** Returns where trimmed events were. That includes the first block: a trim may have written it again. */

@@ -62,7 +62,7 @@ export class EventCopies {
         context.read(checkSelector(letterTopic), undefined, afterId),
       ),
     )
-    await eraseTrimmedRemains(context, (name) => letterTopics.has(name))
+    await eraseTrimmedRemains(context, () => true, letterTopics)
   }
 
   /** Erases the values of `limitEach` that the consumers of the topic have stored. */

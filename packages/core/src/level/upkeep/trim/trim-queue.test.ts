@@ -248,6 +248,22 @@ it.each([undefined, 'lastId'])('a retention right behind a deletion works: %s', 
   expect(await countsOf(log, ['a'])).toEqual([1])
 })
 
+it('a deletion erases the trimmed events of its dead-letter topics, and of no others', async () => {
+  const { log, writes } = await filled(['a'], 2)
+  await using _ = log
+  const worker = log.consumer('a', 'mailer', { deadLetter: 'dead', maxAttempts: 1 })
+  await (await worker[Symbol.asyncIterator]().next()).value.nack()
+  await worker.close()
+  for (const topic of ['dead', 'other']) {
+    await log.append(topic, ['trimmed', 'kept'])
+    await log.trim(topic, { before: (await log.describe(topic)).last.sequence })
+  }
+  writes.length = 0
+  await log.deleteTopic('a')
+  const isWritten = (topic: string) => writes.flat().includes(`!topics!${topic}`)
+  expect(['dead', 'other'].map(isWritten)).toEqual([true, false])
+})
+
 describe('a deletion with conditions', () => {
   it('removes the last event in the write that removes the topic', async () => {
     const { log, writes } = await filled(['a'], 3)
