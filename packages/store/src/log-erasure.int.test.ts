@@ -44,7 +44,8 @@ describe.each<[string, (path: string) => Database]>([
     const copy = `${directory}-copy`
     copyRunning(directory, copy, (path) => !/lock[^/\\]*$/i.test(path))
     await using log = await open(databaseAt(copy))
-    expect(log.status().pendingErasures).toBe(4)
+    // The redaction has written its three blocks together.
+    expect(log.status().pendingErasures).toBe(2)
     expect(filesWith(copy, secret)).not.toEqual([])
     clock.advance(1000)
     await expect.poll(() => log.status().pendingErasures).toBe(0)
