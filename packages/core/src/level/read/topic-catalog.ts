@@ -73,14 +73,16 @@ export async function existingTopic(states: TopicStates, topic: string): Promise
 
 export async function describeTopic(store: Store, state: TopicState): Promise<TopicDescription> {
   const { topic, lastId, lastSequence, bytes, trimmed } = state
-  const first = await firstOf(store, state)
+  // A trim or an append may come before this read. The count follows the read, so that a caller sees no gap.
+  const found = await firstOf(store, state)
+  const first = found !== undefined && found.sequence <= lastSequence ? found : undefined
   return {
     topic,
     createdAt: dateOf(state.record?.createdId ?? 0n),
     first: first && { id: first.id, sequence: first.sequence, time: dateOf(first.id) },
     last: { id: lastId, sequence: lastSequence, time: dateOf(lastId) },
-    count: lastSequence - trimmed.sequence,
-    bytes: bytes - trimmed.bytes - (first?.trimmedBytes ?? 0),
+    count: first === undefined ? 0 : lastSequence - first.sequence + 1,
+    bytes: first === undefined ? 0 : bytes - trimmed.bytes - first.trimmedBytes,
     retention: state.record?.retention ?? null,
   }
 }

@@ -321,3 +321,19 @@ describe('a deletion with conditions', () => {
     expect((await log.read('dead').toArray()).map((event) => event.text())).toEqual([''])
   })
 })
+
+it.each([7, 9])(
+  'a description counts from its first event during a trim before %i',
+  async (before) => {
+    for (let ticks = 0; ticks < 400; ticks += 3) {
+      const { log } = await filled(['a'], 8)
+      await using _ = log
+      await log.trim('a', { before: 3 })
+      const trimming = log.trim('a', { before })
+      for (let tick = 0; tick < ticks; tick++) await Promise.resolve()
+      const { first, last, count } = await log.describe('a')
+      expect(last.sequence - count + 1).toBe(first?.sequence ?? 9)
+      await trimming
+    }
+  },
+)
