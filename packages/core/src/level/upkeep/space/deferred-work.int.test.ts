@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest'
 import { tempFolder } from '../../../../tests-support/temp-folder.js'
 import { EventLog } from '../../../index.js'
 import { manualClock } from '../../../testing.js'
-import { compactionDelayMs, erasureDelayMsMax } from '../../tuning.js'
+import { compactionDelayMs, deletedCommitsMin, erasureDelayMsMax } from '../../tuning.js'
 
 it('removals postpone the erasure of files up to a longest delay, which no caller waits for', async () => {
   await using folder = await tempFolder()
@@ -54,6 +54,22 @@ it.for([false, true])(
     await expect.poll(() => database.approximateSize('!commits!', '!commits"')).toBeLessThan(16_384)
   },
 )
+
+it('the log drops very many deleted commits before a page passes them', async () => {
+  await using folder = await tempFolder()
+  const [database, clock] = [new ClassicLevel(folder.path), manualClock()]
+  await using log = await EventLog.open(database, { durability: 'os', clock })
+  await log.append('quiet', 'first')
+  for (let count = 0; count <= deletedCommitsMin; count++) await log.append('jobs', 'job')
+  await log.trim('jobs', { before: deletedCommitsMin + 1 })
+  const keptBytes = async (): Promise<number> => {
+    clock.advance(compactionDelayMs)
+    // LevelDB measures only its tables, and this empty range flushes its memory.
+    await database.compactRange('~', '~')
+    return database.approximateSize('!commits!', '!commits"')
+  }
+  await expect.poll(keptBytes).toBeLessThan(16_384)
+})
 
 it('a page among intact commits causes no compaction', async () => {
   await using folder = await tempFolder()

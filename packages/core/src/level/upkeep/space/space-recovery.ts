@@ -16,6 +16,7 @@ import {
   compactionBytesMin,
   compactionEntriesMin,
   compactionDelayMs,
+  deletedCommitsMin,
   leftoversDelayMs,
   passedCommitsPauseMs,
   renewalMs,
@@ -94,7 +95,12 @@ export class SpaceRecovery {
       joint.beginIn(compactionDelayMs)
     })
     const isQuiet = (): boolean => !this.#isClosed && !large.isPlanned && !large.isRunning
-    const joint = this.#newJob(() => this.#compactJoint(compaction, isQuiet))
+    const joint = this.#newJob(async () => {
+      await this.#compactJoint(compaction, isQuiet)
+      const commits = this.#removed.commits()
+      if (isQuiet() && (commits?.entries ?? 0) >= deletedCommitsMin)
+        await this.#dropDeleted(compaction, this.#removed.take(commits!).range)
+    })
     this.#removed.onChange = () => {
       this.#removals++
       large.beginIn(compactionDelayMs)
