@@ -36,16 +36,17 @@ export type SharedEventMap = {
  * Lets a program listen to a log that is either an `EventLog` or in PostgreSQL. TypeScript cannot call the generic
  * methods of their union, so both also have these overloads for the events that they share.
  */
-export type SharedListeners = Listeners<'error', (error: GoetheError) => void> &
-  Listeners<'retentionHeld', (clock: { clockAheadMs: number }) => void> &
-  Listeners<'append', SharedEventMap['append']> &
-  Listeners<'trim', SharedEventMap['trim']> &
-  Listeners<'delete', SharedEventMap['delete']> &
-  Listeners<'deadLetter', SharedEventMap['deadLetter']> &
-  Listeners<'consumerNarrowed', SharedEventMap['consumerNarrowed']> &
-  Listeners<'close', SharedEventMap['close']>
+export type SharedListeners = EventListeners<'error', (error: GoetheError) => void> &
+  EventListeners<'retentionHeld', (clock: { clockAheadMs: number }) => void> &
+  EventListeners<'append', SharedEventMap['append']> &
+  EventListeners<'trim', SharedEventMap['trim']> &
+  EventListeners<'delete', SharedEventMap['delete']> &
+  EventListeners<'deadLetter', SharedEventMap['deadLetter']> &
+  EventListeners<'consumerNarrowed', SharedEventMap['consumerNarrowed']> &
+  EventListeners<'close', SharedEventMap['close']>
 
-interface Listeners<Name, Listener> {
+/** The methods of an emitter for one event. */
+export interface EventListeners<Name, Listener> {
   on(event: Name, listener: Listener): this
   once(event: Name, listener: Listener): this
   off(event: Name, listener: Listener): this
