@@ -19,7 +19,7 @@ const questions = JSON.parse(
 const index = await loadIndex()
 
 for (const [question, answers] of Object.entries(questions)) {
-  test(question, () => {
+  void test(question, () => {
     const found = index.search(question).slice(0, visibleResults).map(sectionOf)
     assert.ok(
       answers.some((answer) => found.includes(answer)),

@@ -107,7 +107,9 @@ describe.skipIf(!hasPostgres)('a deletion with conditions', () => {
       const counts = ['stored_events', 'producers', 'waiting', 'topics'].map(
         (table) => `(select count(*)::int from ${log.schema}.${table})`,
       )
-      left.push((await database.pool.query(`select array[${counts}] as counts`)).rows[0].counts)
+      left.push(
+        (await database.pool.query(`select array[${counts.join()}] as counts`)).rows[0].counts,
+      )
       return answer
     }
     await log.deleteTopic('a', { lastId })
