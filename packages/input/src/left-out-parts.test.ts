@@ -189,11 +189,23 @@ describe('--literal-quotes', () => {
     )
   })
 
-  test.each(['a\tb\n1\t"x\n2\ty\n', 'a\tb\n1\t"x\n2\t"y\n'])(
-    'the error for %j names it',
+  test.each(['a\tb\tc\n1\tx\n', 'a\tb\tc\n1\t"x"\n', 'a\tb\n1\t"x\ty"\tz\n'])(
+    'the error for %j does not name it, because it would not help',
     async (text) => {
-      expect((await read(text, { format: 'tsv' })).at(-1)).toContain('--literal-quotes')
-      expect(await read(text, { format: 'tsv', literalQuotes: true })).toHaveLength(2)
+      const error = (await read(text, { format: 'tsv' })).at(-1)
+      expect(error).toContain('Line 2')
+      expect(error).not.toContain('--literal-quotes')
     },
   )
+
+  test.each([
+    'a\tb\n1\t"x\n2\ty\n',
+    'a\tb\n1\t"x\n2\t"y\n',
+    'a\tb\n"x\ty"\n2\ty\n',
+    'a\tb\n"x\t1\n2\ty"\n',
+    'a\tb\n1\t"x\ny"\t2\n',
+  ])('the error for %j names it', async (text) => {
+    expect((await read(text, { format: 'tsv' })).at(-1)).toContain('--literal-quotes')
+    expect(await read(text, { format: 'tsv', literalQuotes: true })).toHaveLength(2)
+  })
 })

@@ -300,7 +300,9 @@ class Table {
     }
     const remark = remarkOfRefused(first)
     const totals = this.#totals.places.at(-1)
-    const general = [comment.slice(2), advice, skipAdvice, footerAdvice].filter(Boolean).join('. ')
+    const general = [comment.slice(2), this.#adviceOnQuotes(row), advice, skipAdvice, footerAdvice]
+      .filter(Boolean)
+      .join('. ')
     const text = describeField(record.join(this.#shape.delimiter))
     throw new InputError(
       `${place} ${remark ? `looks like ${remark}, and ` : ''}${fault}: ${text}`,
@@ -311,6 +313,13 @@ class Table {
             : `${totals} looks like a row of totals. Remove it and the lines after it. ${footerAdvice}`,
       },
     )
+  }
+
+  /** Proposes --literal-quotes if the row's first line would then have a value for each column. */
+  #adviceOnQuotes({ raw }: Row): string {
+    const values = raw.split(this.#lineEnd, 1)[0]!.split(this.#shape.delimiter)
+    const isQuoted = values.some((value) => /^\s*"[^"]*$/.test(value))
+    return isQuoted && values.length === this.#names!.length ? quoteAdvice : ''
   }
 
   /** Proposes --comment, unless that would also leave out rows that are read already. */
