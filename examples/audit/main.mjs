@@ -39,7 +39,7 @@ try {
   await erase(log, 'acme', { person: 'u4', request: 'request-9' })
   heads.push(await seal(log, 'acme', privateKey))
 
-  const auditor = { publicKey, heads, keptSince: new Date(Date.now() - keptMs.free) }
+  const auditor = { publicKey, heads, keptSince: new Date(Date.now() - keptMs.free + 3_600_000) }
   const { problems, erasures } = await check(log, 'acme', auditor)
   console.log(problems, erasures) //=> [] Map(1) { 'request-9' => 1 }
   //#endregion
