@@ -4,7 +4,7 @@ import '../support/check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
 const { setUpTools } = await import('../build/set-up.mjs')
-const { quickly } = await import('./quick-tests.mjs')
+const { quickly } = await import('./selection.mjs')
 const { describeCounts, runTests } = await import('./run-tests.mjs')
 const { setUpForTests } = await import('./set-up-for-tests.mjs')
 

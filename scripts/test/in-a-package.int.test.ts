@@ -3,10 +3,15 @@ import { join, relative, resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import { members } from '../build/set-up.mjs'
 import { root, run, runTool } from '../support/run.mjs'
-import { testFilesIn } from './quick-tests.mjs'
+import { testFilesIn } from './test-files.mjs'
 
 // The inner runs must not inherit which files this run has selected.
-const env = { ...process.env, GOETHE_TEST_PARTS: undefined, GOETHE_TEST_QUICK: undefined }
+const env = {
+  ...process.env,
+  GOETHE_TEST_PARTS: undefined,
+  GOETHE_TEST_QUICK: undefined,
+  GOETHE_TEST_CI: undefined,
+}
 
 function manifestOf(folder: string): { scripts?: { test?: string }; bin?: Record<string, string> } {
   return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))

@@ -17,7 +17,7 @@ const { buildSite } = await import('../build/site.mjs')
 const { runTool } = await import('../support/run.mjs')
 const { chosenFolder } = await import('./chosen-folder.mjs')
 const { printTimes } = await import('./print-times.mjs')
-const { quickly } = await import('./quick-tests.mjs')
+const { ciNeeds, quickly } = await import('./selection.mjs')
 const { describeCounts, runTests } = await import('./run-tests.mjs')
 const { setUpTools } = await import('../build/set-up.mjs')
 const { setUpForTests } = await import('./set-up-for-tests.mjs')
@@ -26,11 +26,11 @@ const { onOtherNode, partOf, parts } = await import('./test-parts.mjs')
 const { startThriftyProcesses } = await import('../support/thrifty-processes.mjs')
 
 const usage = `npm test                              the quick checks, in a few minutes
-CI=true npm test                      the checks of CI, which samples variants and seeds
-npm test -- --all                     the same with all variants and seeds; a release needs this
+CI=true npm test                      all unit and .int tests, and a short list of .e2e tests
+npm test -- --all                     all files, variants and seeds; a release needs this
 npm test -- --all tests/cluster       all variants and seeds of some files, or with --only of some parts
 npm test -- --only types,lint         only these steps
-npm test -- --only postgres           one part of CI; tests/README.md describes them
+npm test -- --only postgres           all files of one part; tests/README.md describes the parts
 npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
 npm test -- FILE --reporter=verbose   each test, and what it prints
 
@@ -40,8 +40,8 @@ For the options of vitest, run: npx vitest --help`
 // pnpm passes the separator on, and vitest would ignore what follows it.
 const given = process.argv.slice(2).filter((word) => word !== '--' && word !== '--all')
 const isPlainRun = given.length === 0 && chosenFolder() === ''
-if (process.argv.includes('--all'))
-  Object.assign(process.env, { GOETHE_TEST_ALL: 'true', CI: 'true' })
+const runsAll = process.argv.includes('--all')
+if (runsAll) Object.assign(process.env, { GOETHE_TEST_ALL: 'true', CI: 'true' })
 const isCi = process.env.CI === 'true'
 const isQuickRun = isPlainRun && !isCi
 
@@ -75,6 +75,7 @@ const onAnySystem = [
 
 /**
  * The steps. A step with `leftToCi`, which describes it, runs only in CI or if `--only` names it. A
+ * step that `installs` a program runs there only if the chosen files need it. A
  * step with `ownJob` runs only if `--only` names it, as its job in .github/workflows/test.yml does. So
  * does one with `partOfTests`: in CI the step `tests` has its files, so that no core waits for them. A
  * step with `onSources` needs no built packages. A step brings along the steps that it `needs`.
@@ -83,7 +84,7 @@ const onAnySystem = [
  * the built packages. The other steps wait for them, so that no test meets an overloaded machine, and run in this order.
  * Only the quick tests begin at once, because the compiler would leave a core idle.
  *
- * @type {Record<string, { title: string, work: () => Promise<string>, needs?: string[], beside?: boolean, loud?: boolean, leftToCi?: string, ownJob?: boolean, partOfTests?: boolean, onSources?: boolean }>}
+ * @type {Record<string, { title: string, work: () => Promise<string>, needs?: string[], beside?: boolean, loud?: boolean, leftToCi?: string, installs?: boolean, ownJob?: boolean, partOfTests?: boolean, onSources?: boolean }>}
  */
 const checks = {
   packages: {
@@ -134,12 +135,12 @@ const checks = {
   etcd: {
     title: 'Looking for etcd, for the cluster tests',
     work: () => findDebian('etcd-server'),
-    leftToCi: 'tests with etcd',
+    installs: true,
   },
   postgresql: {
     title: 'Looking for PostgreSQL and pgbouncer, for the tests with a real database',
     work: () => findDebian('postgresql', 'pgbouncer'),
-    leftToCi: 'tests with PostgreSQL',
+    installs: true,
   },
   minio: {
     title: 'Looking for MinIO, for the tests of buckets',
@@ -147,7 +148,7 @@ const checks = {
       await installCondaProgram('minio')
       return ''
     },
-    leftToCi: 'tests with MinIO',
+    installs: true,
   },
   python: {
     title: 'Looking for Python with grpcio-tools, for its examples',
@@ -155,27 +156,27 @@ const checks = {
       await installCondaProgram('python')
       return ''
     },
-    leftToCi: 'the examples in Python',
+    installs: true,
   },
   go: {
     title: 'Looking for Go, for its example',
     work: () => findDebian('golang-go'),
-    leftToCi: 'the example in Go',
+    installs: true,
   },
   nginx: {
     title: 'Looking for nginx, for the tests behind a proxy',
     work: () => findDebian('nginx', 'openssl'),
-    leftToCi: 'tests behind nginx',
+    installs: true,
   },
   nats: {
     title: 'Looking for NATS, for the example of a relay',
     work: () => findDebian('nats-server'),
-    leftToCi: 'the relay to NATS',
+    installs: true,
   },
   nemesis: {
     title: 'Checking the tools that simulate several machines, for the nemesis',
     work: () => findDebian(...nemesisPackages),
-    leftToCi: 'tests with processes or mounts, the nemesis',
+    installs: true,
   },
   kubernetes: {
     title: 'Looking for kubectl and helm, for the tests of deploy',
@@ -183,18 +184,19 @@ const checks = {
       await fetchKubernetesTools()
       return ''
     },
-    leftToCi: 'the rendered manifests',
+    installs: true,
   },
   chromium: {
     title: 'Looking for Chromium, for the tests in a browser',
     work: () => findDebian('chromium'),
-    leftToCi: 'tests in a browser',
+    installs: true,
   },
   tests: {
     title: `Testing on Node ${process.versions.node}`,
     work: async () => {
       if (filters.length > 0) return test(undefined, [], {})
-      return isCi ? testParts(usualParts) : test(undefined, [], quickly)
+      if (runsAll) return testParts(usualParts)
+      return test(undefined, [], isCi ? { GOETHE_TEST_CI: 'true' } : quickly)
     },
     loud: true,
   },
@@ -264,7 +266,7 @@ function readArguments(args) {
   if (at === -1 && args.length > 0) return { chosen: ['tests'], filters: args }
   if (at === -1) {
     const usual = names.filter((name) => !checks[name]?.ownJob && !checks[name]?.partOfTests)
-    return { chosen: usual.filter((name) => isCi || !checks[name]?.leftToCi), filters: args }
+    return { chosen: usual.filter(isWanted), filters: args }
   }
   const chosen = (args[at + 1] ?? '')
     .split(',')
@@ -279,6 +281,17 @@ function readArguments(args) {
     process.exit(1)
   }
   return { chosen, filters: [...args.slice(0, at), ...args.slice(at + 2)] }
+}
+
+/**
+ * Whether a run without `--only` has one of the usual steps. Only `--all` needs the programs of all tests.
+ *
+ * @param {string} name
+ */
+function isWanted(name) {
+  const { leftToCi, installs } = checks[name] ?? {}
+  if (installs) return runsAll || (isCi && ciNeeds.includes(name))
+  return isCi || leftToCi === undefined
 }
 
 /**
@@ -374,9 +387,11 @@ function summarize() {
   if (isQuickRun) {
     const left = Object.values(checks).flatMap(({ leftToCi }) => leftToCi ?? [])
     console.log(
-      `Left to CI, or to CI=true npm test: the build, the types for browsers and of the last release, the lint rules that need types, slow unit tests, most .int and all .e2e tests, ${left.join(', ')}`,
+      `Left to CI, or to CI=true npm test: the build, the types for browsers and of the last release, the lint rules that need types, .slow and most .int tests, a short list of .e2e tests, ${left.join(', ')}`,
     )
     console.log('To run all tests of what you have changed, name it: npm test -- packages/store')
+  } else if (isPlainRun && !runsAll) {
+    console.log('Left to npm test -- --all: most .e2e tests, and further variants and seeds')
   }
   process.exitCode = bad.length === 0 ? 0 : 1
 }

@@ -1,13 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { testFilesIn } from './quick-tests.mjs'
 import { root } from '../support/run.mjs'
+import { ciNeeds, isInCi } from './selection.mjs'
+import { allTestFiles } from './test-files.mjs'
 import { onOtherNode, partOf, parts } from './test-parts.mjs'
 
-const files = testFilesIn('packages', 'examples', 'build-settings', 'scripts', 'tests').filter(
-  (path) => !import.meta.url.endsWith(path),
-)
+const files = allTestFiles().filter((path) => !import.meta.url.endsWith(path))
 const textOf = (path: string) => readFileSync(join(root, path), 'utf8')
 
 test('each part has files', () => {
@@ -36,6 +35,7 @@ const uses = {
 
 const jobsOf = (path: string) => [
   parts[partOf(path)]!,
+  ...(isInCi(path) ? [{ needs: ciNeeds }] : []),
   ...(onOtherNode.filters.some((filter) => path.includes(filter)) ? [onOtherNode] : []),
 ]
 

@@ -21,7 +21,7 @@ it('the edit of each mutant fits in exactly one place', () => {
   expect(stale).toEqual([])
 })
 
-it('mutants name only tests that CI runs', () => {
+it('mutants name only tests that exist', () => {
   const files = new Set(testFilesIn(root))
   expect(mutants.flatMap(({ tests }) => tests).filter((file) => !files.has(file))).toEqual([])
 })

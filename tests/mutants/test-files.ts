@@ -1,15 +1,13 @@
-/** Which test files `.ci/run` runs, and what they need. Paths begin at the root of the repository. */
+/** The test files that may notice a mutant, and what they need. Paths begin at the root of the repository. */
 import { join, relative } from 'node:path'
 import { filesIn } from '../../scripts/support/unless-done.mjs'
-import { releaseTests } from '../../scripts/test/release-tests.mjs'
 
-/** Returns the test files that may notice a mutant. The check of the edits would notice each, so it is left out. */
+/** The check of the edits would notice each, so it is left out. */
 export function testFilesIn(checkout: string): string[] {
   return ['packages', 'tests', 'examples']
     .flatMap((folder) => filesIn(join(checkout, folder)))
     .map((path) => relative(checkout, path).replaceAll('\\', '/'))
     .filter((file) => file.endsWith('.test.ts') && !file.startsWith('tests/mutants/'))
-    .filter((file) => !releaseTests.includes(file))
 }
 
 /** Whether a test uses the built packages. The model bundles the sources itself. */

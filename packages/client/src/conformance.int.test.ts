@@ -2,7 +2,7 @@ import { EventLog, type EventLogOptions } from '@goethe/core'
 import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
 import { MemoryLevel } from 'memory-level'
 import { describe, it } from 'vitest'
-import { sampleOf } from '../../core/tests-support/heavy-cases.js'
+import { sampleOf } from '../../core/tests-support/samples.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { TestServer } from '../tests-support/test-server.js'
 import { type ConnectOptions, connect } from './index.js'
@@ -17,7 +17,7 @@ eventLogConformance({
 
 eventLogConformance({
   name: 'a log on a server, with streamCalls',
-  ...sampleOf('streamCalls', { describe, it }, { oneOf: 12, hasGroups: false }),
+  ...sampleOf('streamCalls', { describe, it }),
   traits: ['clock', 'reopen'],
   open: (options) => openOn(new MemoryLevel(), options, { streamCalls: true }),
 })

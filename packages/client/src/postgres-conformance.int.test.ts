@@ -9,7 +9,7 @@ import {
 } from '@goethe/core/conformance'
 import { manualClock } from '@goethe/core/testing'
 import { afterAll, describe, expect, it } from 'vitest'
-import { sampleOf } from '../../core/tests-support/heavy-cases.js'
+import { sampleOf } from '../../core/tests-support/samples.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
@@ -112,7 +112,7 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
     eventLogConformance({
       name: `over ${name}`,
       // The engine and each transport run all cases elsewhere.
-      ...sampleOf(name, all, { oneOf: 16, hasGroups: false }),
+      ...sampleOf(name, all),
       traits: ['clock', 'reopen'],
       lacks: transport.lacks,
       open: (options) => open(transport, schemas.take(), options),

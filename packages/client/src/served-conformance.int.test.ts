@@ -6,7 +6,7 @@ import { openPostgresLog } from '@goethe/postgres'
 import { MemoryLevel } from 'memory-level'
 import { describe, it } from 'vitest'
 import { runsAll } from '../../core/tests-support/all-tests.js'
-import { sampleOf } from '../../core/tests-support/heavy-cases.js'
+import { sampleOf } from '../../core/tests-support/samples.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { withTracing } from '../../extensions/src/opentelemetry/with-tracing.js'
 import { withSchemas } from '../../extensions/src/schemas/with-schemas.js'
@@ -71,7 +71,7 @@ function conformsOn(store: string, newPlace: () => Place): void {
     }
     eventLogConformance({
       name,
-      ...sampleOf(`${store} ${name}`, { describe, it }, { oneOf: 40, hasGroups: false }),
+      ...sampleOf(`${store} ${name}`, { describe, it }),
       traits: ['clock', 'reopen'],
       lacks: name === 'serve' ? [] : ['verify', 'transfer'],
       open: (options) => open(newPlace(), options),

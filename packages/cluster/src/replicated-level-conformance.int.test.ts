@@ -4,7 +4,7 @@ import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
 import { storeConformance } from '@goethe/core/conformance'
 import type { Database } from '@goethe/core'
-import { sampleOf, shortSampleOf } from '../../core/tests-support/heavy-cases.js'
+import { sampleOf, shortSampleOf } from '../../core/tests-support/samples.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { failuresOf } from '../../store/tests-support/abstract-level-suite.js'
 import { LoneLevel, LoneMember } from '../tests-support/lone-member.js'
@@ -38,7 +38,7 @@ describe('ReplicatedLevel', () => {
 storeConformance({
   name: 'a replicated level over segments',
   // The store of segments runs all cases by itself.
-  ...sampleOf('replicated segments', { describe, it }, { oneOf: 3 }),
+  ...sampleOf('replicated segments', { describe, it }),
   store: async () => {
     const folder = await tempFolder()
     const disk = new MemoryDisk()

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { describe, it } from 'vitest'
-import { shortSampleOf } from '../tests-support/heavy-cases.js'
+import { shortSampleOf } from '../tests-support/samples.js'
 import { storeConformance } from './index.js'
 
 async function folder(): Promise<{ path: string; remove: () => Promise<void> }> {

@@ -1,6 +1,6 @@
 import { PGlite } from '@electric-sql/pglite'
 import { afterAll, beforeAll, describe, it } from 'vitest'
-import { shortSampleOf } from '../../core/tests-support/heavy-cases.js'
+import { shortSampleOf } from '../../core/tests-support/samples.js'
 import { postgresConformance } from '../tests-support/conformance.js'
 import type { PostgresPool } from './index.js'
 import { pglitePool } from './pglite/pglite-pool.js'

@@ -1,6 +1,6 @@
 import { Pool, types } from 'pg'
 import { afterAll, beforeAll, describe, it } from 'vitest'
-import { shortSampleOf } from '../../core/tests-support/heavy-cases.js'
+import { shortSampleOf } from '../../core/tests-support/samples.js'
 import { postgresConformance } from '../tests-support/conformance.js'
 import { Pgbouncer, hasPgbouncer } from '../tests-support/pgbouncer.js'
 import { useDatabase } from '../tests-support/test-database.js'

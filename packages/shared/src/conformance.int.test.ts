@@ -1,12 +1,12 @@
 import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
 import { describe, it } from 'vitest'
-import { sampleOf } from '../../core/tests-support/heavy-cases.js'
+import { sampleOf } from '../../core/tests-support/samples.js'
 import { SharedDirectory } from '../tests-support/shared-directory.js'
 
 // The embedded log and the client pass all cases elsewhere, so a sample shows that calls reach them.
 describe.each(['owner', 'client'] as const)('a shared log as the %s', (role) => {
   eventLogConformance({
-    ...sampleOf(role, { describe, it }, { oneOf: 50, hasGroups: false }),
+    ...sampleOf(role, { describe, it }),
     name: 'conformance',
     traits: ['clock', 'reopen'],
     open: async (options) => openIn(await SharedDirectory.create(), options),

@@ -33,7 +33,7 @@ export const mutants: Mutant[] = [
     file: 'packages/cluster/src/replica/rules.ts',
     before: 'end.epoch < last.epoch || end.lsn < last.lsn',
     after: 'end.lsn < last.lsn',
-    tests: ['packages/cluster/simulation/simulation.test.ts'],
+    tests: ['packages/cluster/simulation/simulation.slow.test.ts'],
     title: 'keeps every invariant',
   },
   {

@@ -4,7 +4,7 @@ import type { Mutant } from '../mutant.js'
 const versions = ['packages/store/src/leveldb/old-versions.int.test.ts']
 const others = ['packages/store/src/event-index/other-topics.int.test.ts']
 const cost = ['packages/core/src/level/read/search-cost.test.ts']
-const delayed = ['packages/core/src/level/cursor/many-delayed.test.ts']
+const delayed = ['packages/core/src/level/cursor/many-delayed.slow.test.ts']
 
 export const mutants: Mutant[] = [
   {

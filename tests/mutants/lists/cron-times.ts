@@ -1,6 +1,6 @@
 import type { Mutant } from '../mutant.js'
 
-const tests = ['packages/core/src/contract/schedule/zoned-cron.test.ts']
+const tests = ['packages/core/src/contract/schedule/zoned-cron.slow.test.ts']
 
 export const mutants: Mutant[] = [
   {

@@ -339,7 +339,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/level/store/damaged-range.ts',
     before: 'ids.find((id) => id > afterId) ??',
     after: 'ids.find((id) => id > afterId * 0n) ??',
-    tests: ['packages/core/src/level/damage-cost.test.ts'],
+    tests: ['packages/core/src/level/damage-cost.slow.test.ts'],
     title: 'a trim has shortened',
   },
 ]

@@ -3,7 +3,7 @@ import type { Mutant } from '../mutant.js'
 
 const promise = 'Input is not taken for something else'
 const conformance = ['packages/core/conformance/memory-level.int.test.ts']
-const tables = ['packages/input/src/odd-lines.test.ts']
+const tables = ['packages/input/src/odd-lines.slow.test.ts']
 const positions = ['packages/cli/src/commands/keys-and-pages.int.test.ts']
 
 export const mutants: Mutant[] = [

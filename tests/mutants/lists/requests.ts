@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/level/append/used-keys.ts',
     before: '!this.#context.isInFlight(key.tag) && ',
     after: '',
-    tests: ['packages/core/src/level/append/used-keys.test.ts'],
+    tests: ['packages/core/src/level/append/used-keys.slow.test.ts'],
   },
   {
     name: 'a key takes other content for a repetition',
@@ -61,7 +61,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/level/labels/rebuilt-labels.ts',
     before: '?.storedTags',
     after: '?.tags',
-    tests: ['packages/core/src/level/append/used-keys.test.ts'],
+    tests: ['packages/core/src/level/append/used-keys.slow.test.ts'],
   },
   {
     name: 'a client gathers appends with keys',

@@ -2,7 +2,7 @@
 import type { Mutant } from '../mutant.js'
 
 const consumer = 'packages/core/src/level/consumer'
-const stored = { tests: [`${consumer}/value-limits.test.ts`] }
+const stored = { tests: [`${consumer}/value-limits.slow.test.ts`] }
 const model = { tests: ['tests/model/model.e2e.test.ts'], title: 'a log in memory' }
 const conformance = (title: string): Pick<Mutant, 'tests' | 'title'> => ({
   tests: ['packages/core/conformance/memory-level.int.test.ts'],

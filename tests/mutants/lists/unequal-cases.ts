@@ -8,7 +8,7 @@ export const mutants: Mutant[] = [
     file: 'packages/workflows/src/execution/step.ts',
     before: 'Math.min(firstMs * 2 ** (attempt - 1), longestMs)',
     after: 'Math.min(firstMs * attempt, longestMs)',
-    tests: ['packages/workflows/src/execution/step.test.ts'],
+    tests: ['packages/workflows/src/execution/step.slow.test.ts'],
     title: 'twice the one before',
   },
   {
@@ -17,7 +17,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/level/consumer/value-limits.ts',
     before: 'definitions.some(({ count }) => count !== undefined)',
     after: 'definitions.every(({ count }) => count !== undefined)',
-    tests: ['packages/core/src/level/consumer/value-limits.test.ts'],
+    tests: ['packages/core/src/level/consumer/value-limits.slow.test.ts'],
     title: 'keep the strictest limit',
   },
   {

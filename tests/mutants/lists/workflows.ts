@@ -4,7 +4,7 @@ import type { Mutant } from '../mutant.js'
 const source = 'packages/workflows/src'
 const suite = [`${source}/in-memory.test.ts`, `${source}/every-log.int.test.ts`]
 const crashes = [`${source}/crashes.test.ts`]
-const generated = [`${source}/generated.test.ts`]
+const generated = [`${source}/generated.slow.test.ts`]
 
 const once = 'A workflow appends once'
 const samePath = 'A replay takes the same path'
@@ -325,7 +325,7 @@ export const mutants: readonly Mutant[] = [
     file: `${source}/worker/keep-alive.ts`,
     before: 'logMs - last.logMs',
     after: 'last.logMs - logMs',
-    tests: [`${source}/costs.test.ts`],
+    tests: [`${source}/costs.slow.test.ts`],
     title: 'share an extension',
   },
   {
@@ -370,7 +370,7 @@ export const mutants: readonly Mutant[] = [
     file: `${source}/journal/identity.ts`,
     before: '`${key}#${run.uid}`',
     after: '`${key}#`',
-    tests: [`${source}/execution/step.test.ts`],
+    tests: [`${source}/execution/step.slow.test.ts`],
     title: 'different keys',
   },
   {
@@ -397,7 +397,7 @@ export const mutants: readonly Mutant[] = [
     file: `${source}/execution/attempt.ts`,
     before: '() => controller.abort(signal.reason)',
     after: '() => undefined',
-    tests: [`${source}/execution/step.test.ts`],
+    tests: [`${source}/execution/step.slow.test.ts`],
     title: 'cancel aborts',
   },
   {
@@ -442,7 +442,7 @@ export const mutants: readonly Mutant[] = [
     file: `${source}/execution/replay/unfinished-clean-up.ts`,
     before: 'lost[0] !== undefined',
     after: "lost[0] === ''",
-    tests: [`${source}/execution/replay/stops.test.ts`],
+    tests: [`${source}/execution/replay/stops.slow.test.ts`],
     title: 'lostResumePoint',
   },
   {
@@ -460,7 +460,7 @@ export const mutants: readonly Mutant[] = [
     file: `${source}/worker/keep-alive.ts`,
     before: 'timeoutMs > handlerTimeoutMs',
     after: 'timeoutMs < handlerTimeoutMs',
-    tests: [`${source}/execution/step.test.ts`],
+    tests: [`${source}/execution/step.slow.test.ts`],
     title: 'whole timeout',
   },
   {
@@ -506,7 +506,7 @@ export const mutants: readonly Mutant[] = [
     file: `${source}/worker/kept-runs.ts`,
     before: 'history.includes === true',
     after: 'history.includes === false',
-    tests: [`${source}/costs.test.ts`],
+    tests: [`${source}/costs.slow.test.ts`],
     title: '900 children',
   },
   {

@@ -1,6 +1,6 @@
 import type { Operation } from './index.js'
 
-/** The operations that may wait for the lock of all cursors. operations.test.ts compares this list with the SQL. */
+/** The operations that may wait for the lock of all cursors. operations.slow.test.ts compares this list with the SQL. */
 export const cursorLockers: ReadonlySet<Operation> = new Set<Operation>([
   'begin_cursor',
   'begin_import',

@@ -9,7 +9,7 @@ import {
 } from '@goethe/core'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { sampleOf, withoutHeavyCases } from '../../../core/tests-support/heavy-cases.js'
+import { sampleOf, withoutHeavyCases } from '../../../core/tests-support/samples.js'
 import { ClusteredStores } from '../../tests-support/clustered-stores.js'
 
 let cluster: ClusteredStores
@@ -21,7 +21,7 @@ afterAll(() => cluster[Symbol.asyncDispose]())
 
 const collected = collectTests()
 eventLogConformance({
-  ...sampleOf('follower', { ...collected, it: withoutHeavyCases(collected.it) }, { oneOf: 3 }),
+  ...sampleOf('follower', { ...collected, it: withoutHeavyCases(collected.it) }),
   name: 'a follower',
   lacks: ['transfer'],
   open: async () => ({ log: followerLog() }),

@@ -9,7 +9,12 @@ test('npm run coverage tells the code that a test has run from the code that it 
   const tested = 'packages/core/src/contract/api/interval'
   const args = [`${tested}.test.ts`, `--coverage.reportsDirectory=${folder.path}`]
   // The inner run must not inherit which files this run has selected.
-  const env = { ...process.env, GOETHE_TEST_PARTS: undefined, GOETHE_TEST_QUICK: undefined }
+  const env = {
+    ...process.env,
+    GOETHE_TEST_PARTS: undefined,
+    GOETHE_TEST_QUICK: undefined,
+    GOETHE_TEST_CI: undefined,
+  }
   await run(process.execPath, ['scripts/test/coverage.mjs', ...args], { env })
 
   const report = JSON.parse(readFileSync(join(folder.path, 'coverage-summary.json'), 'utf8'))

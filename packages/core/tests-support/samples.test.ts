@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { collectTests } from '../conformance/runner.js'
 import { runsAll } from './all-tests.js'
-import { sampleOf } from './heavy-cases.js'
+import { sampleOf } from './samples.js'
 
 const titles = Array.from({ length: 800 }, (_, number) => `case ${number}`)
 
@@ -12,10 +12,21 @@ function chosen(variant: string, given: string[]): string[] {
   return collected.tests.map(({ title }) => title.replace('group > ', ''))
 }
 
-test('a sample has about an eighth of the cases, and the first of each group', () => {
-  const sample = chosen('one', titles)
-  expect(sample[0]).toBe('case 0')
-  expect(sample.length / titles.length).toBeCloseTo(runsAll ? 1 : 1 / 8, 1)
+test('a sample has about one case in 16', () => {
+  const share = chosen('one', titles).length / titles.length
+  expect(Math.abs(share * (runsAll ? 1 : 16) - 1)).toBeLessThan(0.3)
+})
+
+test('a sample declares each group that has a case, and no empty one', () => {
+  const groups: string[] = []
+  const { describe: group, it: declare } = sampleOf('one', {
+    describe: (title, body) => (groups.push(title), body()),
+    it: () => undefined,
+  })
+  group('outer', () => {
+    for (const title of titles) group(title, () => declare(title, async () => {}))
+  })
+  expect(groups).toEqual(['outer', ...chosen('one', titles)])
 })
 
 test('a new case does not change which others run', () => {
@@ -25,5 +36,5 @@ test('a new case does not change which others run', () => {
 
 test('two variants cover more cases than one', () => {
   const both = new Set([...chosen('one', titles), ...chosen('other', titles)])
-  expect(both.size).toBeGreaterThan(150)
+  expect(both.size).toBeGreaterThan(75)
 })

@@ -5,36 +5,34 @@ import { runsAll } from './all-tests.js'
 
 type Declare = TestFunctions['it']
 
-interface SampleOptions {
-  /** The sample has one of so many cases. Default: 8. */
-  oneOf?: number
-  /** False drops the groups, so that their first cases need not run. Default: true. */
-  hasGroups?: boolean
-}
+/** Declares a case, or a group with its cases. */
+type Declaration = () => unknown
+
+/** A sample has one of so many short cases. */
+const oneOf = 16
 
 /**
  * Declares some of the short cases, or all cases in `npm test -- --all`. A hash of the variant's name and the title
- * chooses them, so each variant gets others, and a new case displaces none. The first case of each group runs too.
+ * chooses them, so each variant gets others, and a new case displaces none.
  */
-export function sampleOf(
-  variant: string,
-  { describe, it }: TestFunctions,
-  { oneOf = 8, hasGroups = true }: SampleOptions = {},
-): TestFunctions {
+export function sampleOf(variant: string, { describe, it }: TestFunctions): TestFunctions {
   if (runsAll) return { describe, it }
-  let isFirst = false
+  // A runner fails for an empty group, so a group is declared only once it is known to have a case.
+  const openGroups: Declaration[][] = []
+  const declare = (declaration: Declaration): unknown =>
+    openGroups.at(-1)?.push(declaration) ?? declaration()
   return {
     describe(title, body) {
-      if (!hasGroups) return body()
-      return describe(title, () => {
-        isFirst = true
-        body()
-      })
+      const members: Declaration[] = []
+      openGroups.push(members)
+      body()
+      openGroups.pop()
+      if (members.length > 0)
+        declare(() => describe(title, () => members.forEach((member) => member())))
     },
     it: withoutLongCases((title, body) => {
       const number = hash('sha1', `${variant} ${title}`, 'buffer').readUInt32BE()
-      if (isFirst || number % oneOf === 0) it(title, body)
-      isFirst = false
+      if (number % oneOf === 0) declare(() => it(title, body))
     }),
   }
 }
@@ -50,6 +48,6 @@ export function withoutHeavyCases(declare: Declare): Declare {
 }
 
 /** Also leaves out the long cases, for a variant of an engine or transport that runs them elsewhere. */
-export function withoutLongCases(declare: Declare): Declare {
+function withoutLongCases(declare: Declare): Declare {
   return (title, body: DeclaredBody) => body.cost !== undefined || declare(title, body)
 }
