@@ -57,7 +57,7 @@ export const mutants: Mutant[] = [
     promise: 'Events do not change',
     file: 'packages/core/src/level/upkeep/trim/topic-remains.ts',
     before: 'this.#ifUnused && scheduled.length > 0',
-    after: 'this.#ifUnused && scheduled.length > 1',
+    after: 'this.#ifUnused && scheduled.length < 0',
     tests: [steps],
   },
   {
