@@ -62,13 +62,15 @@ it('the log drops very many deleted commits before a page passes them', async ()
   await log.append('quiet', 'first')
   for (let count = 0; count <= deletedCommitsMin; count++) await log.append('jobs', 'job')
   await log.trim('jobs', { before: deletedCommitsMin + 1 })
-  const keptBytes = async (): Promise<number> => {
+  const compactions = vi.spyOn(database, 'compactRange')
+  const hasCompacted = (): boolean => {
     clock.advance(compactionDelayMs)
-    // LevelDB measures only its tables, and this empty range flushes its memory.
-    await database.compactRange('~', '~')
-    return database.approximateSize('!commits!', '!commits"')
+    const { calls, settledResults } = compactions.mock
+    const at = calls.findIndex(([start]) => Buffer.from(start as string).includes('!commits!'))
+    return settledResults[at]?.type === 'fulfilled'
   }
-  await expect.poll(keptBytes).toBeLessThan(16_384)
+  await expect.poll(hasCompacted).toBe(true)
+  expect(await database.approximateSize('!commits!', '!commits"')).toBeLessThan(16_384)
 })
 
 it('a page among intact commits causes no compaction', async () => {

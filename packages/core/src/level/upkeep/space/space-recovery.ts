@@ -148,6 +148,8 @@ export class SpaceRecovery {
     const { isReadOnly, removeKeys: remove } = this.#context
     const mayWrite = !isReadOnly || this.#store.root.localCopy !== undefined
     await this.#renewReaders('all')
+    // That write must get a table of its own, above the one with the deletions.
+    await compaction.flush()
     for await (const part of compaction.parts(range)) {
       if (this.#isClosed || this.#snapshots === 'old') return
       await (mayWrite ? rewrite({ compaction, remove }, part) : compaction.compact(part))
