@@ -18,10 +18,12 @@ export function mustEqual<T>(what: string, actual: T, expected: T): void {
 
 /** Resolves when the log has ended its background work: this process then uses hardly any CPU time. */
 export async function backgroundWork(): Promise<void> {
+  // The profiler takes its samples in an idle process too.
+  const idleCpuMs = process.execArgv.includes('--cpu-prof') ? 200 : 15
   for (;;) {
     const before = process.cpuUsage()
     await setTimeout(1500)
-    if (cpuMsSince(before) < 15) return
+    if (cpuMsSince(before) < idleCpuMs) return
   }
 }
 
