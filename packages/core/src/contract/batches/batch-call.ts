@@ -33,12 +33,11 @@ export class BatchCall<Event> extends LazySignal {
   /** Like `run`, it stops waiting for the handler after a timeout, but not after the loss of an event. */
   async run(handler: BatchHandler<Event>): Promise<void> {
     const items = this.#items
-    const onLoss = (): void => {
-      if (this.isAborted) return
-      const lost = items.find(({ delivery, isSettled }) => delivery.signal.aborted && !isSettled)
-      if (lost !== undefined) this.abort(lost.delivery.signal.reason)
-    }
-    for (const { delivery } of items) delivery.signal.addEventListener('abort', onLoss)
+    const stops = items.map((item) =>
+      LazySignal.listen(item.delivery, (reason) => {
+        if (!item.isSettled) this.abort(reason)
+      }),
+    )
     const batch = { signal: this.signal, deliveries: items.map((item) => this.#deliveryOf(item)) }
     try {
       await new Promise((resolve, reject) => {
@@ -58,7 +57,7 @@ export class BatchCall<Event> extends LazySignal {
     } finally {
       this.#giveUp = undefined
       this.#stopTimer?.()
-      for (const { delivery } of items) delivery.signal.removeEventListener('abort', onLoss)
+      for (const stopListening of stops) stopListening()
     }
   }
 

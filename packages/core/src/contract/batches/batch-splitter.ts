@@ -1,5 +1,6 @@
 /** Handles one batch. It repeats a failed call in two halves, until each event has succeeded or has failed alone. */
 import type { BatchHandler } from '../api/batch-api.js'
+import { LazySignal } from '../consumer/lazy-signal.js'
 import { isPermanent } from '../consumer/permanent-error.js'
 import { BatchCall, type BatchItem } from './batch-call.js'
 import type { BatchSettings } from './batch-settings.js'
@@ -96,12 +97,12 @@ function openItems<Event>(
 ): BatchItem<Event>[] {
   const open: BatchItem<Event>[] = []
   for (const item of items) {
-    const { signal } = item.delivery
+    const loss = LazySignal.reasonOf(item.delivery)
     if (item.isSettled) item.resolve()
-    else if (!signal.aborted) open.push(item)
+    else if (loss === undefined) open.push(item)
     else {
       outcome.isReported = true
-      item.reject(signal.reason)
+      item.reject(loss)
     }
   }
   return open

@@ -47,13 +47,10 @@ export class HandledDelivery extends LazySignal implements Delivery {
   }
 
   protected override onSignalRead(): void {
-    const { signal } = this.#delivery
-    const follow = (): void => {
+    LazySignal.listen(this.#delivery, (reason) => {
       this.isLost = true
-      this.abort(signal.reason)
-    }
-    if (signal.aborted) follow()
-    else signal.addEventListener('abort', follow)
+      this.abort(reason)
+    })
   }
 
   async #nack(options: NackOptions): Promise<void> {
