@@ -106,6 +106,7 @@ export class PostgresConsumer extends ConsumerShell {
     const context = { ...this.#context, settings: { ...settings, lastAttemptAlone } }
     const worker = new Worker(context, {
       timeoutMs: this.serverTimeoutMs,
+      usesBatches: this.usesBatches,
       comesAgain: (delivery) =>
         this.comesAgain(delivery, { maxAttempts: this.#context.settings.maxAttempts }),
       onEnd: (error) => this.#noteEnd(error),

@@ -30,6 +30,8 @@ type Next = IteratorResult<Delivery, undefined>
 export interface Program {
   /** The acknowledgement timeout. */
   readonly timeoutMs: number
+  /** True if it asks for many events at once, and keeps its own supply. */
+  readonly usesBatches: boolean
   /** Whether a delivery keeps its attempt if the instance ends under it. */
   comesAgain(delivery: Delivery): boolean
   /** Called once, with the error if there is one. */
@@ -109,7 +111,7 @@ export class Worker implements DeliveryOwner {
       }
       // The handlers of a fast program end within this turn, so their acks can go with the call.
       // A limit must hear of all requests at once, or it gives the other slots to a lower priority.
-      if (this.#pace.ahead > 0 || hasLimit(this.context.settings)) return this.#callSoon()
+      if (this.#pace.ahead > 0 || this.#asksAtOnce) return this.#callSoon()
       this.#isDue = true
       this.#callIfDue()
     })
@@ -219,15 +221,18 @@ export class Worker implements DeliveryOwner {
     else this.#rest.begin(this.#membership!.team, reply, this.#awaited(wantsMore))
   }
 
+  /** Such a program makes a request for each event that it can take, so it gets none ahead. */
+  get #asksAtOnce(): boolean {
+    return this.#program.usesBatches || hasLimit(this.context.settings)
+  }
+
   #demand(): Demand {
     if (this.#ending.isStopped) return { wanted: 0, ahead: 0, leaves: true }
     if (!this.#asks) return { wanted: 0, ahead: 0 }
-    const { settings } = this.context
-    const { maxInFlight, maxAttempts } = settings
+    const { maxInFlight, maxAttempts } = this.context.settings
     const room = maxInFlight - this.held.size - this.#ahead.length
     const wanted = Math.min(this.#takers.length, room, consumerStepsMax)
-    const lacking =
-      maxAttempts > 1 && !hasLimit(settings) ? this.#pace.ahead - this.#ahead.length : 0
+    const lacking = maxAttempts > 1 && !this.#asksAtOnce ? this.#pace.ahead - this.#ahead.length : 0
     const ahead = Math.max(Math.min(lacking, room - wanted, consumerStepsMax - wanted), 0)
     return { wanted, ahead, searches: this.#searches || undefined }
   }
