@@ -6,9 +6,9 @@ export const mutants: Mutant[] = [
   {
     name: 'a handler that first reads its signal after the loss gets one that never aborts',
     promise: 'A lost job is told to stop',
-    file: 'packages/core/src/contract/consumer/handled-delivery.ts',
-    before: '    if (signal.aborted) follow()\n    else signal',
-    after: '    signal',
+    file: 'packages/core/src/contract/consumer/lazy-signal.ts',
+    before: 'if (source.isAborted) listener(source.#reason)',
+    after: 'if (source.isAborted) void listener',
     tests,
     title: 'a handler that first reads it',
   },
