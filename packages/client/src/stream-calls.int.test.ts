@@ -311,11 +311,13 @@ it('seeks and the loop of a cursor need no call of their own', async () => {
 it('a move that no session fences stays out of the stream', async () => {
   const { commit, cursor, unary } = await start({ streamCalls: true })
   await commit(1)
+  await cursor.seek('start')
   await cursor.seek(5)
   await cursor.read({ from: 9, limit: 1 }).toArray()
   expect(unary().filter((name) => name !== 'GetCursor')).toEqual([
     'CommitCursor',
     'SeekCursor',
+    'OpenCursor',
     'OpenCursor',
   ])
 })
