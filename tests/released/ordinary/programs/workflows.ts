@@ -348,7 +348,7 @@ export const workflows: Program[] = [
     difference: {
       reason:
         'The worker cannot tell a removed wait from one that a release has hidden with its catch.',
-      released: { gives: { end: 'cancelled', effects: ['mail'] } },
+      released: { gives: { end: 'cancelled', effects: ['mail'] }, warns: [] },
     },
   },
   addedBeforeTry('an approval', async (run) => {
@@ -383,7 +383,7 @@ function addedBeforeTry(what: string, isAllowed: (run: Run) => Promise<boolean>)
     warns: ['GOETHE_WAIT_NOT_REACHED'],
     difference: {
       reason: 'The stop also held up the undos of correct runs whose wait a release had removed.',
-      released: { gives: { end: 'cancelled', effects: ['charge', 'refund'] } },
+      released: { gives: { end: 'cancelled', effects: ['charge', 'refund'] }, warns: [] },
     },
   }
 }
