@@ -6,7 +6,7 @@ import { erasureIn, trailOf } from './trail.mjs'
 /** @typedef {import('goethe/core').LogEvent} LogEvent */
 
 /**
- * What the auditor knows. None of it may come from the log.
+ * The auditor supplies these values, and must not take them from the log.
  *
  * @typedef {object} Auditor
  * @property {import('node:crypto').KeyObject} publicKey

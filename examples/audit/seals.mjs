@@ -6,7 +6,7 @@ import { trailOf } from './trail.mjs'
 /** @typedef {import('node:crypto').KeyObject} KeyObject */
 
 /**
- * What a seal says about one event. `kept` is a digest of what an erasure keeps, and `content` of the rest.
+ * A seal has these digests for each event. `kept` is a digest of what an erasure keeps, and `content` of the rest.
  *
  * @typedef {{ id: string, kept: string, content: string }} Digests
  */

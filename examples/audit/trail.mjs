@@ -1,4 +1,4 @@
-// What a service does with the audit trail of a tenant: record, list, expire, erase and stream.
+// These functions record, list, expire, erase and stream the audit trail of a tenant.
 import { randomBytes } from 'node:crypto'
 
 /** @typedef {import('goethe/core').BasicLogApi} Log */

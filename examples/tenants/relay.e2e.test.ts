@@ -17,7 +17,7 @@ import { NatsServer, hasNats } from './tests-support/nats-server.js'
 
 failOnWarnings()
 
-const victims = runsAll
+const targets = runsAll
   ? ['relay', 'relay', 'broker', 'relay', 'relay']
   : ['relay', 'broker', 'relay']
 const eventsInRound = runsAll ? 1200 : 200
@@ -76,7 +76,7 @@ test.skipIf(!hasNats || !hasPostgres)(
     expect((await manager.streams.info('orders')).config.duplicate_window).toBe(3600e9)
 
     let appended = 0
-    for (const victim of victims) {
+    for (const target of targets) {
       // The kill comes while the relay publishes the events of this round.
       const middle = appended + eventsInRound / 4
       const published = nats.subscribe('orders.acme')
@@ -87,7 +87,7 @@ test.skipIf(!hasNats || !hasPostgres)(
       }))
       await acme.append('orders', events)
       for await (const message of published) if (message.json<number>() >= middle) break
-      if (victim === 'broker') {
+      if (target === 'broker') {
         await broker.kill()
         await broker.resume()
         await expect.poll(stored).toBeGreaterThan(0)
