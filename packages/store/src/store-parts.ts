@@ -1,3 +1,4 @@
+import type { BusyLoop } from './system/busy-loop.js'
 import type { DerivedIndex } from './event-index/derived-index.js'
 import type { UploadBacklog } from './segments/upload-backlog.js'
 import type { Level } from './write/level-writer.js'
@@ -33,6 +34,7 @@ export interface StoreParts {
   readonly writer: Writer
   readonly spares: SpareDescriptors
   readonly splitKeys: SplitKeys
+  readonly loop: BusyLoop
   readonly segmentBytes: number
   readonly reserveBytes: number
 }

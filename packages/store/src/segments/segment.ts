@@ -28,6 +28,9 @@ const durableFlags = process.platform === 'linux' ? constants.O_RDWR | constants
 /** Reads of more bytes use the thread pool. */
 export const readNowMax = 256 * 1024
 
+/** Overwrites of more bytes use the thread pool. */
+const overwriteNowMax = 256 * 1024
+
 /**
  * Small synced writes fill the file with zeros for this many bytes ahead. While a file does not grow, a
  * write needs no entry in the journal of the file system, which would also write out other files.
@@ -217,9 +220,14 @@ export class Segment {
     return file !== undefined && this.#context.reads.tryRead(file, bytes, bytes.length, offset)
   }
 
-  /** Replaces bytes that are no longer in use. */
-  overwrite(offset: number, bytes: Uint8Array): Promise<void> {
-    return this.#use((file) => writeParts(file, [bytes], offset))
+  /**
+   * Replaces bytes that are no longer in use. An erasure does that for each commit. In the thread pool, each of these
+   * writes would wait for a turn of the event loop, which takes milliseconds in a busy process.
+   */
+  async overwrite(offset: number, bytes: Uint8Array): Promise<void> {
+    const isShort = bytes.length <= overwriteNowMax
+    const written = isShort ? writeNow(this.#descriptor, this.#writes, [bytes], offset) : 0
+    if (written < bytes.length) await this.#writeRest([bytes], offset, written)
   }
 
   /** Removes the zeros at the end. */

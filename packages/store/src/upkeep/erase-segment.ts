@@ -46,6 +46,7 @@ export async function eraseSegment(
       for (const value of valuesIn(segment, [group]))
         if (value.offset > group.offset) all.push(spanOf(value))
       await eraseCopies(segment, group)
+      await parts.loop.dueTurn()
     }
     if (damaged === undefined) continue
     all.push(damaged)
@@ -60,6 +61,7 @@ export async function eraseSegment(
   const kept = used.flat().sort((one, other) => one.offset - other.offset)
   for (const { offset, length } of isTrusted ? without(all, kept) : []) {
     if (length > 0) await segment.overwrite(offset, new Uint8Array(length))
+    await parts.loop.dueTurn()
   }
   await segment.syncAll()
   return isTrusted

@@ -1,10 +1,12 @@
+import { createHook } from 'node:async_hooks'
 import { readFileSync } from 'node:fs'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { Random } from '../../../core/tests-support/random.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { ForgetfulDisk } from '../../tests-support/forgetful-disk.js'
 import { flip, segmentsIn, tiny } from '../../tests-support/stored-files.js'
 import { SegmentLevel } from '../index.js'
+import { Pace } from '../system/pace.js'
 
 const hasSecret = (directory: string) =>
   segmentsIn(directory).some((path) => {
@@ -53,6 +55,31 @@ it.for([17, 46])('erases in a group with a flipped bit at offset %d', async (off
   await level.freeSpace()
   expect(await level.get('kept')).toBe(kept)
   expect(await level.verifyFiles().next()).toMatchObject({ done: true })
+})
+
+it.for([
+  { disk: 'fast', usesPool: false },
+  { disk: 'slow', usesPool: true },
+])('uses the thread pool for each commit only on a slow disk: $disk', async ({ usesPool }) => {
+  const commits = 500
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel(folder.path, { largeBytes: 100 })
+  await level.open()
+  for (let at = 0; at < commits; at++)
+    await level.batch().put(`small ${at}`, 'secret').put(`large ${at}`, 'secret'.repeat(20)).write()
+  // Most of the segment stays in use, so the store erases it in place.
+  await level.put('kept', kept.repeat(100))
+  await level.clear({ gt: 'kept' })
+  using _pace = vi
+    .spyOn(Pace.prototype, 'try')
+    .mockImplementation((run) => (usesPool ? undefined : run()))
+  let requests = 0
+  const hook = createHook({ init: (_, type) => void (type === 'FSREQCALLBACK' && requests++) })
+  hook.enable()
+  expect(await level.erase().finally(() => hook.disable())).toBe(true)
+  expect(requests >= commits).toBe(usesPool)
+  expect(hasSecret(folder.path)).toBe(false)
+  expect(await level.get('kept')).toBe(kept.repeat(100))
 })
 
 it('reports no damage after a loss of power has torn its writes', async () => {
