@@ -17,6 +17,9 @@ type Kind = 'pack:' | 'repack:'
 
 const checksumBytes = 4
 
+/** An iterator costs about as much as to read this many keys. */
+const packsAheadMax = 128
+
 export function isPackEntry(name: string): boolean {
   return name === 'packed' || name.startsWith('pack:') || name.startsWith('repack:')
 }
@@ -46,6 +49,28 @@ export async function spansFrom(
   for await (const [key] of store.scan(keysFrom(store, kind, id), { keysOnly: true, limit }))
     spans.push(spanOfKey(key))
   return spans
+}
+
+/**
+ * Yields each pack once that overlaps one of the spans, whose first ids ascend. In a log with many topics, other packs lie
+ * between any two blocks of a topic. So this reads ahead, instead of searching for each span.
+ */
+export async function* packsWith(store: Store, spans: readonly IdSpan[]): AsyncGenerator<IdSpan> {
+  const limit = Math.min(spans.length, packsAheadMax)
+  let id = 0n
+  let ahead: IdSpan[] = []
+  for (const { firstId, lastId } of spans) {
+    if (id < firstId) id = firstId
+    while (id <= lastId) {
+      while (ahead[0] !== undefined && ahead[0].lastId < id) ahead.shift()
+      if (ahead.length === 0) ahead = await spansFrom(store, 'pack:', id, limit)
+      const [pack] = ahead
+      if (pack === undefined) return
+      if (pack.firstId > lastId) break
+      yield pack
+      id = pack.lastId + 1n
+    }
+  }
 }
 
 /** Like every meta entry, the value ends with a checksum. */

@@ -13,6 +13,7 @@ import {
   packValue,
   packedThroughId,
   packedThroughOperation,
+  packsWith,
   spanKey,
   spansFrom,
 } from '../../store/pack-entries.js'
@@ -149,21 +150,5 @@ export class Packs {
       isLazy: () => true,
       operations: () => (pack ? [...format.add('packs'), pack, progress] : [progress]),
     })
-  }
-}
-
-/** Yields each pack once that overlaps one of the spans, whose first ids ascend. */
-async function* packsWith(store: Store, spans: readonly IdSpan[]): AsyncGenerator<IdSpan> {
-  let id = 0n
-  let pack: IdSpan | undefined
-  for (const { firstId, lastId } of spans) {
-    if (id < firstId) id = firstId
-    while (id <= lastId) {
-      if (pack === undefined || pack.lastId < id) [pack] = await spansFrom(store, 'pack:', id, 1)
-      if (pack === undefined) return
-      if (pack.firstId > lastId) break
-      yield pack
-      id = pack.lastId + 1n
-    }
   }
 }
