@@ -133,7 +133,7 @@ export async function explainOpening(
   throw new Failure(`${cause.message} (${cause.code})`, {
     // Advises to create a log only if the directory is empty or does not exist.
     ...((await isVacant(directory)) && {
-      advice: `Check the path. To create a new log, run \`goethe append TOPIC PAYLOAD --data ${directory}\``,
+      advice: `To create a new log, run \`goethe append TOPIC PAYLOAD --data ${directory}\``,
     }),
     exitCode: exitCode.notFound,
     cause,
