@@ -1,4 +1,4 @@
-// `npm run keep-released`: records the public interfaces of a release. `npm test` then checks that
+// `npm run keep-released`: records the public interfaces of a release. CI then checks that
 // later versions stay compatible with them. tests/released/README.md lists the files.
 import '../support/check-node.mjs'
 

@@ -27,7 +27,7 @@ const { startThriftyProcesses } = await import('../support/thrifty-processes.mjs
 
 const usage = `npm test                              the quick checks, in a few minutes
 CI=true npm test                      all unit and .int tests, and a short list of .e2e tests
-npm test -- --all                     all files, variants and seeds; a release needs this
+npm test -- --all                     also the other .e2e tests, variants and seeds; a release needs this
 npm test -- --all tests/cluster       all variants and seeds of some files, or with --only of some parts
 npm test -- --only types,lint         only these steps
 npm test -- --only postgres           all files of one part; tests/README.md describes the parts

@@ -1,5 +1,6 @@
 // Which test files each command runs. `npm test` runs the quick tests. `.ci/run` runs all unit and .int files, and a short
-// list of .e2e files. `npm test -- --all` runs everything. Paths begin at the root of the repository, and have slashes.
+// list of .e2e files. `npm test -- --all` adds the others, except the part `browser-suites`.
+// Paths begin at the root of the repository, and have slashes.
 import { join } from 'node:path'
 import { root } from '../support/run.mjs'
 import { runsOnSources } from './set-up-for-tests.mjs'
