@@ -1,10 +1,11 @@
 // Checks that `npm install <git URL of this repository>` installs the command and the library. npm packs the
 // clone and installs that file, so this checks the packed package too.
-import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { entries } from '../../bundle/entries.mjs'
 import { root, run, runTool } from '../support/run.mjs'
+import { checkPackedLinks } from './dead-links.mjs'
 import { readmeInstall, runReadme } from './readme.mjs'
 import { writeWrappedLogs } from './wrapped-logs.mjs'
 
@@ -18,7 +19,10 @@ export async function checkGitInstall() {
     cpSync(join(root, 'tests/git-install'), folder, { recursive: true })
     const options = ['--no-package-lock', '--no-audit', '--no-fund', '--prefer-offline']
     await run('npm', [...readmeInstall(), ...options, '@types/node@20'], { cwd: folder })
-    await checkNames(join(folder, 'node_modules/goethe/bundle/dist'))
+    const installed = join(folder, 'node_modules/goethe')
+    const paths = readdirSync(installed, { recursive: true, encoding: 'utf8' })
+    checkPackedLinks(paths.map((path) => path.replaceAll('\\', '/')))
+    await checkNames(join(installed, 'bundle/dist'))
     writeWrappedLogs(folder)
     await runTool('typescript/bin/tsc', ['-p', 'tsconfig.nodenext.json'], { cwd: folder })
     await run(process.execPath, ['out/program.js'], { cwd: folder })

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { npmPack } from '../support/npm-pack.mjs'
 import { run } from '../support/run.mjs'
 import { packages, pnpm } from '../build/set-up.mjs'
-import { deadLinks } from './dead-links.mjs'
+import { checkPackedLinks } from '../checks/dead-links.mjs'
 import { repack } from './repack.mjs'
 
 /** @typedef {{ name: string, version: string, filename: string, files: { path: string }[] }} Tarball */
@@ -35,8 +35,7 @@ export async function packAll(folder, parts, { name, repository: url }) {
   }
   const { filename } = await npmPack(['--pack-destination', folder])
   const whole = await repack(join(folder, filename), { name, repository })
-  const dead = deadLinks(whole.files.map(({ path }) => path))
-  if (dead.length > 0) throw new Error(`"files" in package.json lacks files: ${dead.join(', ')}`)
+  checkPackedLinks(whole.files.map(({ path }) => path))
   return [whole, ...tarballs]
 }
 

@@ -4,6 +4,16 @@ import { join, posix } from 'node:path'
 import { root } from '../support/run.mjs'
 
 /**
+ * Throws if a page for users links to a file that is not packed.
+ *
+ * @param {string[]} packed the paths of the packed files
+ */
+export function checkPackedLinks(packed) {
+  const dead = deadLinks(packed)
+  if (dead.length > 0) throw new Error(`"files" in package.json lacks files: ${dead.join(', ')}`)
+}
+
+/**
  * Returns the links of the README, the upgrade steps and the guides to files and folders that are not packed. The pages
  * for contributors link to sources, which only the repository has.
  *
