@@ -1,6 +1,6 @@
 /** Two servers on one database must look like one log, although each request reaches the other server. */
 import { Readable } from 'node:stream'
-import { type EventLogApi, systemClock } from '@goethe/core'
+import { type EventLogApi, runBatches, systemClock } from '@goethe/core'
 import {
   type OpenOptions,
   type OpenedLog,
@@ -104,6 +104,19 @@ describe.skipIf(!hasPostgres)('two servers on PostgreSQL', () => {
     await to.log.append('orders', 'Stella')
     const events = await to.log.read('orders').toArray()
     expect(events.map((event) => event.text())).toEqual(['Faust', 'Egmont', 'Stella'])
+  })
+
+  it('a batch over HTTP has several last attempts', async ({ onTestFinished }) => {
+    const { log, remove } = await open(transports.HTTP, schemas.take(), { clock: manualClock() })
+    onTestFinished(() => log.close().then(remove))
+    await log.append('orders', ['Faust', 'Egmont', 'Stella'])
+    const worker = log.consumer('orders', 'billing', { maxAttempts: 1, deadLetter: 'failed' })
+    const sizes: number[] = []
+    const running = runBatches(worker, (events) => sizes.push(events.length))
+    await worker.idle()
+    await worker.close()
+    await running
+    expect(sizes).toEqual([3])
   })
 
   const all = { describe, it: withoutImportRace(it) }

@@ -28,6 +28,8 @@ export interface Busy {
 
 export interface Take {
   readonly max: number
+  /** True if a named worker starts all these events at once. PostgreSQL lets no worker prefetch a last attempt. */
+  readonly startsAll?: boolean
   readonly waitMs: number
   /** Counts the takes and the cancellations of a named worker. */
   readonly number: number | undefined

@@ -93,8 +93,9 @@ export class StoredPolledWorkers implements PolledWorkers {
     // A client that numbers its takes abandons the open one when it closes, and only this take has the warnings of the start.
     const mustAnswerNow = turn !== undefined && warnings.length > 0
     const isShared = polled.name === undefined
-    // The program of a named worker waits for the first event, and takes the others ahead.
-    const demand = isShared ? { wanted: max, ahead: 0 } : { wanted: 1, ahead: max - 1 }
+    // By default, the program of a named worker waits for the first event, and takes the others ahead.
+    const demand =
+      isShared || take.startsAll ? { wanted: max, ahead: 0 } : { wanted: 1, ahead: max - 1 }
     const received = numberIn(take.received, worker)
     const claim = isShared || (turn ?? received) === undefined ? undefined : { turn, received }
     let outcome = await worker.step({ demand, claim }).catch((error: unknown) => {
