@@ -1,5 +1,4 @@
 /** Consumers whose events a function handles. */
-import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions, RunOptions } from '../src/contract/api/consumer-api.js'
 import { assert, assertEqual, assertRejects, assertRejectsWithArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
@@ -121,8 +120,12 @@ export function consumerRunTests({ group, test }: Suite): void {
       const aborted = assertRejects('GOETHE_ABORTED', run({ signal: controller.signal }, silent))
       controller.abort()
       await aborted
-      const fenced = assertRejects('GOETHE_FENCED', run({ retryDelayMs: 0 }, silent))
-      await lagOf(log)
+      await appendTexts(log, 'mails', 'm3')
+      let onError!: () => void
+      // A worker that starts after the reader would take the cursor back, and never end.
+      const hasStarted = new Promise<void>((resolve) => (onError = () => resolve()))
+      const fenced = assertRejects('GOETHE_FENCED', run({ retryDelayMs: 0 }, { onError }))
+      await hasStarted
       await log.cursor('mails', 'worker').read().toArray()
       await fenced
       const closed = assertRejects('GOETHE_CLOSED', run({ retryDelayMs: 0 }, silent))
@@ -144,8 +147,4 @@ export function consumerRunTests({ group, test }: Suite): void {
       }
     })
   })
-}
-
-function lagOf(log: EventLogApi): Promise<number> {
-  return log.cursor('mails', 'worker').lag()
 }
