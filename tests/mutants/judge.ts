@@ -47,7 +47,7 @@ export class Judge {
   async judge(mutant: Mutant): Promise<Verdict> {
     try {
       const unknown = mutant.tests.find((file) => !this.#files.includes(file))
-      if (unknown !== undefined) throw new Error(`.ci/run does not run ${unknown}`)
+      if (unknown !== undefined) throw new Error(`The checkout has no test file ${unknown}`)
       const named = selectionOf([mutant])
       const by = named.files.length > 0 ? await this.#noticedBy(mutant, named) : undefined
       if (by !== undefined) return { kind: 'noticed', by, isNamed: true }
