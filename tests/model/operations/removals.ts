@@ -203,10 +203,12 @@ export class Removals {
     check(promise, isRight, topic, span, { throughSequence, least, most })
     if (this.#enforcedIn === round) return
     const gone = events.filter(({ removed }) => overlap(removed, since))
+    // A deletion before the first trim may have removed events, even if its condition has then kept the topic.
+    const ofTrims = gone.filter(({ removed }) => removed.begun >= since.begun)
     const counted = all.reduce((sum, { result }) => sum + (result?.count ?? 0), 0)
     check(
       promise,
-      counted === gone.length,
+      ofTrims.length <= counted && counted <= gone.length,
       topic,
       all.map(({ result }) => result),
       'for',
