@@ -4,10 +4,12 @@
 const pauseMsMin = 5000
 /** Without a line for this long, the run would seem to hang. */
 const pauseMsMax = 60_000
+/** The summary has the whole message. */
+const messageLengthMax = 2000
 
 /**
  * A reporter for vitest that prints how far a run is. If a minute passes without a line, it also names
- * the files that are running.
+ * the files that are running. It prints a failure at once, because an interrupted run has no summary.
  *
  * @implements {Reporter}
  */
@@ -34,11 +36,14 @@ export default class ProgressReporter {
     this.#running.add(relativeModuleId)
   }
 
-  /** @param {{ result(): { state: string } }} test */
+  /** @param {import('vitest/node').TestCase} test */
   onTestCaseResult(test) {
-    const { state } = test.result()
+    const { state, errors } = test.result()
     if (state === 'passed') this.#passed++
-    if (state === 'failed') this.#failed++
+    if (state !== 'failed') return
+    this.#failed++
+    console.log(`  Failed: ${test.module.relativeModuleId}: ${test.fullName}`)
+    for (const { message } of errors) console.log(`    ${message.slice(0, messageLengthMax)}`)
   }
 
   /** @param {{ relativeModuleId: string }} file */

@@ -26,6 +26,9 @@ async function assertPasses(
   const output = await new Promise<string>((resolve) => {
     execFile(process.execPath, [program, ...options], (_, out, errors) => resolve(out + errors))
   })
+  // The message of a failed assertion would show only the beginning of the output.
+  const failures = output.match(/^Seed \d+ fails [^]*? --trace$/gm)
+  if (failures !== null) throw new Error(failures.join('\n'))
   expect(output).toContain(`\n${seeds} of ${seeds} seeds from ${from} pass`)
   const missed = way === 'memory' ? /(?<=Not (?:checked|met): ).*/g : /(?<=Not checked: ).*/g
   return output.match(missed) ?? []
