@@ -122,12 +122,15 @@ function initialize(folder: string): Promise<unknown> {
   return runProgram(initdb, args)
 }
 
+/** A large process needs a while to start a program, so it asks only once. */
+let user: Pick<SpawnOptions, 'uid' | 'gid'> | undefined
+
 /** PostgreSQL does not run as root. Debian's package has created a user for it. */
 export function serverUser(): Pick<SpawnOptions, 'uid' | 'gid'> {
   if (process.getuid?.() !== 0) return {}
   const idOf = (option: string): number =>
     Number(execFileSync('id', [option, 'postgres'], { encoding: 'utf8' }))
-  return { uid: idOf('-u'), gid: idOf('-g') }
+  return (user ??= { uid: idOf('-u'), gid: idOf('-g') })
 }
 
 /** Runs a program as the server's user. Resolves when it prints a line with `mark`, or without one when it has ended. */

@@ -25,6 +25,7 @@ export function useDatabase(settings: readonly string[] = []): TestDatabase {
   let server: PostgresServer
   let pool: Pool
   let schemas = 0
+  let schemasOfConnections = 0
   const logs: PostgresLog[] = []
   const pools: Pool[] = []
   beforeAll(async () => {
@@ -34,6 +35,9 @@ export function useDatabase(settings: readonly string[] = []): TestDatabase {
   afterEach(async () => {
     await Promise.all(logs.splice(0).map((log) => log.close()))
     await Promise.all(pools.splice(0).map((other) => other.end()))
+    if (schemas === schemasOfConnections) return
+    schemasOfConnections = schemas
+    await closeIdleConnections(pool)
   })
   afterAll(async () => {
     await pool.end()
@@ -60,4 +64,13 @@ export function useDatabase(settings: readonly string[] = []): TestDatabase {
       return Object.assign(log, { schema })
     },
   }
+}
+
+/**
+ * A connection keeps the plans of each schema that it has used, and walks through all of them for each table and routine
+ * that anybody creates. So on the same connections, each new schema would take longer than the one before.
+ */
+async function closeIdleConnections(pool: Pool): Promise<void> {
+  const idle = await Promise.all(Array.from({ length: pool.idleCount }, () => pool.connect()))
+  for (const connection of idle) connection.release(true)
 }
