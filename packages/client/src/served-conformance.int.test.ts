@@ -49,13 +49,11 @@ const ways = {
   },
 }
 
-/** The sample leaves out `fetch`, which has the same routes as `createHandler`. */
-const wayNames = Object.keys(ways).filter(
-  (name) => runsAll || !name.startsWith('fetch'),
-) as (keyof typeof ways)[]
+type WayName = keyof typeof ways
 
-function conformsOn(store: string, newPlace: () => Place): void {
-  describe.each(wayNames)('through %s', (name) => {
+/** CI samples one way for each store. It leaves out `fetch`, which has the same routes as `createHandler`. */
+function conformsOn(store: string, wayOfCi: WayName, newPlace: () => Place): void {
+  describe.each(runsAll ? (Object.keys(ways) as WayName[]) : [wayOfCi])('through %s', (name) => {
     async function open(place: Place, options: OpenOptions): Promise<OpenedLog> {
       const log = await place.open(options)
       const { server, client } = await ways[name](log)
@@ -80,7 +78,7 @@ function conformsOn(store: string, newPlace: () => Place): void {
 }
 
 describe('a log in memory', () => {
-  conformsOn('memory', () => {
+  conformsOn('memory', 'serve', () => {
     const level = new MemoryLevel()
     return { open: (options) => EventLog.open(level, options as EventLogOptions) }
   })
@@ -89,7 +87,7 @@ describe('a log in memory', () => {
 describe.skipIf(!hasPostgres)('a log in PostgreSQL', () => {
   const database = useDatabase()
   const schemas = new ReusedSchemas()
-  conformsOn('PostgreSQL', () => {
+  conformsOn('PostgreSQL', 'createHandler', () => {
     const schema = schemas.take()
     return {
       open: ({ clock, retentionIntervalMs, eventBytesMax, index = {} }) =>
