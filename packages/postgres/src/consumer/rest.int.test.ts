@@ -10,6 +10,7 @@ import { Database } from '../database/database.js'
 import type { PostgresPool } from '../index.js'
 import { instanceCallMs } from '../limits.js'
 import { Heartbeat } from './heartbeat.js'
+import { WakeUps } from './wake-ups.js'
 
 const schema = 'resting'
 const job = { type: 'Job', tags: ['tenant:a'], payload: 'job' }
@@ -128,6 +129,15 @@ describe.skipIf(!hasPostgres)('workers that wait for events', () => {
   })
 
   test('make no call for a job that another has taken, until its lease runs out', async () => {
+    // If the worker's regular check of its cursor learns of the change before the poll does, the worker makes one call.
+    const { untilChange } = WakeUps.prototype
+    vi.spyOn(WakeUps.prototype, 'untilChange').mockImplementation(function (
+      this: WakeUps,
+      interest,
+      stop,
+    ) {
+      return untilChange.call(this, interest, stop, 3_600_000)
+    })
     const pool = faultyPool(database.pool)
     const { log, count, questions, untilRests } = await open(pool)
     const next = ask(log.consumer('taken', 'worker'))
