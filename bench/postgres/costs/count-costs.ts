@@ -15,8 +15,10 @@ export interface Tools {
   goetheCommand: string
 }
 
-/** The cheapest lap counts. The first one also compiles routines, and upkeep may fall into another. */
-const laps = 3
+/** The cheapest lap counts. The first one also compiles routines, and maintenance may fall into another. */
+const logLaps = 3
+/** A server has more background jobs, and each of its connections compiles the routines for itself. */
+const serverLaps = 10
 
 export async function countCosts(tools: Tools, smallEvents: number): Promise<CallCosts[]> {
   const admin = await createPool(tools.server)
@@ -43,6 +45,7 @@ async function costsAt(
   async function count<Given>(
     subject: string,
     calls: Calls<Given>,
+    laps: number,
     given: (own: Pick<Scene, 'begin' | 'fresh' | 'lap'>) => Given,
   ): Promise<void> {
     for (const [name, call] of Object.entries(calls)) {
@@ -71,9 +74,11 @@ async function costsAt(
   try {
     const grown = await grow(log, events)
     await rowsOf(pool, 'vacuum analyze')
-    await withServer(goetheCommand, address, (get) => count('server', serverCalls, () => get))
+    await withServer(goetheCommand, address, (get) =>
+      count('server', serverCalls, serverLaps, () => get),
+    )
     for (const [subject, calls] of Object.entries({ workflows: workflowCalls, ...logCalls }))
-      await count(subject, calls, (own) => ({ log, pool, ...grown, ...own }))
+      await count(subject, calls, logLaps, (own) => ({ log, pool, ...grown, ...own }))
   } finally {
     await log.close()
     await pool.end()
