@@ -130,6 +130,7 @@ describe.skipIf(!hasPostgres)('workers that wait for events', () => {
 
   test('make no call for a job that another has taken, until its lease runs out', async () => {
     // If the worker's regular check of its cursor learns of the change before the poll does, the worker makes one call.
+    // So this test delays that check by an hour.
     const { untilChange } = WakeUps.prototype
     vi.spyOn(WakeUps.prototype, 'untilChange').mockImplementation(function (
       this: WakeUps,
