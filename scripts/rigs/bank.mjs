@@ -22,6 +22,7 @@ const {
   release08,
   release09,
   release010,
+  release011,
 } = await import('../programs/released-engine.mjs')
 const { setUpTools } = await import('../build/set-up.mjs')
 
@@ -33,6 +34,7 @@ const earlier = Object.entries({
   0.8: release08,
   0.9: release09,
   '0.10': release010,
+  0.11: release011,
 })
 const commit = earlier.find(([version]) => words.has(version))?.[1] ?? lastRelease
 if (hasLastRelease()) process.argv.push('--released', await buildReleasedWorkflows(commit))

@@ -345,11 +345,6 @@ export const workflows: Program[] = [
     }),
     gives: { end: 'cancelled', effects: ['mail'] },
     warns: ['GOETHE_WAIT_NOT_REACHED'],
-    difference: {
-      reason:
-        'The worker cannot tell a removed wait from one that a release has hidden with its catch.',
-      released: { gives: { end: 'cancelled', effects: ['mail'] }, warns: [] },
-    },
   },
   addedBeforeTry('an approval', async (run) => {
     const answer = await run.waitFor('approval', { tags: ['order:17'] })
@@ -381,9 +376,5 @@ function addedBeforeTry(what: string, isAllowed: (run: Run) => Promise<boolean>)
     }),
     gives: { end: 'cancelled', effects: ['charge'] },
     warns: ['GOETHE_WAIT_NOT_REACHED'],
-    difference: {
-      reason: 'The stop also held up the undos of correct runs whose wait a release had removed.',
-      released: { gives: { end: 'cancelled', effects: ['charge', 'refund'] }, warns: [] },
-    },
   }
 }
