@@ -271,7 +271,7 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
         isReachable: true,
         address: database.server.address,
         schema,
-        schemaVersion: 5,
+        schemaVersion: 6,
         synchronousCommit: 'on',
       },
     })

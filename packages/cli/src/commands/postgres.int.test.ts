@@ -136,7 +136,7 @@ describe.skipIf(!hasPostgres)('with a log in PostgreSQL', () => {
 
   test('the printed SQL creates a log', async () => {
     await database.pool.query((await goethe('postgres schema')).stdout)
-    expect(await results('postgres status')).toMatchObject([{ schema, log: { schemaVersion: 5 } }])
+    expect(await results('postgres status')).toMatchObject([{ schema, log: { schemaVersion: 6 } }])
   })
 
   test('--apply upgrades the schema of an earlier release, and no other command does', async () => {
@@ -144,7 +144,7 @@ describe.skipIf(!hasPostgres)('with a log in PostgreSQL', () => {
     expect((await goethe('append orders one')).code).toBe(0)
     expect(await results('postgres status')).toMatchObject([{ log: { schemaVersion: 1 } }])
     expect((await goethe('postgres schema --apply')).stdout).toContain(
-      'from version 1 to version 5',
+      'from version 1 to version 6',
     )
     expect(await results('read orders')).toHaveLength(1)
   })

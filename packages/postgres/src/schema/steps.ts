@@ -55,6 +55,7 @@ export const steps: readonly Step[] = [
   },
   { version: 4, beforeRoutines: [], afterRoutines: [] },
   { version: 5, beforeRoutines: [], afterRoutines: [] },
+  { version: 6, beforeRoutines: [], afterRoutines: [] },
 ]
 
 /** The tables that a step must lock if they exist already: those that it alters, indexes, refers to or gives a trigger. */
