@@ -109,6 +109,37 @@ describe.each(['gRPC', 'HTTP'])('a worker over %s', (way) => {
     expect((await following).event.tags).toEqual(['tenant:a'])
   })
 
+  it("keeps both its order and its tenant's place through a restart", async () => {
+    const { log, client, restart } = await serve(way, hastyClock())
+    const options = { orderBy: 'order', limitEach }
+    const tags = [
+      ['tenant:a', 'order:1'],
+      ['tenant:a', 'order:2'],
+      ['tenant:b', 'order:1'],
+      ['tenant:c', 'order:3'],
+    ]
+    await log.append(
+      'jobs',
+      tags.map((own) => ({ tags: own })),
+    )
+    const held = await next(client.consumer('jobs', 'worker', options))
+    const aborted = once(held.signal, 'abort')
+    // With the first event gone, only the worker's report holds back the next two.
+    await log.trim('jobs', { before: 2 })
+    const restarted = await restart()
+    await aborted
+    await expect
+      .poll(() => restarted.describeConsumer('jobs', 'worker'), patient)
+      .toMatchObject({ instances: 1 })
+    const other = restarted.consumer('jobs', 'worker', options)
+    expect((await next(other)).event.sequence).toBe(4)
+    const following = next(other)
+    expect(await Promise.race([following, client.topics()])).toEqual(['jobs'])
+    await expect(held.nack()).rejects.toMatchObject(expired)
+    const freed = [await following, await next(other)].map(({ event }) => event.sequence)
+    expect(freed.toSorted((a, b) => a - b)).toEqual([2, 3])
+  })
+
   it("holds no tenant's place for a job that it has not started", async () => {
     const { log, client } = await serve(way, manualClock())
     await log.append(

@@ -15,6 +15,7 @@ export function consumerLimitEachTests(suite: Suite): void {
   suite.group('consumer: limitEach of concurrency', () => concurrencyTests(suite))
   suite.group('consumer: limitEach of rate', () => rateTests(suite))
   suite.group('consumer: limitEach and turns', () => turnTests(suite))
+  suite.group('consumer: limitEach with orderBy', () => orderTests(suite))
   suite.group('consumer: limitEach in a rolling update', () => updateTests(suite))
 }
 
@@ -274,6 +275,88 @@ function turnTests({ test }: Suite): void {
     await only(jobs, 'b1')
     await a1.end()
     await only(jobs, 'a2')
+  })
+}
+
+function orderTests({ test }: Suite): void {
+  /** The first letter of each text is its tenant, and the second one its order. */
+  const appendOrders = (log: EventLogApi, texts: string): Promise<unknown> =>
+    log.append(
+      'jobs',
+      texts
+        .split(' ')
+        .map((payload) => ({ payload, tags: [`tenant:${payload[0]}`, `order:${payload[1]}`] })),
+    )
+
+  test('one tag has an order and a rate', { needs: ['clock'] }, async ({ log, clock }) => {
+    await append(log, 'a1 a2 a3 b1')
+    const jobs = new HeldJobs(log)
+    jobs.start('jobs', { orderBy: 'tenant', limitEach: rate }, 4)
+    const [a1] = await only(jobs, 'a1 b1')
+    await a1!.end(({ nack }) => nack({ delayMs: 1000 }))
+    await jobs.assertNone()
+    clock.advance(1000)
+    await endAll(await only(jobs, 'a1'))
+    await jobs.assertNone()
+    clock.advance(4300)
+    assertEqual(await jobs.finish(2), ['a2', 'a3'])
+  })
+
+  test('the orders of a tenant share its places, and a blocked job uses none', async ({ log }) => {
+    await appendOrders(log, 'ax1 ax2 ay1 az1 bx3 bw1')
+    const jobs = new HeldJobs(log)
+    for (const concurrency of [4, 4])
+      jobs.start('jobs', { orderBy: 'order', limitEach: two }, concurrency)
+    const [ax1, ay1] = await only(jobs, 'ax1 ay1 bw1')
+    await ay1!.end()
+    await only(jobs, 'az1')
+    await ax1!.end()
+    await endAll(await only(jobs, 'ax2'))
+    await only(jobs, 'bx3')
+  })
+
+  test('a delayed retry holds up its order, but not its tenant', async ({ log }) => {
+    await appendOrders(log, 'ax1 ax2 ay1')
+    const jobs = new HeldJobs(log)
+    jobs.start('jobs', { orderBy: 'order', limitEach: one }, 4)
+    await (await only(jobs, 'ax1'))[0]!.end(({ nack }) => nack({ delayMs: 60_000 }))
+    await only(jobs, 'ay1')
+    const { backlog } = await log.describeConsumer('jobs', 'worker', { backlog: true })
+    assertEqual(backlog?.limitEach?.busiest, [{ value: 'tenant:a', running: 1, waiting: 1 }])
+    const [{ running, retrying, waiting } = {}] = await log.cursors({ topic: 'jobs' })
+    assertEqual({ running, retrying, waiting }, { running: 1, retrying: 1, waiting: 1 })
+  })
+
+  test('a replay returns to its order, and waits for its tenant', async ({ log }) => {
+    await appendOrders(log, 'ax1 ay1')
+    const jobs = new HeldJobs(log)
+    const options = { orderBy: 'order', limitEach: one, maxAttempts: 1, deadLetter: 'dead' }
+    jobs.start('jobs', options, 4)
+    await (await only(jobs, 'ax1'))[0]!.end(({ nack }) => nack())
+    const [ay1] = await only(jobs, 'ay1')
+    await log.replayDeadLetters('dead')
+    await appendOrders(log, 'bx2')
+    await jobs.assertNone()
+    await ay1!.end()
+    assertEqual(await jobs.finish(2), ['ax1', 'bx2'])
+  })
+
+  test('both hold after a restart', { needs: ['clock', 'reopen'] }, async (s) => {
+    const options = { orderBy: 'order', limitEach: rate }
+    await appendOrders(s.log, 'ax1 bx2')
+    const before = new HeldJobs(s.log)
+    const worker = before.start('jobs', options)
+    await (await before.next()).end(({ nack }) => nack({ delayMs: 60_000 }))
+    await worker.close({ timeoutMs: 1000 })
+    await s.reopen()
+    await appendOrders(s.log, 'ay1 az1')
+    const jobs = new HeldJobs(s.log)
+    jobs.start('jobs', options, 4)
+    await endAll(await only(jobs, 'ay1'))
+    s.clock.advance(4300)
+    await endAll(await only(jobs, 'az1'))
+    s.clock.advance(60_000)
+    assertEqual(await jobs.finish(2), ['ax1', 'bx2'])
   })
 }
 

@@ -35,6 +35,9 @@ function workerTests({ test }: Suite): void {
     assertEqual(await work(log, 'a', { orderBy: 'customerId' }, run), ['GOETHE_MISSING_TAG'])
     assertEqual(await work(log, 'b', { limitEach }, run), ['GOETHE_MISSING_TAG'])
     assertEqual(await work(log, 'c', { orderBy: 'customer' }, run), [])
+    await log.append('d', events)
+    const both = { orderBy: 'customer', limitEach }
+    assertEqual(await work(log, 'd', both, run), ['GOETHE_MISSING_TAG'])
   })
 
   test('an optional tag may be missing after a restart, and after a trim', async ({ log }) => {

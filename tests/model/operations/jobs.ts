@@ -116,7 +116,7 @@ export class Jobs {
 
   #limitEachOf(work: Work): ConsumerLimitEach | undefined {
     const { random, without } = this.world
-    if (work.consumer.orderBy !== undefined || without.includes('limitEach')) return undefined
+    if (without.includes('limitEach')) return undefined
     if (!this.#limitsEach.has(work)) {
       const by = random.pick([undefined, 'topic', 'course', 'course'])
       this.#limitsEach.set(work, by === undefined ? undefined : { by, ...this.#rules() })

@@ -40,7 +40,6 @@ test.each([
   ['consume jobs -c w --limit-name api --limit-rate 100', 'such as 100/1m'],
   ['consume jobs -c w --limit-each tenant', '--limit-each needs'],
   ['consume jobs -c w --limit-each-rate 1/s', 'need --limit-each'],
-  ['consume jobs -c w --limit-each tenant --limit-each-rate 1/s --order-by a', 'cannot have both'],
   ['consume jobs -c w --timeout 1s', 'need --exec'],
 ])('%s is refused', async (line, message) => {
   expect(await goethe(line)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) })

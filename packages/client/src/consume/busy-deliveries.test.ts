@@ -30,3 +30,20 @@ test('with limitEach, each running event names its one value', () => {
     busy.renew({ event: { tags } } as unknown as Delivery)
   expect(busy.keys([])).toEqual(['tenant:a', 'tenant:a', ''])
 })
+
+test.each([
+  ['tenant', ['tenant:a', '', 'tenant:b']],
+  ['order', ['tenant:a', '', 'order:1', 'order:2']],
+])('with orderBy %s, the other values of the order follow those of limitEach', (orderBy, keys) => {
+  const timing = { clock: manualClock(), nowMs: () => 0 }
+  const limitEach = { by: 'tenant', concurrency: 2 }
+  const busy = new BusyDeliveries(
+    { orderBy, limitEach },
+    () => 1000,
+    timing,
+    () => undefined,
+  )
+  for (const tags of [['order:1', 'tenant:a', 'tenant:b'], ['order:2']])
+    busy.renew({ event: { tags } } as unknown as Delivery)
+  expect(busy.keys([])).toEqual(keys)
+})

@@ -38,13 +38,19 @@ export class BusyDeliveries<Busy extends Delivery = Delivery> {
     return [...this.#sinceMs.keys()]
   }
 
-  /** `ahead` are the prefetched deliveries, which the program may begin at any time. */
+  /**
+   * `ahead` are the prefetched deliveries, which the program may begin at any time. The values of `limitEach` come first,
+   * one for each delivery. The server counts them, so a value of both options must not come twice.
+   */
   keys(ahead: readonly Delivery[], running: readonly Busy[] = this.all): string[] {
     const { orderBy, limitEach } = this.#keyOptions
-    return [...running, ...ahead].flatMap(({ event }) => {
-      if (limitEach !== undefined) return limitKeyOf(event, limitEach.by)
-      return orderBy === undefined ? [] : orderKeysOf(event, orderBy)
-    })
+    const events = [...running, ...ahead].map(({ event }) => event)
+    const values = limitEach ? events.map((event) => limitKeyOf(event, limitEach.by)) : []
+    if (orderBy === undefined) return values
+    const ordered = events.flatMap((event, index) =>
+      orderKeysOf(event, orderBy).filter((key) => key !== values[index]),
+    )
+    return [...values, ...ordered]
   }
 
   /** The program gets the delivery, or extends it. */

@@ -123,7 +123,10 @@ export class LocalPolledWorkers implements PolledWorkers<ServedConsumer> {
   }
 }
 
-/** With `limitEach`, each key belongs to the token at its index. The log counts the deliveries of this instance itself. */
+/**
+ * With `limitEach`, each key belongs to the token at its index, and the keys after the last token are values of `orderBy`.
+ * The log counts the deliveries of this instance itself.
+ */
 function attend(consumer: PolledConsumer, { options }: Worker, { busy, running = [] }: Busy): void {
   const isEarlier = (_: string, index: number): boolean => !running[index]?.startsWith(consumer.id)
   consumer.attend(options.limitEach === undefined ? busy : busy.filter(isEarlier), running)

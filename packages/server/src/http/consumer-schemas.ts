@@ -128,7 +128,8 @@ export const busyBody = object(
       items: { type: 'string', maxLength: 255 },
       description:
         "The values of `orderBy` for which the program still runs handlers: topics, or tags such as 'customer:4'. " +
-        "With `limitEachBy`: the value for each token in `running`, in their order, or '' if its event has none. The first 10000 count",
+        "With `limitEachBy`: the value for each token in `running`, in their order, or '' if its event has none. " +
+        "With both, each event's other values of `orderBy` follow those. The first 10000 count",
     },
     running: {
       ...tokens,

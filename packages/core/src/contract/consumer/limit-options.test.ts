@@ -23,7 +23,6 @@ it.each([
   [{ limitEach: { by: 'tenant', perMs: 5 } }, "both 'count' and 'perMs'"],
   [{ limitEach: { by: 'tenant', concurrency: 0 } }, "'limitEach.concurrency' must be"],
   [{ limitEach: { by: 'tenant', name: 'a' } }, "Unknown option 'name'"],
-  [{ limitEach: { by: 'tenant', concurrency: 1 }, orderBy: 'topic' }, 'cannot have both'],
 ])('refuses %j', (options, message) => {
   expect(() => checkLimitEach(options as ConsumerOptions)).toThrow(message)
 })

@@ -52,11 +52,8 @@ export function checkConsumerLimit({ limit, priority }: ConsumerOptions): Checke
   return { name, ...numbers, priority: checkNumber('priority', priority, bounds) }
 }
 
-/** Returns undefined without `limitEach`. Throws ArgumentError if it is invalid, or comes with `orderBy`. */
-export function checkLimitEach({
-  limitEach,
-  orderBy,
-}: ConsumerOptions): CheckedLimitEach | undefined {
+/** Returns undefined without `limitEach`. Throws ArgumentError if it is invalid. */
+export function checkLimitEach({ limitEach }: ConsumerOptions): CheckedLimitEach | undefined {
   if (limitEach === undefined) return undefined
   if (typeof limitEach !== 'object' || limitEach === null) {
     throw new ArgumentError(
@@ -66,11 +63,6 @@ export function checkLimitEach({
   checkOptions(limitEach, ['by', 'concurrency', 'count', 'perMs'])
   const { by } = limitEach
   checkKeyName('limitEach.by', by, 'put all events under one limit')
-  if (orderBy !== undefined) {
-    throw new ArgumentError(
-      "A worker cannot have both 'limitEach' and 'orderBy'. 'orderBy' already runs one event of each value at a time",
-    )
-  }
   return { by, ...checkLimitNumbers('limitEach', limitEach) }
 }
 

@@ -29,17 +29,23 @@ const searchedBytesMax = 8 * 1024 * 1024
 const letterSources = new WeakMap<object, Map<string, CheckedTopics>>()
 const letterTopicsMax = 100
 
+/** A tag of `orderBy` or `limitEach` that no event has had yet. */
+interface UnseenTag {
+  readonly name: string
+  /** What the options do without it. */
+  readonly harms: string[]
+  untaggedCount: number
+  lastId: bigint
+}
+
 export class WorkerChecks {
-  /** The search for a tag, once it has begun. It never rejects. */
-  search: Promise<void> | undefined
+  /** The searches for tags, once one has begun. It never rejects. */
+  search: Promise<unknown> | undefined
   readonly #topics: string
   readonly #consumer: string
   readonly #settings: CheckedSettings
   #log: CheckedLog | undefined
-  /** The tag of `orderBy` or `limitEach`, until an event has had it. */
-  #unseenTag: string | undefined
-  #untaggedCount = 0
-  #lastId = 0n
+  readonly #unseenTags = new Map<string, UnseenTag>()
   /** Set until the first event comes. By then, a program has usually made all its workers. */
   #letterSources: Map<string, CheckedTopics> | undefined
 
@@ -47,7 +53,8 @@ export class WorkerChecks {
     this.#topics = topics
     this.#consumer = consumer
     this.#settings = settings
-    this.#unseenTag = orderBy ?? settings.limitEach?.by
+    this.#expectTag(orderBy, "'orderBy' keeps no order")
+    this.#expectTag(settings.limitEach?.by, "'limitEach' puts them all under one limit")
   }
 
   noteLog(log: CheckedLog): void {
@@ -81,7 +88,8 @@ export class WorkerChecks {
 
   checkDelivery({ event }: Delivery): void {
     if (this.#letterSources !== undefined) this.#checkList(this.#letterSources)
-    if (this.#unseenTag !== undefined) this.#checkTag(this.#unseenTag, event)
+    if (this.#unseenTags.size > 0)
+      for (const tag of this.#unseenTags.values()) this.#checkTag(tag, event)
   }
 
   checkFailure({ event }: Delivery, usesBatches: boolean): void {
@@ -129,19 +137,25 @@ export class WorkerChecks {
     }
   }
 
-  #checkTag(tag: string, event: LogEvent): void {
-    if (orderKeysOf(event, tag).length > 0) return (this.#unseenTag = undefined)
+  #expectTag(name: string | undefined, harm: string): void {
+    if (name === undefined) return
+    const harms = [...(this.#unseenTags.get(name)?.harms ?? []), harm]
+    this.#unseenTags.set(name, { name, harms, untaggedCount: 0, lastId: 0n })
+  }
+
+  #checkTag(tag: UnseenTag, event: LogEvent): void {
+    if (orderKeysOf(event, tag.name).length > 0) return void this.#unseenTags.delete(tag.name)
     // Retries and recurring events repeat one event, and a redacted one has lost its tags.
-    if (event.id <= this.#lastId || event.metadata?.occurrence || event.redacted) return
-    this.#lastId = event.id
-    if (++this.#untaggedCount < untaggedEventsMax) return
-    this.#unseenTag = undefined
+    if (event.id <= tag.lastId || event.metadata?.occurrence || event.redacted) return
+    tag.lastId = event.id
+    if (++tag.untaggedCount < untaggedEventsMax) return
+    this.#unseenTags.delete(tag.name)
     if (this.#log && !isSilenced('GOETHE_MISSING_TAG'))
-      this.search = this.#searchTag(this.#log, tag).catch(() => undefined)
+      this.search = Promise.allSettled([this.search, this.#searchTag(this.#log, tag)])
   }
 
   /** Warns only if no event has ever had the tag. */
-  async #searchTag(log: CheckedLog, tag: string): Promise<void> {
+  async #searchTag(log: CheckedLog, { name: tag, harms }: UnseenTag): Promise<void> {
     const events = log.read?.(topicsOfCursor(this.#topics), { limit: searchedEventsMax })
     const untrimmed = new Set<string>()
     let [count, bytes] = [0, 0]
@@ -153,12 +167,9 @@ export class WorkerChecks {
       if (++count === searchedEventsMax || bytes > searchedBytesMax) return
     }
     if (count < untaggedEventsMax) return
-    const harm = this.#settings.limitEach
-      ? "'limitEach' puts them all under one limit"
-      : "'orderBy' keeps no order"
     this.#warn(
       'GOETHE_MISSING_TAG',
-      `finds no event with a tag such as '${tag}:7'. So ${harm}. ` +
+      `finds no event with a tag such as '${tag}:7'. So ${harms.join(', and ')}. ` +
         'Correct the name, or add that tag to the events',
     )
   }

@@ -1,6 +1,7 @@
 /**
  * The keys for which programs still run handlers that this group did not start. A key is a value of `orderBy`: a
- * topic or a tag. Nobody gets an event with such a key. With `limitEach`, each handler uses a place of its key instead.
+ * topic or a tag. Nobody gets an event with such a key. Or it is a value of `limitEach`, of which each handler uses a
+ * place. A key can be both.
  *
  * A claim names keys and not events, because an earlier event of the key comes again if its ack was not stored.
  */

@@ -20,6 +20,7 @@
  * A worker that cannot return in time loses this protection, so it aborts its signals just before (the client's
  * `consume/contact-watch.ts`). Within one process, `running-handlers.ts` of the contract keeps the order without the log.
  * A worker with a `concurrency` in `limitEach` takes the same steps, and each key that it names uses a place of that value.
+ * With both options, a handler names each of its keys once. A key that is a value of both options counts for both.
  * The places of a limit survive in a similar way (`limit/kept-places.ts`).
  */
 import type { Clock } from '../../contract/clock.js'
@@ -31,8 +32,8 @@ import type { NextDelivery } from './job.js'
 /** What a server says of the program of an instance. Without an order or a limit, only `endsWithLog` counts. */
 export interface Attendance {
   /**
-   * The values of `orderBy` for which it still runs handlers: topics or tags. With `limitEach`, the value of each handler
-   * that it still runs for its earlier instances.
+   * The values of `orderBy` for which it still runs handlers: topics or tags. With `limitEach`, it names only the
+   * handlers of its earlier instances, and each of them adds its value of that option.
    */
   readonly busyKeys: readonly string[]
   /** The name of the instance that it had before, if it had one. */

@@ -130,7 +130,8 @@ export type BusyKeys = Message<"goethe.v1.BusyKeys"> & {
   /**
    * Topics for the order 'topic', and otherwise tags such as 'customer:4'. At most 10,000 count.
    * With `limit_each`, each handler that `busy_count` counts adds its value, even a repeated one, or '' if its event
-   * has no such tag. Such a key uses one place of that value.
+   * has no such tag. Such a key uses one place of that value. With both options, the handler also adds its other
+   * values of `order_by`.
    *
    * @generated from field: repeated string keys = 1;
    */
@@ -295,7 +296,7 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
   workerId: string;
 
   /**
-   * As with `limit`, grant credit only for events that the program can start at once. Not with `order_by`.
+   * As with `limit`, grant credit only for events that the program can start at once.
    *
    * @generated from field: goethe.v1.WorkerLimitEach limit_each = 21;
    */
