@@ -60,7 +60,7 @@ export class RetentionSchedule {
   /** The topics that `longHeld` has got on the day of this time. */
   #longHeld = { at: 0n, topics: new Set<string>() }
   #hasLooked = false
-  /** The job and callers of `enforce` share a run. */
+  /** Only one run is in progress at a time. */
   #running: Promise<void> | undefined
   /**
    * Milliseconds by which the clock is ahead while retention keeps events because of that;
@@ -80,7 +80,7 @@ export class RetentionSchedule {
     const { committer } = context
     this.#job = new BackgroundJob({ clock, committer, onError: on.error }, async () => {
       // The next import would drop the edits of a standby, and so end the standby's own incremental backups.
-      await this.enforce(context.isRestored() ? undefined : 'edit').catch(on.error)
+      await this.#run(context.isRestored() ? undefined : 'edit').catch(on.error)
       this.start()
     })
     this.#intervalMs = intervalMs
@@ -148,12 +148,14 @@ export class RetentionSchedule {
     }
   }
 
-  /** Trims every topic to its retention now. */
-  enforce(effect?: Effect): Promise<void> {
-    this.#running ??= this.#enforce(effect).finally(() => {
-      this.#running = undefined
-    })
-    return this.#running
+  /**
+   * Trims every topic to its retention now. A run in progress may have passed a topic already, so the callers that find one
+   * share the next run.
+   */
+  async enforce(effect: Effect): Promise<void> {
+    // The caller of that run gets its error.
+    if (this.#running !== undefined) await this.#running.catch(() => undefined)
+    await this.#run(effect)
   }
 
   /** Stops the schedule; resolves when the current run has ended. */
@@ -161,8 +163,16 @@ export class RetentionSchedule {
     await Promise.allSettled([this.#job.close(), this.#running])
   }
 
+  /** Begins a run, or joins the one in progress. */
+  #run(effect: Effect | undefined): Promise<void> {
+    this.#running ??= this.#enforce(effect).finally(() => {
+      this.#running = undefined
+    })
+    return this.#running
+  }
+
   async #enforce(effect: Effect | undefined): Promise<void> {
-    if (this.#context.isImporting()) return
+    if (this.#isInterrupted) return
     if (!this.#hasLooked) await this.#find()
     this.#time.arrived(this.#context.lastId())
     const isHeld = await this.#visitAll(effect)

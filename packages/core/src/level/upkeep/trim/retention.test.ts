@@ -137,3 +137,28 @@ it('keeps an event that came after a small step back of a clock that is confirme
   await log.enforceRetention()
   expect(await log.describe('a')).toMatchObject({ count: 1, first: { sequence: 2 } })
 })
+
+it('enforces the retention as of the call, also while an earlier run is in progress', async () => {
+  const clock = manualClock()
+  await using log = await open(clock)
+  const topics = Array.from({ length: 20 }, (_, number) => `room-${number}`)
+  for (const topic of topics) await log.setRetention(topic, { count: 2 })
+  for (let round = 0; round < 5; round++) {
+    for (const topic of topics) await log.append(topic, one)
+    clock.advance(day)
+  }
+  const countAfterEnforcing = async (): Promise<number> => {
+    await log.enforceRetention()
+    return (await log.read('*').toArray()).length
+  }
+  expect(await Promise.all([countAfterEnforcing(), countAfterEnforcing()])).toEqual([40, 40])
+})
+
+it('closes while a call of enforceRetention waits for an earlier run', async () => {
+  const log = await open(manualClock())
+  await log.append('a', [one, one])
+  await log.setRetention('a', { count: 1 })
+  const calls = [log.enforceRetention(), log.enforceRetention()]
+  await log.close()
+  expect(await Promise.all(calls)).toEqual([undefined, undefined])
+})
