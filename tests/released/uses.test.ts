@@ -21,10 +21,10 @@ test('the programs of all releases but the newest are unchanged', () => {
   }
 })
 
-// No release keeps the declarations of `goethe`, so these programs have their checksums from the start.
-test('the programs that import the package goethe are unchanged', async () => {
+// No release keeps declarations for the folders with a suffix, so their programs have checksums from the start.
+test('the programs that import the package goethe, or that came after their release, are unchanged', async () => {
   const uses = join(import.meta.dirname, 'uses')
-  for (const name of readdirSync(uses).filter((one) => one.endsWith('-goethe'))) {
+  for (const name of readdirSync(uses).filter((one) => /^\w+-\w+$/.test(one))) {
     await expect(checksumsOf(name), `Undo the change in uses/${name}`).toMatchFileSnapshot(
       join(uses, `${name}.sha256`),
     )

@@ -31,6 +31,7 @@ export type {
   DeadLetterAction,
   DeadLetterOrigin,
   DelayedEvent,
+  DeleteTopicArgument,
   DeleteTopicOptions,
   Delivery,
   DescribeConsumerOptions,

@@ -106,13 +106,19 @@ export function conditionalDeletionTests({ group, test }: Suite): void {
     })
 
     test('wrong options delete nothing', async ({ log }) => {
-      await log.append('a', 'old')
+      const { lastId } = await log.append('a', 'old')
       const wrong = [{ lastId: 1 }, { lastId: null }, { lastId: -1n }, { ifUnused: 1 }, { id: 1n }]
-      for (const options of wrong)
+      for (const options of [...wrong, lastId, Number(lastId), String(lastId), -1])
         await assertRejectsWithArgumentError(() =>
           log.deleteTopic('a', options as DeleteTopicOptions),
         )
       assertEqual(await log.topics(), ['a'])
+    })
+
+    test('deleteTopic works as the callback of map', async ({ log }) => {
+      for (const topic of ['a', 'b', 'c']) await log.append(topic, 'old')
+      await Promise.all(['a', 'b'].map(log.deleteTopic, log))
+      assertEqual(await log.topics(), ['c'])
     })
   })
 }

@@ -12,7 +12,7 @@ export {
   type LogState,
   inspectDatabase,
 } from './inspect-database.js'
-export type { PostgresLogEventMap } from './log-events.js'
+export type { PostgresLogEmitter, PostgresLogEventMap } from './log-events.js'
 export { openPostgresLog } from './open-log.js'
 export type { PostgresLogOptions } from './options.js'
 export type { PGliteDatabase, PGliteTransaction } from './pglite/pglite-pool.js'

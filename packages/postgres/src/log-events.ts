@@ -1,4 +1,6 @@
+import type { LogEventMap } from '@goethe/core'
 import type { GoetheError, SharedEventMap } from '@goethe/core/engine'
+import type TypedEmitter from 'typed-emitter'
 
 /** The events that a log in PostgreSQL emits. Each process hears only of its own work. */
 export type PostgresLogEventMap = SharedEventMap & {
@@ -9,6 +11,54 @@ export type PostgresLogEventMap = SharedEventMap & {
   retentionHeld: (clock: { clockAheadMs: number }) => void
   /** Work in the background has failed, and the log will try it again. */
   error: (error: GoetheError) => void
+}
+
+/**
+ * The methods with which a program listens to a log in PostgreSQL. TypeScript can call a generic method of a union only if
+ * all members declare the same type parameters. So these take the names of an `EventLog`, and then narrow them. Overloads
+ * would keep a program from forwarding the methods.
+ */
+export interface PostgresLogEmitter extends Pick<
+  TypedEmitter<PostgresLogEventMap>,
+  'emit' | 'eventNames' | 'getMaxListeners'
+> {
+  on<Name extends keyof LogEventMap>(
+    event: Name & keyof PostgresLogEventMap,
+    listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
+  ): this
+  once<Name extends keyof LogEventMap>(
+    event: Name & keyof PostgresLogEventMap,
+    listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
+  ): this
+  off<Name extends keyof LogEventMap>(
+    event: Name & keyof PostgresLogEventMap,
+    listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
+  ): this
+  addListener<Name extends keyof LogEventMap>(
+    event: Name & keyof PostgresLogEventMap,
+    listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
+  ): this
+  removeListener<Name extends keyof LogEventMap>(
+    event: Name & keyof PostgresLogEventMap,
+    listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
+  ): this
+  prependListener<Name extends keyof LogEventMap>(
+    event: Name & keyof PostgresLogEventMap,
+    listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
+  ): this
+  prependOnceListener<Name extends keyof LogEventMap>(
+    event: Name & keyof PostgresLogEventMap,
+    listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
+  ): this
+  removeAllListeners<Name extends keyof LogEventMap>(event?: Name & keyof PostgresLogEventMap): this
+  listeners<Name extends keyof LogEventMap>(
+    event: Name & keyof PostgresLogEventMap,
+  ): PostgresLogEventMap[Name & keyof PostgresLogEventMap][]
+  rawListeners<Name extends keyof LogEventMap>(
+    event: Name & keyof PostgresLogEventMap,
+  ): PostgresLogEventMap[Name & keyof PostgresLogEventMap][]
+  listenerCount<Name extends keyof LogEventMap>(event: Name & keyof PostgresLogEventMap): number
+  setMaxListeners(maxListeners: number): this
 }
 
 export type Emit = <Name extends keyof PostgresLogEventMap>(

@@ -133,6 +133,7 @@ export const sections = {
     'EventLogApi.deleteTopic',
     'TrimOptions',
     'DeleteTopicOptions',
+    'DeleteTopicArgument',
     'TrimResult',
     'Retention',
   ],

@@ -12,7 +12,7 @@ import type {
   CursorOptions,
   CursorsOptions,
   DeadLetterAction,
-  DeleteTopicOptions,
+  DeleteTopicArgument,
   DescribeConsumerOptions,
   ErasureOptions,
   EventOf,
@@ -428,7 +428,7 @@ export class WebClient implements WebLogApi {
     if (retention) warnOfWildcardRetention(this, topic)
   }
 
-  async deleteTopic(topic: string, options?: DeleteTopicOptions): Promise<void> {
+  async deleteTopic(topic: string, options?: DeleteTopicArgument): Promise<void> {
     this.#assertOpen()
     const path = pathOf(topic)
     const conditions = checkDeleteOptions(options)

@@ -30,7 +30,7 @@ import type {
 } from './read-api.js'
 import type { RunOutcome, ScheduledOptions } from './schedule-api.js'
 import type {
-  DeleteTopicOptions,
+  DeleteTopicArgument,
   HistogramBucket,
   HistogramOptions,
   Retention,
@@ -374,7 +374,7 @@ export interface EventLogApi {
    * @see {@link DeleteTopicOptions}, {@link EventLogApi.trim}
    * @see `goethe/docs/2-build/events.md#delete-old-events-trims-and-retention`
    */
-  deleteTopic(topic: string, options?: DeleteTopicOptions): Promise<void>
+  deleteTopic(topic: string, options?: DeleteTopicArgument): Promise<void>
   /**
    * Returns the current point of the log's history, and tells whether that history includes an earlier point. It
    * does not if the log was restored to a time before that point, or was copied before it. All points survive a

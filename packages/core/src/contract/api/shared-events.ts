@@ -1,4 +1,3 @@
-import type { GoetheError } from '../errors.js'
 import type { Receipt } from './append-api.js'
 import type { LogEvent } from './log-event.js'
 import type { TrimResult } from './topic-api.js'
@@ -32,20 +31,7 @@ export type SharedEventMap = {
   close: () => void
 }
 
-/**
- * Lets a program listen to a log that is either an `EventLog` or in PostgreSQL. TypeScript cannot call the generic
- * methods of their union, so both also have these overloads for the events that they share.
- */
-export type SharedListeners = EventListeners<'error', (error: GoetheError) => void> &
-  EventListeners<'retentionHeld', (clock: { clockAheadMs: number }) => void> &
-  EventListeners<'append', SharedEventMap['append']> &
-  EventListeners<'trim', SharedEventMap['trim']> &
-  EventListeners<'delete', SharedEventMap['delete']> &
-  EventListeners<'deadLetter', SharedEventMap['deadLetter']> &
-  EventListeners<'consumerNarrowed', SharedEventMap['consumerNarrowed']> &
-  EventListeners<'close', SharedEventMap['close']>
-
-/** The methods of an emitter for one event. */
+/** The methods of an emitter for one event. A log of either engine has them for each of its events. */
 export interface EventListeners<Name, Listener> {
   on(event: Name, listener: Listener): this
   once(event: Name, listener: Listener): this

@@ -12,6 +12,7 @@ export interface DeleteConditions {
 
 /** Throws ArgumentError for wrong options. */
 export function checkDeleteOptions(options: DeleteTopicOptions | undefined): DeleteConditions {
+  if (isIndex(options)) return { lastId: undefined, ifUnused: false }
   checkOptions(options, ['lastId', 'ifUnused'])
   const { lastId, ifUnused } = options ?? {}
   if (
@@ -23,6 +24,11 @@ export function checkDeleteOptions(options: DeleteTopicOptions | undefined): Del
     )
   }
   return { lastId, ifUnused: checkBoolean('ifUnused', ifUnused) }
+}
+
+/** `map` passes an index to its callback. An id is no index, even as a number, because it is far too large. */
+function isIndex(value: unknown): boolean {
+  return typeof value === 'number' && value >>> 0 === value
 }
 
 export function hasConditions({ lastId, ifUnused }: DeleteConditions): boolean {
