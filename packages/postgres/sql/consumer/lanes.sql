@@ -1,20 +1,28 @@
--- Lanes keep the order of `orderBy`. A delivery stands in one lane for each of its values, and has the same sort order,
--- the column `place`, in all of them. It is blocked until it is the first in each.
+-- Lanes keep the order of `orderBy`. A delivery stands in one lane for each of its values, and has
+-- the same sort order, the column `place`, in all of them. It is blocked until it is the first in
+-- each. Its `blockers` counts the lanes in which it is not.
 --
--- That column is about the id of the original event, so a replayed dead letter passes the later events. It cannot pass a
--- leased one. That delivery has it negated, and thus stays the first until its lease ends.
+-- `place` is about the id of the original event (`rank`), so a replayed dead letter passes the
+-- later events. It cannot pass a leased one. That delivery has it negated, and thus stays the first
+-- until its lease ends.
+--
+-- A row of the table `lanes` is (cursor, lane, place, id of the delivery). The cursor's `orders`
+-- has the values of `orderBy` of all its workers: 'topic', or the name of a tag.
 
--- A stored value is a hash, because a leased delivery keeps its values when a redaction removes their tags.
+-- A stored value is a hash, because a leased delivery keeps its values when a redaction removes
+-- their tags. 22 characters of base64 have 132 bits.
 create function goethe.hash_of(value text) returns text language sql stable as $$
   select left(encode(sha256(convert_to(value, 'UTF8')), 'base64'), 22)
 $$;
 
-create function goethe.lanes_of(orders text[], e goethe.stored_events, is_replay boolean) returns text[]
-language plpgsql stable as $$
+-- A replay stands in the lane of its original topic. An event that is gone has no lanes.
+create function goethe.lanes_of(orders text[], e goethe.stored_events, is_replay boolean)
+returns text[] language plpgsql stable as $$
 begin
   return array(
     select goethe.hash_of(tag)
-    from unnest(e.tags) tag, unnest(orders) name where name <> 'topic' and starts_with(tag, name || ':')
+    from unnest(e.tags) tag, unnest(orders) name
+    where name <> 'topic' and starts_with(tag, name || ':')
     union
     -- No hash contains a line break.
     select E'topic\n' || case when is_replay then e.origin_topics[1] else e.topic end
@@ -25,8 +33,16 @@ end $$;
 create function goethe.first_in_lane(of_cursor bigint, of_lane text) returns goethe.deliveries
 language plpgsql stable as $$
 begin
-  return (select d from goethe.deliveries d where d.cursor = of_cursor
-    and d.id = (select l.id from goethe.lanes l where l.cursor = of_cursor and l.lane = of_lane order by l.place limit 1));
+  return (
+    select d
+    from goethe.deliveries d
+    where d.cursor = of_cursor
+      and d.id = (
+        select l.id
+        from goethe.lanes l
+        where l.cursor = of_cursor and l.lane = of_lane
+        order by l.place
+        limit 1));
 end $$;
 
 -- Puts a delivery into its lanes at its `place`, or at the next free one.
@@ -35,18 +51,31 @@ declare
   own text;
   first goethe.deliveries;
 begin
-  while exists (select from unnest(d.lanes) name,
-    lateral (select from goethe.lanes l where l.cursor = of_cursor and l.lane = name and l.place = d.place offset 0) taken)
+  while exists (
+    select
+    from unnest(d.lanes) name,
+      lateral (
+        select
+        from goethe.lanes l
+        where l.cursor = of_cursor and l.lane = name and l.place = d.place
+        offset 0
+      ) taken)
   loop
     d.place := d.place + 1;
   end loop;
+
   d.blockers := 0;
   foreach own in array d.lanes loop
     first := goethe.first_in_lane(of_cursor, own);
-    if first.place > d.place and first.lease is not null then first := goethe.keep_first(first); end if;
+    if first.place > d.place and first.lease is not null then
+      first := goethe.keep_first(first);
+    end if;
     if first.place > d.place then
-      update goethe.deliveries set blockers = blockers + 1 where cursor = of_cursor and id = first.id;
-    elsif first.place < d.place then d.blockers := d.blockers + 1;
+      update goethe.deliveries
+      set blockers = blockers + 1
+      where cursor = of_cursor and id = first.id;
+    elsif first.place < d.place then
+      d.blockers := d.blockers + 1;
     end if;
     insert into goethe.lanes values (of_cursor, own, d.place, d.id);
   end loop;
@@ -58,9 +87,14 @@ declare
   own text;
 begin
   foreach own in array d.lanes loop
-    update goethe.lanes l set place = -place where l.cursor = d.cursor and l.lane = own and l.place = d.place;
+    update goethe.lanes l
+    set place = -place
+    where l.cursor = d.cursor and l.lane = own and l.place = d.place;
   end loop;
-  update goethe.deliveries set place = -place where cursor = d.cursor and id = d.id returning * into d;
+  update goethe.deliveries
+  set place = -place
+  where cursor = d.cursor and id = d.id
+  returning * into d;
 end $$;
 
 -- Undoes `keep_first` after the lease.
@@ -69,7 +103,9 @@ begin
   perform goethe.leave_lanes(d);
   d.place := -d.place;
   d := goethe.cut_in(d, d.cursor);
-  update goethe.deliveries set place = d.place, blockers = d.blockers where cursor = d.cursor and id = d.id;
+  update goethe.deliveries
+  set place = d.place, blockers = d.blockers
+  where cursor = d.cursor and id = d.id;
 end $$;
 
 -- Puts a delivery at the end of its lanes, or a replay where its original event would stand.
@@ -85,13 +121,21 @@ begin
     d := goethe.cut_in(d, c.number);
     return;
   end if;
+
   d.blockers := 0;
   foreach own in array d.lanes loop
-    select l.place into last from goethe.lanes l where l.cursor = c.number and l.lane = own order by l.place desc limit 1;
+    select l.place
+    into last
+    from goethe.lanes l
+    where l.cursor = c.number and l.lane = own
+    order by l.place desc
+    limit 1;
     d.blockers := d.blockers + found::int;
     d.place := greatest(d.place, last + 1);
   end loop;
-  foreach own in array d.lanes loop insert into goethe.lanes values (c.number, own, d.place, d.id); end loop;
+  foreach own in array d.lanes loop
+    insert into goethe.lanes values (c.number, own, d.place, d.id);
+  end loop;
 end $$;
 
 -- Notes that a delivery has become the first in one of its lanes.
@@ -99,10 +143,20 @@ create function goethe.unblock(of_cursor bigint, of_id bigint) returns void lang
 declare
   d goethe.deliveries;
 begin
-  if of_id is null then return; end if;
-  update goethe.deliveries set blockers = blockers - 1 where cursor = of_cursor and id = of_id returning * into d;
-  if found then perform goethe.lower_floor_to(d); end if;
-  if d.limit_key <> '' then perform goethe.add_keys(of_cursor, array[d.limit_key]); end if;
+  if of_id is null then
+    return;
+  end if;
+  update goethe.deliveries
+  set blockers = blockers - 1
+  where cursor = of_cursor and id = of_id
+  returning * into d;
+  if found then
+    perform goethe.lower_floor_to(d);
+  end if;
+  -- The key is '' without `limitEach`.
+  if d.limit_key <> '' then
+    perform goethe.add_keys(of_cursor, array[d.limit_key]);
+  end if;
 end $$;
 
 -- Takes the first delivery out of its lanes, so that the next one in each becomes the first.
@@ -111,20 +165,28 @@ declare
   own text;
 begin
   foreach own in array coalesce(d.lanes, '{}') loop
-    delete from goethe.lanes l where l.cursor = d.cursor and l.lane = own and l.place = d.place;
-    perform goethe.unblock(d.cursor, (select l.id from goethe.lanes l
-      where l.cursor = d.cursor and l.lane = own and l.place > d.place order by l.place limit 1));
+    delete from goethe.lanes l
+    where l.cursor = d.cursor and l.lane = own and l.place = d.place;
+    perform goethe.unblock(d.cursor, (
+      select l.id
+      from goethe.lanes l
+      where l.cursor = d.cursor and l.lane = own and l.place > d.place
+      order by l.place
+      limit 1));
   end loop;
 end $$;
 
-create function goethe.line_up_again(c goethe.cursors, d goethe.deliveries) returns void language plpgsql as $$
+create function goethe.line_up_again(c goethe.cursors, d goethe.deliveries) returns void
+language plpgsql as $$
 begin
   d := goethe.line_up(c, d, (select e from goethe.stored_events e where e.id = d.id));
-  update goethe.deliveries set lanes = nullif(d.lanes, '{}'), place = d.place, blockers = d.blockers
-    where cursor = c.number and id = d.id;
+  update goethe.deliveries
+  set lanes = nullif(d.lanes, '{}'), place = d.place, blockers = d.blockers
+  where cursor = c.number and id = d.id;
 end $$;
 
--- Call this when `orders` has got a new one. The leases end, because two of them may now share a lane.
+-- Call this when `orders` has got a new one. The leases end, because two of them may now share a
+-- lane.
 create function goethe.rebuild_lanes(inout c goethe.cursors) language plpgsql as $$
 begin
   c := goethe.end_leases(c);
@@ -133,30 +195,62 @@ end $$;
 
 -- Lines all deliveries up again. The leased ones stay at the front, so the leases last.
 --
--- One statement does that, because each search of `line_up` would pass all the rows that this transaction has deleted.
+-- One statement does that, because each search of `line_up` would pass all the rows that this
+-- transaction has deleted.
 create function goethe.renew_lanes(c goethe.cursors) returns void language plpgsql as $$
 declare
   -- Replays whose `place` another delivery of the same event has.
   tied goethe.deliveries[];
 begin
   delete from goethe.lanes where cursor = c.number;
+
+  -- Each delivery with the lanes that it should have, or null for none.
   with valued as materialized (
     select ctid as row_id, id, rank, lease,
-      nullif(goethe.lanes_of(c.orders, (select e from goethe.stored_events e where e.id = d.id), is_replay), '{}') as lanes
-    from goethe.deliveries d where cursor = c.number and (c.orders <> '{}' or lanes is not null)),
+      nullif(
+        goethe.lanes_of(
+          c.orders, (select e from goethe.stored_events e where e.id = d.id), is_replay),
+        '{}') as lanes
+    from goethe.deliveries d
+    where cursor = c.number and (c.orders <> '{}' or lanes is not null)
+  ),
   ordered as (
-    select *, lanes is not null and row_number() over (partition by place order by id) > 1 as is_tied
-    from (select *, case when lease is null or lanes is null then rank else -rank end as place from valued) signed),
+    select *,
+      lanes is not null and row_number() over (partition by place order by id) > 1 as is_tied
+    from (
+      select *, case when lease is null or lanes is null then rank else -rank end as place
+      from valued
+    ) signed
+  ),
+  -- One row for each lane of a delivery. A tied delivery, or one without lanes, has a null `lane`.
   entries as (
-    select ordered.*, lane, row_number() over (partition by lane order by place) > 1 and lane is not null as is_blocked
-    from ordered left join unnest(lanes) lane on not is_tied),
-  entered as (insert into goethe.lanes select c.number, lane, place, id from entries where lane is not null),
+    select ordered.*, lane,
+      row_number() over (partition by lane order by place) > 1 and lane is not null as is_blocked
+    from ordered
+    left join unnest(lanes) lane on not is_tied
+  ),
+  entered as (
+    insert into goethe.lanes
+    select c.number, lane, place, id
+    from entries
+    where lane is not null
+  ),
   changed as (
-    update goethe.deliveries d set lanes = own.lanes, place = own.place, blockers = own.blockers
-    from (select row_id, lanes, place, is_tied, count(*) filter (where is_blocked) as blockers
-      from entries group by row_id, lanes, place, is_tied) own
-    where d.ctid = own.row_id returning d, is_tied)
-  select array_agg(d order by (d).id) into tied from changed where is_tied;
+    update goethe.deliveries d
+    set lanes = own.lanes, place = own.place, blockers = own.blockers
+    from (
+      select row_id, lanes, place, is_tied, count(*) filter (where is_blocked) as blockers
+      from entries
+      group by row_id, lanes, place, is_tied
+    ) own
+    where d.ctid = own.row_id
+    returning d, is_tied
+  )
+  select array_agg(d order by (d).id)
+  into tied
+  from changed
+  where is_tied;
+
   perform goethe.line_up_again(c, d) from unnest(tied) d;
   perform goethe.review_keys(c);
 end $$;
@@ -164,16 +258,22 @@ end $$;
 -- Gives up all other orders.
 create function goethe.keep_orders(inout c goethe.cursors, wanted text[]) language plpgsql as $$
 begin
-  if wanted @> c.orders then return; end if;
+  if wanted @> c.orders then
+    return;
+  end if;
   c.orders := array(select name from unnest(c.orders) name where name = any (wanted));
   c.wakes := c.wakes + 1;
   perform goethe.renew_lanes(c);
 end $$;
 
--- Whether the event would meet a delivery with a `place` from version 1 of the schema. No replay could pass such a delivery.
+-- Whether the event would meet a delivery with a `place` from version 1 of the schema. No replay
+-- could pass such a delivery.
 create function goethe.meets_old_place(c goethe.cursors, e goethe.stored_events) returns boolean
 language plpgsql stable as $$
 begin
-  return exists (select from unnest(goethe.lanes_of(c.orders, e, true)) name, goethe.first_in_lane(c.number, name) first
+  return exists (
+    select
+    from unnest(goethe.lanes_of(c.orders, e, true)) name,
+      goethe.first_in_lane(c.number, name) first
     where abs(first.place) < first.rank);
 end $$;

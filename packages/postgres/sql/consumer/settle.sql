@@ -1,48 +1,82 @@
--- How leases end: acks, retries, dead letters and extensions; see the type `settlement`.
+-- How leases end. A `settlement` names a delivery and the token of its lease, and has an action:
+--
+--   ack      the job is done
+--   bury     it becomes a dead letter
+--   return   it comes again after `delay_ms`, which is null if the program never got it
+--   extend   its lease ends `delay_ms` from now
 
--- Applies one settlement. Returns null, or why not: the lease has 'ended', or the letter quotes a 'redacted' event.
-create function goethe.settle(c goethe.cursors, s goethe.settlement) returns text language plpgsql as $$
+-- Applies one settlement. Returns null, or why not: the lease has 'ended', or the letter quotes a
+-- 'redacted' event.
+create function goethe.settle(c goethe.cursors, s goethe.settlement) returns text
+language plpgsql as $$
 declare
   d goethe.deliveries;
   is_whole boolean;
 begin
+  -- An error or a letter may quote the event, so it must not outlast a redaction.
   if s.error is not null or s.action = 'bury' then
-    select not goethe.is_redacted(e) into is_whole from goethe.stored_events e where e.id = s.id;
-    if not is_whole and (s.letter->'isWhole')::boolean then return 'redacted'; end if;
+    select not goethe.is_redacted(e)
+    into is_whole
+    from goethe.stored_events e
+    where e.id = s.id;
+    if not is_whole and (s.letter->'isWhole')::boolean then
+      return 'redacted';
+    end if;
   end if;
-  -- `coalesce` keeps the planner away from the index of leases, which it would take for any strict use of `lease`.
-  select * into d from goethe.deliveries where cursor = c.number and id = s.id and coalesce(lease, '') = s.lease;
-  if not found then return 'ended'; end if;
+
+  -- `coalesce` keeps the planner away from the index of leases, which it would take for any strict
+  -- use of `lease`.
+  select *
+  into d
+  from goethe.deliveries
+  where cursor = c.number and id = s.id and coalesce(lease, '') = s.lease;
+  if not found then
+    return 'ended';
+  end if;
+
   d.attempts := s.attempts;
   d.started_at := coalesce(d.started_at, c.clock_at - c.clock_offset);
   d.error := case when is_whole then s.error end;
-  if s.action = 'extend' then perform goethe.extend_lease(d, goethe.later(c.clock_at, s.delay_ms));
+  if s.action = 'extend' then
+    perform goethe.extend_lease(d, goethe.later(c.clock_at, s.delay_ms));
   elsif s.action = 'return' then
-    if s.delay_ms = 0 then d.ready_at := greatest(c.clock_at, 1); end if;
+    -- A retry without a delay is due now. Its `ready_at` is at least 1, as 0 marks a new event.
+    if s.delay_ms = 0 then
+      d.ready_at := greatest(c.clock_at, 1);
+    end if;
+    -- `went_back` says that a program has had the event, even if that has used no attempt.
     d.went_back := d.went_back or s.delay_ms is not null;
     perform goethe.requeue(c, d, goethe.later(c.clock_at, nullif(s.delay_ms, 0)));
-  else perform goethe.finish_deliveries(c.number, array[d.id], jsonb_build_object(d.id, d.lease));
+  else
+    perform goethe.finish_deliveries(c.number, array[d.id], jsonb_build_object(d.id, d.lease));
   end if;
   return null;
 end $$;
 
 -- Most settlements are acks. This applies them together, and returns their leases by their ids.
-create function goethe.settle_plain_acks(c goethe.cursors, settlements jsonb) returns jsonb language plpgsql as $$
+create function goethe.settle_plain_acks(c goethe.cursors, settlements jsonb) returns jsonb
+language plpgsql as $$
 declare
   ids bigint[];
   leases jsonb;
 begin
-  select array_agg((s->>'id')::bigint), jsonb_object_agg(s->>'id', s->'lease') into ids, leases
-    from jsonb_array_elements(settlements) s where s->>'action' = 'ack';
-  if ids is null then return null; end if;
+  select array_agg((s->>'id')::bigint), jsonb_object_agg(s->>'id', s->'lease')
+  into ids, leases
+  from jsonb_array_elements(settlements) s
+  where s->>'action' = 'ack';
+  if ids is null then
+    return null;
+  end if;
   return goethe.finish_deliveries(c.number, ids, leases);
 end $$;
 
--- Applies a list of settlements. `refused` has the reasons of `settle` by their index. The caller must `bury` the `letters`.
--- The jobs that a worker interrupts when it `leaves` have not failed, so they go first among the new events.
-create function goethe.settle_all(c goethe.cursors, settlements jsonb, leaves boolean,
-  out refused jsonb, out letters goethe.settlement[], out has_ended boolean, out has_returned boolean)
-language plpgsql as $$
+-- Applies a list of settlements. `refused` has the reasons of `settle` by their index. The caller
+-- must `bury` the `letters`.
+create function goethe.settle_all(
+  c goethe.cursors, settlements jsonb, leaves boolean,
+  out refused jsonb, out letters goethe.settlement[],
+  out has_ended boolean, out has_returned boolean
+) language plpgsql as $$
 declare
   acked jsonb := goethe.settle_plain_acks(c, settlements);
   s goethe.settlement;
@@ -55,15 +89,30 @@ begin
   letters := '{}';
   has_ended := acked is not null;
   has_returned := false;
-  for s in select * from jsonb_populate_recordset(null::goethe.settlement, settlements) loop
+  for s in
+    select *
+    from jsonb_populate_recordset(null::goethe.settlement, settlements)
+  loop
     index := index + 1;
     continue when s.action = 'ack' and acked->>(s.id::text) = s.lease;
     refusal := goethe.settle(c, s);
-    if refusal is not null then refused := refused || jsonb_build_object(index, refusal); continue; end if;
-    if s.action = 'bury' then letters := letters || s; end if;
-    if s.action = 'return' and s.delay_ms is null then unused_id := coalesce(unused_id, s.id); end if;
+    if refusal is not null then
+      refused := refused || jsonb_build_object(index, refusal);
+      continue;
+    end if;
+    if s.action = 'bury' then
+      letters := letters || s;
+    end if;
+    if s.action = 'return' and s.delay_ms is null then
+      unused_id := coalesce(unused_id, s.id);
+    end if;
+    -- The jobs that a worker interrupts when it `leaves` have not failed, so they go first among
+    -- the new events.
     if s.action = 'return' and s.delay_ms = 0 and leaves then
-      select * into d from goethe.deliveries where cursor = c.number and id = s.id;
+      select *
+      into d
+      from goethe.deliveries
+      where cursor = c.number and id = s.id;
       d.ready_at := 0;
       d.is_suspect := d.is_suspect or s.error is not null;
       perform goethe.requeue(c, d, null);
@@ -71,22 +120,34 @@ begin
     has_ended := has_ended or s.action <> 'extend';
     has_returned := has_returned or s.action = 'return';
   end loop;
-  -- Events that no program has got have used no turn.
+
+  -- Events that no program has got have used no turn. `follows_retry` says which kind had had the
+  -- last turn before the lease.
   if unused_id is not null then
-    perform goethe.note_turn(c, (select follows_retry from goethe.deliveries where cursor = c.number and id = unused_id));
+    perform goethe.note_turn(c, (
+      select follows_retry
+      from goethe.deliveries
+      where cursor = c.number and id = unused_id));
   end if;
 end $$;
 
 -- Appends the dead letters of settlements. A call does this last, because it locks the log.
-create function goethe.bury(inout c goethe.cursors, letters goethe.settlement[]) language plpgsql as $$
+create function goethe.bury(inout c goethe.cursors, letters goethe.settlement[])
+language plpgsql as $$
 declare
   s goethe.settlement;
 begin
-  -- This passes its earlier dead letters, so only the new ones are left for the search under the lock.
-  if goethe.is_several(c.topics) then c := goethe.pass_over(c, null); end if;
+  -- This passes its earlier dead letters, so only the new ones are left for the search under the
+  -- lock.
+  if goethe.is_several(c.topics) then
+    c := goethe.pass_over(c, null);
+  end if;
   perform goethe.lock_log();
-  foreach s in array letters loop perform goethe.store_letter(c, s.id, s.letter, c.clock_at - c.clock_offset); end loop;
+  foreach s in array letters loop
+    perform goethe.store_letter(c, s.id, s.letter, c.clock_at - c.clock_offset);
+  end loop;
   perform goethe.mark();
-  -- A consumer of several topics may read its own dead-letter topic, and must not count these as lag.
+  -- A consumer of several topics may read its own dead-letter topic, and must not count these as
+  -- lag.
   c := goethe.pass_over(c, null);
 end $$;

@@ -1,53 +1,96 @@
--- Each change of a delivery's state has its routine here; deliveries.sql lists the states.
+-- Each change of a delivery's state has its routine here; deliveries.sql lists the states and the
+-- columns.
 --
--- These routines keep the floors, the lanes and the keys of `limitEach` right, so their callers only decide. A caller must
--- have the cursor's lock. It raises the cursor's `wakes` if it leaves work for other workers. Only lanes.sql blocks and
--- unblocks deliveries, and only an import fills the table by itself, for cursors that have no floors, lanes or keys yet.
+-- These routines keep the floors, the lanes and the keys of `limitEach` right, so their callers
+-- only decide. A caller must have the cursor's lock. It raises the cursor's `wakes` if it leaves
+-- work for other workers. Only lanes.sql blocks and unblocks deliveries, and only an import fills
+-- the table by itself, for cursors that have no floors, lanes or keys yet.
+--
+-- `c.orders` has the values of `orderBy`, and `c.limit_by` is the `by` of `limitEach`. Without that
+-- option, each delivery has the key ''.
 
 -- Adds a delivery, which is ready or blocked. A replay is due at `c.clock_at`.
-create function goethe.add_delivery(c goethe.cursors, e goethe.stored_events, is_replay boolean) returns void
-language plpgsql as $$
+create function goethe.add_delivery(c goethe.cursors, e goethe.stored_events, is_replay boolean)
+returns void language plpgsql as $$
 declare
   d goethe.deliveries;
 begin
-  if is_replay and exists (select from goethe.deliveries where cursor = c.number and id = e.id) then return; end if;
-  if is_replay and c.orders <> '{}' and goethe.meets_old_place(c, e) then perform goethe.renew_lanes(c); end if;
+  if is_replay and exists (select from goethe.deliveries where cursor = c.number and id = e.id) then
+    return;
+  end if;
+  if is_replay and c.orders <> '{}' and goethe.meets_old_place(c, e) then
+    perform goethe.renew_lanes(c);
+  end if;
+
   d.id := e.id;
   d.is_replay := is_replay;
+  -- The event of a replay is a dead letter, whose first origin is the event that has failed.
   d.rank := case when is_replay then e.origin_ids[1] else e.id end;
-  d.limit_key := case when c.limit_by is null then '' else goethe.key_of(c.limit_by, e, is_replay) end;
-  if c.orders <> '{}' then d := goethe.line_up(c, d, e); end if;
-  insert into goethe.deliveries (cursor, id, topic, sequence, is_replay, rank, lanes, place, blockers, limit_key, ready_at)
-    values (c.number, e.id, e.topic, e.sequence, is_replay, d.rank, d.lanes, d.place, coalesce(d.blockers, 0), d.limit_key,
-      case when is_replay then greatest(c.clock_at, 1) else 0 end)
-    returning * into d;
+  d.limit_key := case
+    when c.limit_by is null then ''
+    else goethe.key_of(c.limit_by, e, is_replay)
+  end;
+  if c.orders <> '{}' then
+    d := goethe.line_up(c, d, e);
+  end if;
+
+  insert into goethe.deliveries (
+    cursor, id, topic, sequence, is_replay, rank,
+    lanes, place, blockers, limit_key,
+    ready_at)
+  values (
+    c.number, e.id, e.topic, e.sequence, is_replay, d.rank,
+    d.lanes, d.place, coalesce(d.blockers, 0), d.limit_key,
+    -- 0 marks a new event.
+    case when is_replay then greatest(c.clock_at, 1) else 0 end)
+  returning * into d;
   perform goethe.lower_floor_to(d);
-  if d.limit_key <> '' then perform goethe.add_keys(c.number, array[d.limit_key]); end if;
+  if d.limit_key <> '' then
+    perform goethe.add_keys(c.number, array[d.limit_key]);
+  end if;
 end $$;
 
--- Does that in one statement for the next events of a search, if the consumer has no order. Returns how many events it
--- has read, and the last of them.
-create function goethe.add_unordered(c goethe.cursors, search jsonb, count_max int, mark bigint, has_inherited boolean,
-  out count int, out last_id bigint) language plpgsql as $$
+-- Does that in one statement for the next events of a search, if the consumer has no order. Returns
+-- how many events it has read, and the last of them.
+create function goethe.add_unordered(
+  c goethe.cursors, search jsonb, count_max int, mark bigint, has_inherited boolean,
+  out count int, out last_id bigint
+) language plpgsql as $$
 declare
   keys text[];
 begin
   with page as (
-    select id, topic, sequence, not (has_inherited and goethe.was_finished(c.number, topic, id)) as is_open,
+    select id, topic, sequence,
+      -- An earlier cursor of the consumer may have finished the event; see inheritance.sql.
+      not (has_inherited and goethe.was_finished(c.number, topic, id)) as is_open,
       case when c.limit_by is null then '' else goethe.key_of(c.limit_by, event, false) end as key
-    from goethe.find(search, c.read_id, mark, count_max) event),
+    from goethe.find(search, c.read_id, mark, count_max) event
+  ),
   added as (
     insert into goethe.deliveries (cursor, id, topic, sequence, rank, limit_key)
-    select c.number, id, topic, sequence, id, key from page where is_open)
-  select count(*), max(id), array_agg(key) filter (where is_open and key <> '') into count, last_id, keys from page;
-  if count > 0 then perform goethe.lower_floors(c.number, new_from => c.read_id); end if;
-  if keys is not null then perform goethe.add_keys(c.number, keys); end if;
+    select c.number, id, topic, sequence, id, key
+    from page
+    where is_open
+  )
+  select count(*), max(id), array_agg(key) filter (where is_open and key <> '')
+  into count, last_id, keys
+  from page;
+
+  if count > 0 then
+    perform goethe.lower_floors(c.number, new_from => c.read_id);
+  end if;
+  if keys is not null then
+    perform goethe.add_keys(c.number, keys);
+  end if;
 end $$;
 
--- Leases deliveries. Those in `begun` begin an attempt, and those in `followers` come right after a retry. `all_ids` has the
--- order of all leases of the call, or is null if that is the order of the log.
-create function goethe.store_leases(c goethe.cursors, request jsonb, ids bigint[], begun bigint[], followers bigint[],
-  all_ids bigint[]) returns void language plpgsql as $$
+-- Leases deliveries. Those in `begun` begin an attempt, and those in `followers` come right after a
+-- retry. `all_ids` has the order of all leases of the call, or is null if that is the order of the
+-- log.
+create function goethe.store_leases(
+  c goethe.cursors, request jsonb,
+  ids bigint[], begun bigint[], followers bigint[], all_ids bigint[]
+) returns void language plpgsql as $$
 declare
   token text := request->>'lease';
   own_limit text := request->'limit'->>'name';
@@ -56,89 +99,148 @@ declare
   row_ids tid[] := goethe.rows_of(c.number, ids);
 begin
   update goethe.deliveries
-    set lease = token, due_at = until, attempts = attempts + (id = any (begun))::int, is_begun = id = any (begun),
-      started_at = case when id = any (begun) then now end, limit_name = own_limit,
-      lease_order = coalesce(array_position(all_ids, id), 0), follows_retry = id = any (followers)
-    where ctid = any (row_ids);
+  set lease = token,
+    due_at = until,
+    attempts = attempts + (id = any (begun))::int,
+    is_begun = id = any (begun),
+    started_at = case when id = any (begun) then now end,
+    limit_name = own_limit,
+    -- A repeated call gets its leases in this order, and then by `rank`.
+    lease_order = coalesce(array_position(all_ids, id), 0),
+    follows_retry = id = any (followers)
+  where ctid = any (row_ids);
   perform goethe.lower_floors(c.number, leased_from => until);
 end $$;
 
 -- Moves the end of a lease. It also stores what `d` says about the attempt.
-create function goethe.extend_lease(d goethe.deliveries, until bigint) returns void language plpgsql as $$
+create function goethe.extend_lease(d goethe.deliveries, until bigint) returns void
+language plpgsql as $$
 begin
-  update goethe.deliveries set due_at = until, attempts = d.attempts, started_at = d.started_at, error = d.error
-    where cursor = d.cursor and id = d.id;
-  if until < d.due_at then perform goethe.lower_floors(d.cursor, leased_from => until); end if;
+  update goethe.deliveries
+  set due_at = until,
+    attempts = d.attempts,
+    started_at = d.started_at,
+    error = d.error
+  where cursor = d.cursor and id = d.id;
+  if until < d.due_at then
+    perform goethe.lower_floors(d.cursor, leased_from => until);
+  end if;
 end $$;
 
--- Ends the lease or the delay of a delivery that stays. It is then delayed `until` a time, or ready if that is null.
--- This also stores what `d` says about the attempt, and its `ready_at`.
-create function goethe.requeue(c goethe.cursors, d goethe.deliveries, until bigint) returns void language plpgsql as $$
+-- Ends the lease or the delay of a delivery that stays. It is then delayed `until` a time, or ready
+-- if that is null. This also stores what `d` says about the attempt, and its `ready_at`.
+create function goethe.requeue(c goethe.cursors, d goethe.deliveries, until bigint) returns void
+language plpgsql as $$
 begin
-  update goethe.deliveries set lease = null, due_at = until, ready_at = d.ready_at, attempts = d.attempts,
-    started_at = d.started_at, error = d.error, is_suspect = d.is_suspect, went_back = d.went_back
-  where cursor = c.number and id = d.id returning * into d;
+  update goethe.deliveries
+  set lease = null,
+    due_at = until,
+    ready_at = d.ready_at,
+    attempts = d.attempts,
+    started_at = d.started_at,
+    error = d.error,
+    is_suspect = d.is_suspect,
+    went_back = d.went_back
+  where cursor = c.number and id = d.id
+  returning * into d;
   perform goethe.wait_again(c, d);
 end $$;
 
 -- The bookkeeping of `requeue`, for the new row.
-create function goethe.wait_again(c goethe.cursors, d goethe.deliveries) returns void language plpgsql as $$
+create function goethe.wait_again(c goethe.cursors, d goethe.deliveries) returns void
+language plpgsql as $$
 declare
   key text;
 begin
   perform goethe.lower_floor_to(d);
-  if d.place < 0 then perform goethe.step_back(d); end if;
+  -- A negative `place` has kept the delivery before a replay during its lease; see lanes.sql.
+  if d.place < 0 then
+    perform goethe.step_back(d);
+  end if;
   -- An erasure may have taken its values during the lease.
   if d.limit_key <> '' then
     perform goethe.free_keys(c.number, array[d.limit_key]);
     key := goethe.present_key(c.limit_by, d);
-    if key <> d.limit_key then update goethe.deliveries set limit_key = key where cursor = c.number and id = d.id; end if;
-    if d.due_at is null then perform goethe.add_keys(c.number, array[key]); end if;
+    if key <> d.limit_key then
+      update goethe.deliveries
+      set limit_key = key
+      where cursor = c.number and id = d.id;
+    end if;
+    if d.due_at is null then
+      perform goethe.add_keys(c.number, array[key]);
+    end if;
   end if;
-  if d.lanes <> '{}' then perform goethe.leave_lost_lanes(c, d); end if;
+  if d.lanes <> '{}' then
+    perform goethe.leave_lost_lanes(c, d);
+  end if;
 end $$;
 
 create function goethe.park(d goethe.deliveries) returns void language plpgsql as $$
 begin
-  update goethe.deliveries set is_parked = true where cursor = d.cursor and id = d.id;
+  update goethe.deliveries
+  set is_parked = true
+  where cursor = d.cursor and id = d.id;
 end $$;
 
 -- Returns whether any delivery was parked.
 create function goethe.unpark_all(c goethe.cursors) returns boolean language plpgsql as $$
 begin
-  update goethe.deliveries set is_parked = false where cursor = c.number and is_parked;
-  if not found then return false; end if;
+  update goethe.deliveries
+  set is_parked = false
+  where cursor = c.number and is_parked;
+  if not found then
+    return false;
+  end if;
   perform goethe.review_keys(c);
   return true;
 end $$;
 
--- Deletes leased or ready deliveries, if they still have these `leases`. That object has the tokens by the ids, and none for
--- a ready delivery. Returns the same for the deleted ones, or null if there are none.
-create function goethe.finish_deliveries(of_cursor bigint, ids bigint[], leases jsonb) returns jsonb language plpgsql as $$
+-- Deletes leased or ready deliveries, if they still have these `leases`. That object has the tokens
+-- by the ids, and none for a ready delivery. Returns the same for the deleted ones, or null if
+-- there are none.
+create function goethe.finish_deliveries(of_cursor bigint, ids bigint[], leases jsonb) returns jsonb
+language plpgsql as $$
 declare
   row_ids tid[] := goethe.rows_of(of_cursor, ids);
   keys text[];
   ordered goethe.deliveries[];
 begin
   with ended as (
-    delete from goethe.deliveries d where ctid = any (row_ids) and lease is not distinct from leases->>(id::text)
-    returning id, lease, limit_key, case when lanes is not null then d end as in_lanes)
-  select jsonb_object_agg(id, lease), array_agg(limit_key) filter (where limit_key <> '' and lease is not null),
-    array_agg(in_lanes) filter (where (in_lanes).id is not null) into leases, keys, ordered from ended;
-  for n in 1 .. coalesce(cardinality(ordered), 0) loop perform goethe.leave_lanes(ordered[n]); end loop;
-  if keys is not null then perform goethe.free_keys(of_cursor, keys); end if;
+    delete from goethe.deliveries d
+    where ctid = any (row_ids) and lease is not distinct from leases->>(id::text)
+    returning id, lease, limit_key, case when lanes is not null then d end as in_lanes
+  )
+  select jsonb_object_agg(id, lease),
+    array_agg(limit_key) filter (where limit_key <> '' and lease is not null),
+    array_agg(in_lanes) filter (where (in_lanes).id is not null)
+  into leases, keys, ordered
+  from ended;
+
+  for n in 1 .. coalesce(cardinality(ordered), 0) loop
+    perform goethe.leave_lanes(ordered[n]);
+  end loop;
+  if keys is not null then
+    perform goethe.free_keys(of_cursor, keys);
+  end if;
   return leases;
 end $$;
 
--- Deletes deliveries in any state. It may pass over all that remain, so the caller must not have the log's lock.
-create function goethe.drop_deliveries(c goethe.cursors, ids bigint[]) returns void language plpgsql as $$
+-- Deletes deliveries in any state. It may pass over all that remain, so the caller must not have
+-- the log's lock.
+create function goethe.drop_deliveries(c goethe.cursors, ids bigint[]) returns void
+language plpgsql as $$
 declare
   row_ids tid[] := goethe.rows_of(c.number, ids);
 begin
-  delete from goethe.deliveries where ctid = any (row_ids);
-  if not found then return; end if;
-  if c.orders <> '{}' then perform goethe.renew_lanes(c);
-  elsif c.limit_by is not null or c.stale_keys_after is not null then perform goethe.review_keys(c);
+  delete from goethe.deliveries
+  where ctid = any (row_ids);
+  if not found then
+    return;
+  end if;
+  if c.orders <> '{}' then
+    perform goethe.renew_lanes(c);
+  elsif c.limit_by is not null or c.stale_keys_after is not null then
+    perform goethe.review_keys(c);
   end if;
 end $$;
 
