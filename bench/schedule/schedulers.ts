@@ -2,6 +2,7 @@
 import { goethe } from '../server/contestants/goethe'
 import { startRedisServer } from '../server/contestants/redis-server'
 import { freePort } from '../server/server-process'
+import { advisedQueue } from '../src/advised-queue'
 import { peerModule } from '../src/stores/peer-module'
 
 export interface Reminder {
@@ -43,7 +44,8 @@ export const goetheServer: SchedulerKind = {
     const { connect } = await import('@goethe/client')
     const server = await goethe.start(directory, 'fsync')
     const log = connect(`goethe://127.0.0.1:${server.port}`)
-    const consumer = log.consumer(topic, 'worker', { maxInFlight: inFlight })
+    const newWorker = await advisedQueue(log, topic, 'worker')
+    const consumer = newWorker({ maxInFlight: inFlight })
     let working: Promise<void> | undefined
     const stops: (() => Promise<void>)[] = []
     return {
@@ -54,7 +56,8 @@ export const goetheServer: SchedulerKind = {
       },
       async addLimitedWorker(limit, handle) {
         const own = connect(`goethe://127.0.0.1:${server.port}`)
-        const worker = own.consumer(topic, 'worker', { limit: { name: topic, ...limit } })
+        const newOwnWorker = await advisedQueue(own, topic, 'worker')
+        const worker = newOwnWorker({ limit: { name: topic, ...limit } })
         const running = worker.run((event) => handle(event.data as Reminder), {
           concurrency: limitedConcurrency,
         })

@@ -1,5 +1,5 @@
-import type { EventLogApi } from '@goethe/core'
-import { Acknowledgements } from './acknowledgements'
+import type { EventLogApi, LogEvent } from '@goethe/core'
+import { advisedQueue } from '../src/advised-queue'
 import { type EventClient, pageSize, type See } from './event-server'
 
 const topic = 'orders'
@@ -41,15 +41,14 @@ async function follow(log: EventLogApi, see: See): Promise<never> {
   throw new Error('A read that follows has ended')
 }
 
+/** The worker has the concurrency of the manual's example, and may hold as many events as those of its rivals. */
 async function consume(log: EventLogApi, count: number, see: See) {
+  const newWorker = await advisedQueue(log, topic, 'bench')
+  const worker = newWorker({ maxInFlight: pageSize })
   let seen = 0
-  const acknowledgements = new Acknowledgements()
-  for await (const delivery of log.consumer(topic, 'bench', { maxInFlight: pageSize })) {
-    see(delivery.event.payload)
-    acknowledgements.add(delivery.ack())
-    if (++seen < count) continue
-    // Leaving the loop returns all deliveries that are not acknowledged.
-    await acknowledgements.drained()
-    break
+  const handle = ({ payload }: LogEvent) => {
+    see(payload)
+    return ++seen === count ? worker.close() : undefined
   }
+  await worker.run(handle, { concurrency: 10 })
 }

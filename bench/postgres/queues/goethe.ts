@@ -1,3 +1,4 @@
+import { advisedQueue } from '../../src/advised-queue'
 import { openLog } from '../stores/goethe'
 import {
   type Job,
@@ -36,10 +37,8 @@ function onLog(name: string, listens: boolean, handlers = concurrency): JobQueue
         send: (job) => log.append(queueName, eventOf(job)),
         sendAll: (jobs) => log.append(queueName, jobs.map(eventOf)),
         async work(handle) {
-          const consumer = log.consumer(queueName, 'worker', {
-            maxInFlight: prefetched,
-            ...worker.options,
-          })
+          const newWorker = await advisedQueue(log, queueName, 'worker')
+          const consumer = newWorker({ maxInFlight: prefetched, ...worker.options })
           const running = consumer
             .run(({ data }) => handle(data as Job), { concurrency: worker.concurrency })
             .catch(crash)

@@ -4,6 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { EventLogApi, LogEvent } from '@goethe/core'
 import { goetheCommand } from '../../server/contestants/goethe'
 import { freePort, startNode } from '../../server/server-process'
+import { advisedQueue } from '../../src/advised-queue'
 import { type Pool, countOf } from '../database'
 import { openLog } from '../stores/goethe'
 import { type Job, queueName } from './job-queue'
@@ -64,7 +65,6 @@ const sources: Record<SourceName, (pool: Pool, directory: string) => Promise<Sou
   PostgreSQL: async (pool) => ({ log: await openLog(pool) }),
 }
 
-/** The consumer has `maxAttempts` and `deadLetter`, as the manual advises. */
 export function onLog(source: SourceName, method: 'run' | 'runBatches'): InsertingKind {
   const jobOf = ({ data }: LogEvent): Job => data as Job
   return {
@@ -72,6 +72,7 @@ export function onLog(source: SourceName, method: 'run' | 'runBatches'): Inserti
     async open(pool, directory) {
       const { runBatches } = await import('@goethe/core')
       const { log, server } = await sources[source](pool, directory)
+      const newWorker = await advisedQueue(log, queueName, 'copier')
       return {
         serverPid: server?.id,
         send: (jobs) =>
@@ -80,10 +81,7 @@ export function onLog(source: SourceName, method: 'run' | 'runBatches'): Inserti
             jobs.map((data) => ({ type: 'Mail', data })),
           ),
         async drain() {
-          const worker = log.consumer(queueName, 'copier', {
-            maxAttempts: 20,
-            deadLetter: 'failed',
-          })
+          const worker = newWorker()
           const running =
             method === 'run'
               ? worker.run((event) => insertOne(pool, jobOf(event)), { concurrency })

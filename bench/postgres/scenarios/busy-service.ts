@@ -1,4 +1,5 @@
 /** Many workers on the log's own pool. A pool that saves connections in service.ts must not slow them down. */
+import { advisedQueue } from '../../src/advised-queue'
 import { type Packages, earlierPackages, ownPackages } from '../../src/earlier-version'
 import { mustEqual, rateOf } from '../../src/measure'
 import type { Run, Sample } from '../../src/scenario'
@@ -30,7 +31,8 @@ export const busyService: Workload = {
 async function measure(packages: Packages, run: Run): Promise<Sample[]> {
   const { openPostgresLog } = await packages.postgres()
   const log = await openPostgresLog(addressOf(await createDatabase()))
-  const workers = numbers(consumers).map((number) => log.consumer('orders', `worker-${number}`))
+  const queues = numbers(consumers).map((number) => advisedQueue(log, 'orders', `worker-${number}`))
+  const workers = (await Promise.all(queues)).map((newWorker) => newWorker())
   let jobs = 0
   for (const worker of workers) worker.run(() => void jobs++).catch(crash)
   const { singleJobs, lapMs } = sizesOf(run.scale)

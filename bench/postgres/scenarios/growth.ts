@@ -1,4 +1,5 @@
 /** Whether a call takes longer in a log that has ten times as much of something. */
+import { advisedQueue } from '../../src/advised-queue'
 import { mustEqual } from '../../src/measure'
 import type { Goal, Run, Sample } from '../../src/scenario'
 import { median } from '../../src/statistics'
@@ -89,7 +90,8 @@ async function measureBacklog(
   const log = await openLog(pool)
   const jobOf = (number: number) => ({ type: 'Job', tags: ['account:1'], data: number })
   await log.append('jobs', numbers(size).map(jobOf))
-  const consumer = log.consumer('jobs', 'worker', backlog === 'lane' ? { orderBy: 'account' } : {})
+  const newWorker = await advisedQueue(log, 'jobs', 'worker')
+  const consumer = newWorker(backlog === 'lane' ? { orderBy: 'account' } : {})
   const deliveries = consumer[Symbol.asyncIterator]()
   let [appended, taken] = [size, 0]
   async function take() {

@@ -1,5 +1,6 @@
-/** One process of an ordinary service with each library. All have their default settings and make their own pools. */
+/** One process of an ordinary service with each library. All make their own pools, and none is tuned. */
 import type { PostgresClient, PostgresPool } from '@goethe/projections'
+import { advisedQueue } from '../../src/advised-queue'
 import { type Packages, earlierPackages, ownPackages } from '../../src/earlier-version'
 import { peerModule } from '../../src/stores/peer-module'
 import { numbers } from '../laps'
@@ -44,15 +45,17 @@ async function startGoethe(packages: Packages, url: string, handle: Handle): Pro
   const pg = peerModule<{ Pool: new (options: object) => PostgresPool<PostgresClient> }>('pg')
   const log = await openPostgresLog(url)
   const pool = new pg.Pool({ connectionString: url })
-  for (const queue of queues)
-    log
-      .consumer(queue, 'worker')
+  for (const queue of queues) {
+    const newWorker = await advisedQueue(log, queue, 'worker')
+    newWorker()
       .run(({ data }) => handle(data))
       .catch(crash)
+  }
   for (const number of numbers(projections)) {
     const table = `model_${number}`
     const projection = new Projection(log, queues[number]!, {
       store: postgresStore(pool, table),
+      hold: true,
       create: (client) => client.query(`create table ${table} (count int)`),
       apply: (events, client) => client.query(`insert into ${table} values ($1)`, [events.length]),
     })
@@ -61,7 +64,7 @@ async function startGoethe(packages: Packages, url: string, handle: Handle): Pro
   await workflows(
     log,
     { job: (run, data: unknown) => run.step('work', () => handle(data)) },
-    { onError: crash },
+    { strict: true, onError: crash },
   ).work()
   for (const { queue, cron } of dailyJobs) {
     await log.schedule(queue, { type: 'Daily' }, { key: 'daily', cron })

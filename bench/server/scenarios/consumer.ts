@@ -16,7 +16,7 @@ const info = { once: true }
 /** Distributes events to consumers, which acknowledge each one separately. */
 export const consumerScenario: Scenario = {
   name: 'consumer',
-  title: `consume and acknowledge events one by one, ${pageSize} in flight, 100-byte events`,
+  title: `consume and acknowledge events one by one, maxInFlight ${pageSize}, 100-byte events`,
   unit: 'events/s',
   contestants: [
     contestant(goethe, 'os', measure),
@@ -26,7 +26,7 @@ export const consumerScenario: Scenario = {
     contestant(nodeRedis, 'os', measure, info),
     contestant(ioredis, 'fsync', measure, info),
     contestant(nodeRedis, 'fsync', measure, info),
-    contestant(embedded, 'os', measure, info),
+    contestant(embedded, 'fsync', measure, info),
   ],
   goals: [
     { ours: nameOf(goethe, 'os'), theirs: nameOf(nats, 'os'), atLeast: 2 },

@@ -1,0 +1,20 @@
+/** The queue of the first example in docs/2-build/consumers.md. Each benchmark of jobs gets its workers here. */
+import type { ConsumerApi, ConsumerOptions, EventLogApi } from '@goethe/core'
+
+/** bench/README.md must name these options wherever a row uses them. */
+export type FurtherOptions = Omit<ConsumerOptions, 'hold' | 'maxAttempts' | 'deadLetter'>
+
+export type NewWorker = (further?: FurtherOptions) => ConsumerApi
+
+/** Gives the topic its hold and its retention, and resolves with the function that makes a worker. */
+export async function advisedQueue(
+  log: EventLogApi,
+  topic: string,
+  consumer: string,
+): Promise<NewWorker> {
+  // The hold comes first, because the topic may already have a backlog.
+  await log.setHold(topic, consumer, true)
+  await log.setRetention(topic, { count: 1000 })
+  const advised = { hold: true, maxAttempts: 100, deadLetter: `${topic}-failed` }
+  return (further) => log.consumer(topic, consumer, { ...further, ...advised })
+}
