@@ -53,6 +53,8 @@ export function checkOptionPlaces(app: FastifyInstance): void {
     const takesQuery = querystring !== undefined && !hasBoth
     const [right, wrong] = takesQuery ? ['query', 'body'] : ['body', 'query']
 
+    const optionOf = spellingsOf(neverIgnores?.names ?? [])
+
     const check = (request: FastifyRequest): string | undefined => {
       if (request.method === 'GET') return unreadBodyWarning(request)
       const ignored = {
@@ -60,11 +62,12 @@ export function checkOptionPlaces(app: FastifyInstance): void {
         ...(!body && withoutSizes(fieldsOf(request.body))),
       }
       const used = takesQuery ? request.query : body && request.body
-      const found = Object.keys(ignored).filter(
-        (name) => names.has(name) && !has(used, name) && !asksNothing(name, ignored[name]),
-      )
+      const found = Object.keys(ignored).filter((given) => {
+        const name = optionOf(given)
+        return names.has(name) && !has(used, name) && !asksNothing(name, ignored[given])
+      })
       if (found.length === 0) return undefined
-      const rejected = found.filter((name) => neverIgnores?.names.includes(name))
+      const rejected = found.filter((name) => neverIgnores?.names.includes(optionOf(name)))
       if (rejected.length === 0)
         return `The server has ignored ${listOf(found)} in the ${wrong}. Pass ${hasBoth ? listOf(found) : 'the options of this route'} in the ${right}`
       throw new GoetheError(
@@ -84,6 +87,18 @@ export function checkOptionPlaces(app: FastifyInstance): void {
       },
     ]
   })
+}
+
+/**
+ * Returns a function that corrects other spellings of these options, such as `last_id` or `dryrun`. It leaves out options
+ * of one word, because a gateway may well add a `Type` or a `From`.
+ */
+function spellingsOf(names: readonly string[]): (given: string) => string {
+  const lettersOf = (name: string): string => name.toLowerCase().replaceAll(/[^a-z]/g, '')
+  const options = new Map(
+    names.filter((name) => /[A-Z]/.test(name)).map((name) => [lettersOf(name), name]),
+  )
+  return (given) => options.get(lettersOf(given)) ?? given
 }
 
 /** An append to several topics has most of its options in its entries. */
