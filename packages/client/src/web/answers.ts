@@ -3,7 +3,7 @@ import { GoetheError, type GoetheErrorCode, type GoetheErrorDetails } from '@goe
 import { isError } from '@goethe/core/internal'
 
 /** An error as the server describes it; ids are text. */
-interface Problem {
+export interface Problem {
   code: GoetheErrorCode
   message: string
   details?: Omit<GoetheErrorDetails, 'firstId' | 'lastId'> & { firstId?: string; lastId?: string }

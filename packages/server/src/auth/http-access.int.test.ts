@@ -30,6 +30,9 @@ const sse = { accept: 'text/event-stream' }
 const ndjson = { accept: 'application/x-ndjson' }
 const events = [{ payload: 'x' }]
 
+/** This route has a status for each of its appends. */
+const series = 'POST /v1/append-each'
+
 const needs = (right: Right, about: (topic: string) => Question[]) => ({ right, about })
 
 /** The routes that concern a topic, with their right. The first request needs no other. */
@@ -241,7 +244,7 @@ onEachStore(({ isPostgres, startLimitedServer }) => {
 
   describe('a token for orders-* over HTTP', () => {
     test('is tested on every route', () => {
-      const tried = [...Object.keys(routes), ...open, ...ofCluster, ...anonymous]
+      const tried = [...Object.keys(routes), ...open, ...ofCluster, ...anonymous, series]
       const heads = tried.map((route) => route.replace(/^GET/, 'HEAD'))
       expect([...new Set([...tried, ...heads])].sort()).toEqual(registered.toSorted())
     })
@@ -256,6 +259,19 @@ onEachStore(({ isPostgres, startLimitedServer }) => {
           expect([rest, (await ask(['HEAD', ...rest], token)).status]).toEqual([rest, status])
         }
       }
+    })
+
+    test('gets its own refusal for each append of a series', async () => {
+      const entries = [
+        { topic: 'secret', events },
+        { topic: 'orders-1', events, keepRecords: true },
+      ]
+      const body = { appends: entries.map((entry) => ({ entries: [entry] })) }
+      const refusal = { error: { status: 403, code: 'GOETHE_FORBIDDEN' } }
+      expect((await ask(['POST', '/v1/append-each', body], limited.token)).json).toMatchObject({
+        results: [refusal, refusal],
+      })
+      expect((await ask(['POST', '/v1/append-each', body], undefined)).status).toBe(401)
     })
 
     test('cannot hand over the leadership of a cluster', async () => {

@@ -9,20 +9,14 @@ import type {
 import { storeFailures } from '@goethe/protocol'
 import type { ServerContext } from '../server-context.js'
 import { methodOf } from './call.js'
-import { problemOf } from './problem.js'
+import { type Problem, problemOf } from './problem.js'
 
 /** Answers errors, invalid requests and unknown paths with a problem (RFC 9457). */
 export function answerErrors(app: FastifyInstance, context: ServerContext): void {
-  const { logger } = context
   app.setSchemaErrorFormatter(schemaError)
   app.setErrorHandler((error, request, reply) => {
-    const { status, code, headers, body } = problemOf(error)
+    const { status, code, headers, body } = noteError(context, request, error)
     request.call.code = code
-    if (code === 'GOETHE_INTERNAL') {
-      logger.error({ error, method: methodOf(request) }, 'A call failed because of a bug in Goethe')
-    } else if (storeFailures.includes(code)) {
-      logger.warn({ error, method: methodOf(request) }, 'A call failed because of the store')
-    }
     // Closes the connection instead of waiting for the rest of a body that is too large.
     if (status === 413) void reply.header('connection', 'close')
     // A new connection may reach the server that has taken over.
@@ -44,6 +38,22 @@ export function answerErrors(app: FastifyInstance, context: ServerContext): void
     request.call.code = code
     return reply.code(status).headers(headers).send(`${body}\n`)
   })
+}
+
+/** Returns the problem for an error, and logs it if it concerns the operator. */
+export function noteError(
+  { logger }: ServerContext,
+  request: FastifyRequest,
+  error: unknown,
+): Problem {
+  const problem = problemOf(error)
+  const { code } = problem
+  if (code === 'GOETHE_INTERNAL') {
+    logger.error({ error, method: methodOf(request) }, 'A call failed because of a bug in Goethe')
+  } else if (storeFailures.includes(code)) {
+    logger.warn({ error, method: methodOf(request) }, 'A call failed because of the store')
+  }
+  return problem
 }
 
 /** Tells the operator of an error that came after the status of the answer was sent. */

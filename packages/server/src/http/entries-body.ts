@@ -33,8 +33,8 @@ export function takeEntriesBodies(
 }
 
 /**
- * Parses `{ "entries": [{ "topic": …, "events": […] }] }`. Each event, also a scheduled one, stays
- * the JSON text that the client has sent, so that its numbers keep their digits. Throws GOETHE_INVALID_ARGUMENT.
+ * Parses `{ "entries": [{ "topic": …, "events": […] }] }`, or a list of those in `appends`. Each event, also a
+ * scheduled one, stays the JSON text that the client has sent, so that its numbers keep their digits. Throws GOETHE_INVALID_ARGUMENT.
  */
 export function parseEntriesBody(
   body: Uint8Array,
@@ -46,12 +46,17 @@ export function parseEntriesBody(
   const quoted = quoteJsonMembers(text, ['events', 'event'], () => spend(itemCosts.append))
   spend(itemCosts.described * countValues(quoted, 'The body'))
   const parsed = parseExactText(quoted, 'The body')
-  const { entries } = (parsed ?? {}) as { entries?: unknown }
-  for (const entry of Array.isArray(entries) ? (entries as unknown[]) : []) {
+  const appends = [parsed, ...listOf(parsed, 'appends')]
+  for (const entry of appends.flatMap((append) => listOf(append, 'entries'))) {
     const holder = (entry ?? {}) as { events?: unknown }
     if (typeof holder.events === 'string') holder.events = textsOfEvents(holder.events, spend)
   }
   return parsed
+}
+
+function listOf(holder: unknown, name: string): unknown[] {
+  const list = (holder as Record<string, unknown> | null)?.[name]
+  return Array.isArray(list) ? list : []
 }
 
 /** Leaves a value that is not an array to the schema, which refuses it. */

@@ -104,7 +104,7 @@ export const eventSchema = object(
   ['topic', 'id', 'sequence', 'time'],
 )
 
-const problemSchema = object({
+export const problemSchema = object({
   title: { type: 'string' },
   status: { type: 'integer' },
   code: { type: 'string', description: 'Stable error code, such as GOETHE_CONFLICT' },

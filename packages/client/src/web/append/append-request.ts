@@ -5,7 +5,7 @@ import { type WebRequest, isPathPart, pathPart } from '../requests.js'
 import { entryJson, expectText } from './entry-json.js'
 
 /** In JSON, larger payloads would cost the server much time. */
-const jsonBytesMax = 64 * 1024
+export const jsonBytesMax = 64 * 1024
 
 export function appendRequest(entries: readonly AppendPart[]): WebRequest {
   const [first] = entries
@@ -22,11 +22,7 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     // An earlier server would ignore the header.
     first!.idempotency === undefined &&
     isPathPart(first!.topic)
-  if (!isRaw) {
-    const head = JSON.stringify({ ...first!.idempotency, entries: [] }).slice(0, -2)
-    const body = `${head}${entries.map(entryJson).join(',')}]}`
-    return { method: 'POST', path: '/append-all', body }
-  }
+  if (!isRaw) return { method: 'POST', path: '/append-all', body: appendJson(entries) }
   const { topic, payloads, expect, producer, time } = first!
   return {
     method: 'POST',
@@ -42,4 +38,10 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     },
     body: payloads[0] as Uint8Array<ArrayBuffer>,
   }
+}
+
+/** The body of `POST /v1/append-all`. */
+export function appendJson(entries: readonly AppendPart[]): string {
+  const head = JSON.stringify({ ...entries[0]!.idempotency, entries: [] }).slice(0, -2)
+  return `${head}${entries.map(entryJson).join(',')}]}`
 }

@@ -3,7 +3,7 @@
  * appends to a topic keep their order, because only one request at a time has events for it. So do the
  * appends with a time across all topics, because the log would give an overtaken one a later time.
  */
-import { type AbortSignalLike, GoetheError, type Receipt } from '@goethe/core'
+import type { AbortSignalLike, Receipt } from '@goethe/core'
 import {
   type AppendPart,
   type AppendReceipt,
@@ -12,19 +12,13 @@ import {
   onAbort,
   rejectionAtCaller,
 } from '@goethe/core/contract'
-import {
-  harmless,
-  isOfAllAttempts,
-  isProducerForgotten,
-  noAnswerInTime,
-  unknownOutcome,
-} from '../../append/append-errors.js'
 import { ProducerPool } from '../../append/producer-pool.js'
-import { asThrown, isUndone } from '../../connection/error-kinds.js'
-import { isUnanswered } from '../answers.js'
 import type { Requests } from '../requests.js'
 import { uniqueName } from '../unique-name.js'
-import { Batch, type Call, type ReceiptJson } from './batch.js'
+import { jsonBytesMax } from './append-request.js'
+import { AppendSeries } from './append-series.js'
+import { BatchAttempts } from './batch-attempts.js'
+import type { Call } from './batch.js'
 
 /** Requests in flight. Browsers open few connections to a server, and readers need some. */
 const requestsMax = 3
@@ -39,6 +33,9 @@ const batchEventsMax = 4096
  */
 const batchTimesMax = 30
 
+/** The appends of a series. A server takes no more. */
+const seriesMax = 100
+
 /** Appends with a time all count as appends to this topic too. No real topic has this name. */
 const timedTopic = '*'
 
@@ -48,18 +45,10 @@ const gatherMs = 1000
 /** How many appends that have to wait are passed over to find one that may go. */
 const passedMax = 1000
 
-/** Refusals that may concern only some of the appends in a request. */
-const ofSome: ReadonlySet<string> = new Set([
-  'GOETHE_EVENT_TOO_LARGE',
-  'GOETHE_FORBIDDEN',
-  'GOETHE_FORMAT',
-  'GOETHE_INVALID_ARGUMENT',
-  'GOETHE_TIME_IN_FUTURE',
-])
-
 export class AppendSender {
   readonly #requests: Requests
   readonly #producers: ProducerPool | undefined
+  readonly #series: AppendSeries
   #waiting: Call[] = []
   /** Ends the wait for the signal of an append. */
   readonly #listening = new WeakMap<Call, () => void>()
@@ -72,6 +61,7 @@ export class AppendSender {
   constructor(requests: Requests) {
     this.#requests = requests
     this.#producers = requests.options.idempotent ? new ProducerPool(uniqueName()) : undefined
+    this.#series = new AppendSeries(requests)
     requests.gate.onOpen(() => this.#schedule())
   }
 
@@ -139,7 +129,7 @@ export class AppendSender {
       while (this.#inFlight < requestsMax && !this.#requests.gate.closed) {
         const calls = this.#take()
         if (calls.length === 0) break
-        void this.#send(new Batch(calls))
+        void this.#send([calls, ...this.#takeFollowers(calls[0]!).map((call) => [call])])
       }
       this.#noteIdle()
     })
@@ -174,68 +164,54 @@ export class AppendSender {
     return taken
   }
 
-  async #send(batch: Batch): Promise<void> {
-    const topics = batch.calls.flatMap((call) => call.topics)
+  /**
+   * Removes and returns the appends that form a series with one that has a time and conditions. All later appends with a
+   * time would have to wait for its response.
+   */
+  #takeFollowers(first: Call): Call[] {
+    if (first.gathers || !first.topics.includes(timedTopic) || first.bytes > jsonBytesMax) return []
+    const taken: Call[] = []
+    const passed: Call[] = []
+    const blocked = new Set(this.#busy)
+    const topics = new Set(first.topics)
+    let [at, bytes, events] = [0, first.bytes, eventsOfCall(first)]
+    while (at < this.#waiting.length && passed.length < passedMax && taken.length + 1 < seriesMax) {
+      const call = this.#waiting[at++]!
+      const follows =
+        call.topics.some((topic) => topics.has(topic)) &&
+        !call.topics.some((topic) => blocked.has(topic)) &&
+        call.bytes <= Math.min(jsonBytesMax, batchBytesMax - bytes) &&
+        events + eventsOfCall(call) <= batchEventsMax &&
+        call.deadline - first.deadline <= gatherMs
+      if (follows && !this.#series.checkRoute()) return []
+      for (const topic of call.topics) (follows ? topics : blocked).add(topic)
+      if (follows) {
+        taken.push(call)
+        bytes += call.bytes
+        events += eventsOfCall(call)
+        this.#listening.get(call)?.()
+      } else passed.push(call)
+    }
+    this.#waiting = [...passed, ...this.#waiting.slice(at)]
+    return taken
+  }
+
+  /** Sends one batch, or a series of them. */
+  async #send(batches: readonly (readonly Call[])[]): Promise<void> {
+    const topics = batches.flat().flatMap((call) => call.topics)
     for (const topic of topics) this.#busy.add(topic)
     this.#inFlight++
-    await this.#deliver(batch)
+    await this.#series.send(
+      batches.map((calls) => new BatchAttempts(calls, this.#requests, this.#producers)),
+    )
     for (const topic of topics) this.#busy.delete(topic)
     this.#inFlight--
     this.#schedule()
   }
 
-  /** Repeats the request until its outcome is certain, or the deadline has passed. */
-  async #deliver(batch: Batch): Promise<void> {
-    const { calls } = batch
-    const done = this.#producers?.assign(batch)
-    const mayRepeat = (batch.part.producer ?? batch.part.idempotency) !== undefined
-    const { request } = batch
-    const patience = { deadline: batch.deadline, signal: undefined }
-    let mayBeStored = false
-    for (let failures = 0; ; failures++) {
-      try {
-        type Answer = { receipts: ReceiptJson[] } | ReceiptJson
-        const answer = await this.#requests.answer<Answer>(request, patience)
-        done?.('appended')
-        batch.resolve('receipts' in answer ? answer.receipts : [answer])
-        return
-      } catch (failure) {
-        // Other errors are those of the function that returns the token.
-        const error = failure instanceof GoetheError ? failure : undefined
-        mayBeStored ||= error !== undefined && (isUnanswered(error) || !isUndone(error))
-        if (error !== undefined && (mayRepeat || !mayBeStored)) {
-          if (await this.#requests.mayRepeat(error, failures, patience)) continue
-        }
-        const isRefused = !mayBeStored && (error === undefined || harmless.has(error.code))
-        done?.(isRefused ? 'refused' : 'unknown')
-        if (error !== undefined && isProducerForgotten({ part: batch.part, done }, error)) {
-          // The next producer begins anew.
-          return this.#deliver(new Batch(calls))
-        }
-        if (isRefused && error !== undefined && ofSome.has(error.code) && calls.length > 1) {
-          for (const half of batch.halves()) await this.#deliver(new Batch(half))
-          return
-        }
-        const reason = lastError(failure, mayBeStored)
-        for (const { reject } of calls) reject(reason)
-        return
-      }
-    }
-  }
-
   #noteIdle(): void {
     if (this.#waiting.length + this.#inFlight === 0) this.#onIdle?.()
   }
-}
-
-/** Returns what the callers get when there is no further attempt. */
-function lastError(failure: unknown, mayBeStored: boolean): unknown {
-  if (failure instanceof GoetheError) {
-    if (!mayBeStored || isOfAllAttempts(failure)) return asThrown(failure)
-    if (failure.code === 'GOETHE_INTERNAL') return failure
-    if (failure.code === 'GOETHE_DEADLINE') return noAnswerInTime(failure)
-  }
-  return mayBeStored ? unknownOutcome(failure) : failure
 }
 
 function topicsOf(parts: readonly AppendPart[]): string[] {
@@ -275,6 +251,10 @@ function kindOf({
 /** A change of the schedule costs the server as much as several events. */
 function eventsOf({ payloads, changes }: AppendPart): number {
   return payloads.length + (changes ? 4 * (changes.added.length + changes.removed.length) : 0)
+}
+
+function eventsOfCall({ parts }: Call): number {
+  return parts.reduce((sum, part) => sum + eventsOf(part), 0)
 }
 
 function bytesOf(parts: readonly AppendPart[]): number {

@@ -4,7 +4,7 @@ import { type AppendPart, AppendReceipt } from '@goethe/core/contract'
 import { warnOfReusedSequence } from '@goethe/core/internal'
 import type { NumberedAppend } from '../../append/producer-pool.js'
 import type { WebRequest } from '../requests.js'
-import { appendRequest } from './append-request.js'
+import { appendJson, appendRequest } from './append-request.js'
 
 /** An append that the program waits for. */
 export interface Call {
@@ -52,6 +52,11 @@ export class Batch {
 
   get request(): WebRequest {
     return appendRequest(this.#entries)
+  }
+
+  /** The batch as an element of a series. */
+  get json(): string {
+    return appendJson(this.#entries)
   }
 
   /** Gives each caller its part of the receipts. */

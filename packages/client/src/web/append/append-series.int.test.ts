@@ -1,0 +1,142 @@
+import { EventLog, GoetheError, type Receipt } from '@goethe/core'
+import { MemoryLevel } from 'memory-level'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { WebServer } from '../../../tests-support/web-server.js'
+import { type WebClient, type WebConnectOptions, connect } from '../index.js'
+
+let log: EventLog
+let server: WebServer
+let paths: string[]
+
+beforeEach(async () => {
+  log = await EventLog.open(new MemoryLevel())
+  server = await WebServer.start(log)
+  paths = []
+})
+afterEach(async () => {
+  await server.stop(0)
+  await log.close()
+})
+
+type Series = (send: () => Promise<Response>, isTest: boolean) => Promise<Response>
+
+/** Appends wait for the test of the route, so that the requests do not depend on a race. */
+function client(onSeries: Series = (send) => send(), options?: WebConnectOptions): WebClient {
+  let tested: Promise<unknown> | undefined
+  return connect(server.url, {
+    ...options,
+    async fetch(url, init) {
+      const path = new URL(url as string).pathname
+      paths.push(path)
+      if (path !== '/v1/append-each') return (await tested, fetch(url, init))
+      const isTest = init?.body === '{"appends":[]}'
+      const response = onSeries(() => fetch(url, init), isTest)
+      if (isTest) tested = response
+      return response
+    },
+  })
+}
+
+const timesOf = (count: number): bigint[] =>
+  Array.from({ length: count }, (_, at) => BigInt(at + 1) * 1_000_000_000n)
+
+const burst = (own: WebClient, count: number, topics = 3): Promise<Receipt>[] =>
+  timesOf(count).map((time, at) =>
+    own.append(`sensor-${at % topics}`, `${at}`, {
+      time,
+      ...(at % 3 === 0 && { idempotencyKey: `reading-${at}` }),
+      ...(at % 3 === 1 && { expect: Math.floor(at / topics) }),
+    }),
+  )
+
+const storedIds = async (): Promise<bigint[]> => (await log.read('*').toArray()).map(({ id }) => id)
+
+test.each([true, false])(
+  'a burst with times and conditions takes few requests, with idempotent: %s',
+  async (idempotent) => {
+    await using own = client(undefined, { idempotent })
+    const receipts = await Promise.all(burst(own, 250, 10))
+    expect(receipts.map(({ firstId }) => firstId)).toEqual(timesOf(250))
+    expect(await storedIds()).toEqual(timesOf(250))
+    expect(paths.length).toBeLessThan(25)
+  },
+)
+
+test('each append of a series has its own outcome', async () => {
+  await using own = client()
+  const outcomes = await Promise.allSettled(
+    timesOf(12).map((time, at) =>
+      own.append('a', `${at}`, {
+        time: at === 8 ? new Date('2200-01-01') : time,
+        ...(at === 4 ? { expect: 'empty' } : { idempotencyKey: `key-${at}` }),
+      }),
+    ),
+  )
+  const codes = outcomes.flatMap((one, at) =>
+    one.status === 'rejected' ? [[at, (one.reason as GoetheError).code]] : [],
+  )
+  expect(codes).toEqual([
+    [4, 'GOETHE_CONFLICT'],
+    [8, 'GOETHE_TIME_IN_FUTURE'],
+  ])
+  expect(await storedIds()).toEqual(timesOf(12).filter((_, at) => at !== 4 && at !== 8))
+})
+
+test('no append of a series overtakes one that the client retries', async () => {
+  const appendAll = log.appendAll.bind(log)
+  let calls = 0
+  vi.spyOn(log, 'appendAll').mockImplementation((...values) =>
+    ++calls === 6
+      ? Promise.reject(new GoetheError('GOETHE_UNAVAILABLE', 'Not now'))
+      : appendAll(...values),
+  )
+  await using own = client()
+  await Promise.all(burst(own, 12, 1))
+  expect([calls, await storedIds()]).toEqual([13, timesOf(12)])
+})
+
+const losingResponses: Series = async (send, isTest) => {
+  const response = await send()
+  if (isTest) return response
+  await response.text()
+  throw new TypeError('fetch failed')
+}
+
+test('a series whose response is lost is stored once', async () => {
+  await using own = client(losingResponses)
+  const receipts = await Promise.all(burst(own, 12))
+  expect(receipts.map(({ firstId }) => firstId)).toEqual(timesOf(12))
+  expect(await storedIds()).toEqual(timesOf(12))
+})
+
+test('without producers, only the appends with a key are repeated after a lost response', async () => {
+  await using own = client(losingResponses, { idempotent: false })
+  const outcomes = await Promise.allSettled(burst(own, 12))
+  expect(outcomes.slice(9)).toMatchObject([
+    { value: { repeated: true } },
+    { reason: { code: 'GOETHE_OUTCOME_UNKNOWN' } },
+    { reason: { code: 'GOETHE_OUTCOME_UNKNOWN' } },
+  ])
+  expect(await storedIds()).toEqual(timesOf(12))
+})
+
+test.each<[string, Series]>([
+  ['lacks the route', async () => new Response('Not Found', { status: 404 })],
+  [
+    'limits the body',
+    async (send, isTest) => (isTest ? send() : new Response('', { status: 413 })),
+  ],
+])('the appends go one by one if a gateway %s', async (_, onSeries) => {
+  await using own = client(onSeries, { idempotent: false })
+  await Promise.all(burst(own, 12))
+  expect(await storedIds()).toEqual(timesOf(12))
+})
+
+test('the server refuses one idempotency key for a whole series', async () => {
+  const response = await fetch(`${server.url}/v1/append-each`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', 'idempotency-key': 'all' },
+    body: JSON.stringify({ appends: [{ entries: [{ topic: 'a', events: [{ data: 1 }] }] }] }),
+  })
+  expect([response.status, await storedIds()]).toEqual([400, []])
+})

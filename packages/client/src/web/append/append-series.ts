@@ -1,0 +1,87 @@
+/**
+ * Sends a series of appends through `POST /v1/append-each`, which keeps their order and gives each its own outcome. Appends
+ * with conditions cannot share a batch, and would otherwise need a round trip each.
+ *
+ * An earlier server or a gateway may lack that route. So an empty series tests it first, and until that has succeeded,
+ * the appends go one by one.
+ */
+import { type Problem, errorOfProblem } from '../answers.js'
+import type { Requests } from '../requests.js'
+import type { BatchAttempts } from './batch-attempts.js'
+import type { ReceiptJson } from './batch.js'
+
+/** The pause before the next test doubles with each failure. */
+const pauseMsMin = 1000
+const pauseMsMax = 60_000
+
+type Result = { receipts: ReceiptJson[] } | { error: Problem }
+
+export class AppendSeries {
+  readonly #requests: Requests
+  #hasRoute = false
+  /** On the clock of the client. It is infinite during a test. */
+  #testAtMs = -Infinity
+  #pauseMs = pauseMsMin
+
+  constructor(requests: Requests) {
+    this.#requests = requests
+  }
+
+  /** True if the server is known to take a series. Otherwise this begins a test, if one is due. */
+  checkRoute(): boolean {
+    if (this.#hasRoute || this.#requests.options.nowMs() < this.#testAtMs) return this.#hasRoute
+    this.#testAtMs = Infinity
+    this.#request([], this.#requests.deadline()).then(
+      () => (this.#hasRoute = true),
+      () => this.#pause(),
+    )
+    return false
+  }
+
+  /** Resolves when all callers have their results. */
+  async send(series: readonly BatchAttempts[]): Promise<void> {
+    let left = [...series]
+    while (left.length > 0) {
+      if (left.length > 1 && this.checkRoute()) left = await this.#sendTogether(left)
+      else await left.shift()!.sendAlone()
+    }
+  }
+
+  /** Resolves with the appends that still have to be sent. */
+  async #sendTogether(series: readonly BatchAttempts[]): Promise<BatchAttempts[]> {
+    let results: Result[]
+    try {
+      results = await this.#request(series, series[0]!.batch.deadline)
+    } catch (failure) {
+      this.#pause()
+      const left: BatchAttempts[] = []
+      for (const one of series) {
+        one.noteFailure(failure)
+        if (one.maySend || (await one.awaitsRetry(failure))) left.push(one)
+      }
+      return left
+    }
+    this.#pauseMs = pauseMsMin
+    for (const [at, result] of results.entries()) {
+      const one = series[at]!
+      if ('receipts' in result) one.resolve(result.receipts)
+      else if (await one.awaitsRetry(errorOfProblem(result.error))) await one.sendAlone()
+    }
+    return series.slice(results.length)
+  }
+
+  async #request(series: readonly BatchAttempts[], deadline: number): Promise<Result[]> {
+    const body = `{"appends":[${series.map(({ batch }) => batch.json).join(',')}]}`
+    const request = { method: 'POST', path: '/append-each', body } as const
+    const patience = { deadline, signal: undefined }
+    const { results } = await this.#requests.answer<{ results: Result[] }>(request, patience)
+    // This throws if something else than a server has responded, such as a test's mock.
+    return results.slice(0, series.length)
+  }
+
+  #pause(): void {
+    this.#hasRoute = false
+    this.#testAtMs = this.#requests.options.nowMs() + this.#pauseMs
+    this.#pauseMs = Math.min(2 * this.#pauseMs, pauseMsMax)
+  }
+}

@@ -1,0 +1,108 @@
+/** The attempts to store one batch, which end when its callers have their results. */
+import { GoetheError } from '@goethe/core'
+import {
+  harmless,
+  isOfAllAttempts,
+  isProducerForgotten,
+  noAnswerInTime,
+  unknownOutcome,
+} from '../../append/append-errors.js'
+import type { ProducerPool } from '../../append/producer-pool.js'
+import { asThrown, isUndone } from '../../connection/error-kinds.js'
+import { isUnanswered } from '../answers.js'
+import type { Requests } from '../requests.js'
+import { Batch, type Call, type ReceiptJson } from './batch.js'
+
+/** Refusals that may concern only some of the appends in a request. */
+const ofSome: ReadonlySet<string> = new Set([
+  'GOETHE_EVENT_TOO_LARGE',
+  'GOETHE_FORBIDDEN',
+  'GOETHE_FORMAT',
+  'GOETHE_INVALID_ARGUMENT',
+  'GOETHE_TIME_IN_FUTURE',
+])
+
+export class BatchAttempts {
+  readonly batch: Batch
+  readonly #requests: Requests
+  readonly #producers: ProducerPool | undefined
+  readonly #done: ReturnType<ProducerPool['assign']>
+  #mayBeStored = false
+  #failures = 0
+
+  constructor(calls: readonly Call[], requests: Requests, producers: ProducerPool | undefined) {
+    this.batch = new Batch(calls)
+    this.#requests = requests
+    this.#producers = producers
+    this.#done = producers?.assign(this.batch)
+  }
+
+  /** False if another attempt could store the events twice. */
+  get maySend(): boolean {
+    const { producer, idempotency } = this.batch.part
+    return (producer ?? idempotency) !== undefined || !this.#mayBeStored
+  }
+
+  /** Repeats a request of its own until the outcome is certain, or the deadline has passed. */
+  async sendAlone(): Promise<void> {
+    const { request, deadline } = this.batch
+    for (;;) {
+      try {
+        type Answer = { receipts: ReceiptJson[] } | ReceiptJson
+        const answer = await this.#requests.answer<Answer>(request, { deadline, signal: undefined })
+        return this.resolve('receipts' in answer ? answer.receipts : [answer])
+      } catch (failure) {
+        if (!(await this.awaitsRetry(failure))) return
+      }
+    }
+  }
+
+  resolve(receipts: readonly ReceiptJson[]): void {
+    this.#done?.('appended')
+    this.batch.resolve(receipts)
+  }
+
+  noteFailure(failure: unknown): void {
+    // Other errors are those of the function that returns the token.
+    if (failure instanceof GoetheError)
+      this.#mayBeStored ||= isUnanswered(failure) || !isUndone(failure)
+  }
+
+  /** Resolves with true when it is time for the next attempt, and with false when the callers have their results. */
+  async awaitsRetry(failure: unknown): Promise<boolean> {
+    const { batch } = this
+    const { calls, part, deadline } = batch
+    this.noteFailure(failure)
+    const error = failure instanceof GoetheError ? failure : undefined
+    if (error !== undefined && this.maySend) {
+      const patience = { deadline, signal: undefined }
+      if (await this.#requests.mayRepeat(error, this.#failures++, patience)) return true
+    }
+    const isRefused = !this.#mayBeStored && (error === undefined || harmless.has(error.code))
+    this.#done?.(isRefused ? 'refused' : 'unknown')
+    if (error !== undefined && isProducerForgotten({ part, done: this.#done }, error)) {
+      // The next producer begins anew.
+      await this.#sendAnew(calls)
+    } else if (isRefused && error !== undefined && ofSome.has(error.code) && calls.length > 1) {
+      for (const half of batch.halves()) await this.#sendAnew(half)
+    } else {
+      const reason = lastError(failure, this.#mayBeStored)
+      for (const { reject } of calls) reject(reason)
+    }
+    return false
+  }
+
+  #sendAnew(calls: readonly Call[]): Promise<void> {
+    return new BatchAttempts(calls, this.#requests, this.#producers).sendAlone()
+  }
+}
+
+/** Returns what the callers get when there is no further attempt. */
+function lastError(failure: unknown, mayBeStored: boolean): unknown {
+  if (failure instanceof GoetheError) {
+    if (!mayBeStored || isOfAllAttempts(failure)) return asThrown(failure)
+    if (failure.code === 'GOETHE_INTERNAL') return failure
+    if (failure.code === 'GOETHE_DEADLINE') return noAnswerInTime(failure)
+  }
+  return mayBeStored ? unknownOutcome(failure) : failure
+}

@@ -1,0 +1,13 @@
+import { manualClock } from '@goethe/core/testing'
+import { expect, test } from 'vitest'
+import { appendSeries } from './append-series.js'
+
+test('a series on a slow log ends after a second, with a whole group of topics', async () => {
+  const clock = manualClock()
+  const log = { appendAll: async () => (clock.advance(300), []) }
+  const appends = [...'abcabcabc'].map((topic) => ({
+    entries: [{ topic, payloads: 'x' }],
+    options: {},
+  }))
+  expect(await appendSeries(log, appends, clock)).toHaveLength(6)
+})
