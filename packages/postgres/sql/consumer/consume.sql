@@ -10,7 +10,7 @@
 -- `c.clock_offset` from it gives the real time.
 
 -- Leases the next events, but none during a pause, and only as many as the limit `l` grants.
--- `facts` has the answers of `lone_wake_up` and `use_places`.
+-- `facts` has the answers of `lone_wake_up` and `use_places`, and the leases of `lease_unread`.
 create function goethe.lease_allowed(
   inout c goethe.cursors, l goethe.limits, request jsonb, mark bigint,
   out ids bigint[], out has_changed boolean, out has_more boolean, out facts jsonb
@@ -40,10 +40,13 @@ begin
   if count_max > 0 and c.stale_keys_after is null then
     has_changed := goethe.release_due(c, (request->>'stepsMax')::int) or has_changed;
     -- `limit_by` is the `by` of `limitEach`.
-    if c.limit_by is null then
-      step := goethe.lease_next(c, request, mark);
-    else
+    if c.limit_by is not null then
       step := goethe.lease_by_keys(c, request, mark);
+    elsif goethe.can_lease_unread(c, request) then
+      step := goethe.lease_unread(c, request, mark);
+      facts := step.described;
+    else
+      step := goethe.lease_next(c, request, mark);
     end if;
     c := step.c;
     take := step.take;
@@ -55,7 +58,7 @@ begin
       or take.cleared > 0
       or (take.is_full and (ids <> '{}' or c.limit_by is not null));
     if jsonb_exists(request, 'aloneMs') and cardinality(ids) < least(wanted, count_max) then
-      facts := goethe.lone_wake_up(c, request, ids <> '{}');
+      facts := facts || goethe.lone_wake_up(c, request, ids <> '{}');
     end if;
   end if;
 
@@ -196,7 +199,10 @@ begin
   if this_call % 8 = 0 or jsonb_exists(request, 'leaves') then
     perform goethe.raise_floors(c);
   end if;
-  return goethe.describe_leases(c, ids) || jsonb_build_object(
+  if not jsonb_exists(facts, 'leases') then
+    facts := facts || goethe.describe_leases(c, ids);
+  end if;
+  return jsonb_build_object(
     'mark', mark::text,
     'wakes', c.wakes,
     'change', goethe.last_change(),

@@ -98,10 +98,13 @@ language sql immutable as $$
 $$;
 
 -- Adds milliseconds to a time in nanoseconds. A delay counts as a century (3155760000000 ms) at
--- most, so that the sum fits.
+-- most, so that the sum fits. The result is null if an argument is. With `strict` and `least`,
+-- PostgreSQL could not inline this function, and would plan it for each call.
 create function goethe.later(at bigint, delay_ms numeric) returns bigint
-language sql immutable strict as $$
-  select at + (least(delay_ms, 3155760000000) * 1000000)::bigint
+language sql immutable as $$
+  select at + (
+    case when delay_ms > 3155760000000 then 3155760000000 else delay_ms end * 1000000
+  )::bigint
 $$;
 
 -- Makes all leased deliveries ready. Their workers learn of that by `moves`, and the workers that

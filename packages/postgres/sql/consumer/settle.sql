@@ -53,7 +53,7 @@ begin
   return null;
 end $$;
 
--- Most settlements are acks. This applies them together, and returns their leases by their ids.
+-- Only the `settle_all` of version 5 calls this, in a call that is running during an upgrade.
 create function goethe.settle_plain_acks(c goethe.cursors, settlements jsonb) returns jsonb
 language plpgsql as $$
 declare
@@ -78,26 +78,42 @@ create function goethe.settle_all(
   out has_ended boolean, out has_returned boolean
 ) language plpgsql as $$
 declare
-  acked jsonb := goethe.settle_plain_acks(c, settlements);
+  -- For each settlement, the row of its delivery if it is an ack whose lease lasts, or else null.
+  acked tid[] := '{}';
   s goethe.settlement;
   d goethe.deliveries;
-  index int := -1;
+  n int;
   refusal text;
   unused_id bigint;
 begin
   refused := '{}';
   letters := '{}';
-  has_ended := acked is not null;
   has_returned := false;
-  for s in
-    select *
-    from jsonb_populate_recordset(null::goethe.settlement, settlements)
-  loop
-    index := index + 1;
-    continue when s.action = 'ack' and acked->>(s.id::text) = s.lease;
+
+  -- Most settlements are such acks, so they share their statements.
+  if settlements <> '[]' then
+    acked := array(
+      select (
+        select ctid
+        from goethe.deliveries held
+        where own.action = 'ack'
+          and held.cursor = c.number
+          and held.id = own.id
+          -- See `settle`.
+          and coalesce(held.lease, '') = own.lease)
+      from jsonb_to_recordset(settlements) as own (id bigint, lease text collate "C", action text));
+  end if;
+  has_ended := array_remove(acked, null) <> '{}';
+  if has_ended then
+    perform goethe.finish_rows(c.number, acked);
+  end if;
+
+  -- An array counts from 1, and JSON from 0.
+  foreach n in array array_positions(acked, null) loop
+    s := jsonb_populate_record(null::goethe.settlement, settlements->(n - 1));
     refusal := goethe.settle(c, s);
     if refusal is not null then
-      refused := refused || jsonb_build_object(index, refusal);
+      refused := refused || jsonb_build_object(n - 1, refusal);
       continue;
     end if;
     if s.action = 'bury' then

@@ -84,6 +84,30 @@ begin
   end if;
 end $$;
 
+-- Adds deliveries of new events that are leased from the start, if the consumer has no order and no
+-- keys. The first { wanted } begin an attempt, and the others are leased ahead.
+create function goethe.add_leased(
+  c goethe.cursors, request jsonb, ids bigint[], topics text[], sequences bigint[]
+) returns void language plpgsql as $$
+declare
+  wanted int := request->>'wanted';
+  token text := request->>'lease';
+  own_limit text := request->'limit'->>'name';
+  now bigint := c.clock_at - c.clock_offset;
+  until bigint := goethe.later(c.clock_at, (request->>'timeoutMs')::numeric);
+begin
+  insert into goethe.deliveries (
+    cursor, id, topic, sequence, rank,
+    lease, due_at, limit_name, lease_order,
+    attempts, is_begun, started_at)
+  select c.number, id, topic, sequence, id,
+    -- With the same `lease_order`, a repeated call gets them in the order of the log.
+    token, until, own_limit, 0,
+    (n <= wanted)::int, n <= wanted, case when n <= wanted then now end
+  from unnest(ids, topics, sequences) with ordinality as page (id, topic, sequence, n);
+  perform goethe.lower_floors(c.number, leased_from => until);
+end $$;
+
 -- Leases deliveries. Those in `begun` begin an attempt, and those in `followers` come right after a
 -- retry. `all_ids` has the order of all leases of the call, or is null if that is the order of the
 -- log.
@@ -97,13 +121,15 @@ declare
   now bigint := c.clock_at - c.clock_offset;
   until bigint := goethe.later(c.clock_at, (request->>'timeoutMs')::numeric);
   row_ids tid[] := goethe.rows_of(c.number, ids);
+  -- This saves three searches of `begun` for each row.
+  all_begin boolean := begun = ids;
 begin
   update goethe.deliveries
   set lease = token,
     due_at = until,
-    attempts = attempts + (id = any (begun))::int,
-    is_begun = id = any (begun),
-    started_at = case when id = any (begun) then now end,
+    attempts = attempts + (all_begin or id = any (begun))::int,
+    is_begun = all_begin or id = any (begun),
+    started_at = case when all_begin or id = any (begun) then now end,
     limit_name = own_limit,
     -- A repeated call gets its leases in this order, and then by `rank`.
     lease_order = coalesce(array_position(all_ids, id), 0),
@@ -202,18 +228,31 @@ create function goethe.finish_deliveries(of_cursor bigint, ids bigint[], leases 
 language plpgsql as $$
 declare
   row_ids tid[] := goethe.rows_of(of_cursor, ids);
+begin
+  select array_agg(ctid), jsonb_object_agg(id, lease)
+  into row_ids, leases
+  from goethe.deliveries
+  where ctid = any (row_ids) and lease is not distinct from leases->>(id::text);
+  perform goethe.finish_rows(of_cursor, row_ids);
+  return leases;
+end $$;
+
+-- Deletes these rows of leased or ready deliveries.
+create function goethe.finish_rows(of_cursor bigint, row_ids tid[]) returns void
+language plpgsql as $$
+declare
   keys text[];
   ordered goethe.deliveries[];
 begin
   with ended as (
     delete from goethe.deliveries d
-    where ctid = any (row_ids) and lease is not distinct from leases->>(id::text)
-    returning id, lease, limit_key, case when lanes is not null then d end as in_lanes
+    where ctid = any (row_ids)
+    returning case when lease is not null then limit_key end as freed_key,
+      case when lanes is not null then d end as in_lanes
   )
-  select jsonb_object_agg(id, lease),
-    array_agg(limit_key) filter (where limit_key <> '' and lease is not null),
+  select array_agg(freed_key) filter (where freed_key <> ''),
     array_agg(in_lanes) filter (where (in_lanes).id is not null)
-  into leases, keys, ordered
+  into keys, ordered
   from ended;
 
   for n in 1 .. coalesce(cardinality(ordered), 0) loop
@@ -222,7 +261,6 @@ begin
   if keys is not null then
     perform goethe.free_keys(of_cursor, keys);
   end if;
-  return leases;
 end $$;
 
 -- Deletes deliveries in any state. It may pass over all that remain, so the caller must not have
