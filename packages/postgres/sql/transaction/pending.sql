@@ -1,136 +1,214 @@
--- Events that have committed and have no place in the log yet. side-by-side.sql tells how they come about.
+-- Events that have committed and have no place in the log yet. side-by-side.sql tells how they come
+-- about.
 --
--- Whoever takes the log's lock first gives all of them their places, so no other change has to know of them. If nothing
--- else changes, `mark_left_events` takes the lock. A process calls that for a receipt, soon after its own transactions,
--- when its poll finds events left, and when `is_behind` tells that a read has missed one.
+-- Whoever takes the log's lock first gives all of them their places, so no other change has to know
+-- of them. If nothing else changes, `mark_left_events` takes the lock. A process calls that for a
+-- receipt, soon after its own transactions, when its poll finds events left, and when `is_behind`
+-- tells that a read has missed one.
 --
--- A round lasts from one such placing to the next. Every look at `pending` begins at the current round, so it meets no
--- dead rows, even while an old snapshot keeps them.
+-- A round lasts from one such placing to the next. Every look at `pending` begins at the current
+-- round, so it meets no dead rows, even while an old snapshot keeps them.
 --
--- An export needs a snapshot without pending events, and on a replica it cannot ask for one. So after ten busy seconds,
--- a round begins with a pause of 250 ms, in which transactions commit one by one and leave nothing pending.
+-- An export needs a snapshot without pending events, and on a replica it cannot ask for one. So
+-- after ten busy seconds, a round begins with a pause of 250 ms, in which transactions commit one
+-- by one and leave nothing pending.
 
-create function goethe.current_round() returns bigint language plpgsql stable as $$
+-- The first round is 0, and has no row.
+create function goethe.current_round()
+returns bigint language plpgsql stable as $$
 begin
   return coalesce((select round from goethe.pending_rounds order by round desc limit 1), 0);
 end $$;
 
 -- Each append asks this, so it is one statement.
-create function goethe.has_pending() returns boolean language plpgsql stable as $$
+create function goethe.has_pending()
+returns boolean language plpgsql stable as $$
 begin
-  perform from goethe.pending
-    where round >= coalesce((select round from goethe.pending_rounds order by round desc limit 1), 0)
-    order by round limit 1;
+  perform
+  from goethe.pending
+  where round >= coalesce((select round from goethe.pending_rounds order by round desc limit 1), 0)
+  order by round
+  limit 1;
   return found;
 end $$;
 
-create function goethe.pending_appends() returns setof goethe.pending language sql stable as $$
-  select * from goethe.pending where round >= (select goethe.current_round())
+create function goethe.pending_appends()
+returns setof goethe.pending language sql stable as $$
+  select *
+  from goethe.pending
+  where round >= (select goethe.current_round())
 $$;
 
-create function goethe.is_topic_pending(topic text) returns boolean language sql stable as $$
-  select exists (select from goethe.pending_appends()
+create function goethe.is_topic_pending(topic text)
+returns boolean language sql stable as $$
+  select exists (
+    select
+    from goethe.pending_appends()
     where parts @> jsonb_build_array(jsonb_build_object('topic', topic)))
 $$;
 
--- The `busy_since` of the round that follows `ended`.
-create function goethe.busy_since_after(ended goethe.pending_rounds, now timestamptz) returns timestamptz
-language sql stable as $$
+-- The `busy_since` of the round that follows `ended`: since when rounds have followed each other
+-- within two seconds. It is null if that round begins with a pause.
+create function goethe.busy_since_after(ended goethe.pending_rounds, now timestamptz)
+returns timestamptz language sql stable as $$
   select case
-    when ended.busy_since is null or now not between ended.began_at and ended.began_at + interval '2 seconds' then now
+    when ended.busy_since is null
+      or now not between ended.began_at and ended.began_at + interval '2 seconds' then now
     when now < ended.busy_since + interval '10 seconds' then ended.busy_since end
 $$;
 
-create function goethe.is_pausing(latest goethe.pending_rounds, now timestamptz) returns boolean language sql stable as $$
-  select latest.busy_since is null and now between latest.began_at and latest.began_at + interval '250 milliseconds'
+create function goethe.is_pausing(latest goethe.pending_rounds, now timestamptz)
+returns boolean language sql stable as $$
+  select latest.busy_since is null
+    and now between latest.began_at and latest.began_at + interval '250 milliseconds'
 $$;
 
--- Does for all pending appends what `write` and `store` do for one, and begins the next round. The caller holds the
--- log's lock alone. The ids depend only on what is stored, so an event gets the same id again after a rollback.
-create function goethe.place_pending() returns void language plpgsql with fixed plans as $$
+-- Does for all pending appends what `write` and `store` do for one, and begins the next round. The
+-- caller holds the log's lock alone. The ids depend only on what is stored, so an event gets the
+-- same id again after a rollback.
+create function goethe.place_pending()
+returns void language plpgsql with fixed plans as $$
 declare
   this_round bigint := goethe.current_round();
   last_id bigint := goethe.last_id();
   ended goethe.pending_rounds;
 begin
-  with taken as (delete from goethe.pending where round >= this_round returning *),
+  with taken as (
+    delete from goethe.pending
+    where round >= this_round
+    returning *),
   parts as (
-    select row_number() over (order by round, number, n) as turn, at, call, payloads, p.topic collate "C" as topic,
-      p.events, p.shift, jsonb_array_length(p.events) as count,
+    select
+      row_number() over (order by round, number, n) as turn,
+      at, call, payloads, p.topic collate "C" as topic, p.events, p.shift,
+      jsonb_array_length(p.events) as count,
+      -- The offset and the length of the last event.
       (p.events->-1->3)::int + (p.events->-1->4)::int as bytes
-    from taken, rows from (jsonb_to_recordset(taken.parts) as (topic text, events jsonb, shift int))
-      with ordinality as p (topic, events, shift, n)),
+    from taken,
+      rows from (jsonb_to_recordset(taken.parts) as (topic text, events jsonb, shift int))
+        with ordinality as p (topic, events, shift, n)),
   counted as (
-    select parts.*, sum(count) over (order by turn) - count as earlier_count,
-      coalesce(head.sequence, trimmed_sequence, 0) + sum(count) over in_topic - count as sequence_before,
-      coalesce(head.topic_bytes, trimmed_bytes, 0) + sum(bytes) over in_topic - bytes as bytes_before
+    select
+      parts.*,
+      sum(count) over (order by turn) - count as earlier_count,
+      coalesce(head.sequence, trimmed_sequence, 0) + sum(count) over in_topic - count
+        as sequence_before,
+      coalesce(head.topic_bytes, trimmed_bytes, 0) + sum(bytes) over in_topic - bytes
+        as bytes_before
     from parts
       -- These two joins do what `topic_end` does, without a call for each part.
-      left join lateral (select e.sequence, e.topic_bytes from goethe.stored_events e
+      left join lateral (
+        select e.sequence, e.topic_bytes
+        from goethe.stored_events e
         where (e.topic, e.id) <= (parts.topic, last_id) and e.topic >= parts.topic
-        order by e.topic desc, e.id desc limit 1) head on true
-      left join lateral (select t.trimmed_sequence, t.trimmed_bytes from goethe.topics t
-        where t.topic = parts.topic and head.sequence is null offset 0) trimmed on true
+        order by e.topic desc, e.id desc
+        limit 1) head on true
+      left join lateral (
+        select t.trimmed_sequence, t.trimmed_bytes
+        from goethe.topics t
+        where t.topic = parts.topic and head.sequence is null
+        offset 0) trimmed on true
     window in_topic as (partition by topic order by turn)),
   -- A part begins at its time, or else right behind the part before it.
   placed as (
-    select *, earlier_count + greatest(last_id + 1, max(at - earlier_count) over (order by turn)) as first_id from counted),
+    select
+      *,
+      earlier_count + greatest(last_id + 1, max(at - earlier_count) over (order by turn))
+        as first_id
+    from counted),
   begun as (
     insert into goethe.topics (topic, first_id, retention)
-    select topic, first_id, (select r.retention from goethe.early_retentions r where r.topic = placed.topic)
-    from placed where sequence_before = 0),
+    select
+      topic,
+      first_id,
+      (select r.retention from goethe.early_retentions r where r.topic = placed.topic)
+    from placed
+    where sequence_before = 0),
   stored as (
     insert into goethe.stored_events
       (id, sequence, topic_bytes, topic, type, tags, metadata, payload, origin_topics, origin_ids)
-    select first_id + n - 1, sequence_before + n, bytes_before + (e->3)::int + (e->4)::int,
-      topic, e->>0, string_to_array(e->>1, E'\t'), e->>2, substr(payloads, shift + (e->3)::int + 1, (e->4)::int),
-      string_to_array(e->>5, E'\t'), string_to_array(e->>6, E'\t')::bigint[]
+    select
+      first_id + n - 1,
+      sequence_before + n,
+      bytes_before + (e->3)::int + (e->4)::int,
+      topic,
+      e->>0,
+      string_to_array(e->>1, E'\t'),
+      e->>2,
+      substr(payloads, shift + (e->3)::int + 1, (e->4)::int),
+      string_to_array(e->>5, E'\t'),
+      string_to_array(e->>6, E'\t')::bigint[]
     from placed, jsonb_array_elements(events) with ordinality as list (e, n)
     returning id, goethe.indexed_tags(tags, origin_topics) as tags),
-  tagged as (insert into goethe.tags select unnest(tags), id from stored)
+  tagged as (
+    insert into goethe.tags
+    select unnest(tags), id
+    from stored)
   insert into goethe.calls
-    select call, jsonb_build_object('stored',
-      jsonb_agg(jsonb_build_array(first_id::text, sequence_before + 1, count) order by turn))
-    from placed group by call;
+  select call, jsonb_build_object('stored',
+    jsonb_agg(jsonb_build_array(first_id::text, sequence_before + 1, count) order by turn))
+  from placed
+  group by call;
 
-  delete from goethe.pending_rounds where round = this_round returning * into ended;
+  delete from goethe.pending_rounds
+  where round = this_round
+  returning * into ended;
   insert into goethe.pending_rounds (round, after_id, busy_since)
-    values (this_round + 1, goethe.last_id(), goethe.busy_since_after(ended, clock_timestamp()));
-  -- The procedure `append` does not wait for the disk here, and sets its mark with its second commit.
+  values (this_round + 1, goethe.last_id(), goethe.busy_since_after(ended, clock_timestamp()));
+  -- The procedure `append` does not wait for the disk here. It sets a mark with its second commit.
   if current_setting('synchronous_commit') <> 'off' then perform goethe.mark(); end if;
 end $$;
 
 -- False on a replica, and for a role that may only read.
-create function goethe.may_place() returns boolean language sql stable as $$
+create function goethe.may_place()
+returns boolean language sql stable as $$
   select current_setting('transaction_read_only') = 'off'
-    and has_table_privilege('goethe.stored_events', 'insert') and has_table_privilege('goethe.pending', 'delete')
+    and has_table_privilege('goethe.stored_events', 'insert')
+    and has_table_privilege('goethe.pending', 'delete')
 $$;
 
--- Whether readers lack a committed event with one of these lock ids, and this connection can change that. Null stands for
--- all of them. The event is pending, or an append has placed it and has not set its mark yet.
-create function goethe.is_behind(of_keys int[]) returns boolean language plpgsql stable with fixed plans as $$
+-- Whether readers lack a committed event with one of these lock ids, and this connection can change
+-- that. Null stands for all of them. The event is pending, or an append has placed it and has not
+-- set its mark yet.
+create function goethe.is_behind(of_keys int[])
+returns boolean language plpgsql stable with fixed plans as $$
 declare
   latest goethe.pending_rounds;
 begin
-  select * into latest from goethe.pending_rounds order by round desc limit 1;
-  perform from goethe.pending where round >= coalesce(latest.round, 0) and (of_keys is null or keys && of_keys)
-    order by round limit 1;
+  select * into latest
+  from goethe.pending_rounds
+  order by round desc
+  limit 1;
+  perform
+  from goethe.pending
+  where round >= coalesce(latest.round, 0)
+    and (of_keys is null or keys && of_keys) -- `keys` has the lock ids of the append.
+  order by round
+  limit 1;
   if found then return goethe.may_place(); end if;
+  -- `after_id` was the last id of the log when the latest placing ended.
   if latest.round is null or latest.after_id <= goethe.last_mark() then return false; end if;
   -- After a TRUNCATE of only some tables, no mark might ever reach `after_id`.
   return goethe.last_id() > goethe.last_mark() and goethe.may_place();
 end $$;
 
 -- As `is_behind`, for the events of a cursor's topics.
-create function goethe.is_behind_in(topics text) returns boolean language plpgsql stable as $$
+create function goethe.is_behind_in(topics text)
+returns boolean language plpgsql stable as $$
 begin
-  perform from goethe.pending_appends(), jsonb_array_elements(parts) part where goethe.reads(topics, part->>'topic') limit 1;
+  perform
+  from goethe.pending_appends(), jsonb_array_elements(parts) part
+  where goethe.reads(topics, part->>'topic')
+  limit 1;
+  -- The empty list matches no pending event, so it only asks for a missing mark.
   return goethe.is_behind(case when not found then '{}'::int[] end);
 end $$;
 
--- Places the events that an ended process has left, when another one opens the log. Processes of release 0.5 get here
--- too. The log must open even if it is locked or damaged, so a failure leaves the events to a later call.
-create function goethe.place_on_opening(request jsonb) returns void language plpgsql set lock_timeout = '1s' as $$
+-- Places the events that an ended process has left, when another one opens the log. Processes of
+-- release 0.5 get here too. The log must open even if it is locked or damaged, so a failure leaves
+-- the events to a later call.
+create function goethe.place_on_opening(request jsonb)
+returns void language plpgsql set lock_timeout = '1s' as $$
 begin
   if not goethe.is_behind(null) then return; end if;
   perform goethe.commit_durably(), goethe.mark_left_events(request);
@@ -138,18 +216,25 @@ exception when others then
   return;
 end $$;
 
--- Places the pending events if one of the transactions { xids } has ended. Answers { ended, arePlaced }. With
--- { roundMsMin }, it leaves a younger round alone, and also one that another such call is about to end.
-create function goethe.watch_commits(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+-- Places the pending events if one of the transactions { xids } has ended. Answers { ended,
+-- arePlaced }. With { roundMsMin }, it leaves a younger round alone, and also one that another such
+-- call is about to end.
+create function goethe.watch_commits(request jsonb)
+returns jsonb language plpgsql with fixed plans as $$
 declare
-  ended text[] := array(select xid from jsonb_array_elements_text(request->'xids') xid
+  ended text[] := array(
+    select xid
+    from jsonb_array_elements_text(request->'xids') xid
     where pg_visible_in_snapshot(xid::xid8, pg_current_snapshot()));
   round_ms_min int := request->>'roundMsMin';
   may_wait boolean := false;
 begin
   if ended <> '{}' and goethe.is_behind(null) then
-    may_wait := (select abs(extract(epoch from clock_timestamp() - began_at)) * 1000 < round_ms_min
-      from goethe.pending_rounds order by round desc limit 1) is true;
+    may_wait := (
+      select abs(extract(epoch from clock_timestamp() - began_at)) * 1000 < round_ms_min
+      from goethe.pending_rounds
+      order by round desc
+      limit 1) is true;
     if round_ms_min is not null and not may_wait then
       may_wait := not pg_try_advisory_xact_lock('goethe.pending_rounds'::regclass::oid::int, 0);
     end if;

@@ -1,84 +1,117 @@
 -- Appends and schedules in a transaction of the application.
 --
--- A call only stages its request, in a row that no other transaction sees. So a transaction that stalls holds no lock
--- of ours, and a rollback, also to a savepoint, takes the request with it. At COMMIT, a deferred trigger joins the
--- requests of the transaction, and makes one call of `write`. That takes the log's lock before it touches a scheduled
--- event, as every append does. If the transaction only schedules, the trigger does not take that lock.
+-- A call only stages its request, in a row that no other transaction sees. So a transaction that
+-- stalls holds no lock of ours, and a rollback, also to a savepoint, takes the request with it. At
+-- COMMIT, a deferred trigger joins the requests of the transaction, and makes one call of `write`.
+-- That takes the log's lock before it touches a scheduled event, as every append does. If the
+-- transaction only schedules, the trigger does not take that lock.
 --
--- The trigger stores the outcome of each call in `calls`, where the process finds its receipt. If the log refuses one
--- call, the COMMIT fails, and the error has all that the process needs to explain it.
+-- The trigger stores the outcome of each call in `calls`, where the process finds its receipt. If
+-- the log refuses one call, the COMMIT fails, and the error has all that the process needs to
+-- explain it. failures.ts and commit-errors.ts translate the error codes that begin with GT.
 --
 -- With `visible: 'afterCommit'`, the trigger first tries the way of side-by-side.sql.
 
--- Stages one append, and answers { xid, at, isUntidy }. `needsLock` is false if it only changes scheduled events.
--- `terms` goes into the error if the log refuses the append.
+-- Stages one append, and answers { xid, at, isUntidy }. `needsLock` is false if it only changes
+-- scheduled events. `terms` goes into the error if the log refuses the append.
 --
--- This reads no row of `staged`, because serializable transactions would then conflict with each other.
-create function goethe.stage(this_call text, request jsonb, payloads bytea) returns jsonb language plpgsql as $$
+-- This reads no row of `staged`, because serializable transactions would then conflict with each
+-- other.
+create function goethe.stage(this_call text, request jsonb, payloads bytea)
+returns jsonb language plpgsql as $$
 declare
   l record;
 begin
-  select id, oldest_version, tidied_at into l from goethe.log;
-  if not goethe.knows_enough(request, l.oldest_version) then perform goethe.check_caller(request); end if;
+  select id, oldest_version, tidied_at into l
+  from goethe.log;
+  if not goethe.knows_enough(request, l.oldest_version) then
+    perform goethe.check_caller(request);
+  end if;
   if l.id <> (request->>'logId')::uuid then
     raise 'The transaction belongs to a database with another log' using errcode = 'GT004';
   end if;
-  if (request->'needsLock')::boolean and not goethe.is_read_committed() then perform goethe.check_isolation(); end if;
-  insert into goethe.staged (call, request, payloads) values (this_call, request, payloads);
-  return jsonb_build_object('xid', pg_current_xact_id()::text, 'at', clock_timestamp(),
+  if (request->'needsLock')::boolean and not goethe.is_read_committed() then
+    perform goethe.check_isolation();
+  end if;
+  insert into goethe.staged (call, request, payloads)
+  values (this_call, request, payloads);
+  return jsonb_build_object(
+    'xid', pg_current_xact_id()::text,
+    'at', clock_timestamp(),
     'isUntidy', goethe.is_long_ago(l.tidied_at));
 end $$;
 
--- Deferred triggers run in the order of their causes. This one puts `write_staged` at the end of that queue, so that
--- no deferred constraint of the application waits for a row while the log is locked. It also keeps
--- SET CONSTRAINTS ALL IMMEDIATE from taking the lock early.
-create function goethe.queue_staged() returns trigger language plpgsql with fixed plans as $$
+-- Deferred triggers run in the order of their causes. This one puts `write_staged` at the end of
+-- that queue, so that no deferred constraint of the application waits for a row while the log is
+-- locked. It also keeps SET CONSTRAINTS ALL IMMEDIATE from taking the lock early.
+create function goethe.queue_staged()
+returns trigger language plpgsql with fixed plans as $$
 begin
   set constraints goethe.write_staged deferred;
-  update goethe.staged set is_queued = true where xid = new.xid and number = new.number;
+  -- This update is the cause of `write_staged`.
+  update goethe.staged
+  set is_queued = true
+  where xid = new.xid and number = new.number;
   return null;
 end $$;
 
 -- Joins the staged requests of this transaction to one request of `write`, and checks its size.
-create function goethe.join_staged(out request jsonb, out payloads bytea) language plpgsql as $$
+create function goethe.join_staged(out request jsonb, out payloads bytea)
+language plpgsql as $$
 declare
   limits jsonb;
   call_count int;
   event_count bigint;
 begin
   with own as (
-    select s.number, s.request, s.payloads,
+    select
+      s.number, s.request, s.payloads,
+      -- Where the payloads of this call begin among those of all calls.
       sum(length(s.payloads)) over (order by s.number) - length(s.payloads) as shift
-    from goethe.staged s where s.xid = pg_current_xact_id())
-  select (select own.request from own order by number desc limit 1) || jsonb_build_object(
+    from goethe.staged s
+    where s.xid = pg_current_xact_id())
+  select
+    (select own.request from own order by number desc limit 1) || jsonb_build_object(
       'needsLock', bool_or((own.request->'needsLock')::boolean),
       'counts', jsonb_agg(own.request->'counts'->0 order by number),
-      'parts', (select jsonb_agg(part || jsonb_build_object('shift', shift + (part->'shift')::int) order by number, n)
+      'parts', (
+        select jsonb_agg(
+          part || jsonb_build_object('shift', shift + (part->'shift')::int) order by number, n)
         from own, jsonb_array_elements(own.request->'parts') with ordinality as list (part, n))),
-    string_agg(own.payloads, '' order by number), count(*)
-  into request, payloads, call_count from own;
+    string_agg(own.payloads, '' order by number),
+    count(*)
+  into request, payloads, call_count
+  from own;
 
   if not (request->'needsLock')::boolean then return; end if;
   limits := request->'limits';
-  event_count := (select sum(jsonb_array_length(part->'events')) from jsonb_array_elements(request->'parts') part);
-  if call_count > (limits->'calls')::int or event_count > (limits->'events')::int
-    or length(payloads) > (limits->'bytes')::int then
-    raise 'A transaction that appends can have at most % calls, % events and % bytes, but this one has %, % and %',
+  event_count := (
+    select sum(jsonb_array_length(part->'events'))
+    from jsonb_array_elements(request->'parts') part);
+  if call_count > (limits->'calls')::int
+    or event_count > (limits->'events')::int
+    or length(payloads) > (limits->'bytes')::int
+  then
+    raise 'A transaction that appends can have at most % calls, % events and % bytes, '
+      'but this one has %, % and %',
       limits->'calls', limits->'events', limits->'bytes', call_count, event_count, length(payloads)
       using errcode = 'GT005';
   end if;
 end $$;
 
 -- Fails the COMMIT with the error for which `errorOfCommit` looks.
-create function goethe.refuse_commit(outcome jsonb, terms jsonb) returns void language plpgsql as $$
+create function goethe.refuse_commit(outcome jsonb, terms jsonb)
+returns void language plpgsql as $$
 begin
-  raise 'The log refused an append of this transaction' using errcode = 'GT001',
+  raise 'The log refused an append of this transaction' using
+    errcode = 'GT001',
     detail = jsonb_build_object('outcome', outcome, 'terms', terms),
     hint = 'Pass this error to errorOfCommit() to get the reason.';
 end $$;
 
 -- Runs for each staged row. The first run writes them all.
-create function goethe.write_staged() returns trigger language plpgsql with fixed plans as $$
+create function goethe.write_staged()
+returns trigger language plpgsql with fixed plans as $$
 declare
   joined record;
   own record;
@@ -86,14 +119,18 @@ declare
   outcome jsonb;
   n int := 0;
 begin
-  perform from goethe.staged where xid = new.xid and number = new.number;
+  perform
+  from goethe.staged
+  where xid = new.xid and number = new.number;
   if not found then return null; end if;
-  -- Without BEGIN, the statement that has staged the row commits it too. A driver's Sync message has no statement.
+  -- Without BEGIN, the statement that has staged the row commits it too. A driver's Sync message
+  -- has no statement.
   if coalesce(current_query() = new.statement, true) then
     raise 'The client is not in a transaction' using errcode = 'GT004';
   end if;
 
   perform goethe.commit_durably();
+  -- `keys` has the lock ids of an append that may commit side by side.
   if jsonb_exists(new.request, 'keys') and goethe.commit_side_by_side() then return null; end if;
   joined := goethe.join_staged();
   perform goethe.admit(joined.request);
@@ -104,38 +141,58 @@ begin
     perform goethe.write_waiting(joined.request, joined.payloads);
   end if;
 
-  for own in select call, request->'terms' as terms from goethe.staged where xid = new.xid order by number loop
+  for own in
+    select call, request->'terms' as terms
+    from goethe.staged
+    where xid = new.xid
+    order by number
+  loop
     outcome := outcomes->n;
     n := n + 1;
-    -- A repeated append fails too, because its transaction would repeat the application's other changes.
+    -- A repeated append fails too, because its transaction would repeat the application's other
+    -- changes.
     if not jsonb_exists(outcome, 'stored') then
       perform goethe.refuse_commit(outcome, own.terms);
     end if;
-    insert into goethe.calls values (own.call, coalesce(outcome, '{}'));
+    -- A transaction that only schedules has no outcomes.
+    insert into goethe.calls
+    values (own.call, coalesce(outcome, '{}'));
   end loop;
-  delete from goethe.staged where xid = new.xid;
+  delete from goethe.staged
+  where xid = new.xid;
   return null;
 end $$;
 
--- Answers { state, outcome } for the { call } that the transaction { xid } has staged { at } a time. The function is
--- stable, so it sees the transaction's end and its row in `calls` in one snapshot. A call with { mayBePending } is
--- 'pending' after its COMMIT, until its events have their places and a mark.
-create function goethe.staged_outcome(request jsonb) returns jsonb language plpgsql stable with fixed plans as $$
+-- Answers { state, outcome } for the { call } that the transaction { xid } has staged { at } a
+-- time. The function is stable, so it sees the transaction's end and its row in `calls` in one
+-- snapshot. A call with { mayBePending } is 'pending' after its COMMIT, until its events have their
+-- places and a mark.
+create function goethe.staged_outcome(request jsonb)
+returns jsonb language plpgsql stable with fixed plans as $$
 declare
   xid xid8 := request->>'xid';
   outcome jsonb := (select answer from goethe.calls where call = request->>'call');
   status text;
 begin
   if jsonb_exists(request, 'mayBePending') and (
-    exists (select from goethe.pending_appends() where outcome is null and call = request->>'call')
-    or exists (select from jsonb_array_elements(outcome->'stored') part where (part->>0)::bigint > goethe.last_mark()))
+    exists (
+      select
+      from goethe.pending_appends()
+      where outcome is null and call = request->>'call')
+    or exists (
+      select
+      from jsonb_array_elements(outcome->'stored') part
+      where (part->>0)::bigint > goethe.last_mark())) -- the part's first id
   then
     return '{"state": "pending"}';
   end if;
   if outcome is not null then
-    -- PostgreSQL lets only one commit with a notification run at a time, so the application's commit sends none.
+    -- PostgreSQL lets only one commit with a notification run at a time, so the application's
+    -- commit sends none.
     if jsonb_exists(request, 'notify') then perform pg_notify(request->>'notify', ''); end if;
-    return jsonb_build_object('state', 'committed', 'outcome', outcome,
+    return jsonb_build_object(
+      'state', 'committed',
+      'outcome', outcome,
       'hasStandby', current_setting('synchronous_standby_names') <> '');
   end if;
   begin
@@ -147,14 +204,17 @@ begin
   return jsonb_build_object('state', case
     when status = 'aborted' then 'rolledBack'
     when not pg_visible_in_snapshot(xid, pg_current_snapshot()) then 'open'
-    when (request->>'at')::timestamptz < clock_timestamp() - (request->>'answerMs')::int * interval '1 millisecond'
-      then 'forgotten'
+    -- `calls` keeps a row for { answerMs }.
+    when (request->>'at')::timestamptz
+      < clock_timestamp() - (request->>'answerMs')::int * interval '1 millisecond' then 'forgotten'
     else 'undone' end);
 end $$;
 
--- As `staged_outcome`, but it answers 'committed' only when a synchronous standby has the transaction too. A COMMIT
--- whose wait for the standby was cancelled or cut off is visible before that. The mark makes this commit wait.
-create function goethe.replicated_outcome(request jsonb) returns jsonb language plpgsql as $$
+-- As `staged_outcome`, but it answers 'committed' only when a synchronous standby has the
+-- transaction too. A COMMIT whose wait for the standby was cancelled or cut off is visible before
+-- that. The mark makes this commit wait.
+create function goethe.replicated_outcome(request jsonb)
+returns jsonb language plpgsql as $$
 declare
   answer jsonb := goethe.staged_outcome(request - 'notify');
 begin
