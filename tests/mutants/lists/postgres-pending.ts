@@ -63,7 +63,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a pending event in an emptied topic forgets the trimmed bytes',
     promise: 'No gap, no duplicate',
-    file: 'packages/postgres/sql/transaction/pending.sql',
+    file: 'packages/postgres/sql/append/events.sql',
     before: 'coalesce(head.topic_bytes, trimmed_bytes, 0)',
     after: 'coalesce(head.topic_bytes, 0)',
     tests,

@@ -27,7 +27,7 @@ export const mutants: Mutant[] = [
     name: 'a transaction with events commits without waiting for the disk',
     promise: 'Acknowledged events are stored',
     file,
-    before: 'perform goethe.commit_durably();',
+    before: 'ignored := goethe.commit_durably();',
     after: '',
     tests,
     title: 'commit durably',

@@ -28,14 +28,19 @@ begin
 end $$;
 
 -- The highest id that the log has given out. A removal sets a mark first, so the id survives its
--- event.
+-- event. The function returns a table, because PostgreSQL then inlines it into a statement.
+create function goethe.log_end()
+returns table (id bigint) language sql stable as $$
+  select greatest(
+    (select id from goethe.stored_events order by id desc limit 1),
+    (select id from goethe.marks order by id desc limit 1),
+    0)
+$$;
+
 create function goethe.last_id()
 returns bigint language plpgsql stable as $$
 begin
-  return greatest(
-    (select id from goethe.stored_events order by id desc limit 1),
-    (select id from goethe.marks order by id desc limit 1),
-    0);
+  return (select id from goethe.log_end());
 end $$;
 
 -- Shows all stored events to readers once this transaction commits. The write-ahead log is one
@@ -45,7 +50,8 @@ create function goethe.mark()
 returns void language plpgsql with fixed plans as $$
 begin
   insert into goethe.marks (id)
-  values (goethe.last_id());
+  select id
+  from goethe.log_end();
 end $$;
 
 -- Shows readers the events that are pending, and those that a process has left when it died between
@@ -132,6 +138,88 @@ begin
   select unnest(tags), id
   from stored;
   return end_bytes + (events->(-1)->3)::int + (events->(-1)->4)::int;
+end $$;
+
+-- Does for all parts of these appends what `store` does for one, in one statement. Each part must
+-- have events. It reads the fields `at`, `call`, `parts` and `payloads` of an append. Returns the
+-- range of each part as [first id, first sequence, count], and a `turn` that sorts the parts.
+create function goethe.store_all(appends goethe.pending[], last_id bigint)
+returns table (turn bigint, call text, range jsonb) language plpgsql as $$
+#variable_conflict use_column
+begin
+  return query
+  with parts as (
+    select
+      (append.ordinality << 32) + n as turn,
+      at, call, p.topic collate "C" as topic, p.events, bytes,
+      jsonb_array_length(p.events) as count,
+      substr(payloads, p.shift + 1, bytes) as payloads
+    from unnest(appends) with ordinality append,
+      rows from (jsonb_to_recordset(append.parts) as (topic text, events jsonb, shift int))
+        with ordinality as p (topic, events, shift, n),
+      -- The offset and the length of the last event.
+      lateral (select (p.events->-1->3)::int + (p.events->-1->4)::int as bytes) size
+    -- Without this, each part would carry all payloads of its append through the sorts.
+    offset 0),
+  counted as (
+    select
+      parts.*,
+      sum(count) over (order by turn) - count as earlier_count,
+      coalesce(head.sequence, trimmed_sequence, 0) + sum(count) over in_topic - count
+        as sequence_before,
+      coalesce(head.topic_bytes, trimmed_bytes, 0) + sum(bytes) over in_topic - bytes
+        as bytes_before
+    from parts
+      -- These two joins do what `topic_end` does, without a call for each part.
+      left join lateral (
+        select e.sequence, e.topic_bytes
+        from goethe.stored_events e
+        where (e.topic, e.id) <= (parts.topic, last_id) and e.topic >= parts.topic
+        order by e.topic desc, e.id desc
+        limit 1) head on true
+      left join lateral (
+        select t.trimmed_sequence, t.trimmed_bytes
+        from goethe.topics t
+        where t.topic = parts.topic and head.sequence is null
+        offset 0) trimmed on true
+    window in_topic as (partition by topic order by turn)),
+  -- A part begins at its time, or else right behind the part before it.
+  placed as (
+    select
+      *,
+      earlier_count + greatest(last_id + 1, max(at - earlier_count) over (order by turn))
+        as first_id
+    from counted),
+  begun as (
+    insert into goethe.topics (topic, first_id, retention)
+    select
+      topic,
+      first_id,
+      (select r.retention from goethe.early_retentions r where r.topic = placed.topic)
+    from placed
+    where sequence_before = 0),
+  stored as (
+    insert into goethe.stored_events
+      (id, sequence, topic_bytes, topic, type, tags, metadata, payload, origin_topics, origin_ids)
+    select
+      first_id + n - 1,
+      sequence_before + n,
+      bytes_before + (e->3)::int + (e->4)::int,
+      topic,
+      e->>0,
+      string_to_array(e->>1, E'\t'),
+      e->>2,
+      substr(payloads, (e->3)::int + 1, (e->4)::int),
+      string_to_array(e->>5, E'\t'),
+      string_to_array(e->>6, E'\t')::bigint[]
+    from placed, jsonb_array_elements(events) with ordinality as list (e, n)
+    returning id, goethe.indexed_tags(tags, origin_topics) as tags),
+  tagged as (
+    insert into goethe.tags
+    select unnest(tags), id
+    from stored)
+  select turn, call, jsonb_build_array(first_id::text, sequence_before + 1, count)
+  from placed;
 end $$;
 
 -- All that a process needs of an event, except its payload, as one line. No field can contain a tab

@@ -20,15 +20,20 @@ begin
   return coalesce((select round from goethe.pending_rounds order by round desc limit 1), 0);
 end $$;
 
--- Each append asks this, so it is one statement.
-create function goethe.has_pending()
-returns boolean language plpgsql stable as $$
-begin
-  perform
+-- Has one row if any append is pending. PostgreSQL inlines it into the caller's statement.
+create function goethe.first_pending()
+returns table (round bigint) language sql stable as $$
+  select round
   from goethe.pending
   where round >= coalesce((select round from goethe.pending_rounds order by round desc limit 1), 0)
   order by round
-  limit 1;
+  limit 1
+$$;
+
+create function goethe.has_pending()
+returns boolean language plpgsql stable as $$
+begin
+  perform from goethe.first_pending();
   return found;
 end $$;
 
@@ -63,9 +68,8 @@ returns boolean language sql stable as $$
     and now between latest.began_at and latest.began_at + interval '250 milliseconds'
 $$;
 
--- Does for all pending appends what `write` and `store` do for one, and begins the next round. The
--- caller holds the log's lock alone. The ids depend only on what is stored, so an event gets the
--- same id again after a rollback.
+-- Stores all pending appends, and begins the next round. The caller holds the log's lock alone. The
+-- ids depend only on what is stored, so an event gets the same id again after a rollback.
 create function goethe.place_pending()
 returns void language plpgsql with fixed plans as $$
 declare
@@ -74,80 +78,12 @@ declare
   ended goethe.pending_rounds;
 begin
   with taken as (
-    delete from goethe.pending
+    delete from goethe.pending p
     where round >= this_round
-    returning *),
-  parts as (
-    select
-      row_number() over (order by round, number, n) as turn,
-      at, call, payloads, p.topic collate "C" as topic, p.events, p.shift,
-      jsonb_array_length(p.events) as count,
-      -- The offset and the length of the last event.
-      (p.events->-1->3)::int + (p.events->-1->4)::int as bytes
-    from taken,
-      rows from (jsonb_to_recordset(taken.parts) as (topic text, events jsonb, shift int))
-        with ordinality as p (topic, events, shift, n)),
-  counted as (
-    select
-      parts.*,
-      sum(count) over (order by turn) - count as earlier_count,
-      coalesce(head.sequence, trimmed_sequence, 0) + sum(count) over in_topic - count
-        as sequence_before,
-      coalesce(head.topic_bytes, trimmed_bytes, 0) + sum(bytes) over in_topic - bytes
-        as bytes_before
-    from parts
-      -- These two joins do what `topic_end` does, without a call for each part.
-      left join lateral (
-        select e.sequence, e.topic_bytes
-        from goethe.stored_events e
-        where (e.topic, e.id) <= (parts.topic, last_id) and e.topic >= parts.topic
-        order by e.topic desc, e.id desc
-        limit 1) head on true
-      left join lateral (
-        select t.trimmed_sequence, t.trimmed_bytes
-        from goethe.topics t
-        where t.topic = parts.topic and head.sequence is null
-        offset 0) trimmed on true
-    window in_topic as (partition by topic order by turn)),
-  -- A part begins at its time, or else right behind the part before it.
-  placed as (
-    select
-      *,
-      earlier_count + greatest(last_id + 1, max(at - earlier_count) over (order by turn))
-        as first_id
-    from counted),
-  begun as (
-    insert into goethe.topics (topic, first_id, retention)
-    select
-      topic,
-      first_id,
-      (select r.retention from goethe.early_retentions r where r.topic = placed.topic)
-    from placed
-    where sequence_before = 0),
-  stored as (
-    insert into goethe.stored_events
-      (id, sequence, topic_bytes, topic, type, tags, metadata, payload, origin_topics, origin_ids)
-    select
-      first_id + n - 1,
-      sequence_before + n,
-      bytes_before + (e->3)::int + (e->4)::int,
-      topic,
-      e->>0,
-      string_to_array(e->>1, E'\t'),
-      e->>2,
-      substr(payloads, shift + (e->3)::int + 1, (e->4)::int),
-      string_to_array(e->>5, E'\t'),
-      string_to_array(e->>6, E'\t')::bigint[]
-    from placed, jsonb_array_elements(events) with ordinality as list (e, n)
-    returning id, goethe.indexed_tags(tags, origin_topics) as tags),
-  tagged as (
-    insert into goethe.tags
-    select unnest(tags), id
-    from stored)
+    returning p)
   insert into goethe.calls
-  select call, jsonb_build_object('stored',
-    jsonb_agg(jsonb_build_array(first_id::text, sequence_before + 1, count) order by turn))
-  from placed
+  select call, jsonb_build_object('stored', jsonb_agg(range order by turn))
+  from goethe.store_all(array(select p from taken order by (p).round, (p).number), last_id)
   group by call;
 
   delete from goethe.pending_rounds

@@ -10,7 +10,8 @@
 -- the log refuses one call, the COMMIT fails, and the error has all that the process needs to
 -- explain it. failures.ts and commit-errors.ts translate the error codes that begin with GT.
 --
--- With `visible: 'afterCommit'`, the trigger first tries the way of side-by-side.sql.
+-- Most transactions have one append to one topic, for which `commit_one` is a shorter way. With
+-- `visible: 'afterCommit'`, the trigger first tries the way of side-by-side.sql.
 
 -- Stages one append, and answers { xid, at, isUntidy }. `needsLock` is false if it only changes
 -- scheduled events. `terms` goes into the error if the log refuses the append.
@@ -109,6 +110,44 @@ begin
     hint = 'Pass this error to errorOfCommit() to get the reason.';
 end $$;
 
+-- Stores the outcome of a staged call as its receipt, or fails the COMMIT. The outcome is null in a
+-- transaction that only schedules.
+create function goethe.accept_outcome(this_call text, outcome jsonb, terms jsonb)
+returns void language plpgsql as $$
+begin
+  -- A repeated append fails too, because its transaction would repeat the application's other
+  -- changes.
+  if not jsonb_exists(outcome, 'stored') then
+    perform goethe.refuse_commit(outcome, terms);
+  end if;
+  insert into goethe.calls
+  values (this_call, coalesce(outcome, '{}'));
+end $$;
+
+-- Writes the only call of a transaction. It needs no joining, and its process has checked its size.
+create function goethe.commit_one(one goethe.staged)
+returns void language plpgsql as $$
+declare
+  -- The row may have compressed the payloads, and each event would then expand them again.
+  payloads bytea := one.payloads || ''::bytea;
+  outcome jsonb;
+  ignored text;
+begin
+  ignored := goethe.admit(one.request);
+  outcome := goethe.write_one(one.call, one.request, payloads);
+  if outcome is null then
+    outcome := goethe.write(one.call || ' alone', one.request, payloads)->0;
+    perform goethe.accept_outcome(one.call, outcome, one.request->'terms'), goethe.mark();
+    return;
+  end if;
+  -- The range is [first id, first sequence, count], and the mark is its last id.
+  with receipt as (
+    insert into goethe.calls
+    values (one.call, outcome))
+  insert into goethe.marks (id)
+  values ((outcome->'stored'->0->>0)::bigint + (outcome->'stored'->0->2)::int - 1);
+end $$;
+
 -- Runs for each staged row. The first run writes them all.
 create function goethe.write_staged()
 returns trigger language plpgsql with fixed plans as $$
@@ -116,20 +155,37 @@ declare
   joined record;
   own record;
   outcomes jsonb;
-  outcome jsonb;
   n int := 0;
+  -- An assignment is cheaper than PERFORM, which runs a query.
+  ignored text;
 begin
-  perform
-  from goethe.staged
-  where xid = new.xid and number = new.number;
-  if not found then return null; end if;
   -- Without BEGIN, the statement that has staged the row commits it too. A driver's Sync message
   -- has no statement.
   if coalesce(current_query() = new.statement, true) then
     raise 'The client is not in a transaction' using errcode = 'GT004';
   end if;
+  ignored := goethe.commit_durably();
 
-  perform goethe.commit_durably();
+  if (new.request->'needsLock')::boolean and not jsonb_exists(new.request, 'keys') then
+    -- The row of a lone call goes first, so that less work is left for the time under the lock.
+    delete from goethe.staged s
+    where s.xid = new.xid
+      and s.number = new.number
+      and (
+        select true
+        from goethe.staged other
+        where other.xid = s.xid and other.number <> s.number
+        limit 1) is null;
+    if found then
+      ignored := goethe.commit_one(new);
+      return null;
+    end if;
+  end if;
+
+  perform
+  from goethe.staged
+  where xid = new.xid and number = new.number;
+  if not found then return null; end if;
   -- `keys` has the lock ids of an append that may commit side by side.
   if jsonb_exists(new.request, 'keys') and goethe.commit_side_by_side() then return null; end if;
   joined := goethe.join_staged();
@@ -147,16 +203,8 @@ begin
     where xid = new.xid
     order by number
   loop
-    outcome := outcomes->n;
+    ignored := goethe.accept_outcome(own.call, outcomes->n, own.terms);
     n := n + 1;
-    -- A repeated append fails too, because its transaction would repeat the application's other
-    -- changes.
-    if not jsonb_exists(outcome, 'stored') then
-      perform goethe.refuse_commit(outcome, own.terms);
-    end if;
-    -- A transaction that only schedules has no outcomes.
-    insert into goethe.calls
-    values (own.call, coalesce(outcome, '{}'));
   end loop;
   delete from goethe.staged
   where xid = new.xid;

@@ -2,6 +2,7 @@
 import admission from '../../sql/schema/admission.sql'
 import append from '../../sql/append/append.sql'
 import callerRights from '../../sql/served/caller-rights.sql'
+import conditions from '../../sql/append/conditions.sql'
 import consume from '../../sql/consumer/consume.sql'
 import cursorCounts from '../../sql/cursor/cursor-counts.sql'
 import cursorReports from '../../sql/cursor/cursor-reports.sql'
@@ -48,6 +49,7 @@ import restores from '../../sql/schema/restores.sql'
 import retention from '../../sql/removal/retention.sql'
 import search from '../../sql/read/search.sql'
 import settle from '../../sql/consumer/settle.sql'
+import shortWays from '../../sql/append/short-ways.sql'
 import sideBySide from '../../sql/transaction/side-by-side.sql'
 import status from '../../sql/served/status.sql'
 import tickets from '../../sql/served/tickets.sql'
@@ -70,6 +72,8 @@ const files = [
   restores,
   paths,
   search,
+  conditions,
+  shortWays,
   append,
   read,
   readAhead,
