@@ -4,10 +4,12 @@
  * arrays on the path, and passes over all other values.
  */
 import { compactJson } from '@goethe/protocol/text'
+import { EmptyPages, type Page } from './empty-pages.js'
 import { InputError } from './input-error.js'
 import type { InputRecord } from './input-record.js'
 import { JsonValueEnd } from './json-value-end.js'
-import type { TextOptions } from './lines.js'
+import type { TextOptions } from './text-options.js'
+import { checkRecordSize } from './record-size.js'
 import { refuseRemark, remarkStarts } from './remarks.js'
 
 const lineFeed = 0x0a
@@ -15,21 +17,35 @@ const lineFeed = 0x0a
 /** A message lists so many fields of a document that lacks the array. */
 const listedFieldsMax = 20
 
+const sizeAdvice =
+  'If the events are in an array within it, pass that longer path to --array-field, as in result.0.values'
+
+interface ArrayOptions extends TextOptions {
+  readonly allowMissingArray: boolean
+  readonly onNote: (note: string) => Promise<void>
+}
+
 export async function* arrayRecordsOf(
   source: AsyncIterable<Uint8Array>,
   path: string,
-  options: TextOptions,
+  options: ArrayOptions,
 ): AsyncGenerator<InputRecord[]> {
-  const reader = new ArrayReader(path, options)
-  for await (const chunk of source) {
-    try {
-      reader.push(chunk)
-    } finally {
-      // The elements before an error count, also if they have arrived together with it.
-      if (reader.records.length > 0) yield reader.records.splice(0)
+  const emptyPages = new EmptyPages(options.name, path, options.allowMissingArray)
+  const reader = new ArrayReader(path, options, emptyPages)
+  try {
+    for await (const chunk of source) {
+      try {
+        reader.push(chunk)
+      } finally {
+        // The elements before an error count, also if they have arrived together with it.
+        if (reader.records.length > 0) yield reader.records.splice(0)
+      }
+      await checkRecordSize(options, reader.openBytes, () => reader.openPlace, sizeAdvice)
     }
+    reader.end()
+  } finally {
+    for (const note of emptyPages.summary) await options.onNote(note)
   }
-  reader.end()
 }
 
 /** An object or array that the reader has entered. */
@@ -47,7 +63,8 @@ interface Container {
 
 /** A name, an element or another value that the reader does not enter. */
 interface Token {
-  readonly role: 'name' | 'event' | 'other'
+  /** A `null` stands where the path leads, and may also be a misspelt one. */
+  readonly role: 'name' | 'event' | 'null' | 'other'
   readonly line: number
   /** A number, true, false or null, which only the next byte ends. */
   readonly isBare: boolean
@@ -63,12 +80,24 @@ class ArrayReader {
   readonly #valueEnd = new JsonValueEnd()
   #token: Token | undefined
   #line: number
-  #document = { line: 0, hasArray: false, fields: [] as string[] }
+  readonly #emptyPages: EmptyPages
+  #document: Page = { line: 0, hasArray: false, fields: [] }
 
-  constructor(path: string, options: TextOptions) {
+  constructor(path: string, options: TextOptions, emptyPages: EmptyPages) {
+    this.#emptyPages = emptyPages
     this.#path = path
     this.#options = options
     this.#line = options.linesBefore + 1
+  }
+
+  /** The size of the payload of the current element so far. */
+  get openBytes(): number {
+    if (this.#token?.role !== 'event') return 0
+    return this.#token.isBare ? this.#token.bytes : this.#valueEnd.compactBytes
+  }
+
+  get openPlace(): string {
+    return this.#placeOf(this.#token!)
   }
 
   push(chunk: Uint8Array): void {
@@ -136,15 +165,24 @@ class ArrayReader {
     if (role === 'events') return this.#beginToken('event', character)
     const path = prefix + (close === '}' ? name : count - 1)
     if (path === this.#path && character === '[') {
-      if (this.#document.hasArray) throw this.#wrongDocument('more than one array')
+      if (this.#document.hasArray) throw this.#repeatedArray()
       this.#document.hasArray = true
       return this.#enter('events', character)
     }
-    if (this.#path.startsWith(`${path}.`) && '{['.includes(character)) {
-      return this.#enter('path', character, `${path}.`)
+    const leadsOn = this.#path.startsWith(`${path}.`)
+    if (leadsOn && '{['.includes(character)) return this.#enter('path', character, `${path}.`)
+    const document = this.#document
+    if (document.fields.length < listedFieldsMax) document.fields.push(path.slice(0, 60))
+    if (leadsOn || path === this.#path) {
+      if (character === 'n') {
+        document.nullPath = path
+        return this.#beginToken('null', character)
+      }
+      document.otherPath = path
+    } else if (close === ']' && !/^\d+(\.|$)/.test(this.#path.slice(prefix.length))) {
+      // The path expects an object here.
+      document.otherPath = prefix.slice(0, -1)
     }
-    const { fields } = this.#document
-    if (fields.length < listedFieldsMax) fields.push(path.slice(0, 60))
     this.#beginToken('other', character)
   }
 
@@ -155,12 +193,7 @@ class ArrayReader {
 
   #leave(): void {
     const { role, prefix } = this.#open.pop()!
-    if (role !== 'path' || prefix !== '' || this.#document.hasArray) return
-    const fields = this.#document.fields.join(', ').replaceAll(/\p{Cc}/gu, ' ')
-    throw this.#wrongDocument(
-      'no array',
-      `${fields && `Its fields are ${fields}. `}Pass the path of the array to --array-field, such as data.items. If the events are in no inner array, leave out that option`,
-    )
+    if (role === 'path' && prefix === '') this.#emptyPages.take(this.#document)
   }
 
   #beginToken(role: Token['role'], character: string): void {
@@ -184,6 +217,10 @@ class ArrayReader {
     this.#keep(token, last)
     if (token.role === 'other') return
     const text = String(Buffer.concat(token.parts))
+    if (token.role === 'null') {
+      if (text !== 'null') this.#document.otherPath = this.#document.nullPath!
+      return
+    }
     const place = this.#placeOf(token)
     let value: unknown
     try {
@@ -220,9 +257,11 @@ class ArrayReader {
     )
   }
 
-  #wrongDocument(fault: string, advice = 'Correct it'): InputError {
+  #repeatedArray(): InputError {
     const place = `The object in line ${this.#document.line} of ${this.#options.name}`
-    return new InputError(`${place} has ${fault} '${this.#path}'`, { advice })
+    return new InputError(`${place} has more than one array '${this.#path}'`, {
+      advice: 'Correct it',
+    })
   }
 }
 

@@ -127,6 +127,7 @@ function typeOf(
   const advice = 'To give such events a type, pass --type, too'
   throw new InputError(`${place} has no type: its field '${path}' is ${describeField(found)}`, {
     advice: isRow || found !== undefined ? advice : () => withArrayAdvice(advice, json, path),
+    rowFault: 'no type',
   })
 }
 

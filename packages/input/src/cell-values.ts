@@ -12,7 +12,11 @@ export function withCellValues(row: JsonObject, lists: readonly string[]): JsonO
     return `${JSON.stringify(name)}:${json ?? JSON.stringify(cell)}`
   })
   const text = `{${members.join(',')}}`
-  return { text, value: JSON.parse(text) as JsonObject['value'] }
+  return {
+    text,
+    value: JSON.parse(text) as JsonObject['value'],
+    repeatedColumns: row.repeatedColumns,
+  }
 }
 
 /** Returns the JSON of a list, an object or null; undefined for any other cell. */

@@ -42,6 +42,8 @@ export class EventParser {
   readonly parse: RecordParser
   /** True if `parse` refuses records that are not JSON. */
   readonly needsJson: boolean
+  /** True if each record becomes a payload as it is. */
+  readonly storesWholeRecords: boolean = false
   readonly #fields: AttributeFields | undefined
   readonly #times: FieldTimes
   readonly #onNote: OnNote
@@ -66,6 +68,7 @@ export class EventParser {
       return
     }
     const { topicField, timeField, dataField } = options
+    this.storesWholeRecords = dataField === undefined
     checkTopic(topic ?? topicField)
     if (timeField === undefined) checkNoSort(options, 'Pass --time-field FIELD')
     this.#fields = hasAttributeFields(options) ? new AttributeFields(options) : undefined

@@ -1,5 +1,5 @@
 import { InputError } from './input-error.js'
-import { lineBytesMax } from './lines.js'
+import { lineBytesMax } from './text-options.js'
 
 /** A line ends as a row of a table does. A CR at the end of the text waits, because an LF may follow it. */
 const lineEnd = /\r{0,2}\n|\r(?!\r?$)/g

@@ -10,6 +10,8 @@ export class InputError extends Error {
   readonly removesEarlierLines: boolean
   /** True if the fault is not that of one row, so that a check of the later rows would only repeat it. */
   readonly concernsAllRows?: boolean
+  /** What the row has, in words that fit all rows with this kind of fault, such as `no valid time`. */
+  readonly rowFault?: string | undefined
 
   constructor(
     message: string,
@@ -20,6 +22,7 @@ export class InputError extends Error {
       cause?: unknown
       removesEarlierLines?: boolean
       concernsAllRows?: boolean
+      rowFault?: string
     } = {},
   ) {
     super(message, 'cause' in options ? { cause: options.cause } : undefined)
@@ -29,5 +32,6 @@ export class InputError extends Error {
     this.fault = options.fault ?? 'content'
     this.removesEarlierLines = options.removesEarlierLines ?? false
     this.concernsAllRows = options.concernsAllRows ?? false
+    this.rowFault = options.rowFault
   }
 }

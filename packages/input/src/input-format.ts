@@ -1,6 +1,6 @@
 /** Recognises the format of a text by its file name and its beginning. */
 import { elementsOfJson, isJson } from '@goethe/protocol/text'
-import { lineBytesMax } from './lines.js'
+import { lineBytesMax } from './text-options.js'
 import { type LookedAhead, lookAhead } from './look-ahead.js'
 import { LeadingRemarks, beforeComment, possibleRemarkOf } from './remarks.js'
 import { looksLikeTable } from './table-delimiter.js'

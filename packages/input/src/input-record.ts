@@ -1,3 +1,5 @@
+import type { RepeatedColumns } from './repeated-columns.js'
+
 /** The part of an input that becomes one event. */
 export interface InputRecord {
   readonly payload: Uint8Array
@@ -5,4 +7,23 @@ export interface InputRecord {
   readonly place: string
   /** Whether it is a row of a table. All rows have the same fields. */
   readonly isRow?: true
+  readonly row?: WrittenRow
+}
+
+/** A row as its table has it, so that a caller can set it aside. */
+export interface WrittenRow {
+  /** The same object for all rows of a table. */
+  readonly table: WrittenTable
+  /** UTF-8, with or without the end of its line. */
+  readonly bytes: Uint8Array
+  /** True if a stray quotation mark may have made it of several rows. */
+  readonly mayJoinRows: boolean
+}
+
+export interface WrittenTable {
+  /** Undefined if options name the columns. */
+  readonly header: Uint8Array | undefined
+  readonly delimiter: string
+  /** Undefined if all columns have different names. */
+  readonly repeatedColumns: RepeatedColumns | undefined
 }

@@ -154,7 +154,7 @@ describe('a table', () => {
   })
 
   test.each([
-    ['columns with one name', 'a,a\n1,2\n', 'the header, has more than one column'],
+    ['a repeated number in the header', '1,1\n1,2\n', 'must contain column names'],
     ['no header', 'Faust,1.5\nEgmont,2\n', 'must contain column names, but contains the value 1.5'],
     ['a short row', 'a,b,c\n1,2,3\n"4\n",5\n', 'Line 3 of standard input has 2 values for 3'],
     ['a value without a name', 'a,b\n1,2,3\n', 'Line 2 of standard input has a value in column 3'],

@@ -9,15 +9,16 @@ import { withoutLastLines } from './footer-lines.js'
 import type { Input } from './input.js'
 import { type InputFormat, formatOfName, opensJsonLines, recognizeText } from './input-format.js'
 import { withoutFragments } from './json-fragments.js'
-import type { InputRecord } from './input-record.js'
+import type { InputRecord, WrittenRow } from './input-record.js'
 import { jsonRecordsOf } from './json-records.js'
 import { InputError } from './input-error.js'
-import { type TextOptions, describingBytesMax, lineBytesMax, linesOf } from './lines.js'
+import { linesOf } from './lines.js'
 import { withLiteralQuotes } from './literal-quotes.js'
 import { withoutFirstLines } from './skipped-lines.js'
 import { beginsLikeRemark } from './remarks.js'
 import { StoredRemarks } from './stored-remarks.js'
 import { tableRecordsOf } from './table-records.js'
+import { type TextOptions, describingBytesMax, lineBytesMax } from './text-options.js'
 import { bytesEncoding, utf8TextOf } from './utf8-text.js'
 
 /** Options that say how an input is written if that cannot be detected. */
@@ -33,6 +34,8 @@ export interface InputOptions {
   comment?: readonly string[]
   /** The name or path of an array in each JSON document. Its elements are the records. */
   arrayField?: string
+  /** Takes a document in which that array is null or missing as an empty page. Default: it is an error. */
+  allowMissingArray?: boolean
   /** The names of the columns of a table without a header. */
   columns?: readonly string[]
   /** Gives the missing last cells of a row empty values. Default: such a row is an error. */
@@ -40,9 +43,14 @@ export interface InputOptions {
   /** Takes quotation marks in a table as ordinary characters. Default: they quote values, as in CSV. */
   literalQuotes?: boolean
   /** Gets the error of each row that does not fit its table, and lets the reading continue. Default: it throws. */
-  onBadRow?: ((error: InputError) => void) | undefined
+  onBadRow?: ((error: InputError, row?: WrittenRow) => void) | undefined
   /** True if the caller refuses a line that is not JSON, so that no note may say that it is stored. */
   needsJson?: boolean
+  /**
+   * Returns the size of the largest event, so that a larger record is refused before it is parsed. Pass it only if whole
+   * records become payloads. It is called only while a record has more than 16 MiB.
+   */
+  recordBytesMax?: (() => Promise<number>) | undefined
 }
 
 /** Gets a remark for people, such as which format was detected. Reading waits for it. */
@@ -56,7 +64,13 @@ export async function* recordsOf(
 ): AsyncGenerator<InputRecord[]> {
   checkInputOptions(options)
   const { format: asked = 'auto', encoding, delimiter, skipLines, columns, needsJson } = options
-  const { skipFooter, comment = [], arrayField } = options
+  const {
+    skipFooter,
+    comment = [],
+    arrayField,
+    allowMissingArray = false,
+    recordBytesMax,
+  } = options
   const { name } = input
   const isNamed = asked === 'auto' && encoding !== bytesEncoding && arrayField === undefined
   const format = isNamed ? formatOfName(name) : asked
@@ -64,7 +78,7 @@ export async function* recordsOf(
   const rest = skipLines ? withoutFirstLines(skipLines, whole, name) : whole
   const body = skipFooter ? withoutLastLines(skipFooter, rest, name, onNote) : rest
   const bytesMax = needsJson || format === 'events' ? describingBytesMax : lineBytesMax
-  const textOptions = { name, linesBefore: skipLines ?? 0, bytesMax }
+  const textOptions = { name, linesBefore: skipLines ?? 0, bytesMax, recordBytesMax }
   const knownDelimiter = delimiter ?? (format === 'tsv' ? '\t' : undefined)
   if (options.literalQuotes && knownDelimiter === undefined) {
     throw new InputError('--literal-quotes needs the delimiter of a table', {
@@ -83,7 +97,7 @@ export async function* recordsOf(
   }
   const text = comment.length > 0 ? withoutComments(body, comment) : body
   if (arrayField !== undefined) {
-    yield* arrayRecordsOf(text, arrayField, textOptions)
+    yield* arrayRecordsOf(text, arrayField, { ...textOptions, allowMissingArray, onNote })
   } else if (format === 'json') {
     yield* jsonRecordsOf(text, textOptions)
   } else if (format === 'lines' || encoding === bytesEncoding) {
@@ -116,6 +130,8 @@ export function checkInputOptions(options: InputOptions): void {
       "--comment must be the first characters of a line, such as '#', without white space before them",
     )
   if (options.arrayField === '') refuse('--array-field must be the name or the path of a field')
+  if (options.allowMissingArray && options.arrayField === undefined)
+    refuse('--allow-missing-array needs --array-field')
   const rival = options.arrayField === undefined ? undefined : optionWithoutJson(options)
   if (rival !== undefined) refuse(`--array-field works only with JSON, not with ${rival}`)
   if (columns === undefined) return

@@ -1,18 +1,22 @@
 /** Reads the fields of events that are JSON objects. */
+import { metadataDepthMax } from '@goethe/core/internal'
 import { elementsOfJson, membersOfJson, textOf } from '@goethe/protocol/text'
 import type { InputRecord } from './input-record.js'
 import { InputError } from './input-error.js'
 import { refuseRemark } from './remarks.js'
+import type { RepeatedColumns } from './repeated-columns.js'
 
 /** A JSON object, and its text, in which numbers keep all their digits. */
 export interface JsonObject {
   readonly value: Readonly<Record<string, unknown>>
   readonly text: string
+  readonly repeatedColumns?: RepeatedColumns | undefined
 }
 
 /** Parses a record that must be a JSON object. */
-export function jsonObjectOf({ payload, place }: InputRecord): JsonObject {
+export function jsonObjectOf({ payload, place, row }: InputRecord): JsonObject {
   const text = (textOf(payload) ?? '').trim()
+  const rowFault = 'no valid JSON object'
   let value: unknown
   try {
     value = JSON.parse(text)
@@ -25,20 +29,26 @@ export function jsonObjectOf({ payload, place }: InputRecord): JsonObject {
           'For lines of plain text, such as an access log, goethe import --help has a recipe. ' +
           'To leave out such lines, pass --skip-lines COUNT, --skip-footer COUNT or --comment PREFIX',
       cause,
+      rowFault,
     })
   }
-  if (typeof value === 'object' && value !== null) {
-    return { value: value as Record<string, unknown>, text }
+  if (typeof value !== 'object' || value === null) {
+    throw new InputError(`${place} is not a JSON object, so it has no fields`, { rowFault })
   }
-  throw new InputError(`${place} is not a JSON object, so it has no fields`)
+  const repeatedColumns = row?.table.repeatedColumns
+  if (repeatedColumns === undefined) return { value: value as Record<string, unknown>, text }
+  const renamed = repeatedColumns.renamed(value)
+  return { value: renamed, text: JSON.stringify(renamed), repeatedColumns }
 }
 
 /**
  * Splits the path of a field, such as `data.created`. A name may have dots at each level. The whole path comes first, and
  * then the shortest names.
  */
-export function namesOfPath({ value }: JsonObject, path: string): string[] {
-  return Object.hasOwn(value, path) ? [path] : (namesIn(value, path) ?? path.split('.'))
+export function namesOfPath({ value, repeatedColumns }: JsonObject, path: string): string[] {
+  const names = Object.hasOwn(value, path) ? [path] : namesIn(value, path)
+  if (names === undefined) repeatedColumns?.refuseAmbiguous(path)
+  return names ?? path.split('.')
 }
 
 function namesIn(value: unknown, path: string): string[] | undefined {
@@ -101,5 +111,13 @@ export function adviceOnFields({ value }: JsonObject, { isRow }: InputRecord): s
 
 /** Describes the value of a field for a message. */
 export function describeField(value: unknown): string {
-  return value === undefined ? 'missing' : JSON.stringify(value).slice(0, 60)
+  if (value === undefined) return 'missing'
+  if (!isDeeperThan(metadataDepthMax, value)) return JSON.stringify(value).slice(0, 60)
+  return `${Array.isArray(value) ? 'a list' : 'an object'} with more than ${metadataDepthMax} levels`
+}
+
+/** `JSON.parse` reads any depth, but `JSON.stringify` overflows the stack. */
+export function isDeeperThan(levels: number, value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false
+  return levels === 0 || Object.values(value).some((part) => isDeeperThan(levels - 1, part))
 }

@@ -5,9 +5,10 @@
  */
 import { compactJson } from '@goethe/protocol/text'
 import type { InputRecord } from './input-record.js'
-import type { TextOptions } from './lines.js'
+import type { TextOptions } from './text-options.js'
 import { InputError } from './input-error.js'
 import { JsonValueEnd } from './json-value-end.js'
+import { checkRecordSize } from './record-size.js'
 import { beforeComment, refuseRemark, remarkStarts } from './remarks.js'
 
 const comma = 0x2c
@@ -17,6 +18,9 @@ const closeArray = 0x5d
 const openObject = 0x7b
 const lineFeed = 0x0a
 
+const sizeAdvice =
+  'Check its brackets. If it is an object whose events are in an array, pass --array-field FIELD'
+
 export async function* jsonRecordsOf(
   source: AsyncIterable<Uint8Array>,
   options: TextOptions,
@@ -25,6 +29,7 @@ export async function* jsonRecordsOf(
   for await (const chunk of withWholeDashes(source)) {
     const records = splitter.push(chunk)
     if (records.length > 0) yield records
+    await checkRecordSize(options, splitter.openBytes, () => splitter.openPlace, sizeAdvice)
   }
   splitter.end()
 }
@@ -71,6 +76,15 @@ class JsonSplitter {
     this.#line = linesBefore + 1
     this.#bytesMax = bytesMax
     this.#name = name
+  }
+
+  /** The size of the payload of the current value so far. */
+  get openBytes(): number {
+    return this.#valueEnd.compactBytes
+  }
+
+  get openPlace(): string {
+    return `The event in line ${this.#startLine} of ${this.#name}`
   }
 
   push(chunk: Uint8Array): InputRecord[] {
@@ -163,8 +177,7 @@ class JsonSplitter {
       this.#refuseRemarks(text)
       throw this.#wrong(this.#startLine, (cause as Error).message.replaceAll(/\s+/g, ' '), cause)
     }
-    const place = `The event in line ${this.#startLine} of ${this.#name}`
-    return { payload: Buffer.from(compactJson(text)), place }
+    return { payload: Buffer.from(compactJson(text)), place: this.openPlace }
   }
 
   /** Throws for a remark between values. Its line must stay if it has data too. */

@@ -68,8 +68,9 @@ describe('--array-field', () => {
   test.each([
     [
       '{"a":[1]}\n{"b":[2],"a":null}',
-      "line 2 of standard input has no array 'a'. Its fields are b, a",
+      "line 2 of standard input has no array 'a': its field 'a' is null. To take such objects as empty pages, pass --allow-missing-array",
     ],
+    ['{"a":[1]}\n{"b":[2],"c":1}', "has no array 'a'. Its fields are b, c. To take such objects"],
     ['{"a":[1],"a":[2]}', "more than one array 'a'"],
     ['{"a":[1,{"b":}]}', 'Element 2 of a in line 1 of standard input is not valid JSON'],
     ['{"a":[1 2]}', 'expected a comma'],
@@ -90,6 +91,55 @@ describe('--array-field', () => {
       { payload: Buffer.from('{"b":1}'), place: 'Element 1 of a in line 2 of standard input' },
     ])
     await records.return(undefined)
+  })
+})
+
+describe('--allow-missing-array', () => {
+  const options = { arrayField: 'a.b', allowMissingArray: true }
+
+  test('takes a null or missing array as empty, and counts such pages', async () => {
+    const notes: string[] = []
+    const text = '{"a":{"b":[1]}}\n{"error":429}\n{"a":null}{"a":{"b":null}}{"a":{}}{"a":{"b":[2]}}'
+    expect(await read(text, options, notes)).toEqual(['1', '2'])
+    expect(notes[0]).toMatch(/line 2 .* empty page. Its fields are error. Further such objects: 3$/)
+  })
+
+  test('doubts a path that no page has', async () => {
+    const notes: string[] = []
+    expect(await read('{"a":{"c":[1]}}', options, notes)).toEqual([])
+    expect(notes[0]).toMatch(/Its fields are a.c. No object there has that array/)
+  })
+
+  test.each(['{"a":{"b":{"c":1}}}', '{"a":{"b":nul}}', '{"a":"x"}', '{"a":[{"b":[1]}]}'])(
+    'refuses %s, whose value may hold events',
+    async (text) => {
+      expect(await read(text, options)).toEqual([expect.stringContaining('another kind of value')])
+    },
+  )
+})
+
+describe.each<[string, InputOptions, string]>([
+  ['Element 1 of a', { arrayField: 'a' }, '{"a":[{"b":%}]}'],
+  ['The event in line 1', { format: 'json' }, '[{"b":%}]'],
+])('%s, above the size of an event', (place, format, text) => {
+  const options = { ...format, needsJson: true, recordBytesMax: async () => 2 ** 24 }
+  const firstOf = async (value: string): Promise<unknown> => {
+    const input = await openInput('-', {
+      input: chunksOf(text.replace('%', value), 2 ** 20),
+      signal,
+    })
+    return (await recordsOf(input, options, async () => undefined).next()).value
+  }
+
+  test('is refused before it is parsed', async () => {
+    await expect(firstOf('?'.repeat(18 * 2 ** 20))).rejects.toThrow(
+      new RegExp(`^${place} .* more than 16 MiB`),
+    )
+  })
+
+  test('is read if only its white space makes it so large', async () => {
+    const records = await firstOf(`${' '.repeat(18 * 2 ** 20)}1`)
+    expect(records).toMatchObject([{ payload: Buffer.from('{"b":1}') }])
   })
 })
 
@@ -176,6 +226,29 @@ describe('--skip-footer', () => {
 })
 
 describe('--literal-quotes', () => {
+  test.each<[string, InputOptions, RegExp]>([
+    ['a\tb\n1\t5" x\n2\t"y"\n3\t"z"', { format: 'tsv' }, /^Line 3 .* line 2 .* --literal-quotes$/],
+    ['a§b\n"1"§x\n2§"y" z', { delimiter: '§' }, /^Line 2 .* line 3 .* --literal-quotes$/],
+    ['a; b\nx"; "y"', { format: 'csv' }, /it also .* --literal-quotes --delimiter ';'$/],
+  ])('one note names it if %j loses marks beside bare ones', async (text, options, note) => {
+    const notes: string[] = []
+    await read(text, options, notes)
+    // `read` reads the text twice.
+    expect(notes).toEqual([expect.stringMatching(note), expect.stringMatching(note)])
+  })
+
+  test.each<[string, InputOptions]>([
+    ['a,b\n"1","5"" x"\n"","""y"""', {}],
+    ['a, b\n"1",  "5"" x"\n, "y"', {}],
+    ['a,b\n1,5" x\n2,"y" z', {}],
+    ['a,b\n1,5" x\n2,"y,z"', {}],
+    ['a,b\n1,5" x\n2,"y"', { literalQuotes: true }],
+  ])('no note names it for %j with %j', async (text, options) => {
+    const notes: string[] = []
+    expect(await read(text, { delimiter: ',', ...options }, notes)).toHaveLength(2)
+    expect(notes).toEqual([])
+  })
+
   test.each([
     ['\t', '\n'],
     [' ', '\r\n'],

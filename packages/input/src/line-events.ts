@@ -85,7 +85,7 @@ function dataOf(
   const names = namesOfPath(json, field)
   const found = valueAt(json, names)
   if (found === undefined)
-    throw wrongField(json, field, record, `no field '${field}' with its data`)
+    throw wrongField(json, field, record, `no field '${field}' with its data`, 'no data')
   if (found === null) return ''
   if (typeof found === 'string') {
     if (format.dataAsText && /\p{Surrogate}/u.test(found)) {
@@ -108,8 +108,16 @@ function topicOf(
   const found = fieldOf(json, field)
   if (typeof found === 'string') return escapeTopic(found)
   if ((found === undefined || found === null) && fallback !== undefined) return fallback
-  throw wrongField(json, field, record, `no topic: its field '${field}' is ${describeField(found)}`)
+  throw wrongField(
+    json,
+    field,
+    record,
+    `no topic: its field '${field}' is ${describeField(found)}`,
+    'no topic',
+  )
 }
+
+const noTime = 'no valid time'
 
 function timeOf(
   json: JsonObject,
@@ -123,8 +131,9 @@ function timeOf(
   const time = times.of(found, topic)
   if ('value' in time) return time.value
   const fault = `no time: its field '${field}' is ${describeField(found)}, but should be ${time.expected}`
-  if (found === undefined) throw wrongField(json, field, record, fault)
-  throw new InputError(`${record.place} has ${fault}`, { advice: times.lazyAdviceOn(found) })
+  if (found === undefined) throw wrongField(json, field, record, fault, noTime)
+  const advice = times.lazyAdviceOn(found)
+  throw new InputError(`${record.place} has ${fault}`, { advice, rowFault: noTime })
 }
 
 /** Joins the parts of a time, such as a date and a time of day, whose fields have commas between their names. */
@@ -134,7 +143,7 @@ function joinedFields(json: JsonObject, fields: string, record: InputRecord): st
     const found = fieldOf(json, field)
     if (typeof found === 'string' && found.trim() !== '') return found.trim()
     const fault = `no time: its field '${field}' is ${describeField(found)}, but should be text such as 2026-01-31 or 12:30:15`
-    throw wrongField(json, field, record, fault)
+    throw wrongField(json, field, record, fault, noTime)
   })
   return parts.join(' ')
 }
@@ -144,6 +153,7 @@ function wrongField(
   field: string,
   record: InputRecord,
   fault: string,
+  rowFault: string,
 ): InputError {
   const isMissing = !Object.hasOwn(json.value, namesOfPath(json, field)[0]!)
   const advice = isMissing ? adviceOnFields(json, record) : 'Correct or remove the row'
@@ -151,5 +161,6 @@ function wrongField(
   return new InputError(`${record.place} has ${fault}`, {
     advice: mayHoldEvents ? () => withArrayAdvice(advice, json, field) : advice,
     concernsAllRows: isMissing && record.isRow === true,
+    rowFault,
   })
 }

@@ -1,26 +1,8 @@
-import { constants } from 'node:buffer'
 import { InputError } from './input-error.js'
+import { checkRecordSize } from './record-size.js'
+import { type TextOptions, lineBytesMax } from './text-options.js'
 
-/**
- * The longest line. The log's own limit for an event is the same, and longer input probably has no
- * lines.
- */
-export const lineBytesMax = 16 * 1024 * 1024
-/**
- * The longest JSON that describes an event. Escapes can make a payload six times as long, and a server may accept larger
- * events than the default. So this is the longest line that `goethe export` can write.
- */
-export const describingBytesMax = constants.MAX_STRING_LENGTH
-
-/** What the readers of lines and of JSON need to know about their text. */
-export interface TextOptions {
-  /** The name of the input in messages. */
-  readonly name: string
-  /** How many lines of the input precede the text. */
-  readonly linesBefore: number
-  /** The size of the longest record. */
-  readonly bytesMax: number
-}
+const arrayAdvice = 'If it is a JSON object whose events are in an array, pass --array-field FIELD'
 
 const lineFeed = 0x0a
 const carriageReturn = 0x0d
@@ -31,8 +13,9 @@ const carriageReturn = 0x0d
  */
 export async function* linesOf(
   source: AsyncIterable<Uint8Array>,
-  { name = 'the input', linesBefore = 0, bytesMax = lineBytesMax }: Partial<TextOptions> = {},
+  options: Partial<TextOptions> = {},
 ): AsyncGenerator<Uint8Array[]> {
+  const { name = 'the input', linesBefore = 0, bytesMax = lineBytesMax } = options
   let count = linesBefore
   let pending: Uint8Array[] = []
   let pendingBytes = 0
@@ -56,9 +39,12 @@ export async function* linesOf(
     if (pendingBytes > bytesMax) {
       throw new InputError(
         `Line ${count + 1} of ${name} is longer than ${Math.round(bytesMax / 1024 / 1024)} MiB`,
-        { advice: 'If it is a JSON object whose events are in an array, pass --array-field FIELD' },
+        { advice: arrayAdvice },
       )
     }
+    // The last byte may be the CR of the line's end.
+    const placeOf = (): string => `Line ${count + 1} of ${name}`
+    await checkRecordSize(options, pendingBytes - 1, placeOf, arrayAdvice)
   }
   if (pendingBytes > 0) yield [withoutReturn(Buffer.concat(pending))]
 }

@@ -3,7 +3,7 @@
  * so that all readers of tables keep the marks. The text is handled as Latin-1, which keeps each byte as one character.
  */
 import { InputError } from './input-error.js'
-import { lineBytesMax } from './lines.js'
+import { lineBytesMax } from './text-options.js'
 
 export async function* withLiteralQuotes(
   source: AsyncIterable<Uint8Array>,

@@ -1,6 +1,8 @@
 import { ArgumentError, type NewEvent } from '@goethe/core'
 import { type EventAttributes, checkAppend } from '@goethe/core/contract'
+import { metadataDepthMax } from '@goethe/core/internal'
 import { InputError } from './input-error.js'
+import { isDeeperThan } from './json-fields.js'
 
 /** What an event says about itself besides its payload. */
 export type Attributes = Pick<NewEvent, 'type' | 'tags' | 'metadata'>
@@ -49,6 +51,10 @@ export function joinedAttributes(
     return checkAppend('', joined, { keepRecords }).attributes?.[0]
   } catch (cause) {
     if (!(cause instanceof ArgumentError)) throw cause
-    throw new InputError(`${place} is not a valid event: ${cause.message}`, { cause })
+    const reason = isDeeperThan(metadataDepthMax, joined.metadata)
+      ? `The metadata of an event can be nested at most ${metadataDepthMax} levels deep`
+      : cause.message
+    const rowFault = 'an invalid type, tag or metadata'
+    throw new InputError(`${place} is not a valid event: ${reason}`, { cause, rowFault })
   }
 }

@@ -3,7 +3,8 @@
  * column names to text.
  */
 import { CsvError } from 'csv-parse/sync'
-import type { InputRecord } from './input-record.js'
+import { columnNamesOf, skipAdvice } from './column-names.js'
+import type { InputRecord, WrittenRow, WrittenTable } from './input-record.js'
 import type { TableShape } from './table-delimiter.js'
 import { indexNamesOf, isBlank, leadingCellOf, whyNoHeader } from './table-header.js'
 import { type LayoutOptions, type TableLayout, layoutOf } from './table-layout.js'
@@ -19,12 +20,16 @@ import {
   remarkOf,
   remarkOfRefused,
 } from './remarks.js'
+import { RemovedQuotes } from './removed-quotes.js'
+import { shellWord } from './shell-word.js'
 import { StoredRemarks } from './stored-remarks.js'
 import { TotalsRow } from './totals-row.js'
 
 interface TableOptions extends LayoutOptions {
   /** Gets the error of a row below the header, which is then left out. */
-  onBadRow?: ((error: InputError) => void) | undefined
+  onBadRow?: ((error: InputError, row: WrittenRow) => void) | undefined
+  /** True if `withLiteralQuotes` has quoted the values of the source. */
+  literalQuotes?: boolean | undefined
 }
 
 export async function* tableRecordsOf(
@@ -50,7 +55,7 @@ export async function* tableRecordsOf(
           // The rows before a bad one count, also if they have arrived together with it.
           yield* passOn()
           if (!onBadRow || !table.hasNames || !(error instanceof InputError)) throw error
-          onBadRow(error)
+          onBadRow(error, table.refusedRowOf(row))
         }
       }
       yield* passOn()
@@ -64,7 +69,6 @@ export async function* tableRecordsOf(
   }
 }
 
-const skipAdvice = 'If other lines precede the header, pass --skip-lines COUNT'
 const quoteAdvice = 'If the table never quotes its values, as in many logs, pass --literal-quotes'
 const footerAdvice = 'To leave out the last lines, pass --skip-footer COUNT'
 
@@ -94,8 +98,20 @@ class Table {
   readonly #allowsShortRows: boolean
   /** The names that the user has given to the columns. */
   readonly #columns: readonly string[] | undefined
+  readonly #hasLiteralQuotes: boolean
+  readonly #removedQuotes: RemovedQuotes | undefined
+  /** The option that --literal-quotes needs, unless the user has passed it. */
+  readonly #delimiterOption: string
+  #written: WrittenTable
 
-  constructor(name: string, layout: TableLayout, { columns, allowShortRows }: TableOptions) {
+  constructor(name: string, layout: TableLayout, options: TableOptions) {
+    const { columns, allowShortRows, literalQuotes = false } = options
+    const { delimiter } = layout
+    this.#hasLiteralQuotes = literalQuotes
+    this.#removedQuotes = literalQuotes ? undefined : new RemovedQuotes(delimiter)
+    const word = delimiter === '\t' ? 'tab' : shellWord(delimiter)
+    this.#delimiterOption = options.delimiter === undefined ? ` --delimiter ${word}` : ''
+    this.#written = { header: undefined, delimiter, repeatedColumns: undefined }
     this.#allowsShortRows = allowShortRows ?? false
     this.#name = name
     this.#shape = layout
@@ -133,7 +149,10 @@ class Table {
       else this.#remarks.takeOtherData()
       this.#totals.take(record, place)
       this.#hasRow = true
-      return { payload, place, isRow: true }
+      const loss = this.#removedQuotes?.take(row, place)
+      if (loss !== undefined) this.notes.push(`${loss}. ${quoteAdvice}${this.#delimiterOption}`)
+      const mayJoinRows = this.#lines > line && this.#isLikeRows(row)
+      return { payload, place, isRow: true, row: this.#writtenRowOf(row, mayJoinRows) }
     }
     const skipped = whyNoHeader(record, this.#shape)
     // A column of row numbers is often named `#`.
@@ -161,8 +180,7 @@ class Table {
         `${place} is ${skipped} above the header and is skipped: ${record[0]!.slice(0, 60)}`,
       )
     } else {
-      this.#names = namesOf(record, place, this.#lines)
-      this.#indexNames = indexNamesOf(record)
+      this.#takeHeader(row, place)
       if (record.some(hasLineBreak)) {
         this.#longHeader = place
         this.notes.push(`${place}, the header, has a line break within a column name`)
@@ -171,6 +189,12 @@ class Table {
       this.#noteRival(`${place}, the header,`)
     }
     return undefined
+  }
+
+  /** For a row that `take` has refused. */
+  refusedRowOf(row: Row): WrittenRow {
+    const hasLines = countIn(row.record, '\n') + countIn(row.record, this.#lineEnd) > 0
+    return this.#writtenRowOf(row, hasLines)
   }
 
   /** Call this after the last row. */
@@ -195,6 +219,33 @@ class Table {
       `${this.#name} is not a valid table: ${reason}, in the row at line ${this.#lines + 1}`,
       { cause: error, ...(error.code === 'CSV_QUOTE_NOT_CLOSED' && { advice: quoteAdvice }) },
     )
+  }
+
+  #takeHeader(row: Row, place: string): void {
+    const { names, repeated } = columnNamesOf(row.record, place, this.#lines)
+    this.#names = names.map((name) => (name === '' ? undefined : memberStartOf(name)))
+    this.#indexNames = indexNamesOf(names)
+    this.#written = { ...this.#written, header: this.#bytesOf(row), repeatedColumns: repeated }
+    if (repeated !== undefined) this.notes.push(repeated.note)
+  }
+
+  #writtenRowOf(row: Row, mayJoinRows: boolean): WrittenRow {
+    return { table: this.#written, bytes: this.#bytesOf(row), mayJoinRows }
+  }
+
+  #bytesOf({ record, raw, bytes }: Row): Uint8Array {
+    const isChanged = this.#hasLiteralQuotes && raw.includes('"')
+    return isChanged ? Buffer.from(record.join(this.#shape.delimiter)) : bytes
+  }
+
+  /** Whether the first and the last line of a row would both fit the table if quotation marks were ordinary characters. */
+  #isLikeRows({ bytes }: Row): boolean {
+    const lines = String(bytes)
+      .split(/[\r\n]+/)
+      .filter((line) => line !== '')
+    const fits = (line = ''): boolean =>
+      line.split(this.#shape.delimiter).length === this.#names!.length
+    return fits(lines[0]) && fits(lines.at(-1))
   }
 
   /** The parser lets text follow a closing quotation mark. In a value of several lines, two stray marks would join rows. */
@@ -289,6 +340,7 @@ class Table {
   /** Throws for a row with too few or too many values, and says what the row seems to be. */
   #refuse(row: Row, place: string, fault: string, advice: string): never {
     const { record } = row
+    const rowFault = 'the wrong number of values'
     const comment = this.#adviceOnComment(row)
     const first = leadingCellOf(record, this.#shape.delimiter)
     if (record.length === 1 || remarkOf(first))
@@ -296,6 +348,7 @@ class Table {
     if (this.#totals.isTotals(record)) {
       throw new InputError(`${place} looks like a row of totals, and ${fault}`, {
         advice: `Remove the row. ${footerAdvice}. If it is data: ${advice}`,
+        rowFault,
       })
     }
     const remark = remarkOfRefused(first)
@@ -311,6 +364,7 @@ class Table {
           totals === undefined
             ? general
             : `${totals} looks like a row of totals. Remove it and the lines after it. ${footerAdvice}`,
+        rowFault,
       },
     )
   }
@@ -340,33 +394,6 @@ function countIn(record: readonly string[], character: string): number {
     for (let at = -1; (at = value.indexOf(character, at + 1)) !== -1;) count++
   }
   return count
-}
-
-function namesOf(
-  header: readonly string[],
-  place: string,
-  lastLine: number,
-): (string | undefined)[] {
-  const names = header.map((name) => name.trim())
-  const replace = `To replace this header, pass --skip-lines ${lastLine} and --columns with ${names.length} names`
-  const twice = names.find((name, column) => name !== '' && names.indexOf(name) !== column)
-  if (twice !== undefined) {
-    throw new InputError(
-      `${place}, the header, has more than one column ${JSON.stringify(twice)}`,
-      {
-        advice: `Give each column a unique name. ${replace}. If the table has no header, pass only --columns`,
-      },
-    )
-  }
-  const value = names.find((name) => /^[-+]?[\d.,]*\d$/.test(name) && !/^(19|20)\d\d$/.test(name))
-  if (value !== undefined) {
-    throw new InputError(`${place} must contain column names, but contains the value ${value}`, {
-      advice:
-        `If the table has no header, name its columns, as in --columns day,item,price. ${skipAdvice}. ` +
-        `${replace}. To store each line unchanged, pass --format lines`,
-    })
-  }
-  return names.map((name) => (name === '' ? undefined : memberStartOf(name)))
 }
 
 function memberStartOf(name: string): string {

@@ -3,12 +3,14 @@
  * newest row until more bytes arrive, so this module parses the complete lines of each chunk as a text of their own.
  */
 import { CsvError, type Options, parse } from 'csv-parse/sync'
-import { lineBytesMax } from './lines.js'
+import { lineBytesMax } from './text-options.js'
 
 export interface Row {
   record: readonly string[]
-  /** The row as the input has it. */
+  /** The row as the input has it, but with only the first byte of each delimiter and line end. */
   raw: string
+  /** The exact text of the row. */
+  bytes: Uint8Array
 }
 
 export interface RowSyntax {
@@ -95,7 +97,8 @@ function parseRows(
     relax_column_count: true,
     relax_quotes: true,
     on_record: (row: unknown, { bytes }) => {
-      rows.push(row as Row)
+      const { record, raw } = row as Row
+      rows.push({ record, raw, bytes: text.subarray(end, bytes) })
       end = bytes
       return undefined
     },
