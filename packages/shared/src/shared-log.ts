@@ -92,6 +92,11 @@ export class ForwardingLog implements SharedLog {
     return this.#participant.owner !== undefined && this.#closing === undefined
   }
 
+  /** The command line reads the limit that a tool has inherited from the owner. Undefined means the default. */
+  get eventBytesMax(): number | undefined {
+    return this.#participant.options.eventBytesMax
+  }
+
   close(): Promise<void> {
     this.#closing ??= this.#keepAlive.until(this.#close()).finally(() => this.#keepAlive.close())
     return this.#closing

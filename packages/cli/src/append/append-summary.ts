@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises'
 import { type Appended, InputError } from '@goethe/input'
 import type { Command } from 'commander'
 import { conflictOptions } from '../arguments/conflict-options.js'
-import { commandLinesOf } from '../arguments/command-line.js'
+import { type OptionChanges, commandLinesOf } from '../arguments/command-line.js'
 import { endingOf } from '../ending.js'
 import { exitCode } from '../output/exit-code.js'
 import { exitCodeOf } from '../output/failure.js'
@@ -19,7 +19,7 @@ export async function tellAppended(
   { output, notes }: Shell,
   appended: Appended,
   options: FormatOptions & { sort?: boolean },
-  more: { skipped?: number } = {},
+  more: { skipped?: number; leftOut?: number | undefined } = {},
 ): Promise<void> {
   if (isJson(options, output)) await output.json({ ...appendedFields(appended), ...more })
   else await output.line(appendedLine(appended))
@@ -47,7 +47,7 @@ export const storedLinesNote =
 /** Prints how far a failed append came, and the command that continues there. */
 export async function tellBrokenOff(
   { notes }: Shell,
-  { count, last }: Appended,
+  appended: Appended,
   {
     error,
     command,
@@ -55,6 +55,7 @@ export async function tellBrokenOff(
     input,
   }: { error: unknown; command: Command; skip: number; input: string },
 ): Promise<void> {
+  const { count } = appended
   const isUnknown = exitCodeOf(error) === exitCode.outcomeUnknown
   if (count === 0 && !isUnknown) return
   const stored = skip + count
@@ -72,12 +73,7 @@ export async function tellBrokenOff(
     await notes.lines([sum, storedLinesNote])
     return
   }
-  const isConditional = (name: string): boolean => command.getOptionValue(name) !== undefined
-  const changes = {
-    skip: stored === 0 ? undefined : stored,
-    ...(count > 0 && isConditional('expect') && { expect: last!.lastSequence }),
-    ...(count > 0 && conflictOptions.some(isConditional) && { unlessAfter: last!.lastId }),
-  }
+  const changes = { skip: stored === 0 ? undefined : stored, ...conditionsAfter(appended, command) }
   await notes.lines([
     sum,
     ...(isUnknown
@@ -86,6 +82,15 @@ export async function tellBrokenOff(
     'Fix the cause, then continue with the same input:',
     ...commandLinesOf(command, changes),
   ])
+}
+
+/** Returns the conditions with which a later command follows the appended events. */
+export function conditionsAfter({ last }: Appended, command: Command): OptionChanges {
+  const isConditional = (name: string): boolean => command.getOptionValue(name) !== undefined
+  return {
+    ...(last && isConditional('expect') && { expect: last.lastSequence }),
+    ...(last && conflictOptions.some(isConditional) && { unlessAfter: last.lastId }),
+  }
 }
 
 /** Whether an input is gone once it has been read. */

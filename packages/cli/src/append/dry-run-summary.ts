@@ -7,7 +7,10 @@ const shownEventsMax = 5
 const shownCharactersMax = 300
 
 export class DryRunSummary {
+  /** How many rows would stop the command. */
   badRows = 0
+  /** How many rows --skip-bad-rows would leave out. Undefined without that option. */
+  leftOut: number | undefined
   /** How many events an earlier run has imported. */
   skipped = 0
   /** How many events would get a later time than their own. */
@@ -29,7 +32,7 @@ export class DryRunSummary {
 
   /** The summary as JSON fields for programs. */
   get fields(): object {
-    const { badRows, skipped, late } = this
+    const { badRows, leftOut, skipped, late } = this
     return {
       dryRun: true,
       count: this.#count,
@@ -37,6 +40,7 @@ export class DryRunSummary {
       earliest: timeText(this.#earliest),
       latest: timeText(this.#latest),
       badRows,
+      leftOut,
       skipped,
       late,
       firstEvents: this.#first.map(fieldsOf),
@@ -51,6 +55,7 @@ export class DryRunSummary {
       `The command would append ${plural(this.#count, 'event')} to ${plural(this.#topics.size, 'topic')}` +
         (this.#earliest === undefined ? '' : period),
       this.skipped > 0 && `It would skip ${plural(this.skipped, 'event')} that the log already has`,
+      !!this.leftOut && `It would leave out ${plural(this.leftOut, 'bad row')}`,
       this.late > 0 &&
         `${plural(this.late, 'event')} would get a later time, because ids always increase. To keep all times, use a new log and --sort`,
       'This was a dry run, so nothing is stored',

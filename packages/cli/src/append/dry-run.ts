@@ -8,14 +8,15 @@ import { databaseState } from '../opening/open-postgres.js'
 import { Failure, linesOfError } from '../output/failure.js'
 import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
+import { leftOutRowsOf } from './bad-rows-run.js'
 import { DryRunSummary } from './dry-run-summary.js'
 import { type EventSource, readEvents } from './input-events.js'
+import { listedRowsMax } from './left-out-rows.js'
 import { RefusedRows } from './refused-rows.js'
+import { skipAdvice } from './row-advice.js'
 import { eventBytesMaxOf } from './whole-payload.js'
 
 type Source = EventSource & { options: LogCommandOptions }
-
-const listedRowsMax = 20
 
 /** An import passes `planOf`, which gets undefined if there is no log yet. */
 export async function dryRun(
@@ -50,15 +51,21 @@ async function check(
   const summary = new DryRunSummary()
   const refused = new RefusedRows(log && (await eventBytesMaxOf(log)))
   const listed: InputError[] = []
+  const leftOut = await leftOutRowsOf(shell, source, log)
+  let hasSkippable = false
   let lastId = log === undefined ? 0n : await lastIdOf(log)
   try {
     await readEvents(shell, source, {
       title: 'Checking',
-      onBadRow: (error) => {
+      log,
+      leftOut,
+      onBadRow: (error, isSkippable) => {
+        hasSkippable ||= isSkippable
         if (++summary.badRows <= listedRowsMax) listed.push(error)
       },
       add: async (event, place) => {
         const refusal = refused.check(event, place)
+        hasSkippable ||= refusal !== undefined
         if (refusal !== undefined) throw refusal
         if (plan && (await plan.expectationFor(event, place)) === undefined) {
           summary.skipped++
@@ -75,11 +82,15 @@ async function check(
   } finally {
     await notes.lines(linesOfBadRows(listed))
   }
+  summary.leftOut = leftOut?.count
   if (isJson(source.options, output)) await output.json(summary.fields)
   else await output.lines(summary.lines)
   if (summary.badRows === 0) return
   const limit = summary.badRows > listedRowsMax ? `. The first ${listedRowsMax} are listed` : ''
-  throw new Failure(`The input has ${plural(summary.badRows, 'bad row')}${limit}`)
+  throw new Failure(
+    `The input has ${plural(summary.badRows, 'bad row')}${limit}`,
+    hasSkippable ? { advice: skipAdvice } : {},
+  )
 }
 
 /** The same advice appears only once. */

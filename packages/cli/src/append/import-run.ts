@@ -10,6 +10,7 @@ import { exitCodeOf } from '../output/failure.js'
 import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { isPipe, removesStoredLines, storedLinesNote, tellAppended } from './append-summary.js'
+import { discardBadRows, leftOutRowsOf, tellBadRowFiles } from './bad-rows-run.js'
 import { type EventSource, readEvents } from './input-events.js'
 import { RefusedRows } from './refused-rows.js'
 
@@ -20,6 +21,15 @@ export interface PlanOptions extends EventOptions {
   allowLate?: true
   allowChanged?: true
 }
+
+/** The options of an import that adds corrected rows after all others. */
+const lateRows = {
+  add: true,
+  allowLate: true,
+  resume: undefined,
+  resumeAfter: undefined,
+  allowChanged: undefined,
+} as const
 
 export function planOf(
   { notes }: Shell,
@@ -56,9 +66,12 @@ export async function runImport(
   const startId = options.resumeAfter ?? (options.resume ? 0n : await lastIdOf(log))
   // After a kill, nothing else would tell this import's events from the earlier ones of their topics.
   let owesStartId = options.add === true && options.resumeAfter === undefined
+  const leftOut = await leftOutRowsOf(shell, source, log)
   try {
     await readEvents(shell, source, {
       title: 'Importing',
+      log,
+      leftOut,
       add: async (event, place) => {
         refused.check(event, place)
         const expect = await plan.expectationFor(event, place)
@@ -93,13 +106,16 @@ export async function runImport(
         `${plural(count, 'event')} appended. ${verb} with this command${hasPipe ? ', and give it the same input from its start' : ''}:`,
         ...commandLinesOf(command, isPlain ? { resume: true } : { resumeAfter: startId }),
       ])
-    }
+    } else await discardBadRows(leftOut, source)
     await notes.lines(refused.linesOn(error))
     throw error
+  } finally {
+    leftOut?.files?.close()
   }
+  await tellBadRowFiles(shell, leftOut, command, (path) => ({ args: [path], changes: lateRows }))
   const { skipped } = plan
   if (skipped > 0 && !isJson(options, output)) {
     await output.line(`${plural(skipped, 'event')} skipped: already imported`)
   }
-  await tellAppended(shell, appender.appended, options, { skipped })
+  await tellAppended(shell, appender.appended, options, { skipped, leftOut: leftOut?.count })
 }

@@ -1,4 +1,6 @@
 /** Reads the events of a command's inputs, in the order in which the command appends them. */
+import type { EventLogApi } from '@goethe/core'
+import { eventBytesMaxDefault } from '@goethe/core/contract'
 import {
   type EventOptions,
   type EventParser,
@@ -6,12 +8,17 @@ import {
   InputError,
   type InputEvent,
   type InputRecord,
+  type WrittenRow,
   openInput,
   recordsOf,
 } from '@goethe/input'
 import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
+import type { BadRow } from './bad-row-files.js'
+import type { LeftOutRows } from './left-out-rows.js'
+import { joinedRowsAdvice, skipAdvice, withAdvice } from './row-advice.js'
 import { TimeDirection } from './time-direction.js'
+import { eventBytesMaxOf } from './whole-payload.js'
 
 export interface EventSource {
   /** `-` is standard input. */
@@ -28,8 +35,17 @@ export interface EventSink {
   /** Called when `add` has got all that has arrived. In a pipe, the next line may take long to come. */
   onPause?(input: { isPipe: boolean }): void
   onFirstRecord?(record: InputRecord): void
-  /** Gets the error of each bad row, and lets the reading continue. Default: the first one ends it. */
-  readonly onBadRow?: (error: InputError) => void
+  /** The log that limits the size of events. A dry run may have none. */
+  readonly log: EventLogApi | undefined
+  /** With --skip-bad-rows, it gets the rows that are left out. */
+  readonly leftOut: LeftOutRows | undefined
+  /** Called in place of `add` for a record that is left out, unless the events are sorted. */
+  readonly onLeftOutRecord?: (() => void) | undefined
+  /**
+   * Gets the error of each other bad row, and lets the reading continue. Default: the first one ends it.
+   * `isSkippable` is true if --skip-bad-rows would leave the row out.
+   */
+  readonly onBadRow?: (error: InputError, isSkippable: boolean) => void
 }
 
 const eventsPerUpdate = 1000
@@ -40,12 +56,16 @@ export async function readEvents(
   sink: EventSink,
 ): Promise<void> {
   try {
-    if (source.options.sort) return await readSorted(shell, source, sink)
-    for (const file of source.files) await readFile(shell, file, source, sink, source.options.skip)
+    const { files, options } = source
+    if (options.sort) await readSorted(shell, source, sink)
+    else for (const file of files) await readFile(shell, file, source, sink, options.skip)
+    sink.leftOut?.end()
   } catch (error) {
     // A repeated hour may be the reason why a time goes back.
     await source.parser.reportClockChanges()
     throw error
+  } finally {
+    await shell.notes.lines(sink.leftOut?.summary ?? [])
   }
 }
 
@@ -62,18 +82,45 @@ async function readFile(
     sink.title === undefined
       ? undefined
       : new Progress(shell, { title: `${sink.title} ${name}`, unit: 'bytes', total })
-  const onBadRow = (error: unknown): void => passBadRow(sink, error)
-  const written = { ...options, needsJson: parser.needsJson, onBadRow }
+  const { log, leftOut } = sink
   let seen = 0
+  let limit: Promise<number> | undefined
+  // A skipped record may have any size.
+  const recordBytesMax = async (): Promise<number> =>
+    seen < skip ? Infinity : await ((limit ??= log && eventBytesMaxOf(log)) ?? eventBytesMaxDefault)
+  const written = {
+    ...options,
+    needsJson: parser.needsJson,
+    recordBytesMax: parser.storesWholeRecords ? recordBytesMax : undefined,
+    onBadRow: (error: InputError, row?: WrittenRow) =>
+      passUnreadableRow(sink, error, { row: row! }),
+  }
+  const eventOf = (record: InputRecord): InputEvent | undefined => {
+    try {
+      const event = parser.parse(record)
+      leftOut?.check(event, record.place)
+      return event
+    } catch (error) {
+      passUnreadableRow(sink, error, record)
+      return undefined
+    }
+  }
   try {
     for await (const records of recordsOf(input, written, (note) => shell.notes.line(note))) {
       for (const record of records) {
         if (++seen === 1) sink.onFirstRecord?.(record)
-        try {
-          if (seen > skip) await sink.add(parser.parse(record), record.place)
+        if (seen <= skip) {
+          // The count and the file of bad rows cover the whole input.
+          if (leftOut) eventOf(record)
           else if (options.repeatedHour !== undefined) parseSkipped(parser, record)
+          continue
+        }
+        const event = eventOf(record)
+        try {
+          if (event === undefined) sink.onLeftOutRecord?.()
+          else await sink.add(event, record.place)
         } catch (error) {
-          onBadRow(error)
+          passBadRow(sink, error)
         }
       }
       progress?.update(input.bytesRead)
@@ -104,7 +151,12 @@ async function readSorted(shell: Shell, source: EventSource, sink: EventSink): P
         await sorter.add(event, place)
         direction.add(event.time!)
       }
-      await readFile(shell, file, source, { ...sink, ...(sink.title && { title: 'Sorting' }), add })
+      await readFile(shell, file, source, {
+        ...sink,
+        ...(sink.title && { title: 'Sorting' }),
+        add,
+        onLeftOutRecord: undefined,
+      })
       await shell.notes.lines(direction.notesOn(nameOfInput(file), newestFirst))
     }
     const title = sink.title ?? 'Appending'
@@ -124,7 +176,22 @@ export function nameOfInput(file: string): string {
   return file === '-' ? 'standard input' : file
 }
 
+/** Takes the error of a row that cannot become an event. */
+function passUnreadableRow(sink: EventSink, error: unknown, bad: BadRow): void {
+  if (!isOfOneRow(error)) throw error
+  const { leftOut, onBadRow } = sink
+  if (bad.row?.mayJoinRows) passBadRow(sink, leftOut ? withAdvice(error, joinedRowsAdvice) : error)
+  else if (leftOut) leftOut.add(error, bad)
+  else if (onBadRow) onBadRow(error, true)
+  else throw withAdvice(error, skipAdvice)
+}
+
+/** Takes the error of a row that --skip-bad-rows does not leave out. */
 function passBadRow({ onBadRow }: EventSink, error: unknown): void {
-  if (!onBadRow || !(error instanceof InputError) || error.concernsAllRows) throw error
-  onBadRow(error)
+  if (!onBadRow || !isOfOneRow(error)) throw error
+  onBadRow(error, false)
+}
+
+function isOfOneRow(error: unknown): error is InputError {
+  return error instanceof InputError && !error.concernsAllRows
 }

@@ -196,7 +196,7 @@ test.for([
 })
 
 test.for([
-  ['--format csv', 'a,a\nx,y\n', '--skip-lines 1 and --columns'],
+  ['--format csv', 'a,1\nx,y\n', '--skip-lines 1 and --columns'],
   ['--format csv', 'Faust,12\n', '--columns'],
   ['--format csv --time-field at', 'day,n\n1,2\n', 'The columns are day, n'],
   [

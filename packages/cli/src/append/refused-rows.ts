@@ -8,6 +8,12 @@ import { futureTimeMsMax } from '@goethe/core/internal'
 import { InputError, type InputEvent } from '@goethe/input'
 import { linesOfError } from '../output/failure.js'
 import { formatCount } from '../output/quantity-text.js'
+import { skipAdvice, withAdvice } from './row-advice.js'
+
+const rowFaults: Partial<Record<GoetheErrorCode, string>> = {
+  GOETHE_TIME_IN_FUTURE: 'a time in the future',
+  GOETHE_EVENT_TOO_LARGE: 'too many bytes',
+}
 
 export class RefusedRows {
   readonly #eventBytesMax: number
@@ -24,7 +30,8 @@ export class RefusedRows {
     const found = this.#faultOf(event)
     if (found === undefined) return undefined
     const [code, fault, advice] = found
-    const error = new InputError(`${place} has ${fault}`, { advice })
+    const rowFault = rowFaults[code] ?? 'an invalid topic'
+    const error = new InputError(`${place} has ${fault}`, { advice, rowFault })
     if (!this.#first.has(code)) this.#first.set(code, error)
     return error
   }
@@ -34,7 +41,7 @@ export class RefusedRows {
     const code = isGoetheError(error) ? error.code : undefined
     const reason = error instanceof ArgumentError ? 'GOETHE_INVALID_ARGUMENT' : code
     const row = reason && this.#first.get(reason)
-    return row === undefined ? [] : linesOfError(row)
+    return row === undefined ? [] : linesOfError(withAdvice(row, skipAdvice))
   }
 
   #faultOf(event: InputEvent): [GoetheErrorCode, fault: string, advice: string] | undefined {

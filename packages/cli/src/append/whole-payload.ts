@@ -59,8 +59,8 @@ function sizeCheck(log: EventLogApi, name: string): (bytes: number) => Promise<v
   }
 }
 
-/** Asks a server for its limit. A log in a directory is opened with the default. */
+/** Asks a server or a shared directory for its limit. Any other log is opened with the default. */
 export async function eventBytesMaxOf(log: EventLogApi): Promise<number> {
   const status = await (log as Partial<Pick<Client, 'status'>>).status?.()
-  return status?.eventBytesMax ?? eventBytesMaxDefault
+  return (status ?? (log as { eventBytesMax?: number })).eventBytesMax ?? eventBytesMaxDefault
 }

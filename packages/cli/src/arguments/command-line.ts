@@ -6,6 +6,8 @@ export { shellWord }
 /** An address of a database that has no room for a password. */
 const publicAddress = /^postgres(ql)?:\/\/([\w.-]+@)?[\w.-]+(:\d+)?\/[\w-]*$/
 
+export type OptionChanges = Readonly<Record<string, string | number | bigint | true | undefined>>
+
 /**
  * Returns the command as it was typed, but with other options, so that the user can run it again.
  * `changes` maps the attribute names of options to their new values. Undefined leaves an option
@@ -13,7 +15,8 @@ const publicAddress = /^postgres(ql)?:\/\/([\w.-]+@)?[\w.-]+(:\d+)?\/[\w-]*$/
  */
 export function commandLinesOf(
   command: Command,
-  changes: Readonly<Record<string, string | number | bigint | true | undefined>>,
+  changes: OptionChanges,
+  args: readonly string[] = command.args,
 ): string[] {
   const hints: string[] = []
   const options = command.options.flatMap((option) => {
@@ -34,6 +37,6 @@ export function commandLinesOf(
     if (name === 'delimiter' && value === '\t') return [option.long!, 'tab']
     return [value].flat().flatMap((one) => [option.long!, shellWord(String(one))])
   })
-  const words = ['goethe', command.name(), ...command.args.map(shellWord), ...options]
+  const words = ['goethe', command.name(), ...args.map(shellWord), ...options]
   return [`  ${words.join(' ')}`, ...hints]
 }

@@ -32,6 +32,10 @@ export function withInputOptions(command: Command): Command {
       'JSON field whose array holds the events, such as Records or hits.hits',
     ),
     new Option(
+      '--allow-missing-array',
+      'take an object whose --array-field is null or missing as an empty page',
+    ),
+    new Option(
       '--columns <names>',
       'names of the columns of a table without a header, such as day,item,price',
     ).argParser(parseColumns),
@@ -43,6 +47,11 @@ export function withInputOptions(command: Command): Command {
       '--literal-quotes',
       'take quotation marks as ordinary characters, as in Zeek logs; needs --delimiter or TSV',
     ),
+    new Option('--skip-bad-rows', 'leave out bad rows, and say how many and why'),
+    new Option(
+      '--bad-rows-file <path>',
+      'like --skip-bad-rows, and write those rows to this new file, so that you can correct them',
+    ).implies({ skipBadRows: true }),
     new Option(
       '--dry-run',
       'store nothing; show the first events, their count and period, and the first 20 bad rows',
@@ -64,7 +73,11 @@ export const inputHelp = `Input:
     csv    each row below the header is an event: a JSON object with text values
     tsv    like csv, with tabs between the columns
     events JSON objects as goethe read --json and goethe export write them, with the type, tags,
-           metadata, and payload or data of an event`
+           metadata, and payload or data of an event
+  Columns with the same name are stored as Labels, Labels_2 and so on. Options call the first one Labels_1.
+  A bad row has the wrong number of values, or no valid time, topic, type or JSON, or the log would
+  refuse it. Even with --skip-bad-rows, the command stops at a time that goes back, and at damage that
+  may hide further rows, such as an open quotation mark. It fails if no row is good.`
 
 export function parseDelimiter(text: string): string {
   if (text === 'tab' || text === '\\t') return '\t'

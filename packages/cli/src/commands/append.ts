@@ -1,12 +1,5 @@
 import type { EventLogApi, Expectation } from '@goethe/core'
-import {
-  type Appended,
-  BatchAppender,
-  type EventOptions,
-  EventParser,
-  eventToAppend,
-  hasFields,
-} from '@goethe/input'
+import { type EventOptions, EventParser, eventToAppend, hasFields } from '@goethe/input'
 import { type Command, Option } from 'commander'
 import {
   type ConflictOptions,
@@ -17,10 +10,11 @@ import {
 import { refuseTagLists } from '../arguments/event-label.js'
 import { type AttributeOptions, attributesOfOptions } from '../arguments/attribute-options.js'
 import { withEventOptions } from '../arguments/event-options.js'
-import { countingLateEvents, tellAppended, tellBrokenOff } from '../append/append-summary.js'
+import { type AppendResult, runAppend } from '../append/append-run.js'
+import { countingLateEvents, tellAppended } from '../append/append-summary.js'
+import type { BadRowOptions } from '../append/bad-rows-run.js'
 import { dryRun } from '../append/dry-run.js'
-import { type EventSource, nameOfInput, readEvents } from '../append/input-events.js'
-import { RefusedRows } from '../append/refused-rows.js'
+import type { EventSource } from '../append/input-events.js'
 import { warnOfRepeatedLines, warnOfUnreadFiles } from '../append/unread-files.js'
 import { timeHelp, withTimeOptions } from '../arguments/time-options.js'
 import { exitCode } from '../output/exit-code.js'
@@ -36,14 +30,13 @@ import type { Shell } from '../shell.js'
 import { wholeFile, wholeInput } from '../append/whole-payload.js'
 import { warnOfEnvelope } from '../append/envelope.js'
 
-interface Options extends LogCommandOptions, EventOptions, AttributeOptions, ConflictOptions {
+interface Options
+  extends LogCommandOptions, EventOptions, AttributeOptions, ConflictOptions, BadRowOptions {
   file?: string[]
   lines?: string
   whole?: true
   expect?: Expectation
   idempotencyKey?: string
-  skip?: number
-  dryRun?: true
 }
 
 type Source = EventSource & { options: Options }
@@ -59,10 +52,13 @@ const optionsOfLines = {
   skipFooter: '--skip-footer',
   comment: '--comment',
   arrayField: '--array-field',
+  allowMissingArray: '--allow-missing-array',
   columns: '--columns',
   allowShortRows: '--allow-short-rows',
   literalQuotes: '--literal-quotes',
   dataAsText: '--data-as-text',
+  badRowsFile: '--bad-rows-file',
+  skipBadRows: '--skip-bad-rows',
   dryRun: '--dry-run',
 } satisfies Partial<Record<keyof Options, string>>
 
@@ -107,11 +103,12 @@ export function appendCommand(shell: Shell): Command {
       const isWhole = payloads.length > 0 || options.file !== undefined || options.whole === true
       const source = isWhole ? undefined : sourceOf(shell, topic, options)
       if (source && options.dryRun) return dryRun(shell, source)
-      const append = source
-        ? appendInput(shell, source, command)
+      const append: Append = source
+        ? (log) => runAppend(shell, log, source, command)
         : appendTogether(shell, topic, payloads, options)
       await withLog(shell, options, { create: true }, async (log) => {
-        await tellAppended(shell, await countingLateEvents(() => append(log)), options)
+        const { leftOut, ...appended } = await countingLateEvents(() => append(log))
+        await tellAppended(shell, appended, options, { leftOut })
       })
     })
   withInputOptions(withEventOptions(withTimeOptions(withConflictOptions(refuseTagLists(command)))))
@@ -233,7 +230,7 @@ function checkConditions(topic: string | undefined, options: Options): void {
 }
 
 /** Appends that the log has still to be opened for. Their options are already checked. */
-type Append = (log: EventLogApi) => Promise<Appended>
+type Append = (log: EventLogApi) => Promise<AppendResult>
 
 function appendTogether(
   shell: Shell,
@@ -287,40 +284,4 @@ function sourceOf(shell: Shell, topic: string | undefined, options: Options): So
     onNote: (note) => notes.line(note),
   })
   return { files: [options.lines ?? '-'], parser, options }
-}
-
-function appendInput(shell: Shell, source: Source, command: Command): Append {
-  const { options, parser } = source
-  const { lines: path = '-', expect, skip = 0 } = options
-  return async (log) => {
-    if (path === '-' && shell.input.isTTY) {
-      await shell.notes.line('Each line that you type is an event. Press Ctrl-D to finish.')
-    }
-    const appender = new BatchAppender(log, { expect, unless: conflictOf(options) })
-    const refused = new RefusedRows()
-    try {
-      await readEvents(shell, source, {
-        add: (event, place) => {
-          refused.check(event, place)
-          return appender.add(event)
-        },
-        onPause: () => appender.flush(),
-        onFirstRecord: ({ payload }) => {
-          // `echo` of cmd.exe keeps single quotes too.
-          if (path === '-') warnOfLostQuotes(shell, payload)
-        },
-      })
-      const appended = await appender.finish()
-      await parser.end()
-      return appended
-    } catch (error) {
-      // The events before the faulty line are valid, so they are appended.
-      appender.flush()
-      await appender.settle()
-      const input = nameOfInput(path) + (options.sort ? ', in sorted order,' : '')
-      await tellBrokenOff(shell, appender.appended, { error, command, skip, input })
-      await shell.notes.lines(refused.linesOn(error))
-      throw error
-    }
-  }
 }

@@ -112,6 +112,10 @@ exit code 4.`,
         'check a table with local times, and store nothing',
       ],
       [
+        'goethe import trades.csv --topic trades --time-field Date --sort --bad-rows-file bad.csv',
+        'import the good rows, and write the bad ones to a file',
+      ],
+      [
         'goethe import 2024.ndjson 2025.ndjson --topic orders --time-field created',
         'import two files',
       ],

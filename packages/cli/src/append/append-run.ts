@@ -1,0 +1,67 @@
+/** Appends the lines, documents or rows of `goethe append`, and says how to continue if that stops. */
+import type { EventLogApi, Expectation } from '@goethe/core'
+import { type Appended, BatchAppender } from '@goethe/input'
+import type { Command } from 'commander'
+import { type ConflictOptions, conflictOf } from '../arguments/conflict-options.js'
+import { warnOfLostQuotes } from '../arguments/lost-quotes.js'
+import type { Shell } from '../shell.js'
+import { conditionsAfter, tellBrokenOff } from './append-summary.js'
+import { discardBadRows, leftOutRowsOf, tellBadRowFiles } from './bad-rows-run.js'
+import { type EventSource, nameOfInput, readEvents } from './input-events.js'
+import { RefusedRows } from './refused-rows.js'
+import { StoredRecords } from './stored-records.js'
+
+/** `leftOut` counts the bad rows, if the command has --skip-bad-rows. */
+export type AppendResult = Appended & { leftOut?: number | undefined }
+
+export async function runAppend(
+  shell: Shell,
+  log: EventLogApi,
+  source: EventSource & { options: ConflictOptions & { expect?: Expectation } },
+  command: Command,
+): Promise<AppendResult> {
+  const { options, parser } = source
+  const [path = '-'] = source.files
+  if (path === '-' && shell.input.isTTY) {
+    await shell.notes.line('Each line that you type is an event. Press Ctrl-D to finish.')
+  }
+  const appender = new BatchAppender(log, { expect: options.expect, unless: conflictOf(options) })
+  const { appended } = appender
+  const refused = new RefusedRows()
+  const records = new StoredRecords(options.skip ?? 0, appended)
+  const leftOut = await leftOutRowsOf(shell, source, log)
+  try {
+    await readEvents(shell, source, {
+      log,
+      leftOut,
+      add: (event, place) => {
+        refused.check(event, place)
+        records.addEvent()
+        return appender.add(event)
+      },
+      onLeftOutRecord: () => records.addGap(),
+      onPause: () => appender.flush(),
+      onFirstRecord: ({ payload }) => {
+        // `echo` of cmd.exe keeps single quotes too.
+        if (path === '-') warnOfLostQuotes(shell, payload)
+      },
+    })
+    await appender.finish()
+    await parser.end()
+  } catch (error) {
+    // The events before the faulty line are valid, so they are appended.
+    appender.flush()
+    await appender.settle()
+    const input = nameOfInput(path) + (options.sort ? ', in sorted order,' : '')
+    await tellBrokenOff(shell, appended, { error, command, skip: records.passed, input })
+    if (appended.count === 0) await discardBadRows(leftOut, source)
+    await shell.notes.lines(refused.linesOn(error))
+    throw error
+  } finally {
+    leftOut?.files?.close()
+  }
+  await tellBadRowFiles(shell, leftOut, command, (lines) => ({
+    changes: { lines, skip: undefined, ...conditionsAfter(appended, command) },
+  }))
+  return { ...appended, leftOut: leftOut?.count }
+}

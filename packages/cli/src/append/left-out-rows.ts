@@ -1,0 +1,70 @@
+/**
+ * Accounts for the rows that --skip-bad-rows leaves out. The choice never depends on the log's events, so a command that
+ * continues an interrupted one leaves out the same rows. A time that goes back needs --sort or --allow-late instead.
+ */
+import type { InputError, InputEvent } from '@goethe/input'
+import { Failure } from '../output/failure.js'
+import type { Output } from '../output/output.js'
+import { escapeControls } from '../output/payload.js'
+import { formatCount, plural } from '../output/quantity-text.js'
+import type { BadRow, BadRowFiles } from './bad-row-files.js'
+import type { RefusedRows } from './refused-rows.js'
+
+export const listedRowsMax = 20
+
+export class LeftOutRows {
+  count = 0
+  readonly files: BadRowFiles | undefined
+  readonly #notes: Output
+  readonly #refused: RefusedRows
+  readonly #counts = new Map<string, number>()
+  #goodCount = 0
+
+  constructor(notes: Output, refused: RefusedRows, files: BadRowFiles | undefined) {
+    this.#notes = notes
+    this.#refused = refused
+    this.files = files
+  }
+
+  /** Takes each event of the input. Throws if the log would refuse it. */
+  check(event: InputEvent, place: string): void {
+    const refusal = this.#refused.check(event, place)
+    if (refusal !== undefined) throw refusal
+    this.#goodCount++
+  }
+
+  /** It names the first rows at once, because a pipe may never end. The first row with each fault also gets its advice. */
+  add(error: InputError, row: BadRow): void {
+    this.files?.write(row)
+    const fault = error.rowFault ?? 'another fault'
+    const before = this.#counts.get(fault) ?? 0
+    this.#counts.set(fault, before + 1)
+    if (++this.count <= listedRowsMax || before === 0) {
+      const advice = before === 0 ? error.advice : undefined
+      const lines = [`Left out: ${error.message}`, ...(advice ? [`          ${advice}`] : [])]
+      void this.#notes.lines(lines.map(escapeControls))
+    }
+    if (this.count === listedRowsMax + 1) {
+      void this.#notes.line('Further bad rows are only counted, unless they have a new fault')
+    }
+  }
+
+  /** Call this after the last row. */
+  end(): void {
+    this.files?.finish()
+    if (this.count === 0 || this.#goodCount > 0) return
+    throw new Failure('No row of the input is good, so nothing is stored', {
+      advice: 'Check the options against the faults above',
+    })
+  }
+
+  /** Says how many rows are left out so far, and why. */
+  get summary(): string[] {
+    if (this.count === 0) return []
+    const rows = plural(this.count + this.#goodCount, 'row')
+    const faults = [...this.#counts].map(([fault, count]) => `${formatCount(count)} with ${fault}`)
+    return [
+      `--skip-bad-rows has left out ${formatCount(this.count)} of ${rows}: ${faults.join(', ')}`,
+    ]
+  }
+}

@@ -1,0 +1,16 @@
+/** What the error of a row says about --skip-bad-rows. */
+import { InputError } from '@goethe/input'
+
+export const skipAdvice = 'To leave out bad rows and store the others, pass --skip-bad-rows'
+
+export const joinedRowsAdvice =
+  '--skip-bad-rows does not leave out this row, because a stray quotation mark may have joined several rows'
+
+export function withAdvice(error: InputError, more: string): InputError {
+  const { message, advice, fault } = error
+  return new InputError(message, {
+    advice: advice ? `${advice}. ${more}` : more,
+    fault,
+    cause: error,
+  })
+}
