@@ -106,7 +106,7 @@ export const mutants: Mutant[] = [
     name: 'a tenant in PostgreSQL counts as full while it has a free slot',
     ...keys,
     promise: turns.promise,
-    before: 'coalesce(free_slots = 1, false)',
+    before: 'coalesce(free_slots = 0, false)',
     after: 'true',
     tests: [`${source}/consumer/limit-each-backlog.int.test.ts`],
     title: 'many tenants in turn',
