@@ -3,6 +3,7 @@ import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { type Delivery, EventLog } from '../../index.js'
 import { iterate, nextOf } from '../../../conformance/support.js'
+import { NotingLevel } from '../../../tests-support/noting-level.js'
 
 type Database = MemoryLevel<Uint8Array, Uint8Array>
 
@@ -15,26 +16,6 @@ async function crashed(database: Database): Promise<Database> {
   const copy = new MemoryLevel<Uint8Array, Uint8Array>(views)
   for await (const [key, value] of database.iterator()) await copy.put(key, value)
   return copy
-}
-
-/** Has an fsync like LevelDB, and records for each write whether it had to wait for it. */
-class NotingLevel extends MemoryLevel<Uint8Array, Uint8Array> {
-  synced: unknown[] = []
-
-  constructor() {
-    super(views)
-    Object.assign(this.supports, { permanence: true, createIfMissing: true })
-  }
-
-  override batch(...parameters: unknown[]): any {
-    const batch = (super.batch as (...all: unknown[]) => any).apply(this, parameters)
-    const write = batch.write.bind(batch)
-    batch.write = (options: { sync: boolean }) => {
-      this.synced.push(options.sync)
-      return write(options)
-    }
-    return batch
-  }
 }
 
 async function firstDelivery(database: Database): Promise<[EventLog, Delivery]> {

@@ -238,7 +238,7 @@ export class ConsumerGroup {
    * are already waiting, and only a few at a time if the group has several workers.
    */
   takeReady(instance: GroupInstance, countMax: number): Lease[] {
-    const share = this.#instances.size > 1 ? Math.min(countMax, deliveriesPerTurn) : countMax
+    const share = this.#instances.size > 1 ? Math.min(countMax, this.#shareOf(instance)) : countMax
     return this.#failure === undefined ? this.#dispatcher.takeReady(instance, share) : []
   }
 
@@ -296,6 +296,13 @@ export class ConsumerGroup {
     await stored
   }
 
+  /** How many events the worker gets at a time. If only a few are left, all workers should end up with as many. */
+  #shareOf({ inFlight }: GroupInstance): number {
+    const all = this.#unsettled.leaseCount + this.#source.readyCount
+    const lacking = Math.ceil(all / this.#instances.size) - inFlight
+    return Math.max(1, Math.min(lacking, deliveriesPerTurn))
+  }
+
   async #stop(reason: unknown): Promise<void> {
     this.handover.stop(reason)
     const { leases } = this.#unsettled
@@ -303,10 +310,10 @@ export class ConsumerGroup {
     for (const { task, attempt } of leases.filter(isTakenBackAtEnd)) {
       this.#cursor.progressOf(task).takeBack(task, attempt)
     }
-    const { progress, hasPassed, isOwned } = this.#cursor
+    const { progress, hasPassed, isOwned, owesSync } = this.#cursor
     const hasMore =
       leases.length > 0 || progress.countsTooMany || hasPassed || (isOwned && this.#wanted.differ)
-    const stored = hasMore ? this.#cursor.store() : this.#cursor.storing
+    const stored = hasMore || owesSync ? this.#cursor.store() : this.#cursor.storing
     for (const one of leases) lose(one, reason)
     this.#dispatcher.stop(reason)
     this.limits.stop(reason)
@@ -405,7 +412,7 @@ export class ConsumerGroup {
         }
         await cursor.store()
         // Acknowledgements that came meanwhile.
-        while (cursor.storing !== undefined) await cursor.storing
+        while (cursor.storing !== undefined || cursor.owesSync) await cursor.store()
       } while (!cursor.isOver && lastAttempts().length > 0)
     } catch {
       // The error has ended the group, or the cursor was moved.

@@ -105,6 +105,11 @@ export class DeliverySource {
     return this.#preparing || this.#upcoming?.isReading === true
   }
 
+  /** About how many events in memory could be delivered now. */
+  get readyCount(): number {
+    return this.jobs.readyCount + (this.#upcoming?.count ?? 0)
+  }
+
   /** Returns the next event to deliver, if it is available. It stays the next one until `jobs` starts or skips it. */
   next(cursor: GroupCursor): NextDelivery | undefined {
     this.start(cursor)

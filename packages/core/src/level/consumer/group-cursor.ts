@@ -4,6 +4,7 @@
  * If somebody else moves the cursor, this object ends and the group takes over the cursor again
  * with a new one.
  */
+import { AckSyncs, type WriteKind } from './ack-syncs.js'
 import type { AppendPart } from '../../contract/append/append-part.js'
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
@@ -34,7 +35,7 @@ export interface GroupCursorContext {
   elapsedMs(): number
   lastId(): bigint
   cursors: Pick<CursorStore, 'read' | 'change' | 'inTurn' | 'listen'> &
-    Partial<Pick<CursorStore, 'importEnd'>>
+    Partial<Pick<CursorStore, 'importEnd' | 'waitsForDisk' | 'written'>>
   /** Writes the first cursor of a consumer that has no stored position. */
   placeCursor(
     topics: CursorTopics,
@@ -44,6 +45,11 @@ export interface GroupCursorContext {
   ): Promise<CursorRecord>
   /** See `inheritProgress`. */
   inherit(heir: Omit<Heir, 'isOver'>): Promise<void>
+}
+
+interface GivenUp {
+  readonly task: Task
+  readonly letter: AppendPart
 }
 
 export class GroupCursor {
@@ -65,8 +71,11 @@ export class GroupCursor {
   readonly #given: GivenBack[] = []
   #storing: Promise<void> | undefined
   #lastWrite: Promise<void> | undefined
-  /** True while the next change stores only attempts. */
-  #isAttemptsOnly = true
+  /** Resolves when the acknowledgements of the next change are synced. */
+  #acks: Promise<void> | undefined
+  readonly #syncs: AckSyncs
+  /** True if `store` has asked for the next change. */
+  #mustSync = false
   #isClaimed = false
   #isOver = false
   /** Cancels the timer that stores events which were passed. */
@@ -93,6 +102,16 @@ export class GroupCursor {
     this.#onWorkers = onWorkers
     this.#onFailure = onFailure
     this.#progress = this.#newProgress()
+    this.#syncs = new AckSyncs({
+      waitsForDisk: context.cursors.waitsForDisk === true,
+      elapsedMs: () => context.elapsedMs(),
+      sync: () => this.store(),
+      recover: async (error) => {
+        if (!isGoetheError(error, 'GOETHE_FENCED')) throw error
+        // The write that moves, takes or deletes the cursor is synced, and follows those of the acks.
+        await context.cursors.written?.()
+      },
+    })
   }
 
   /** True once the group has taken over the cursor. */
@@ -139,9 +158,14 @@ export class GroupCursor {
     return this.#storing
   }
 
-  /** The last change that `store` or `storeAttempts` has asked for, whether it is stored or not. */
+  /** Resolves when the last change that was asked for is stored, and its acknowledgements are synced. */
   get lastWrite(): Promise<void> | undefined {
-    return this.#lastWrite
+    return this.#lastWrite?.then(() => this.#syncs.synced)
+  }
+
+  /** True if acknowledgements wait for a sync. Whoever ends this object must then call `store` first. */
+  get owesSync(): boolean {
+    return this.#syncs.owesSync
   }
 
   /**
@@ -232,7 +256,19 @@ export class GroupCursor {
 
   /** Stores the settled events. Calls share one change until its commit begins. */
   store(): Promise<void> {
-    this.#isAttemptsOnly = false
+    this.#mustSync = true
+    return this.storeAttempts()
+  }
+
+  /** Like `store`, but the sync may come with a later change; see `ack-syncs.ts`. */
+  storeAck(): Promise<void> {
+    this.#syncs.noteAck()
+    return (this.#acks ??= this.storeAttempts().then(() => this.#syncs.synced))
+  }
+
+  /** Like `storeAttempts`, for a job that waits to begin. */
+  storeStart(): Promise<void> {
+    this.#syncs.noteStart()
     return this.storeAttempts()
   }
 
@@ -247,19 +283,23 @@ export class GroupCursor {
   }
 
   /** Stores the settled events. An event that is given up is settled only in the write that has its dead letter. */
-  async write(givenUp?: { task: Task; letter: AppendPart }): Promise<void> {
+  write(givenUp?: GivenUp): Promise<void> {
+    return this.#syncs.track((decide) => this.#write(decide, givenUp))
+  }
+
+  async #write(decide: (mustSync: boolean) => WriteKind, givenUp?: GivenUp): Promise<void> {
     const parts = givenUp === undefined ? [] : [givenUp.letter]
     const { name } = this.#topics
     const acks: [GroupInstance, number][] = []
-    let isLazy = false
+    let kind: WriteKind | undefined
     const change = (record: CursorRecord): CursorRecord => {
       // Events that are settled from here on go with the next commit.
-      this.#storing = undefined
+      this.#storing = this.#acks = undefined
       this.#stopTimer?.()
       this.#stopTimer = undefined
-      isLazy = this.#isAttemptsOnly && parts.length === 0
-      this.#isAttemptsOnly = true
-      for (const instance of this.#instances) {
+      kind = decide(this.#mustSync || parts.length > 0)
+      this.#mustSync = false
+      for (const instance of kind === 'synced' ? this.#instances : []) {
         acks.push([instance, instance.nextAcks])
         instance.nextAcks = 0
       }
@@ -281,7 +321,8 @@ export class GroupCursor {
       while (cursors.importEnd !== undefined) await cursors.importEnd
       await cursors.change(name, this.#consumer, change, {
         parts,
-        isLazy: () => isLazy,
+        isLazy: () => kind === 'lazy',
+        syncsLater: () => kind === 'deferred',
       })
     } catch (error) {
       // A seek in the same write restarts the group, but only once it is stored.

@@ -97,7 +97,7 @@ export class GroupDeliveries {
     if (lease.outcome !== undefined) return
     this.send(lease)
     lease.deadlineMs = Infinity
-    await this.#cursor.storeAttempts().catch((error: unknown) => {
+    await this.#cursor.storeStart().catch((error: unknown) => {
       // The cursor was moved meanwhile, and the event is not delivered.
       if (lease.outcome !== 'lost' || !isGoetheError(error, 'GOETHE_FENCED')) throw error
     })
@@ -241,7 +241,7 @@ export class GroupDeliveries {
     lease.instance.unstoredAcks++
     lease.instance.nextAcks++
     this.#group.serve()
-    return this.#cursor.store()
+    return this.#cursor.storeAck()
   }
 
   /**

@@ -37,6 +37,11 @@ export class UpcomingEvents {
     return this.#reading && !this.#isCaughtUp
   }
 
+  /** How many events were read, and not taken. */
+  get count(): number {
+    return Math.max(this.#events.length - this.#at, 0)
+  }
+
   /** Records that the reader waits for new events. */
   noteCaughtUp(): void {
     this.#isCaughtUp = true

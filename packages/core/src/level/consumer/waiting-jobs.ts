@@ -51,6 +51,10 @@ export class WaitingJobs {
     return this.#unsettled.leaseCount
   }
 
+  get readyCount(): number {
+    return this.#ready.size
+  }
+
   /** True if at least one job is ready. */
   get hasDue(): boolean {
     return this.#ready.size > 0
