@@ -20,6 +20,7 @@ const startsServers = new Map([
   ['postgres', false],
   ['postgres-servers', true],
   ['limits', false],
+  ['jobs', !args.includes('--way') || args.some((word) => /(grpc|http|cluster)$/.test(word))],
   ['expiry', false],
   ['soak', false],
   ['workflows', !args.includes('--way') || args.some((word) => word.endsWith('cluster'))],

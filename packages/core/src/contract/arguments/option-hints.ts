@@ -6,4 +6,9 @@ const ofRun = 'Pass it to run(handler, options)'
 
 export const appendHints: Hints = { delayMs: later, delay: later, at: later }
 
-export const consumerHints: Hints = { concurrency: ofRun, handlerTimeoutMs: ofRun, onError: ofRun }
+export const consumerHints: Hints = {
+  concurrency: ofRun,
+  handlerTimeoutMs: ofRun,
+  onError: ofRun,
+  startTogether: ofRun,
+}

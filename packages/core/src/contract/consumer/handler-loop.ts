@@ -24,8 +24,8 @@ interface HandledConsumer {
   /** Default: that of `ConsumerOptions`. */
   readonly ackTimeoutMs?: number
   /**
-   * Only with a limit or batches: the most events that the worker may hold. The loop then asks for one event for each free
-   * handler, so that the log knows how many places this worker could use.
+   * Only with a limit, batches or `startTogether`: the most events that the worker may hold. The loop then asks for one
+   * event for each free handler, so that the log knows how many this worker could use.
    */
   readonly placesMax?: number | undefined
   next(): Promise<IteratorResult<Delivery, undefined>>
@@ -84,7 +84,7 @@ export class HandlerLoop {
     if (typeof handler !== 'function') {
       throw new ArgumentError(`run() needs a function; got ${describeValue(handler)}`)
     }
-    checkOptions(options, ['concurrency', 'handlerTimeoutMs', 'onError'])
+    checkOptions(options, ['concurrency', 'startTogether', 'handlerTimeoutMs', 'onError'])
     const { concurrency, onError = printError } = options
     if (typeof onError !== 'function') {
       throw new ArgumentError(`'onError' must be a function; got ${describeValue(onError)}`)

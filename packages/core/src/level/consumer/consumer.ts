@@ -146,6 +146,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
       if (joined === undefined) return { done: true, value: undefined }
       const { group, instance } = joined
       instance.usesRun = this.usesRun
+      instance.takesTurns = this.startsTogether
       const lease =
         this.#settings.limit === undefined
           ? (group.takeReady(instance, 1)[0] ?? (await this.#unlessClosed(group.take(instance))))

@@ -12,6 +12,8 @@ export interface GroupInstance {
   readonly endsWithLog: boolean
   /** True if `run` handles its events in the process of the log. */
   usesRun: boolean
+  /** True if it has a request for each free handler, and must not keep other instances from their share. */
+  takesTurns: boolean
   /** True if it only finishes its jobs, and must use no more starts of `limitEach`. */
   hasWithdrawn: boolean
   /** True while it holds a job that must run alone. */
@@ -40,6 +42,7 @@ export function newInstance(
     isRemote,
     endsWithLog,
     usesRun: false,
+    takesTurns: false,
     hasWithdrawn: false,
     hasLoneJob: false,
     hadOffer: false,

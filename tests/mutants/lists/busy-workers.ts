@@ -1,0 +1,72 @@
+/** Bugs in the shared syncs of acks, in `startTogether`, and in the shares of several workers. */
+import type { Mutant } from '../mutant.js'
+
+const consumer = 'packages/core/src/level/consumer'
+const syncs = { promise: 'Handled work does not come again', tests: [`${consumer}/ack-syncs.test.ts`] }
+const shares = { promise: 'Costs follow the work', tests: [`${consumer}/fair-shares.test.ts`] }
+
+export const mutants: Mutant[] = [
+  {
+    name: 'an ack resolves before its sync',
+    ...syncs,
+    file: `${consumer}/group-cursor.ts`,
+    before: '??= this.storeAttempts().then(() => this.#syncs.synced))',
+    after: '??= this.storeAttempts())',
+    tests: ['packages/store/src/power-cut-jobs.int.test.ts'],
+  },
+  {
+    name: 'nothing syncs the last acks when the starts pause',
+    ...syncs,
+    file: `${consumer}/ack-syncs.ts`,
+    before: 'this.#writesInFlight === 0)',
+    after: 'this.#writesInFlight < 0)',
+    title: 'await their acks',
+  },
+  {
+    name: 'a log that closes forgets the sync that it owes',
+    ...syncs,
+    file: `${consumer}/consumer-group.ts`,
+    before: 'hasMore || owesSync ?',
+    after: 'hasMore ?',
+    title: 'the log closes',
+  },
+  {
+    name: 'an ack resolves although its sync has failed',
+    ...syncs,
+    file: `${consumer}/group-cursor.ts`,
+    before: "if (!isGoetheError(error, 'GOETHE_FENCED')) throw error",
+    after: "if (!isGoetheError(error, 'GOETHE_FENCED')) return",
+    title: 'acks reject',
+  },
+  {
+    name: 'a lone slow job needs a second write for its sync',
+    ...syncs,
+    promise: 'Costs follow the work',
+    file: `${consumer}/ack-syncs.ts`,
+    before: 'this.#hasQuickStart ||= this.#followsStart',
+    after: 'this.#hasQuickStart ||= this.#hasStart',
+    title: 'one slow handler',
+  },
+  {
+    name: 'startTogether risks the only attempt of jobs that have not begun',
+    ...shares,
+    promise: 'A crashing job fails alone',
+    file: 'packages/core/src/contract/consumer/consumer-shell.ts',
+    before: 'maxAttempts > 1',
+    after: 'maxAttempts > 0',
+  },
+  {
+    name: 'the first waiting worker takes all of a few events',
+    ...shares,
+    file: `${consumer}/consumer-group.ts`,
+    before: 'Math.ceil(all / this.#instances.size)',
+    after: 'all',
+  },
+  {
+    name: 'a worker with startTogether takes no turns',
+    ...shares,
+    file: `${consumer}/consumer.ts`,
+    before: 'instance.takesTurns = this.startsTogether',
+    after: 'instance.takesTurns = false',
+  },
+]
