@@ -18,6 +18,7 @@ export interface Mutant {
 export const otherPromises: readonly string[] = [
   'Rights are checked',
   'Costs follow the work',
+  'Handled work does not come again',
   'Retries back off',
   'The length of a queue is right',
   'A crashing job fails alone',
