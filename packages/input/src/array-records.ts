@@ -18,7 +18,7 @@ const lineFeed = 0x0a
 const listedFieldsMax = 20
 
 const sizeAdvice =
-  'If the events are in an array within it, pass that longer path to --array-field, as in result.0.values'
+  'If the events are in an array within it, pass that longer path to --array-field. A path such as result.0.values reads only the first element of result'
 
 interface ArrayOptions extends TextOptions {
   readonly allowMissingArray: boolean

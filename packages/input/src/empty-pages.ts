@@ -37,7 +37,7 @@ export class EmptyPages {
     const fields = this.#first.nullPath === undefined ? fieldsOf(this.#first) : ''
     const doubt = this.#knowsPath ? '' : '. No object there has that array, so check its path'
     return [
-      `${this.#faultOf(this.#first)}, and counts as an empty page${fields && `. ${fields}`}${others}${doubt}`,
+      `${this.#faultOf(this.#first)}. The object counts as an empty page${fields && `. ${fields}`}${others}${doubt}`,
     ]
   }
 

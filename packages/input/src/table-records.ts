@@ -238,13 +238,13 @@ class Table {
     return isChanged ? Buffer.from(record.join(this.#shape.delimiter)) : bytes
   }
 
-  /** Whether the first and the last line of a row would both fit the table if quotation marks were ordinary characters. */
+  /** Whether the first and the last line of a row both have enough delimiters to be rows of their own. */
   #isLikeRows({ bytes }: Row): boolean {
     const lines = String(bytes)
       .split(/[\r\n]+/)
       .filter((line) => line !== '')
     const fits = (line = ''): boolean =>
-      line.split(this.#shape.delimiter).length === this.#names!.length
+      line.split(this.#shape.delimiter).length >= this.#names!.length
     return fits(lines[0]) && fits(lines.at(-1))
   }
 

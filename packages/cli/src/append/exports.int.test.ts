@@ -170,6 +170,7 @@ describe('--skip-bad-rows', () => {
     ['a mark that closes within a value', '2024-03-03,"3\n2024-03-04,4" x'],
     ['joined rows with too many values', '2024-03-03,"3\n2024-03-04",4'],
     ['joined rows without a time', '"2024-03-03,3\n2024-03-04",4'],
+    ['joined rows with a quoted delimiter', '"2024-03-03,3\n2024-03-04","4,5"'],
     ['a time that goes back', '2024-03-01,3'],
   ])('it stops at %s, whose error does not propose it', async ([, damage]) => {
     const input = lines('at,n', '2024-03-02,2', damage!, '2024-03-05,5')
