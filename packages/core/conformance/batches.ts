@@ -1,7 +1,7 @@
 /** `runBatches`, above the `run` of each log. */
 import type { EventLogApi } from '../src/contract/api/api.js'
-import type { BatchHandler, BatchOptions } from '../src/contract/api/batch-api.js'
-import type { ConsumerApi, ConsumerOptions } from '../src/contract/api/consumer-api.js'
+import type { BatchHandler, BatchOptions, BatchWorker } from '../src/contract/api/batch-api.js'
+import type { ConsumerApi, ConsumerOptions, Delivery } from '../src/contract/api/consumer-api.js'
 import { runBatches } from '../src/contract/batches/run-batches.js'
 import { PermanentError } from '../src/contract/consumer/permanent-error.js'
 import { assert, assertEqual, assertRejectsWithArgumentError } from './assert.js'
@@ -52,6 +52,46 @@ export function batchTests(suite: Suite): void {
       assertEqual(calls, [range(1, 8), range(1, 4), [1, 2], [3, 4], [3], [4], range(5, 8)])
       assertEqual([errors, await deadTexts(log)], [[3], ['e3']])
     })
+
+    test('the retries of a bad event stay out of the batches of new events', async ({ log }) => {
+      await log.append('a', numbered('e', 40))
+      const retries: number[][] = []
+      const handler: BatchHandler = (events, { deliveries }) => {
+        if (deliveries.some(({ attempt }) => attempt > 1)) retries.push(sequences(events))
+        if (sequences(events).includes(1)) throw new Error('bad')
+      }
+      const worker = log.consumer('a', 'w', { ...once, maxAttempts: 3, retryDelayMs: 0 })
+      await drain(worker, handler, { size: 4, waitMs, ...silent })
+      assertEqual([retries, await deadTexts(log)], [[[1], [1]], ['e1']])
+    })
+
+    // The worker of a client pauses by the client's own clock.
+    test(
+      'a worker gets past a row of bad events',
+      { needs: ['clock', 'inProcess'] },
+      async ({ log, clock }) => {
+        const [row, size] = [200, 20]
+        await log.append('a', numbered('e', row + 4 * size))
+        const options = { ...once, maxAttempts: 20, onWarning: () => undefined }
+        const { worker, untilHeld } = holding(log.consumer('a', 'w', options))
+        const seen = { calls: 0, isPast: false }
+        const handler: BatchHandler = (events) => {
+          if (!seen.isPast) seen.calls++
+          assert(Math.min(...sequences(events)) > row, 'bad')
+          seen.isPast = true
+        }
+        const running = runBatches(worker, handler, { size, waitMs, ...silent })
+        // To fail each of these events alone would take about 400 calls.
+        while (!seen.isPast && seen.calls < 100) {
+          await untilHeld(2 * size)
+          clock.advance(100)
+          await log.topics()
+        }
+        await worker.close()
+        await running
+        assertEqual([seen.isPast, await deadTexts(log)], [true, []])
+      },
+    )
 
     test('a PermanentError hits only its own event', async ({ log }) => {
       await log.append('a', numbered('e', 4))
@@ -265,6 +305,36 @@ function watched(
       return handler(event, delivery)
     }, options)
   return { worker: { run, idle: () => inner.idle(), close: (own) => inner.close(own) }, taken }
+}
+
+/** Wraps a worker. `untilHeld` resolves once `runBatches` has so many events that it has not settled. */
+function holding(inner: ConsumerApi): {
+  worker: BatchWorker
+  untilHeld: (count: number) => Promise<void>
+} {
+  const held = new Set<Delivery>()
+  let onTaken = (): void => undefined
+  const run: ConsumerApi['run'] = (handler, options) =>
+    inner.run(async (event, delivery) => {
+      const { attempt, signal, ack, nack, extend } = delivery
+      const postpone: Delivery['postpone'] = (own) => {
+        held.delete(delivery)
+        return delivery.postpone(own)
+      }
+      held.add(delivery)
+      onTaken()
+      try {
+        await handler(event, { event, attempt, signal, ack, nack, extend, postpone })
+      } finally {
+        held.delete(delivery)
+      }
+    }, options)
+  const untilHeld = (count: number): Promise<void> =>
+    new Promise((resolve) => {
+      onTaken = () => void (held.size >= count && resolve())
+      onTaken()
+    })
+  return { worker: { run, close: (own) => inner.close(own) }, untilHeld }
 }
 
 async function deadTexts(log: EventLogApi): Promise<string[]> {

@@ -1,21 +1,11 @@
 /** One call of the handler, with its signal and its timeout. */
 import type { Batch, BatchHandler } from '../api/batch-api.js'
-import type { Delivery, NackOptions } from '../api/consumer-api.js'
+import type { NackOptions } from '../api/consumer-api.js'
 import { checkNack, checkPostpone } from '../consumer/consumer-options.js'
 import { LazySignal } from '../consumer/lazy-signal.js'
 import { GoetheError } from '../errors.js'
+import type { BatchItem } from './batch-item.js'
 import type { BatchSettings } from './batch-settings.js'
-
-/** An event for which `run` waits. */
-export interface BatchItem<Event> {
-  readonly event: Event
-  readonly delivery: Delivery
-  /** True once the handler has settled the delivery itself. A call with invalid options does not count. */
-  isSettled: boolean
-  /** These end the wait, as if a handler of `run` had returned or thrown. */
-  resolve(): void
-  reject(error: unknown): void
-}
 
 export class BatchCall<Event> extends LazySignal {
   readonly #items: readonly BatchItem<Event>[]
@@ -35,7 +25,7 @@ export class BatchCall<Event> extends LazySignal {
     const items = this.#items
     const stops = items.map((item) =>
       LazySignal.listen(item.delivery, (reason) => {
-        if (!item.isSettled) this.abort(reason)
+        if (item.settledBy === undefined) this.abort(reason)
       }),
     )
     const batch = { signal: this.signal, deliveries: items.map((item) => this.#deliveryOf(item)) }
@@ -77,22 +67,22 @@ export class BatchCall<Event> extends LazySignal {
   /** After the signal, `nack` and `postpone` change nothing, because the event is not to blame and is repeated. */
   #deliveryOf(item: BatchItem<Event>): Batch<Event>['deliveries'][number] {
     const { event, delivery } = item
-    const settle = (call: () => Promise<void>): Promise<void> => {
-      item.isSettled = true
+    const settle = (by: typeof item.settledBy, call: () => Promise<void>): Promise<void> => {
+      item.settledBy = by
       return call()
     }
     return {
       event,
       attempt: delivery.attempt,
       signal: this.signal,
-      ack: () => settle(() => delivery.ack()),
+      ack: () => settle('ack', () => delivery.ack()),
       nack: async (options: NackOptions = {}) => {
         checkNack(options)
-        if (!this.isAborted) await settle(() => delivery.nack(options))
+        if (!this.isAborted) await settle('nack', () => delivery.nack(options))
       },
       postpone: async (options) => {
         checkPostpone(options)
-        if (!this.isAborted) await settle(() => delivery.postpone(options))
+        if (!this.isAborted) await settle('postpone', () => delivery.postpone(options))
       },
       extend: () => {
         delivery.extend()

@@ -1,44 +1,72 @@
-/** Collects the deliveries of `run`, and decides when a batch begins. */
+/** Collects the deliveries of `run`, and decides when a batch begins and which events it has. */
 import type { Delivery } from '../api/consumer-api.js'
 import { elapsedMsOf } from '../clock.js'
 import { nextTurn } from '../support/next-turn.js'
-import type { BatchItem } from './batch-call.js'
+import type { BatchItem } from './batch-item.js'
 import type { BatchSettings } from './batch-settings.js'
 import type { BatchSplitter } from './batch-splitter.js'
+import type { WaitingEvents } from './look-ahead.js'
+import type { Suspects } from './suspects.js'
 
-interface WaitingItem<Event> extends BatchItem<Event> {
-  /** When it stops waiting for a full batch. */
-  readonly dueMs: number
-}
-
-export class BatchQueue<Event> {
+export class BatchQueue<Event> implements WaitingEvents<Event> {
   readonly #splitter: BatchSplitter<Event>
+  readonly #suspects: Suspects
   readonly #settings: BatchSettings
   readonly #elapsedMs: () => number
-  readonly #waiting: WaitingItem<Event>[] = []
+  #waiting: BatchItem<Event>[] = []
   /** The earliest `dueMs` of the waiting items. */
   #dueMs = Infinity
+  /** The events for which `run` waits, including those of running batches. */
+  #heldCount = 0
   #runningCount = 0
   #isStopped = false
   #isTurnAwaited = false
   #stopTimer: (() => void) | undefined
 
-  constructor(splitter: BatchSplitter<Event>, settings: BatchSettings) {
+  constructor(splitter: BatchSplitter<Event>, suspects: Suspects, settings: BatchSettings) {
     this.#splitter = splitter
+    this.#suspects = suspects
     this.#settings = settings
     this.#elapsedMs = elapsedMsOf(settings.clock)
   }
 
+  get items(): readonly BatchItem<Event>[] {
+    return this.#waiting
+  }
+
+  get isFull(): boolean {
+    return this.#heldCount >= this.#settings.heldMax
+  }
+
   /** Settles as a handler of `run` would for this event. */
   add(event: Event, delivery: Delivery): Promise<void> {
-    return new Promise((resolve, reject) => {
+    this.#heldCount++
+    const handled = new Promise<void>((resolve, reject) => {
       // A last attempt after a crash comes alone, so each of them would wait in vain.
       const waitMs = delivery.attempt > 1 ? 0 : this.#settings.waitMs
       const dueMs = waitMs === 0 ? -Infinity : this.#elapsedMs() + waitMs
-      this.#waiting.push({ event, delivery, isSettled: false, resolve, reject, dueMs })
-      this.#dueMs = Math.min(this.#dueMs, dueMs)
-      this.#plan()
+      const isSuspect = this.#suspects.check(delivery)
+      this.put({ event, delivery, dueMs, isSuspect, settledBy: undefined, resolve, reject })
     })
+    handled.then(this.#release, this.#release)
+    return handled
+  }
+
+  put(item: BatchItem<Event>, index = this.#waiting.length): void {
+    this.#waiting.splice(index, 0, item)
+    this.#dueMs = Math.min(this.#dueMs, item.dueMs)
+    this.#plan()
+  }
+
+  take(matches: (item: BatchItem<Event>) => boolean, countMax = Infinity): BatchItem<Event>[] {
+    const [taken, left]: [BatchItem<Event>[], BatchItem<Event>[]] = [[], []]
+    for (const item of this.#waiting) {
+      if (taken.length < countMax && matches(item)) taken.push(item)
+      else left.push(item)
+    }
+    this.#waiting = left
+    this.#dueMs = left.reduce((first, { dueMs }) => Math.min(first, dueMs), Infinity)
+    return taken
   }
 
   /** No more events will come, so no batch waits for them. */
@@ -47,6 +75,8 @@ export class BatchQueue<Event> {
     this.#splitter.stop()
     this.#plan()
   }
+
+  readonly #release = (): void => void this.#heldCount--
 
   #plan(): void {
     if (!this.#mayStart()) return
@@ -80,13 +110,25 @@ export class BatchQueue<Event> {
   async #start(): Promise<void> {
     this.#stopTimer?.()
     this.#stopTimer = undefined
-    const items = this.#waiting.splice(0, this.#settings.size)
-    this.#dueMs = this.#waiting.reduce((first, { dueMs }) => Math.min(first, dueMs), Infinity)
+    const items = this.#takeBatch()
     this.#runningCount++
-    const handled = this.#splitter.handle(items)
+    const handled = this.#splitter.handle(items, this)
     this.#plan()
     await handled
     this.#runningCount--
     this.#plan()
+  }
+
+  /** Suspects get batches of their own, so that they make no other events fail again. */
+  #takeBatch(): BatchItem<Event>[] {
+    const { size } = this.#settings
+    const others = this.#waiting.filter(({ isSuspect }) => !isSuspect)
+    // In an outage, all calls fail anyway, and a batch of only retries would use their attempts sooner.
+    if (others.length === this.#waiting.length || this.#splitter.isPausing)
+      return this.take(() => true, size)
+    const nowMs = this.#elapsedMs()
+    const areOthersDue = others.length >= size || others.some(({ dueMs }) => dueMs <= nowMs)
+    const takesSuspects = this.#waiting[0]!.isSuspect || !areOthersDue
+    return this.take(({ isSuspect }) => isSuspect === takesSuspects, size)
   }
 }

@@ -5,15 +5,17 @@ import { describeValue } from '../arguments/names.js'
 import { isTopicList } from '../arguments/position.js'
 import type { Clock } from '../clock.js'
 import type { LinkedWorker } from '../consumer/batch-link.js'
+import { batchesPauseWarning } from '../consumer/consumer-warnings.js'
 import { ArgumentError } from '../errors.js'
 import { handlerTimeoutMsDefault } from '../limits.js'
+import { warnOnce } from '../warnings/warn.js'
 
 const sizeDefault = 100
 
 /** No worker can hold more events. */
 const sizeMax = 10_000
 
-/** Ten calls a second spare a service that is down, and still get through a long row of bad events. */
+/** Ten calls a second spare a service that is down, and still notice its return at once. */
 const outagePauseMsMax = 100
 
 export interface BatchSettings {
@@ -22,8 +24,14 @@ export interface BatchSettings {
   readonly waitMs: number
   readonly concurrency: number
   readonly handlerTimeoutMs: number
+  /** The most events that the worker holds at once. */
+  readonly heldMax: number
   /** The pause before each call while all calls fail. */
   readonly outagePauseMs: number
+  /** False if the worker has a rate limit, or might have one. A postponed event would count against it twice. */
+  readonly mayPostpone: boolean
+  /** Only the first call warns. */
+  readonly warnOfPauses: () => void
 }
 
 /** Returns how many events the worker should take at once. Throws ArgumentError for invalid options. */
@@ -43,7 +51,12 @@ export function checkBatchOptions(options: BatchOptions<never>): number {
 }
 
 /** Completes checked options. Throws ArgumentError for a size that the worker can never reach. */
-export function settingsFor(options: BatchOptions<never>, worker: LinkedWorker): BatchSettings {
+export function settingsFor(
+  options: BatchOptions<never>,
+  eventsMax: number,
+  worker: LinkedWorker,
+  consumer: string | undefined,
+): BatchSettings {
   const [reachable, reason] = boundsOf(worker).reduce((one, other) =>
     other[0] < one[0] ? other : one,
   )
@@ -59,8 +72,20 @@ export function settingsFor(options: BatchOptions<never>, worker: LinkedWorker):
         `Lower it, or change the consumer's option '${reason}'`,
     )
   }
-  const outagePauseMs = Math.min(worker.settings?.retryDelayMs ?? Infinity, outagePauseMsMax)
-  return { clock: worker.clock, size, waitMs, concurrency, handlerTimeoutMs, outagePauseMs }
+  const { clock, topic, settings } = worker
+  const warn = settings?.onWarning ?? warnOnce()
+  return {
+    clock,
+    size,
+    waitMs,
+    concurrency,
+    handlerTimeoutMs,
+    heldMax: Math.min(eventsMax, reachable),
+    outagePauseMs: Math.min(settings?.retryDelayMs ?? Infinity, outagePauseMsMax),
+    mayPostpone:
+      settings !== undefined && (settings.limit?.count ?? settings.limitEach?.count) === undefined,
+    warnOfPauses: () => warn(batchesPauseWarning(consumer, topic)),
+  }
 }
 
 /** The most events that each option lets the worker hold. */

@@ -2,11 +2,12 @@
 import type { BatchHandler } from '../api/batch-api.js'
 import { LazySignal } from '../consumer/lazy-signal.js'
 import { isPermanent } from '../consumer/permanent-error.js'
-import { BatchCall, type BatchItem } from './batch-call.js'
+import { BatchCall } from './batch-call.js'
+import { type BatchItem, giveBack } from './batch-item.js'
 import type { BatchSettings } from './batch-settings.js'
-
-/** So many failed calls in a row mean an outage. One bad event in the largest batch causes at most 15. */
-const outageCalls = 32
+import { CallPacer } from './call-pacer.js'
+import { LookAhead, type WaitingEvents } from './look-ahead.js'
+import type { Suspects } from './suspects.js'
 
 /** What has happened to the calls of one batch. */
 interface Outcome<Event> {
@@ -20,73 +21,100 @@ export class BatchSplitter<Event> {
   readonly #handler: BatchHandler<Event>
   readonly #onBatchError: (error: unknown, events: Event[]) => void
   readonly #settings: BatchSettings
-  /** The functions that end the present pauses. */
-  readonly #pauses = new Set<() => void>()
-  #failedCalls = 0
-  #isStopped = false
+  readonly #suspects: Suspects
+  readonly #pacer: CallPacer
+  readonly #lookAhead: LookAhead<Event>
 
   constructor(
     handler: BatchHandler<Event>,
     onBatchError: (error: unknown, events: Event[]) => void,
+    suspects: Suspects,
     settings: BatchSettings,
   ) {
     this.#handler = handler
     this.#onBatchError = onBatchError
+    this.#suspects = suspects
     this.#settings = settings
+    this.#pacer = new CallPacer(settings)
+    this.#lookAhead = new LookAhead(this.#pacer, (item) => this.#probe(item), settings)
   }
 
-  /** Ends the wait of `run` for each item, and never rejects. */
-  async handle(items: readonly BatchItem<Event>[]): Promise<void> {
+  get isPausing(): boolean {
+    return this.#pacer.isPausing
+  }
+
+  /** Ends the wait of `run` for each item, and never rejects. While calls pause, it also takes items of `waiting`. */
+  async handle(items: readonly BatchItem<Event>[], waiting: WaitingEvents<Event>): Promise<void> {
     const outcome: Outcome<Event> = {}
-    await this.#split(items, outcome)
+    await this.#split(items, waiting, outcome)
     const { failure, isReported } = outcome
     if (failure !== undefined && !isReported) this.#onBatchError(failure.error, failure.events)
   }
 
   /** From now on, an outage gives the events back, because their pauses would delay the close. */
   stop(): void {
-    this.#isStopped = true
-    for (const end of this.#pauses) end()
+    this.#pacer.stop()
   }
 
-  async #split(given: readonly BatchItem<Event>[], outcome: Outcome<Event>): Promise<void> {
+  async #split(
+    given: readonly BatchItem<Event>[],
+    waiting: WaitingEvents<Event>,
+    outcome: Outcome<Event>,
+  ): Promise<void> {
     if (given.length === 0) return
-    const isOutage = this.#failedCalls >= outageCalls
-    if (isOutage && !this.#isStopped) await this.#pause()
+    const pacer = this.#pacer
+    const { isOutage } = pacer
+    if (pacer.isPausing) await this.#lookAhead.untilTurn(waiting)
     const items = openItems(given, outcome)
     if (items.length === 0) return
-    if (isOutage && this.#isStopped) return items.forEach(giveBack)
+    if (isOutage && pacer.isStopped) return items.forEach(giveBack)
     try {
-      await new BatchCall(items, this.#settings).run(this.#handler)
-      this.#failedCalls = 0
-      for (const item of items) item.resolve()
+      await this.#call(items)
     } catch (error) {
-      // A handler that knows that no retry can help has had a response.
-      this.#failedCalls = isPermanent({ error }) ? 0 : this.#failedCalls + 1
       if (items.length === 1) {
         outcome.isReported = true
-        return items[0]!.reject(error)
+        return this.#fail(items[0]!, error)
       }
       outcome.failure ??= { error, events: items.map(({ event }) => event) }
       const rest = openItems(items, outcome)
       const half = Math.ceil(rest.length / 2)
-      await this.#split(rest.slice(0, half), outcome)
-      await this.#split(rest.slice(half), outcome)
+      await this.#split(rest.slice(0, half), waiting, outcome)
+      await this.#split(rest.slice(half), waiting, outcome)
     }
   }
 
-  #pause(): Promise<void> | undefined {
-    const { clock, outagePauseMs } = this.#settings
-    if (outagePauseMs === 0) return undefined
-    return new Promise((resolve) => {
-      const end = (): void => {
-        this.#pauses.delete(end)
-        stopTimer()
-        resolve()
-      }
-      const stopTimer = clock.setTimer(end, outagePauseMs)
-      this.#pauses.add(end)
-    })
+  /** Resolves to false if the call has failed, and an outage may be the cause. The event then keeps its attempt. */
+  async #probe(item: BatchItem<Event>): Promise<boolean> {
+    if (openItems([item], {}).length === 0) return true
+    try {
+      await this.#call([item])
+    } catch (error) {
+      if (item.settledBy === undefined && !isPermanent({ error })) return false
+      this.#fail(item, error)
+    }
+    return true
+  }
+
+  /** Acknowledges the events if the call succeeds. Otherwise it rejects with the call's error. */
+  async #call(items: readonly BatchItem<Event>[]): Promise<void> {
+    try {
+      await new BatchCall(items, this.#settings).run(this.#handler)
+    } catch (error) {
+      // A handler that knows that no retry can help has had a response.
+      if (isPermanent({ error })) this.#pacer.noteResponse()
+      else this.#pacer.noteFailure()
+      throw error
+    }
+    this.#pacer.noteResponse()
+    for (const item of items) {
+      if (item.settledBy === 'nack') this.#suspects.noteNack()
+      item.resolve()
+    }
+  }
+
+  #fail(item: BatchItem<Event>, error: unknown): void {
+    this.#suspects.noteLoneFailure(item.delivery)
+    item.reject(error)
   }
 }
 
@@ -98,7 +126,7 @@ function openItems<Event>(
   const open: BatchItem<Event>[] = []
   for (const item of items) {
     const loss = LazySignal.reasonOf(item.delivery)
-    if (item.isSettled) item.resolve()
+    if (item.settledBy !== undefined) item.resolve()
     else if (loss === undefined) open.push(item)
     else {
       outcome.isReported = true
@@ -106,8 +134,4 @@ function openItems<Event>(
     }
   }
   return open
-}
-
-function giveBack({ delivery, resolve, reject }: BatchItem<unknown>): void {
-  delivery.postpone({ delayMs: 0 }).then(resolve, reject)
 }

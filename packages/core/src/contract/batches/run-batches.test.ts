@@ -36,7 +36,7 @@ test('a worker with dead letters asks for a whole batch at once', async () => {
 })
 
 test('an outage slows the calls down, until one succeeds', async () => {
-  const worker = log.consumer('a', 'w')
+  const worker = log.consumer('a', 'w', { onWarning() {} })
   const handler = vi.fn<BatchHandler>().mockRejectedValue(new Error('down'))
   const running = runBatches(worker, handler, full)
   await until(() => handler.mock.calls.length >= 32)
@@ -55,7 +55,7 @@ test('an outage slows the calls down, until one succeeds', async () => {
 })
 
 test('close() in an outage gives the remaining events back without an attempt', async () => {
-  const worker = log.consumer('a', 'w', once)
+  const worker = log.consumer('a', 'w', { ...once, onWarning() {} })
   const handler = vi.fn<BatchHandler>().mockRejectedValue(new Error('down'))
   const running = runBatches(worker, handler, full)
   await until(() => handler.mock.calls.length >= 32)
@@ -76,6 +76,23 @@ test.for([
   await worker.close()
   await running
   expect(await deadCount()).toBe(100)
+})
+
+test('the retries of a handler that uses nack share the batches of new events, unless they have failed alone', async () => {
+  const worker = log.consumer('a', 'w', { maxAttempts: 2, deadLetter: 'dead' })
+  const calls: string[][] = []
+  const handler: BatchHandler = async (events, { deliveries }) => {
+    calls.push(deliveries.map(({ event, attempt }) => `${event.sequence}/${attempt}`))
+    if (events.some(({ sequence }) => sequence === 70)) throw new Error('bad')
+    for (const { event, attempt, nack } of deliveries)
+      if (attempt === 1 && [1, 35].includes(event.sequence)) await nack()
+  }
+  const running = runBatches(worker, handler, { size: 10, ...silent })
+  await worker.idle()
+  await worker.close()
+  await running
+  expect(calls.find((call) => call.includes('35/2'))).toHaveLength(10)
+  expect(calls.filter((call) => call.includes('70/2'))).toEqual([['70/2']])
 })
 
 test('extend() restarts the timeout of the call', async () => {

@@ -1,4 +1,5 @@
 import type { BatchHandler, BatchOptions, BatchWorker } from '../api/batch-api.js'
+import type { ConsumerApi } from '../api/consumer-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import { describeValue } from '../arguments/names.js'
 import { systemClock } from '../clock.js'
@@ -8,6 +9,7 @@ import { ArgumentError } from '../errors.js'
 import { BatchQueue } from './batch-queue.js'
 import { checkBatchOptions, settingsFor } from './batch-settings.js'
 import { BatchSplitter } from './batch-splitter.js'
+import { Suspects } from './suspects.js'
 
 declare const console: { error(...values: unknown[]): void }
 
@@ -52,8 +54,15 @@ export async function runBatches<Event = LogEvent>(
     }
   }
   const queueFor = (linked: LinkedWorker): BatchQueue<Event> => {
-    const settings = settingsFor(options, linked)
-    return new BatchQueue(new BatchSplitter(handler, report, settings), settings)
+    const settings = settingsFor(
+      options,
+      eventsMax,
+      linked,
+      (worker as Partial<ConsumerApi>).consumer,
+    )
+    const suspects = new Suspects()
+    const splitter = new BatchSplitter(handler, report, suspects, settings)
+    return new BatchQueue(splitter, suspects, settings)
   }
   let queue: BatchQueue<Event> | undefined
   const runOptions: LinkedOptions = {

@@ -18,6 +18,8 @@ export interface LinkedWorker {
         readonly retryDelayMs?: number
         readonly limit?: CheckedLimit | undefined
         readonly limitEach?: CheckedLimitEach | undefined
+        /** It gives each warning once. */
+        readonly onWarning?: (text: string) => void
       }
     | undefined
   /** The name that stands for the worker's topics. */

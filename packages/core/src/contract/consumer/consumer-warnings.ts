@@ -56,6 +56,17 @@ export function permanentErrorWarning(consumer: string, topics: string): string 
   )
 }
 
+/** A wrapper or the worker of an earlier release may not tell these names. */
+export function batchesPauseWarning(consumer?: string, topics?: string): string {
+  const name = consumer === undefined ? 'A consumer' : `Consumer '${consumer}'`
+  return warningText(
+    'GOETHE_BATCHES_PAUSE',
+    `${name}${topics === undefined ? '' : ` of ${describeTopics(topics)}`} pauses between the calls of runBatches(), ` +
+      'because many have failed in a row. In an outage, that is right. If bad events are the cause, throw a ' +
+      "PermanentError for them, or nack their 'deliveries'",
+  )
+}
+
 export function limitDiffersWarning(name: string): string {
   return warningText(
     'GOETHE_LIMIT_DIFFERS',

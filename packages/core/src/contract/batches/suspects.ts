@@ -1,0 +1,29 @@
+/** Tells which retries may make a call fail, so that they stay out of the batches of new events. */
+import type { Delivery } from '../api/consumer-api.js'
+
+/** An event stays in the list if its retry goes to another worker or never comes, so the list needs a bound. */
+const failedIdsMax = 10_000
+
+export class Suspects {
+  /** The events that have failed alone in this worker, oldest first. */
+  readonly #failedIds = new Set<bigint>()
+  #handlerNacks = false
+
+  noteLoneFailure({ event }: Delivery): void {
+    const ids = this.#failedIds.add(event.id)
+    if (ids.size > failedIdsMax) ids.delete(ids.values().next().value!)
+  }
+
+  noteNack(): void {
+    this.#handlerNacks = true
+  }
+
+  /**
+   * A retry may have failed alone in another worker, so each one is a suspect. But an event that a handler has nacked
+   * spoils no call, and batches of their own could double the calls. Once the handler has used `nack`, only the
+   * failures in this worker count.
+   */
+  check({ attempt, event }: Delivery): boolean {
+    return attempt > 1 && (this.#failedIds.delete(event.id) || !this.#handlerNacks)
+  }
+}
