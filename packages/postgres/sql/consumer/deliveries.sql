@@ -153,13 +153,18 @@ declare
   last_id bigint;
   added record;
 begin
-  count := 0;
   -- `orders` has the values of `orderBy` of all workers.
   if c.orders = '{}' then
     added := goethe.add_unordered(c, search, count_max, mark, has_inherited);
-    count := added.count;
-    last_id := added.last_id;
   else
+    added := goethe.add_ordered(c, search, count_max, mark, has_inherited);
+  end if;
+  count := added.count;
+  last_id := added.last_id;
+
+  -- `add_ordered` has met a replay, so each event must search its place.
+  if count is null then
+    count := 0;
     for e in
       select *
       from goethe.find(search, c.read_id, mark, count_max)

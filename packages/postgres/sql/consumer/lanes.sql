@@ -15,18 +15,41 @@ create function goethe.hash_of(value text) returns text language sql stable as $
   select left(encode(sha256(convert_to(value, 'UTF8')), 'base64'), 22)
 $$;
 
+-- The lanes of an event with these tags and this topic. Loops cost much less here than a query.
+create function goethe.lanes_by(orders text[], tags text[], topic text) returns text[]
+language plpgsql stable as $$
+declare
+  lanes text[] := '{}';
+  name text;
+  tag text;
+  lane text;
+begin
+  foreach name in array coalesce(orders, '{}') loop
+    if name = 'topic' then
+      -- No hash contains a line break.
+      lanes := lanes || (E'topic\n' || topic);
+      continue;
+    end if;
+    foreach tag in array coalesce(tags, '{}') loop
+      continue when not starts_with(tag, name || ':');
+      lane := goethe.hash_of(tag);
+      if lane <> all (lanes) then
+        lanes := lanes || lane;
+      end if;
+    end loop;
+  end loop;
+  return lanes;
+end $$;
+
 -- A replay stands in the lane of its original topic. An event that is gone has no lanes.
 create function goethe.lanes_of(orders text[], e goethe.stored_events, is_replay boolean)
 returns text[] language plpgsql stable as $$
 begin
-  return array(
-    select goethe.hash_of(tag)
-    from unnest(e.tags) tag, unnest(orders) name
-    where name <> 'topic' and starts_with(tag, name || ':')
-    union
-    -- No hash contains a line break.
-    select E'topic\n' || case when is_replay then e.origin_topics[1] else e.topic end
-    where 'topic' = any (orders) and e.id is not null);
+  if e.id is null then
+    return '{}';
+  end if;
+  return goethe.lanes_by(
+    orders, e.tags, case when is_replay then e.origin_topics[1] else e.topic end);
 end $$;
 
 -- All its fields are null if the lane is empty.
@@ -138,42 +161,76 @@ begin
   end loop;
 end $$;
 
--- Notes that a delivery has become the first in one of its lanes.
-create function goethe.unblock(of_cursor bigint, of_id bigint) returns void language plpgsql as $$
+-- Notes that deliveries have become the first in some of their lanes. `ids` has an id once for each
+-- such lane.
+create function goethe.unblock_all(of_cursor bigint, ids bigint[]) returns void
+language plpgsql as $$
 declare
-  d goethe.deliveries;
+  row_ids tid[] := goethe.rows_of(of_cursor, ids);
+  first_new bigint;
+  first_retry bigint;
+  keys text[];
 begin
-  if of_id is null then
-    return;
+  with changed as (
+    update goethe.deliveries
+    set blockers = blockers - cardinality(array_positions(ids, id))
+    where ctid = any (row_ids)
+    returning id, rank, ready_at, limit_key, blockers = 0 and due_at is null as is_ready
+  )
+  -- `ready_at` is 0 for a new event, and the key is '' without `limitEach`.
+  select min(rank) filter (where is_ready and ready_at = 0),
+    min(ready_at) filter (where is_ready and ready_at > 0),
+    array_agg(limit_key order by array_position(ids, id)) filter (where limit_key <> '')
+  into first_new, first_retry, keys
+  from changed;
+
+  if first_new is not null or first_retry is not null then
+    perform goethe.lower_floors(of_cursor, new_from => first_new, retry_from => first_retry);
   end if;
-  update goethe.deliveries
-  set blockers = blockers - 1
-  where cursor = of_cursor and id = of_id
-  returning * into d;
-  if found then
-    perform goethe.lower_floor_to(d);
-  end if;
-  -- The key is '' without `limitEach`.
-  if d.limit_key <> '' then
-    perform goethe.add_keys(of_cursor, array[d.limit_key]);
+  if keys is not null then
+    perform goethe.add_keys(of_cursor, keys);
   end if;
 end $$;
 
--- Takes the first delivery out of its lanes, so that the next one in each becomes the first.
-create function goethe.leave_lanes(d goethe.deliveries) returns void language plpgsql as $$
-declare
-  own text;
+create function goethe.unblock(of_cursor bigint, of_id bigint) returns void language plpgsql as $$
 begin
-  foreach own in array coalesce(d.lanes, '{}') loop
-    delete from goethe.lanes l
-    where l.cursor = d.cursor and l.lane = own and l.place = d.place;
-    perform goethe.unblock(d.cursor, (
+  if of_id is not null then
+    perform goethe.unblock_all(of_cursor, array[of_id]);
+  end if;
+end $$;
+
+-- Takes deliveries out of their lanes, in which they must be the first. The next one in each lane
+-- becomes the first.
+create function goethe.all_leave_lanes(of_cursor bigint, leaving goethe.deliveries[]) returns void
+language plpgsql as $$
+declare
+  row_ids tid[];
+  next_ids bigint[];
+begin
+  select
+    array_agg((
+      select ctid
+      from goethe.lanes l
+      where l.cursor = of_cursor and l.lane = own and l.place = d.place)),
+    array_remove(array_agg((
       select l.id
       from goethe.lanes l
-      where l.cursor = d.cursor and l.lane = own and l.place > d.place
+      where l.cursor = of_cursor and l.lane = own and l.place > d.place
       order by l.place
-      limit 1));
-  end loop;
+      limit 1)), null)
+  into row_ids, next_ids
+  from unnest(leaving) d, unnest(d.lanes) own;
+
+  delete from goethe.lanes
+  where ctid = any (row_ids);
+  if next_ids <> '{}' then
+    perform goethe.unblock_all(of_cursor, next_ids);
+  end if;
+end $$;
+
+create function goethe.leave_lanes(d goethe.deliveries) returns void language plpgsql as $$
+begin
+  perform goethe.all_leave_lanes(d.cursor, array[d]);
 end $$;
 
 create function goethe.line_up_again(c goethe.cursors, d goethe.deliveries) returns void

@@ -84,6 +84,73 @@ begin
   end if;
 end $$;
 
+-- Does the same if the consumer has an order. Each delivery gets its id as its `place` in its lanes;
+-- see lanes.sql. Rarely, a replay has that place or a later one. Then this changes nothing, and
+-- `count` is null.
+create function goethe.add_ordered(
+  c goethe.cursors, search jsonb, count_max int, mark bigint, has_inherited boolean,
+  out count int, out last_id bigint
+) language plpgsql as $$
+declare
+  keys text[];
+begin
+  with page as materialized (
+    select id, topic, sequence,
+      not (has_inherited and goethe.was_finished(c.number, topic, id)) as is_open,
+      goethe.lanes_by(c.orders, tags, topic) as lanes,
+      case when c.limit_by is null then '' else goethe.key_of(c.limit_by, event, false) end as key
+    from goethe.find(search, c.read_id, mark, count_max) event
+  ),
+  -- One row for each lane of an event, with the place of the delivery before it, if there is one.
+  -- An event without lanes has one row with a null `lane`.
+  entries as (
+    select page.*, lane,
+      case when lane is not null then coalesce(
+        lag(id) over (partition by lane order by id),
+        (select l.place
+         from goethe.lanes l
+         where l.cursor = c.number and l.lane = own.lane
+         order by l.place desc
+         limit 1)
+      ) end as previous_place
+    from page
+    left join unnest(lanes) own (lane) on true
+    where is_open
+  ),
+  checked as (
+    select not exists (select from entries where previous_place >= id) as all_fit
+  ),
+  entered as (
+    insert into goethe.lanes (cursor, lane, place, id)
+    select c.number, lane, id, id
+    from entries
+    where lane is not null and (select all_fit from checked)
+  ),
+  added as (
+    insert into goethe.deliveries (
+      cursor, id, topic, sequence, rank, limit_key,
+      lanes, place, blockers)
+    select c.number, id, topic, sequence, id, key,
+      lanes, id, count(previous_place)
+    from entries
+    where (select all_fit from checked)
+    group by id, topic, sequence, key, lanes
+    order by id
+  )
+  select case when (select all_fit from checked) then count(*) end,
+    max(id),
+    array_agg(key) filter (where is_open and key <> '')
+  into count, last_id, keys
+  from page;
+
+  if count > 0 then
+    perform goethe.lower_floors(c.number, new_from => c.read_id);
+    if keys is not null then
+      perform goethe.add_keys(c.number, keys);
+    end if;
+  end if;
+end $$;
+
 -- Adds deliveries of new events that are leased from the start, if the consumer has no order and no
 -- keys. The first { wanted } begin an attempt, and the others are leased ahead.
 create function goethe.add_leased(
@@ -255,9 +322,9 @@ begin
   into keys, ordered
   from ended;
 
-  for n in 1 .. coalesce(cardinality(ordered), 0) loop
-    perform goethe.leave_lanes(ordered[n]);
-  end loop;
+  if ordered is not null then
+    perform goethe.all_leave_lanes(of_cursor, ordered);
+  end if;
   if keys is not null then
     perform goethe.free_keys(of_cursor, keys);
   end if;
