@@ -3,6 +3,7 @@ import type { Mutant } from '../mutant.js'
 
 const file = 'packages/postgres/sql/consumer/consume.sql'
 const tests = ['packages/postgres/src/consumer/processes.int.test.ts']
+const sharedStatements = ['packages/postgres/src/consumer/shared-statements.int.test.ts']
 
 export const mutants: Mutant[] = [
   {
@@ -16,11 +17,47 @@ export const mutants: Mutant[] = [
   {
     name: 'an event in PostgreSQL waits for only one of its lanes',
     promise: 'Ordered consumers keep the order',
-    file: 'packages/postgres/sql/consumer/lanes.sql',
-    before: 'd.blockers := d.blockers + found::int;',
-    after: 'd.blockers := greatest(d.blockers, found::int);',
+    file: 'packages/postgres/sql/consumer/transitions.sql',
+    before: 'lanes, id, count(previous_place)',
+    after: 'lanes, id, least(count(previous_place), 1)',
     tests: ['packages/postgres/src/conformance.int.test.ts'],
     title: 'an event with two of the tags waits for both',
+  },
+  {
+    name: 'two acks of one call in PostgreSQL free only one lane of an event',
+    promise: 'No job starves',
+    file: 'packages/postgres/sql/consumer/lanes.sql',
+    before: 'blockers - cardinality(array_positions(ids, id))',
+    after: 'blockers - 1',
+    tests: sharedStatements,
+    title: 'waits for two of them',
+  },
+  {
+    name: 'a call in PostgreSQL passes over the events that exceed its bound on bytes',
+    promise: 'No gap, no duplicate',
+    file: 'packages/postgres/sql/consumer/lease.sql',
+    before: 'case when has_more then take.ids[page.count]',
+    after: 'case when page.count = count_max then take.ids[page.count]',
+    tests: sharedStatements,
+    title: 'bound on bytes',
+  },
+  {
+    name: 'several rounds of tenants in PostgreSQL exceed the room of one',
+    promise: 'Limits hold',
+    file: 'packages/postgres/sql/consumer/key-leases.sql',
+    before: 'limit least(room.slots, k.rounds)',
+    after: 'limit k.rounds',
+    tests: sharedStatements,
+    title: 'go round their tenants',
+  },
+  {
+    name: 'a warm worker in PostgreSQL trusts its old pace, and takes all of a few jobs',
+    promise: 'No job starves',
+    file: 'packages/postgres/src/consumer/pace.ts',
+    before: 'nowMs - this.#finishedAskedAtMs > aheadKeptMs',
+    after: 'this.#finishedAskedAtMs === -Infinity',
+    tests: ['packages/postgres/src/consumer/shares.int.test.ts'],
+    title: 'share ten jobs',
   },
   {
     name: 'a consumer in PostgreSQL takes a repeated call for a new one',

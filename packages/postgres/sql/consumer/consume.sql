@@ -40,6 +40,11 @@ begin
   if count_max > 0 and c.stale_keys_after is null then
     has_changed := goethe.release_due(c, (request->>'stepsMax')::int) or has_changed;
     -- `limit_by` is the `by` of `limitEach`.
+    if jsonb_exists(request, 'shares') and c.limit_by is null then
+      count_max := goethe.share_of(c, request, count_max, mark);
+      wanted := least(wanted, count_max);
+      request := request || jsonb_build_object('wanted', wanted, 'ahead', count_max - wanted);
+    end if;
     if c.limit_by is not null then
       step := goethe.lease_by_keys(c, request, mark);
     elsif goethe.can_lease_unread(c, request) then

@@ -5,11 +5,12 @@ import type { ConsumerContext } from './consumer-context.js'
 import type { Stop } from './wake-ups.js'
 import { isOutage } from '../database/outage.js'
 
-/** It waits through an outage. After `stop`, it resolves too. */
+/** It waits through an outage. After `stop`, it resolves too. `whileBusy` waits for the caller's own worker. */
 export async function untilIdle(
   { database, lifecycle, wakeUps, name, settings, watcher, appendDue }: ConsumerContext,
   waitsForRetries: boolean,
   stop: Stop,
+  whileBusy: () => Promise<void> | undefined,
 ): Promise<void> {
   const request = {
     ...name,
@@ -29,6 +30,8 @@ export async function untilIdle(
       if (!hasPassed) await database.change('catch_up', { ...name, stepsMax: consumerStepsMax })
       if (isIdle) return
       await wakeUps.untilChange({ change }, stop)
+      // Each call of a busy worker is a change, and a look after each would compete with the jobs.
+      await whileBusy()
     } catch (error) {
       if (!isOutage(error)) throw error
     }

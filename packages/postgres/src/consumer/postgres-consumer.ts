@@ -97,7 +97,7 @@ export class PostgresConsumer extends ConsumerShell {
     if (this.#worker !== undefined) await this.#worker.joined
     // A consumer from the start needs no position, and an instance that only waits stores none.
     else if (from.type !== 'start' || inheritProgress) await join(this.#context, undefined, stop)
-    await untilIdle(this.#context, waitForRetries, stop)
+    await untilIdle(this.#context, waitForRetries, stop, () => this.#worker?.whileBusy(stop))
   }
 
   #start(): Worker {

@@ -12,7 +12,7 @@ import {
   onAbort,
   nextTurn,
 } from '@goethe/core/engine'
-import { aheadKeptMs, consumerStepsMax } from '../limits.js'
+import { aheadKeptMs, busyWaitMs, consumerStepsMax } from '../limits.js'
 import type { Demand, Joined } from '../operations/consumers.js'
 import type { CursorName } from '../operations/fields.js'
 import type { ConsumerContext } from './consumer-context.js'
@@ -56,6 +56,8 @@ export class Worker implements DeliveryOwner {
   readonly #ending = new Stop()
   /** The program's requests for events. There are none while events are leased ahead. */
   readonly #takers: { resolve(next: Next): void; reject(error: unknown): void }[] = []
+  /** Each of these ends a call of `whileBusy`. */
+  readonly #emptyWaits = new Set<() => void>()
   #ahead: Lease[] = []
   /** Grows when the instance gives those back. Later events that are on their way must not overtake them. */
   #returns = 0
@@ -118,6 +120,7 @@ export class Worker implements DeliveryOwner {
   }
 
   send(settlement: Settlement): void {
+    if (settlement.action === 'ack') this.#pace.noteFinished(settlement.lease.askedAtMs)
     this.#calls.add(settlement)
     this.#callSoon()
   }
@@ -140,6 +143,21 @@ export class Worker implements DeliveryOwner {
   stopAsking(): void {
     this.#asks = false
     this.#callSoon()
+  }
+
+  /** Resolves when the program holds no event after a call, or after `busyWaitMs`, or after `stop`. */
+  whileBusy(stop: Stop): Promise<void> {
+    return new Promise((resolve) => {
+      if (this.held.size === 0 || stop.isStopped) return resolve()
+      const end = (): void => {
+        cancelTimer()
+        this.#emptyWaits.delete(end)
+        resolve()
+      }
+      const cancelTimer = this.context.database.realClock.setTimer(end, busyWaitMs)
+      this.#emptyWaits.add(end)
+      stop.onStop = end
+    })
   }
 
   /** Gives back the events that are leased ahead. */
@@ -213,6 +231,8 @@ export class Worker implements DeliveryOwner {
     this.#receive(reply, returns === this.#returns)
     this.#isCalling = false
     this.#rest.note(reply)
+    this.#pace.noteReply(demand.wanted + demand.ahead, reply)
+    if (this.held.size === 0) for (const onEmpty of this.#emptyWaits) onEmpty()
     this.#drained = reply.isDrained ? reply : undefined
     if (reply.isDrained) void nextTurn().then(() => (this.#drained = undefined))
     const wantsMore = demand.wanted > 0 && this.#takers.length > 0 && !reply.isPaused
@@ -234,7 +254,9 @@ export class Worker implements DeliveryOwner {
     const wanted = Math.min(this.#takers.length, room, consumerStepsMax)
     const lacking = maxAttempts > 1 && !this.#asksAtOnce ? this.#pace.ahead - this.#ahead.length : 0
     const ahead = Math.max(Math.min(lacking, room - wanted, consumerStepsMax - wanted), 0)
-    return { wanted, ahead, searches: this.#searches || undefined }
+    const shares =
+      wanted + ahead > 1 && !this.#asksAtOnce && this.#pace.mustShare(this.#calls.elapsedMs())
+    return { wanted, ahead, searches: this.#searches || undefined, shares: shares || undefined }
   }
 
   #receive({ leased, moves }: Reply, keepsAhead: boolean): void {

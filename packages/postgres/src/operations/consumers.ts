@@ -111,6 +111,8 @@ export interface Demand {
   readonly wanted: number
   readonly ahead: number
   readonly searches?: Flag
+  /** Leaves the other workers their share of a few events; see `share_of`. */
+  readonly shares?: Flag
   readonly leaves?: Flag
 }
 

@@ -12,8 +12,9 @@ const allCode = schemaSql().replaceAll(/--.*/g, '')
 /** `Database.textOf` adds these to each request. */
 const commonKeys = ['now', 'reading', 'knows', 'openedLog', 'checksLog']
 
-/** These operations share `due_time` with `append_due`, and never send its flag. */
+/** These operations share routines with others, and never send these flags of them. */
 const neverSent: Record<string, string[]> = {
+  remote_step: ['shares'],
   news: ['isAsked'],
   append: ['isAsked'],
   describe_progress: ['isAsked'],
