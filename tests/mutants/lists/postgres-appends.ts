@@ -85,7 +85,7 @@ export const mutants: Mutant[] = [
     before: 'greatest(last_id + 1, coalesce(p.time, now))',
     after: 'coalesce(p.time, now)',
     tests: [shortWays],
-    title: 'the same rows',
+    title: 'the clock is behind',
   },
   {
     name: 'a restart of PostgreSQL continues the span of history',

@@ -140,6 +140,13 @@ describe.skipIf(!hasPostgres)('the short ways of appends', () => {
     }
   })
 
+  test('the loop gives the next id too if the clock is behind', async () => {
+    const log = await openLog()
+    await log.append('a', 'early', { time: start + 100n })
+    const receipt = await log.append('a', 'x', { producer: { id: 'shop', sequence: 1 } })
+    expect(receipt.firstId).toBe(start + 101n)
+  })
+
   test('a lone append comes after the events that are pending', async () => {
     const log = await database.open({ holdScheduled: true })
     await leave(database, log.schema, (events) => events.append('a', 'pending'))
@@ -162,7 +169,7 @@ describe.skipIf(!hasPostgres)('the short ways of appends', () => {
       const waiting = "select from pg_locks where locktype = 'advisory' and not granted"
       await expect.poll(async () => (await database.pool.query(waiting)).rowCount).toBe(1)
       await other.query('commit')
-      expect(await appended).toMatch(/^GOETHE_CONFLICT/)
+      expect(await appended).toEqual(expect.stringMatching(/^GOETHE_CONFLICT/))
     },
   )
 })
