@@ -64,6 +64,9 @@ describe.skipIf(!hasPostgres)('with two servers', () => {
     const append = (log: PostgresLog, key: string): Promise<unknown> =>
       log.append('orders', key, { idempotencyKey: key })
 
+    const worker = old.consumer('orders', 'mailer')
+    const working = worker.run(() => {}, { onError() {} }).catch((error: unknown) => error)
+
     // Nobody tells this instance of the move. It appends until the log refuses.
     const forgotten = ['a', 'b'].map(async (name) => {
       for (let number = 0; ; number++) {
@@ -101,6 +104,7 @@ describe.skipIf(!hasPostgres)('with two servers', () => {
 
     const refused = await Promise.all(forgotten)
     for (const { error } of refused) expect(error).toMatchObject({ code: 'GOETHE_FORBIDDEN' })
+    expect(await working).toMatchObject({ code: 'GOETHE_FORBIDDEN' })
     await run(open)
     const moved = await openAcme(to)
     const keys = async (): Promise<string[]> =>

@@ -30,29 +30,8 @@ test.skipIf(!hasNats || !hasPostgres)(
     await using broker = await NatsServer.start()
     await using acme = await openPostgresLog(database.address, { schema: 'acme' })
     await using bolt = await openPostgresLog(database.address, { schema: 'bolt' })
-    const nats = await connect({
-      servers: broker.address,
-      maxReconnectAttempts: -1,
-      reconnectTimeWait: 50,
-    })
-    onTestFinished(() => nats.close())
-    const manager = await jetstreamManager(nats)
-    const stored = (): Promise<number> =>
-      manager.streams.info('orders').then(
-        ({ state }) => state.messages,
-        () => -1,
-      )
-
-    function startRelay(tenant: string): ChildProcess {
-      const env = { TENANT: tenant, DATABASE_URL: database.address, NATS_URL: broker.address }
-      const child = spawn(process.execPath, [join(import.meta.dirname, 'relay.mjs')], {
-        env: { ...process.env, ...env },
-      })
-      // The relay reports each publish that fails.
-      child.stderr.on('data', () => {})
-      onTestFinished(() => void child.kill('SIGKILL'))
-      return child
-    }
+    const { nats, manager, stored } = await watch(broker)
+    const startRelay = (tenant: string): ChildProcess => spawnRelay(tenant, database, broker)
 
     /** Spares CI the wait until the leases of a killed relay have run out. */
     async function letLeasesRunOut(): Promise<void> {
@@ -129,3 +108,64 @@ test.skipIf(!hasNats || !hasPostgres)(
     expect(byOrder).toEqual(expected)
   },
 )
+
+test.skipIf(!hasNats || !hasPostgres)(
+  'the relay keeps a changed stream, adds a lost one again, and no tag passes for a header',
+  async () => {
+    await using database = await PostgresServer.start([], copyTemplate)
+    await using broker = await NatsServer.start()
+    await using log = await openPostgresLog(database.address, { schema: 'acme' })
+    const { manager, stored } = await watch(broker)
+    const lag = async (): Promise<number | undefined> => (await log.cursors())[0]?.lag
+    const dayNs = 86_400e9
+    await manager.streams.add({ name: 'orders', subjects: ['orders.*'], duplicate_window: dayNs })
+
+    const tags = ['order:1', 'Nats-Msg-Id:7', 'Nats-Expected-Stream:other', 'Nats-Rollup:all']
+    await log.append('orders', { tags, data: 1 })
+    spawnRelay('acme', database, broker)
+    await expect.poll(lag).toBe(0)
+    await log.cursor('orders', 'relay').seek('start')
+    await expect.poll(lag).toBe(0)
+    expect(await manager.streams.info('orders')).toMatchObject({
+      config: { duplicate_window: dayNs },
+      state: { messages: 1 },
+    })
+
+    await broker.kill()
+    await broker.loseFiles()
+    await broker.resume()
+    await log.append('orders', { tags, data: 2 })
+    await expect.poll(lag).toBe(0)
+    await expect.poll(stored).toBe(1)
+    await log.cursor('orders', 'relay').seek('start')
+    await expect.poll(stored).toBe(2)
+  },
+)
+
+/** Connects to the broker. `stored` counts the messages of the stream, and is -1 without an answer. */
+async function watch(broker: NatsServer) {
+  const nats = await connect({
+    servers: broker.address,
+    maxReconnectAttempts: -1,
+    reconnectTimeWait: 50,
+  })
+  onTestFinished(() => nats.close())
+  const manager = await jetstreamManager(nats)
+  const stored = (): Promise<number> =>
+    manager.streams.info('orders').then(
+      ({ state }) => state.messages,
+      () => -1,
+    )
+  return { nats, manager, stored }
+}
+
+function spawnRelay(tenant: string, database: PostgresServer, broker: NatsServer): ChildProcess {
+  const env = { TENANT: tenant, DATABASE_URL: database.address, NATS_URL: broker.address }
+  const child = spawn(process.execPath, [join(import.meta.dirname, 'relay.mjs')], {
+    env: { ...process.env, ...env },
+  })
+  // The relay reports each publish that fails.
+  child.stderr.on('data', () => {})
+  onTestFinished(() => void child.kill('SIGKILL'))
+  return child
+}

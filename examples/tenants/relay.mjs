@@ -1,5 +1,5 @@
 // Publishes the topic `orders` of one tenant to NATS JetStream. Run it under a supervisor that restarts it.
-import { jetstream, jetstreamManager } from '@nats-io/jetstream'
+import { JetStreamApiCodes, jetstream, jetstreamManager } from '@nats-io/jetstream'
 import { connect, headers, nanos } from '@nats-io/transport-node'
 import { openPostgresLog } from 'goethe/postgres'
 
@@ -17,14 +17,10 @@ const nats = await connect({ servers, maxReconnectAttempts: -1, reconnectTimeWai
 void nats.closed().then((error) => {
   if (error) throw error
 })
-const hourMs = 3_600_000
-const manager = await jetstreamManager(nats)
-await manager.streams.add({
-  name: 'orders',
-  subjects: ['orders.*'],
-  duplicate_window: nanos(hourMs), // must outlast an outage of the relay or the broker
-  max_age: nanos(7 * 24 * hourMs),
-})
+const { streams } = await jetstreamManager(nats)
+/** @type {Promise<void> | undefined} */
+let ensuring
+await ensureStream()
 const broker = jetstream(nats)
 const options = { schema: tenant, createSchema: false, requireSameLog: true }
 const log = await openPostgresLog(database, options)
@@ -39,8 +35,14 @@ await worker.run(
   async (event) => {
     if (event.redacted) return
     // Two logs can have the same id, so the message id also names the tenant.
-    const message = { msgID: `${tenant}:${event.id}`, headers: headersOf(event) }
-    await broker.publish(`orders.${tenant}`, event.payload, message) // waits for the broker's ack
+    const message = { headers: headersOf(`${tenant}:${event.id}`, event) }
+    try {
+      await broker.publish(`orders.${tenant}`, event.payload, message) // waits for the broker's ack
+    } catch (error) {
+      // The broker may have come back without its stream.
+      await ensureStream().catch(console.error)
+      throw error
+    }
   },
   { concurrency: 64 },
 )
@@ -48,9 +50,35 @@ await worker.run(
 await log.close()
 await nats.close()
 
-/** @param {import('goethe/core').LogEvent} event */
-function headersOf({ type, tags }) {
+/** Handlers that fail together share one request. */
+function ensureStream() {
+  return (ensuring ??= addMissingStream().finally(() => (ensuring = undefined)))
+}
+
+/** An operator may have changed the stream, and the broker then refuses to add it again. */
+async function addMissingStream() {
+  const stream = await streams.info('orders').catch((error) => {
+    if (error.code !== JetStreamApiCodes.StreamNotFound) throw error
+  })
+  if (stream) return
+  const hourMs = 3_600_000
+  await streams.add({
+    name: 'orders',
+    subjects: ['orders.*'],
+    duplicate_window: nanos(hourMs), // must outlast an outage of the relay or the broker
+    max_age: nanos(7 * 24 * hourMs),
+  })
+  console.error("Added the stream 'orders'. If the broker has lost it, rewind the relays.")
+}
+
+/**
+ * @param {string} messageId
+ * @param {import('goethe/core').LogEvent} event
+ */
+function headersOf(messageId, { type, tags }) {
   const all = headers()
+  // The id must come first, because NATS 2.9 looks for its name only once, also in the values.
+  all.set('Nats-Msg-Id', messageId)
   if (type !== undefined) all.set('Event-Type', type)
   all.set('Event-Tags', JSON.stringify(tags))
   return all

@@ -2,6 +2,8 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { freePort } from '../../../packages/core/tests-support/free-ports.js'
 import { type TempFolder, tempFolder } from '../../../packages/core/tests-support/temp-folder.js'
@@ -51,6 +53,11 @@ export class NatsServer {
     const running = this.#process
     this.#process = undefined
     if (running?.kill('SIGKILL')) await once(running, 'exit')
+  }
+
+  /** Removes all streams of a killed server. */
+  async loseFiles(): Promise<void> {
+    await rm(join(this.#folder.path, 'jetstream'), { recursive: true })
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
