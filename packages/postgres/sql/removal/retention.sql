@@ -1,77 +1,129 @@
 -- Keeps topics within their retention.
 --
--- Every process has a timer. At each tick, it compares the database's clock with the time that has passed by its own
--- monotonic clock, because a clock that jumps ahead must not remove young events. The processes share the result in
--- `retention_clock`. The first one that finds a run due claims it there, asks for the due topics, and calls `trim` for
--- them. If it dies, the next run does the rest.
+-- Every process has a timer. At each tick, it compares the database's clock with the time that has
+-- passed by its own monotonic clock, because a clock that jumps ahead must not remove young events.
+-- The processes share the result in `retention_clock`. The first one that finds a run due claims it
+-- there, asks for the due topics, and calls `trim` for them. If it dies, the next run does the rest.
 --
--- A run visits only the topics whose `due_at` has come. That time may be too early, and the run then corrects it. It must
--- never be too late. Appends do not touch it, so each run first notes which topics have got events since the last one.
--- A topic whose first event a holding cursor has yet to read waits for that cursor instead of a time.
+-- A run visits only the topics whose `due_at` has come. That time may be too early, and the run then
+-- corrects it. It must never be too late. Appends do not touch it, so each run first notes which
+-- topics have got events since the last one. A topic whose first event a holding cursor has yet to
+-- read waits for that cursor instead of a time.
+--
+-- Two columns of `topics` say what a topic waits for:
+--
+--   held_by = ''   No event is due before `due_at`, in UNIX nanoseconds. 0 means that the next run
+--                  must look at the topic.
+--   otherwise      `held_by` is the `name_of_holder` of a cursor, and `due_at` is the id of the
+--                  event that this cursor has yet to read.
+--
+-- All events up to a mark are durable, and readers stop at `last_mark`.
 
--- Stores { retention } for { topic }, and answers true. For a topic without events, earlier releases expect false.
-create function goethe.set_retention(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+-- Stores { retention } for { topic }, and answers true. For a topic without events, earlier
+-- releases expect false.
+create function goethe.set_retention(request jsonb) returns jsonb
+language plpgsql with fixed plans as $$
 begin
   -- The first tick needs an earlier time to compare with.
-  update goethe.retention_clock set version = version + 1, ticked_at = goethe.now(request) where ticked_at is null;
+  update goethe.retention_clock
+  set version = version + 1, ticked_at = goethe.now(request)
+  where ticked_at is null;
   perform goethe.lock_log();
-  update goethe.topics set retention = nullif(request->'retention', 'null'), held_by = '', due_at = 0
-    where topic = request->>'topic';
+  -- The null of JSON lifts the retention. The next run must look at the topic.
+  update goethe.topics
+  set retention = nullif(request->'retention', 'null'), held_by = '', due_at = 0
+  where topic = request->>'topic';
   if found then
-    delete from goethe.early_retentions where topic = request->>'topic';
+    delete from goethe.early_retentions
+    where topic = request->>'topic';
+  -- Callers know `early_retentions`, which wait for their topics, from version 3 of the schema on.
   elsif not goethe.knows_enough(request, 3) then
     return 'false';
   else
-    delete from goethe.early_retentions where topic = request->>'topic';
-    insert into goethe.early_retentions select request->>'topic', request->'retention' where request->'retention' <> 'null';
+    delete from goethe.early_retentions
+    where topic = request->>'topic';
+    insert into goethe.early_retentions
+    select request->>'topic', request->'retention'
+    where request->'retention' <> 'null';
   end if;
   return 'true';
 end $$;
 
-create function goethe.read_retention_clock(request jsonb) returns jsonb language sql stable as $$
-  select jsonb_build_object('version', version, 'tickedAt', ticked_at::text, 'ranAt', ran_at::text, 'state', state,
-    'now', goethe.now(request)::text, 'lastId', goethe.last_mark()::text)
+-- `retention_clock` has one row. `ticked_at` is the last tick of any process, `ran_at` the start of
+-- the last run, and `state` what the processes know about jumps of the clock.
+create function goethe.read_retention_clock(request jsonb) returns jsonb
+language sql stable as $$
+  select jsonb_build_object(
+    'version', version,
+    'tickedAt', ticked_at::text,
+    'ranAt', ran_at::text,
+    'state', state,
+    'now', goethe.now(request)::text,
+    'lastId', goethe.last_mark()::text)
   from goethe.retention_clock
 $$;
 
--- Stores { tickedAt, ranAt, state }, unless another process has replaced { version }. Answers whether it did.
-create function goethe.write_retention_clock(request jsonb) returns jsonb language plpgsql as $$
+-- Stores { tickedAt, ranAt, state }, unless another process has replaced { version }. Answers
+-- whether it did.
+create function goethe.write_retention_clock(request jsonb) returns jsonb
+language plpgsql as $$
 begin
   update goethe.retention_clock
-    set version = version + 1, ticked_at = (request->>'tickedAt')::bigint,
-      ran_at = coalesce((request->>'ranAt')::bigint, ran_at), state = coalesce(request->'state', state)
-    where version = (request->>'version')::bigint;
+  set version = version + 1,
+    ticked_at = (request->>'tickedAt')::bigint,
+    ran_at = coalesce((request->>'ranAt')::bigint, ran_at),
+    state = coalesce(request->'state', state)
+  where version = (request->>'version')::bigint;
   return to_jsonb(found);
 end $$;
 
--- The id of a topic's first event up to a mark, and whether that event exceeds the count or the bytes. `due_at` is when
--- the retention removes it, if the topic gets no further events.
-create function goethe.first_retained(t goethe.topics, mark bigint,
-  out first_id bigint, out is_too_large boolean, out due_at bigint) language plpgsql stable as $$
+-- The id of a topic's first event up to a mark, and whether that event exceeds the count or the
+-- bytes. `due_at` is when the retention removes it, if the topic gets no further events.
+create function goethe.first_retained(
+  t goethe.topics, mark bigint,
+  out first_id bigint, out is_too_large boolean, out due_at bigint)
+language plpgsql stable as $$
 declare
+  -- The largest bigint.
   never constant bigint := 9223372036854775807;
   size int;
   head record;
 begin
-  select e.id, octet_length(e.payload) into first_id, size from goethe.stored_events e
-    where e.topic = any (array[t.topic]) and e.id > t.trimmed_id and e.id <= mark order by e.topic, e.id limit 1;
+  -- With `=` instead of `any`, the planner could walk the primary key.
+  select e.id, octet_length(e.payload)
+  into first_id, size
+  from goethe.stored_events e
+  where e.topic = any (array[t.topic]) and e.id > t.trimmed_id and e.id <= mark
+  order by e.topic, e.id
+  limit 1;
+  -- A retention with another key than `ageMs` limits the count or the bytes.
   if found and t.retention - 'ageMs' <> '{}' then
     head := goethe.topic_end(t.topic, mark);
     is_too_large := head.sequence - t.trimmed_sequence > (t.retention->>'count')::bigint
       or head.bytes - t.trimmed_bytes - greatest(size, 1) >= (t.retention->>'bytes')::bigint;
   end if;
-  due_at := case when is_too_large then 0 else least(first_id + (t.retention->>'ageMs')::numeric * 1000000, never) end;
+  -- An id is a time in nanoseconds. `least` ignores the null of a missing event or age.
+  due_at := case
+    when is_too_large then 0
+    else least(first_id + (t.retention->>'ageMs')::numeric * 1000000, never)
+  end;
 end $$;
 
 -- A topic as a process gets it. The process decides about the age of the first event.
-create function goethe.describe_retained(t goethe.topics, first_id bigint, is_too_large boolean) returns jsonb
+create function goethe.describe_retained(t goethe.topics, first_id bigint, is_too_large boolean)
+returns jsonb
 language sql stable as $$
   select jsonb_build_object(
-    'topic', t.topic, 'retention', t.retention, 'firstId', first_id::text, 'isTooLarge', is_too_large)
+    'topic', t.topic,
+    'retention', t.retention,
+    'firstId', first_id::text,
+    'isTooLarge', is_too_large)
 $$;
 
--- The first { limit } topics with a retention after the name { after }. Processes of release 0.5 ask for these.
-create function goethe.retained_topics(request jsonb) returns jsonb language plpgsql stable with fixed plans as $$
+-- The first { limit } topics with a retention after the name { after }. Processes of release 0.5
+-- ask for these.
+create function goethe.retained_topics(request jsonb) returns jsonb
+language plpgsql stable with fixed plans as $$
 declare
   mark bigint := goethe.last_mark();
 begin
@@ -79,33 +131,46 @@ begin
     select goethe.describe_retained(t, oldest.first_id, oldest.is_too_large)
     from goethe.topics t, goethe.first_retained(t, mark) oldest
     where t.retention is not null and t.topic > request->>'after'
-    order by t.topic limit (request->>'limit')::int));
+    order by t.topic
+    limit (request->>'limit')::int));
 end $$;
 
--- One process at a time works out times. Otherwise one could store a time that lacks an event which another has noted.
-create function goethe.lock_retention() returns void language sql as $$
+-- One process at a time works out times. Otherwise one could store a time that lacks an event which
+-- another has noted. The table's oid keeps the lock apart from those of other logs.
+create function goethe.lock_retention() returns void
+language sql as $$
   select pg_advisory_xact_lock('goethe.retention_clock'::regclass::oid::int, 0)
 $$;
 
--- Stores the `held_by` and the `due_at` of topics. One that has got another retention or a redaction since it was read
--- stays due. The lock of the log keeps these updates from a deadlock with a redaction.
-create function goethe.store_due_times(topics goethe.topics[]) returns void language plpgsql as $$
+-- Stores the `held_by` and the `due_at` of topics. One that has got another retention or a
+-- redaction since it was read stays due. The lock of the log keeps these updates from a deadlock
+-- with a redaction.
+create function goethe.store_due_times(topics goethe.topics[]) returns void
+language plpgsql as $$
 declare
   own goethe.topics;
 begin
   if topics = '{}' then return; end if;
   perform goethe.lock_log();
   foreach own in array topics loop
-    update goethe.topics t set
-      (held_by, due_at) = (select case when is_same then own.held_by else '' end, case when is_same then own.due_at else 0 end
-        from (select (t.retention, t.first_id) = (own.retention, own.first_id)
-          and (own.held_by = '' or goethe.holder_of_first(t, own.due_at) = own.held_by)) compared (is_same))
+    update goethe.topics t
+    set (held_by, due_at) = (
+      select
+        case when is_same then own.held_by else '' end,
+        case when is_same then own.due_at else 0 end
+      from (
+        -- Another `first_id` means that the topic was deleted and created again.
+        select (t.retention, t.first_id) = (own.retention, own.first_id)
+          and (own.held_by = '' or goethe.holder_of_first(t, own.due_at) = own.held_by)
+      ) compared (is_same))
     where t.topic = own.topic;
   end loop;
 end $$;
 
--- Lowers `due_at` for the topics of the next events after `noted_id`, up to { throughId }. Answers whether events are left.
-create function goethe.note_growth(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+-- Lowers `due_at` for the topics of the next events after `noted_id`, up to { throughId }. Answers
+-- whether events are left. `due_at` takes account of all events up to `noted_id`.
+create function goethe.note_growth(request jsonb) returns jsonb
+language plpgsql with fixed plans as $$
 declare
   events_max constant int := 1000;
   last_id bigint := request->>'throughId';
@@ -121,14 +186,31 @@ begin
   after := (select noted_id from goethe.retention_clock);
   if (after < last_id) is not true or goethe.is_importing() then return 'false'; end if;
   mark := goethe.last_mark();
-  -- Only a topic that waits for a time can become due earlier. A few of these cost less than the events.
-  names := array(select x.topic from goethe.topics x
-    where x.retention is not null and x.held_by = '' and x.due_at > 0 order by x.due_at, x.topic limit 21);
+  -- Only a topic that waits for a time can become due earlier. Up to 20 of these cost less than
+  -- the events.
+  names := array(
+    select x.topic
+    from goethe.topics x
+    where x.retention is not null and x.held_by = '' and x.due_at > 0
+    order by x.due_at, x.topic
+    limit 21);
   if cardinality(names) > 20 then
-    select array_agg(distinct topic), case when count(*) = events_max then max(id) else last_id end into names, through
-      from (select id, topic from goethe.stored_events where id > after and id <= last_id order by id limit events_max) events;
+    select
+      array_agg(distinct topic),
+      case when count(*) = events_max then max(id) else last_id end
+    into names, through
+    from (
+      select id, topic
+      from goethe.stored_events
+      where id > after and id <= last_id
+      order by id
+      limit events_max) events;
   end if;
-  for t in select x.* from unnest(names) name, lateral (select * from goethe.topics where topic = name offset 0) x
+  -- `offset 0` makes the planner look up each name by itself.
+  for t in
+    select x.*
+    from unnest(names) name,
+      lateral (select * from goethe.topics where topic = name offset 0) x
     where x.retention is not null and x.held_by = '' and x.due_at > 0
   loop
     due_at := (goethe.first_retained(t, mark)).due_at;
@@ -137,43 +219,75 @@ begin
     changed := changed || t;
   end loop;
   perform goethe.store_due_times(changed);
-  update goethe.retention_clock set noted_id = least(through, mark) where true;
+  update goethe.retention_clock
+  set noted_id = least(through, mark)
+  where true;
   return to_jsonb(through < least(last_id, mark));
 end $$;
 
--- Another query ends the wait of a holder's topics, so the name changes with it.
-create function goethe.name_of_holder(c goethe.cursors) returns text language sql stable as $$
+-- The number of a cursor, then a space and the hash of its query if it has one. Another query ends
+-- the wait of a holder's topics, so the name changes with it.
+create function goethe.name_of_holder(c goethe.cursors) returns text
+language sql stable as $$
   select concat_ws(' ', c.number, goethe.hash_of(c.query::text))
 $$;
 
--- The name of a cursor that holds the first event of a topic and has yet to read it. Null if there is none.
-create function goethe.holder_of_first(t goethe.topics, first_id bigint) returns text language plpgsql stable as $$
+-- The name of a cursor that holds the first event of a topic and has yet to read it. Null if there
+-- is none.
+create function goethe.holder_of_first(t goethe.topics, first_id bigint) returns text
+language plpgsql stable as $$
 begin
-  return (select goethe.name_of_holder(c) from goethe.holders_of(t.topic) c where c.read_id < first_id
-    and exists (select from goethe.find(goethe.search_in(t.topic, c.query), first_id - 1, first_id, 1)) limit 1);
+  return (
+    select goethe.name_of_holder(c)
+    from goethe.holders_of(t.topic) c
+    where c.read_id < first_id
+      -- The cursor's query matches that one event.
+      and exists (
+        select
+        from goethe.find(goethe.search_in(t.topic, c.query), first_id - 1, first_id, 1))
+    limit 1);
 end $$;
 
--- Whether the first event of a topic is an open job of a holding consumer, or a replayed dead letter.
-create function goethe.is_first_open(t goethe.topics, first_id bigint) returns boolean language plpgsql stable as $$
+-- Whether the first event of a topic is an open job of a holding consumer, or a replayed dead
+-- letter.
+create function goethe.is_first_open(t goethe.topics, first_id bigint) returns boolean
+language plpgsql stable as $$
 begin
-  return coalesce((goethe.first_replay(t.topic)).id = first_id, false) or exists (select from goethe.holders_of(t.topic) c,
-    lateral (select from goethe.deliveries d where d.cursor = c.number and d.id = first_id and not d.is_replay offset 0) open);
+  return coalesce((goethe.first_replay(t.topic)).id = first_id, false)
+    or exists (
+      select
+      from goethe.holders_of(t.topic) c,
+        lateral (
+          select
+          from goethe.deliveries d
+          where d.cursor = c.number and d.id = first_id and not d.is_replay
+          offset 0) open);
 end $$;
 
 -- The highest `due_at` that has come for the topics with this `held_by`.
-create function goethe.due_through(holder text, now bigint) returns bigint language plpgsql stable as $$
+create function goethe.due_through(holder text, now bigint) returns bigint
+language plpgsql stable as $$
 begin
   if holder = '' then return now; end if;
-  return coalesce((select read_id from goethe.cursors c
-    where number = split_part(holder, ' ', 1)::bigint and hold and goethe.name_of_holder(c) = holder), 9223372036854775807);
+  -- If the holder is gone or has changed, all its topics are due, up to the largest bigint.
+  return coalesce(
+    (select read_id
+      from goethe.cursors c
+      where number = split_part(holder, ' ', 1)::bigint
+        and hold
+        and goethe.name_of_holder(c) = holder),
+    9223372036854775807);
 end $$;
 
--- Visits up to { limit } holders, and topics whose time has come by { dueBy }, behind the position { after }. Answers the
--- { topics } that have something to remove, and the next { after }, which is null at the end.
-create function goethe.due_topics(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+-- Visits up to { limit } holders, and topics whose time has come by { dueBy }, behind the position
+-- { after }. Answers the { topics } that have something to remove, and the next { after }, which is
+-- null at the end. A position is an array of `held_by`, `due_at` and `topic`.
+create function goethe.due_topics(request jsonb) returns jsonb
+language plpgsql with fixed plans as $$
 declare
   due_by bigint := request->>'dueBy';
   work_left int := request->>'limit';
+  -- The defaults lie before all topics. A null holder ends the run.
   holder text := coalesce(request->'after'->>0, '');
   after_at bigint := coalesce((request->'after'->>1)::bigint, -1);
   after_topic text := coalesce(request->'after'->>2, '');
@@ -189,27 +303,46 @@ begin
   mark := goethe.last_mark();
   while holder is not null and work_left > 0 loop
     through := goethe.due_through(holder, due_by);
-    for t in select * from goethe.topics x
-      where x.retention is not null and x.held_by = holder and (x.due_at, x.topic) > (after_at, after_topic)
-        and x.due_at <= through order by x.due_at, x.topic limit work_left
+    for t in
+      select *
+      from goethe.topics x
+      where x.retention is not null
+        and x.held_by = holder
+        and (x.due_at, x.topic) > (after_at, after_topic)
+        and x.due_at <= through
+      order by x.due_at, x.topic
+      limit work_left
     loop
       work_left := work_left - 1;
       after_at := t.due_at;
       after_topic := t.topic;
       oldest := goethe.first_retained(t, mark);
-      t.held_by := coalesce(case when oldest.due_at <= due_by then goethe.holder_of_first(t, oldest.first_id) end, '');
+      t.held_by := coalesce(
+        case when oldest.due_at <= due_by then goethe.holder_of_first(t, oldest.first_id) end,
+        '');
       t.due_at := case when t.held_by = '' then oldest.due_at else oldest.first_id end;
       if t.held_by = '' and t.due_at <= due_by and not goethe.is_first_open(t, oldest.first_id) then
         due := due || goethe.describe_retained(t, oldest.first_id, oldest.is_too_large);
       end if;
-      if t.held_by <> holder or t.due_at > due_by or holder <> '' then changed := changed || t; end if;
+      -- A topic that was due and still is needs no write.
+      if t.held_by <> holder or t.due_at > due_by or holder <> '' then
+        changed := changed || t;
+      end if;
     end loop;
     exit when work_left = 0;
-    select x.held_by, -1, '' into holder, after_at, after_topic from goethe.topics x
-      where x.retention is not null and x.held_by > holder order by x.held_by, x.due_at, x.topic limit 1;
+    -- The next holder, and the position before its topics.
+    select x.held_by, -1, ''
+    into holder, after_at, after_topic
+    from goethe.topics x
+    where x.retention is not null and x.held_by > holder
+    order by x.held_by, x.due_at, x.topic
+    limit 1;
     work_left := work_left - 1;
   end loop;
   perform goethe.store_due_times(changed);
-  return jsonb_build_object('topics', due,
-    'after', case when holder is not null then jsonb_build_array(holder, after_at::text, after_topic) end);
+  return jsonb_build_object(
+    'topics', due,
+    'after', case
+      when holder is not null then jsonb_build_array(holder, after_at::text, after_topic)
+    end);
 end $$;
