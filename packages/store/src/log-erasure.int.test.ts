@@ -77,6 +77,10 @@ describe.each<[string, (path: string) => Database]>([
       const database = databaseAt(directory)
       await using log = await filled(database)
       await log.redact('people', erasure)
+      // The log takes no pause while its clock stands still.
+      const elapsedMs = clock.elapsedMs.bind(clock)
+      let readings = 0
+      vi.spyOn(clock, 'elapsedMs').mockImplementation(() => elapsedMs() + ++readings / 1e6)
       const setTimer = vi.spyOn(clock, 'setTimer')
       const compactRange = database.compactRange!.bind(database)
       let waited: Promise<void> | undefined

@@ -3,6 +3,9 @@ import { type Clock, elapsedMsOf } from '../../contract/clock.js'
 /** A step seems very long if the process was stopped or the disk hung. An erasure must not wait as long again. */
 const stepPauseMsMax = 10_000
 
+/** So many readings take about a millisecond, which is the coarsest resolution of a browser's clock. */
+const clockReadingsMax = 10_000
+
 /** Background work pauses after each step for as long as it took, so that the store has time for its own work. */
 export class StepPauses {
   readonly #kind: 'background' | undefined
@@ -12,7 +15,7 @@ export class StepPauses {
   #isEnded = false
   #skips = 0
 
-  /** A pause of the kind 'background' does not keep the process running. */
+  /** A pause of the kind 'background' does not keep the process running. Calls may wait for the other kind. */
   constructor(clock: Clock, kind?: 'background') {
     this.#kind = kind
     this.#clock = clock
@@ -42,6 +45,8 @@ export class StepPauses {
 
   async pause(pauseMs: number): Promise<void> {
     if (pauseMs <= 0 || this.#isEnded) return
+    // A step seems long if a test has moved its clock meanwhile. That test may now wait for a call instead of moving it again.
+    if (this.#kind !== 'background' && this.#standsStill()) return
     await new Promise<void>((resolve) => {
       const cancel = this.#clock.setTimer(resolve, pauseMs, this.#kind)
       this.#endPause = () => {
@@ -49,5 +54,13 @@ export class StepPauses {
         resolve()
       }
     })
+  }
+
+  /** A real clock moves while this code runs, but a manual one and fake timers do not. */
+  #standsStill(): boolean {
+    const firstMs = this.#elapsedMs()
+    for (let count = 0; count < clockReadingsMax; count++)
+      if (this.#elapsedMs() !== firstMs) return false
+    return true
   }
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { manualClock } from '../../testing.js'
+import { creepingClock } from '../../../tests-support/creeping-clock.js'
 import { TrimThrottle } from './trim-throttle.js'
 
 it.for([
@@ -9,7 +9,7 @@ it.for([
 ])(
   'after a megabyte beside $appended appended bytes, a trim pauses: $pauses',
   async ({ appended, pauses }) => {
-    const clock = manualClock()
+    const clock = creepingClock()
     let bytes = 0
     const throttle = new TrimThrottle(clock, () => bytes)
     throttle.begin()

@@ -130,7 +130,7 @@ export class Erasures {
     if (names.length === 0) return
     if (this.#refusal !== undefined) throw this.#refusal()
     this.insist()
-    // If a test has moved its clock during a step, the pause after it would last until the clock moves again.
+    // The current pause may have seconds left.
     if (this.#waiters.size === 0) this.#pauses.skip()
     await new Promise<void>((resolve, reject) => {
       const stopListening = signal && onAbort(signal, () => waiter.end(abortedError(signal)))

@@ -162,3 +162,16 @@ it('closes while a call of enforceRetention waits for an earlier run', async () 
   await log.close()
   expect(await Promise.all(calls)).toEqual([undefined, undefined])
 })
+
+it('enforceRetention does not wait for a manual clock that has moved during a run', async () => {
+  const clock = manualClock()
+  await using log = await open(clock)
+  const topics = Array.from({ length: 12 }, (_, number) => `camera-${number}`)
+  for (const topic of topics) await log.setRetention(topic, { ageMs: 2.5 * day })
+  for (let round = 0; round < 4; round++) {
+    for (const topic of topics) await log.append(topic, new Uint8Array(100_000))
+    clock.advance(day)
+  }
+  await log.enforceRetention()
+  expect(await log.read('*').toArray()).toHaveLength(24)
+})
