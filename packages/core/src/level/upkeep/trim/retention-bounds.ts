@@ -1,5 +1,7 @@
 /** Finds the events of a topic that exceed its retention. */
-import { trailingId, within } from '../../store/keyspace.js'
+import { type TopicRecord, encodeTopicRecord } from '../../../contract/format/topic-record.js'
+import { compareBytes, trailingId, within } from '../../store/keyspace.js'
+import { deletesPerBatch } from '../../tuning.js'
 import type { RetentionTime } from '../../../contract/removal/retention-time.js'
 import { findSequence, idOf } from '../../read/time-index.js'
 import { firstOf } from '../../read/topic-catalog.js'
@@ -19,6 +21,15 @@ interface BeyondRetention {
   isHeld: boolean
   /** The first event and the age at which it goes, if it is still too young. */
   young?: YoungEvent | undefined
+  /** If this is set, the result is incomplete. Let other rewrites have their turn, and call again with it. */
+  unfinished?: ByteSearch | undefined
+}
+
+/** How far the search for the events beyond the limit `bytes` has come. */
+export interface ByteSearch {
+  readonly record: TopicRecord
+  readonly through: bigint
+  readonly excess: number
 }
 
 export interface YoungEvent {
@@ -30,12 +41,16 @@ export async function beyondRetention(
   context: TrimContext,
   state: TopicState,
   time: RetentionTime,
+  unfinished?: ByteSearch,
 ): Promise<BeyondRetention> {
   const { record, trimmed, lastSequence } = state
   if (record?.retention == null || trimmed.sequence >= lastSequence) {
     return { throughId: undefined, isHeld: false }
   }
   const { ageMs, bytes, count } = record.retention
+  const byBytes = bytes === undefined ? 0n : await beyondBytes(context, state, bytes, unfinished)
+  if (typeof byBytes !== 'bigint')
+    return { throughId: undefined, isHeld: false, unfinished: byBytes }
   const aged = ageMs === undefined ? undefined : await beyondAge(context, state, ageMs, time)
   let through = aged?.throughId ?? trimmed.id
   const raise = (id: bigint): void => {
@@ -45,7 +60,7 @@ export async function beyondRetention(
     const first = lastSequence - count + 1
     raise(idOf(await findSequence(context.store, state, context.intervalNs, first)) - 1n)
   }
-  if (bytes !== undefined) raise(await beyondBytes(context, state, bytes))
+  raise(byBytes)
   return {
     throughId: through > trimmed.id ? through : undefined,
     isHeld: aged?.isHeld ?? false,
@@ -74,26 +89,39 @@ export function isOldByClock({ id, ageMs }: YoungEvent, time: RetentionTime): bo
 
 /**
  * Reads only the blocks that will be trimmed: from the start of the topic until the rest is small
- * enough.
+ * enough. If another rewrite has changed the topic since an earlier part, the search begins again and
+ * then goes to its end.
  */
 async function beyondBytes(
   context: TrimContext,
   state: TopicState,
   bytes: number,
-): Promise<bigint> {
-  let excess = state.bytes - state.trimmed.bytes - bytes
-  let through = state.trimmed.id
+  earlier: ByteSearch | undefined,
+): Promise<bigint | ByteSearch> {
+  const record = state.record!
+  const continues = earlier !== undefined && isSameRecord(earlier.record, record)
+  let { through, excess } = continues
+    ? earlier
+    : { through: state.trimmed.id, excess: state.bytes - state.trimmed.bytes - bytes }
   if (excess <= 0) return through
+  let blocksLeft = earlier === undefined || continues ? deletesPerBatch : Infinity
   const range = { ...within(state.eventsPrefix), gte: state.eventKey(through + 1n) }
   for await (const [key, value] of context.store.scan(range)) {
     if (trailingId(key) <= through) continue
     for (const { lastId, payloadBytes } of await partsAt(context, state, key, value)) {
+      // A merge may have joined this block with one that an earlier part has counted.
+      if (lastId <= through) continue
       excess -= payloadBytes
       if (excess < 0) return through
       through = lastId
     }
+    if (--blocksLeft === 0) return { record, through, excess }
   }
   return through
+}
+
+function isSameRecord(one: TopicRecord, other: TopicRecord): boolean {
+  return compareBytes(encodeTopicRecord(one), encodeTopicRecord(other)) === 0
 }
 
 /** Divides a block into the parts that retention removes as a whole. */

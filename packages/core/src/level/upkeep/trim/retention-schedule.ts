@@ -3,7 +3,12 @@ import type { Retention, TrimResult } from '../../../contract/api/topic-api.js'
 import type { Clock } from '../../../contract/clock.js'
 import { queueBytesPerPayload } from '../../../contract/limits.js'
 import { retentionTimeOperation } from '../../store/meta.js'
-import { type YoungEvent, beyondRetention, isOldByClock } from './retention-bounds.js'
+import {
+  type ByteSearch,
+  type YoungEvent,
+  beyondRetention,
+  isOldByClock,
+} from './retention-bounds.js'
 import type { RetentionTime } from '../../../contract/removal/retention-time.js'
 import {
   heldTopicsMax,
@@ -214,11 +219,17 @@ export class RetentionSchedule {
     this.#visits.set(topic, visit)
     let retention: Retention | null = null
     // During a trim, the state may still count blocks that are gone. Later ones would go in their place.
-    const beyond = await rewrites.run(async () => {
-      const state = await states.load(topic)
-      retention = state.record?.retention ?? null
-      return beyondRetention(this.#context, state, this.#time)
-    })
+    const search = (unfinished?: ByteSearch) =>
+      rewrites.runInBulk(async () => {
+        const state = await states.load(topic)
+        retention = state.record?.retention ?? null
+        return beyondRetention(this.#context, state, this.#time, unfinished)
+      })
+    let beyond = await search()
+    while (beyond.unfinished !== undefined) {
+      if (this.#isInterrupted) return false
+      beyond = await search(beyond.unfinished)
+    }
     visit.isWithin = beyond.throughId === undefined
     visit.young = beyond.young
     if (beyond.throughId === undefined) return beyond.isHeld

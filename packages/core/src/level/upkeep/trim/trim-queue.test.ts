@@ -98,6 +98,36 @@ describe('removals that wait together', () => {
     expect(await problemsOf(log)).toEqual([])
   })
 
+  it('let a short trim go ahead of a large retention', async () => {
+    const many = names(100)
+    const { level, log, writes } = await filled(many, 25)
+    await using _ = log
+    await log.append('short', ['a', 'b'])
+    await Promise.all(many.map((topic) => log.setRetention(topic, { count: 1 })))
+    writes.length = 0
+    const { held, release } = holdNextWrite(level)
+    const retention = log.enforceRetention()
+    await held
+    const short = log.trim('short', { before: 2 })
+    release()
+    await Promise.all([short, retention])
+    const at = writes.findIndex((keys) => keys.some((key) => key.endsWith('short')))
+    expect(at).toBeLessThan(3)
+    expect(writes[at]!.filter((key) => key.includes('t-'))).toEqual([])
+    expect(await countsOf(log, many)).toEqual(Array(100).fill(1))
+  })
+
+  it.each(['short', 'long'])(
+    'leave an exact retention by bytes if a trim of %s interrupts its search',
+    async (rival) => {
+      const { log } = await filled(['long', 'short'], deletesPerBatch + 120)
+      await using _ = log
+      await log.setRetention('long', { bytes: 100 * 'event'.length })
+      await Promise.all([log.enforceRetention(), log.trim(rival, { before: 8 })])
+      expect(await countsOf(log, ['long'])).toEqual([100])
+    },
+  )
+
   it.each<[string, ReadTopics]>([
     ['its topic', 't-1'],
     ['a prefix', { prefix: 't-1' }],

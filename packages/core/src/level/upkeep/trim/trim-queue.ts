@@ -3,7 +3,8 @@
  * deletions. Without it, a commit with the blocks of 50 topics would be rewritten 50 times, each with a synced write.
  *
  * A step gives each of the first waiting topics a share of its blocks, and `trim-step.ts` writes them as one atomic batch.
- * A topic with more to remove goes to the end of the queue, so a long trim does not delay a short one.
+ * The first step of a call has a queue of its own, so a short trim waits for only one step of the long ones and of retention.
+ * Those take turns in the other queue.
  */
 import {
   deletesPerBatch,
@@ -36,12 +37,19 @@ interface Waiting {
   reject(error: unknown): void
 }
 
+interface Queue {
+  readonly isBulk: boolean
+  /** In the order of their turns. */
+  readonly waiting: Set<Waiting>
+  /** True until its next step is planned. */
+  isScheduled: boolean
+}
+
 export class TrimQueue {
   readonly #context: TrimContext
   readonly #commits = new CommitKeys()
-  /** In the order of their turns. */
-  readonly #waiting = new Set<Waiting>()
-  #isRunning = false
+  readonly #first: Queue = { isBulk: false, waiting: new Set(), isScheduled: false }
+  readonly #bulk: Queue = { isBulk: true, waiting: new Set(), isScheduled: false }
 
   constructor(context: TrimContext) {
     this.#context = context
@@ -50,20 +58,33 @@ export class TrimQueue {
   /** Resolves after the write of the order's last step. */
   run(order: TrimOrder): Promise<TrimEnd> {
     return new Promise((resolve, reject) => {
-      this.#waiting.add({ order, count: 0, resolve, reject })
-      if (!this.#isRunning) void this.#runSteps()
+      this.#add(order.isOfRetention ? this.#bulk : this.#first, {
+        order,
+        count: 0,
+        resolve,
+        reject,
+      })
     })
   }
 
-  async #runSteps(): Promise<void> {
-    this.#isRunning = true
-    while (this.#waiting.size > 0) await this.#context.rewrites.run(() => this.#step())
-    this.#isRunning = false
+  #add(queue: Queue, waiting: Waiting): void {
+    queue.waiting.add(waiting)
+    this.#schedule(queue)
+  }
+
+  #schedule(queue: Queue): void {
+    if (queue.isScheduled || queue.waiting.size === 0) return
+    queue.isScheduled = true
+    const { rewrites } = this.#context
+    const step = (): Promise<void> => this.#step(queue)
+    void (queue.isBulk ? rewrites.runInBulk(step) : rewrites.run(step))
   }
 
   /** It never rejects, because each error belongs to a caller. */
-  async #step(): Promise<void> {
-    const parts = await this.#plan()
+  async #step(queue: Queue): Promise<void> {
+    const parts = await this.#plan(queue.waiting)
+    queue.isScheduled = false
+    this.#schedule(queue)
     const outcomes = await writeStep(this.#context, this.#commits, [...parts.values()])
     for (const [at, waiting] of [...parts.keys()].entries()) {
       const outcome = outcomes[at]!
@@ -73,24 +94,24 @@ export class TrimQueue {
       }
       const { count, status } = outcome.value
       waiting.count += count
-      if (status === 'more') this.#waiting.add(waiting)
+      if (status === 'more') this.#add(this.#bulk, waiting)
       else waiting.resolve({ count: waiting.count, status })
     }
   }
 
   /** Takes the orders of one step out of the queue, and reads what each of them removes. */
-  async #plan(): Promise<Map<Waiting, StepPart>> {
+  async #plan(queue: Set<Waiting>): Promise<Map<Waiting, StepPart>> {
     const { states, throttle } = this.#context
     const parts = new Map<Waiting, StepPart>()
     const topics = new Set<string>()
     const room = { blocks: deletesPerBatch, bytes: rewrittenBytesMax, deletions: deletedTopicsMax }
-    const share = Math.ceil(deletesPerBatch / Math.min(this.#waiting.size, sharesPerTrimStep))
+    const share = Math.ceil(deletesPerBatch / Math.min(queue.size, sharesPerTrimStep))
     throttle.begin()
-    for (const waiting of this.#waiting) {
+    for (const waiting of queue) {
       const { order } = waiting
       // A plan must know the result of the one before it in its topic.
       if (topics.has(order.topic)) continue
-      this.#waiting.delete(waiting)
+      queue.delete(waiting)
       topics.add(order.topic)
       try {
         const state = await states.load(order.topic)

@@ -25,6 +25,8 @@ export interface TrimOrder {
   readonly effect: Effect | undefined
   /** The commit of each step asks this. After false, the order removes nothing more. */
   readonly mayGoOn?: ((state: TopicState) => boolean) | undefined
+  /** Such an order lets the first steps of calls go ahead. */
+  readonly isOfRetention?: boolean | undefined
   readonly losses?: TrimLosses | undefined
   /** If this is set, the last step also deletes the topic, unless it has got a later event that must stay. */
   readonly deletion?: TopicRemains | undefined

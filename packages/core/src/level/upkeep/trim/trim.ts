@@ -18,15 +18,15 @@ import { TrimLosses } from './trim-losses.js'
 import type { RemovalContext } from './trim-queue.js'
 
 /**
- * Removes the events with an id up to `throughId`, but none that a consumer holds. The trim ends early if `isWanted` returns
- * false before a write.
+ * Removes the events with an id up to `throughId`, but none that a consumer holds. Retention passes `isWanted`, and its trim
+ * ends early if that returns false before a write.
  */
 export async function trimTopic(
   context: RemovalContext,
   topic: string,
   throughId: bigint,
   effect: Effect | undefined,
-  isWanted: (state: TopicState) => boolean = () => true,
+  isWanted?: (state: TopicState) => boolean,
 ): Promise<TrimResult> {
   const { states, cursors, trims } = context
   const losses = new TrimLosses(context, topic)
@@ -40,7 +40,8 @@ export async function trimTopic(
       topic,
       throughId: heldBy === undefined ? throughId : hold!.id,
       effect,
-      mayGoOn: (state) => !hasNewHold() && isWanted(state),
+      mayGoOn: (state) => !hasNewHold() && isWanted?.(state) !== false,
+      isOfRetention: isWanted !== undefined,
       losses,
     })
     count += end.count
