@@ -41,6 +41,7 @@ import {
   checkProjection,
 } from './projection-options.js'
 import { ReadModel, type Standing } from './read-model.js'
+import { awaitReplica } from './replica-wait.js'
 import { Reporter } from './reporter.js'
 import { Standby, isOfNewerEvent } from './standby.js'
 import {
@@ -63,7 +64,8 @@ export interface ProjectionRunOptions {
 export interface CatchUpOptions extends ProjectionRunOptions {
   /**
    * The receipt of an append. The call applies no later event, unless a new version needs it before queries can
-   * read that version. Default: the end of the log.
+   * read that version. On a replica of PostgreSQL, it waits up to 30 seconds for the append, and then rejects with
+   * GOETHE_UNAVAILABLE. Default: the end of the log.
    */
   upTo?: Pick<Receipt, 'lastId'> | undefined
 }
@@ -217,7 +219,12 @@ export class Projection<
     await this.#call(options, async (signal) => {
       const attempts = new Attempts(this.#options)
       try {
-        await this.#catchUp(upTo?.lastId, signal, attempts)
+        const id = upTo?.lastId
+        const appliedId = await this.#catchUp(id, signal, attempts)
+        // The append may be of other topics, or a replica may not have had it yet.
+        const isOpen = id !== undefined && appliedId < id
+        if (isOpen && (await awaitReplica(this.#history, id, this.#options.clock, signal)))
+          await this.#catchUp(id, signal, attempts)
       } catch (error) {
         if (this.#closing.signal.aborted) throw closedError(this.#options.store.name)
         await this.#checkNoReplica(error)
@@ -279,20 +286,21 @@ export class Projection<
     }
   }
 
-  /** Applies the events up to `id`, or waits for the newer code that must apply them. */
-  async #catchUp(id: bigint | undefined, signal: AbortSignal, attempts: Attempts): Promise<void> {
+  /** Applies the events up to `id`, or waits for the newer code that must apply them. Resolves with the last applied id, or 0n if it has waited. */
+  async #catchUp(id: bigint | undefined, signal: AbortSignal, attempts: Attempts): Promise<bigint> {
     for (;;) {
       try {
-        if (id === undefined) await this.#applyStored(signal, attempts)
-        else await this.#applyUpTo(id, signal, attempts)
-        return
+        const { progress } = await (id === undefined
+          ? this.#applyStored(signal, attempts)
+          : this.#applyUpTo(id, signal, attempts))
+        return progress.lastId
       } catch (error) {
         if (!ReplacedError.is(error) && !isOfNewerEvent(error)) throw error
         const endId = id ?? (await this.#history.endId())
         if (ReplacedError.is(error)) {
           this.#hold.replaced()
-          if (await this.#standby.awaitReplacement(endId, signal)) return
-        } else if (await this.#standby.awaitOthers(endId, signal)) return
+          if (await this.#standby.awaitReplacement(endId, signal)) return 0n
+        } else if (await this.#standby.awaitOthers(endId, signal)) return 0n
         else throw error
       }
     }
@@ -357,17 +365,19 @@ export class Projection<
   }
 
   /** Without progress it reports no success, because a later event may be failing. */
-  async #applyUpTo(id: bigint, signal: AbortSignal, attempts: Attempts): Promise<void> {
+  async #applyUpTo(id: bigint, signal: AbortSignal, attempts: Attempts): Promise<Standing> {
     const before = await this.#begin()
     if (signal.aborted) throw abortedError(signal)
     this.#reporter.stands(before.progress.lastId)
-    if (before.shownId !== undefined) await this.#applyStored(signal, attempts)
-    else if (before.progress.lastId >= id) await this.#continuity.checkLog(before.progress)
-    else {
-      const options = { to: id + 1n, consistency: 'linearizable', signal } as const
-      const { progress } = await this.#applyAfter(before, options, attempts)
-      await this.#continuity.check(progress, [])
+    if (before.shownId !== undefined) return await this.#applyStored(signal, attempts)
+    if (before.progress.lastId >= id) {
+      await this.#continuity.checkLog(before.progress)
+      return before
     }
+    const options = { to: id + 1n, consistency: 'linearizable', signal } as const
+    const after = await this.#applyAfter(before, options, attempts)
+    await this.#continuity.check(after.progress, [])
+    return after
   }
 
   /** Applies the events after the last applied one. */

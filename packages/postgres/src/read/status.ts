@@ -10,12 +10,15 @@ export interface PostgresLogStatus {
   indexIntervalMs: number
   /** False on a replica, on a read-only connection, and until an import is complete. It ignores the role's rights. */
   writable: boolean
+  /** True on a replica, whose reads may lack the latest appends. Otherwise it is missing. */
+  isReplica?: true
   /** Number of redactions and deletions that any process has begun and that have not ended. */
   pendingErasures: number
 }
 
 const writableSql = `
-  select (current_setting('transaction_read_only') = 'off' and not goethe.is_importing())::text as answer`
+  select (current_setting('transaction_read_only') = 'off' and not goethe.is_importing())::text as answer,
+    pg_is_in_recovery()::text as is_replica`
 
 export async function statusOf(
   { database, facts }: LogContext,
@@ -32,6 +35,7 @@ export async function statusOf(
     durability: facts.durability,
     indexIntervalMs: facts.intervalMs,
     writable: row!['answer'] === 'true',
+    ...(row!['is_replica'] === 'true' && { isReplica: true as const }),
     pendingErasures,
   })
 }
