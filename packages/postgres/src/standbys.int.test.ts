@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { EventLogApi, GoetheError } from '@goethe/core'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { Projection, postgresStore } from '../../projections/src/index.js'
 import { movablePool, queryOnce } from '../tests-support/connections.js'
 import { faultyPool, lostConnection } from '../tests-support/faulty-pool.js'
@@ -235,6 +235,55 @@ describe.skipIf(!hasPostgres)('replicas and dumps', () => {
     const other = database.newPool(pool.options)
     await expect(openPostgresLog(other, { schema: 'missing' })).rejects.toMatchObject(refusal)
     expect(errors).toEqual([])
+  })
+
+  test('catchUp up to a receipt waits until a lagging replica has that append', async () => {
+    const log = await database.open()
+    await log.append('a', '1')
+    const standby = await newStandby()
+    const pool = database.newPool({ connectionString: standby.address })
+    const replica = await database.open({ schema: log.schema }, pool)
+    const applied: string[] = []
+    await using projection = new Projection(replica as unknown as EventLogApi, 'a', {
+      store: postgresStore(database.pool, 'of_replica'),
+      apply: (events) => void applied.push(...events.map((event) => event.text())),
+    })
+    await projection.catchUp()
+    await queryOnce(standby, 'select pg_wal_replay_pause()')
+    const pauseState = () => queryOnce(standby, 'select pg_get_wal_replay_pause_state() as state')
+    await expect.poll(pauseState).toEqual([{ state: 'paused' }])
+    const upTo = await log.append('a', '2')
+    const status = replica.status.bind(replica)
+    // The replica goes on only after the projection has seen that it is behind.
+    vi.spyOn(replica, 'status').mockImplementation(() =>
+      status().finally(() => queryOnce(standby, 'select pg_wal_replay_resume()')),
+    )
+    await projection.catchUp({ upTo })
+    expect(applied).toEqual(['1', '2'])
+  })
+
+  test('an export that a replica ends names the setting that prevents it', async () => {
+    const log = await database.open()
+    await log.append('a', '1')
+    const standby = await newStandby()
+    await queryOnce(standby, 'alter system set max_standby_streaming_delay = 0')
+    await queryOnce(standby, 'select pg_reload_conf()')
+    const pool = database.newPool({ connectionString: standby.address })
+    const replica = await database.open({ schema: log.schema }, pool)
+    const idleSql = "select from pg_stat_activity where state = 'idle in transaction'"
+    let conflict: Promise<void> | undefined
+    async function causeConflict(): Promise<void> {
+      // The replica must take this lock too, and ends the transactions that have read the table.
+      await database.pool.query(
+        `do $$ begin lock "${log.schema}".log, "${log.schema}".marks, "${log.schema}".topics; end $$`,
+      )
+      await log.append('a', '2')
+      await expect.poll(() => queryOnce(standby, idleSql)).toEqual([])
+    }
+    await expect(replica.exportTo(() => (conflict ??= causeConflict()))).rejects.toMatchObject({
+      code: 'GOETHE_UNAVAILABLE',
+      message: expect.stringContaining('max_standby_streaming_delay'),
+    })
   })
 
   test('the promotion of a lagging standby begins a new history', async () => {

@@ -99,7 +99,7 @@ export function existingLog({ schema }: PostgresPlace, { log }: DatabaseState): 
 }
 
 function withAdvice(error: unknown, byCode: typeof advices = advices): unknown {
-  const advice = isGoetheError(error) ? byCode[error.code] : undefined
-  if (advice === undefined) return error
+  if (!isGoetheError(error) || byCode[error.code] === undefined) return error
+  const advice = error.details.hasAdvice ? undefined : byCode[error.code]
   return new Failure(messageOf(error), { advice, exitCode: exitCodeOf(error), cause: error })
 }

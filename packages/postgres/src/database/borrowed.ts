@@ -38,6 +38,8 @@ export class Borrowed {
   mayBeRunning = false
   /** If somebody cancels the wait for a synchronous standby, PostgreSQL only warns, and reports success. */
   isUnreplicated = false
+  /** Why the connection has broken. If it was idle then, the driver does not tell the next statement. */
+  breakage: unknown
   readonly #connection: PostgresConnection
   readonly #socket: Socket | undefined
   /** The answers that have not come yet, each with the function that rejects it. */
@@ -121,6 +123,7 @@ export class Borrowed {
   }
 
   readonly #onError = (error: unknown): void => {
+    this.breakage ??= error
     for (const fail of this.#pending.values()) fail(error)
   }
 

@@ -80,6 +80,11 @@ export function isReadOnly(error: unknown): boolean {
   return sqlStateOf(error) === '25006'
 }
 
+/** True if a replica has ended a read-only transaction, because it had to apply changes of the primary. */
+export function isRecoveryConflict(error: unknown): boolean {
+  return sqlStateOf(error) === '40001' || messageOf(error).includes('conflict with recovery')
+}
+
 /** True if admission.sql has refused a change, because the schema has another log now. */
 export function isOtherLog(error: unknown): boolean {
   return sqlStateOf(error) === 'GT024'

@@ -2,7 +2,7 @@
 import { GoetheError, closedError } from '@goethe/core/engine'
 import { activityOf } from './activity.js'
 import type { Loan, Row } from './attempt.js'
-import { messageOf, refusalOf } from './failures.js'
+import { isRecoveryConflict, messageOf, refusalOf } from './failures.js'
 import { turnsOf } from './pool-turns.js'
 import type { PostgresPool } from './pool.js'
 import { inSchema } from './schema-name.js'
@@ -52,8 +52,18 @@ export class Snapshot {
       const refusal = refusalOf(cause, true)
       if (refusal !== undefined) throw refusal
       this.#isBroken = true
-      const message = `The export has lost its connection to PostgreSQL: ${messageOf(cause)}. Make it again`
-      throw new GoetheError('GOETHE_UNAVAILABLE', message, { cause })
+      throw lostError(this.#loan.connection.breakage ?? cause)
     }
   }
+}
+
+function lostError(cause: unknown): GoetheError {
+  const hasAdvice = isRecoveryConflict(cause)
+  const message = hasAdvice
+    ? `The replica has ended the export: ${messageOf(cause)}. Raise max_standby_streaming_delay on the replica above the duration of the export, or export from the primary`
+    : `The export has lost its connection to PostgreSQL: ${messageOf(cause)}. Make it again`
+  return new GoetheError('GOETHE_UNAVAILABLE', message, {
+    cause,
+    ...(hasAdvice && { details: { hasAdvice } }),
+  })
 }
