@@ -1,9 +1,15 @@
 /** Computes what a command is about to remove from a topic, so that the command can announce it. */
-import type { EventLogApi, PositionInput, Retention, TopicDescription } from '@goethe/core'
-import { cursorPages } from '../listing/cursor-pages.js'
+import type {
+  CursorDescription,
+  EventLogApi,
+  PositionInput,
+  Retention,
+  TopicDescription,
+} from '@goethe/core'
 import { escapeControls } from '../output/payload.js'
 import { formatCount, plural } from '../output/quantity-text.js'
 import { formatTime } from '../arguments/time.js'
+import { listHolds } from './holding-cursors.js'
 
 /** The `count` oldest events of a topic, and the last of them if there is one. */
 interface Removal {
@@ -15,13 +21,14 @@ interface Removal {
   readonly heldBy: string | undefined
 }
 
-/** Computes what `trim` removes. */
+/** Computes what `trim` removes. It lists the topic's `holds` unless it gets them. */
 export function removalBefore(
   log: EventLogApi,
   topic: string,
   before: PositionInput,
+  holds?: readonly CursorDescription[],
 ): Promise<Removal> {
-  return removalOf(log, topic, async ({ last }) => {
+  return removalOf(log, topic, holds, async ({ last }) => {
     const kept = before === 'end' ? undefined : await log.seek(topic, before)
     return kept === undefined ? last.sequence : kept.sequence - 1
   })
@@ -36,7 +43,7 @@ export function removalByRetention(
   topic: string,
   { ageMs, bytes, count }: Retention,
 ): Promise<Removal> {
-  return removalOf(log, topic, async (description) => {
+  return removalOf(log, topic, undefined, async (description) => {
     const { first, last } = description
     const beyond = [(first?.sequence ?? 1) - 1]
     if (count !== undefined) beyond.push(last.sequence - count)
@@ -70,6 +77,7 @@ export function removalText(topic: string, { count, last, left, heldBy }: Remova
 async function removalOf(
   log: EventLogApi,
   topic: string,
+  holds: readonly CursorDescription[] | undefined,
   wantedOf: (description: TopicDescription) => Promise<number>,
 ): Promise<Removal> {
   const description = await log.describe(topic)
@@ -77,17 +85,15 @@ async function removalOf(
   if (first === undefined) return { count: 0, last: undefined, left: 0, heldBy: undefined }
   let through = Math.min(await wantedOf(description), last.sequence)
   let heldBy: string | undefined
-  for await (const page of cursorPages(log, topic)) {
-    for (const cursor of page.filter(({ hold }) => hold)) {
-      // A cursor over several topics stands at an id.
-      const sequence =
-        cursor.topic === topic
-          ? cursor.sequence
-          : ((await log.seek(topic, { after: cursor.id }))?.sequence ?? Infinity) - 1
-      if (sequence >= through) continue
-      through = sequence
-      heldBy = cursor.consumer
-    }
+  for (const cursor of holds ?? (await listHolds(log, topic))) {
+    // A cursor over several topics stands at an id.
+    const sequence =
+      cursor.topic === topic
+        ? cursor.sequence
+        : ((await log.seek(topic, { after: cursor.id }))?.sequence ?? Infinity) - 1
+    if (sequence >= through) continue
+    through = sequence
+    heldBy = cursor.consumer
   }
   const count = Math.max(through - first.sequence + 1, 0)
   const left = last.sequence - first.sequence + 1 - count

@@ -1,29 +1,32 @@
-import { type EventLogApi, type ExpiryLog, GoetheError } from '@goethe/core'
-import { cursorPages } from '../listing/cursor-pages.js'
+import { type CursorDescription, type EventLogApi, type ExpiryLog, GoetheError } from '@goethe/core'
+import { holdsOfManyTopics } from './holding-cursors.js'
 import { removalBefore } from './removal.js'
 
 /** Returns a log for a dry run of `expireTopics`. Its trims and deletions only predict their outcome. */
 export function withoutRemovals(log: EventLogApi): ExpiryLog {
+  const holdsOf = holdsOfManyTopics(log)
   return {
     read: (topics, options) => log.read(topics, options),
     topics: (options) => log.topics(options),
     describe: (topic) => log.describe(topic),
     async trim(topic, { before }) {
-      const { count, last, heldBy } = await removalBefore(log, topic, before)
+      const { count, last, heldBy } = await removalBefore(log, topic, before, await holdsOf(topic))
       return { count, throughSequence: last?.sequence ?? 0, heldBy }
     },
     async deleteTopic(topic) {
-      if (await isInUse(log, topic))
+      if (await isInUse(log, topic, await holdsOf(topic)))
         throw new GoetheError('GOETHE_CONFLICT', `Topic '${topic}' is in use`)
     },
   }
 }
 
 /** Whether `deleteTopic` with `ifUnused` refuses the topic. */
-async function isInUse(log: EventLogApi, topic: string): Promise<boolean> {
+async function isInUse(
+  log: EventLogApi,
+  topic: string,
+  holds: readonly CursorDescription[],
+): Promise<boolean> {
   if ((await log.scheduled(topic, { limit: 1 })).length > 0) return true
-  for await (const page of cursorPages(log, topic)) {
-    if (page.some((cursor) => cursor.hold && cursor.topic === topic)) return true
-  }
-  return (await removalBefore(log, topic, 'end')).heldBy !== undefined
+  if (holds.some((cursor) => cursor.topic === topic)) return true
+  return (await removalBefore(log, topic, 'end', holds)).heldBy !== undefined
 }

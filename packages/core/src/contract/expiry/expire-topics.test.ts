@@ -102,6 +102,14 @@ test.for(['GOETHE_CORRUPT', 'GOETHE_FORBIDDEN'] as const)(
   },
 )
 
+test('a run that may trim no topic says that it has removed nothing', async () => {
+  await fill(names(3))
+  vi.spyOn(log, 'trim').mockRejectedValue(new GoetheError('GOETHE_FORBIDDEN', 'No'))
+  await expect(expire()).rejects.toThrow(
+    "The run has removed nothing, and could not expire 's-0000' and 2 more: No",
+  )
+})
+
 test('a log that refuses the conditions of a deletion ends the run, and keeps all topics', async () => {
   await fill(names(60))
   const refusal = new ArgumentError("Unknown option 'ifUnused'")

@@ -45,11 +45,14 @@ export class ExpiryRun {
     if (this.#firstFailure === undefined) return this.#result
     const { topic, error } = this.#firstFailure
     const others = this.#failureCount === 1 ? '' : ` and ${this.#failureCount - 1} more`
-    throw new GoetheError(
-      error.code,
-      `The run has expired all topics except '${topic}'${others}: ${error.message}`,
-      { cause: error, details: { ...error.details, topic } },
-    )
+    const hasRemoved = this.#result.events + this.#result.topics > 0
+    const outcome = hasRemoved
+      ? 'has expired all topics except'
+      : 'has removed nothing, and could not expire'
+    throw new GoetheError(error.code, `The run ${outcome} '${topic}'${others}: ${error.message}`, {
+      cause: error,
+      details: { ...error.details, topic },
+    })
   }
 
   /** Resolves with false if damage has ended the read. */
