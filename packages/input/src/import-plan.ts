@@ -10,6 +10,10 @@ import { InputError } from './input-error.js'
 import { lastIdOf } from './last-id.js'
 import type { InputEvent } from './new-event.js'
 
+const adviceOnDots =
+  'Only its type, its tags or its metadata differ. Up to release 0.11, an import did not find a nested field whose name ' +
+  'has dots. To continue such an import, leave out the option for that field. '
+
 interface ImportPlanOptions extends ComparisonOptions {
   /** The topic's existing events come from an earlier run of this import. */
   resume: boolean
@@ -143,12 +147,13 @@ export class ImportPlan {
   }
 
   /** It proposes to add the whole input only if the log cannot have any of its rows. */
-  #adviceOnOtherInput({ mayBeChanged, isNewInput }: Difference): string {
+  #adviceOnOtherInput({ mayBeChanged, isNewInput, hasSamePayload }: Difference): string {
     const { resumeAfter, allowChanged, allowLate } = this.#options
     const changed =
-      mayBeChanged && !allowChanged
+      (hasSamePayload ? adviceOnDots : '') +
+      (mayBeChanged && !allowChanged
         ? 'If it is the same input, and its source has edited imported rows but removed none, also pass --allow-changed. '
-        : ''
+        : '')
     if (resumeAfter !== undefined) {
       return `${changed}Pass the files and the options of that import, and the id that it printed. If a trim has removed some of its events, remove the imported rows from the input, and leave out --resume-after`
     }

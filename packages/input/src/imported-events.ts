@@ -26,6 +26,8 @@ export interface Difference {
   readonly mayBeChanged: boolean
   /** Whether it is the topic's first row, and later than all of its events. */
   readonly isNewInput: boolean
+  /** Whether it has the event's payload, and only another type, other tags or other metadata. */
+  readonly hasSamePayload: boolean
 }
 
 interface Options extends ComparisonOptions {
@@ -45,6 +47,7 @@ interface SkippedEvent {
   readonly place: string
   readonly time: bigint | undefined
   readonly digest: string
+  readonly payloadDigest: string
 }
 
 export class ImportedEvents {
@@ -90,7 +93,7 @@ export class ImportedEvents {
     // No event has an id before its time. That tells a newer input also from trimmed events.
     const isNewer = time !== undefined && time > last.id
     if (first !== undefined && sequence >= first.sequence && !isRedacted(event)) {
-      this.#unchecked = { sequence, place, time, digest: digestOf(event) }
+      this.#unchecked = { sequence, place, time, ...digestsOf(event) }
       if (!this.isConfirmed || isNewer) await this.#compare(sequence === last.sequence)
     }
     if (isNewer) throw this.#otherInput({ place, sequence, time }, false)
@@ -107,16 +110,17 @@ export class ImportedEvents {
   async #compare(isLast: boolean): Promise<void> {
     const skipped = this.#unchecked
     if (skipped === undefined) return
-    const { sequence, time, digest } = skipped
+    const { sequence, time } = skipped
     this.#unchecked = undefined
     const stored = await this.#log.seek(this.#stored.topic, sequence)
     if (stored?.sequence !== sequence) return
-    if (digestOf(stored) === digest) this.isConfirmed = true
+    const { digest, payloadDigest } = digestsOf(stored)
+    if (digest === skipped.digest) this.isConfirmed = true
     else if (stored.redacted === undefined) {
       const hasItsTime = time !== undefined && time <= stored.id && !isLate(time, stored.id)
       const mayBeChanged = hasItsTime || (!isLast && (time ?? 0n) <= stored.id)
       if (!mayBeChanged || !this.#options.allowChanged)
-        throw this.#otherInput(skipped, mayBeChanged)
+        throw this.#otherInput(skipped, mayBeChanged, payloadDigest === skipped.payloadDigest)
       this.#changed ??= skipped
       if (isLast) {
         this.isConfirmed = true
@@ -143,14 +147,18 @@ export class ImportedEvents {
   }
 
   #otherInput(
-    { place, sequence, time = 0n }: Omit<SkippedEvent, 'digest'>,
+    { place, sequence, time = 0n }: Pick<SkippedEvent, 'place' | 'sequence' | 'time'>,
     mayBeChanged: boolean,
+    hasSamePayload = false,
   ): InputError {
     const isNewInput = this.#skipped === 1 && time > this.#stored.last.id
     return new InputError(
       `${place} differs from event #${sequence} of ${this.#stored.topic} in the log: this is not the input of the ` +
         'interrupted import',
-      { advice: this.#options.adviceOn({ mayBeChanged, isNewInput }), concernsAllRows: true },
+      {
+        advice: this.#options.adviceOn({ mayBeChanged, isNewInput, hasSamePayload }),
+        concernsAllRows: true,
+      },
     )
   }
 }
@@ -160,11 +168,18 @@ function isRedacted({ payload, attributes }: InputEvent): boolean {
   return payload.length === 0 && attributes?.metadata?.['redacted'] !== undefined
 }
 
-/** Returns a hash of what an import stores of an event. The order of the members of its metadata does not count. */
-function digestOf({ payload, attributes }: Pick<InputEvent, 'payload' | 'attributes'>): string {
+/** Returns hashes of all that an import stores of an event, and of its payload. The order of the members of its metadata does not count. */
+function digestsOf({
+  payload,
+  attributes,
+}: Pick<InputEvent, 'payload' | 'attributes'>): Pick<SkippedEvent, 'digest' | 'payloadDigest'> {
   const { type, tags, metadata } = attributes ?? {}
   const json = JSON.stringify([type, tags, metadata], withSortedMembers)
-  return createHash('sha1').update(json).update(payload).digest('base64')
+  const payloadDigest = createHash('sha1').update(payload).digest('base64')
+  return {
+    payloadDigest,
+    digest: createHash('sha1').update(json).update(payloadDigest).digest('base64'),
+  }
 }
 
 function withSortedMembers(_name: string, value: unknown): unknown {

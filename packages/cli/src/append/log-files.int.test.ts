@@ -190,6 +190,22 @@ describe('--resume', () => {
     expect(result.code).toBe(code)
   })
 
+  test.for(['', ' --time-field at'])(
+    'with%s names the way past a tag that 0.11 did not find',
+    async (time) => {
+      const rows = [1, 2, 3].map((day) => `{"at":"2024-03-0${day}","labels":{"app.name":"shop"}}\n`)
+      const command = `import - --topic a${time} --resume`
+      await goethe(command, rows.slice(0, 2).join(''))
+      const refused = await goethe(`${command} --tag-field app=labels.app.name`, rows.join(''))
+      expect([refused.code, refused.stderr]).toEqual([
+        1,
+        expect.stringMatching(/leave\s+out\s+the\s+option/),
+      ])
+      await goethe(command, rows.join(''))
+      expect(await stored('sequence')).toEqual([1, 2, 3])
+    },
+  )
+
   test('with --data-field takes its own input after a late event', async () => {
     const fields = '--time-field at --data-field name'
     await goethe('append b --time-field at', '{"at":"2024-03-02"}')
