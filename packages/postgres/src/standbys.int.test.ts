@@ -255,9 +255,11 @@ describe.skipIf(!hasPostgres)('replicas and dumps', () => {
     const upTo = await log.append('a', '2')
     const status = replica.status.bind(replica)
     // The replica goes on only after the projection has seen that it is behind.
-    vi.spyOn(replica, 'status').mockImplementation(() =>
-      status().finally(() => queryOnce(standby, 'select pg_wal_replay_resume()')),
-    )
+    vi.spyOn(replica, 'status').mockImplementation(async () => {
+      const seen = await status()
+      await queryOnce(standby, 'select pg_wal_replay_resume()')
+      return seen
+    })
     await projection.catchUp({ upTo })
     expect(applied).toEqual(['1', '2'])
   })

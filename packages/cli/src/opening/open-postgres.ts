@@ -99,7 +99,8 @@ export function existingLog({ schema }: PostgresPlace, { log }: DatabaseState): 
 }
 
 function withAdvice(error: unknown, byCode: typeof advices = advices): unknown {
-  if (!isGoetheError(error) || byCode[error.code] === undefined) return error
-  const advice = error.details.hasAdvice ? undefined : byCode[error.code]
-  return new Failure(messageOf(error), { advice, exitCode: exitCodeOf(error), cause: error })
+  const usual = isGoetheError(error) ? byCode[error.code] : undefined
+  if (usual === undefined) return error
+  const advice = isGoetheError(error) && error.details.hasAdvice ? {} : { advice: usual }
+  return new Failure(messageOf(error), { ...advice, exitCode: exitCodeOf(error), cause: error })
 }
