@@ -15,6 +15,8 @@ export const guarantees = [
   'Limits hold',
   'A pause holds',
   'A postponed event waits, and keeps its attempt',
+  'A retry can start now',
+  'A removed event blocks nothing',
   'A lost job is told to stop',
   'Events do not change',
   'Erasure is finished',

@@ -59,6 +59,10 @@ export async function run(world: World, damage: DamageOptions): Promise<void> {
     })
   }
   await inRound(world, 1, () => schedules.during(() => schedules.finish()))
+  if (!without.includes('trim') && random.chance(0.3))
+    await inRound(world, 1, () =>
+      consumers.stickJob((...given) => features.removals.trim(...given)),
+    )
   if (!without.includes('jobs') && random.chance(0.5))
     await inRound(world, 1, () => consumers.troubleJobs())
   await inRound(world, 1, async () => {

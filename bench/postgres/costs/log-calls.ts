@@ -123,6 +123,9 @@ const callsOfMethods: Record<Method, Calls> = {
       await log.resumeConsumer(mailTopics, 'mailer')
     },
   },
+  retryNow: {
+    'an id among delayed retries': ({ log }) => log.retryNow(mailTopics, 'mailer', { id: 1n }),
+  },
   replayDeadLetters: {
     async 'one letter'(scene) {
       const { topic } = await deadLetter(scene)

@@ -42,6 +42,11 @@ export const commandTable: Readonly<Record<string, readonly ListedCommand[]>> = 
       load: async () => (await import('./commands/pause.js')).resumeCommand,
     },
     {
+      synopsis: 'retry [options] <topics> <consumer>',
+      description: 'Make the delayed jobs of a consumer due now.',
+      load: async () => (await import('./commands/retry.js')).retryCommand,
+    },
+    {
       synopsis: 'hold [options] <topics> <consumer>',
       description: 'Keep the unfinished events of a consumer, or release them.',
       load: async () => (await import('./commands/hold.js')).holdCommand,

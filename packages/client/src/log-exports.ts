@@ -82,6 +82,8 @@ export type {
   RedactResult,
   ReplayOptions,
   ReplayResult,
+  RetryNowOptions,
+  RetryNowResult,
   RunOptions,
   Receipt,
   ReportOptions,

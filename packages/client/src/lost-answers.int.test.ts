@@ -63,6 +63,7 @@ const repeatable: Record<string, Write> = {
   setRetention: (log, topic) => log.setRetention(topic, { count: 5 }),
   setHold: (log, topic) => log.setHold(topic, 'billing', true),
   pauseConsumer: (log, topic) => log.pauseConsumer(topic, 'billing'),
+  retryNow: (log, topic) => log.retryNow!(topic, 'billing'),
   seek: (log, topic) => log.cursor(topic, 'billing').seek('end'),
   async commit(log, topic) {
     const cursor = log.cursor(topic, 'billing')

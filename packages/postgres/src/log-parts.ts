@@ -56,7 +56,7 @@ export class LogParts {
       onDue,
     })
     this.erasures = new Erasures(context, this.readers)
-    this.trims = new SharedTrims(database)
+    this.trims = new SharedTrims(context)
     this.retentions = new Retentions(context, this.trims, log)
     this.consumers = new Consumers(log, context, this.readers, async () => {
       await database.catchUp().catch((error: unknown) => reportFailure(context, error))

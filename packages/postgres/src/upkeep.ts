@@ -4,12 +4,13 @@ import { reportFailure } from './background-failures.js'
 import type { LogContext } from './context.js'
 import { schemaVersion } from './database/versions.js'
 import { answerKeptMs } from './limits.js'
+import { releaseTrimmedJobs } from './removal/trimmed-jobs.js'
 
 const tidyIntervalMs = 60_000
 
 /**
  * Looks again at an outdated schema, places pending events, deletes old answers and marks, continues the erasures
- * of processes that have died, and repairs floors. It runs each minute, and for short-lived processes after an append
+ * of processes that have died, releases the jobs of trimmed events, and repairs floors. It runs each minute, and for short-lived processes after an append
  * that finds old answers.
  */
 export class Tidying {
@@ -53,6 +54,7 @@ export class Tidying {
       if (!hasTidied) return
       // This rejects if somebody has loaded a dump over the log since its opening.
       await database.ask('describe_log')
+      await releaseTrimmedJobs(this.#context)
       for (const name of await database.ask('unsound_cursors')) {
         await database.change('repair_floors', name)
         warn(

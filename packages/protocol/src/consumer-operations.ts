@@ -5,11 +5,13 @@ import { withJson } from '@goethe/core/contract'
 import {
   checkDescribeConsumer,
   checkPauseConsumer,
+  checkRetryNow,
   checkSetHold,
   checkSettle,
 } from '@goethe/core/internal'
 import { backlogFromMessage, backlogToMessage } from './consumer-backlog.js'
 import { selectorFromMessage, selectorToMessage } from './convert.js'
+import { queryFromMessage, queryToMessage } from './event-query.js'
 import { limitDescriptionFromMessage, limitDescriptionToMessage } from './limit-description.js'
 import * as messages from './messages.js'
 import { operation } from './operation.js'
@@ -70,6 +72,24 @@ export const consumerOperations = {
       return create(messages.ResumeConsumerResponseSchema)
     },
     result: () => undefined,
+  }),
+
+  retryNow: operation('retryNow', methods.retryNow, {
+    kind: 'write',
+    request(selector, consumer, options) {
+      const { topics, match, id } = checkRetryNow(selector, consumer, options)
+      return create(messages.RetryNowRequestSchema, {
+        topic: topics.name,
+        consumer,
+        match: queryToMessage(match),
+        ...(id !== undefined && { id }),
+      })
+    },
+    async serve(log, { topic, consumer, match, id }) {
+      const { count } = await log.retryNow(topic, consumer, { match: queryFromMessage(match), id })
+      return create(messages.RetryNowResponseSchema, { count: BigInt(count) })
+    },
+    result: ({ count }) => ({ count: Number(count) }),
   }),
 
   settleDeadLetter: operation('settleDeadLetter', methods.settleDeadLetter, {

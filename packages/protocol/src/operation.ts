@@ -25,7 +25,7 @@ type OtherMethod =
   | typeof Symbol.asyncDispose
 
 /** The operations of a log, with the options that only a server passes. */
-interface OperatedLog extends Omit<EventLogApi, OtherMethod> {
+interface OperatedLog extends Required<Omit<EventLogApi, OtherMethod>> {
   replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult>
   settleDeadLetter(
     topic: string,

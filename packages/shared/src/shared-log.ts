@@ -22,6 +22,7 @@ export interface SharedLog extends EventLogApi {
   readonly id: string
   /** True while this process owns the directory. */
   readonly isOwner: boolean
+  retryNow: NonNullable<EventLogApi['retryNow']>
 }
 
 /** Methods of an embedded log that are not part of `EventLogApi`, or that the class below has itself. */
@@ -35,7 +36,9 @@ const notForwarded = new Set([
 ])
 
 // oxlint-disable-next-line typescript/no-unsafe-declaration-merging -- the static block defines them
-export interface ForwardingLog extends Omit<EventLogApi, 'close' | typeof Symbol.asyncDispose> {}
+export interface ForwardingLog extends Required<
+  Omit<EventLogApi, 'close' | typeof Symbol.asyncDispose>
+> {}
 
 /** Passes each call to the log itself if this process owns it, and otherwise to a client of the owner. */
 export class ForwardingLog implements SharedLog {

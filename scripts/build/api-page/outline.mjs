@@ -23,6 +23,7 @@ export const sources = [
     'contract/api/cursor-api.ts',
     'contract/api/interval.ts',
     'contract/api/log-event.ts',
+    'contract/api/retry-api.ts',
     'contract/api/read-api.ts',
     'contract/api/shared-events.ts',
     'contract/api/topic-api.ts',
@@ -115,6 +116,8 @@ export const sections = {
     'Delivery',
     'NackOptions',
     'PostponeOptions',
+    'EventLogApi.retryNow',
+    'RetryNowOptions',
   ],
   Topics: [
     'EventLogApi.topics',

@@ -1,5 +1,11 @@
 /** Judges when the jobs of all consumers have started: limits, pauses, postponements and attempts. */
-import type { ConsumerLimit, ConsumerLimitEach, ConsumerOptions, Delivery } from '@goethe/core'
+import type {
+  ConsumerLimit,
+  ConsumerLimitEach,
+  ConsumerOptions,
+  Delivery,
+  LogEvent,
+} from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import type { History } from './history.js'
 import { type Span, isBefore, mayBeBefore, overlap } from './span.js'
@@ -28,6 +34,8 @@ export interface Attempt {
 export class Attempts {
   readonly all: Attempt[] = []
   readonly switches: { work: Work; isPause: boolean; span: Span }[] = []
+  /** The calls of `retryNow`. */
+  readonly retries: { work: Work; maySelect: (event: LogEvent) => boolean; span: Span }[] = []
 
   constructor(
     private readonly history: History,
@@ -74,7 +82,12 @@ export class Attempts {
       return check('Attempts are bounded', isCounted, came, 'repeats the failed attempt', last.came)
     }
     const promise = 'A postponed event waits, and keeps its attempt'
-    check(promise, came.ms >= last.dueMs, came, 'is before', last.dueMs)
+    const waiting = { begun: last.answer.begun, ended: came.moment }
+    const mayBeEarly = this.retries.some(
+      (one) =>
+        one.work === work && overlap(one.span, waiting) && one.maySelect(last.delivery.event),
+    )
+    check(promise, mayBeEarly || came.ms >= last.dueMs, came, 'is before', last.dueMs)
     if (isNext(last)) checkEqual(promise, came, delivery.attempt, last.delivery.attempt)
   }
 

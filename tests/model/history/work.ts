@@ -13,6 +13,8 @@ interface ConsumerSettings {
   readonly narrow: EventQuery | undefined
   readonly wide: EventQuery | undefined
   readonly orderBy: string | undefined
+  /** Undefined for short random delays. */
+  readonly postponeMs?: number
   /** False for a log that puts a replayed dead letter at the end of its lanes, as earlier releases do. */
   readonly placesReplays: boolean
   readonly hold?: true | undefined

@@ -12,6 +12,7 @@ import { check, checkEqual } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
 import type { Attempt } from '../history/attempts.js'
 import { Work } from '../history/work.js'
+import type { Promised } from '../promises.js'
 import { type World, orCode } from '../world.js'
 import { Jobs } from './jobs.js'
 import { type Decision, TroubledJobs } from './troubled-jobs.js'
@@ -52,6 +53,10 @@ export class Consumers {
 
   get #log(): EventLogApi {
     return this.world.way.forConsumers ?? this.world.log
+  }
+
+  get #hasRetryNow(): boolean {
+    return !['jobs', 'retryNow', 'schema2'].some((name) => this.world.without.includes(name))
   }
 
   mayHold(topic: string): boolean {
@@ -109,7 +114,7 @@ export class Consumers {
     await world.pause(0.95)
   }
 
-  /** Waits for a consumer as a script does, which knows neither its query nor its order. It may pause or resume it. */
+  /** Waits for a consumer as a script does, which knows neither its query nor its order. It may pause or resume it, or end its delays. */
   async look(): Promise<void> {
     const { world } = this
     if (world.without.includes('idle')) return
@@ -131,6 +136,7 @@ export class Consumers {
     const asking = world.begin('describeConsumer', name)
     const description = await world.end(asking, this.#log.describeConsumer(topics, name))
     this.jobs?.judgeDescription(work, description, asking)
+    if (this.#hasRetryNow && world.random.chance(0.6)) await this.jobs?.retryNow(this.#log, work)
     if (this.jobs && world.random.chance(0.8)) await this.jobs.switch(this.#log, work, false)
     for (const { id } of description.delayed) {
       const done = work.deliveries.find(({ event, ack }) => event.id === id && isBefore(ack, span))
@@ -183,6 +189,50 @@ export class Consumers {
     const { limit, priority, limitEach, onWarning } = jobs.options(work)
     const limits = { limit, priority, limitEach, onWarning }
     await (world.random.chance(0.6) ? troubled.takeTurns(limits) : troubled.end(limits))
+  }
+
+  /**
+   * Adds an ordered consumer that postpones its first job for years. The others must go on after `retryNow`, or after a
+   * trim of that job. Call it while no other caller works.
+   */
+  async stickJob(trim: (topic: string, before: bigint) => Promise<void>): Promise<void> {
+    const { world, jobs } = this
+    const events = world.history.present.filter(({ topic }) => topic !== deadLetterTopic)
+    if (jobs === undefined || !this.#hasRetryNow || events.length === 0) return
+    const [{ topic }, name] = [world.random.pick(events), 'stuck']
+    const everything = { topics: topic, narrow: undefined, wide: undefined, placesReplays: true }
+    const work = new Work(world.history, {
+      name,
+      ...everything,
+      orderBy: 'topic',
+      postponeMs: 1e11,
+    })
+    this.#works.push(work)
+    const { limitEach, onWarning } = jobs.options(work)
+    const start = () =>
+      this.#instance(work, { limitEach, onWarning, ackTimeoutMs: 1e9 }, async () =>
+        work.deliveries.length === 1 ? 'postpone' : 'ack',
+      )
+    const untilIdle = async (promise: Promised, waitForRetries: boolean): Promise<void> => {
+      await using watcher = this.#log.consumer(topic, name, { orderBy: 'topic' })
+      let isIdle = false
+      void world.attempt(promise, async () => {
+        await watcher.idle({ waitForRetries })
+        isIdle = true
+      })
+      await world.until(`${name} is idle: ${promise}`, () => isIdle)
+    }
+    let stop = start()
+    await untilIdle('No job starves', false)
+    const isStopped = world.random.chance(0.3)
+    if (isStopped) await stop()
+    const id = work.deliveries[0]?.event.id ?? 0n
+    if (world.random.chance(0.5)) await trim(topic, id + 1n)
+    const isRemoved = (await this.#log.seek(topic, id))?.id !== id
+    if (!isRemoved) await jobs.retryNow(this.#log, work, { id })
+    if (isStopped) stop = start()
+    await untilIdle(isRemoved ? 'A removed event blocks nothing' : 'A retry can start now', true)
+    await stop()
   }
 
   /** Gives all dead letters back, and handles events until the consumer is idle. */
@@ -272,7 +322,7 @@ export class Consumers {
     const { random, clock, without } = this.world
     if (decision === 'ack') return delivery.ack()
     if (decision === 'postpone') {
-      const delayMs = random.pick([0, 5, 1000])
+      const delayMs = attempt?.work.consumer.postponeMs ?? random.pick([0, 5, 1000])
       attempt!.dueMs = clock.elapsedMs() + delayMs
       return delivery.postpone({ delayMs })
     }

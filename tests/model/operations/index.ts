@@ -95,5 +95,5 @@ export function featuresOf(world: World) {
     },
     moveClock: { weight: 4, run: () => world.moveClock() },
   } satisfies Record<string, Operation>
-  return { operations, consumers, projections, backups, schedules, crowds, keepers }
+  return { operations, consumers, projections, backups, schedules, crowds, keepers, removals }
 }

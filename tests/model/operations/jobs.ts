@@ -1,10 +1,12 @@
-/** What controls the jobs of consumers: one limit that they share, a limit for each value, pauses, signals, and the list of running events. */
+/** What controls the jobs of consumers: one limit that they share, a limit for each value, pauses, `retryNow`, signals, and the list of running events. */
 import type {
   ConsumerDescription,
   ConsumerLimitEach,
   ConsumerOptions,
   Delivery,
   EventLogApi,
+  LogEvent,
+  RetryNowOptions,
 } from '@goethe/core'
 import { check } from '../check.js'
 import { type Attempt, Attempts, type Instant } from '../history/attempts.js'
@@ -70,7 +72,6 @@ export class Jobs {
   async switch(log: EventLogApi, work: Work, isPause: boolean): Promise<void> {
     const { world } = this
     const { topics, name } = work.consumer
-    const first = work.deliveries[0]?.span
     const span = world.begin(isPause ? 'pause' : 'resume', name)
     if (!isPause) this.#attempts.switches.push({ work, isPause, span })
     const call = isPause ? log.pauseConsumer(topics, name) : log.resumeConsumer(topics, name)
@@ -79,10 +80,42 @@ export class Jobs {
         span,
         call.then(() => false, isUnknown),
       )
-    ) {
-      const mayLack = !first || world.history.mayBeDeleted(topics, { ...span, begun: first.begun })
-      check('A refusal has a reason', mayLack, name, 'does not exist', span)
-    } else if (isPause) this.#attempts.switches.push({ work, isPause, span })
+    )
+      this.#judgeUnknown(work, span)
+    else if (isPause) this.#attempts.switches.push({ work, isPause, span })
+  }
+
+  /** Ends some delays. Afterwards, no job that was delayed before and is selected may wait any longer. */
+  async retryNow(log: EventLogApi, work: Work, options = this.#someJobs(work)): Promise<void> {
+    const { world } = this
+    const { topics, name } = work.consumer
+    const isSelected = (event: LogEvent, isRedacted: boolean): boolean =>
+      (options.id ?? event.id) === event.id &&
+      world.history
+        .find(event)
+        .isOf({ topics: '*', match: options.match, withoutCopies: false }, isRedacted)
+    const span = world.begin('retryNow', name, options)
+    this.#attempts.retries.push({ work, span, maySelect: (event) => isSelected(event, false) })
+    const answer = await world.end(span, log.retryNow!(topics, name, options).catch(isUnknown))
+    if (answer === true) return this.#judgeUnknown(work, span)
+    const now = Number(world.clock.now() / 1_000_000n)
+    const asking = world.begin('describeConsumer', name)
+    const { delayed } = await world.end(asking, log.describeConsumer(topics, name))
+    const later = Number(world.clock.now() / 1_000_000n)
+    const promise = 'A retry can start now'
+    check(promise, options.id === undefined || answer.count <= 1, answer, 'for', options)
+    world.round.judges.push(() => {
+      for (const { id, nextAttemptAt } of delayed) {
+        const last = this.#attempts.all.findLast(
+          (one) =>
+            one.work === work && one.delivery.event.id === id && one.came.moment < asking.ended,
+        )
+        if (last?.dueMs === undefined || !isBefore(last.answer, span)) continue
+        // A delivery that no program has got may have timed out meanwhile, if the clock has moved.
+        if (later !== now || !isSelected(last.delivery.event, true)) continue
+        check(promise, nextAttemptAt.getTime() <= now + 1, id, 'waits after', span)
+      }
+    })
   }
 
   judgeDescription(work: Work, { running, paused }: ConsumerDescription, span: Span): void {
@@ -105,6 +138,20 @@ export class Jobs {
         check('Counts equal the events', listed?.attempt === delivery.attempt, span, running)
       }
     })
+  }
+
+  #someJobs({ deliveries }: Work): RetryNowOptions {
+    const { random, choose } = this.world
+    if (deliveries.length > 0 && random.chance(0.3)) return { id: random.pick(deliveries).event.id }
+    return { match: choose.maybe(0.5, () => choose.query()) }
+  }
+
+  #judgeUnknown({ consumer: { topics, name }, deliveries: [first] }: Work, span: Span): void {
+    const mayLack =
+      first === undefined ||
+      !isBefore(first.span, span) ||
+      this.world.history.mayBeDeleted(topics, { ...span, begun: first.span.begun })
+    check('A refusal has a reason', mayLack, name, 'does not exist', span)
   }
 
   #rules(): Omit<ConsumerLimitEach, 'by'> {

@@ -47,6 +47,7 @@ export type Methods = [
       describeConsumer: 'look'
       pauseConsumer: 'look'
       resumeConsumer: 'look'
+      retryNow: 'look'
       topics: 'topics'
       describe: 'describe'
       histogram: 'histogram'

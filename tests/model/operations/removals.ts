@@ -38,7 +38,7 @@ export class Removals {
     return this.#retentions.has(topic)
   }
 
-  async trim(topic = this.#trimmedTopic()): Promise<void> {
+  async trim(topic = this.#trimmedTopic(), beforeId?: bigint): Promise<void> {
     const { world, holders } = this
     const { random, choose, history, round } = world
     const letters = history.of(deadLetterTopic)
@@ -46,7 +46,7 @@ export class Removals {
     const before =
       topic === deadLetterTopic
         ? random.pick(letters).id + 1n
-        : random.pick([choose.time(), choose.sequence(topic)])
+        : (beforeId ?? random.pick([choose.time(), choose.sequence(topic)]))
     const span = world.begin('trim', { topic, before })
     const trim: Trim = { topic, span, round }
     this.#trims.push(trim)

@@ -33,7 +33,23 @@ test('pause and resume change a consumer, and cursors shows it', async () => {
   expect((await goethe('cursors --text')).stdout).not.toContain('PAUSED')
 })
 
+test('retry ends the delays of the jobs with a tag, with an id, or of all', async () => {
+  const tagged = ['a', 'b', 'c', 'd'].map((tag) => ({ tags: [tag] }))
+  const { lastId } = await log.append('hooks', tagged)
+  for await (const { event, nack } of log.consumer('hooks', 'w')) {
+    await nack({ delayMs: 3_600_000 })
+    if (event.id === lastId) break
+  }
+  expect(jsonLines((await goethe('retry hooks w --tag a')).stdout)).toEqual([
+    { topic: 'hooks', consumer: 'w', count: 1 },
+  ])
+  expect((await goethe(`retry hooks w --id ${lastId} --text`)).stdout).toContain('of 1 job of w')
+  expect((await goethe('retry hooks w --text')).stdout).toContain('of 2 jobs of w')
+})
+
 test.each([
+  ['retry jobs nobody', "There is no consumer 'nobody'"],
+  ['retry jobs w --id 3', 'must be the id of an event'],
   ['pause jobs nobody', "There is no consumer 'nobody'"],
   ['consume jobs -c w --priority 1', 'need --limit-name'],
   ['consume jobs -c w --limit-name api', '--limit-name needs'],

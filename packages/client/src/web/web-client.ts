@@ -37,6 +37,8 @@ import type {
   ReplayResult,
   ReportOptions,
   Retention,
+  RetryNowOptions,
+  RetryNowResult,
   RunOutcome,
   ScheduleOptions,
   ScheduledOptions,
@@ -77,6 +79,7 @@ import {
   checkDescribeConsumer,
   checkHistory,
   checkPauseConsumer,
+  checkRetryNow,
   checkSetHold,
   checkSettle,
   checkTrim,
@@ -385,6 +388,18 @@ export class WebClient implements WebLogApi {
     this.#assertOpen()
     const path = cursorPath(checkPauseConsumer(topics, consumer).name, consumer)
     await this.#holds.after(() => this.#post(`${path}/resume`, {}))
+  }
+
+  async retryNow(
+    topics: ReadTopics,
+    consumer: string,
+    options?: RetryNowOptions,
+  ): Promise<RetryNowResult> {
+    this.#assertOpen()
+    const { topics: checked, match, id, signal } = checkRetryNow(topics, consumer, options)
+    const path = `${cursorPath(checked.name, consumer)}/retry`
+    const body = { match: match && itemsOf(match), id: id?.toString() }
+    return await this.#holds.after(() => this.#post<RetryNowResult>(path, body, signal))
   }
 
   setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {

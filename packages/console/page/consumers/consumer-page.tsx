@@ -106,7 +106,9 @@ function Jobs({ cursor, onChange }: { cursor: Cursor; onChange: () => void }): J
       <JobCounts cursor={cursor} work={work} schedule={schedule.result} view={view} />
       <Problem text={problem} />
       {view === 'failed' && <FailedJobs cursor={cursor} onSettled={onChange} />}
-      {work && view === 'delayed' && <DelayedJobs cursor={cursor} work={work} {...list} />}
+      {work && view === 'delayed' && (
+        <DelayedJobs cursor={cursor} work={work} onRetried={onChange} {...list} />
+      )}
       {work && view === 'running' && <RunningJobs cursor={cursor} work={work} {...list} />}
       {work && view === 'waiting' && <WaitingJobs cursor={cursor} work={work} {...list} />}
       {view === 'scheduled' && <ScheduledJobs cursor={cursor} schedule={schedule} />}

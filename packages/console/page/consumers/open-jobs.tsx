@@ -1,5 +1,6 @@
 /** The lists of a consumer's jobs that have not ended. */
 import type { ComponentChildren, JSX } from 'preact'
+import { useState } from 'preact/hooks'
 import { Moment } from '../parts/moment.js'
 import { Empty } from '../parts/notice.js'
 import { countText } from '../parts/quantity.js'
@@ -9,6 +10,7 @@ import { mayInAll } from '../server/cursors.js'
 import { timeOfId } from '../server/ids.js'
 import { JobHeaders, JobRow } from '../topics/job-row.js'
 import { runningOf } from './job-counts.js'
+import { RetryNowDialog } from './retry-now.js'
 
 interface ListProps {
   readonly cursor: Cursor
@@ -72,31 +74,64 @@ export function RunningJobs(props: ListProps): JSX.Element {
 }
 
 /** The jobs that have failed come before those that were only postponed. */
-export function DelayedJobs(props: ListProps): JSX.Element {
-  const { cursor, work } = props
+export function DelayedJobs(props: ListProps & { readonly onRetried: () => void }): JSX.Element {
+  const { cursor, work, onRetried } = props
+  const [asked, setAsked] = useState<{ job?: EventReference }>()
+  const mayRetry = mayInAll('consume', cursor)
   const jobs = [...work.delayed].sort((a, b) => Math.sign(b.attempts) - Math.sign(a.attempts))
   const columns = [
     attempts,
     { title: 'Next attempt', look: 'moment' },
     { title: 'Error', look: '' },
+    ...(mayRetry ? [{ title: 'Actions', look: 'buttons' }] : []),
   ]
   const unknown = mayInAll('read', cursor) ? 'not known' : 'needs the permission read'
   return (
-    <JobTable {...props} state="delayed" jobs={jobs} total={cursor.retrying ?? 0} columns={columns}>
-      {(job) => (
-        <>
-          <td class="attempts">{job.attempts}</td>
-          <td>
-            <Moment time={job.nextAttemptAt} />
-          </td>
-          <td class="name">
-            {job.error ?? (
-              <span class="quiet">{job.attempts === 0 ? 'none: postponed' : unknown}</span>
-            )}
-          </td>
-        </>
+    <>
+      {mayRetry && jobs.length > 1 && (
+        <p class="pager">
+          <button type="button" onClick={() => setAsked({})}>
+            Retry all now
+          </button>
+        </p>
       )}
-    </JobTable>
+      <JobTable
+        {...props}
+        state="delayed"
+        jobs={jobs}
+        total={cursor.retrying ?? 0}
+        columns={columns}
+      >
+        {(job) => (
+          <>
+            <td class="attempts">{job.attempts}</td>
+            <td>
+              <Moment time={job.nextAttemptAt} />
+            </td>
+            <td class="name">
+              {job.error ?? (
+                <span class="quiet">{job.attempts === 0 ? 'none: postponed' : unknown}</span>
+              )}
+            </td>
+            {mayRetry && (
+              <td class="buttons">
+                <button type="button" onClick={() => setAsked({ job })}>
+                  Retry now
+                </button>
+              </td>
+            )}
+          </>
+        )}
+      </JobTable>
+      {asked && (
+        <RetryNowDialog
+          cursor={cursor}
+          job={asked.job}
+          onRetried={onRetried}
+          onClose={() => setAsked(undefined)}
+        />
+      )}
+    </>
   )
 }
 

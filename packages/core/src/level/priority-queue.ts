@@ -18,6 +18,11 @@ export class PriorityQueue<Item> {
     return this.#items[0]
   }
 
+  /** A copy of the items, in no order. */
+  toArray(): Item[] {
+    return [...this.#items]
+  }
+
   add(item: Item): void {
     const items = this.#items
     const order = this.#orderOf(item)

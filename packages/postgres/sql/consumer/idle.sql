@@ -21,6 +21,8 @@ begin
     perform
     from goethe.delays_of(f) d
     where due_at <= case when waits then latest_time else now end
+      -- The delivery of a removed event stays until it is due, but nobody needs to wait for it.
+      and (due_at <= now or (select true from goethe.stored_events e where e.id = d.id))
     order by due_at
     limit 1;
     return found;

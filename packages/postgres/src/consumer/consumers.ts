@@ -7,8 +7,11 @@ import {
   CursorShell,
   DeclaredHolds,
   type ReadTopics,
+  type RetryNowOptions,
+  type RetryNowResult,
   RunningHandlers,
   checkConsumerOptions,
+  checkCursorTopics,
   checkOptions,
   checkPauseConsumer,
   checkSetHold,
@@ -24,6 +27,7 @@ import type { ConsumerContext } from './consumer-context.js'
 import { WakeUps } from './wake-ups.js'
 import { Heartbeat } from './heartbeat.js'
 import { PostgresConsumer } from './postgres-consumer.js'
+import { retryNow } from './retry-now.js'
 import type { Worker } from './worker.js'
 
 export class Consumers implements LocalWorkers {
@@ -119,6 +123,18 @@ export class Consumers implements LocalWorkers {
     )
     if (!exists) throw unknownConsumerError(name.topics, consumer)
     watcher.poke()
+  }
+
+  async retryNow(
+    topics: ReadTopics,
+    consumer: string,
+    options: RetryNowOptions | undefined,
+  ): Promise<RetryNowResult> {
+    const name = { topics: checkCursorTopics(topics).name, consumer }
+    const retry = (): Promise<RetryNowResult> => retryNow(this.#context, topics, consumer, options)
+    return await this.#context.lifecycle.finish(() =>
+      this.holds.after(() => this.around(name, retry, false)),
+    )
   }
 
   /** A change comes after the start of the workers that the program has started, and before their next events. */

@@ -1,4 +1,4 @@
-/** The operations of cursors.sql, holds.sql and cursor-reports.sql. */
+/** The operations of cursors.sql, holds.sql, retry-now.sql and cursor-reports.sql. */
 import type {
   ConsumerDescription,
   CursorDescription,
@@ -29,6 +29,18 @@ export interface CursorOperations {
   delete_cursor: { request: CursorName; answer: void }
   set_hold: { request: CursorName & { hold: boolean }; answer: boolean | 'new' }
   pause_consumer: { request: CursorName & { isPaused: boolean }; answer: boolean }
+  /** Since version 6 of the schema. */
+  find_delayed: {
+    request: CursorName & {
+      query?: Query
+      id?: Id | undefined
+      after?: DelayPosition | undefined
+      limit: number
+    }
+    answer: { ids: readonly Id[]; after: DelayPosition | null } | null
+  }
+  /** Since version 6 of the schema. */
+  end_delays: { request: CursorName & { ids: readonly Id[] }; answer: number }
   cursor_position: { request: CursorName; answer: Id | null }
   describe_position: { request: CursorName; answer: (StoredPosition & { updatedAt: Id }) | null }
   cursor_lag: { request: CursorName & { query?: Query }; answer: number }
@@ -57,6 +69,11 @@ export interface CursorOperations {
 export interface StoredPosition {
   readonly id: Id
   readonly sequence: number
+}
+
+export interface DelayPosition {
+  readonly dueAt: Id
+  readonly id: Id
 }
 
 interface DescribedConsumer {

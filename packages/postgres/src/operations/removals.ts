@@ -1,4 +1,4 @@
-/** The operations of trim.sql, retention.sql, removals.sql, erasure.sql, deletion.sql and redaction.sql. */
+/** The operations of trim.sql, trimmed-jobs.sql, retention.sql, removals.sql, erasure.sql, deletion.sql and redaction.sql. */
 import type { Retention } from '@goethe/core/engine'
 import type { Id, NoRequest, Search } from './fields.js'
 
@@ -6,6 +6,13 @@ export interface RemovalOperations {
   trim: { request: TrimRequest; answer: TrimStep | null }
   /** Since version 5 of the schema. */
   trim_topics: { request: { trims: readonly TrimRequest[] }; answer: (TrimStep | null)[] }
+  /** Since version 6 of the schema. */
+  topics_with_trimmed_jobs: {
+    request: { topics?: readonly string[] | undefined }
+    answer: string[]
+  }
+  /** Since version 6 of the schema. */
+  release_trimmed_jobs: { request: { topic: string; fromId: Id }; answer: Id | null }
   set_retention: { request: { topic: string; retention: Retention | null }; answer: boolean }
   retained_topics: { request: { after: string; limit: number }; answer: RetainedTopic[] }
   note_growth: { request: { throughId: Id }; answer: boolean }

@@ -1,7 +1,9 @@
 /** Lets the steps of trims that begin in the same turn of the event loop share their statements and their commits. */
 import { nextTurn } from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
 import type { Database } from '../database/database.js'
 import type { TrimRequest, TrimStep } from '../operations/removals.js'
+import { releaseTrimmedJobs } from './trimmed-jobs.js'
 
 /** Each trim takes an advisory lock, and PostgreSQL has room for 64 locks for each connection by default. */
 const sharedMax = 32
@@ -15,12 +17,14 @@ interface Batch {
 }
 
 export class SharedTrims {
+  readonly #context: LogContext
   readonly #database: Database
   /** The batch that has not been sent, and still has room. */
   #open: Batch | undefined
 
-  constructor(database: Database) {
-    this.#database = database
+  constructor(context: LogContext) {
+    this.#context = context
+    this.#database = context.database
   }
 
   /** The most steps in one call. */
@@ -42,6 +46,13 @@ export class SharedTrims {
 
   async #send(trims: TrimRequest[]): Promise<StepOutcome[]> {
     if (this.#open?.trims === trims) this.#open = undefined
+    const outcomes = await this.#trim(trims)
+    const topics = trims.flatMap(({ topic }, index) => (outcomes[index]?.count ? topic : []))
+    if (topics.length > 0) await releaseTrimmedJobs(this.#context, topics)
+    return outcomes
+  }
+
+  async #trim(trims: TrimRequest[]): Promise<StepOutcome[]> {
     if (trims.length === 1) return [await this.#database.changeOnce('trim', trims[0]!)]
     return await this.#database.changeOnce('trim_topics', { trims })
   }

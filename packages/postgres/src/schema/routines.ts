@@ -46,6 +46,7 @@ import remoteWorkers from '../../sql/remote/remote-workers.sql'
 import removals from '../../sql/removal/removals.sql'
 import rest from '../../sql/consumer/rest.sql'
 import restores from '../../sql/schema/restores.sql'
+import retryNow from '../../sql/consumer/retry-now.sql'
 import retention from '../../sql/removal/retention.sql'
 import search from '../../sql/read/search.sql'
 import settle from '../../sql/consumer/settle.sql'
@@ -58,6 +59,7 @@ import topics from '../../sql/read/topics.sql'
 import transactions from '../../sql/transaction/transactions.sql'
 import transitions from '../../sql/consumer/transitions.sql'
 import trim from '../../sql/removal/trim.sql'
+import trimmedJobs from '../../sql/removal/trimmed-jobs.sql'
 import verify from '../../sql/transfer/verify.sql'
 import hotRows from '../../sql/consumer/hot-rows.sql'
 import views from '../../sql/schema/views.sql'
@@ -99,6 +101,7 @@ const files = [
   consume,
   rest,
   idle,
+  retryNow,
   holds,
   cursorCounts,
   cursorReports,
@@ -118,6 +121,7 @@ const files = [
   redaction,
   erasedKeys,
   erasedWork,
+  trimmedJobs,
   exporting,
   importing,
   verify,

@@ -188,6 +188,10 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
     { call: (log) => log.resumeConsumer(a, 'me'), needs: [['consume', a]] },
     { call: (log) => log.resumeConsumer('*', 'me'), needs: [['consume', '**']] },
   ],
+  retryNow: (a) => [
+    { call: (log) => log.retryNow(a, 'me'), needs: [['consume', a]] },
+    { call: (log) => log.retryNow('*', 'me'), needs: [['consume', '**']] },
+  ],
   settleDeadLetter: (a) => [
     { call: (log) => log.settleDeadLetter(a, 1n, 'retry'), needs: [['admin', a]] },
   ],

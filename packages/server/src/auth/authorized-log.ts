@@ -38,6 +38,8 @@ import {
   type ReplayResult,
   type ReportOptions,
   type Retention,
+  type RetryNowOptions,
+  type RetryNowResult,
   type RunOutcome,
   type ScheduleOptions,
   type ScheduledOptions,
@@ -291,6 +293,15 @@ class AuthorizedLog implements ServedLog {
   async resumeConsumer(topics: ReadTopics, consumer: string): Promise<void> {
     this.#checkSelector('consume', checkCursorTopics(topics).selector)
     return this.#log.resumeConsumer(topics, consumer)
+  }
+
+  async retryNow(
+    topics: ReadTopics,
+    consumer: string,
+    options?: RetryNowOptions,
+  ): Promise<RetryNowResult> {
+    this.#checkSelector('consume', checkCursorTopics(topics).selector)
+    return this.#log.retryNow(topics, consumer, options)
   }
 
   /** Administrators may do this too, because a hold stops their trims. */

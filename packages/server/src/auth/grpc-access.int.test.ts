@@ -94,6 +94,9 @@ const questions: Record<string, ReturnType<typeof needs>> = {
   resumeConsumer: needs('consume', (topic) => [
     create(m.ResumeConsumerRequestSchema, { topic, consumer: 'reader' }),
   ]),
+  retryNow: needs('consume', (topic) => [
+    create(m.RetryNowRequestSchema, { topic, consumer: 'reader' }),
+  ]),
   setHold: needs('consume', (topic) => [
     create(m.SetHoldRequestSchema, { topic, consumer: 'reader' }),
     create(m.SetHoldRequestSchema, { topic: `*::${topic}:${topic}x`, consumer: 'reader' }),

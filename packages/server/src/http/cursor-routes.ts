@@ -6,6 +6,7 @@ import {
   type Consistency,
   type DeadLetterAction,
   type DescribeConsumerOptions,
+  type EventQuery,
   GoetheError,
   type Position,
   type ReplayOptions,
@@ -37,6 +38,8 @@ import {
   holdBody,
   replayBody,
   replaySchema,
+  retryBody,
+  retrySchema,
   settleLetterBody,
   workQuery,
   workSchema,
@@ -60,6 +63,7 @@ export function cursorRoutes(app: FastifyInstance, context: ServerContext): void
   lookRoutes(app)
   moveRoutes(app, context)
   pauseRoutes(app)
+  retryRoute(app)
   holdRoute(app)
   failedWorkRoutes(app)
 }
@@ -178,6 +182,28 @@ function pauseRoutes(app: FastifyInstance): void {
       },
     )
   }
+}
+
+function retryRoute(app: FastifyInstance): void {
+  app.post<{ Params: ConsumerParams; Body: { match?: EventQuery; id?: string } }>(
+    `${path}/retry`,
+    {
+      schema: {
+        operationId: 'retryNow',
+        summary: 'Make the delayed retries and postponed jobs of a consumer due now',
+        tags,
+        params: consumerParams,
+        body: retryBody,
+        response: answers(retrySchema),
+      },
+    },
+    async (request, reply) => {
+      const { topic, consumer } = request.params
+      const { match, id } = request.body ?? {}
+      const options = { match, id: id === undefined ? undefined : BigInt(id) }
+      return sendJson(reply, toJson(await logOf(request).retryNow(topic, consumer, options)))
+    },
+  )
 }
 
 function holdRoute(app: FastifyInstance): void {

@@ -148,6 +148,18 @@ export const cursorSchema = object({
   ...warningsProperty,
 })
 
+export const retryBody = object({
+  match: {
+    ...queryItem,
+    type: ['object', 'array'],
+    items: queryItem,
+    description: 'Only the jobs whose events match this item, or one of several',
+  },
+  id: { ...idSchema, description: 'Only the job whose event has this id' },
+})
+
+export const retrySchema = object({ count })
+
 export const settleLetterBody = object(
   { id: idSchema, action: { type: 'string', enum: ['retry', 'discard'] } },
   ['id', 'action'],

@@ -45,6 +45,7 @@ export interface ServedLog extends EventLogApi {
   cursors(options?: OwnCursorsOptions): Promise<CursorDescription[]>
   waitForErasure(options?: OwnErasureOptions): Promise<void>
   replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult>
+  retryNow: NonNullable<EventLogApi['retryNow']>
   settleDeadLetter(
     topic: string,
     id: bigint,

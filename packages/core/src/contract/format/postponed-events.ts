@@ -16,12 +16,12 @@ export interface PostponedRecord {
   ranges: readonly { from: number; to: number; delayMs: number }[]
 }
 
-/** The time of events whose delay had ended before a restart. They count as delayed until their delivery. */
+/** The time of events whose delay had ended before a restart, or by `retryNow`. They count as delayed until their delivery. */
 export const overdueMs = -Infinity
 
 export class PostponedEvents {
   /** In the order of their sequences, without overlaps. */
-  readonly #ranges: PostponedRange[]
+  #ranges: PostponedRange[]
 
   /**
    * Subtracts the time since `storedAt` from the delays. If the clock was set back since then, it
@@ -75,6 +75,34 @@ export class PostponedEvents {
       { ...this.#ranges[end - 1]!, from: last + 1 },
     ]
     this.#ranges.splice(at, end - at, ...rest.filter((part) => part.from <= part.to))
+  }
+
+  /**
+   * Ends the delays of these events, whose sequences must ascend. Returns how many of them were due after `nowMs`. It
+   * passes over the ranges only once.
+   */
+  endDelays(sequences: readonly number[], nowMs: number): number {
+    const ranges: PostponedRange[] = []
+    const add = (from: number, to: number, dueMs: number): void => {
+      const last = ranges.at(-1)
+      if (last?.to === from - 1 && last.dueMs === dueMs) last.to = to
+      else if (from <= to) ranges.push({ from, to, dueMs })
+    }
+    let [count, at] = [0, 0]
+    for (const { from, to, dueMs } of this.#ranges) {
+      let rest = from
+      for (; (sequences[at] ?? Infinity) <= to; at++) {
+        const sequence = sequences[at]!
+        if (sequence < rest || dueMs <= nowMs) continue
+        add(rest, sequence - 1, dueMs)
+        add(sequence, sequence, overdueMs)
+        rest = sequence + 1
+        count++
+      }
+      add(rest, to, dueMs)
+    }
+    this.#ranges = ranges
+    return count
   }
 
   /** Drops all events up to and including this one. */

@@ -9,7 +9,7 @@
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { endedByOthersError } from '../../contract/cursor/cursor-errors.js'
-import type { GivenBack } from '../cursor/cursor-store.js'
+import type { EndedDelays, GivenBack } from '../cursor/cursor-store.js'
 import { Dispatcher } from './dispatcher.js'
 import { DeliverySource } from './delivery-source.js'
 import type { GoetheError } from '../../contract/errors.js'
@@ -32,6 +32,7 @@ import type { GroupContext } from './group-context.js'
 import type { CheckedPosition } from '../../contract/arguments/position.js'
 import { UnsettledEvents } from './unsettled-events.js'
 import { returnedJob } from './job.js'
+import { RemovedJobs } from './removed-jobs.js'
 import { ValueLimits } from './value-limits.js'
 import { WaitingJobs } from './waiting-jobs.js'
 import { WantedEvents } from './wanted-events.js'
@@ -43,6 +44,7 @@ export class ConsumerGroup {
   readonly deliveries: GroupDeliveries
   readonly handover: Handover
   readonly limits: GroupLimits
+  readonly removed: RemovedJobs
   readonly #context: GroupContext
   readonly #topics: CursorTopics
   readonly #consumer: string
@@ -92,6 +94,7 @@ export class ConsumerGroup {
       released: (lease) => {
         jobs.release(lease.task)
         this.#valueLimits.release(lease)
+        this.removed.noteRelease(lease)
       },
     })
     this.#valueLimits = new ValueLimits(context, {
@@ -105,6 +108,12 @@ export class ConsumerGroup {
       fail: (error) => this.fail(error),
     })
     const jobs: WaitingJobs = new WaitingJobs(this.#unsettled, this.#valueLimits)
+    this.removed = new RemovedJobs({
+      jobs,
+      elapsedMs: context.elapsedMs,
+      leases: () => this.#unsettled.leases,
+      serve: () => this.#dispatcher.serve(),
+    })
     this.#source = new DeliverySource(context, topics, consumer, from, jobs, {
       ready: () => this.#dispatcher.serve(),
       caughtUp: () => this.#changed(),
@@ -138,7 +147,8 @@ export class ConsumerGroup {
     })
     this.limits = new GroupLimits(context, this.#dispatcher, (error) => this.fail(error))
     this.#stopListening = context.cursors.listen(topics.name, consumer, (news) => {
-      if (typeof news === 'object') this.#replay(news)
+      if (typeof news === 'object' && 'events' in news) this.#endDelays(news)
+      else if (typeof news === 'object') this.#replay(news)
       else if (news === 'moved') this.#restart()
       else if (news === 'lost') void this.#cursor.reportLoss()
       else if (news === 'paused' || news === 'resumed') this.#setPaused(news === 'paused')
@@ -273,6 +283,16 @@ export class ConsumerGroup {
     this.#dispatcher.serve()
   }
 
+  /** See `ConsumerGroups.untag`. */
+  untag(redact: Redactor, keptTags: ReadonlyMap<bigint, readonly string[]>): void {
+    const { lanes } = this.#source.jobs
+    if (lanes === undefined) return
+    // Events that are running or were read ahead must not bring their tags back.
+    this.redact(redact)
+    lanes.untagAll(keptTags)
+    this.#dispatcher.serve()
+  }
+
   /** Ends the group with an error, which its workers receive. */
   fail(error: unknown): void {
     void this.end(error)
@@ -372,6 +392,17 @@ export class ConsumerGroup {
     if (this.#failure !== undefined) return
     this.#source.replay(this.#cursor, given)
     this.#dispatcher.serve()
+  }
+
+  #endDelays(ended: EndedDelays): void {
+    const cursor = this.#cursor
+    cursor.endDelays(ended)
+    this.#source.jobs.endDelays(
+      (task) => cursor.progressOf(task).dueMs(task) === undefined,
+      this.#context.elapsedMs(),
+    )
+    // The news comes while a commit is being prepared.
+    void Promise.resolve().then(() => this.#dispatcher.serve())
   }
 
   /** Tells the source which events the workers want, and looks at the parked events again. */

@@ -16,6 +16,9 @@ import { InheritanceTurns } from './inheritance-turns.js'
 import { RunningHandlers, waitForHandlers } from '../../contract/consumer/running-handlers.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type { CheckedPosition } from '../../contract/arguments/position.js'
+import { unknownConsumerError } from '../../contract/consumer/pause.js'
+import { type CursorRecord, newCursorRecord } from '../../contract/format/cursor-record.js'
+import { hasNoPosition } from '../cursor/same-name-cursors.js'
 import type { Redactor } from '../../contract/format/redaction-mark.js'
 
 interface GroupsContext extends Omit<
@@ -136,6 +139,17 @@ export class ConsumerGroups implements RunningWorkers {
     return this.#groups.get(name)?.instanceCount ?? 0
   }
 
+  /** Throws ArgumentError unless there is such a consumer. `record` is that of its cursor. */
+  assertExists(topics: string, consumer: string, record: CursorRecord = newCursorRecord): void {
+    // A worker that has just started may not have stored its position yet.
+    const exists =
+      !hasNoPosition(record) ||
+      record.paused ||
+      record.hold ||
+      this.instancesOf(`${topics}:${consumer}`) > 0
+    if (!exists || record.report !== undefined) throw unknownConsumerError(topics, consumer)
+  }
+
   /** The events that its workers are handling, the oldest start first. */
   runningOf(name: string, countMax: number): RunningEvent[] {
     const { clock, elapsedMs } = this.#context
@@ -194,6 +208,19 @@ export class ConsumerGroups implements RunningWorkers {
     this.errors.clear()
     for (const group of this.#groups.values()) {
       if (topics?.some((topic) => group.reads(topic)) ?? true) group.redact(redact)
+    }
+  }
+
+  /** Takes redacted events out of the orders of their lost tags. `keptTags` has the other tags by the ids of the events. */
+  untag(redact: Redactor, keptTags: ReadonlyMap<bigint, readonly string[]>): void {
+    for (const group of this.#groups.values()) group.untag(redact, keptTags)
+  }
+
+  /** See `RemovedJobs.noteRemoval`. */
+  noteRemoval(topic: string, throughId: bigint): void {
+    for (const groups of [this.#groups.values(), this.#previews.keys()]) {
+      for (const group of groups)
+        if (group.reads(topic)) group.removed.noteRemoval(topic, throughId)
     }
   }
 

@@ -1,9 +1,8 @@
 /** Pauses and resumes a consumer. The pause is a field of its cursor, so it goes wherever the cursor goes. */
 import type { ReadTopics } from '../../contract/api/read-api.js'
-import { checkPauseConsumer, unknownConsumerError } from '../../contract/consumer/pause.js'
+import { checkPauseConsumer } from '../../contract/consumer/pause.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import type { CursorStore } from '../cursor/cursor-store.js'
-import { hasNoPosition } from '../cursor/same-name-cursors.js'
 import type { ConsumerGroups } from './consumer-groups.js'
 
 export async function storePause(
@@ -14,13 +13,7 @@ export async function storePause(
 ): Promise<void> {
   const { name } = checkPauseConsumer(selector, consumer)
   const change = (record: CursorRecord): CursorRecord => {
-    // A worker that has just started may not have stored its position yet.
-    const exists =
-      !hasNoPosition(record) ||
-      record.paused ||
-      record.hold ||
-      groups.instancesOf(`${name}:${consumer}`) > 0
-    if (!exists || record.report !== undefined) throw unknownConsumerError(name, consumer)
+    groups.assertExists(name, consumer, record)
     return { ...record, paused: state === 'paused' || undefined }
   }
   await cursors.inTurn(name, consumer, undefined, async () => {

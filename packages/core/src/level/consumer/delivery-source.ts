@@ -339,7 +339,8 @@ export class DeliverySource {
     const attempt = progress.attempts(task) + 1
     // The delay of an ignored event matters only to those behind it.
     const isMoot = !hasLanes && this.#context.ignores?.(event) === true
-    const isNew = isMoot || !progress.isPostponed(task)
+    // A trim may have removed the event since it was read ahead.
+    const isNew = isMoot || !progress.isPostponed(task) || this.#context.isTrimmed(task)
     const dueMs = isNew ? undefined : progress.dueMs(task)
     const job = isNew ? newJob(task, attempt) : retryJob(task, attempt, dueMs ?? 0)
     if (dueMs === undefined) this.jobs.load(job, event)

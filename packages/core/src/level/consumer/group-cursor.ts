@@ -14,7 +14,7 @@ import type { Placement } from '../cursor/cursor-placement.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { fencedError } from '../../contract/cursor/cursor-errors.js'
 import { checkSession } from '../cursor/cursor-session.js'
-import type { CursorStore, GivenBack } from '../cursor/cursor-store.js'
+import type { CursorStore, EndedDelays, GivenBack } from '../cursor/cursor-store.js'
 import { hasNoPosition } from '../cursor/same-name-cursors.js'
 import { isGoetheError } from '../../contract/errors.js'
 import { finishedTest, inheritedAfter } from '../../contract/format/inherited-work.js'
@@ -69,6 +69,8 @@ export class GroupCursor {
   #isInherited: ReturnType<typeof finishedTest>
   /** Dead letters that went back before the group has taken over the cursor. */
   readonly #given: GivenBack[] = []
+  /** The same for the delays that `retryNow` has ended. */
+  readonly #ended: EndedDelays[] = []
   #storing: Promise<void> | undefined
   #lastWrite: Promise<void> | undefined
   /** Resolves when the acknowledgements of the next change are synced. */
@@ -153,6 +155,15 @@ export class GroupCursor {
     else this.#given.push(given)
   }
 
+  /** Ends the same delays as a change of the record, so that the next write does not bring them back. */
+  endDelays(ended: EndedDelays): void {
+    const { letterTopic, events } = ended
+    const nowMs = this.#context.elapsedMs()
+    if (!this.isOwned) this.#ended.push(ended)
+    else if (letterTopic === undefined) this.#progress.endDelays(events, nowMs)
+    else this.#replays.endDelays(letterTopic, events, nowMs)
+  }
+
   /** The change that is waiting to be stored, if any. */
   get storing(): Promise<void> | undefined {
     return this.#storing
@@ -220,6 +231,7 @@ export class GroupCursor {
     this.#isInherited = finishedTest(record.inherited)
     this.#replays = new ReplayProgress(record.replays, clock.now(), this.#context.elapsedMs())
     for (const given of this.#given.splice(0)) this.#replays.give(given)
+    for (const ended of this.#ended.splice(0)) this.endDelays(ended)
     if (!this.#isOver) this.#onWorkers(record.workers)
     this.#wanted.restore(record, this.#progress.aheadId)
     // After a crash, the next group can report that it gives up a query only if the cursor has it.

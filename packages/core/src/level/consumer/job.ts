@@ -1,5 +1,5 @@
 import { LogEvent } from '../../contract/api/log-event.js'
-import type { Task } from './progress.js'
+import type { Task, TaskTest } from './progress.js'
 
 /** An event on its way to its next delivery. It waits in one place at a time. */
 export interface Job {
@@ -9,7 +9,7 @@ export interface Job {
   /** True if its previous attempt may have ended with a crash of the worker. */
   isSuspect: boolean
   /** When a retry is due, in monotonic time. Undefined for a new event. */
-  readonly dueMs: number | undefined
+  dueMs: number | undefined
   /** Its place among the jobs of its kind. A retry gets it when it becomes due. */
   rank: number | undefined
   /** Its value of `limitEach` when the group last saw the event. */
@@ -53,6 +53,13 @@ export function retryJob(task: Task, attempt: number, dueMs: number, key?: strin
 export function returnedJob(job: Job, attempt = job.attempt): Job {
   const { task, isSuspect, dueMs, rank, key } = job
   return { task: placeOf(task), attempt, isSuspect, dueMs, rank, key, event: undefined }
+}
+
+/** Makes a delayed job due if `isOver` selects it, and returns whether it does. */
+export function endDelay(job: Job, isOver: TaskTest, nowMs: number): boolean {
+  if ((job.dueMs ?? 0) <= nowMs || !isOver(job.task)) return false
+  job.dueMs = nowMs
+  return true
 }
 
 /** A task without the payload, because many events may wait. */

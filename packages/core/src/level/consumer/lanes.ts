@@ -2,16 +2,20 @@
  * Keeps events in order that share a value: a topic, or a tag such as `customer:4`. Each value has a lane with its
  * unsettled events, in the order of their ids. An event may start if it is the first in all its lanes, and no worker holds
  * another event of them. That second rule matters for a replayed dead letter, which returns to its original place.
+ * An event leaves a lane early if it is removed, or if a redaction takes the tag; see `removed-jobs.ts`.
  */
 import type { LogEvent } from '../../contract/api/log-event.js'
 import { orderKeysOf } from '../../contract/consumer/order-keys.js'
-import type { Job } from './job.js'
-import type { Task } from './progress.js'
+import { type Job, placeOf } from './job.js'
+import type { Task, TaskTest } from './progress.js'
 
 /** An event that was read and is not settled. */
 interface Entry {
   readonly id: bigint
-  readonly places: Place[]
+  readonly task: Task
+  places: Place[]
+  /** True while a worker holds the event. */
+  isHeld: boolean
   /** Defined while it waits here. */
   job: Job | undefined
 }
@@ -34,6 +38,9 @@ interface Place {
   next: Place | undefined
 }
 
+/** No tag contains a line break. */
+const topicLanePrefix = 'topic\n'
+
 export class Lanes {
   /** 'topic', or names of tags. */
   readonly #names: ReadonlySet<string>
@@ -54,16 +61,27 @@ export class Lanes {
     return this.#waiting
   }
 
+  /** The jobs that wait for others. */
+  get blocked(): Job[] {
+    return [...this.#entries.values()].flatMap(({ job }) => job ?? [])
+  }
+
   has({ sequence }: Task): boolean {
     return this.#entries.has(sequence)
   }
 
   /** Gives an event its places. */
-  enter({ sequence }: Task, event: LogEvent): void {
-    const entry: Entry = { id: event.id, places: [], job: undefined }
+  enter(task: Task, event: LogEvent): void {
+    const entry: Entry = {
+      id: event.id,
+      task: placeOf(task),
+      places: [],
+      isHeld: false,
+      job: undefined,
+    }
     for (const name of lanesOf(event, this.#names))
       entry.places.push(insert(this.#laneOf(name), entry))
-    if (entry.places.length > 0) this.#entries.set(sequence, entry)
+    if (entry.places.length > 0) this.#entries.set(task.sequence, entry)
   }
 
   /** Keeps the job back unless it may start, and returns whether it does. */
@@ -77,20 +95,61 @@ export class Lanes {
 
   /** Records that a worker has got the event. */
   hold(task: Task): void {
-    for (const { lane } of this.#placesOf(task)) lane.isHeld = true
+    this.#setHeld(task, true)
   }
 
   /** Records that its delivery has ended. */
   release(task: Task): void {
-    const places = this.#placesOf(task)
-    for (const { lane } of places) lane.isHeld = false
-    this.#freeFirsts(places)
+    this.#freeFirsts(this.#setHeld(task, false))
   }
 
   /** Removes an event that was settled. */
   leave(task: Task): void {
     const places = this.#placesOf(task)
     this.#entries.delete(task.sequence)
+    this.#vacate(places)
+  }
+
+  /** Takes the events that `isGone` selects out of their lanes, unless a worker holds them. */
+  removeAll(isGone: TaskTest): void {
+    for (const entry of this.#entries.values())
+      if (isGone(entry.task)) this.#keepOnly(entry, () => false)
+  }
+
+  /** Takes a redacted event out of the lanes of the tags that it has lost, unless a worker holds it. */
+  untag({ sequence }: Task, keptTags: readonly string[]): void {
+    const isKept = (name: string): boolean =>
+      name.startsWith(topicLanePrefix) || keptTags.includes(name)
+    const entry = this.#entries.get(sequence)
+    if (entry !== undefined) this.#keepOnly(entry, isKept)
+  }
+
+  /** Does that for many events. `keptTags` has their tags by the ids of the stored events. */
+  untagAll(keptTags: ReadonlyMap<bigint, readonly string[]>): void {
+    for (const { task } of this.#entries.values()) {
+      const tags = keptTags.get(task.id)
+      if (tags !== undefined) this.untag(task, tags)
+    }
+  }
+
+  #keepOnly(entry: Entry, isKept: (name: string) => boolean): void {
+    if (entry.isHeld) return
+    const lost = entry.places.filter(({ lane }) => !isKept(lane.name))
+    entry.places = entry.places.filter((place) => !lost.includes(place))
+    if (entry.places.length === 0) this.#entries.delete(entry.task.sequence)
+    this.#free(entry)
+    this.#vacate(lost)
+  }
+
+  #setHeld({ sequence }: Task, isHeld: boolean): readonly Place[] {
+    const entry = this.#entries.get(sequence)
+    if (entry === undefined) return []
+    entry.isHeld = isHeld
+    for (const { lane } of entry.places) lane.isHeld = isHeld
+    return entry.places
+  }
+
+  #vacate(places: readonly Place[]): void {
     for (const place of places) {
       unlink(place)
       if (place.lane.first === undefined) this.#lanes.delete(place.lane.name)
@@ -111,14 +170,16 @@ export class Lanes {
   }
 
   #freeFirsts(places: readonly Place[]): void {
-    for (const { lane } of places) {
-      const entry = lane.first?.entry
-      if (entry?.job === undefined || !mayStart(entry)) continue
-      const { job } = entry
-      entry.job = undefined
-      this.#waiting--
-      this.#onFree(job)
-    }
+    for (const { lane } of places) this.#free(lane.first?.entry)
+  }
+
+  /** Lets the job go if it waits here without a reason. */
+  #free(entry: Entry | undefined): void {
+    if (entry?.job === undefined || !mayStart(entry)) return
+    const { job } = entry
+    entry.job = undefined
+    this.#waiting--
+    this.#onFree(job)
   }
 }
 
@@ -154,8 +215,7 @@ function unlink(place: Place): void {
 function lanesOf(event: LogEvent, names: ReadonlySet<string>): Iterable<string> {
   const lanes: string[] = []
   for (const name of names) {
-    // No tag contains a line break.
-    if (name === 'topic') lanes.push(`topic\n${event.topic}`)
+    if (name === 'topic') lanes.push(topicLanePrefix + event.topic)
     else lanes.push(...orderKeysOf(event, name))
   }
   return names.size > 1 ? new Set(lanes) : lanes

@@ -2,7 +2,7 @@ import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { newLogCursorRecord } from '../../contract/format/log-cursor-record.js'
-import { EventSpans, type SpanState, settled } from '../format/event-spans.js'
+import { type EventPlace, EventSpans, type SpanState, settled } from '../format/event-spans.js'
 import { overdueMs } from '../../contract/format/postponed-events.js'
 import { noWorkAhead } from '../../contract/format/work-ahead.js'
 import type { Progress, Task } from './progress.js'
@@ -98,6 +98,10 @@ export class LogProgress implements Progress {
 
   isPostponed({ id }: Task): boolean {
     return (this.#spans.at(id)?.dueMs ?? 0) !== 0
+  }
+
+  endDelays(events: readonly EventPlace[], nowMs: number): number {
+    return this.#spans.endDelays(events, nowMs)
   }
 
   takeBack(task: Task, attempt: number): void {

@@ -1,6 +1,7 @@
 import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import type { EventPlace } from '../format/event-spans.js'
 
 /**
  * An event that a consumer has to handle. An event of a single topic is its own task. A consumer of
@@ -9,6 +10,8 @@ import type { CursorRecord } from '../../contract/format/cursor-record.js'
 export interface Task extends EventReference {
   readonly topic: string
 }
+
+export type TaskTest = (task: Task) => boolean
 
 /** What is known of the events that a consumer has to handle. */
 export interface TaskProgress {
@@ -52,6 +55,8 @@ export interface Progress extends TaskProgress {
    * false if that is known.
    */
   pass(last: EventReference): boolean
+  /** Ends the delays of these events. Returns how many of them were due after `nowMs`. */
+  endDelays(events: readonly EventPlace[], nowMs: number): number
   /**
    * Returns the cursor's next record after `before`, as of `updatedAt` and of `nowMs` in monotonic
    * time.

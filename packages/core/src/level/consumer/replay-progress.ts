@@ -1,5 +1,5 @@
 import type { GivenBack, GivenLetter } from '../cursor/cursor-store.js'
-import { EventSpans, type SpanState, settled } from '../format/event-spans.js'
+import { type EventPlace, EventSpans, type SpanState, settled } from '../format/event-spans.js'
 import { overdueMs } from '../../contract/format/postponed-events.js'
 import type { StoredReplays } from '../../contract/format/replay-record.js'
 import { noWorkAhead } from '../../contract/format/work-ahead.js'
@@ -123,6 +123,11 @@ export class ReplayProgress implements TaskProgress {
 
   isPostponed(task: Task): boolean {
     return (this.#stateOf(task)?.dueMs ?? 0) !== 0
+  }
+
+  /** Like `Progress.endDelays`, for the dead letters of a topic. */
+  endDelays(topic: string, letters: readonly EventPlace[], nowMs: number): number {
+    return this.#topics.get(topic)?.spans.endDelays(letters, nowMs) ?? 0
   }
 
   takeBack(task: Task, attempt: number): void {

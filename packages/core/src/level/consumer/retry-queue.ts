@@ -1,5 +1,6 @@
 import { PriorityQueue } from '../priority-queue.js'
-import type { Job } from './job.js'
+import { type Job, endDelay } from './job.js'
+import type { TaskTest } from './progress.js'
 
 /** Jobs that wait for their time. A new event that comes back here is due at once. */
 export class RetryQueue {
@@ -30,6 +31,14 @@ export class RetryQueue {
   nextDueMs(nowMs: number): number {
     this.#collect(nowMs)
     return this.#waiting.first?.dueMs ?? Infinity
+  }
+
+  /** Makes the jobs due that `isOver` selects. */
+  endDelays(isOver: TaskTest, nowMs: number): void {
+    const all = this.#waiting.toArray()
+    if (all.filter((job) => endDelay(job, isOver, nowMs)).length === 0) return
+    this.#waiting.clear()
+    for (const job of all) this.#waiting.add(job)
   }
 
   clear(): void {

@@ -2,6 +2,7 @@ import type { EventReference } from '../../contract/api/cursor-api.js'
 import type { LogEvent } from '../../contract/api/log-event.js'
 import { type CursorRecord, newCursorRecord } from '../../contract/format/cursor-record.js'
 import { DeliveryAttempts } from '../format/delivery-attempts.js'
+import type { EventPlace } from '../format/event-spans.js'
 import { PostponedEvents } from '../../contract/format/postponed-events.js'
 import { SequenceRanges } from '../../contract/format/sequence-ranges.js'
 import type { Progress } from './progress.js'
@@ -85,6 +86,13 @@ export class TopicProgress implements Progress {
 
   isPostponed({ sequence }: EventReference): boolean {
     return this.#postponed.has(sequence)
+  }
+
+  endDelays(events: readonly EventPlace[], nowMs: number): number {
+    return this.#postponed.endDelays(
+      events.map(({ to }) => Number(to)),
+      nowMs,
+    )
   }
 
   takeBack({ sequence }: EventReference, attempt: number): void {

@@ -7,6 +7,7 @@ import { type GroupInstance, type Lease, isRisky, mustRunAlone } from './group-i
 import { reservedMsMax } from '../../contract/limits.js'
 import { NumberMap } from '../../contract/consumer/number-map.js'
 import { type Job, type NextDelivery, returnedJob } from './job.js'
+import type { TaskTest } from './progress.js'
 import { RetryQueue } from './retry-queue.js'
 import { silenceStepMs } from '../../contract/consumer/silence-timer.js'
 import { lateTimerMs, stallGraceMs } from '../tuning.js'
@@ -137,6 +138,12 @@ export class UnsettledEvents {
   /** Makes the parked events due. */
   unpark(): void {
     for (const job of this.#parked.splice(0)) this.#retries.add(job)
+  }
+
+  /** Makes the delayed jobs due that `isOver` selects. If it selects a parked job, those become due too. */
+  endDelays(isOver: TaskTest, nowMs: number): void {
+    this.#retries.endDelays(isOver, nowMs)
+    if (this.#parked.some(({ task }) => isOver(task))) this.unpark()
   }
 
   /** Removes and returns the jobs that are due. */

@@ -11,10 +11,10 @@
  * A ready job can become blocked or get another key, so `first` checks both again.
  */
 import type { LogEvent } from '../../contract/api/log-event.js'
-import type { Job, NextDelivery } from './job.js'
+import { type Job, type NextDelivery, endDelay } from './job.js'
 import { KeptEvents } from './kept-events.js'
 import { Lanes } from './lanes.js'
-import type { Task } from './progress.js'
+import type { Task, TaskTest } from './progress.js'
 import { FairJobQueue } from './fair-job-queue.js'
 import type { UnsettledEvents } from './unsettled-events.js'
 
@@ -82,6 +82,11 @@ export class WaitingJobs {
     return this.#lanes !== undefined
   }
 
+  /** What removals may change of the lanes. Undefined without `orderBy`. */
+  get lanes(): Pick<Lanes, 'removeAll' | 'untag' | 'untagAll'> | undefined {
+    return this.#lanes
+  }
+
   /** Drops the ready and the blocked jobs. Later jobs are ordered by `orders`; see `ConsumerOptions.orderBy`. */
   reset(orders: ReadonlySet<string>): void {
     this.#ready.takeAll()
@@ -147,6 +152,12 @@ export class WaitingJobs {
   /** Removes a finished event from its lanes, which unblocks the next jobs. */
   leave(task: Task): void {
     this.#lanes?.leave(task)
+  }
+
+  /** Makes the retries due that `isOver` selects, also those that are blocked. */
+  endDelays(isOver: TaskTest, nowMs: number): void {
+    this.#unsettled.endDelays(isOver, nowMs)
+    for (const job of this.#lanes?.blocked ?? []) endDelay(job, isOver, nowMs)
   }
 
   /** Has the ready queue check the limit of this key again, or those of all keys. */

@@ -19,11 +19,17 @@ interface EventSpan {
 
 export type SpanState = Omit<EventSpan, 'to'>
 
+/** The ids that stand for one event: those after `after`, up to its own. */
+export interface EventPlace {
+  readonly after: bigint
+  readonly to: bigint
+}
+
 export const settled: SpanState = { attempts: undefined, acknowledged: 0, dueMs: 0 }
 
 export class EventSpans {
   #position: bigint
-  readonly #spans: EventSpan[]
+  #spans: EventSpan[]
 
   /**
    * Subtracts the time since `storedAt` from the delays. If the clock was set back since then, it
@@ -74,6 +80,30 @@ export class EventSpans {
     const next = this.#spans[last + 1]
     if (next !== undefined) join(changed, next)
     this.#spans.splice(Math.max(first - 1, 0), last + 2 - Math.max(first - 1, 0), ...changed)
+  }
+
+  /**
+   * Ends the delays of these events, which must ascend. Returns how many of them were due after `nowMs`. It passes over
+   * the spans only once.
+   */
+  endDelays(events: readonly EventPlace[], nowMs: number): number {
+    const spans: EventSpan[] = []
+    let [count, at, start] = [0, 0, this.#position]
+    for (const span of this.#spans) {
+      const isWaiting = span.dueMs !== 0 && span.dueMs > nowMs
+      for (; at < events.length && events[at]!.to <= span.to; at++) {
+        const { after, to } = events[at]!
+        if (!isWaiting || to <= start) continue
+        if (after > start) join(spans, spanOf(after, span))
+        join(spans, { to, attempts: span.attempts, acknowledged: 0, dueMs: overdueMs })
+        start = to
+        count++
+      }
+      if (start < span.to) join(spans, span)
+      start = span.to
+    }
+    this.#spans = spans
+    return count
   }
 
   /** Removes the settled spans at the front, and returns the last id of them. */

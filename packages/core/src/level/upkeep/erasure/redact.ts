@@ -34,6 +34,8 @@ export interface RedactContext extends TrimContext {
   eraseStartsOf(names: readonly string[]): Promise<void>
   /** See `ConsumerGroups.redact`. */
   redactInMemory(redact: Redactor, topics?: readonly string[]): void
+  /** See `ConsumerGroups.untag`. */
+  untagJobs(redact: Redactor, keptTags: ReadonlyMap<bigint, readonly string[]>): void
 }
 
 /** See `EventLog.redact`. */
@@ -118,6 +120,9 @@ export async function redactInMemory(
   await context.committer.change(async () => [])
 }
 
+/** An ordered consumer passes over all its waiting jobs each time that it hears of redacted events. */
+const untaggedPerSweep = 10_000
+
 async function redactFound(
   context: RedactContext,
   reader: Reader,
@@ -125,17 +130,25 @@ async function redactFound(
 ): Promise<number> {
   let count = 0
   const found: EventName[] = []
+  const keptTags = new Map<bigint, readonly string[]>()
   try {
     for await (const ranges of reader.blocks()) {
       for (const event of ranges.flatMap((range) => range.events())) {
-        if (redact(event) !== undefined) found.push({ topic: event.topic, id: event.id })
+        const redacted = redact(event)
+        if (redacted === undefined) continue
+        found.push({ topic: event.topic, id: event.id })
+        keptTags.set(event.id, redacted.tags)
       }
-      if (found.length >= redactedBlocksMax)
-        count += await redactStored(context, found.splice(0), redact)
+      if (found.length < redactedBlocksMax) continue
+      count += await redactStored(context, found.splice(0), redact)
+      if (keptTags.size < untaggedPerSweep) continue
+      context.untagJobs(redact, keptTags)
+      keptTags.clear()
     }
   } finally {
     // The reader reports damage after the intact events, which must not keep their content.
     count += await redactStored(context, found, redact)
+    if (keptTags.size > 0) context.untagJobs(redact, keptTags)
   }
   return count
 }

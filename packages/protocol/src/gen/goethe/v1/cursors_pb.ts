@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/cursors.proto.
  */
 export const file_goethe_v1_cursors: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvY3Vyc29ycy5wcm90bxIJZ29ldGhlLnYxIqsBChFPcGVuQ3Vyc29yUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIhCgRmcm9tGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhEKBGhvbGQYBCABKAhIAIgBARIjCgVtYXRjaBgFIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEQoJaWZfdW51c2VkGAYgASgIQgcKBV9ob2xkIkMKEk9wZW5DdXJzb3JSZXNwb25zZRIPCgdzZXNzaW9uGAEgASgEEgoKAmlkGAIgASgGEhAKCHNlcXVlbmNlGAMgASgEIpoBChBHZXRDdXJzb3JSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJEisKC2NvbnNpc3RlbmN5GAMgASgOMhYuZ29ldGhlLnYxLkNvbnNpc3RlbmN5EiMKBW1hdGNoGAQgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRITCgtjaGVja19zdGFydBgFIAEoCCKOAQoRR2V0Q3Vyc29yUmVzcG9uc2USKwoIcG9zaXRpb24YASABKAsyGS5nb2V0aGUudjEuQ3Vyc29yUG9zaXRpb24SCwoDbGFnGAIgASgEEhkKDG1hdGNoaW5nX2xhZxgDIAEoBEgAiAEBEhMKC3N0YXJ0c19hbmV3GAQgASgIQg8KDV9tYXRjaGluZ19sYWciRQoOQ3Vyc29yUG9zaXRpb24SCgoCaWQYASABKAYSEAoIc2VxdWVuY2UYAiABKAQSFQoNdXBkYXRlZF9hdF9tcxgDIAEoBCLsAQoTQ29tbWl0Q3Vyc29yUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIKCgJpZBgDIAEoBhIQCghzZXF1ZW5jZRgEIAEoBBIUCgdzZXNzaW9uGAUgASgESACIAQESEQoEaG9sZBgGIAEoCEgBiAEBEhIKBXBvaW50GAcgASgJSAKIAQESFQoNcmVmdXNlX3Bhc3NlZBgIIAEoCBIjCgVtYXRjaBgJIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW1CCgoIX3Nlc3Npb25CBwoFX2hvbGRCCAoGX3BvaW50IicKFENvbW1pdEN1cnNvclJlc3BvbnNlEg8KB3Nlc3Npb24YASABKAQidwoRU2Vla0N1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSJQoIcG9zaXRpb24YAyABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SEQoEaG9sZBgEIAEoCEgAiAEBQgcKBV9ob2xkIiUKElNlZWtDdXJzb3JSZXNwb25zZRIPCgdzZXNzaW9uGAEgASgEIjYKE0RlbGV0ZUN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiFgoURGVsZXRlQ3Vyc29yUmVzcG9uc2UiNwoUUGF1c2VDb25zdW1lclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiFwoVUGF1c2VDb25zdW1lclJlc3BvbnNlIjgKFVJlc3VtZUNvbnN1bWVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCSIYChZSZXN1bWVDb25zdW1lclJlc3BvbnNlIj8KDlNldEhvbGRSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJEgwKBGhvbGQYAyABKAgiIQoPU2V0SG9sZFJlc3BvbnNlEg4KBmV4aXN0cxgBIAEoCCJYChJMaXN0Q3Vyc29yc1JlcXVlc3QSDQoFdG9waWMYASABKAkSDQoFbGltaXQYAiABKA0SJAoFYWZ0ZXIYAyABKAsyFS5nb2V0aGUudjEuQ3Vyc29yTmFtZSItCgpDdXJzb3JOYW1lEg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJIkQKE0xpc3RDdXJzb3JzUmVzcG9uc2USLQoHY3Vyc29ycxgBIAMoCzIcLmdvZXRoZS52MS5DdXJzb3JEZXNjcmlwdGlvbiLCBAoRQ3Vyc29yRGVzY3JpcHRpb24SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSKwoIcG9zaXRpb24YAyABKAsyGS5nb2V0aGUudjEuQ3Vyc29yUG9zaXRpb24SCwoDbGFnGAQgASgEEgwKBGhvbGQYBSABKAgSGgoSYWNrbm93bGVkZ2VkX2FoZWFkGAYgASgEEhEKCWluX2ZsaWdodBgHIAEoBBIQCghyZXRyeWluZxgIIAEoBBIOCgZmYWlsZWQYCSABKAQSHgoWbGFzdF9kZWFkX2xldHRlcl90b3BpYxgKIAEoCRIhChlsYXN0X2RlYWRfbGV0dGVyX3NlcXVlbmNlGAsgASgEEg4KBnBhdXNlZBgMIAEoCBIPCgdydW5uaW5nGA0gASgEEioKBWxpbWl0GA4gASgLMhsuZ29ldGhlLnYxLkxpbWl0RGVzY3JpcHRpb24SFgoOaXNfbGFnX3BhcnRpYWwYDyABKAgSFAoHd2FpdGluZxgQIAEoBEgAiAEBEhoKEmlzX3dhaXRpbmdfcGFydGlhbBgRIAEoCBIhChRvbGRlc3Rfd2FpdGluZ19hdF9tcxgSIAEoBEgBiAEBEhEKCXBvc3Rwb25lZBgTIAEoBBIMCgRsb3N0GBQgASgEEhwKD2xhc3RfbG9zdF9hdF9tcxgVIAEoBEgCiAEBQgoKCF93YWl0aW5nQhcKFV9vbGRlc3Rfd2FpdGluZ19hdF9tc0ISChBfbGFzdF9sb3N0X2F0X21zIqsBChBMaW1pdERlc2NyaXB0aW9uEgwKBG5hbWUYASABKAkSGAoLY29uY3VycmVuY3kYAiABKARIAIgBARISCgVjb3VudBgDIAEoBEgBiAEBEhMKBnBlcl9tcxgEIAEoBEgCiAEBEhAKCHByaW9yaXR5GAUgASgSEg8KB3J1bm5pbmcYBiABKARCDgoMX2NvbmN1cnJlbmN5QggKBl9jb3VudEIJCgdfcGVyX21zQhRaEmdvZXRoZS92MTtnb2V0aGV2MWIGcHJvdG8z", [file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvY3Vyc29ycy5wcm90bxIJZ29ldGhlLnYxIqsBChFPcGVuQ3Vyc29yUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIhCgRmcm9tGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhEKBGhvbGQYBCABKAhIAIgBARIjCgVtYXRjaBgFIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEQoJaWZfdW51c2VkGAYgASgIQgcKBV9ob2xkIkMKEk9wZW5DdXJzb3JSZXNwb25zZRIPCgdzZXNzaW9uGAEgASgEEgoKAmlkGAIgASgGEhAKCHNlcXVlbmNlGAMgASgEIpoBChBHZXRDdXJzb3JSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJEisKC2NvbnNpc3RlbmN5GAMgASgOMhYuZ29ldGhlLnYxLkNvbnNpc3RlbmN5EiMKBW1hdGNoGAQgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRITCgtjaGVja19zdGFydBgFIAEoCCKOAQoRR2V0Q3Vyc29yUmVzcG9uc2USKwoIcG9zaXRpb24YASABKAsyGS5nb2V0aGUudjEuQ3Vyc29yUG9zaXRpb24SCwoDbGFnGAIgASgEEhkKDG1hdGNoaW5nX2xhZxgDIAEoBEgAiAEBEhMKC3N0YXJ0c19hbmV3GAQgASgIQg8KDV9tYXRjaGluZ19sYWciRQoOQ3Vyc29yUG9zaXRpb24SCgoCaWQYASABKAYSEAoIc2VxdWVuY2UYAiABKAQSFQoNdXBkYXRlZF9hdF9tcxgDIAEoBCLsAQoTQ29tbWl0Q3Vyc29yUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIKCgJpZBgDIAEoBhIQCghzZXF1ZW5jZRgEIAEoBBIUCgdzZXNzaW9uGAUgASgESACIAQESEQoEaG9sZBgGIAEoCEgBiAEBEhIKBXBvaW50GAcgASgJSAKIAQESFQoNcmVmdXNlX3Bhc3NlZBgIIAEoCBIjCgVtYXRjaBgJIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW1CCgoIX3Nlc3Npb25CBwoFX2hvbGRCCAoGX3BvaW50IicKFENvbW1pdEN1cnNvclJlc3BvbnNlEg8KB3Nlc3Npb24YASABKAQidwoRU2Vla0N1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSJQoIcG9zaXRpb24YAyABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SEQoEaG9sZBgEIAEoCEgAiAEBQgcKBV9ob2xkIiUKElNlZWtDdXJzb3JSZXNwb25zZRIPCgdzZXNzaW9uGAEgASgEIjYKE0RlbGV0ZUN1cnNvclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiFgoURGVsZXRlQ3Vyc29yUmVzcG9uc2UiNwoUUGF1c2VDb25zdW1lclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkiFwoVUGF1c2VDb25zdW1lclJlc3BvbnNlIjgKFVJlc3VtZUNvbnN1bWVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCSIYChZSZXN1bWVDb25zdW1lclJlc3BvbnNlIm8KD1JldHJ5Tm93UmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIjCgVtYXRjaBgDIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SDwoCaWQYBCABKAZIAIgBAUIFCgNfaWQiIQoQUmV0cnlOb3dSZXNwb25zZRINCgVjb3VudBgBIAEoBCI/Cg5TZXRIb2xkUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIMCgRob2xkGAMgASgIIiEKD1NldEhvbGRSZXNwb25zZRIOCgZleGlzdHMYASABKAgiWAoSTGlzdEN1cnNvcnNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEg0KBWxpbWl0GAIgASgNEiQKBWFmdGVyGAMgASgLMhUuZ29ldGhlLnYxLkN1cnNvck5hbWUiLQoKQ3Vyc29yTmFtZRINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCSJEChNMaXN0Q3Vyc29yc1Jlc3BvbnNlEi0KB2N1cnNvcnMYASADKAsyHC5nb2V0aGUudjEuQ3Vyc29yRGVzY3JpcHRpb24iwgQKEUN1cnNvckRlc2NyaXB0aW9uEg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJEisKCHBvc2l0aW9uGAMgASgLMhkuZ29ldGhlLnYxLkN1cnNvclBvc2l0aW9uEgsKA2xhZxgEIAEoBBIMCgRob2xkGAUgASgIEhoKEmFja25vd2xlZGdlZF9haGVhZBgGIAEoBBIRCglpbl9mbGlnaHQYByABKAQSEAoIcmV0cnlpbmcYCCABKAQSDgoGZmFpbGVkGAkgASgEEh4KFmxhc3RfZGVhZF9sZXR0ZXJfdG9waWMYCiABKAkSIQoZbGFzdF9kZWFkX2xldHRlcl9zZXF1ZW5jZRgLIAEoBBIOCgZwYXVzZWQYDCABKAgSDwoHcnVubmluZxgNIAEoBBIqCgVsaW1pdBgOIAEoCzIbLmdvZXRoZS52MS5MaW1pdERlc2NyaXB0aW9uEhYKDmlzX2xhZ19wYXJ0aWFsGA8gASgIEhQKB3dhaXRpbmcYECABKARIAIgBARIaChJpc193YWl0aW5nX3BhcnRpYWwYESABKAgSIQoUb2xkZXN0X3dhaXRpbmdfYXRfbXMYEiABKARIAYgBARIRCglwb3N0cG9uZWQYEyABKAQSDAoEbG9zdBgUIAEoBBIcCg9sYXN0X2xvc3RfYXRfbXMYFSABKARIAogBAUIKCghfd2FpdGluZ0IXChVfb2xkZXN0X3dhaXRpbmdfYXRfbXNCEgoQX2xhc3RfbG9zdF9hdF9tcyKrAQoQTGltaXREZXNjcmlwdGlvbhIMCgRuYW1lGAEgASgJEhgKC2NvbmN1cnJlbmN5GAIgASgESACIAQESEgoFY291bnQYAyABKARIAYgBARITCgZwZXJfbXMYBCABKARIAogBARIQCghwcmlvcml0eRgFIAEoEhIPCgdydW5uaW5nGAYgASgEQg4KDF9jb25jdXJyZW5jeUIICgZfY291bnRCCQoHX3Blcl9tc0IUWhJnb2V0aGUvdjE7Z29ldGhldjFiBnByb3RvMw", [file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.OpenCursorRequest
@@ -460,6 +460,63 @@ export const ResumeConsumerResponseSchema: GenMessage<ResumeConsumerResponse> = 
   messageDesc(file_goethe_v1_cursors, 14);
 
 /**
+ * @generated from message goethe.v1.RetryNowRequest
+ */
+export type RetryNowRequest = Message<"goethe.v1.RetryNowRequest"> & {
+  /**
+   * See CursorName.
+   *
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * @generated from field: string consumer = 2;
+   */
+  consumer: string;
+
+  /**
+   * Only the jobs whose events match one of these items. Empty: all.
+   *
+   * @generated from field: repeated goethe.v1.QueryItem match = 3;
+   */
+  match: QueryItem[];
+
+  /**
+   * Only the job whose event has this id.
+   *
+   * @generated from field: optional fixed64 id = 4;
+   */
+  id?: bigint | undefined;
+};
+
+/**
+ * Describes the message goethe.v1.RetryNowRequest.
+ * Use `create(RetryNowRequestSchema)` to create a new message.
+ */
+export const RetryNowRequestSchema: GenMessage<RetryNowRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_cursors, 15);
+
+/**
+ * @generated from message goethe.v1.RetryNowResponse
+ */
+export type RetryNowResponse = Message<"goethe.v1.RetryNowResponse"> & {
+  /**
+   * Number of jobs whose delay this call has ended.
+   *
+   * @generated from field: uint64 count = 1;
+   */
+  count: bigint;
+};
+
+/**
+ * Describes the message goethe.v1.RetryNowResponse.
+ * Use `create(RetryNowResponseSchema)` to create a new message.
+ */
+export const RetryNowResponseSchema: GenMessage<RetryNowResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_cursors, 16);
+
+/**
  * @generated from message goethe.v1.SetHoldRequest
  */
 export type SetHoldRequest = Message<"goethe.v1.SetHoldRequest"> & {
@@ -488,7 +545,7 @@ export type SetHoldRequest = Message<"goethe.v1.SetHoldRequest"> & {
  * Use `create(SetHoldRequestSchema)` to create a new message.
  */
 export const SetHoldRequestSchema: GenMessage<SetHoldRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 15);
+  messageDesc(file_goethe_v1_cursors, 17);
 
 /**
  * @generated from message goethe.v1.SetHoldResponse
@@ -507,7 +564,7 @@ export type SetHoldResponse = Message<"goethe.v1.SetHoldResponse"> & {
  * Use `create(SetHoldResponseSchema)` to create a new message.
  */
 export const SetHoldResponseSchema: GenMessage<SetHoldResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 16);
+  messageDesc(file_goethe_v1_cursors, 18);
 
 /**
  * @generated from message goethe.v1.ListCursorsRequest
@@ -540,7 +597,7 @@ export type ListCursorsRequest = Message<"goethe.v1.ListCursorsRequest"> & {
  * Use `create(ListCursorsRequestSchema)` to create a new message.
  */
 export const ListCursorsRequestSchema: GenMessage<ListCursorsRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 17);
+  messageDesc(file_goethe_v1_cursors, 19);
 
 /**
  * Identifies a cursor, as all messages about cursors do.
@@ -567,7 +624,7 @@ export type CursorName = Message<"goethe.v1.CursorName"> & {
  * Use `create(CursorNameSchema)` to create a new message.
  */
 export const CursorNameSchema: GenMessage<CursorName> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 18);
+  messageDesc(file_goethe_v1_cursors, 20);
 
 /**
  * @generated from message goethe.v1.ListCursorsResponse
@@ -584,7 +641,7 @@ export type ListCursorsResponse = Message<"goethe.v1.ListCursorsResponse"> & {
  * Use `create(ListCursorsResponseSchema)` to create a new message.
  */
 export const ListCursorsResponseSchema: GenMessage<ListCursorsResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 19);
+  messageDesc(file_goethe_v1_cursors, 21);
 
 /**
  * @generated from message goethe.v1.CursorDescription
@@ -729,7 +786,7 @@ export type CursorDescription = Message<"goethe.v1.CursorDescription"> & {
  * Use `create(CursorDescriptionSchema)` to create a new message.
  */
 export const CursorDescriptionSchema: GenMessage<CursorDescription> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 20);
+  messageDesc(file_goethe_v1_cursors, 22);
 
 /**
  * The limit that a consumer shares with others. Absent if the consumer has none, or if the caller
@@ -782,5 +839,5 @@ export type LimitDescription = Message<"goethe.v1.LimitDescription"> & {
  * Use `create(LimitDescriptionSchema)` to create a new message.
  */
 export const LimitDescriptionSchema: GenMessage<LimitDescription> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_cursors, 21);
+  messageDesc(file_goethe_v1_cursors, 23);
 

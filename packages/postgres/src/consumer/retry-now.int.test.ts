@@ -1,0 +1,96 @@
+/** What the conformance suite cannot show: many steps, other processes, and the last release. */
+import type { ConsumerOptions } from '@goethe/core'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { HeldJobs } from '../../../core/conformance/held-jobs.js'
+import { hasPostgres } from '../../tests-support/postgres-server.js'
+import { hasReleasedEngine, released } from '../../tests-support/released-engine.js'
+import { useDatabase } from '../../tests-support/test-database.js'
+import { type PostgresLog, upgradeSchema } from '../index.js'
+
+const ordered = { orderBy: 'shop', onWarning: () => undefined }
+const later = { delayMs: 3_600_000 }
+
+/** Delays the jobs 'a1' and 'b1', behind which 'a2' and 'b2' wait. */
+async function stick(log: PostgresLog, options: ConsumerOptions = ordered): Promise<HeldJobs> {
+  const events = ['a1', 'b1', 'a2', 'b2'].map((payload) => ({
+    payload,
+    tags: [`shop:${payload[0]}`],
+  }))
+  await log.append('jobs', events)
+  const jobs = new HeldJobs(log)
+  jobs.start('jobs', options)
+  for (const _ of 'ab') await (await jobs.next()).end(({ nack }) => nack(later))
+  await jobs.assertNone()
+  return jobs
+}
+
+describe.skipIf(!hasPostgres)('delayed jobs', () => {
+  const database = useDatabase()
+
+  test('retryNow and a trim take as many steps as they need', async () => {
+    const schema = database.newSchema()
+    const log = await database.open({ schema })
+    const events = Array.from({ length: 10_500 }, (_, at) => ({ tags: [`half:${at % 2}`] }))
+    await log.append('jobs', events)
+    await log.setHold('jobs', 'worker', true)
+    await log.setHold('jobs', 'worker', false)
+    // Many jobs have the same delay, so a page of the search ends among them.
+    await database.pool.query(`
+      insert into ${schema}.deliveries (cursor, id, topic, sequence, rank, attempts, due_at, limit_key)
+      select c.number, e.id, e.topic, e.sequence, e.id, 1, 9e18 - e.sequence % 3, 'key'
+      from ${schema}.cursors c, ${schema}.stored_events e`)
+    await log.trim('jobs', { before: 11 })
+    const match = { tags: ['half:0'] }
+    expect(await log.retryNow('jobs', 'worker', { match })).toEqual({ count: 5245 })
+    expect(await log.retryNow('jobs', 'worker')).toEqual({ count: 5245 })
+    expect(await log.retryNow('jobs', 'worker')).toEqual({ count: 0 })
+  })
+
+  test('the worker of another process hears of retryNow and of a trim', async () => {
+    const schema = database.newSchema()
+    const jobs = await stick(await database.open({ schema }))
+    const other = await database.open({ schema })
+    await other.retryNow('jobs', 'worker', { match: { tags: ['shop:b'] } })
+    expect(await jobs.finish(2)).toEqual(['b1', 'b2'])
+    await other.trim('jobs', { before: 2 })
+    expect(await jobs.finish(1)).toEqual(['a2'])
+  })
+
+  describe.skipIf(!hasReleasedEngine)('in a rolling update from the last release', () => {
+    async function openEarlier(): Promise<{ schema: string; earlier: PostgresLog }> {
+      const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined)
+      onTestFinished(() => warn.mockRestore())
+      const schema = database.newSchema()
+      const earlier = await released.openPostgresLog(database.pool, { schema })
+      onTestFinished(() => earlier.close())
+      return { schema, earlier }
+    }
+
+    test('retryNow asks for the upgrade, and then reaches an earlier worker', async () => {
+      const { schema, earlier } = await openEarlier()
+      const jobs = await stick(earlier)
+      const log = await database.open({ schema, createSchema: false })
+      const retry = () => log.retryNow('jobs', 'worker', { match: { tags: ['shop:b'] } })
+      await expect(retry()).rejects.toMatchObject({
+        code: 'GOETHE_FORMAT',
+        message: expect.stringMatching(/retryNow.*postgres schema --apply/s),
+      })
+      await upgradeSchema(database.pool, { schema })
+      expect(await retry()).toEqual({ count: 1 })
+      expect(await jobs.finish(2)).toEqual(['b1', 'b2'])
+    })
+
+    test('a worker has an order and a limit on the earlier schema, and tidying follows an earlier trim', async () => {
+      const { schema, earlier } = await openEarlier()
+      const log = await database.open({ schema, createSchema: false })
+      const jobs = await stick(log, { ...ordered, limitEach: { by: 'shop', concurrency: 2 } })
+      for (const topic of ['a', 'z']) await log.append(topic, 'other')
+      for (const topic of ['a', 'jobs', 'z']) await earlier.trim(topic, { before: 2 })
+      await upgradeSchema(database.pool, { schema })
+      await database.pool.query(`update ${schema}.log set tidied_at = '2000-01-01'`)
+      await (await database.open({ schema })).appendDue()
+      expect(await jobs.finish(1)).toEqual(['a2'])
+      await jobs.assertNone()
+    })
+  })
+})
