@@ -270,6 +270,31 @@ describe.skipIf(!hasChromium).each(['a directory', ...(hasPostgres ? ['PostgreSQ
       await page.getByText('no worker is running').waitFor()
     })
 
+    test('Retry now ends the delay of one job, and Retry all now those of all', async () => {
+      await log.append('pings', ['one', 'two', 'three'])
+      for await (const { event, postpone } of log.consumer('pings', 'pinger')) {
+        await postpone(later)
+        if (event.sequence === 3) break
+      }
+      const waiting = () =>
+        expect.poll(
+          async () =>
+            (await log.describeConsumer('pings', 'pinger')).delayed
+              .filter(({ nextAttemptAt }) => nextAttemptAt.getTime() > Date.now() + 60_000)
+              .map(({ sequence }) => sequence),
+          { timeout: waitMs },
+        )
+      const confirm = (name: string) =>
+        page.getByRole('dialog', { name }).getByRole('button', { name: 'Retry now' }).click()
+      await logIn('admin', 'consumers/pinger?of=pings&show=delayed')
+      await button('Retry now').nth(1).click()
+      await confirm('Retry pings #2 now?')
+      await waiting().toEqual([1, 3])
+      await button('Retry all now').click()
+      await confirm('Retry 3 delayed jobs now?')
+      await waiting().toEqual([])
+    })
+
     test('Discard all leaves the dead letters of others, and those that come after the click', async () => {
       await fail('faxes', 'sender', 30)
       await fail('cards', 'sender', 1)

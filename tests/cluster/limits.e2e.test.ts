@@ -65,4 +65,35 @@ describe.skipIf(!hasEtcd)('limits and pauses hold', { timeout }, () => {
     await follower.resumeConsumer(topic, 'paused')
     await expect.poll(() => started, { timeout }).toMatchObject({ waiting: 4, rated: 3, paused: 4 })
   })
+
+  test('retryNow and a trim free their orders through a failover', async () => {
+    await cluster.allInSync()
+    await using log = connect([...cluster.addresses], patient)
+    const texts = ['trimmed1', 'retried1', 'delayed1', 'trimmed2', 'retried2', 'delayed2']
+    await log.append(
+      'hooks',
+      texts.map((payload) => ({ payload, tags: [`shop:${payload.slice(0, -1)}`] })),
+    )
+    const limitEach = { by: 'shop', count: 10, perMs: 1000 }
+    const worker = log.consumer('hooks', 'sender', { orderBy: 'shop', limitEach, onWarning() {} })
+    const handled: string[] = []
+    const running = worker.run((event, { attempt, nack }) =>
+      event.sequence <= 3 && attempt === 1
+        ? nack({ delayMs: 3_600_000 })
+        : void handled.push(event.text()),
+    )
+    await worker.idle()
+    await vi.waitFor(() => log.pauseConsumer('hooks', 'sender'), { timeout })
+    await using follower = connect((await cluster.followers())[0]!.address, patient)
+    const match = { tags: ['shop:retried'] }
+    expect(await follower.retryNow('hooks', 'sender', { match })).toEqual({ count: 1 })
+
+    await changeLeader('SIGKILL')
+    await log.resumeConsumer('hooks', 'sender')
+    await expect.poll(() => handled, { timeout }).toEqual(['retried1', 'retried2'])
+    await log.trim('hooks', { before: 2 })
+    await expect.poll(() => handled.slice(2), { timeout }).toEqual(['trimmed2'])
+    await worker.close()
+    await running
+  })
 })
