@@ -57,6 +57,15 @@ describe.skipIf(!hasPostgres)('trims that begin together', () => {
     expect(changesOf(pool)).toBe(3)
   })
 
+  test('take turns, so that a short one does not wait for the end of a long one', async () => {
+    const { log } = await openWith(1, 4000)
+    const { lastId } = await log.append('short', ['a', 'b'])
+    const ended: string[] = []
+    log.on('trim', ({ topic }) => ended.push(topic))
+    await Promise.all(['t0', 'short'].map((topic) => log.trim(topic, { before: lastId + 1n })))
+    expect(ended).toEqual(['short', 't0'])
+  })
+
   test('retention needs few commits for many topics', async () => {
     const { pool, log, topics } = await openWith(70, 2)
     await Promise.all(topics.map((topic) => log.setRetention(topic, { count: 1 })))

@@ -8,19 +8,17 @@ import { releaseTrimmedJobs } from './trimmed-jobs.js'
 /** Each trim takes an advisory lock, and PostgreSQL has room for 64 locks for each connection by default. */
 const sharedMax = 32
 
-/** Null if there is no such topic. Undefined if the call had no room for this step, which its caller then asks for again. */
-export type StepOutcome = TrimStep | null | undefined
-
-interface Batch {
-  readonly trims: TrimRequest[]
-  readonly outcomes: Promise<readonly StepOutcome[]>
+interface Waiting {
+  readonly request: TrimRequest
+  resolve(step: TrimStep | null): void
+  reject(error: unknown): void
 }
 
 export class SharedTrims {
   readonly #context: LogContext
   readonly #database: Database
   /** The batch that has not been sent, and still has room. */
-  #open: Batch | undefined
+  #open: Waiting[] | undefined
 
   constructor(context: LogContext) {
     this.#context = context
@@ -32,27 +30,37 @@ export class SharedTrims {
     return this.#database.schemaVersion >= 5 ? sharedMax : 1
   }
 
-  async step(request: TrimRequest): Promise<StepOutcome> {
-    const { trims, outcomes } = (this.#open ??= this.#newBatch())
-    const index = trims.push(request) - 1
-    if (trims.length >= this.countMax) this.#open = undefined
-    return (await outcomes)[index]
+  /** Resolves with null if there is no such topic. */
+  step(request: TrimRequest): Promise<TrimStep | null> {
+    return new Promise((resolve, reject) => this.#add({ request, resolve, reject }))
   }
 
-  #newBatch(): Batch {
-    const trims: TrimRequest[] = []
-    return { trims, outcomes: nextTurn().then(() => this.#send(trims)) }
+  #add(waiting: Waiting): void {
+    if (this.#open === undefined) void this.#sendSoon((this.#open = []))
+    if (this.#open.push(waiting) >= this.countMax) this.#open = undefined
   }
 
-  async #send(trims: TrimRequest[]): Promise<StepOutcome[]> {
-    if (this.#open?.trims === trims) this.#open = undefined
+  async #sendSoon(batch: Waiting[]): Promise<void> {
+    await nextTurn()
+    if (this.#open === batch) this.#open = undefined
+    try {
+      const steps = await this.#send(batch.map(({ request }) => request))
+      // The steps for which the call had no room come first in the next one. Otherwise a long trim would fill each call.
+      for (const waiting of batch.slice(steps.length)) this.#add(waiting)
+      for (const [at, step] of steps.entries()) batch[at]!.resolve(step)
+    } catch (error) {
+      for (const { reject } of batch) reject(error)
+    }
+  }
+
+  async #send(trims: TrimRequest[]): Promise<(TrimStep | null)[]> {
     const outcomes = await this.#trim(trims)
     const topics = trims.flatMap(({ topic }, index) => (outcomes[index]?.count ? topic : []))
     if (topics.length > 0) await releaseTrimmedJobs(this.#context, topics)
     return outcomes
   }
 
-  async #trim(trims: TrimRequest[]): Promise<StepOutcome[]> {
+  async #trim(trims: TrimRequest[]): Promise<(TrimStep | null)[]> {
     if (trims.length === 1) return [await this.#database.changeOnce('trim', trims[0]!)]
     return await this.#database.changeOnce('trim_topics', { trims })
   }
