@@ -17,6 +17,7 @@ import type { Redactor } from '../../../contract/format/redaction-mark.js'
 import type { Reader } from '../../../contract/read/reader.js'
 import type { TrimContext } from '../trim-context.js'
 import { redactedBlocksMax } from '../../tuning.js'
+import type { LetterIndex } from './letter-index.js'
 import { type EventName, redactStored } from './redact-block.js'
 import { redactorOfMatches } from '../../../contract/removal/redactors.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
@@ -26,6 +27,7 @@ import { RedactedTags, warnOfRedaction } from '../../../contract/removal/redacte
 export interface RedactContext extends TrimContext {
   /** Reads the matching events after an id, also dead letters. It reports damage only after the intact ones. */
   read(topics: CheckedSelector, match: CheckedQuery | undefined, afterId: bigint): Reader
+  letterIndex: LetterIndex
   /** See `ProjectionReports.eraseMessages`. */
   eraseMessages(topics: CheckedSelector): Promise<void>
   /** See `ValueStarts.erase`. */
@@ -72,9 +74,9 @@ export async function redactEvents(
     return 0
   }
   count += await redactFound(context, everywhere(0n), redact).catch(noteDamage)
-  count += await redactCopies(context, redact, throughId, (afterId) => [everywhere(afterId)]).catch(
-    noteDamage,
-  )
+  count += await redactCopies(context, redact, throughId, (afterId) =>
+    redactFound(context, everywhere(afterId), redact),
+  ).catch(noteDamage)
   await context.eraseMessages(checkSelector(topics))
   await context.eraseStarts(erasedTags).catch(noteDamage)
   await eraseTrimmedRemains(context, (topic) => selects(topics, topic))
@@ -95,19 +97,18 @@ function notingTags(redact: Redactor, removed: Set<string>): Redactor {
 
 /**
  * Redacts what consumers hold, and the dead letters after an id. A consumer may copy a dead letter while
- * this goes on, so it searches the end of the log until it finds nothing.
+ * this goes on, so it searches the end of the log until it finds nothing. `redactAfter` resolves with the number of its changes.
  */
 export async function redactCopies(
   context: RedactContext,
   redact: Redactor,
   afterId: bigint,
-  search: (afterId: bigint) => Reader[] | Promise<Reader[]>,
+  redactAfter: (afterId: bigint) => Promise<number>,
 ): Promise<number> {
   await redactInMemory(context, redact)
   const lastId = context.lastId()
-  let count = 0
-  for (const reader of await search(afterId)) count += await redactFound(context, reader, redact)
-  return count === 0 ? 0 : count + (await redactCopies(context, redact, lastId, search))
+  const count = await redactAfter(afterId)
+  return count === 0 ? 0 : count + (await redactCopies(context, redact, lastId, redactAfter))
 }
 
 /** Also waits for the dead letters that are in the queue, so that a search finds them. */
@@ -123,7 +124,8 @@ export async function redactInMemory(
 /** An ordered consumer passes over all its waiting jobs each time that it hears of redacted events. */
 const untaggedPerSweep = 10_000
 
-async function redactFound(
+/** Redacts the events of a reader, and resolves with the number of changed ones. */
+export async function redactFound(
   context: RedactContext,
   reader: Reader,
   redact: Redactor,
@@ -151,4 +153,28 @@ async function redactFound(
     if (keptTags.size > 0) context.untagJobs(redact, keptTags)
   }
   return count
+}
+
+/** As `redactFound`, for events of a topic whose ids are known. */
+export async function redactByIds(
+  context: RedactContext,
+  topic: string,
+  ids: readonly bigint[],
+  redact: Redactor,
+): Promise<number> {
+  const keptTags = new Map<bigint, readonly string[]>()
+  const noting: Redactor = (event) => {
+    const redacted = redact(event)
+    if (redacted !== undefined) keptTags.set(event.id, redacted.tags)
+    return redacted
+  }
+  try {
+    return await redactStored(
+      context,
+      ids.map((id) => ({ topic, id })),
+      noting,
+    )
+  } finally {
+    if (keptTags.size > 0) context.untagJobs(redact, keptTags)
+  }
 }

@@ -1,12 +1,19 @@
 /** Erases the copies of a deleted topic's events: dead letters, what consumers have in memory, and the values of their limits. */
 import { checkSelector } from '../../../contract/arguments/position.js'
+import { isGoetheError } from '../../../contract/errors.js'
 import type { Redactor } from '../../../contract/format/redaction-mark.js'
 import { redactorOfLetters } from '../../../contract/removal/redactors.js'
 import { checkBareLetters } from '../../legacy/bare-letters.js'
 import { earlierLetterNotes } from '../../legacy/earlier-letters.js'
 import { deadLetterTopics } from '../../store/erasure-records.js'
 import { within } from '../../store/keyspace.js'
-import { type RedactContext, redactCopies, redactInMemory } from '../erasure/redact.js'
+import {
+  type RedactContext,
+  redactByIds,
+  redactCopies,
+  redactFound,
+  redactInMemory,
+} from '../erasure/redact.js'
 import { eraseTrimmedRemains } from '../erasure/trimmed-remains.js'
 
 export class EventCopies {
@@ -57,12 +64,32 @@ export class EventCopies {
       return [...letterTopics]
     }
     if ((await findLetterTopics()).length === 0) return
-    await redactCopies(context, redact, 0n, async (afterId) =>
-      (await findLetterTopics()).map((letterTopic) =>
-        context.read(checkSelector(letterTopic), undefined, afterId),
-      ),
-    )
+    await redactCopies(context, redact, 0n, async (afterId) => {
+      let count = 0
+      for (const topic of await findLetterTopics())
+        count += await this.#redactIn(topic, redact, afterId)
+      return count
+    })
     await eraseTrimmedRemains(context, () => true, letterTopics)
+  }
+
+  /** Resolves with the number of dead letters after an id that it has redacted in a topic. */
+  async #redactIn(letterTopic: string, redact: Redactor, afterId: bigint): Promise<number> {
+    const context = this.#context
+    const { ids, rest } = await context.letterIndex.find(context, letterTopic, this.#topic, afterId)
+    const count = await redactByIds(context, letterTopic, ids, redact).catch(
+      async (error: unknown) => {
+        // Damage must not keep the content of the other dead letters, and a reader passes it.
+        if (isGoetheError(error, 'GOETHE_CORRUPT'))
+          await redactFound(
+            context,
+            context.read(checkSelector(letterTopic), undefined, afterId),
+            redact,
+          )
+        throw error
+      },
+    )
+    return rest === undefined ? count : count + (await redactFound(context, rest, redact))
   }
 
   /** Erases the values of `limitEach` that the consumers of the topic have stored. */
