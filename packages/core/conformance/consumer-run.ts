@@ -1,15 +1,12 @@
 /** Consumers whose events a function handles. */
 import type { ConsumerOptions, RunOptions } from '../src/contract/api/consumer-api.js'
 import { assert, assertEqual, assertRejects, assertRejectsWithArgumentError } from './assert.js'
-import { startTogetherTests } from './start-together.js'
 import type { Suite } from './suite.js'
 import { abortController, appendTexts, eventsOf, numbered, range, texts } from './support.js'
 
 const silent: RunOptions = { onError: () => undefined }
 
-export function consumerRunTests(suite: Suite): void {
-  startTogetherTests(suite)
-  const { group, test } = suite
+export function consumerRunTests({ group, test }: Suite): void {
   group('consumer: run', () => {
     test('acknowledges what the function has handled, in order', async ({ log }) => {
       await log.append('mails', numbered('m', 20))
