@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a call in PostgreSQL passes over the events that exceed its bound on bytes',
     promise: 'No gap, no duplicate',
-    file: 'packages/postgres/sql/consumer/lease.sql',
+    file: 'packages/postgres/sql/consumer/lease-unread.sql',
     before: 'case when has_more then take.ids[page.count]',
     after: 'case when page.count = count_max then take.ids[page.count]',
     tests: sharedStatements,
@@ -76,6 +76,15 @@ export const mutants: Mutant[] = [
     after: '1, true,',
     tests,
     title: 'had leased ahead',
+  },
+  {
+    name: 'a ready delivery in PostgreSQL uses up an attempt when it is leased ahead',
+    promise: 'Exactly once in a database',
+    file: 'packages/postgres/sql/consumer/transitions.sql',
+    before: 'all_begin boolean := begun = ids;',
+    after: 'all_begin boolean := true;',
+    tests: sharedStatements,
+    title: 'begin an attempt only',
   },
   {
     name: 'a dead letter in PostgreSQL keeps the metadata of a redacted event',

@@ -71,13 +71,16 @@ describe.skipIf(!hasPostgres)('the jobs of one call in PostgreSQL', () => {
     expect(await growthOf(updates, () => consume({ wanted: 3 }))).toBe(0)
   })
 
-  test('begin an attempt only if the program waits for them, also in a repeated call', async () => {
-    const { consume } = await workerOf('1 2 3 4')
-    const begun = [1, true, false, null]
-    const expected = { texts: '1 2 3', leases: [begun, begun, [0, false, false, null]] }
-    expect(await consume({ wanted: 2, ahead: 1 })).toMatchObject(expected)
-    expect(await consume({ wanted: 2, ahead: 1 }, [], 1)).toMatchObject(expected)
-  })
+  test.each([{}, { orderBy: 'tenant' }])(
+    'begin an attempt only if the program waits for them, also in a repeated call, with %j',
+    async (options) => {
+      const { consume } = await workerOf('1 2 3 4', options)
+      const begun = [1, true, false, null]
+      const expected = { texts: '1 2 3', leases: [begun, begun, [0, false, false, null]] }
+      expect(await consume({ wanted: 2, ahead: 1 })).toMatchObject(expected)
+      expect(await consume({ wanted: 2, ahead: 1 }, [], 1)).toMatchObject(expected)
+    },
+  )
 
   test('are not leased ahead for their only attempt', async () => {
     const { consume } = await workerOf('1 2 3', { maxAttempts: 1 })

@@ -33,6 +33,7 @@ import keyLeases from '../../sql/consumer/key-leases.sql'
 import keyLimits from '../../sql/consumer/key-limits.sql'
 import lanes from '../../sql/consumer/lanes.sql'
 import lease from '../../sql/consumer/lease.sql'
+import leaseUnread from '../../sql/consumer/lease-unread.sql'
 import log from '../../sql/database/log.sql'
 import loneJobs from '../../sql/consumer/lone-jobs.sql'
 import losses from '../../sql/removal/losses.sql'
@@ -51,6 +52,7 @@ import retention from '../../sql/removal/retention.sql'
 import search from '../../sql/read/search.sql'
 import settle from '../../sql/consumer/settle.sql'
 import shortWays from '../../sql/append/short-ways.sql'
+import shares from '../../sql/consumer/shares.sql'
 import sideBySide from '../../sql/transaction/side-by-side.sql'
 import status from '../../sql/served/status.sql'
 import tickets from '../../sql/served/tickets.sql'
@@ -98,6 +100,8 @@ const files = [
   keyLeases,
   settle,
   lease,
+  leaseUnread,
+  shares,
   consume,
   rest,
   idle,
