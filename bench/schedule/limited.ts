@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { mustEqual } from '../src/measure'
 import type { Run, Sample, Scenario } from '../src/scenario'
-import { contestantsOf, reminder } from './rates'
-import { type Limit, type Scheduler, bullMqKinds, goetheServer } from './schedulers'
+import { compared, contestantsOf, reminder } from './rates'
+import { type Limit, type Scheduler, goetheKinds, goetheServer } from './schedulers'
 
 const jobMs = 10
 const workerCount = 3
@@ -13,16 +13,16 @@ export const limitedScenario: Scenario = {
   name: 'limited',
   title: `jobs of ${jobMs} ms, ${workerCount} workers, 16 jobs at once in total, fsync`,
   unit: 'jobs/s',
-  contestants: contestantsOf((scheduler, run) => workOff(scheduler, run, { concurrency: 16 })),
-  goals: [{ ours: goetheServer.name, theirs: bullMqKinds.map(({ name }) => name), atLeast: 1 }],
+  ...compared((scheduler, run) => workOff(scheduler, run, { concurrency: 16 }), goetheKinds, 1),
 }
 
 export const rateLimitedScenario: Scenario = {
   name: 'rate-limited',
   title: `jobs of ${jobMs} ms, ${workerCount} workers, 250 starts in 250 ms in total, fsync`,
   unit: 'jobs/s',
-  contestants: contestantsOf((scheduler, run) =>
-    workOff(scheduler, run, { count: 250, perMs: 250 }),
+  contestants: contestantsOf(
+    (scheduler, run) => workOff(scheduler, run, { count: 250, perMs: 250 }),
+    [goetheServer],
   ),
   goals: [{ ours: goetheServer.name, metric: unused, atMost: 10 }],
 }

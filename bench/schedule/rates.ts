@@ -1,7 +1,15 @@
 import { mustEqual } from '../src/measure'
 import type { Run, Sample, Scenario } from '../src/scenario'
 import { timedCalls } from '../server/timed-calls'
-import { type Reminder, type Scheduler, bullMqKinds, goetheServer, inFlight } from './schedulers'
+import {
+  type Reminder,
+  type Scheduler,
+  type SchedulerKind,
+  bullMqKinds,
+  goetheKinds,
+  goetheServer,
+  inFlight,
+} from './schedulers'
 
 const dayMs = 86_400_000
 const shortDelayMs = 100
@@ -10,29 +18,34 @@ export const scheduleScenario: Scenario = {
   name: 'schedule',
   title: 'schedule reminders for the next day, 1,000 single calls in flight, fsync',
   unit: 'reminders/s',
-  ...compared(scheduleForLater),
+  ...compared(scheduleForLater, [goetheServer], 2),
 }
 
 export const deliverScenario: Scenario = {
   name: 'deliver',
   title: `schedule reminders with a delay of ${shortDelayMs} ms, and handle each, fsync`,
   unit: 'reminders/s',
-  ...compared(scheduleAndHandle),
+  ...compared(scheduleAndHandle, goetheKinds, 2),
 }
 
-function compared(
+/** The goal of each of our kinds is `atLeast` times the rate of the faster BullMQ. */
+export function compared(
   measure: (scheduler: Scheduler, run: Run) => Promise<Sample>,
+  ours: readonly SchedulerKind[],
+  atLeast: number,
 ): Pick<Scenario, 'contestants' | 'goals'> {
+  const theirs = bullMqKinds.map(({ name }) => name)
   return {
-    contestants: contestantsOf(measure),
-    goals: [{ ours: goetheServer.name, theirs: bullMqKinds.map(({ name }) => name), atLeast: 2 }],
+    contestants: contestantsOf(measure, ours),
+    goals: ours.map(({ name }) => ({ ours: name, theirs, atLeast })),
   }
 }
 
 export function contestantsOf(
   measure: (scheduler: Scheduler, run: Run) => Promise<Sample>,
+  ours: readonly SchedulerKind[],
 ): Scenario['contestants'] {
-  return [goetheServer, ...bullMqKinds].map(({ name, start }) => ({
+  return [...ours, ...bullMqKinds].map(({ name, start }) => ({
     name,
     async run(run) {
       const scheduler = await start(run.directory)

@@ -38,8 +38,8 @@ const limitedConcurrency = 16
 const topic = 'reminders'
 const keyOf = ({ number }: Reminder): string => `remind-${number}`
 
-export const goetheServer: SchedulerKind = {
-  name: 'Goethe',
+export const goetheKinds: SchedulerKind[] = [false, true].map((startTogether) => ({
+  name: startTogether ? 'Goethe with startTogether' : 'Goethe',
   async start(directory) {
     const { connect } = await import('@goethe/client')
     const server = await goethe.start(directory, 'fsync')
@@ -52,7 +52,10 @@ export const goetheServer: SchedulerKind = {
       schedule: (data, delayMs) =>
         log.schedule(topic, { type: 'Remind', data }, { key: keyOf(data), delayMs }),
       work(handle) {
-        working = consumer.run((event) => handle(event.data as Reminder), { concurrency: inFlight })
+        working = consumer.run((event) => handle(event.data as Reminder), {
+          concurrency: inFlight,
+          startTogether,
+        })
       },
       async addLimitedWorker(limit, handle) {
         const own = connect(`goethe://127.0.0.1:${server.port}`)
@@ -60,6 +63,7 @@ export const goetheServer: SchedulerKind = {
         const worker = newOwnWorker({ limit: { name: topic, ...limit } })
         const running = worker.run((event) => handle(event.data as Reminder), {
           concurrency: limitedConcurrency,
+          startTogether,
         })
         stops.push(async () => {
           await Promise.all([worker.close(), running])
@@ -84,7 +88,9 @@ export const goetheServer: SchedulerKind = {
       },
     }
   },
-}
+}))
+
+export const goetheServer = goetheKinds[0]!
 
 /** The parts of BullMQ that the benchmark uses. */
 interface BullMq {
