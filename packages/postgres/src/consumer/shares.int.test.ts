@@ -51,8 +51,10 @@ describe.skipIf(!hasPostgres)('warm workers in PostgreSQL', () => {
     const { workers, add, rest, counts } = await afterBurst(shares.map(() => options))
     rest()
     await add(10)
-    for (const worker of workers) await nextOf(worker)
-    expect(counts()).toEqual(shares)
+    for (const [index, worker] of workers.entries()) {
+      await nextOf(worker)
+      expect(counts()).toEqual(shares.slice(0, index + 1))
+    }
   })
 
   test('take the share of a worker that does not ask, in a few calls', async () => {
