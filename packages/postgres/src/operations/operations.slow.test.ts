@@ -14,7 +14,6 @@ const commonKeys = ['now', 'reading', 'knows', 'openedLog', 'checksLog']
 
 /** These operations share routines with others, and never send these flags of them. */
 const neverSent: Record<string, string[]> = {
-  remote_step: ['shares'],
   news: ['isAsked'],
   append: ['isAsked'],
   describe_progress: ['isAsked'],

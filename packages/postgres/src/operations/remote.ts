@@ -76,6 +76,7 @@ export interface StepRequest {
   readonly ahead?: number
   readonly aheadMs?: number | undefined
   readonly searches?: Flag
+  readonly shares?: Flag
   /** The last delivery that the program has received. */
   readonly leaves?: number
   readonly timesOut?: Flag

@@ -101,6 +101,8 @@ export class RemoteWorker {
   #last: (StepAnswer & Reply) | undefined
   #sleeper: { resolve(): void; reject(error: unknown): void } | undefined
   #searches = false
+  /** True if the last step got all of the several events that it asked for. */
+  #hasBacklog = false
 
   /** @internal */
   constructor(context: ConsumerContext, stored: StoredWorker, peers: Peers) {
@@ -121,13 +123,16 @@ export class RemoteWorker {
     const actions = await this.#actionsOf(given)
     const lease = `${this.stored.id}/${crypto.randomUUID()}`
     const askedAtMs = this.#elapsedMs()
+    const bounded = demand && this.#bounded(demand)
     const answer = await this.#call(actions, {
       begunTo,
       claim,
       lease,
       aheadMs: this.stored.definition.tellsBegun ? remoteAheadMs : undefined,
       searches: this.#searches || undefined,
-      ...(demand && this.#bounded(demand)),
+      // A program that prefetches would otherwise take all of a few jobs, however slow they are.
+      shares: ((bounded?.ahead ?? 0) > 0 && !this.#hasBacklog) || undefined,
+      ...bounded,
     })
     if (answer.fenced !== undefined) return forgotten(given.keys())
     const leased = answer.lines ? leasesOf(answer, lease, askedAtMs) : []
@@ -140,6 +145,8 @@ export class RemoteWorker {
         : undefined
     this.#last = { leased, askedAtMs, ...answer }
     this.#searches = answer.hasMore && deliveries.length < (demand?.wanted ?? 0) && answer.hadRoom
+    const askedCount = bounded === undefined ? 0 : bounded.wanted + bounded.ahead
+    if (askedCount > 0) this.#hasBacklog = askedCount > 1 && leased.length >= askedCount
     this.#rest.note(this.#last)
     // The log notes a released delivery as lost, so that a later ack fails. The release itself has succeeded.
     const expired = answer.expired.filter(

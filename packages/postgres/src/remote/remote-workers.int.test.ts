@@ -35,6 +35,28 @@ describe.skipIf(!hasPostgres)('the worker of a server', () => {
     expect(await livesLong()).toBe(false)
   })
 
+  test('prefetches only its share of a few jobs, and all that it asks for of a backlog', async () => {
+    const log = await database.open()
+    const { workers } = new ServerAccess(log)
+    const both = []
+    for (const instance of ['one', 'other']) {
+      const worker = await workers.open(
+        { id: crypto.randomUUID(), instance },
+        { owner: 'ada', topic: 'jobs', consumer: 'worker', options: {} },
+        new AbortController().signal,
+      )
+      await worker!.step({ demand })
+      both.push(worker!)
+    }
+    const counts: number[] = []
+    for (const count of [10, 100]) {
+      await log.append('jobs', Array<string>(count).fill('job'))
+      for (const worker of both)
+        counts.push((await worker.step({ demand: { wanted: 1, ahead: 19 } })).deliveries.length)
+    }
+    expect(counts).toEqual([5, 5, 20, 20])
+  })
+
   test('gives no number twice if a failover has lost its last steps', async () => {
     const { schema, worker } = await open({})
     await worker.step({ demand })
