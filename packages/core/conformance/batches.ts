@@ -61,7 +61,7 @@ export function batchTests(suite: Suite): void {
         if (sequences(events).includes(1)) throw new Error('bad')
       }
       const worker = log.consumer('a', 'w', { ...once, maxAttempts: 3, retryDelayMs: 0 })
-      await drain(worker, handler, { size: 4, waitMs, ...silent })
+      await drain(worker, handler, { size: 4, ...silent })
       assertEqual([retries, await deadTexts(log)], [[[1], [1]], ['e1']])
     })
 
