@@ -142,7 +142,7 @@ describe.skipIf(!hasPostgres)('the short ways of appends', () => {
 
   test('the loop gives the next id too if the clock is behind', async () => {
     const log = await openLog()
-    await log.append('a', 'early', { time: start + 100n })
+    await log.append('b', 'early', { time: start + 100n })
     const receipt = await log.append('a', 'x', { producer: { id: 'shop', sequence: 1 } })
     expect(receipt.firstId).toBe(start + 101n)
   })
