@@ -1,7 +1,6 @@
 // Prisma has 300 MB, so the workspace does not install it. This test installs the example in a folder of its own.
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { build } from 'esbuild'
 import { Pool } from 'pg'
 import { expect, test } from 'vitest'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder.js'
@@ -9,12 +8,10 @@ import {
   PostgresServer,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
-import { root, run } from '../../scripts/support/run.mjs'
+import { run } from '../../scripts/support/run.mjs'
+import { buildMain, installExample, installMs } from './tests-support/own-project.js'
 
 const example = join(import.meta.dirname, 'prisma')
-
-/** The install depends on the registry. */
-const installMs = 900_000
 
 test.skipIf(!hasPostgres)(
   "an order commits with Prisma's transaction, and a conflict at COMMIT reaches the caller",
@@ -22,14 +19,9 @@ test.skipIf(!hasPostgres)(
   async () => {
     await using folder = await tempFolder()
     const cwd = folder.path
-    await install(cwd)
-    await build({
-      entryPoints: [join(cwd, 'main.ts')],
-      outfile: join(cwd, 'main.mjs'),
-      bundle: true,
-      packages: 'external',
-      format: 'esm',
-    })
+    await installExample('prisma', cwd)
+    await generateClient(cwd)
+    await buildMain(cwd)
 
     await using server = await PostgresServer.start()
     const pool = new Pool({ connectionString: server.address })
@@ -43,18 +35,13 @@ test.skipIf(!hasPostgres)(
   },
 )
 
-async function install(cwd: string): Promise<void> {
-  cpSync(example, cwd, { recursive: true })
+async function generateClient(cwd: string): Promise<void> {
   const env = {
     ...process.env,
-    NODE_EXTRA_CA_CERTS: process.env['GOETHE_TEST_CERTIFICATES_FOR_NPM'],
     // Prisma would report its version, and download an engine that only migrations use.
     CHECKPOINT_DISABLE: '1',
     PRISMA_SCHEMA_ENGINE_BINARY: join(cwd, 'unused-engine'),
   }
   writeFileSync(env.PRISMA_SCHEMA_ENGINE_BINARY, '', { mode: 0o755 })
-  const options = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline']
-  await run('npm', ['install', ...options], { cwd, env })
   await run(process.execPath, ['node_modules/prisma/build/index.js', 'generate'], { cwd, env })
-  symlinkSync(root, join(cwd, 'node_modules/goethe'), 'junction')
 }

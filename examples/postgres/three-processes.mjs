@@ -16,6 +16,7 @@ export async function showThreeProcesses(address) {
   const schema = `goethe_demo_${Date.now()}`
   const log = await openPostgresLog(address, { schema })
   const pool = new Pool({ connectionString: address })
+  pool.on('error', (error) => console.error(error.message))
   const processes = offices.map((office) =>
     fork(new URL('box-office.mjs', import.meta.url), [office, schema, String(seatCount)], {
       env: { ...process.env, DATABASE_URL: address },

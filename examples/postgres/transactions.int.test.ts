@@ -9,12 +9,13 @@ import {
 } from 'goethe/postgres'
 import knex from 'knex'
 import { CamelCasePlugin, Kysely, ParseJSONResultsPlugin, PostgresDialect } from 'kysely'
-import { Pool } from 'pg'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { Client, type Pool } from 'pg'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import {
   PostgresServer,
   hasPostgres,
 } from '../../packages/postgres/tests-support/postgres-server.js'
+import { openPool } from './open-pool.js'
 import * as withDrizzle from './with-drizzle.js'
 import * as withKnex from './with-knex.js'
 import * as withKysely from './with-kysely.js'
@@ -39,7 +40,7 @@ describe.skipIf(!hasPostgres)('an order in one transaction', () => {
   beforeAll(async () => {
     server = await PostgresServer.start()
     // The log and the application share a single connection.
-    pool = new Pool({ connectionString: server.address, max: 1 })
+    pool = openPool({ connectionString: server.address, max: 1 }, () => {})
     log = await openPostgresLog(pool)
     await pool.query(readFileSync(new URL('schema.sql', import.meta.url), 'utf8'))
     const ofDrizzle = drizzle(pool)
@@ -96,9 +97,26 @@ describe.skipIf(!hasPostgres)('an order in one transaction', () => {
       const { rows } = await pool.query('select count from stock where item = $1', [item])
       expect(rows).toEqual([{ count: 4 }])
       expect((await log.read(order).toArray()).map(({ data }) => data)).toEqual([{ item }])
-      await log.appendDue()
       const mails = await log.read<{ type: string; data: { order: string } }>('mails').toArray()
       expect(mails.filter(({ data }) => data.order === order)).toHaveLength(1)
+    })
+
+    test('survives the loss of its connection, as in a restart of the database', async () => {
+      const { placeOrder } = libraries[name]!
+      const [order, item] = [`later-order-${name}`, `Egmont for ${name}`]
+      await pool.query('insert into stock values ($1, 5)', [item])
+      const other = new Client(server.address)
+      await other.connect()
+      onTestFinished(() => other.end())
+      await other.query('begin; lock table stock')
+
+      const failed = placeOrder(order, item).catch((error: unknown) => error)
+      const endWaiter = `select pg_terminate_backend(pid) from pg_locks
+        where relation = 'stock'::regclass and not granted`
+      await expect.poll(async () => (await other.query(endWaiter)).rowCount).toBe(1)
+      expect(await failed).toBeInstanceOf(Error)
+      await other.query('rollback')
+      expect(await placeOrder(order, item)).toMatchObject({ firstSequence: 1 })
     })
 
     test('is refused outside a transaction', async () => {

@@ -20,7 +20,7 @@ export async function placeOrder(
         .where(eq(stock.item, item))
       // Only Drizzle's own `sql` can build a statement with parameters for it.
       const events = log.within((...query) => transaction.execute(sql(...query)))
-      await events.schedule('mails', { data: { order } }, { key: order, delayMs: 0 })
+      await events.append('mails', { data: { order } })
       return await events.append(order, placed, { expect: 'empty' })
     })
     return await receipt()

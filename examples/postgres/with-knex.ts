@@ -8,7 +8,7 @@ export async function placeOrder(db: Knex, log: PostgresLog, order: string, item
     const { receipt } = await db.transaction(async (transaction) => {
       await transaction('stock').where({ item }).decrement('count')
       const events = log.within(transaction)
-      await events.schedule('mails', { data: { order } }, { key: order, delayMs: 0 })
+      await events.append('mails', { data: { order } })
       return await events.append(order, placed, { expect: 'empty' })
     })
     return await receipt()

@@ -21,7 +21,7 @@ export async function placeOrder(
         .where('item', '=', item)
         .execute()
       const events = log.within(transaction)
-      await events.schedule('mails', { data: { order } }, { key: order, delayMs: 0 })
+      await events.append('mails', { data: { order } })
       return await events.append(order, placed, { expect: 'empty' })
     })
     return await receipt()

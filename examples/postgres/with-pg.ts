@@ -11,10 +11,10 @@ export async function placeOrder(pool: Pool, log: PostgresLog, order: string, it
     await client.query('update stock set count = count - 1 where item = $1', [item])
     const events = log.within(client)
     staged = await events.append(order, placed, { expect: 'empty' })
-    await events.schedule('mails', { data: { order } }, { key: order, delayMs: 0 })
+    await events.append('mails', { data: { order } })
     await client.query('commit')
   } catch (error) {
-    await client.query('rollback')
+    await client.query('rollback').catch(() => {}) // fails if the connection is lost
     throw errorOfCommit(error)
   } finally {
     client.release()

@@ -6,6 +6,9 @@ import { placeOrder } from './with-prisma.js'
 
 // Prisma and the log share one pool.
 const pool = new Pool({ connectionString: process.env.DATABASE_URL })
+// Without these listeners, a restart of the database ends the process.
+pool.on('error', (error) => console.error(error.message))
+pool.on('connect', (client) => client.on('error', () => {}))
 const prisma = new PrismaClient({ adapter: new PrismaPg(pool) })
 const log = await openPostgresLog(pool)
 
@@ -17,7 +20,6 @@ console.log((await order()).lastSequence) //=> 1
 const error = await order().catch((refusal: unknown) => refusal)
 console.log(isGoetheError(error, 'GOETHE_CONFLICT')) //=> true
 console.log(await prisma.stock.findMany()) //=> [ { item: 'Faust', count: 4 } ]
-await log.appendDue()
 console.log((await log.read('mails').toArray()).length) //=> 1
 
 await log.close()

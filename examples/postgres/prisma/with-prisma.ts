@@ -13,7 +13,7 @@ export async function placeOrder(
     const { receipt } = await prisma.$transaction(async (transaction) => {
       await transaction.stock.update({ where: { item }, data: { count: { decrement: 1 } } })
       const events = log.within(transaction)
-      await events.schedule('mails', { data: { order } }, { key: order, delayMs: 0 })
+      await events.append('mails', { data: { order } })
       return await events.append(order, placed, { expect: 'empty' })
     })
     return await receipt()
