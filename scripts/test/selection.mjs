@@ -21,6 +21,7 @@ export const ciPassages = [
   'tests/cluster/fail-over.e2e.test.ts',
   'tests/kills/sharing/kills.e2e.test.ts',
   'tests/kills/postgres/kills.e2e.test.ts',
+  'examples/webhooks/kills-postgres.e2e.test.ts',
   'tests/browser/console.e2e.test.ts',
   // It runs the commands of the README.
   'examples/snippets/commands.e2e.test.ts',
