@@ -70,7 +70,12 @@ test.skipIf(!hasPostgres)(
 
     /** Spares the test the backoff, and CI also the wait until lost leases have run out. */
     async function skipWaits(): Promise<void> {
-      if (!runsAll) await pool.query('update goethe.cursors set clock_offset = clock_offset + 60e9')
+      if (!runsAll) {
+        // Resting workers look at the leases again when the pause ends.
+        await log.pauseConsumer('webhooks', 'sender')
+        await pool.query('update goethe.cursors set clock_offset = clock_offset + 60e9')
+        await log.resumeConsumer('webhooks', 'sender')
+      }
       for (const merchant of merchants) await retryNow(log, merchant)
     }
 
@@ -92,7 +97,7 @@ test.skipIf(!hasPostgres)(
         await once(shop, 'exit')
         shops[round % 3] = await startShop()
       }
-      let countBefore = -1
+      let countBefore = known.size
       const countAfterWaits = async (): Promise<number> => {
         if (known.size === countBefore) await skipWaits()
         return (countBefore = known.size)

@@ -15,17 +15,20 @@ import { Webhook } from 'standardwebhooks'
  */
 export async function serveMerchants(pool, ids, receive) {
   const secrets = new Map(ids.map((id) => [id, randomBytes(24).toString('base64')]))
-  const server = createServer(async (request, response) => {
+
+  /** @param {import('node:http').IncomingMessage} request */
+  async function statusOf(request) {
     const merchant = request.url?.slice(1) ?? ''
     const headers = /** @type {Record<string, string>} */ (request.headers)
-    try {
-      const webhook = new Webhook(secrets.get(merchant) ?? '').verify(await text(request), headers)
-      const { data } = /** @type {{ data: { number: number } }} */ (webhook)
-      response.statusCode = receive(merchant, data.number, headers['webhook-id'] ?? '')
-    } catch {
-      response.statusCode = 400
-    }
-    response.end()
+    const webhook = new Webhook(secrets.get(merchant) ?? '').verify(await text(request), headers)
+    const { data } = /** @type {{ data: { number: number } }} */ (webhook)
+    return receive(merchant, data.number, headers['webhook-id'] ?? '')
+  }
+
+  const server = createServer((request, response) => {
+    void statusOf(request)
+      .catch(() => 400)
+      .then((status) => response.writeHead(status).end())
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address())
