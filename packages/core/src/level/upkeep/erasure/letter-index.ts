@@ -2,16 +2,18 @@
  * Finds the dead letters of one topic among those of others. The store knows only which topics have them, and an earlier
  * release would not keep a stored index up to date. So the first deletion reads such a topic, and later ones read only its new events.
  */
-import { checkSelector } from '../../../contract/arguments/position.js'
+import { type CheckedSelector, checkSelector } from '../../../contract/arguments/position.js'
 import { originsOf } from '../../../contract/format/dead-letter-origin.js'
 import type { Reader } from '../../../contract/read/reader.js'
 import { isGoetheError } from '../../../contract/errors.js'
 import { Serial } from '../../../contract/support/serial.js'
-import type { TopicState } from '../../state/topic-state.js'
+import type { TopicState, TopicStates } from '../../state/topic-state.js'
 import { indexedLettersMax } from '../../tuning.js'
-import type { RedactContext } from './redact.js'
 
-type Context = Pick<RedactContext, 'states' | 'read'>
+interface Context {
+  states: TopicStates
+  read(topics: CheckedSelector, match: undefined, afterId: bigint): Reader
+}
 
 /** What the index knows of a topic with dead letters. */
 interface Known {

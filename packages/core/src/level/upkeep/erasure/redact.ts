@@ -162,10 +162,10 @@ export async function redactByIds(
   ids: readonly bigint[],
   redact: Redactor,
 ): Promise<number> {
-  const keptTags = new Map<bigint, readonly string[]>()
+  const tagsById = new Map<bigint, readonly string[]>()
   const noting: Redactor = (event) => {
     const redacted = redact(event)
-    if (redacted !== undefined) keptTags.set(event.id, redacted.tags)
+    if (redacted !== undefined) tagsById.set(event.id, redacted.tags)
     return redacted
   }
   try {
@@ -175,6 +175,6 @@ export async function redactByIds(
       noting,
     )
   } finally {
-    if (keptTags.size > 0) context.untagJobs(redact, keptTags)
+    if (tagsById.size > 0) context.untagJobs(redact, tagsById)
   }
 }
