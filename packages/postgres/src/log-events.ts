@@ -1,6 +1,5 @@
 import type { LogEventMap } from '@goethe/core'
 import type { GoetheError, SharedEventMap } from '@goethe/core/engine'
-import type TypedEmitter from 'typed-emitter'
 
 /** The events that a log in PostgreSQL emits. Each process hears only of its own work. */
 export type PostgresLogEventMap = SharedEventMap & {
@@ -18,10 +17,7 @@ export type PostgresLogEventMap = SharedEventMap & {
  * all members declare the same type parameters. So these take the names of an `EventLog`, and then narrow them. Overloads
  * would keep a program from forwarding the methods.
  */
-export interface PostgresLogEmitter extends Pick<
-  TypedEmitter<PostgresLogEventMap>,
-  'emit' | 'eventNames' | 'getMaxListeners'
-> {
+export interface PostgresLogEmitter {
   on<Name extends keyof LogEventMap>(
     event: Name & keyof PostgresLogEventMap,
     listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
@@ -58,6 +54,12 @@ export interface PostgresLogEmitter extends Pick<
     event: Name & keyof PostgresLogEventMap,
   ): PostgresLogEventMap[Name & keyof PostgresLogEventMap][]
   listenerCount<Name extends keyof LogEventMap>(event: Name & keyof PostgresLogEventMap): number
+  emit<Name extends keyof PostgresLogEventMap>(
+    event: Name,
+    ...values: Parameters<PostgresLogEventMap[Name]>
+  ): boolean
+  eventNames(): (string | symbol)[]
+  getMaxListeners(): number
   setMaxListeners(maxListeners: number): this
 }
 
