@@ -869,9 +869,6 @@ importers:
       pg:
         specifier: 8.23.1
         version: 8.23.1
-      typed-emitter:
-        specifier: 2.1.0
-        version: 2.1.0
 
   packages/projections:
     dependencies:

@@ -2,5 +2,5 @@ import { packageConfig } from '../../build-settings/package-config.mjs'
 
 export default packageConfig(
   { index: 'src/index.ts', served: 'src/served.ts', connections: 'src/connections.ts' },
-  { portable: true, inlined: ['typed-emitter'] },
+  { portable: true },
 )
