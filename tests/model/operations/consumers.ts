@@ -7,7 +7,7 @@ import {
   type ReadTopics,
   isGoetheError,
 } from '@goethe/core'
-import { type Span, isBefore } from '../history/span.js'
+import { type Span, isBefore, never } from '../history/span.js'
 import { check, checkEqual } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
 import type { Attempt } from '../history/attempts.js'
@@ -231,8 +231,15 @@ export class Consumers {
     const isRemoved = (await this.#log.seek(topic, id))?.id !== id
     if (!isRemoved) await jobs.retryNow(this.#log, work, { id })
     if (isStopped) stop = start()
-    await untilIdle(isRemoved ? 'A removed event blocks nothing' : 'A retry can start now', true)
+    const promise = isRemoved ? 'A removed event blocks nothing' : 'A retry can start now'
+    await untilIdle(promise, true)
     await stop()
+    world.round.judges.push(() => {
+      const isHandled = (event: StoredEvent): boolean =>
+        work.deliveries.some((one) => one.event.id === event.id && one.ack !== never)
+      const left = events.filter((one) => one.staysIn({ topics: topic }, never) && !isHandled(one))
+      check(promise, left.length === 0, left, 'wait behind', id)
+    })
   }
 
   /** Gives all dead letters back, and handles events until the consumer is idle. */

@@ -71,7 +71,7 @@ export const mutants: Mutant[] = [
     name: 'a replayed dead letter runs beside a later event of its lane',
     promise: 'Ordered consumers keep the order',
     file: `${consumer}/lanes.ts`,
-    before: 'lane.isHeld = true',
+    before: 'lane.isHeld = isHeld',
     after: 'lane.isHeld = false',
     ...conformance('order of replays a replay waits'),
   },
