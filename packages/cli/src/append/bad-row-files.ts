@@ -2,21 +2,12 @@
  * Writes the rows that --skip-bad-rows leaves out, so that the user can correct and import them. A file has one header,
  * so the rows of a table with another header go into a further file, such as `bad-2.csv`.
  */
-import {
-  type Stats,
-  closeSync,
-  constants,
-  fstatSync,
-  fsyncSync,
-  ftruncateSync,
-  openSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { type Stats, fstatSync, statSync } from 'node:fs'
 import { extname } from 'node:path'
 import type { InputRecord, WrittenRow, WrittenTable } from '@goethe/input'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
+import { type OnCopy, RewrittenFile } from './rewritten-file.js'
 
 export type BadRow = Partial<Pick<InputRecord, 'payload' | 'row'>>
 
@@ -29,7 +20,7 @@ export interface BadRowFile {
 export interface FileRules {
   /** The command's inputs: their paths, or the descriptor of standard input. */
   readonly inputs: readonly (string | number)[]
-  /** True if the command continues an earlier one. It reads all bad rows again, so it replaces that command's files. */
+  /** True if the command continues an earlier one. It reads all bad rows again, so it writes that command's files again. */
   readonly isContinued: boolean
 }
 
@@ -60,21 +51,22 @@ function statsOf(file: string | number): Stats | undefined {
 }
 
 export class BadRowFiles {
-  readonly #path: string
   readonly #rules: FileRules
+  readonly #onCopy: OnCopy
   /** The files that have rows, by the delimiter and the header of those rows. */
-  readonly #used = new Map<string, BadRowFile & { readonly descriptor: number }>()
-  readonly #first: number
+  readonly #used = new Map<string, { file: RewrittenFile; table: WrittenTable | undefined }>()
+  readonly #opened: RewrittenFile[] = []
+  readonly #first: RewrittenFile
 
   /** It opens the first file at once, so that a wrong path stops the command before it stores anything. */
-  constructor(path: string, rules: FileRules) {
-    this.#path = path
+  constructor(path: string, rules: FileRules, onCopy: OnCopy) {
     this.#rules = rules
+    this.#onCopy = onCopy
     this.#first = this.#open(path)
   }
 
   get files(): BadRowFile[] {
-    return [...this.#used.values()]
+    return [...this.#used.values()].map(({ file, table }) => ({ path: file.path, table }))
   }
 
   /** The write is synchronous, so the row is in the file before any later row is in the log. */
@@ -82,70 +74,48 @@ export class BadRowFiles {
     const table = row?.table
     const header = table?.header === undefined ? '' : lineOf(table.header)
     const key = (table?.delimiter ?? '') + header
-    const file = this.#used.get(key) ?? this.#begin(key, table, header)
-    const line =
-      row === undefined ? Buffer.concat([payload!, Buffer.from('\n')]) : lineOf(row.bytes)
-    writing(file.path, () => writeFileSync(file.descriptor, line))
+    const file = this.#used.get(key)?.file ?? this.#begin(key, table, header)
+    file.write(
+      row === undefined
+        ? Buffer.concat([payload!, Buffer.from('\n')])
+        : Buffer.from(lineOf(row.bytes)),
+    )
   }
 
   /** Call this after the last row of the input. */
   finish(): void {
-    if (this.#used.size === 0) writing(this.#path, () => empty(this.#first))
-    for (const { path, descriptor } of this.#used.values()) {
-      if (fstatSync(descriptor).isFile()) writing(path, () => fsyncSync(descriptor))
-    }
+    for (const file of this.#opened) file.finish()
   }
 
   /** Empties the files of a command that has stored nothing, so that it can run again. */
   discard(): void {
     if (this.#rules.isContinued) return
-    for (const { path, descriptor } of this.#used.values()) writing(path, () => empty(descriptor))
+    for (const file of this.#opened) file.discard()
   }
 
   close(): void {
-    const others = [...this.#used.values()].slice(1).map(({ descriptor }) => descriptor)
-    for (const descriptor of [this.#first, ...others]) closeSync(descriptor)
+    for (const file of this.#opened) file.close()
   }
 
-  #begin(
-    key: string,
-    table: WrittenTable | undefined,
-    header: string,
-  ): BadRowFile & { descriptor: number } {
+  #begin(key: string, table: WrittenTable | undefined, header: string): RewrittenFile {
     const number = this.#used.size + 1
-    const extension = extname(this.#path)
-    const stem = this.#path.slice(0, this.#path.length - extension.length)
-    const path = number === 1 ? this.#path : `${stem}-${number}${extension}`
-    const file = { path, table, descriptor: number === 1 ? this.#first : this.#open(path) }
-    this.#used.set(key, file)
-    writing(path, () => {
-      empty(file.descriptor)
-      writeFileSync(file.descriptor, header)
-    })
+    const { path } = this.#first
+    const extension = extname(path)
+    const stem = path.slice(0, path.length - extension.length)
+    const file = number === 1 ? this.#first : this.#open(`${stem}-${number}${extension}`)
+    this.#used.set(key, { file, table })
+    file.write(Buffer.from(header))
     return file
   }
 
-  /** The file keeps its content until a row replaces it, because the command may fail before that. */
-  #open(path: string): number {
+  #open(path: string): RewrittenFile {
     checkBadRowsFile(path, this.#rules)
-    return writing(path, () => openSync(path, constants.O_WRONLY | constants.O_CREAT))
+    const file = new RewrittenFile(path, this.#onCopy)
+    this.#opened.push(file)
+    return file
   }
 }
 
 function lineOf(bytes: WrittenRow['bytes']): string {
   return `${String(bytes).replace(/\r{0,2}\n$|\r$/, '')}\n`
-}
-
-function empty(descriptor: number): void {
-  if (fstatSync(descriptor).isFile()) ftruncateSync(descriptor)
-}
-
-function writing<Result>(path: string, write: () => Result): Result {
-  try {
-    return write()
-  } catch (cause) {
-    throw new Failure(`--bad-rows-file cannot write ${path}: ${(cause as Error).message}`, {
-      cause,
-    })
-  }
 }

@@ -34,7 +34,13 @@ export async function leftOutRowsOf(
   const refused = new RefusedRows(log && (await eventBytesMaxOf(log)))
   if (path === undefined) return new LeftOutRows(shell.notes, refused, undefined)
   const rules = fileRulesOf(shell, source)
-  if (!dryRun) return new LeftOutRows(shell.notes, refused, new BadRowFiles(path, rules))
+  const onCopy = (file: string, copy: string): void =>
+    void shell.notes.line(
+      escapeControls(
+        `${file} differs from the bad rows of this input. It may have your corrections, so ${copy} keeps its earlier content`,
+      ),
+    )
+  if (!dryRun) return new LeftOutRows(shell.notes, refused, new BadRowFiles(path, rules, onCopy))
   checkBadRowsFile(path, rules)
   await shell.notes.line(`A dry run does not write ${path}`)
   return new LeftOutRows(shell.notes, refused, undefined)

@@ -81,6 +81,7 @@ describe.each([
     expect(await numbers()).toBe('1 2 3 4')
     if (!options.includes('@bad')) return
     expect(await textOf('@bad')).toBe(`at,n\n${'never,0\nshort\n2500-01-01,0\n'.repeat(4)}`)
+    expect(existsSync(pathOf('@bad.old'))).toBe(false)
   })
 
   test('a sorted import continues with --resume', async () => {
@@ -210,6 +211,25 @@ describe('--bad-rows-file', () => {
       expect((await runGoethe(printedCommand(stderr)!)).code).toBe(0)
       expect(await rows()).toEqual([JSON.parse(good), { at: '2024-03-01', n: value }])
     })
+  })
+
+  test.for([
+    'import @in --topic a --resume',
+    'import @in --topic a --resume-after 0',
+    'append a --lines @in --skip 1',
+  ])('%s keeps each corrected version of the file', async (command) => {
+    const rows = lines('at,n', 'never,2', 'never,3')
+    const versions = [lines('at,n', 'never,2', '2024-03-03,3'), `${rows}2024-03-04,4`]
+    await write('@in', lines('at,n', '2024-03-01,1', 'never,2', 'never,3'))
+    for (const version of versions) {
+      await write('@bad', version)
+      const { stderr } = await goethe(
+        `${command} --format csv --time-field at --bad-rows-file @bad`,
+      )
+      expect(stderr).toContain('keeps its earlier content')
+      expect(await textOf('@bad')).toBe(rows)
+    }
+    expect([await textOf('@bad.old'), await textOf('@bad.old-2')]).toEqual(versions)
   })
 
   test('tables with different headers get a file each', async () => {
