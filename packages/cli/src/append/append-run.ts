@@ -28,7 +28,10 @@ export async function runAppend(
   const appender = new BatchAppender(log, { expect: options.expect, unless: conflictOf(options) })
   const { appended } = appender
   const refused = new RefusedRows()
-  const records = new StoredRecords(options.skip ?? 0, appended)
+  const records = new StoredRecords(
+    { records: options.skip ?? 0, leftOut: options.leftOut ?? 0 },
+    appended,
+  )
   const leftOut = await leftOutRowsOf(shell, source, log)
   try {
     await readEvents(shell, source, {
@@ -36,7 +39,7 @@ export async function runAppend(
       leftOut,
       add: (event, place) => {
         refused.check(event, place)
-        records.addEvent()
+        records.addEvent(leftOut?.count ?? 0)
         return appender.add(event)
       },
       onLeftOutRecord: () => records.addGap(),
@@ -53,7 +56,7 @@ export async function runAppend(
     appender.flush()
     await appender.settle()
     const input = nameOfInput(path) + (options.sort ? ', in sorted order,' : '')
-    await tellBrokenOff(shell, appended, { error, command, skip: records.passed, input })
+    await tellBrokenOff(shell, appended, { error, command, passed: records.passed, input })
     if (appended.count === 0) await discardBadRows(leftOut, source)
     await shell.notes.lines(refused.linesOn(error))
     throw error
@@ -61,7 +64,7 @@ export async function runAppend(
     leftOut?.files?.close()
   }
   await tellBadRowFiles(shell, leftOut, command, (lines) => ({
-    changes: { lines, skip: undefined, ...conditionsAfter(appended, command) },
+    changes: { lines, skip: undefined, leftOut: undefined, ...conditionsAfter(appended, command) },
   }))
   return { ...appended, leftOut: leftOut?.count }
 }

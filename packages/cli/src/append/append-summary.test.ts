@@ -35,8 +35,8 @@ async function told(error: Error, args: readonly string[]): Promise<string> {
   command.parse(args, { from: 'user' })
   const stderr = new PassThrough()
   const shell = { notes: new Output(stderr, {}) } as Shell
-  const skip = Number(command.getOptionValue('skip') ?? 0)
+  const passed = { records: Number(command.getOptionValue('skip') ?? 0), leftOut: 0 }
   const appended = { count: 5 } as Appended
-  await tellBrokenOff(shell, appended, { error, command, skip, input: 'the input' })
+  await tellBrokenOff(shell, appended, { error, command, passed, input: 'the input' })
   return String(stderr.read())
 }

@@ -11,6 +11,8 @@ import { escapeControls } from '../output/payload.js'
 import { formatCount, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { silenceWarnings } from '@goethe/core'
+import { keepBadRowsNote } from './row-advice.js'
+import type { Passed } from './stored-records.js'
 
 /**
  * Prints what was appended. If events did not get their own time, also says so on standard error.
@@ -51,14 +53,14 @@ export async function tellBrokenOff(
   {
     error,
     command,
-    skip,
+    passed,
     input,
-  }: { error: unknown; command: Command; skip: number; input: string },
+  }: { error: unknown; command: Command; passed: Passed; input: string },
 ): Promise<void> {
   const { count } = appended
   const isUnknown = exitCodeOf(error) === exitCode.outcomeUnknown
   if (count === 0 && !isUnknown) return
-  const stored = skip + count
+  const stored = passed.records + count
   const sum = `${plural(count, 'event')} appended; ${input} is stored up to its event ${formatCount(stored)}`
   // A pipe that the user interrupted may produce other input the next time, so nothing can continue
   // it.
@@ -73,12 +75,17 @@ export async function tellBrokenOff(
     await notes.lines([sum, storedLinesNote])
     return
   }
-  const changes = { skip: stored === 0 ? undefined : stored, ...conditionsAfter(appended, command) }
+  const changes = {
+    skip: stored === 0 ? undefined : stored,
+    leftOut: passed.leftOut === 0 ? undefined : passed.leftOut,
+    ...conditionsAfter(appended, command),
+  }
   await notes.lines([
     sum,
     ...(isUnknown
       ? ['Later events may be stored, too. First, compare the last event of the log with the input']
       : []),
+    ...(passed.leftOut > 0 ? [keepBadRowsNote] : []),
     'Fix the cause, then continue with the same input:',
     ...commandLinesOf(command, changes),
   ])

@@ -17,6 +17,7 @@ export interface BadRowOptions {
   badRowsFile?: string
   dryRun?: true
   skip?: number
+  leftOut?: number
   resume?: true
   resumeAfter?: bigint
 }

@@ -182,6 +182,34 @@ describe('--skip-bad-rows', () => {
     expect(await numbers()).toBe('2')
   })
 
+  test.for([
+    ['a corrected time', ['2024-03-01,1', '2024-03-02', '2024-03-03,3'], ''],
+    ['a completed row', ['2024-03-01,1', '2024-03-02,2', 'never,3'], ''],
+    ['a removed row', ['2024-03-01,1', '2024-03-02'], ''],
+    ['another option', ['2024-03-01,1', '2024-03-02', 'never,3'], '--allow-short-rows'],
+  ] as const)('a continued append refuses %s in its stored part', async ([, changed, option]) => {
+    const before = ['at,n', '2024-03-01,1', '2024-03-02', 'never,3', '2024-03-04,4']
+    await write('@in', lines(...before, '"'))
+    const line = `append a --lines @in ${table} --delimiter , --skip-bad-rows`
+    const command = printedCommand((await goethe(line)).stderr)!
+    await write('@in', lines('at,n', ...changed, '2024-03-04,4', '2024-03-05,5'))
+    expect(await runGoethe(option ? [...command, option] : command)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('left out 2 bad rows, but that part of the input now has 1'),
+    })
+    await write('@in', lines(...before, '2024-03-05,5'))
+    expect((await runGoethe(command)).code).toBe(0)
+    expect(await numbers()).toBe('1 4 5')
+  })
+
+  test('a continued append with --sort counts all bad rows of its input', async () => {
+    const line = `append a ${table} --sort --skip-bad-rows --skip 1 --left-out 1`
+    const inputWith = (last: string) => lines('at,n', '2024-03-03,3', '2024-03-02,2', last)
+    expect((await goethe(line, inputWith('2024-03-01,1'))).code).toBe(1)
+    expect((await goethe(line, inputWith('never,1'))).code).toBe(0)
+    expect(await numbers()).toBe('3')
+  })
+
   test('it stops at invalid JSON that may have taken in the next element', async () => {
     const input = '{"list":[{"n":"1"},{"n":["2"},{"n":"3"}],{"n":"4"}]}'
     expect((await goethe('append a --array-field list --skip-bad-rows', input)).code).toBe(1)
@@ -295,6 +323,7 @@ test.for(['--time-field', '--topic-field', '--type-field', '--tag-field', '--met
 
 test.for([
   ['append a --allow-missing-array', 'needs --array-field'],
+  ['append a --left-out 1', 'needs --skip'],
   ['append a Faust --skip-bad-rows', '--skip-bad-rows works only with lines'],
   ['append a Faust --bad-rows-file @bad', '--bad-rows-file works only with lines'],
 ])('%s is wrong usage', async ([line, message]) => {

@@ -13,6 +13,7 @@ import { isPipe, removesStoredLines, storedLinesNote, tellAppended } from './app
 import { discardBadRows, leftOutRowsOf, tellBadRowFiles } from './bad-rows-run.js'
 import { type EventSource, readEvents } from './input-events.js'
 import { RefusedRows } from './refused-rows.js'
+import { keepBadRowsNote } from './row-advice.js'
 
 export interface PlanOptions extends EventOptions {
   resume?: true
@@ -103,6 +104,7 @@ export async function runImport(
       const hasPipe = (await Promise.all(source.files.map(isPipe))).includes(true)
       const isPlain = startId === 0n && !options.add && options.resumeAfter === undefined
       await notes.lines([
+        ...(leftOut?.count ? [keepBadRowsNote] : []),
         `${plural(count, 'event')} appended. ${verb} with this command${hasPipe ? ', and give it the same input from its start' : ''}:`,
         ...commandLinesOf(command, isPlain ? { resume: true } : { resumeAfter: startId }),
       ])

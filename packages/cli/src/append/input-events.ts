@@ -15,7 +15,7 @@ import {
 import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
 import type { BadRow } from './bad-row-files.js'
-import type { LeftOutRows } from './left-out-rows.js'
+import { type LeftOutRows, checkLeftOut } from './left-out-rows.js'
 import { joinedRowsAdvice, skipAdvice, withAdvice } from './row-advice.js'
 import { TimeDirection } from './time-direction.js'
 import { eventBytesMaxOf } from './whole-payload.js'
@@ -24,8 +24,8 @@ export interface EventSource {
   /** `-` is standard input. */
   readonly files: readonly string[]
   readonly parser: EventParser
-  /** `skip` leaves out the first events, in their final order. */
-  readonly options: EventOptions & { skip?: number }
+  /** `skip` leaves out the first events, in their final order. `leftOut` is the number of bad rows up to there. */
+  readonly options: EventOptions & { skip?: number; leftOut?: number }
 }
 
 export interface EventSink {
@@ -113,6 +113,7 @@ async function readFile(
           // The count and the file of bad rows cover the whole input.
           if (leftOut) eventOf(record)
           else if (options.repeatedHour !== undefined) parseSkipped(parser, record)
+          if (seen === skip) checkLeftOut(options.leftOut, leftOut)
           continue
         }
         const event = eventOf(record)
@@ -126,6 +127,7 @@ async function readFile(
       progress?.update(input.bytesRead)
       sink.onPause?.({ isPipe: total === undefined })
     }
+    if (seen < skip) checkLeftOut(options.leftOut, leftOut)
   } finally {
     progress?.stop()
   }
@@ -159,6 +161,7 @@ async function readSorted(shell: Shell, source: EventSource, sink: EventSink): P
       })
       await shell.notes.lines(direction.notesOn(nameOfInput(file), newestFirst))
     }
+    checkLeftOut(source.options.leftOut, sink.leftOut)
     const title = sink.title ?? 'Appending'
     progress = new Progress(shell, { title, unit: 'events', total: sorter.count })
     let seen = 0

@@ -12,6 +12,22 @@ import type { RefusedRows } from './refused-rows.js'
 
 export const listedRowsMax = 20
 
+/**
+ * Throws unless the stored part of the input has the bad rows that --left-out names. --skip goes by position, so it would
+ * pass over a row that has become good, and could store another row twice.
+ */
+export function checkLeftOut(expected: number | undefined, rows: LeftOutRows | undefined): void {
+  const found = rows?.count ?? 0
+  if (expected === undefined || expected === found) return
+  throw new Failure(
+    `The earlier command left out ${plural(expected, 'bad row')}, but that part of the input now has ${formatCount(found)}, so --skip would lose or repeat rows`,
+    {
+      advice:
+        'Use the rows and the options of that command, and add the corrected rows separately. Or remove all stored rows from the input, and leave out --skip and --left-out',
+    },
+  )
+}
+
 export class LeftOutRows {
   count = 0
   readonly files: BadRowFiles | undefined

@@ -1,37 +1,50 @@
-/** Computes the --skip that continues an append. That option also counts the records that --skip-bad-rows has left out. */
+/** Computes the --skip and the --left-out that continue an append. */
+
+/** What precedes an event in the input. */
+export interface Passed {
+  /** The records that have become no event of this command. --skip counts them too. */
+  readonly records: number
+  /** The bad rows. A row that does not fit its table is one of them, but no record. */
+  readonly leftOut: number
+}
+
 export class StoredRecords {
   readonly #appended: { readonly count: number }
-  /** The records before the last stored event that have become no event of this command. */
-  #passed: number
+  #stored: Passed
+  #records: number
   #added = 0
-  /** For each later record that is left out, the number of events before it. */
-  readonly #gaps: { readonly after: number; size: number }[] = []
+  /** The later events that follow a bad row. `after` is the number of events before each. */
+  readonly #marks: (Passed & { readonly after: number })[] = []
 
-  constructor(skip: number, appended: { readonly count: number }) {
-    this.#passed = skip
+  constructor(start: Passed, appended: { readonly count: number }) {
+    this.#stored = start
+    this.#records = start.records
     this.#appended = appended
   }
 
-  /** How many records precede the last stored event, without the stored events. */
-  get passed(): number {
+  /** What precedes the last stored event. */
+  get passed(): Passed {
     this.#settle()
-    return this.#passed
+    return this.#stored
   }
 
-  addEvent(): void {
+  /** `leftOut` is the number of bad rows so far. */
+  addEvent(leftOut: number): void {
+    const last = this.#marks.at(-1) ?? this.#stored
+    if (leftOut !== last.leftOut) {
+      this.#settle()
+      this.#marks.push({ after: this.#added, records: this.#records, leftOut })
+    }
     this.#added++
   }
 
   addGap(): void {
-    const last = this.#gaps.at(-1)
-    if (last?.after === this.#added) last.size++
-    else this.#gaps.push({ after: this.#added, size: 1 })
-    this.#settle()
+    this.#records++
   }
 
   #settle(): void {
-    while (this.#gaps.length > 0 && this.#gaps[0]!.after < this.#appended.count) {
-      this.#passed += this.#gaps.shift()!.size
+    while (this.#marks.length > 0 && this.#marks[0]!.after < this.#appended.count) {
+      this.#stored = this.#marks.shift()!
     }
   }
 }

@@ -59,6 +59,7 @@ const optionsOfLines = {
   dataAsText: '--data-as-text',
   badRowsFile: '--bad-rows-file',
   skipBadRows: '--skip-bad-rows',
+  leftOut: '--left-out',
   dryRun: '--dry-run',
 } satisfies Partial<Record<keyof Options, string>>
 
@@ -99,8 +100,16 @@ export function appendCommand(shell: Shell): Command {
       'skip this many events of the input, which are already stored; --sort applies first',
       parseCount,
     )
+    .option(
+      '--left-out <count>',
+      'with --skip: fail unless the stored part of the input still has this many bad rows',
+      parseCount,
+    )
     .action(async (topic: string | undefined, payloads: string[], options: Options) => {
       const isWhole = payloads.length > 0 || options.file !== undefined || options.whole === true
+      if (options.leftOut !== undefined && options.skip === undefined) {
+        throw new Failure('--left-out needs --skip', { exitCode: exitCode.wrongUsage })
+      }
       const source = isWhole ? undefined : sourceOf(shell, topic, options)
       if (source && options.dryRun) return dryRun(shell, source)
       const append: Append = source
