@@ -40,7 +40,13 @@ export async function* arrayRecordsOf(
         // The elements before an error count, also if they have arrived together with it.
         if (reader.records.length > 0) yield reader.records.splice(0)
       }
-      await checkRecordSize(options, reader.openBytes, () => reader.openPlace, sizeAdvice)
+      const fits = await checkRecordSize(
+        options,
+        reader.openBytes,
+        () => reader.openPlace,
+        sizeAdvice,
+      )
+      if (!fits) reader.passOver()
     }
     reader.end()
   } finally {
@@ -98,6 +104,11 @@ class ArrayReader {
 
   get openPlace(): string {
     return this.#placeOf(this.#token!)
+  }
+
+  /** Drops the current element. */
+  passOver(): void {
+    this.#token = { ...this.#token!, role: 'other', parts: [] }
   }
 
   push(chunk: Uint8Array): void {

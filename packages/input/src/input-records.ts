@@ -51,6 +51,13 @@ export interface InputOptions {
    * records become payloads. It is called only while a record has more than 16 MiB.
    */
   recordBytesMax?: (() => Promise<number>) | undefined
+  /**
+   * Gets the error of a JSON value above that size, and lets the reading continue behind it. The reader then yields such
+   * a line, and the caller must check its size. Default: both are errors.
+   */
+  onLargeValue?: ((error: InputError) => void) | undefined
+  /** True if the caller leaves out the records that cannot become events. */
+  skipBadRows?: boolean
 }
 
 /** Gets a remark for people, such as which format was detected. Reading waits for it. */
@@ -70,6 +77,7 @@ export async function* recordsOf(
     arrayField,
     allowMissingArray = false,
     recordBytesMax,
+    onLargeValue,
   } = options
   const { name } = input
   const isNamed = asked === 'auto' && encoding !== bytesEncoding && arrayField === undefined
@@ -77,8 +85,9 @@ export async function* recordsOf(
   const whole = utf8TextOf(input, name, encoding)
   const rest = skipLines ? withoutFirstLines(skipLines, whole, name) : whole
   const body = skipFooter ? withoutLastLines(skipFooter, rest, name, onNote) : rest
-  const bytesMax = needsJson || format === 'events' ? describingBytesMax : lineBytesMax
-  const textOptions = { name, linesBefore: skipLines ?? 0, bytesMax, recordBytesMax }
+  const mayBeLong = needsJson || format === 'events' || options.skipBadRows
+  const bytesMax = mayBeLong ? describingBytesMax : lineBytesMax
+  const textOptions = { name, linesBefore: skipLines ?? 0, bytesMax, recordBytesMax, onLargeValue }
   const knownDelimiter = delimiter ?? (format === 'tsv' ? '\t' : undefined)
   if (options.literalQuotes && knownDelimiter === undefined) {
     throw new InputError('--literal-quotes needs the delimiter of a table', {
@@ -210,7 +219,7 @@ const jsonFirstBytes = new Set([0x7b, 0x5b, 0xef])
 
 function isWrongJson({ payload }: InputRecord): boolean {
   const first = payload.find((byte) => !isBlankByte(byte))!
-  if (!jsonFirstBytes.has(first)) return false
+  if (!jsonFirstBytes.has(first) || payload.length > lineBytesMax) return false
   // Only `{"a"` or `[{"a"` looks like JSON. Other text in brackets is no mistake.
   const line = String(payload)
   if (/^\s*(\[\s*)?\{\s*("|$)/.test(line)) return !isJson(line)

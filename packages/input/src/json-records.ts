@@ -29,7 +29,13 @@ export async function* jsonRecordsOf(
   for await (const chunk of withWholeDashes(source)) {
     const records = splitter.push(chunk)
     if (records.length > 0) yield records
-    await checkRecordSize(options, splitter.openBytes, () => splitter.openPlace, sizeAdvice)
+    const fits = await checkRecordSize(
+      options,
+      splitter.openBytes,
+      () => splitter.openPlace,
+      sizeAdvice,
+    )
+    if (!fits) splitter.passOver()
   }
   splitter.end()
 }
@@ -70,6 +76,7 @@ class JsonSplitter {
   #startLine = 1
   #parts: Uint8Array[] = []
   #bytes = 0
+  #isPassedOver = false
   readonly #valueEnd = new JsonValueEnd()
 
   constructor({ name, linesBefore, bytesMax }: TextOptions) {
@@ -80,11 +87,17 @@ class JsonSplitter {
 
   /** The size of the payload of the current value so far. */
   get openBytes(): number {
-    return this.#valueEnd.compactBytes
+    return this.#isPassedOver ? 0 : this.#valueEnd.compactBytes
   }
 
   get openPlace(): string {
     return `The event in line ${this.#startLine} of ${this.#name}`
+  }
+
+  /** Drops the current value. */
+  passOver(): void {
+    this.#isPassedOver = true
+    this.#parts = []
   }
 
   push(chunk: Uint8Array): InputRecord[] {
@@ -96,7 +109,8 @@ class JsonSplitter {
       if (this.#place === 'value') {
         if (!this.#valueEnd.isAt(byte)) continue
         this.#keep(chunk.subarray(start, at + 1))
-        records.push(this.#record())
+        if (!this.#isPassedOver) records.push(this.#record())
+        this.#close()
         this.#dataLine = this.#line
       } else if (!isSpace(byte)) {
         if (remarkStarts.has(byte)) this.#refuseRemark(remarkStarts.get(byte)!)
@@ -156,7 +170,15 @@ class JsonSplitter {
     this.#valueEnd.isAt(bracket)
   }
 
+  #close(): void {
+    this.#parts = []
+    this.#bytes = 0
+    this.#isPassedOver = false
+    this.#place = this.#isElement ? 'behind' : 'outside'
+  }
+
   #keep(part: Uint8Array): void {
+    if (this.#isPassedOver) return
     this.#parts.push(part)
     this.#bytes += part.length
     if (this.#bytes <= this.#bytesMax) return
@@ -168,9 +190,6 @@ class JsonSplitter {
 
   #record(): InputRecord {
     const text = String(Buffer.concat(this.#parts))
-    this.#parts = []
-    this.#bytes = 0
-    this.#place = this.#isElement ? 'behind' : 'outside'
     try {
       JSON.parse(text)
     } catch (cause) {

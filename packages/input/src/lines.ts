@@ -42,6 +42,8 @@ export async function* linesOf(
         { advice: arrayAdvice },
       )
     }
+    // The end of a line is certain, so a caller that goes on gets the whole line, and can set it aside.
+    if (options.onLargeValue !== undefined) continue
     // The last byte may be the CR of the line's end.
     const placeOf = (): string => `Line ${count + 1} of ${name}`
     await checkRecordSize(options, pendingBytes - 1, placeOf, arrayAdvice)

@@ -1,4 +1,5 @@
 import { constants } from 'node:buffer'
+import type { InputError } from './input-error.js'
 
 /**
  * The longest line. The log's own limit for an event is the same, and longer input probably has no
@@ -21,4 +22,6 @@ export interface TextOptions {
   readonly bytesMax: number
   /** Returns the size of the largest event, if whole records become payloads. */
   readonly recordBytesMax?: (() => Promise<number>) | undefined
+  /** Gets the error of a larger JSON value, which the reader then passes over. */
+  readonly onLargeValue?: ((error: InputError) => void) | undefined
 }

@@ -13,7 +13,6 @@ import { RefusedRows } from './refused-rows.js'
 import { eventBytesMaxOf } from './whole-payload.js'
 
 export interface BadRowOptions {
-  skipBadRows?: true
   badRowsFile?: string
   dryRun?: true
   skip?: number

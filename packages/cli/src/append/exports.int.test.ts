@@ -286,6 +286,7 @@ describe('--bad-rows-file', () => {
 
 describe('a line above 16 MiB', () => {
   const large = `{"at":"2024-03-01","n":"1","text":"${'x'.repeat(17 * 2 ** 20)}"}`
+  const small = '{"at":"2024-03-02","n":"2"}'
   const line = '--format lines --time-field at'
 
   test('it is refused before it is parsed, unless only a field is stored or it is skipped', async () => {
@@ -296,6 +297,31 @@ describe('a line above 16 MiB', () => {
     await goethe(`import @in --topic a ${line} --data-field n`)
     await goethe(`append a --lines @in ${line} --skip 1`)
     expect(await rows()).toEqual(['1', '2', { at: '2024-03-02', n: '2' }])
+  })
+
+  test.for([
+    [line, `${large}\n${small}\n{}`],
+    ['--format json --time-field at', `[${large},${small},{}]`],
+    ['--array-field a --time-field at', `{"a":[${large},${small},{}]}`],
+  ])('a dry run with %s lists it and goes on', async ([options, input]) => {
+    await write('@in', input!)
+    const { code, stdout } = await goethe(`import @in --topic a ${options} --dry-run`)
+    expect([code, JSON.parse(stdout)]).toMatchObject([1, { count: 1, badRows: 2 }])
+  })
+
+  test.for([line, '--format lines'])('--bad-rows-file with %s sets it aside', async (options) => {
+    await write('@in', lines(large, small))
+    const { stderr } = await goethe(`append a --lines @in ${options} --bad-rows-file @bad`)
+    expect(stderr).toContain('1 of 2 rows: 1 with too many bytes')
+    expect([await numbers(), (await textOf('@bad')) === lines(large)]).toEqual(['2', true])
+  })
+
+  test('--skip-bad-rows stops at such an element, which may have taken in others', async () => {
+    await write('@in', `{"a":[${large},${small}]}`)
+    expect(await goethe('import @in --topic a --array-field a --skip-bad-rows')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('a missing bracket may have joined'),
+    })
   })
 
   test('it is stored in a log with a higher limit', async () => {

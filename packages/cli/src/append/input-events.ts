@@ -16,7 +16,8 @@ import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
 import type { BadRow } from './bad-row-files.js'
 import { type LeftOutRows, checkLeftOut } from './left-out-rows.js'
-import { joinedRowsAdvice, skipAdvice, withAdvice } from './row-advice.js'
+import { checkPayloadSize } from './refused-rows.js'
+import { joinedRowsAdvice, largeValueAdvice, skipAdvice, withAdvice } from './row-advice.js'
 import { TimeDirection } from './time-direction.js'
 import { eventBytesMaxOf } from './whole-payload.js'
 
@@ -84,19 +85,27 @@ async function readFile(
       : new Progress(shell, { title: `${sink.title} ${name}`, unit: 'bytes', total })
   const { log, leftOut } = sink
   let seen = 0
+  // Where a bad row does not end the reading, the reader passes on long lines, and `eventOf` refuses them unparsed.
+  const goesOn = parser.storesWholeRecords && (leftOut ?? sink.onBadRow) !== undefined
   let limit: Promise<number> | undefined
+  const limitOf = async (): Promise<number> =>
+    await ((limit ??= log && eventBytesMaxOf(log)) ?? eventBytesMaxDefault)
+  const payloadBytesMax = goesOn ? Math.max(await limitOf(), eventBytesMaxDefault) : Infinity
   // A skipped record may have any size.
-  const recordBytesMax = async (): Promise<number> =>
-    seen < skip ? Infinity : await ((limit ??= log && eventBytesMaxOf(log)) ?? eventBytesMaxDefault)
+  const recordBytesMax = async (): Promise<number> => (seen < skip ? Infinity : await limitOf())
+  const onLargeValue = (error: InputError): void =>
+    passBadRow(sink, leftOut ? withAdvice(error, largeValueAdvice) : error)
   const written = {
     ...options,
     needsJson: parser.needsJson,
     recordBytesMax: parser.storesWholeRecords ? recordBytesMax : undefined,
+    onLargeValue: goesOn ? onLargeValue : undefined,
     onBadRow: (error: InputError, row?: WrittenRow) =>
       passUnreadableRow(sink, error, { row: row! }),
   }
   const eventOf = (record: InputRecord): InputEvent | undefined => {
     try {
+      checkPayloadSize(record, payloadBytesMax)
       const event = parser.parse(record)
       leftOut?.check(event, record.place)
       return event

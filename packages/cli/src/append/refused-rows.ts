@@ -5,7 +5,7 @@
 import { ArgumentError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
 import { eventBytesMaxDefault, nameBytes } from '@goethe/core/contract'
 import { futureTimeMsMax } from '@goethe/core/internal'
-import { InputError, type InputEvent } from '@goethe/input'
+import { InputError, type InputEvent, type InputRecord } from '@goethe/input'
 import { linesOfError } from '../output/failure.js'
 import { formatCount } from '../output/quantity-text.js'
 import { skipAdvice, withAdvice } from './row-advice.js'
@@ -13,6 +13,22 @@ import { skipAdvice, withAdvice } from './row-advice.js'
 const rowFaults: Partial<Record<GoetheErrorCode, string>> = {
   GOETHE_TIME_IN_FUTURE: 'a time in the future',
   GOETHE_EVENT_TOO_LARGE: 'too many bytes',
+}
+
+const sizeAdvice =
+  'Remove the row, or store only a part of it with --data-field. If it holds an array of events, pass --array-field FIELD'
+
+function sizeFaultOf(bytes: number, bytesMax: number): string {
+  return `an event of ${formatCount(bytes)} bytes, which is more than ${formatCount(bytesMax)}`
+}
+
+/** Throws for a record that is too large to be a payload. */
+export function checkPayloadSize({ payload, place }: InputRecord, bytesMax: number): void {
+  if (payload.length <= bytesMax) return
+  throw new InputError(`${place} has ${sizeFaultOf(payload.length, bytesMax)}`, {
+    advice: sizeAdvice,
+    rowFault: rowFaults.GOETHE_EVENT_TOO_LARGE!,
+  })
 }
 
 export class RefusedRows {
@@ -56,11 +72,7 @@ export class RefusedRows {
     }
     const bytes = payload.length + (attributes?.size ?? 0)
     if (bytes > this.#eventBytesMax) {
-      return [
-        'GOETHE_EVENT_TOO_LARGE',
-        `an event of ${formatCount(bytes)} bytes, which is more than ${formatCount(this.#eventBytesMax)}`,
-        'Remove the row, or store only a part of it with --data-field. If it holds an array of events, pass --array-field FIELD',
-      ]
+      return ['GOETHE_EVENT_TOO_LARGE', sizeFaultOf(bytes, this.#eventBytesMax), sizeAdvice]
     }
     try {
       if (topic !== this.#validTopic) nameBytes('topic', topic)
