@@ -54,6 +54,11 @@ export class AttributeFields {
     return [...this.#unseen]
   }
 
+  get paths(): string[] {
+    const fields = [this.#typeField ?? [], this.#tagFields, this.#metaFields].flat()
+    return fields.map(({ path }) => path)
+  }
+
   get tagPaths(): string[] {
     return this.#tagFields.map(({ path }) => path)
   }

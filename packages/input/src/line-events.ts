@@ -16,6 +16,7 @@ import {
   valueAt,
 } from './json-fields.js'
 import { type InputEvent, joinedAttributes } from './new-event.js'
+import { NumberedColumns } from './numbered-columns.js'
 import { jsonOfCell, withCellValues } from './cell-values.js'
 import { InputError } from './input-error.js'
 
@@ -46,12 +47,16 @@ export type RecordParser = (record: InputRecord) => InputEvent
 /** Parses records whose fields set the topic, the time, the payload, and the type, tags and metadata. */
 export function recordParser(format: RecordFormat): RecordParser {
   const { topic, topicField, timeField, times, dataField, attributes, fields } = format
+  const timeFields = timeField?.split(',').map((field) => field.trim())
+  const paths = [topicField, timeFields, dataField, fields?.paths].flatMap((path) => path ?? [])
+  const numbered = new NumberedColumns(paths)
   return (record) => {
     const { payload, place } = record
     if ((topicField ?? timeField ?? dataField ?? fields) === undefined) {
       return { topic: topic!, payload, attributes, time: undefined }
     }
-    const plain = jsonObjectOf(record)
+    const parsed = jsonObjectOf(record)
+    const plain = record.isRow ? numbered.completed(parsed) : parsed
     const hasCellValues = record.isRow === true && dataField !== undefined
     const json = hasCellValues ? withCellValues(plain, fields?.tagPaths ?? []) : plain
     // As text, a cell stays unchanged even if it holds JSON.

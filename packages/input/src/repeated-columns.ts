@@ -29,6 +29,11 @@ export class RepeatedColumns {
     )
   }
 
+  /** Whether this name repeats, and no other column has taken one of its numbers. */
+  hasPlainNumbers(name: string): boolean {
+    return this.#choices.get(name)?.every((choice, at) => choice === `${name}_${at + 1}`) ?? false
+  }
+
   /** Returns a row with the names that options use. */
   renamed(row: object): Record<string, unknown> {
     return Object.fromEntries(

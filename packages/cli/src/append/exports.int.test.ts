@@ -119,6 +119,27 @@ describe('repeated column names', () => {
     })
   })
 
+  test('the same options read files with different numbers of repeats', async () => {
+    await write('@1.csv', lines('L', 'a'))
+    await write('@2.csv', lines('L,L,L', 'b,c,d'))
+    await write('@3.csv', lines('L,L', 'e,f'))
+    const options = '--topic other --topic-field L_1 --tag-field x=L_2 --tag-field x=L_3'
+    await goethe(`import @1.csv @2.csv @3.csv ${options}`)
+    expect((await events()).map(({ topic, tags, payload }) => [topic, tags, payload])).toEqual([
+      ['a', undefined, '{"L":"a"}'],
+      ['b', ['x:c', 'x:d'], '{"L":"b","L_2":"c","L_3":"d"}'],
+      ['e', ['x:f'], '{"L":"e","L_2":"f"}'],
+    ])
+  })
+
+  test.for([
+    ['L', '--tag-field L_2'],
+    ['L_1', '--tag-field L_1 --tag-field L_2'],
+  ])('a table with only %s still refuses %s', async ([header, options]) => {
+    const { stderr } = await goethe(`append a --format csv ${options}`, lines(header!, 'a'))
+    expect(stderr).toContain("has no column 'L_2'")
+  })
+
   test('each of these names means its column', async () => {
     const options = '--data-field L_1 --type-field _L_2 --tag-field L_2 --meta-field L_3'
     await goethe(`append a --format csv ${options}`, issues)
