@@ -22,6 +22,7 @@ const sizeAdvice =
 
 interface ArrayOptions extends TextOptions {
   readonly allowMissingArray: boolean
+  readonly followsRecords: boolean
   readonly onNote: (note: string) => Promise<void>
 }
 
@@ -30,7 +31,8 @@ export async function* arrayRecordsOf(
   path: string,
   options: ArrayOptions,
 ): AsyncGenerator<InputRecord[]> {
-  const emptyPages = new EmptyPages(options.name, path, options.allowMissingArray)
+  const { name, allowMissingArray, followsRecords } = options
+  const emptyPages = new EmptyPages(name, path, allowMissingArray, followsRecords)
   const reader = new ArrayReader(path, options, emptyPages)
   try {
     for await (const chunk of source) {

@@ -20,14 +20,15 @@ export class EmptyPages {
   readonly #path: string
   readonly #isAllowed: boolean
   /** Whether a page has shown that the path is right. */
-  #knowsPath = false
+  #knowsPath: boolean
   #count = 0
   #first: Page | undefined
 
-  constructor(name: string, path: string, isAllowed: boolean) {
+  constructor(name: string, path: string, isAllowed: boolean, knowsPath: boolean) {
     this.#name = name
     this.#path = path
     this.#isAllowed = isAllowed
+    this.#knowsPath = knowsPath
   }
 
   /** The notes about the empty pages so far. */

@@ -36,6 +36,8 @@ export interface InputOptions {
   arrayField?: string
   /** Takes a document in which that array is null or missing as an empty page. Default: it is an error. */
   allowMissingArray?: boolean
+  /** True if the same options have found records in an earlier input, so that no message doubts the path of the array. */
+  followsRecords?: boolean
   /** The names of the columns of a table without a header. */
   columns?: readonly string[]
   /** Gives the missing last cells of a row empty values. Default: such a row is an error. */
@@ -76,6 +78,7 @@ export async function* recordsOf(
     comment = [],
     arrayField,
     allowMissingArray = false,
+    followsRecords = false,
     recordBytesMax,
     onLargeValue,
   } = options
@@ -106,7 +109,12 @@ export async function* recordsOf(
   }
   const text = comment.length > 0 ? withoutComments(body, comment) : body
   if (arrayField !== undefined) {
-    yield* arrayRecordsOf(text, arrayField, { ...textOptions, allowMissingArray, onNote })
+    yield* arrayRecordsOf(text, arrayField, {
+      ...textOptions,
+      allowMissingArray,
+      followsRecords,
+      onNote,
+    })
   } else if (format === 'json') {
     yield* jsonRecordsOf(text, textOptions)
   } else if (format === 'lines' || encoding === bytesEncoding) {

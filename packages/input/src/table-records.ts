@@ -30,6 +30,8 @@ interface TableOptions extends LayoutOptions {
   onBadRow?: ((error: InputError, row: WrittenRow) => void) | undefined
   /** True if `withLiteralQuotes` has quoted the values of the source. */
   literalQuotes?: boolean | undefined
+  /** True if the caller may leave out a row that the table has yielded. */
+  skipBadRows?: boolean | undefined
 }
 
 export async function* tableRecordsOf(
@@ -96,6 +98,7 @@ class Table {
   #lines: number
   readonly #lineEnd: string
   readonly #allowsShortRows: boolean
+  readonly #skipsBadRows: boolean
   /** The names that the user has given to the columns. */
   readonly #columns: readonly string[] | undefined
   readonly #hasLiteralQuotes: boolean
@@ -113,6 +116,7 @@ class Table {
     this.#delimiterOption = options.delimiter === undefined ? ` --delimiter ${word}` : ''
     this.#written = { header: undefined, delimiter, repeatedColumns: undefined }
     this.#allowsShortRows = allowShortRows ?? false
+    this.#skipsBadRows = options.skipBadRows ?? false
     this.#name = name
     this.#shape = layout
     this.#lines = layout.linesBefore
@@ -127,7 +131,10 @@ class Table {
 
   /** The notes for the end, about the rows so far. */
   get summary(): string[] {
-    return [...this.#remarks.summary(this.#name), ...this.#totals.summary(this.#name)]
+    return [
+      ...this.#remarks.summary(this.#name),
+      ...this.#totals.summary(this.#name, this.#skipsBadRows),
+    ]
   }
 
   take(row: Row): InputRecord | undefined {

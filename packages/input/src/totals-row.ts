@@ -51,18 +51,19 @@ export class TotalsRow {
   }
 
   /** Notes that name the totals among the last rows so far, and count the others. */
-  summary(name: string): string[] {
+  summary(name: string, skipsBadRows = false): string[] {
+    const unless = skipsBadRows ? ', unless they are left out as bad rows' : ''
     const early = this.#placesIn(this.#early)
     const first = early[0] ?? this.#firstLater
     const named = [...(first === undefined ? [] : [first]), ...this.places].map(
       (place) =>
-        `${place} looks like a row of totals, but is read as an event like the other rows. --skip-footer COUNT leaves out the last lines`,
+        `${place} looks like a row of totals, but is read as an event like the other rows${skipsBadRows ? ', unless it is left out as a bad row' : ''}. --skip-footer COUNT leaves out the last lines`,
     )
     const count = early.length + this.#laterCount - 1
     if (count <= 0) return named
     return [
       ...named,
-      `Further rows of ${name} that look like totals and are read as events: ${count}`,
+      `Further rows of ${name} that look like totals and are read as events${unless}: ${count}`,
     ]
   }
 

@@ -305,6 +305,23 @@ describe('--bad-rows-file', () => {
   })
 })
 
+test('a note does not claim that a left-out row of totals is an event', async () => {
+  const input = lines('at,note,n', '2024-03-01,a,1', '2024-03-02,b,2', 'Total,,3')
+  const { stderr } = await goethe('append a --format csv --time-field at --skip-bad-rows', input)
+  expect(stderr).toContain('like the other rows, unless it is left out as a bad row')
+})
+
+test.for(['', ' --allow-missing-array'])(
+  'no message of an import%s doubts a path that an earlier file has had',
+  async (option) => {
+    await write('@1.json', '{"list":[{"n":"1"}]}')
+    await write('@2.json', '{"done":true}')
+    const { stderr } = await goethe(`import @1.json @2.json --topic a --array-field list${option}`)
+    expect(stderr).toContain("has no array 'list'")
+    expect(stderr).not.toMatch(/its path|the path/)
+  },
+)
+
 describe('a line above 16 MiB', () => {
   const large = `{"at":"2024-03-01","n":"1","text":"${'x'.repeat(17 * 2 ** 20)}"}`
   const small = '{"at":"2024-03-02","n":"2"}'

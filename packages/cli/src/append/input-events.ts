@@ -49,6 +49,11 @@ export interface EventSink {
   readonly onBadRow?: (error: InputError, isSkippable: boolean) => void
 }
 
+interface Reading extends EventSource {
+  /** Whether the files so far have had a record. */
+  hasRecords: boolean
+}
+
 const eventsPerUpdate = 1000
 
 export async function readEvents(
@@ -58,8 +63,9 @@ export async function readEvents(
 ): Promise<void> {
   try {
     const { files, options } = source
-    if (options.sort) await readSorted(shell, source, sink)
-    else for (const file of files) await readFile(shell, file, source, sink, options.skip)
+    const reading = { ...source, hasRecords: false }
+    if (options.sort) await readSorted(shell, reading, sink)
+    else for (const file of files) await readFile(shell, file, reading, sink, options.skip)
     sink.leftOut?.end()
   } catch (error) {
     // A repeated hour may be the reason why a time goes back.
@@ -73,10 +79,11 @@ export async function readEvents(
 async function readFile(
   shell: Shell,
   file: string,
-  { parser, options }: EventSource,
+  reading: Reading,
   sink: EventSink,
   skip = 0,
 ): Promise<void> {
+  const { parser, options } = reading
   const input = await openInput(file, shell)
   const { name, sizeBytes: total } = input
   const progress =
@@ -98,6 +105,7 @@ async function readFile(
   const written = {
     ...options,
     needsJson: parser.needsJson,
+    followsRecords: reading.hasRecords,
     recordBytesMax: parser.storesWholeRecords ? recordBytesMax : undefined,
     onLargeValue: goesOn ? onLargeValue : undefined,
     onBadRow: (error: InputError, row?: WrittenRow) =>
@@ -136,6 +144,7 @@ async function readFile(
       progress?.update(input.bytesRead)
       sink.onPause?.({ isPipe: total === undefined })
     }
+    reading.hasRecords ||= seen > 0
     if (seen < skip) checkLeftOut(options.leftOut, leftOut)
   } finally {
     progress?.stop()
@@ -151,7 +160,7 @@ function parseSkipped(parser: EventParser, record: InputRecord): void {
   }
 }
 
-async function readSorted(shell: Shell, source: EventSource, sink: EventSink): Promise<void> {
+async function readSorted(shell: Shell, source: Reading, sink: EventSink): Promise<void> {
   const { newestFirst, skip = 0 } = source.options
   const sorter = new EventSorter(undefined, { newestFirst })
   let progress: Progress | undefined
