@@ -319,20 +319,24 @@ class Table {
         'Correct or remove the row, or pass the right --delimiter. If rows omit empty last cells, also pass --allow-short-rows',
       )
     }
-    const members = record.flatMap((value, column) => {
+    // Each row comes here, so the loop makes no arrays.
+    let members = ''
+    for (let column = 0; column < Math.max(record.length, names.length); column++) {
       const name = names[column]
-      if (name !== undefined) return [name + JSON.stringify(value)]
-      if (value.trim() === '') return []
-      if (column < this.#indexNames.length) return [this.#indexMember(column, value)]
-      return this.#refuse(
-        row,
-        place,
-        `has a value in column ${column + 1}, which has no name`,
-        `Add the column name to ${this.#columns ? '--columns' : 'the header'}, or quote values that contain the delimiter`,
-      )
-    })
-    for (const name of names.slice(record.length)) if (name) members.push(`${name}""`)
-    return Buffer.from(`{${members.join(',')}}`)
+      const value = record[column] ?? ''
+      if (name !== undefined) members += `,${name}${JSON.stringify(value)}`
+      else if (value.trim() === '') continue
+      else if (column < this.#indexNames.length) members += `,${this.#indexMember(column, value)}`
+      else {
+        this.#refuse(
+          row,
+          place,
+          `has a value in column ${column + 1}, which has no name`,
+          `Add the column name to ${this.#columns ? '--columns' : 'the header'}, or quote values that contain the delimiter`,
+        )
+      }
+    }
+    return Buffer.from(`{${members.slice(1)}}`)
   }
 
   #indexMember(column: number, value: string): string {
