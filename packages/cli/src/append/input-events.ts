@@ -52,6 +52,8 @@ export interface EventSink {
 interface Reading extends EventSource {
   /** Whether the files so far have had a record. */
   hasRecords: boolean
+  /** The limit of the log, once a file has needed it. */
+  eventBytesMax?: Promise<number> | undefined
 }
 
 const eventsPerUpdate = 1000
@@ -94,9 +96,8 @@ async function readFile(
   let seen = 0
   // Where a bad row does not end the reading, the reader passes on long lines, and `eventOf` refuses them unparsed.
   const goesOn = parser.storesWholeRecords && (leftOut ?? sink.onBadRow) !== undefined
-  let limit: Promise<number> | undefined
   const limitOf = async (): Promise<number> =>
-    await ((limit ??= log && eventBytesMaxOf(log)) ?? eventBytesMaxDefault)
+    await ((reading.eventBytesMax ??= log && eventBytesMaxOf(log)) ?? eventBytesMaxDefault)
   const payloadBytesMax = goesOn ? Math.max(await limitOf(), eventBytesMaxDefault) : Infinity
   // A skipped record may have any size.
   const recordBytesMax = async (): Promise<number> => (seen < skip ? Infinity : await limitOf())
