@@ -2,7 +2,10 @@
 import type { Mutant } from '../mutant.js'
 
 const consumer = 'packages/core/src/level/consumer'
-const syncs = { promise: 'Handled work does not come again', tests: [`${consumer}/ack-syncs.test.ts`] }
+const syncs = {
+  promise: 'Handled work does not come again',
+  tests: [`${consumer}/ack-syncs.test.ts`],
+}
 const shares = { promise: 'Costs follow the work', tests: [`${consumer}/fair-shares.test.ts`] }
 
 export const mutants: Mutant[] = [

@@ -73,7 +73,7 @@ it('a worker with one slow handler needs one write for each job', async () => {
 it('acks wait for their sync only for a short time, although jobs keep starting', async () => {
   await using queue = await queueOf(40)
   const { worker, clock } = queue
-  const running = worker.run(() => void clock.advance(unsyncedAcksMsMax))
+  const running = worker.run(() => clock.advance(unsyncedAcksMsMax))
   await worker.idle()
   expect(queue.syncs()).toBeGreaterThanOrEqual(19)
   await worker.close()
@@ -146,6 +146,7 @@ it('acks reject if the write fails that should sync them', async () => {
     acks.push(delivery.ack().catch((error: { code: string }) => error.code))
     if (acks.length === 1) database.failsSyncs = true
   }
-  await expect(worker.run(handle, { onError: () => undefined })).rejects.toThrow()
+  const running = worker.run(handle, { onError: () => undefined })
+  await expect(running).rejects.toMatchObject({ code: 'GOETHE_WRITE_FAILED' })
   expect(await Promise.all(acks)).toEqual(Array<string>(10).fill('GOETHE_WRITE_FAILED'))
 })
