@@ -18,6 +18,7 @@ import type { ServerContext } from '../server-context.js'
 import { logOf, sendJson } from './call.js'
 import { toJson } from './event-json.js'
 import { matchOf } from './match.js'
+import { selectingOptions } from './misplaced-options.js'
 import { parsePosition } from './position.js'
 import {
   answers,
@@ -188,6 +189,13 @@ function retryRoute(app: FastifyInstance): void {
   app.post<{ Params: ConsumerParams; Body: { match?: EventQuery; id?: string } }>(
     `${path}/retry`,
     {
+      // Without its selection, the call would end all delays.
+      config: {
+        neverIgnores: {
+          names: [...selectingOptions, 'id', 'ids', 'eventId', 'sequence', 'limit', 'count'],
+          remedy: "A retry takes only 'match' and 'id', in the body",
+        },
+      },
       schema: {
         operationId: 'retryNow',
         summary: 'Make the delayed retries and postponed jobs of a consumer due now',
