@@ -219,8 +219,7 @@ export class ConsumerGroups implements RunningWorkers {
   /** See `RemovedJobs.noteRemoval`. */
   noteRemoval(topic: string, throughId: bigint): void {
     for (const groups of [this.#groups.values(), this.#previews.keys()]) {
-      for (const group of groups)
-        if (group.reads(topic)) group.removed.noteRemoval(topic, throughId)
+      for (const group of groups) group.removed.noteRemoval(topic, throughId)
     }
   }
 

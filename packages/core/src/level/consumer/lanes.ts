@@ -61,9 +61,9 @@ export class Lanes {
     return this.#waiting
   }
 
-  /** The jobs that wait for others. */
-  get blocked(): Job[] {
-    return [...this.#entries.values()].flatMap(({ job }) => job ?? [])
+  /** Visits the jobs that wait for others. */
+  forEachBlocked(visit: (job: Job) => void): void {
+    for (const { job } of this.#entries.values()) if (job !== undefined) visit(job)
   }
 
   has({ sequence }: Task): boolean {

@@ -48,6 +48,10 @@ export class LogProgress implements Progress {
     return this.#readId < this.#storedId
   }
 
+  get settledId(): bigint {
+    return this.#spans.position
+  }
+
   get aheadId(): bigint {
     return this.#spans.aheadId
   }

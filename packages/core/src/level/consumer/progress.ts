@@ -46,6 +46,8 @@ export interface Progress extends TaskProgress {
   readonly countsUnread?: boolean
   /** True while an earlier group may have delivered events that this one has not read yet. */
   readonly hasUnreadRetries: boolean
+  /** All events up to this id are settled. It moves when `record` is called. */
+  readonly settledId: bigint
   /** Over several topics: the last id after the position that was read or passed over, or 0n. */
   readonly aheadId?: bigint
   /** Records that an event was read; returns undefined if it was settled before. */

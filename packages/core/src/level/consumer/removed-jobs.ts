@@ -4,6 +4,7 @@
  *
  * A running job keeps its lanes until its delivery ends, because its handler works with the whole event.
  */
+import type { GroupCursor } from './group-cursor.js'
 import type { Lease } from './group-instance.js'
 import type { TaskTest } from './progress.js'
 import type { WaitingJobs } from './waiting-jobs.js'
@@ -11,6 +12,8 @@ import type { WaitingJobs } from './waiting-jobs.js'
 interface GroupParts {
   readonly jobs: WaitingJobs
   elapsedMs(): number
+  reads(topic: string): boolean
+  cursor(): GroupCursor
   leases(): Lease[]
   serve(): void
 }
@@ -29,7 +32,7 @@ export class RemovedJobs {
   /** The events of the topic up to this id are gone. */
   noteRemoval(topic: string, throughId: bigint): void {
     const { count, leaseCount } = this.#group.jobs
-    if (count + leaseCount === 0) return
+    if (count + leaseCount === 0 || !this.#mayHaveJobs(topic, throughId)) return
     this.#throughIds.set(topic, throughId)
     this.#planSweep()
   }
@@ -38,6 +41,12 @@ export class RemovedJobs {
   noteRelease({ task, event, isRedacted }: Lease): void {
     if (isRedacted) this.#group.jobs.lanes?.untag(task, event.tags)
     if (this.#throughIds.size > 0 && this.#isGone(task)) this.#planSweep()
+  }
+
+  /** Most retention removes only finished events, which must not cost a sweep. */
+  #mayHaveJobs(topic: string, throughId: bigint): boolean {
+    const { progress, replays } = this.#group.cursor()
+    return replays.hasTopic(topic) || (progress.settledId < throughId && this.#group.reads(topic))
   }
 
   /** A sweep passes over all jobs, so the topics of one write share it. */

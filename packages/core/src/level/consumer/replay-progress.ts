@@ -44,6 +44,11 @@ export class ReplayProgress implements TaskProgress {
     return Array.from(this.#topics, ([topic, { firstId }]) => ({ topic, firstId }))
   }
 
+  /** Whether dead letters of this topic may be waiting. */
+  hasTopic(topic: string): boolean {
+    return this.#topics.has(topic)
+  }
+
   /** Adds dead letters that went back to the consumer. */
   give({ topic, letters }: Omit<GivenBack, 'isStored'>): void {
     let known = this.#topics.get(topic)

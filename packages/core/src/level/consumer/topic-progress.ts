@@ -46,6 +46,10 @@ export class TopicProgress implements Progress {
     return this.#read < this.#storedTo
   }
 
+  get settledId(): bigint {
+    return this.#floor.id
+  }
+
   read(event: LogEvent): LogEvent | undefined {
     const { id, sequence } = event
     const from = this.#read + 1

@@ -157,7 +157,7 @@ export class WaitingJobs {
   /** Makes the retries due that `isOver` selects, also those that are blocked. */
   endDelays(isOver: TaskTest, nowMs: number): void {
     this.#unsettled.endDelays(isOver, nowMs)
-    for (const job of this.#lanes?.blocked ?? []) endDelay(job, isOver, nowMs)
+    this.#lanes?.forEachBlocked((job) => endDelay(job, isOver, nowMs))
   }
 
   /** Has the ready queue check the limit of this key again, or those of all keys. */

@@ -45,6 +45,11 @@ export class EventSpans {
     })
   }
 
+  /** All events up to this id are settled. */
+  get position(): bigint {
+    return this.#position
+  }
+
   /** The last id that has a state. */
   get last(): bigint {
     return this.#spans.at(-1)?.to ?? this.#position
