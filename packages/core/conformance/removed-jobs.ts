@@ -90,6 +90,32 @@ function otherTests({ test }: Suite): void {
     assertEqual(await jobs.finish(2), ['second', 'third'])
   })
 
+  test(
+    'an export keeps an order under limitEach, and a trim frees it',
+    { needs: ['transfer'] },
+    async (s) => {
+      await appendJobs(s.log, 'first')
+      const before = new HeldJobs(s.log)
+      const worker = before.start('first', limited)
+      await (await before.next()).end(fail)
+      await worker.close({ timeoutMs: 1000 })
+      const { log } = await s.another()
+      const chunks: Uint8Array[] = []
+      await s.log.exportTo((chunk) => void chunks.push(chunk.slice()))
+      await log.importFrom(
+        (async function* () {
+          yield* chunks
+        })(),
+      )
+      const jobs = new HeldJobs(log)
+      jobs.start('first', limited, 3)
+      await jobs.assertWaits('first')
+      await trim(log)
+      assertEqual(await jobs.finish(2), ['second', 'third'])
+      await assertSound(log)
+    },
+  )
+
   test('a blocked job frees its other order', async ({ log }) => {
     await log.append('later', { payload: 'head', tags: ['customer:1'] })
     await log.append('first', { payload: 'both', tags: ['customer:1', 'customer:2'] })

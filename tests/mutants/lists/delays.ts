@@ -63,7 +63,8 @@ export const mutants: Mutant[] = [
     file: `${postgres}/sql/consumer/retry-now.sql`,
     before: 'c.wakes := c.wakes + 1;',
     after: '',
-    ...inPostgres('retryNow of one topic retries and postponed jobs'),
+    tests: steps,
+    title: 'another process',
   },
   {
     name: 'a job that fails after its trim keeps its lanes',

@@ -50,7 +50,14 @@ describe.skipIf(!hasPostgres)('delayed jobs', () => {
     const schema = database.newSchema()
     const jobs = await stick(await database.open({ schema }))
     const other = await database.open({ schema })
+    // Without a wake-up, the worker would find the job too, but only at its next heartbeat.
+    const wakes = async (): Promise<number> =>
+      (await database.pool.query(`select wakes::int from ${schema}.cursors`)).rows[0].wakes
+    await other.pauseConsumer('jobs', 'worker')
+    const before = await wakes()
     await other.retryNow('jobs', 'worker', { match: { tags: ['shop:b'] } })
+    expect(await wakes()).toBe(before + 1)
+    await other.resumeConsumer('jobs', 'worker')
     expect(await jobs.finish(2)).toEqual(['b1', 'b2'])
     await other.trim('jobs', { before: 2 })
     expect(await jobs.finish(1)).toEqual(['a2'])
