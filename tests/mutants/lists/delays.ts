@@ -105,7 +105,7 @@ export const mutants: Mutant[] = [
     before: 'await releaseTrimmedJobs(this.#context)',
     after: 'void releaseTrimmedJobs',
     tests: steps,
-    title: 'tidying follows',
+    title: 'the process of a trim has died',
   },
   {
     name: 'a worker with limitEach does not name the keys of its order',

@@ -63,6 +63,18 @@ describe.skipIf(!hasPostgres)('delayed jobs', () => {
     expect(await jobs.finish(1)).toEqual(['a2'])
   })
 
+  test('tidying frees the order if the process of a trim has died', async () => {
+    const schema = database.newSchema()
+    const log = await database.open({ schema })
+    const jobs = await stick(log)
+    const throughId = String((await log.seek('jobs', 1))!.id)
+    const step = { topic: 'jobs', throughId, producerExpiryMs: 1000 }
+    await database.pool.query(`select ${schema}.trim($1)`, [step])
+    await database.pool.query(`update ${schema}.log set tidied_at = '2000-01-01'`)
+    await (await database.open({ schema })).appendDue()
+    expect(await jobs.finish(1)).toEqual(['a2'])
+  })
+
   describe.skipIf(!hasReleasedEngine)('in a rolling update from the last release', () => {
     async function openEarlier(): Promise<{ schema: string; earlier: PostgresLog }> {
       const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined)
