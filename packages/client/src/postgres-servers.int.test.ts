@@ -102,6 +102,16 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
     expect(await two.server.log.cursor('mails', 'mailer').lag()).toBe(0)
   })
 
+  test.each([
+    ['a plain worker leaves no jobs to a busy one', '', 10],
+    ['a client that prefetches takes only its share', '&number=1', 6],
+  ])('%s', async (_, query, count) => {
+    await one.server.log.append('mails', 'a')
+    await take(one, 'instance=busy')
+    await one.server.log.append('mails', Array<string>(10).fill('b'))
+    expect(await take(one, `instance=free&max=10${query}`)).toHaveLength(count)
+  })
+
   test('a token works only for its own caller, and only with a number that was delivered', async () => {
     await one.server.log.append('mails', 'a')
     const tokens = (await take(one)).map(({ token }) => token)

@@ -62,6 +62,8 @@ export interface Step {
 interface Demand {
   readonly wanted: number
   readonly ahead: number
+  /** True if the program may not ask again until it has finished these events. It then leaves others no share. */
+  readonly asksOnce?: boolean
 }
 
 export interface StepOutcome extends WorkerStanding {
@@ -124,6 +126,7 @@ export class RemoteWorker {
     const lease = `${this.stored.id}/${crypto.randomUUID()}`
     const askedAtMs = this.#elapsedMs()
     const bounded = demand && this.#bounded(demand)
+    const prefetches = (bounded?.ahead ?? 0) > 0 && demand?.asksOnce !== true
     const answer = await this.#call(actions, {
       begunTo,
       claim,
@@ -131,7 +134,7 @@ export class RemoteWorker {
       aheadMs: this.stored.definition.tellsBegun ? remoteAheadMs : undefined,
       searches: this.#searches || undefined,
       // A program that prefetches would otherwise take all of a few jobs, however slow they are.
-      shares: ((bounded?.ahead ?? 0) > 0 && !this.#hasBacklog) || undefined,
+      shares: (prefetches && !this.#hasBacklog) || undefined,
       ...bounded,
     })
     if (answer.fenced !== undefined) return forgotten(given.keys())

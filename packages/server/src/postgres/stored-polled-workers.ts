@@ -94,8 +94,9 @@ export class StoredPolledWorkers implements PolledWorkers {
     const mustAnswerNow = turn !== undefined && warnings.length > 0
     const isShared = polled.name === undefined
     // By default, the program of a named worker waits for the first event, and takes the others ahead.
-    const demand =
-      isShared || take.startsAll ? { wanted: max, ahead: 0 } : { wanted: 1, ahead: max - 1 }
+    const wanted = isShared || take.startsAll ? max : 1
+    // A plain worker numbers no takes, and asks for as many events as it can start.
+    const demand = { wanted, ahead: max - wanted, asksOnce: turn === undefined }
     const received = numberIn(take.received, worker)
     const claim = isShared || (turn ?? received) === undefined ? undefined : { turn, received }
     let outcome = await worker.step({ demand, claim }).catch((error: unknown) => {
