@@ -9,6 +9,7 @@ import { blockAt } from '../../store/stored-entry.js'
 import { damageAround } from '../../store/damaged-range.js'
 import { damagedBytes } from './damaged-bytes.js'
 import type { TopicState } from '../../state/topic-state.js'
+import type { Turn } from '../rewrites.js'
 import type { TrimContext } from '../trim-context.js'
 
 interface BeyondRetention {
@@ -41,6 +42,7 @@ export async function beyondRetention(
   context: TrimContext,
   state: TopicState,
   time: RetentionTime,
+  turn: Turn,
   unfinished?: ByteSearch,
 ): Promise<BeyondRetention> {
   const { record, trimmed, lastSequence } = state
@@ -48,7 +50,8 @@ export async function beyondRetention(
     return { throughId: undefined, isHeld: false }
   }
   const { ageMs, bytes, count } = record.retention
-  const byBytes = bytes === undefined ? 0n : await beyondBytes(context, state, bytes, unfinished)
+  const byBytes =
+    bytes === undefined ? 0n : await beyondBytes(context, state, bytes, turn, unfinished)
   if (typeof byBytes !== 'bigint')
     return { throughId: undefined, isHeld: false, unfinished: byBytes }
   const aged = ageMs === undefined ? undefined : await beyondAge(context, state, ageMs, time)
@@ -96,6 +99,7 @@ async function beyondBytes(
   context: TrimContext,
   state: TopicState,
   bytes: number,
+  turn: Turn,
   earlier: ByteSearch | undefined,
 ): Promise<bigint | ByteSearch> {
   const record = state.record!
@@ -107,6 +111,7 @@ async function beyondBytes(
   let blocksLeft = earlier === undefined || continues ? deletesPerBatch : Infinity
   const range = { ...within(state.eventsPrefix), gte: state.eventKey(through + 1n) }
   for await (const [key, value] of context.store.scan(range)) {
+    turn.blocksLeft--
     if (trailingId(key) <= through) continue
     for (const { lastId, payloadBytes } of await partsAt(context, state, key, value)) {
       // A merge may have joined this block with one that an earlier part has counted.

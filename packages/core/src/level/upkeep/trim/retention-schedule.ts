@@ -220,10 +220,10 @@ export class RetentionSchedule {
     let retention: Retention | null = null
     // During a trim, the state may still count blocks that are gone. Later ones would go in their place.
     const search = (unfinished?: ByteSearch) =>
-      rewrites.runInBulk(async () => {
+      rewrites.search(async (turn) => {
         const state = await states.load(topic)
         retention = state.record?.retention ?? null
-        return beyondRetention(this.#context, state, this.#time, unfinished)
+        return beyondRetention(this.#context, state, this.#time, turn, unfinished)
       })
     let beyond = await search()
     while (beyond.unfinished !== undefined) {

@@ -117,6 +117,21 @@ describe('removals that wait together', () => {
     expect(await countsOf(log, many)).toEqual(Array(100).fill(1))
   })
 
+  it('let the searches of a retention share their turns beside many short trims', async () => {
+    const many = names(100)
+    const { log } = await filled(many, 2)
+    await using _ = log
+    await Promise.all(many.map((topic) => log.setRetention(topic, { bytes: 'event'.length })))
+    await log.append('queue', Array<string>(300).fill('job'))
+    const retention = log.enforceRetention()
+    let isEnforced = false
+    void retention.finally(() => (isEnforced = true))
+    let trims = 0
+    while (!isEnforced) await log.trim('queue', { before: Math.min(++trims, 299) + 1 })
+    expect(trims).toBeLessThan(15)
+    expect(await countsOf(log, many)).toEqual(Array(100).fill(1))
+  })
+
   it.each(['short', 'long'])(
     'leave an exact retention by bytes if a trim of %s interrupts its search',
     async (rival) => {
