@@ -41,6 +41,11 @@ test('a request that would remove too much or lose its condition changes nothing
     ['POST', `${orders}/delete?ifUnused`, { ifUnused: false }],
     ['POST', `${orders}/delete?last_id=1`, {}],
     ['POST', `${orders}/delete?If-Unused=true`, {}],
+    ['POST', `${orders}/delete?last=1`, {}],
+    ['POST', `${orders}/delete?expectedLastId=1`, {}],
+    ['POST', `${orders}/delete?unused=true`, {}],
+    ['DELETE', `${orders}?if-empty=true`],
+    ['DELETE', orders, { unused: true }],
     ['DELETE', `${orders}?lastid=1`],
     ['DELETE', orders, { last_id: '1' }],
     ['POST', `${orders}/trim?dry_run=true`, { before: 'end' }],
@@ -98,6 +103,12 @@ test('foreign parameters, payloads and options in both places pass in silence', 
     const { status, headers } = await server.send(...row)
     expect([row, status, headers.get('goethe-warning')]).toEqual([row, 200, null])
   }
+})
+
+test('a client may send the description of a topic back with its deletion', async () => {
+  const { json } = await server.get(orders)
+  expect(json).toHaveProperty('last')
+  expect((await server.send('DELETE', orders, json)).status).toBe(200)
 })
 
 test('the routes of Durable Streams ignore the parameters that a client adds', async () => {

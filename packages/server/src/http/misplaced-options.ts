@@ -10,9 +10,12 @@ import { warnBeforeHandler } from './answer-warning.js'
 declare module 'fastify' {
   interface FastifyContextConfig {
     /** The route rejects these options instead of ignoring them, because nobody could undo the result. */
-    neverIgnores?: { names: readonly string[]; remedy: string }
+    neverIgnores?: { names: readonly string[]; remedy: string; guesses?: Guesses }
   }
 }
+
+/** For an option, the other names that callers may guess, as lower-case letters. */
+type Guesses = Readonly<Record<string, RegExp>>
 
 type Fields = Record<string, unknown>
 
@@ -37,6 +40,15 @@ export function removal(remedy: string, names = narrowingOptions): FastifyContex
   return { neverIgnores: { names, remedy } }
 }
 
+/** The configuration of a route that deletes a topic. Other systems have the condition `if-empty`. */
+export function deletion(remedy: string): FastifyContextConfig {
+  const guesses = {
+    lastId: /^(if|onlyif|expect(ed)?)?last(event)?(id|seq(uence)?)?$/,
+    ifUnused: /^(if|only|onlyif)?unused$|^(only)?ifempty$/,
+  }
+  return { neverIgnores: { names: narrowingOptions, remedy, guesses } }
+}
+
 export function checkOptionPlaces(app: FastifyInstance): void {
   app.addHook('onRoute', (route) => {
     const { querystring, body } = (route.schema ?? {}) as { querystring?: Schema; body?: Schema }
@@ -53,13 +65,13 @@ export function checkOptionPlaces(app: FastifyInstance): void {
     const takesQuery = querystring !== undefined && !hasBoth
     const [right, wrong] = takesQuery ? ['query', 'body'] : ['body', 'query']
 
-    const optionOf = spellingsOf(neverIgnores?.names ?? [])
+    const optionOf = spellingsOf(neverIgnores?.names ?? [], neverIgnores?.guesses)
 
     const check = (request: FastifyRequest): string | undefined => {
       if (request.method === 'GET') return unreadBodyWarning(request)
       const ignored = {
         ...(!takesQuery && (request.query as Fields)),
-        ...(!body && withoutSizes(fieldsOf(request.body))),
+        ...(!body && withoutDescription(fieldsOf(request.body))),
       }
       const used = takesQuery ? request.query : body && request.body
       const found = Object.keys(ignored).filter((given) => {
@@ -93,12 +105,16 @@ export function checkOptionPlaces(app: FastifyInstance): void {
  * Returns a function that corrects other spellings of these options, such as `last_id` or `dryrun`. It leaves out options
  * of one word, because a gateway may well add a `Type` or a `From`.
  */
-function spellingsOf(names: readonly string[]): (given: string) => string {
+function spellingsOf(names: readonly string[], guesses: Guesses = {}): (given: string) => string {
   const lettersOf = (name: string): string => name.toLowerCase().replaceAll(/[^a-z]/g, '')
   const options = new Map(
     names.filter((name) => /[A-Z]/.test(name)).map((name) => [lettersOf(name), name]),
   )
-  return (given) => options.get(lettersOf(given)) ?? given
+  return (given) => {
+    const letters = lettersOf(given)
+    const guessed = Object.keys(guesses).find((name) => guesses[name]!.test(letters))
+    return options.get(letters) ?? guessed ?? given
+  }
 }
 
 /** An append to several topics has most of its options in its entries. */
@@ -120,9 +136,9 @@ function asksNothing(name: string, value: unknown): boolean {
   return value === null || (isFlag && /^"?(false|0)"?$/i.test(JSON.stringify(value)))
 }
 
-/** Some REST clients send a resource back when they delete it. The `count` and `bytes` of a topic are no options. */
-function withoutSizes(fields: Fields): Fields {
-  return 'createdAt' in fields ? { ...fields, count: null, bytes: null } : fields
+/** Some REST clients send a resource back when they delete it. The `count`, `bytes` and `last` of a topic are no options. */
+function withoutDescription(fields: Fields): Fields {
+  return 'createdAt' in fields ? { ...fields, count: null, bytes: null, last: null } : fields
 }
 
 function fieldsOf(body: unknown): Fields {

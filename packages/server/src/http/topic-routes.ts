@@ -7,7 +7,7 @@ import type {
   TopicSelector,
 } from '@goethe/core'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { removal, selectingOptions } from './misplaced-options.js'
+import { deletion, removal, selectingOptions } from './misplaced-options.js'
 import type { ServerContext } from '../server-context.js'
 import { logOf, sendJson } from './call.js'
 import { toJson } from './event-json.js'
@@ -300,7 +300,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
   app.delete<{ Params: TopicParams }>(
     '/topics/:topic',
     {
-      config: removal(
+      config: deletion(
         'DELETE removes the whole topic, and takes no options. For conditions, use POST /v1/topics/{topic}/delete. To remove less, use POST /v1/topics/{topic}/trim or POST /v1/redact',
       ),
       schema: {
@@ -320,7 +320,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
   app.post<{ Params: TopicParams; Body: { lastId?: string; ifUnused?: boolean } }>(
     '/topics/:topic/delete',
     {
-      config: removal("A deletion takes only 'lastId' and 'ifUnused', in the body"),
+      config: deletion("A deletion takes only 'lastId' and 'ifUnused', in the body"),
       schema: {
         operationId: 'deleteTopicIf',
         summary: 'Remove a topic if it has no newer event, or if it is unused',
