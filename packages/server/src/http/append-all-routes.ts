@@ -78,7 +78,7 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
         summary: 'Make several appends in their order, each with its own outcome',
         description:
           'Each append is a body of /append-all. The server stops early after a second, or after an ' +
-          'error other than GOETHE_CONFLICT. It has not tried the appends without a result, so send them again.',
+          'error, but it passes most conflicts. It has not tried the appends without a result, so send them again.',
         tags: ['events'],
         body: object({ appends: { type: 'array', maxItems: seriesMax, items: appendAllBody } }, [
           'appends',

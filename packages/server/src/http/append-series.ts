@@ -21,7 +21,7 @@ interface Append {
 
 /**
  * Resolves with the outcomes of the appends that it has tried. Appends to different topics share a commit. The series
- * ends after an error other than a conflict, because the caller may retry that append, and no later one of its topic may overtake it.
+ * ends after an error other than a lasting conflict, because the caller may retry that append, and no later one of its topic may overtake it.
  */
 export async function appendSeries(
   log: Pick<EventLogApi, 'appendAll'>,
@@ -35,11 +35,23 @@ export async function appendSeries(
     const calls = group.map(async ({ entries, options }) => log.appendAll(entries, options))
     outcomes.push(...(await Promise.allSettled(calls)))
     const hasFailed = outcomes.some(
-      (one) => one.status === 'rejected' && !isGoetheError(one.reason, 'GOETHE_CONFLICT'),
+      (one, at) => one.status === 'rejected' && !isLastingConflict(one.reason, appends[at]!),
     )
     if (hasFailed || elapsedMs() > endMs) break
   }
   return outcomes
+}
+
+/** If the topic lacks expected events, later appends may add them. A retry after a lost response would then succeed. */
+function isLastingConflict(error: unknown, { entries }: Append): boolean {
+  if (!isGoetheError(error, 'GOETHE_CONFLICT')) return false
+  const { topic, lastId = 0n, lastSequence } = error.details
+  if (lastSequence === undefined) return true
+  return !entries.some(({ topic: own, expect }) => {
+    if (own !== topic || expect === undefined || expect === 'empty') return false
+    if (expect === 'exists') return lastSequence === 0
+    return expect > (typeof expect === 'bigint' ? lastId : lastSequence)
+  })
 }
 
 /** Splits the appends before each one whose topic is already in its group. */

@@ -12,6 +12,7 @@ import {
   onAbort,
   rejectionAtCaller,
 } from '@goethe/core/contract'
+import { producerResultsMax } from '@goethe/core/internal'
 import { ProducerPool } from '../../append/producer-pool.js'
 import type { Requests } from '../requests.js'
 import { uniqueName } from '../unique-name.js'
@@ -175,6 +176,8 @@ export class AppendSender {
     const blocked = new Set(this.#busy)
     const topics = new Set(first.topics)
     let [at, bytes, events] = [0, first.bytes, eventsOfCall(first)]
+    // After a lost response, the log must still remember the result of each sequence.
+    let sequences = sequencesOf(first)
     while (at < this.#waiting.length && passed.length < passedMax && taken.length + 1 < seriesMax) {
       const call = this.#waiting[at++]!
       const follows =
@@ -182,6 +185,7 @@ export class AppendSender {
         !call.topics.some((topic) => blocked.has(topic)) &&
         call.bytes <= Math.min(jsonBytesMax, batchBytesMax - bytes) &&
         events + eventsOfCall(call) <= batchEventsMax &&
+        sequences + sequencesOf(call) <= producerResultsMax &&
         call.deadline - first.deadline <= gatherMs
       if (follows && !this.#series.checkRoute()) return []
       for (const topic of call.topics) (follows ? topics : blocked).add(topic)
@@ -189,6 +193,7 @@ export class AppendSender {
         taken.push(call)
         bytes += call.bytes
         events += eventsOfCall(call)
+        sequences += sequencesOf(call)
         this.#listening.get(call)?.()
       } else passed.push(call)
     }
@@ -255,6 +260,11 @@ function eventsOf({ payloads, changes }: AppendPart): number {
 
 function eventsOfCall({ parts }: Call): number {
   return parts.reduce((sum, part) => sum + eventsOf(part), 0)
+}
+
+/** Counts the parts for which the program has named a producer. */
+function sequencesOf({ parts }: Call): number {
+  return parts.filter(({ producer }) => producer !== undefined).length
 }
 
 function bytesOf(parts: readonly AppendPart[]): number {

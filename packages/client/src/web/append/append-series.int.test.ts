@@ -95,6 +95,23 @@ test('no append of a series overtakes one that the client retries', async () => 
   expect([calls, await storedIds()]).toEqual([13, timesOf(12)])
 })
 
+test('the appends that an outage has refused go again together', async () => {
+  const appendAll = log.appendAll.bind(log)
+  let refusals = 0
+  const isFirstSeries = (): boolean =>
+    paths.at(-1) === '/v1/append-each' && paths.filter((path) => path === paths.at(-1)).length === 2
+  vi.spyOn(log, 'appendAll').mockImplementation((...values) =>
+    isFirstSeries() && ++refusals
+      ? Promise.reject(new GoetheError('GOETHE_UNAVAILABLE', 'Not now'))
+      : appendAll(...values),
+  )
+  await using own = client()
+  await Promise.all(burst(own, 40, 40))
+  expect(refusals).toBeGreaterThan(30)
+  expect(await storedIds()).toEqual(timesOf(40))
+  expect(paths.length).toBeLessThan(10)
+})
+
 const losingResponses: Series = async (send, isTest) => {
   const response = await send()
   if (isTest) return response
@@ -108,6 +125,30 @@ test('a series whose response is lost is stored once', async () => {
   expect(receipts.map(({ firstId }) => firstId)).toEqual(timesOf(12))
   expect(await storedIds()).toEqual(timesOf(12))
 })
+
+test("each append of the program's own producer gets its receipt after a lost response", async () => {
+  await using own = client(losingResponses)
+  const receipts = await Promise.all(
+    timesOf(70).map((time, at) =>
+      own.append('a', `${at}`, { time, producer: { id: 'gateway', sequence: at + 1 } }),
+    ),
+  )
+  expect(receipts.map(({ firstId }) => firstId)).toEqual(timesOf(70))
+})
+
+test.each(['exists', 1, 5_000_000_000n] as const)(
+  'a lost response does not let a later append fulfil the expectation %s',
+  async (expected) => {
+    await using own = client(losingResponses)
+    const earlier = burst(own, 4)
+    const time = timesOf(5).at(-1)!
+    const update = own.append('a', 'update', { time, expect: expected })
+    const create = own.append('a', 'create', { time, expect: 'empty' })
+    await expect(update).rejects.toMatchObject({ code: 'GOETHE_CONFLICT' })
+    await Promise.all([...earlier, create])
+    expect(await storedIds()).toEqual(timesOf(5))
+  },
+)
 
 test('without producers, only the appends with a key are repeated after a lost response', async () => {
   await using own = client(losingResponses, { idempotent: false })

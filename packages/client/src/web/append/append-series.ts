@@ -5,7 +5,7 @@
  * An earlier server or a gateway may lack that route. So an empty series tests it first, and until that has succeeded,
  * the appends go one by one.
  */
-import { type Problem, errorOfProblem } from '../answers.js'
+import { type Problem, errorOfProblem, withOrigin } from '../answers.js'
 import type { Requests } from '../requests.js'
 import type { BatchAttempts } from './batch-attempts.js'
 import type { ReceiptJson } from './batch.js'
@@ -49,6 +49,7 @@ export class AppendSeries {
 
   /** Resolves with the appends that still have to be sent. */
   async #sendTogether(series: readonly BatchAttempts[]): Promise<BatchAttempts[]> {
+    const { url } = this.#requests
     let results: Result[]
     try {
       results = await this.#request(series, series[0]!.batch.deadline)
@@ -62,12 +63,19 @@ export class AppendSeries {
       return left
     }
     this.#pauseMs = pauseMsMin
+    const again: BatchAttempts[] = []
     for (const [at, result] of results.entries()) {
       const one = series[at]!
-      if ('receipts' in result) one.resolve(result.receipts)
-      else if (await one.awaitsRetry(errorOfProblem(result.error))) await one.sendAlone()
+      if ('receipts' in result) {
+        one.resolve(result.receipts)
+        continue
+      }
+      const error = withOrigin(url, errorOfProblem(result.error))
+      // An outage fails many appends at once, and they share the pause of the first.
+      if ((again.length > 0 && one.joinsRetry(error)) || (await one.awaitsRetry(error)))
+        again.push(one)
     }
-    return series.slice(results.length)
+    return [...again, ...series.slice(results.length)]
   }
 
   async #request(series: readonly BatchAttempts[], deadline: number): Promise<Result[]> {

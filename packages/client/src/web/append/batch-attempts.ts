@@ -8,7 +8,7 @@ import {
   unknownOutcome,
 } from '../../append/append-errors.js'
 import type { ProducerPool } from '../../append/producer-pool.js'
-import { asThrown, isUndone } from '../../connection/error-kinds.js'
+import { asThrown, isPassing, isUndone } from '../../connection/error-kinds.js'
 import { isUnanswered } from '../answers.js'
 import type { Requests } from '../requests.js'
 import { Batch, type Call, type ReceiptJson } from './batch.js'
@@ -66,6 +66,12 @@ export class BatchAttempts {
     // Other errors are those of the function that returns the token.
     if (failure instanceof GoetheError)
       this.#mayBeStored ||= isUnanswered(failure) || !isUndone(failure)
+  }
+
+  /** True if the batch may go again without a pause, because another one has just waited after the same response. */
+  joinsRetry(error: GoetheError): boolean {
+    this.noteFailure(error)
+    return isPassing(error) && this.maySend
   }
 
   /** Resolves with true when it is time for the next attempt, and with false when the callers have their results. */
