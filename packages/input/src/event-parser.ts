@@ -73,6 +73,7 @@ export class EventParser {
     if (timeField === undefined) checkNoSort(options, 'Pass --time-field FIELD')
     this.#fields = hasAttributeFields(options) ? new AttributeFields(options) : undefined
     let hasQuotedJson = false
+    let hasUnnumberedTopic = false
     const parse = recordParser({
       topic,
       topicField,
@@ -83,6 +84,10 @@ export class EventParser {
       onQuotedJson: (place) => {
         if (!hasQuotedJson) void onNote(quotedJsonNote(place))
         hasQuotedJson = true
+      },
+      onUnnumberedTopic: (place) => {
+        if (!hasUnnumberedTopic) void onNote(unnumberedTopicNote(place, topicField!, topic!))
+        hasUnnumberedTopic = true
       },
       attributes,
       fields: this.#fields,
@@ -129,6 +134,10 @@ function earlyTimeNote(time: bigint): string {
 
 function quotedJsonNote(place: string): string {
   return `${place} has JSON inside a string, so its payload is that string with quotation marks. To store the JSON itself, pass --data-as-text`
+}
+
+function unnumberedTopicNote(place: string, field: string, topic: string): string {
+  return `${place} has no column '${field}', so the rows of such tables get the topic '${topic}'. To take their topic from the column without the number, pass --topic-field without a topic`
 }
 
 /** Throws for an option that describes a field, if no option names that field. */

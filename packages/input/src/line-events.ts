@@ -35,6 +35,8 @@ interface RecordFormat {
   dataAsText?: boolean | undefined
   /** Gets the place of each string that holds JSON, and is stored with its quotation marks. */
   onQuotedJson: (place: string) => void
+  /** Gets the place of each row that falls back to `topic`, although it has a single column for a field such as `Labels_1`. */
+  onUnnumberedTopic: (place: string) => void
   /** The type, tags and metadata of all events. */
   attributes: EventAttributes | undefined
   /** The fields that hold those of single events. */
@@ -48,8 +50,11 @@ export type RecordParser = (record: InputRecord) => InputEvent
 export function recordParser(format: RecordFormat): RecordParser {
   const { topic, topicField, timeField, times, dataField, attributes, fields } = format
   const timeFields = timeField?.split(',').map((field) => field.trim())
-  const paths = [topicField, timeFields, dataField, fields?.paths].flatMap((path) => path ?? [])
+  // With a fallback, a table may lack the column of the topic, so no other column may take its place.
+  const [needed, optional] = topic === undefined ? [topicField] : [undefined, topicField]
+  const paths = [needed, timeFields, dataField, fields?.paths].flatMap((path) => path ?? [])
   const numbered = new NumberedColumns(paths)
+  const numberedTopic = new NumberedColumns(optional === undefined ? [] : [optional])
   return (record) => {
     const { payload, place } = record
     if ((topicField ?? timeField ?? dataField ?? fields) === undefined) {
@@ -57,6 +62,7 @@ export function recordParser(format: RecordFormat): RecordParser {
     }
     const parsed = jsonObjectOf(record)
     const plain = record.isRow ? numbered.completed(parsed) : parsed
+    if (record.isRow && numberedTopic.completed(plain) !== plain) format.onUnnumberedTopic(place)
     const hasCellValues = record.isRow === true && dataField !== undefined
     const json = hasCellValues ? withCellValues(plain, fields?.tagPaths ?? []) : plain
     // As text, a cell stays unchanged even if it holds JSON.

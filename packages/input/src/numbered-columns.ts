@@ -9,6 +9,8 @@ interface NumberedColumn {
   /** The name in the header. */
   readonly stem: string
   readonly isFirst: boolean
+  /** The columns with which the option's path may begin. If a table has one, the path means that column. */
+  readonly rivals: readonly string[]
 }
 
 export class NumberedColumns {
@@ -18,7 +20,9 @@ export class NumberedColumns {
   constructor(paths: readonly string[]) {
     const all = paths.flatMap((path) => {
       const [, name, stem, number] = /^((.+?)_([1-9]\d*))(?:\.|$)/.exec(path) ?? []
-      return name === undefined ? [] : [{ name, stem: stem!, isFirst: number === '1' }]
+      if (name === undefined) return []
+      const rivals = path.split('.').map((_, at, parts) => parts.slice(0, at + 1).join('.'))
+      return [{ name, stem: stem!, isFirst: number === '1', rivals }]
     })
     // Without `Labels_1`, nothing shows that the user expects repeats, so a missing `Labels_2` stays an error.
     this.#columns = all.filter(({ stem }) => all.some((one) => one.isFirst && one.stem === stem))
@@ -30,8 +34,9 @@ export class NumberedColumns {
     const { value, repeatedColumns } = row
     const has = (name: string): boolean => Object.hasOwn(value, name)
     const missing = this.#columns.filter(
-      ({ name, stem }) =>
-        !has(name) && (has(stem) ? !has(`${stem}_1`) : repeatedColumns?.hasPlainNumbers(stem)),
+      ({ stem, rivals }) =>
+        !rivals.some(has) &&
+        (has(stem) ? !has(`${stem}_1`) : repeatedColumns?.hasPlainNumbers(stem)),
     )
     if (missing.length === 0) return row
     const cells = missing.map(({ name, stem, isFirst }) => [name, isFirst ? value[stem] : ''])

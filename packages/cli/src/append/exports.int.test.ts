@@ -123,13 +123,29 @@ describe('repeated column names', () => {
     await write('@1.csv', lines('L', 'a'))
     await write('@2.csv', lines('L,L,L', 'b,c,d'))
     await write('@3.csv', lines('L,L', 'e,f'))
-    const options = '--topic other --topic-field L_1 --tag-field x=L_2 --tag-field x=L_3'
+    const options = '--topic-field L_1 --tag-field x=L_2 --tag-field x=L_3'
     await goethe(`import @1.csv @2.csv @3.csv ${options}`)
     expect((await events()).map(({ topic, tags, payload }) => [topic, tags, payload])).toEqual([
       ['a', undefined, '{"L":"a"}'],
       ['b', ['x:c', 'x:d'], '{"L":"b","L_2":"c","L_3":"d"}'],
       ['e', ['x:f'], '{"L":"e","L_2":"f"}'],
     ])
+  })
+
+  test('a table without the column of the topic keeps the fallback, and a note says so', async () => {
+    const line = 'import --format csv --topic other --topic-field L_1'
+    const { stderr } = await goethe(line, lines('L', 'a', 'b'))
+    expect(stderr.match(/has no column 'L_1'/g)).toHaveLength(1)
+    expect((await goethe(line, lines('L,L', 'c,d'))).stderr).not.toContain('has no column')
+    expect((await events()).map(({ topic }) => topic)).toEqual(['other', 'other', 'c'])
+  })
+
+  test.for([
+    ['a.b_1', lines('a.b,a', 'wrong,"{""b_1"":""right""}"')],
+    ['a_1.b.c', lines('a,a_1.b', '"{""b"":{""c"":""wrong""}}","{""c"":""right""}"')],
+  ])('the path %s keeps the column with which it begins', async ([path, input]) => {
+    await goethe(`append a --format csv --data-field ${path} --type-field ${path}`, input)
+    expect(await events()).toMatchObject([{ payload: '"right"', type: 'right' }])
   })
 
   test.for([
