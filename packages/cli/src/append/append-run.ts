@@ -42,7 +42,7 @@ export async function runAppend(
         records.addEvent(leftOut?.count ?? 0)
         return appender.add(event)
       },
-      onLeftOutRecord: () => records.addGap(),
+      onSkippedBadRow: () => records.removeSkipped(),
       onPause: () => appender.flush(),
       onFirstRecord: ({ payload }) => {
         // `echo` of cmd.exe keeps single quotes too.

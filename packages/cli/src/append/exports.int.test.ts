@@ -220,23 +220,51 @@ describe('--skip-bad-rows', () => {
   })
 
   test.for([
-    ['a corrected time', ['2024-03-01,1', '2024-03-02', '2024-03-03,3'], ''],
-    ['a completed row', ['2024-03-01,1', '2024-03-02,2', 'never,3'], ''],
-    ['a removed row', ['2024-03-01,1', '2024-03-02'], ''],
-    ['another option', ['2024-03-01,1', '2024-03-02', 'never,3'], '--allow-short-rows'],
-  ] as const)('a continued append refuses %s in its stored part', async ([, changed, option]) => {
-    const before = ['at,n', '2024-03-01,1', '2024-03-02', 'never,3', '2024-03-04,4']
-    await write('@in', lines(...before, '"'))
+    ['a corrected time', ['2024-03-01,1', '2024-03-02', '2024-03-03,3'], '', 1],
+    ['a completed row', ['2024-03-01,1', '2024-03-02,2', 'never,3'], '', 0],
+    ['a removed row', ['2024-03-01,1', '2024-03-02'], '', 1],
+    ['another option', ['2024-03-01,1', '2024-03-02', 'never,3'], '--allow-short-rows', 0],
+  ] as const)(
+    'a continued append refuses %s in its stored part',
+    async ([, changed, option, n]) => {
+      const before = ['at,n', '2024-03-01,1', '2024-03-02', 'never,3', '2024-03-04,4']
+      await write('@in', lines(...before, '"'))
+      const line = `append a --lines @in ${table} --delimiter , --skip-bad-rows`
+      const command = printedCommand((await goethe(line)).stderr)!
+      await write('@in', lines('at,n', ...changed, '2024-03-04,4', '2024-03-05,5'))
+      expect(await runGoethe(option ? [...command, option] : command)).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining(`2 bad rows, but that part of the input now has ${n},`),
+      })
+      await write('@in', lines(...before, '2024-03-05,5'))
+      expect((await runGoethe(command)).code).toBe(0)
+      expect(await numbers()).toBe('1 4 5')
+    },
+  )
+
+  test.for([
+    ['Subtotal', 'Subtotal', '--allow-short-rows'],
+    ['Subtotal', 'never,0', ''],
+    ['never,0', 'never,0,0', ''],
+  ])('a continued append keeps its place if %s gets another fault', async ([bad, next, option]) => {
+    const inputWith = (row: string, last: string) =>
+      lines('at,n', '2024-03-01,1', row, '2024-03-02,2', last)
+    await write('@in', inputWith(bad!, '"'))
     const line = `append a --lines @in ${table} --delimiter , --skip-bad-rows`
     const command = printedCommand((await goethe(line)).stderr)!
-    await write('@in', lines('at,n', ...changed, '2024-03-04,4', '2024-03-05,5'))
-    expect(await runGoethe(option ? [...command, option] : command)).toMatchObject({
-      code: 1,
-      stderr: expect.stringContaining('left out 2 bad rows, but that part of the input now has 1'),
-    })
-    await write('@in', lines(...before, '2024-03-05,5'))
+    await write('@in', inputWith(next!, '2024-03-03,3'))
+    expect((await runGoethe(option ? [...command, option] : command)).code).toBe(0)
+    expect(await numbers()).toBe('1 2 3')
+  })
+
+  test('an append continues after a --skip that has passed over a bad row', async () => {
+    const before = ['at,n', '2024-03-01,1', 'never,0', '2024-03-02,2']
+    await write('@in', lines(...before, '"'))
+    const line = `append a --lines @in ${table} --delimiter , --skip-bad-rows --skip 2`
+    const command = printedCommand((await goethe(line)).stderr)!
+    await write('@in', lines(...before, '2024-03-03,3'))
     expect((await runGoethe(command)).code).toBe(0)
-    expect(await numbers()).toBe('1 4 5')
+    expect(await numbers()).toBe('2 3')
   })
 
   test('a continued append with --sort counts all bad rows of its input', async () => {

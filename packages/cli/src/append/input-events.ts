@@ -25,7 +25,10 @@ export interface EventSource {
   /** `-` is standard input. */
   readonly files: readonly string[]
   readonly parser: EventParser
-  /** `skip` leaves out the first events, in their final order. `leftOut` is the number of bad rows up to there. */
+  /**
+   * `skip` leaves out the first events, in their final order. `leftOut` is the number of bad rows up to there. With it,
+   * `skip` counts only good rows, because a change can decide whether a bad row is a record at all.
+   */
   readonly options: EventOptions & { skip?: number; leftOut?: number }
 }
 
@@ -40,8 +43,8 @@ export interface EventSink {
   readonly log: EventLogApi | undefined
   /** With --skip-bad-rows, it gets the rows that are left out. */
   readonly leftOut: LeftOutRows | undefined
-  /** Called in place of `add` for a record that is left out, unless the events are sorted. */
-  readonly onLeftOutRecord?: (() => void) | undefined
+  /** Called for each bad row that `skip` counts as an event. */
+  readonly onSkippedBadRow?: () => void
   /**
    * Gets the error of each other bad row, and lets the reading continue. Default: the first one ends it.
    * `isSkippable` is true if --skip-bad-rows would leave the row out.
@@ -94,13 +97,14 @@ async function readFile(
       : new Progress(shell, { title: `${sink.title} ${name}`, unit: 'bytes', total })
   const { log, leftOut } = sink
   let seen = 0
+  let skipped = 0
   // Where a bad row does not end the reading, the reader passes on long lines, and `eventOf` refuses them unparsed.
   const goesOn = parser.storesWholeRecords && (leftOut ?? sink.onBadRow) !== undefined
   const limitOf = async (): Promise<number> =>
     await ((reading.eventBytesMax ??= log && eventBytesMaxOf(log)) ?? eventBytesMaxDefault)
   const payloadBytesMax = goesOn ? Math.max(await limitOf(), eventBytesMaxDefault) : Infinity
   // A skipped record may have any size.
-  const recordBytesMax = async (): Promise<number> => (seen < skip ? Infinity : await limitOf())
+  const recordBytesMax = async (): Promise<number> => (skipped < skip ? Infinity : await limitOf())
   const onLargeValue = (error: InputError): void =>
     passBadRow(sink, leftOut ? withAdvice(error, largeValueAdvice) : error)
   const written = {
@@ -123,21 +127,26 @@ async function readFile(
       return undefined
     }
   }
+  const skipRecord = (record: InputRecord): void => {
+    // The count and the file of bad rows cover the whole input.
+    if (leftOut && eventOf(record) === undefined) {
+      if (options.leftOut !== undefined) return
+      sink.onSkippedBadRow?.()
+    }
+    if (!leftOut && options.repeatedHour !== undefined) parseSkipped(parser, record)
+    if (++skipped === skip) checkLeftOut(options.leftOut, leftOut)
+  }
   try {
     for await (const records of recordsOf(input, written, (note) => shell.notes.line(note))) {
       for (const record of records) {
         if (++seen === 1) sink.onFirstRecord?.(record)
-        if (seen <= skip) {
-          // The count and the file of bad rows cover the whole input.
-          if (leftOut) eventOf(record)
-          else if (options.repeatedHour !== undefined) parseSkipped(parser, record)
-          if (seen === skip) checkLeftOut(options.leftOut, leftOut)
+        if (skipped < skip) {
+          skipRecord(record)
           continue
         }
         const event = eventOf(record)
         try {
-          if (event === undefined) sink.onLeftOutRecord?.()
-          else await sink.add(event, record.place)
+          if (event !== undefined) await sink.add(event, record.place)
         } catch (error) {
           passBadRow(sink, error)
         }
@@ -146,7 +155,7 @@ async function readFile(
       sink.onPause?.({ isPipe: total === undefined })
     }
     reading.hasRecords ||= seen > 0
-    if (seen < skip) checkLeftOut(options.leftOut, leftOut)
+    if (skipped < skip) checkLeftOut(options.leftOut, leftOut)
   } finally {
     progress?.stop()
   }
@@ -176,7 +185,6 @@ async function readSorted(shell: Shell, source: Reading, sink: EventSink): Promi
         ...sink,
         ...(sink.title && { title: 'Sorting' }),
         add,
-        onLeftOutRecord: undefined,
       })
       await shell.notes.lines(direction.notesOn(nameOfInput(file), newestFirst))
     }

@@ -2,9 +2,9 @@
 
 /** What precedes an event in the input. */
 export interface Passed {
-  /** The records that have become no event of this command. --skip counts them too. */
+  /** The records that this command has skipped, without the bad rows among them. */
   readonly records: number
-  /** The bad rows. A row that does not fit its table is one of them, but no record. */
+  /** The bad rows. */
   readonly leftOut: number
 }
 
@@ -38,8 +38,9 @@ export class StoredRecords {
     this.#added++
   }
 
-  addGap(): void {
-    this.#records++
+  /** Call this for a skipped record that is a bad row, because the next command counts it in --left-out. */
+  removeSkipped(): void {
+    this.#records--
   }
 
   #settle(): void {

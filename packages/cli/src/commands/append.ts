@@ -102,7 +102,7 @@ export function appendCommand(shell: Shell): Command {
     )
     .option(
       '--left-out <count>',
-      'with --skip: fail unless the stored part of the input still has this many bad rows',
+      'with --skip: also skip this many bad rows among those events, and fail if their number differs',
       parseCount,
     )
     .action(async (topic: string | undefined, payloads: string[], options: Options) => {
