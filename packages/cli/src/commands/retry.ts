@@ -45,7 +45,9 @@ goethe dead-letters --replay. goethe cursors TOPIC CONSUMER --json lists the ids
   })
 }
 
-function parseId(text: string): bigint {
+function parseId(text: string, earlier: bigint | undefined): bigint {
+  if (earlier !== undefined)
+    throw new InvalidArgumentError('The command takes one id; run it once for each job.')
   // A shorter number is most likely a sequence, which would match nothing.
   if (/^\d{11,}$/.test(text)) return BigInt(text)
   throw new InvalidArgumentError('It must be the id of an event, such as 1700000000000000000.')

@@ -50,6 +50,7 @@ test('retry ends the delays of the jobs with a tag, with an id, or of all', asyn
 test.each([
   ['retry jobs nobody', "There is no consumer 'nobody'"],
   ['retry jobs w --id 3', 'must be the id of an event'],
+  ['retry jobs w --id 1700000000000000000 --id 1700000000000000001', 'takes one id'],
   ['pause jobs nobody', "There is no consumer 'nobody'"],
   ['consume jobs -c w --priority 1', 'need --limit-name'],
   ['consume jobs -c w --limit-name api', '--limit-name needs'],
