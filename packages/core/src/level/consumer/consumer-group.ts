@@ -319,10 +319,16 @@ export class ConsumerGroup {
   }
 
   /** How many events the worker gets at a time. If only a few are left, all workers should end up with as many. */
-  #shareOf({ inFlight }: GroupInstance): number {
-    const all = this.#unsettled.leaseCount + this.#source.readyCount
-    const lacking = Math.ceil(all / this.#instances.size) - inFlight
-    return Math.max(1, Math.min(lacking, deliveriesPerTurn))
+  #shareOf(instance: GroupInstance): number {
+    if (instance.inFlight === 0) instance.hasRival = false
+    // The others were busy or gone when the events came, so their shares would only wait.
+    if (!instance.hasRival) return deliveriesPerTurn
+    const { readyCount } = this.#source
+    const all = this.#unsettled.leaseCount + readyCount
+    const lacking = Math.ceil(all / this.#instances.size) - instance.inFlight
+    // The others may have no free handler for their shares, and then the events must not need a request each.
+    const share = lacking > 0 ? lacking : Math.floor(readyCount / 3)
+    return Math.max(1, Math.min(share, deliveriesPerTurn))
   }
 
   async #stop(reason: unknown): Promise<void> {

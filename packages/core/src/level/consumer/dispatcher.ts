@@ -46,6 +46,7 @@ export class Dispatcher {
 
   /** See `ConsumerGroup.take`. */
   take(instance: GroupInstance): Promise<Lease> {
+    instance.hasRival = false
     const lease = this.#requests.add(instance)
     this.serve()
     return lease
@@ -90,12 +91,16 @@ export class Dispatcher {
   /** Delivers events as long as there are events and waiting instances. */
   serve(): void {
     this.#group.changed()
+    let first: GroupInstance | undefined
     for (;;) {
       const request = this.#group.hasEnded() ? undefined : this.#requests.next()
       if (request === undefined) return
       const lease = this.#nextFor(request.instance)
-      if (lease !== undefined) this.#requests.fulfill(request, lease)
-      else if (!this.#group.wanted.differ && !this.#lackedRoom) return
+      if (lease !== undefined) {
+        first ??= request.instance
+        if (first !== request.instance) first.hasRival = request.instance.hasRival = true
+        this.#requests.fulfill(request, lease)
+      } else if (!this.#group.wanted.differ && !this.#lackedRoom) return
       else if (!this.#serveAnother(request.instance)) return
     }
   }

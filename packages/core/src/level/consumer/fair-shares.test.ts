@@ -20,6 +20,41 @@ it.each([
   expect((await taken).map(({ length }) => length)).toEqual(shares)
 })
 
+it.each([
+  ['waits for them', true],
+  ['asks later', false],
+])('a worker that %s leaves no events to a busy one', async (_, waits) => {
+  await using log = await EventLog.open(new NotingLevel())
+  await log.append('jobs', jobs(1))
+  const [busy, free] = [log.consumer('jobs', 'worker'), log.consumer('jobs', 'worker')]
+  await busy.take(1)
+  const early = waits ? free.take(10) : undefined
+  await log.append('jobs', jobs(10))
+  expect(await (early ?? free.take(10))).toHaveLength(10)
+})
+
+it('a worker that has finished its share gets the rest at once', async () => {
+  await using log = await EventLog.open(new NotingLevel())
+  const [small, large] = [log.consumer('jobs', 'worker'), log.consumer('jobs', 'worker')]
+  const taken = Promise.all([small.take(1), large.take(20)])
+  await small.idle()
+  await log.append('jobs', jobs(20))
+  const [, share] = await taken
+  await Promise.all(share.map((delivery) => delivery.ack()))
+  expect([share.length, (await large.take(20)).length]).toEqual([10, 9])
+})
+
+it('the share that a small worker leaves needs few requests', async () => {
+  await using log = await EventLog.open(new NotingLevel())
+  const [small, large] = [log.consumer('jobs', 'worker'), log.consumer('jobs', 'worker')]
+  const taken = Promise.all([small.take(1), large.take(100)])
+  await small.idle()
+  await log.append('jobs', jobs(100))
+  let [count, requests] = [(await taken).flat().length, 1]
+  for (; count < 100; requests++) count += (await large.take(100)).length
+  expect(requests).toBeLessThan(20)
+})
+
 it('workers with startTogether take turns', async () => {
   await using log = await EventLog.open(new NotingLevel())
   const shares = [0, 0, 0]

@@ -14,6 +14,8 @@ export interface GroupInstance {
   usesRun: boolean
   /** True if it has a request for each free handler, and must not keep other instances from their share. */
   takesTurns: boolean
+  /** True if its last wait ended together with that of another instance, and it has held events ever since. */
+  hasRival: boolean
   /** True if it only finishes its jobs, and must use no more starts of `limitEach`. */
   hasWithdrawn: boolean
   /** True while it holds a job that must run alone. */
@@ -43,6 +45,7 @@ export function newInstance(
     endsWithLog,
     usesRun: false,
     takesTurns: false,
+    hasRival: false,
     hasWithdrawn: false,
     hasLoneJob: false,
     hadOffer: false,
