@@ -28,7 +28,7 @@ export const mutants: Mutant[] = [
     name: 'retryNow misses a job that waits in a lane',
     promise: retries,
     file: `${level}/consumer/waiting-jobs.ts`,
-    before: 'for (const job of this.#lanes?.blocked ?? []) endDelay(job, isOver, nowMs)',
+    before: 'this.#lanes?.forEachBlocked((job) => endDelay(job, isOver, nowMs))',
     after: 'void endDelay',
     ...inMemory('retryNow it ends the delay of a job that waits behind a replay'),
   },
