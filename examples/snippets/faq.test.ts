@@ -107,6 +107,34 @@ test('the commit of the last event covers its batch', async () => {
   expect(await cursor.lag()).toBe(0)
 })
 
+test('a held job waits for its first worker, despite a retention', async () => {
+  await log.setHold('mails', 'mailer', true)
+  await log.setRetention('mails', { count: 1 })
+  await log.append('mails', [{ data: 'Lotte' }, { data: 'Albert' }])
+  await log.enforceRetention()
+  const handled: unknown[] = []
+  const worker = log.consumer('mails', 'mailer')
+  const running = worker.run(({ data }) => handled.push(data))
+  await worker.idle()
+  await Promise.all([worker.close(), running])
+  expect(handled).toEqual(['Lotte', 'Albert'])
+})
+
+test('a job that runs twice stores the lines of both attempts, and reports its end once', async () => {
+  const worker = log.consumer('orders', 'billing')
+  const running = worker.run(async ({ id, sequence }, { attempt, nack }) => {
+    await log.append('lines', { data: attempt, tags: [`job:${id}`] })
+    await log.append('billed', { data: sequence }, { idempotencyKey: String(id) })
+    if (attempt === 1) await nack({ delayMs: 0 })
+  })
+  await worker.idle()
+  await Promise.all([worker.close(), running])
+  const { id } = (await log.seek('orders', 'start'))!
+  const lines = await log.read('lines', { match: { tags: [`job:${id}`] } }).toArray()
+  expect(lines.map(({ data }) => data)).toEqual([1, 2])
+  expect(await log.describe('billed')).toMatchObject({ count: 3 })
+})
+
 test("a logger gets a handler's errors from onError", async () => {
   const logged: unknown[] = []
   const error = new Error('No paper')
