@@ -97,11 +97,14 @@ function errorsTable(): string {
 type Methods = Record<string, { path: string; requestStream: boolean; responseStream: boolean }>
 
 function methodsTable(methods: Methods): string {
-  const rows = Object.values(methods).map(({ path, requestStream, responseStream }) => {
+  const namesByShape = new Map<string, string[]>()
+  for (const { path, requestStream, responseStream } of Object.values(methods)) {
     const shape = `${requestStream ? 'stream' : 'one'} → ${responseStream ? 'stream' : 'one'}`
-    return [`\`${path.slice(path.lastIndexOf('/') + 1)}\``, shape]
-  })
-  return table(['method', 'messages'], rows)
+    const name = `\`${path.slice(path.lastIndexOf('/') + 1)}\``
+    namesByShape.set(shape, [...(namesByShape.get(shape) ?? []), name])
+  }
+  const rows = Array.from(namesByShape, ([shape, names]) => [shape, names.join(', ')])
+  return table(['messages', 'methods'], rows)
 }
 
 function pathsTable(openapi: string): string {
