@@ -54,7 +54,7 @@ export class Worker implements DeliveryOwner {
   readonly #rest: Rest
   readonly #pace = new Pace()
   readonly #ending = new Stop()
-  /** The program's requests for events. There are none while events are leased ahead. */
+  /** The program's requests for events. There are none while events are leased ahead, except during `#callFirst`. */
   readonly #takers: { resolve(next: Next): void; reject(error: unknown): void }[] = []
   /** Each of these ends a call of `whileBusy`. */
   readonly #emptyWaits = new Set<() => void>()
@@ -228,10 +228,14 @@ export class Worker implements DeliveryOwner {
     const reply = await this.#calls.call(this.#membership!.team, demand)
     if (demand.leaves && !this.#calls.hasSettlements) return this.#onLeft()
     this.#returnStale()
+    const callsFirst = this.#awaitsTwoBatches(demand, reply)
+    const hadNone = this.#ahead.length === 0 || reply.moves !== this.#membership!.moves
     this.#receive(reply, returns === this.#returns)
+    if (!callsFirst) this.#serve(hadNone)
     this.#isCalling = false
     this.#rest.note(reply)
     this.#pace.noteReply(demand.wanted + demand.ahead, reply)
+    if (callsFirst) return this.#callFirst()
     if (this.held.size === 0) for (const onEmpty of this.#emptyWaits) onEmpty()
     this.#drained = reply.isDrained ? reply : undefined
     if (reply.isDrained) void nextTurn().then(() => (this.#drained = undefined))
@@ -239,6 +243,26 @@ export class Worker implements DeliveryOwner {
     this.#searches = wantsMore && reply.hasMore && !reply.isDrained
     if (this.#isDue || this.#searches || this.#calls.hasSettlements) this.#callSoon()
     else this.#rest.begin(this.#membership!.team, reply, this.#awaited(wantsMore))
+  }
+
+  /** True if this reply fills a batch, and the program has finished another one during the call. */
+  #awaitsTwoBatches({ wanted }: Demand, { leased }: Reply): boolean {
+    if (!this.#program.usesBatches || wanted === 0 || leased.length < wanted) return false
+    return this.#isDue && this.#takers.length > this.#ahead.length + leased.length
+  }
+
+  /**
+   * The start of a batch keeps this thread busy, and the database would be idle meanwhile. So the next call leaves first.
+   * The batch's events wait for that one turn among the events ahead, so an end, a pause or an erasure gives them back.
+   */
+  #callFirst(): void {
+    this.#searches = false
+    this.#drained = undefined
+    this.#callIfDue()
+    void nextTurn().then(() => {
+      this.#returnStale()
+      this.#serve(true)
+    })
   }
 
   /** Such a program makes a request for each event that it can take, so it gets none ahead. */
@@ -251,7 +275,8 @@ export class Worker implements DeliveryOwner {
     if (!this.#asks) return { wanted: 0, ahead: 0 }
     const { maxInFlight, maxAttempts } = this.context.settings
     const room = maxInFlight - this.held.size - this.#ahead.length
-    const wanted = Math.min(this.#takers.length, room, consumerStepsMax)
+    const unserved = Math.max(this.#takers.length - this.#ahead.length, 0)
+    const wanted = Math.min(unserved, room, consumerStepsMax)
     const lacking = maxAttempts > 1 && !this.#asksAtOnce ? this.#pace.ahead - this.#ahead.length : 0
     const ahead = Math.max(Math.min(lacking, room - wanted, consumerStepsMax - wanted), 0)
     const shares =
@@ -267,15 +292,19 @@ export class Worker implements DeliveryOwner {
       for (const delivery of this.held) delivery.lose(deliveryEndedError())
       this.#isDue = true
     }
-    const hadNone = this.#ahead.length === 0
     for (const lease of leased) {
       const burial = burialOf(this.context, lease)
       if (burial !== undefined) this.send(burial)
       else if (this.#ending.isStopped || !keepsAhead) this.send(release(lease))
-      else if (this.#takers.length > 0) this.#takers.shift()!.resolve(this.#give(lease))
       else this.#ahead.push(lease)
     }
-    if (hadNone && this.#ahead.length > 0) this.#watchAhead()
+  }
+
+  /** Gives the events ahead to the requests that wait. `hadNone` is true if the others have just arrived. */
+  #serve(hadNone: boolean): void {
+    for (const lease of this.#ahead.splice(0, this.#takers.length))
+      this.#takers.shift()!.resolve(this.#give(lease))
+    if (hadNone) this.#watchAhead()
   }
 
   #give(lease: Lease): Next {
