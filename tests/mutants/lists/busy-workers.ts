@@ -42,6 +42,15 @@ export const mutants: Mutant[] = [
     title: 'acks reject',
   },
   {
+    name: 'the history misses acks that share a sync',
+    ...syncs,
+    promise: 'Histories do not mix',
+    file: `${consumer}/group-cursor.ts`,
+    before: 'confirmsLazy: () => followsDeferred',
+    after: 'confirmsLazy: () => !followsDeferred',
+    title: 'the history counts',
+  },
+  {
     name: 'a lone slow job needs a second write for its sync',
     ...syncs,
     promise: 'Costs follow the work',

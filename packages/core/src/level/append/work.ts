@@ -25,8 +25,6 @@ export interface WorkOptions extends AppendRequest {
    * commit skips its fsync only if all of its requests are lazy.
    */
   isLazy?(): boolean
-  /** Like `isLazy`, for a change that must not be lost. Its caller waits for the fsync of a later request. */
-  syncsLater?(): boolean
   /**
    * Tells whether the history counts this work as a change or as an edit. The log does not call it for lazy work.
    * `lastId` is the last id of the log.

@@ -27,15 +27,15 @@ async function queueOf(count: number, durability: 'fsync' | 'os' = 'fsync') {
 }
 
 it.each([1, 10])('quick jobs share their syncs at concurrency %i', async (concurrency) => {
-  await using queue = await queueOf(300)
+  await using queue = await queueOf(600)
   const acks: Promise<boolean>[] = []
   const { worker } = queue
   const running = worker.run((_, delivery) => void acks.push(queue.ack(delivery)), { concurrency })
   await worker.idle()
   expect(queue.database.synced.at(-1)).toBe(true)
-  expect(await Promise.all(acks)).toEqual(Array<boolean>(300).fill(true))
+  expect(await Promise.all(acks)).toEqual(Array<boolean>(600).fill(true))
   expect(queue.syncs()).toBeLessThan(15)
-  expect(queue.syncs()).toBeGreaterThan(300 / (unsyncedWritesMax + 1))
+  expect(queue.syncs()).toBeGreaterThan(1 + 600 / (unsyncedWritesMax + 1))
   await worker.close()
   await running
 })
@@ -97,6 +97,16 @@ it('a store that does not sync gets no further write for the acks', async () => 
   expect(writesBeforeLastAck).toBe(21)
   await worker.close()
   await running
+})
+
+it('the history counts an ack whose sync changes nothing else', async () => {
+  await using queue = await queueOf(2)
+  const deliveries = queue.worker[Symbol.asyncIterator]()
+  const first = await deliveries.next()
+  const before = await queue.log.history()
+  await Promise.all([first.value!.ack(), deliveries.next()])
+  expect(queue.database.synced.slice(-2)).toEqual([false, true])
+  expect((await queue.log.history()).point).not.toEqual(before.point)
 })
 
 describe('acks that are written and wait for their sync resolve after it', () => {

@@ -76,6 +76,7 @@ export class GroupCursor {
   /** Resolves when the acknowledgements of the next change are synced. */
   #acks: Promise<void> | undefined
   readonly #syncs: AckSyncs
+  #lastKind: WriteKind | undefined
   /** True if `store` has asked for the next change. */
   #mustSync = false
   #isClaimed = false
@@ -304,12 +305,14 @@ export class GroupCursor {
     const { name } = this.#topics
     const acks: [GroupInstance, number][] = []
     let kind: WriteKind | undefined
+    let followsDeferred = false
     const change = (record: CursorRecord): CursorRecord => {
       // Events that are settled from here on go with the next commit.
       this.#storing = this.#acks = undefined
       this.#stopTimer?.()
       this.#stopTimer = undefined
-      kind = decide(this.#mustSync || parts.length > 0)
+      followsDeferred = this.#lastKind === 'deferred'
+      kind = this.#lastKind = decide(this.#mustSync || parts.length > 0)
       this.#mustSync = false
       for (const instance of kind === 'synced' ? this.#instances : []) {
         acks.push([instance, instance.nextAcks])
@@ -333,8 +336,8 @@ export class GroupCursor {
       while (cursors.importEnd !== undefined) await cursors.importEnd
       await cursors.change(name, this.#consumer, change, {
         parts,
-        isLazy: () => kind === 'lazy',
-        syncsLater: () => kind === 'deferred',
+        isLazy: () => kind !== 'synced',
+        confirmsLazy: () => followsDeferred,
       })
     } catch (error) {
       // A seek in the same write restarts the group, but only once it is stored.
