@@ -141,6 +141,7 @@ function lostAnswerTests(title: string, start: () => Promise<Way>): void {
           await log.schedule(topic, 'reminder', later)
           await log.cursor(topic, 'billing').seek('start')
           if (name.includes('DeadLetter')) await giveUp(log, topic)
+          if (name === 'retryNow') await delay(log, topic)
           const before = await stateOf(log, topic)
           trap.writes.set(topic, async () => !isDeepStrictEqual(await stateOf(log, topic), before))
           return { name, write, topic, client }
@@ -185,6 +186,18 @@ async function giveUp(log: BasicLogApi, topic: string): Promise<void> {
   await consumer.close()
 }
 
+async function delay(log: BasicLogApi, topic: string): Promise<void> {
+  const consumer = log.consumer(topic, 'billing')
+  await (await take(consumer)).nack({ delayMs: later.delayMs })
+  await consumer.close()
+}
+
+/** The number of jobs that are due in a day or later. */
+async function farDelaysOf(log: BasicLogApi, topic: string): Promise<number> {
+  const { delayed } = await log.describeConsumer(topic, 'billing').catch(() => ({ delayed: [] }))
+  return delayed.filter(({ nextAttemptAt }) => +nextAttemptAt > Date.now() + 86_400_000).length
+}
+
 async function stateOf(log: BasicLogApi, topic: string): Promise<unknown> {
   const { retention } = await log.describe(topic).catch(() => ({ retention: null }))
   const cursors = (await log.cursors({ topic })).map(({ id, hold, paused, failed, retrying }) => [
@@ -195,7 +208,8 @@ async function stateOf(log: BasicLogApi, topic: string): Promise<unknown> {
     retrying ?? 0,
   ])
   const events = (await log.read(topic).toArray()).map((one) => one.toJSON())
-  return [events, retention, cursors, (await log.scheduled(topic)).length]
+  const scheduled = await log.scheduled(topic)
+  return [events, retention, cursors, scheduled.length, await farDelaysOf(log, topic)]
 }
 
 function codeOf(call: Promise<unknown>): Promise<string> {
