@@ -1,5 +1,4 @@
-import type { LogEventMap } from '@goethe/core'
-import type { GoetheError, SharedEventMap } from '@goethe/core/engine'
+import type { GoetheError, LogEventName, SharedEventMap } from '@goethe/core/engine'
 
 /** The events that a log in PostgreSQL emits. Each process hears only of its own work. */
 export type PostgresLogEventMap = SharedEventMap & {
@@ -18,42 +17,42 @@ export type PostgresLogEventMap = SharedEventMap & {
  * would keep a program from forwarding the methods.
  */
 export interface PostgresLogEmitter {
-  on<Name extends keyof LogEventMap>(
+  on<Name extends LogEventName>(
     event: Name & keyof PostgresLogEventMap,
     listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
   ): this
-  once<Name extends keyof LogEventMap>(
+  once<Name extends LogEventName>(
     event: Name & keyof PostgresLogEventMap,
     listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
   ): this
-  off<Name extends keyof LogEventMap>(
+  off<Name extends LogEventName>(
     event: Name & keyof PostgresLogEventMap,
     listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
   ): this
-  addListener<Name extends keyof LogEventMap>(
+  addListener<Name extends LogEventName>(
     event: Name & keyof PostgresLogEventMap,
     listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
   ): this
-  removeListener<Name extends keyof LogEventMap>(
+  removeListener<Name extends LogEventName>(
     event: Name & keyof PostgresLogEventMap,
     listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
   ): this
-  prependListener<Name extends keyof LogEventMap>(
+  prependListener<Name extends LogEventName>(
     event: Name & keyof PostgresLogEventMap,
     listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
   ): this
-  prependOnceListener<Name extends keyof LogEventMap>(
+  prependOnceListener<Name extends LogEventName>(
     event: Name & keyof PostgresLogEventMap,
     listener: PostgresLogEventMap[Name & keyof PostgresLogEventMap],
   ): this
-  removeAllListeners<Name extends keyof LogEventMap>(event?: Name & keyof PostgresLogEventMap): this
-  listeners<Name extends keyof LogEventMap>(
+  removeAllListeners<Name extends LogEventName>(event?: Name & keyof PostgresLogEventMap): this
+  listeners<Name extends LogEventName>(
     event: Name & keyof PostgresLogEventMap,
   ): PostgresLogEventMap[Name & keyof PostgresLogEventMap][]
-  rawListeners<Name extends keyof LogEventMap>(
+  rawListeners<Name extends LogEventName>(
     event: Name & keyof PostgresLogEventMap,
   ): PostgresLogEventMap[Name & keyof PostgresLogEventMap][]
-  listenerCount<Name extends keyof LogEventMap>(event: Name & keyof PostgresLogEventMap): number
+  listenerCount<Name extends LogEventName>(event: Name & keyof PostgresLogEventMap): number
   emit<Name extends keyof PostgresLogEventMap>(
     event: Name,
     ...values: Parameters<PostgresLogEventMap[Name]>

@@ -31,6 +31,15 @@ export type SharedEventMap = {
   close: () => void
 }
 
+/** The names of all events of an `EventLog`. A log in PostgreSQL has only some of them. */
+export type LogEventName =
+  | keyof SharedEventMap
+  | 'commit'
+  | 'clock'
+  | 'retentionHeld'
+  | 'consumerFull'
+  | 'error'
+
 /** The methods of an emitter for one event. A log of either engine has them for each of its events. */
 export interface EventListeners<Name, Listener> {
   on(event: Name, listener: Listener): this
