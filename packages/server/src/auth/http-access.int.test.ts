@@ -131,6 +131,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'POST /v1/topics/{topic}/cursors/{consumer}/pause': needs('consume', (topic) => [
     ['POST', `/v1/topics/${topic}/cursors/reader/pause`],
   ]),
+  'POST /v1/topics/{topic}/cursors/{consumer}/retry': needs('consume', (topic) => [
+    ['POST', `/v1/topics/${topic}/cursors/reader/retry`, {}],
+  ]),
   'POST /v1/topics/{topic}/cursors/{consumer}/resume': needs('consume', (topic) => [
     ['POST', `/v1/topics/${topic}/cursors/reader/resume`],
   ]),
