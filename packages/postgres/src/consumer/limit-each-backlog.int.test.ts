@@ -106,7 +106,10 @@ describe.skipIf(!hasPostgres)('a backlog under limitEach in PostgreSQL', () => {
 
   test('loses the keys of removed events in steps of an erasure', async () => {
     const { log, call, countKeys } = await openBacklog(byTenant, 1100)
-    await log.trim('jobs', { before: (await log.seek('jobs', 1100))!.id })
+    // A trim leaves the keys behind if its process dies, or runs an earlier release.
+    const throughId = String((await log.seek('jobs', 1099))!.id)
+    const trim = { topic: 'jobs', throughId, producerExpiryMs: 1e6 }
+    for (const count of [1000, 99]) expect(await call('trim', trim)).toMatchObject({ count })
     const options = JSON.stringify({ match: { tags: ['tenant:b'] }, reason: 'asked' })
     const erasure = { name: 'erasure', topics: { topic: 'jobs' }, options, isCaller: true }
     const begun = await call('begin_erasure', erasure)
