@@ -85,21 +85,14 @@ language plpgsql with fixed plans as $$
 declare
   c goethe.cursors := goethe.lock_cursor(request, false);
   ids bigint[] := array(select jsonb_array_elements_text(request->'ids')::bigint);
-  row_ids tid[] := goethe.rows_of(c.number, ids);
   count int;
 begin
   if c.number is null then return '0'; end if;
   select *
   into c.clock_at, c.clock_offset, c.given_time
   from goethe.advance_clock(request, c.clock_at, c.clock_offset, c.given_time);
-  update goethe.deliveries d
-  set due_at = c.clock_at
-  where ctid = any (row_ids)
-    and goethe.is_delayed(d, c.clock_at)
-    and (select true from goethe.stored_events e where e.id = d.id);
-  get diagnostics count = row_count;
+  count := goethe.make_due(c, ids);
   if count = 0 then return '0'; end if;
-  perform goethe.lower_floors(c.number, delayed_from => c.clock_at);
   -- The workers that wait have set their timers by the old delays.
   c.wakes := c.wakes + 1;
   perform goethe.save_cursor(c), goethe.note_change();

@@ -304,6 +304,26 @@ begin
   return leases;
 end $$;
 
+-- Ends the delays of these deliveries at `c.clock_at`, if they are still delayed and their events
+-- exist. Returns their number.
+create function goethe.make_due(c goethe.cursors, ids bigint[]) returns int
+language plpgsql as $$
+declare
+  row_ids tid[] := goethe.rows_of(c.number, ids);
+  count int;
+begin
+  update goethe.deliveries d
+  set due_at = c.clock_at
+  where ctid = any (row_ids)
+    and goethe.is_delayed(d, c.clock_at)
+    and (select true from goethe.stored_events e where e.id = d.id);
+  get diagnostics count = row_count;
+  if count > 0 then
+    perform goethe.lower_floors(c.number, delayed_from => c.clock_at);
+  end if;
+  return count;
+end $$;
+
 -- Deletes these rows of leased or ready deliveries.
 create function goethe.finish_rows(of_cursor bigint, row_ids tid[]) returns void
 language plpgsql as $$
