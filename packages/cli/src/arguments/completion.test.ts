@@ -23,7 +23,8 @@ COMP_WORDS=(goethe read --fo); COMP_CWORD=2; _goethe; echo "\${COMPREPLY[*]}"
 COMP_WORDS=(goethe cluster re); COMP_CWORD=2; _goethe; echo "\${COMPREPLY[*]}"`
     const { stdout, stderr } = spawnSync('bash', ['-c', script], { encoding: 'utf8' })
     expect({ stdout, stderr }).toEqual({
-      stdout: 'read resume retry retention redact restore repair\n--follow --format\nremove recover\n',
+      stdout:
+        'read resume retry retention redact restore repair\n--follow --format\nremove recover\n',
       stderr: '',
     })
   },
