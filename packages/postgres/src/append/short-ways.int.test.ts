@@ -65,6 +65,10 @@ describe.skipIf(!hasPostgres)('the short ways of appends', () => {
         const { receipt } = await log.within(client).append(...call)
         await commit(client)
         return await receipt()
+      } catch (error) {
+        // The log shares the pool, and must not get a connection with an open transaction.
+        await client.query('rollback')
+        throw error
       } finally {
         client.release()
       }
