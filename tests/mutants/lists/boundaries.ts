@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: "a consumer from 'end' misses an append during its start",
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/consumer/group-cursor.ts',
+    file: 'packages/core/src/level/consumer/position/group-cursor.ts',
     before: "{ type: 'end', lastId: lastId() }",
     after: "{ type: 'end' }",
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -70,7 +70,7 @@ export const mutants: Mutant[] = [
   {
     name: "a replay's limit starts again with each batch",
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/consumer/replay-dead-letters.ts',
+    file: 'packages/core/src/level/consumer/dead-letters/replay-dead-letters.ts',
     before: 'await giveBack(context, topic, wanted, limit - result.count)',
     after: 'await giveBack(context, topic, wanted, limit)',
     tests: [conformance],

@@ -4,15 +4,18 @@ import type { Mutant } from '../mutant.js'
 const consumer = 'packages/core/src/level/consumer'
 const syncs = {
   promise: 'Handled work does not come again',
-  tests: [`${consumer}/ack-syncs.test.ts`],
+  tests: [`${consumer}/position/ack-syncs.test.ts`],
 }
-const shares = { promise: 'Costs follow the work', tests: [`${consumer}/fair-shares.test.ts`] }
+const shares = {
+  promise: 'Costs follow the work',
+  tests: [`${consumer}/delivery/fair-shares.test.ts`],
+}
 
 export const mutants: Mutant[] = [
   {
     name: 'an ack resolves before its sync',
     ...syncs,
-    file: `${consumer}/group-cursor.ts`,
+    file: `${consumer}/position/group-cursor.ts`,
     before: '??= this.storeAttempts().then(() => this.#syncs.synced))',
     after: '??= this.storeAttempts())',
     tests: ['packages/store/src/power-cut-jobs.int.test.ts'],
@@ -20,7 +23,7 @@ export const mutants: Mutant[] = [
   {
     name: 'nothing syncs the last acks when the starts pause',
     ...syncs,
-    file: `${consumer}/ack-syncs.ts`,
+    file: `${consumer}/position/ack-syncs.ts`,
     before: 'this.#writesInFlight === 0)',
     after: 'this.#writesInFlight < 0)',
     title: 'the history counts',
@@ -28,7 +31,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a seek rejects the acks that were written before it',
     ...syncs,
-    file: `${consumer}/group-cursor.ts`,
+    file: `${consumer}/position/group-cursor.ts`,
     before: 'await context.cursors.written?.()',
     after: 'throw error',
     title: 'a seek moves the cursor',
@@ -36,7 +39,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an ack resolves although its sync has failed',
     ...syncs,
-    file: `${consumer}/group-cursor.ts`,
+    file: `${consumer}/position/group-cursor.ts`,
     before: "if (!isGoetheError(error, 'GOETHE_FENCED')) throw error",
     after: "if (!isGoetheError(error, 'GOETHE_FENCED')) return",
     title: 'acks reject',
@@ -45,7 +48,7 @@ export const mutants: Mutant[] = [
     name: 'the history misses acks that share a sync',
     ...syncs,
     promise: 'Histories do not mix',
-    file: `${consumer}/group-cursor.ts`,
+    file: `${consumer}/position/group-cursor.ts`,
     before: 'confirmsLazy: () => followsDeferred',
     after: 'confirmsLazy: () => !followsDeferred',
     title: 'the history counts',
@@ -54,7 +57,7 @@ export const mutants: Mutant[] = [
     name: 'a lone slow job needs a second write for its sync',
     ...syncs,
     promise: 'Costs follow the work',
-    file: `${consumer}/ack-syncs.ts`,
+    file: `${consumer}/position/ack-syncs.ts`,
     before: 'this.#hasQuickStart ||= this.#followsStart',
     after: 'this.#hasQuickStart ||= this.#hasStart',
     title: 'one slow handler',

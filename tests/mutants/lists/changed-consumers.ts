@@ -8,7 +8,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replayed dead letter that nobody wants waits for ever',
     promise,
-    file: 'packages/core/src/level/consumer/dispatcher.ts',
+    file: 'packages/core/src/level/consumer/delivery/dispatcher.ts',
     before: 'isReplay ? task.topic : deadLetter',
     after: 'isReplay ? undefined : deadLetter',
     tests,
@@ -26,7 +26,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a dead letter goes back to a deleted cursor',
     promise,
-    file: 'packages/core/src/level/consumer/replay-dead-letters.ts',
+    file: 'packages/core/src/level/consumer/dead-letters/replay-dead-letters.ts',
     before: 'if (gone.has(nameOf(consumer)))',
     after: 'if (gone.has(consumer.consumer))',
     tests,
@@ -35,7 +35,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a dead letter ignores the heir of its cursor',
     promise,
-    file: 'packages/core/src/level/consumer/letter-owners.ts',
+    file: 'packages/core/src/level/consumer/dead-letters/letter-owners.ts',
     before: 'current.length > 0 ? current : all',
     after: 'all',
     tests,
@@ -44,7 +44,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replay passes over the dead letters of a cursor with the same name',
     promise,
-    file: 'packages/core/src/level/consumer/replay-dead-letters.ts',
+    file: 'packages/core/src/level/consumer/dead-letters/replay-dead-letters.ts',
     before: 'before.set(consumer, sequence)',
     after: '',
     tests,
@@ -80,7 +80,7 @@ export const mutants: Mutant[] = [
   {
     name: 'other topics start anew without a warning',
     promise,
-    file: 'packages/core/src/level/consumer/inheritance.ts',
+    file: 'packages/core/src/level/consumer/position/inheritance.ts',
     before: 'if (others.length > 0) heir.warn',
     after: 'if (others.length > 1) heir.warn',
     tests,
@@ -89,7 +89,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an heir starts behind the backlog',
     promise,
-    file: 'packages/core/src/level/consumer/inheritance.ts',
+    file: 'packages/core/src/level/consumer/position/inheritance.ts',
     before: '(one < other ? one : other)',
     after: '(one > other ? one : other)',
     tests,
@@ -98,7 +98,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an heir repeats the events that were acknowledged ahead',
     promise,
-    file: 'packages/core/src/level/consumer/inheritance.ts',
+    file: 'packages/core/src/level/consumer/position/inheritance.ts',
     before: 'if (attempts === undefined) ranges.push',
     after: 'if (attempts === null) ranges.push',
     tests,
@@ -116,7 +116,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a late heir deletes the cursor whose backlog it has skipped',
     promise,
-    file: 'packages/core/src/level/consumer/inheritance.ts',
+    file: 'packages/core/src/level/consumer/position/inheritance.ts',
     before: '!isPassed(other) &&',
     after: '',
     tests,
@@ -125,7 +125,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a rollback starts anew',
     promise,
-    file: 'packages/core/src/level/consumer/inheritance.ts',
+    file: 'packages/core/src/level/consumer/position/inheritance.ts',
     before: 'if (asks || returns)',
     after: 'if (asks)',
     tests,

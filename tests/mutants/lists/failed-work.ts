@@ -5,7 +5,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a discarded dead letter goes back',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/consumer/replay-dead-letters.ts',
+    file: 'packages/core/src/level/consumer/dead-letters/replay-dead-letters.ts',
     before: "action === 'retry' ? letters : []",
     after: 'letters',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -32,16 +32,16 @@ export const mutants: Mutant[] = [
   {
     name: 'an interrupted attempt counts as new',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/consumer/interrupted-events.ts',
+    file: 'packages/core/src/level/consumer/queries/interrupted-events.ts',
     before: 'lease.attempt === 1',
     after: 'lease.attempt === 0',
-    tests: ['packages/core/src/level/consumer/wanted-events.test.ts'],
+    tests: ['packages/core/src/level/consumer/queries/wanted-events.test.ts'],
     title: 'a narrower query keeps',
   },
   {
     name: 'a script with a query stores what it has passed over',
     promise: 'No gap, no duplicate',
-    file: 'packages/core/src/level/consumer/cursor-preview.ts',
+    file: 'packages/core/src/level/consumer/position/cursor-preview.ts',
     before: 'seesAll && known',
     after: 'known',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -53,6 +53,6 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/contract/consumer/silence-timer.ts',
     before: 'Math.ceil(timeoutMs / silenceSteps)',
     after: 'Math.ceil(timeoutMs / Math.sign(silenceSteps))',
-    tests: ['packages/core/src/level/consumer/handover.test.ts'],
+    tests: ['packages/core/src/level/consumer/handover/handover.test.ts'],
   },
 ]

@@ -69,7 +69,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a new group ignores a stored pause',
     promise: 'A pause holds',
-    file: `${level}/consumer/group-cursor.ts`,
+    file: `${level}/consumer/position/group-cursor.ts`,
     before: '??= record.paused === true',
     after: '??= false',
     ...conformance('pause it survives a restart'),
@@ -85,7 +85,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a postponed event comes again at once',
     promise: 'A postponed event waits, and keeps its attempt',
-    file: `${level}/consumer/group-deliveries.ts`,
+    file: `${level}/consumer/delivery/group-deliveries.ts`,
     before: 'lease.attempt, dueMs, lease.key',
     after: 'lease.attempt, 0, lease.key',
     ...model,
@@ -93,15 +93,15 @@ export const mutants: Mutant[] = [
   {
     name: 'a narrower query passes over a postponed event',
     promise: 'A postponed event waits, and keeps its attempt',
-    file: `${level}/consumer/dispatcher.ts`,
+    file: `${level}/consumer/delivery/dispatcher.ts`,
     before: 'isPostponed || attempt > 1',
     after: '(isPostponed && isReplay) || attempt > 1',
-    tests: [`${level}/consumer/postponed-work.test.ts`],
+    tests: [`${level}/consumer/queries/postponed-work.test.ts`],
   },
   {
     name: 'a worker that leaves aborts no signal',
     promise: 'A lost job is told to stop',
-    file: `${level}/consumer/group-deliveries.ts`,
+    file: `${level}/consumer/delivery/group-deliveries.ts`,
     before: 'of all) abortSignalOf(',
     after: 'of all.slice(1)) abortSignalOf(',
     ...model,

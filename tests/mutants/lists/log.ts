@@ -145,10 +145,10 @@ export const mutants: Mutant[] = [
   {
     name: 'an event with two keys waits for only one of them',
     promise: 'Ordered consumers keep the order',
-    file: 'packages/core/src/level/consumer/lanes.ts',
+    file: 'packages/core/src/level/consumer/waiting/lanes.ts',
     before: 'return places.every(',
     after: 'return places.some(',
-    tests: ['packages/core/src/level/consumer/lanes.test.ts'],
+    tests: ['packages/core/src/level/consumer/waiting/lanes.test.ts'],
   },
   {
     name: 'retention by count removes one event too many',

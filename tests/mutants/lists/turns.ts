@@ -2,7 +2,7 @@
 import type { Mutant } from '../mutant.js'
 
 const consumer = 'packages/core/src/level/consumer'
-const stored = { tests: [`${consumer}/value-limits.slow.test.ts`] }
+const stored = { tests: [`${consumer}/limits/value-limits.slow.test.ts`] }
 const model = { tests: ['tests/model/model.e2e.test.ts'], title: 'a log in memory' }
 const conformance = (title: string): Pick<Mutant, 'tests' | 'title'> => ({
   tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -13,7 +13,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a due retry always goes first',
     promise: 'No job starves',
-    file: `${consumer}/fair-job-queue.ts`,
+    file: `${consumer}/waiting/fair-job-queue.ts`,
     before: 'line.isRetryNext = job.dueMs === undefined',
     after: 'line.isRetryNext = true',
     ...model,
@@ -21,7 +21,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a due retry waits behind all new events',
     promise: 'No job starves',
-    file: `${consumer}/fair-job-queue.ts`,
+    file: `${consumer}/waiting/fair-job-queue.ts`,
     before: '(this.isRetryNext || this.news.size === 0)',
     after: 'this.news.size === 0',
     ...conformance('turns due retries'),
@@ -29,7 +29,7 @@ export const mutants: Mutant[] = [
   {
     name: 'retries start in the order of the log',
     promise: 'No job starves',
-    file: `${consumer}/retry-queue.ts`,
+    file: `${consumer}/waiting/retry-queue.ts`,
     before: 'job.rank ??= ++this.#lastRank',
     after: 'job.rank ??= job.task.sequence',
     ...conformance('turns due retries'),
@@ -37,7 +37,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a value keeps its turn',
     promise: 'No job starves',
-    file: `${consumer}/fair-job-queue.ts`,
+    file: `${consumer}/waiting/fair-job-queue.ts`,
     before: 'line.turn = ++this.#lastTurn\n    if (line.next.size > 0)',
     after: 'if (line.next.size > 0)',
     ...conformance('limitEach and turns values with work'),
@@ -45,7 +45,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the next group does not look for the retries of the last one',
     promise: 'No job starves',
-    file: `${consumer}/delivery-source.ts`,
+    file: `${consumer}/reading/delivery-source.ts`,
     before: 'this.jobs.hasValues || progress.hasUnreadRetries',
     after: 'this.jobs.hasValues && progress !== undefined',
     ...stored,
@@ -54,7 +54,7 @@ export const mutants: Mutant[] = [
   {
     name: 'an attempt that outlasts its timeout does not count',
     promise: 'Attempts are bounded',
-    file: `${consumer}/group-deliveries.ts`,
+    file: `${consumer}/delivery/group-deliveries.ts`,
     before: "if (lease.stage === 'reserved') this.release(lease)",
     after: "if (lease.stage !== 'sent') this.release(lease)",
     ...model,
@@ -62,7 +62,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replayed dead letter goes to the end of its lanes',
     promise: 'Ordered consumers keep the order',
-    file: `${consumer}/lanes.ts`,
+    file: `${consumer}/waiting/lanes.ts`,
     before: 'one.entry.id <= entry.id',
     after: 'one.entry.id >= 0n',
     ...conformance('order of replays replays keep'),
@@ -70,7 +70,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a replayed dead letter runs beside a later event of its lane',
     promise: 'Ordered consumers keep the order',
-    file: `${consumer}/lanes.ts`,
+    file: `${consumer}/waiting/lanes.ts`,
     before: 'lane.isHeld = isHeld',
     after: 'lane.isHeld = false',
     ...conformance('order of replays a replay waits'),
@@ -78,7 +78,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a value has one place too many',
     promise: 'Limits hold',
-    file: `${consumer}/value-limits.ts`,
+    file: `${consumer}/limits/value-limits.ts`,
     before: 'places >= this.#concurrency',
     after: 'places > this.#concurrency',
     ...conformance('limitEach of concurrency each value'),
@@ -104,7 +104,7 @@ export const mutants: Mutant[] = [
   {
     name: 'two handlers from before a restart use one place of their value',
     promise: 'Limits hold',
-    file: `${consumer}/busy-keys.ts`,
+    file: `${consumer}/handover/busy-keys.ts`,
     before: '(counts.get(key) ?? 0) + 1',
     after: '1',
     ...stored,

@@ -14,10 +14,10 @@ export const mutants: Mutant[] = [
   {
     name: 'one worker without a rate turns off the rate of all',
     promise: 'Limits hold',
-    file: 'packages/core/src/level/consumer/value-limits.ts',
+    file: 'packages/core/src/level/consumer/limits/value-limits.ts',
     before: 'definitions.some(({ count }) => count !== undefined)',
     after: 'definitions.every(({ count }) => count !== undefined)',
-    tests: ['packages/core/src/level/consumer/value-limits.slow.test.ts'],
+    tests: ['packages/core/src/level/consumer/limits/value-limits.slow.test.ts'],
     title: 'keep the strictest limit',
   },
   {

@@ -1,7 +1,7 @@
 /**
  * The deliveries that a worker with an order or a limit still handles. A restarted server does not know of them, so the
  * worker names them. The server then keeps their places, and gives no event with one of their order keys to anybody. Core's
- * `level/consumer/handover.ts` describes a whole failover.
+ * `level/consumer/handover/handover.ts` describes a whole failover.
  */
 import type { Clock, ConsumerOptions, Delivery } from '@goethe/core'
 import { limitKeyOf, orderKeysOf } from '@goethe/core/internal'

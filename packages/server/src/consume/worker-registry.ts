@@ -32,7 +32,7 @@ export function workersOf(context: ServerContext): WorkerRegistry {
 
 /**
  * The workers of one server, over gRPC and HTTP. It decides who may continue with a worker, and watches the server's
- * role and its outages while there are any. Core's `level/consumer/handover.ts` describes a whole failover.
+ * role and its outages while there are any. Core's `level/consumer/handover/handover.ts` describes a whole failover.
  */
 export class WorkerRegistry {
   readonly clock: Clock

@@ -11,8 +11,8 @@ import {
   type InstanceProgram,
   isLastAttempt,
 } from './group-instance.js'
-import type { GroupDeliveries } from './group-deliveries.js'
-import type { Attendance } from './handover.js'
+import type { GroupDeliveries } from './delivery/group-deliveries.js'
+import type { Attendance } from './handover/handover.js'
 import { IdleWatcher, type WatchedConsumer } from './idle-watcher.js'
 import { BaseDelivery, type SettlingAction } from '../../contract/consumer/base-delivery.js'
 import type { RunningHandlers } from '../../contract/consumer/running-handlers.js'

@@ -1,7 +1,7 @@
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type { SharedLimits } from '../limit/shared-limits.js'
-import type { DeliverySourceContext } from './delivery-source.js'
-import type { GroupCursorContext } from './group-cursor.js'
+import type { DeliverySourceContext } from './reading/delivery-source.js'
+import type { GroupCursorContext } from './position/group-cursor.js'
 
 /** What a consumer group needs from its log, and what it reports there. */
 export interface GroupContext extends GroupCursorContext, DeliverySourceContext {

@@ -1,5 +1,5 @@
 import { LogEvent } from '../../contract/api/log-event.js'
-import type { Task, TaskTest } from './progress.js'
+import type { Task, TaskTest } from './progress/progress.js'
 
 /** An event on its way to its next delivery. It waits in one place at a time. */
 export interface Job {
