@@ -9,7 +9,7 @@
 import type { LogEvent } from '../../contract/api/log-event.js'
 import type { CursorTopics } from '../../contract/arguments/cursor-topics.js'
 import { endedByOthersError } from '../../contract/cursor/cursor-errors.js'
-import type { EndedDelays, GivenBack } from '../cursor/cursor-store.js'
+import type { EndedDelays, GivenBack } from '../cursor/cursor-news.js'
 import { Dispatcher } from './delivery/dispatcher.js'
 import { DeliverySource } from './reading/delivery-source.js'
 import type { GoetheError } from '../../contract/errors.js'

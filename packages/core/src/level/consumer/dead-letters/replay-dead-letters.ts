@@ -25,7 +25,7 @@ import {
 } from '../../../contract/arguments/dead-letter-refusals.js'
 import type { CheckedPosition } from '../../../contract/arguments/position.js'
 import type { CursorContext } from '../../cursor/cursor-context.js'
-import type { GivenLetter } from '../../cursor/cursor-store.js'
+import type { GivenLetter } from '../../cursor/cursor-news.js'
 import type { LetterReference, TopicLetters } from '../../cursor/letter-notes.js'
 import { SameNameCursors, hasNoPosition } from '../../cursor/same-name-cursors.js'
 import { GoetheError } from '../../../contract/errors.js'

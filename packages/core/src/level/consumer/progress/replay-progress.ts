@@ -1,4 +1,4 @@
-import type { GivenBack, GivenLetter } from '../../cursor/cursor-store.js'
+import type { GivenBack, GivenLetter } from '../../cursor/cursor-news.js'
 import { type EventPlace, EventSpans, type SpanState, settled } from '../../format/event-spans.js'
 import { overdueMs } from '../../../contract/format/postponed-events.js'
 import type { StoredReplays } from '../../../contract/format/replay-record.js'
