@@ -1,6 +1,6 @@
 /** Evaluates grants. Their patterns are a topic name, or a prefix followed by `*`. */
 import { type CheckedTopics, nameBytes } from '@goethe/core/contract'
-import type { Grant, Right } from './identity.js'
+import type { Grant, Identity, Right } from './identity.js'
 
 /** The topics that a pattern matches. */
 export type TopicPattern = { topic: string } | { prefix: string }
@@ -19,6 +19,11 @@ export function allowsAll(grants: readonly Grant[], right: Right, prefix: string
     ({ topics, rights }) =>
       rights.includes(right) && isPrefixPattern(topics) && startsWith(prefix, prefixOf(topics)),
   )
+}
+
+/** True if the caller may manage the whole log and the cluster. */
+export function isOperator({ grants }: Identity): boolean {
+  return allowsAll(grants, 'admin', '')
 }
 
 /** True if the grants give the right in all topics that a selector selects. */

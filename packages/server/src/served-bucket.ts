@@ -2,7 +2,7 @@
 import { ArgumentError, type BucketStatus, type LogStatus } from '@goethe/core'
 import { forbidden } from './auth/authorized-log.js'
 import type { Identity } from './identity.js'
-import { isOperator } from './served-cluster.js'
+import { isOperator } from './grants.js'
 import type { ServerContext } from './server-context.js'
 
 /** Only operators learn where the bucket is. */

@@ -1,7 +1,5 @@
 import { type Clock, GoetheError } from '@goethe/core'
 import { type ClusterStatus, withoutPaths } from '@goethe/protocol'
-import { allowsAll } from './grants.js'
-import type { Identity } from './identity.js'
 
 /** The cluster as the services use it. */
 export interface ServedCluster {
@@ -54,11 +52,6 @@ export function clusterOf(cluster: ServedCluster | undefined): ServedCluster {
     'GOETHE_INVALID_ARGUMENT',
     'This server is not a member of a cluster (cluster.mode); send this call to a member',
   )
-}
-
-/** True if the caller may manage the whole log and the cluster. */
-export function isOperator({ grants }: Identity): boolean {
-  return allowsAll(grants, 'admin', '')
 }
 
 /**

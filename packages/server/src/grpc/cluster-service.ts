@@ -1,7 +1,8 @@
 /** The calls about the cluster. */
 import { clusterToMessage, create, messages } from '@goethe/protocol'
 import { forbidden } from '../auth/authorized-log.js'
-import { type ServedCluster, clusterOf, isOperator, publicPart } from '../served-cluster.js'
+import { isOperator } from '../grants.js'
+import { type ServedCluster, clusterOf, publicPart } from '../served-cluster.js'
 import type { Call } from './grpc-call.js'
 
 export async function describeCluster({

@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { forbidden } from '../auth/authorized-log.js'
-import { clusterOf, isOperator, publicPart } from '../served-cluster.js'
+import { isOperator } from '../grants.js'
+import { clusterOf, publicPart } from '../served-cluster.js'
 import type { ServerContext } from '../server-context.js'
 import { identifyCallers, sendJson } from './call.js'
 import { toJson } from './event-json.js'

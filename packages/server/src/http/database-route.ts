@@ -1,7 +1,7 @@
 import { GoetheError } from '@goethe/core'
 import type { FastifyInstance } from 'fastify'
 import { forbidden } from '../auth/authorized-log.js'
-import { isOperator } from '../served-cluster.js'
+import { isOperator } from '../grants.js'
 import type { ServerContext } from '../server-context.js'
 import { sendJson } from './call.js'
 import { toJson } from './event-json.js'
