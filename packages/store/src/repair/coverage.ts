@@ -1,4 +1,19 @@
-/** Finds out for which writes LevelDB can be believed, and for which the segments. Reports what neither has. */
+/**
+ * Finds out for which writes a repair can believe LevelDB, and for which the segments. Reports what neither has.
+ *
+ * Each write is a numbered group. The store appends it to a segment, and then applies it to LevelDB, which later flushes
+ * it into its tables. Only then may the store free the segment. So LevelDB has the oldest groups, the segments have the
+ * newest, and in a sound directory the two overlap:
+ *
+ *     groups      1 . . . . . . . . . . . . . . . . . . . . . . . the last one
+ *     LevelDB     |-- in its tables --| flushed -- in memory --| applied
+ *     segments            |- a run -|     |-- the last run, from unbrokenFrom --|
+ *
+ * A run is a row of intact groups without a gap. Damage can split a run, cut off the last one, or leave a hole in a
+ * table. A key's version in the segments is certainly its last one if no later group is missing (`unbrokenFrom`).
+ * For an earlier group, LevelDB knows better, unless a hole may hide the key, or LevelDB is forgetful: it lacks keys
+ * although its files show no damage. store-remains.ts applies these rules to each key.
+ */
 import { isFirstKey } from '@goethe/core/repair'
 import { describeKey } from '../damage.js'
 import type { LevelLosses, TableHole } from './level-files.js'
@@ -29,7 +44,7 @@ export async function findCoverage(
 ): Promise<Coverage> {
   const { runs, state, watermark, durable } = segments
   const { first, last } = runs.at(-1) ?? { first: Infinity, last: 0 }
-  // The store frees only segments that the tables have.
+  // Without `state` and the watermark, assume that the store has freed all before the last run, so the tables have it.
   const guess = Math.max(segments.applied.group, Math.min(first - 1, last))
   const flushed = Math.max(
     state?.flushed.group ?? (watermark ? 0 : guess),
@@ -41,11 +56,14 @@ export async function findCoverage(
     segments,
     flushed,
   )
+  // A write that only LevelDB has must belong to a group behind the run of the last one that both have.
   const shared = runs.find(({ last }) => last >= segments.applied.group)
   const proven = isAhead && segments.applied.group > 0 ? shared!.last + 1 : segments.applied.group
   const applied = Math.max(flushed, proven)
+  // The last run has lost its end if a later group is known to have been written.
   const unbrokenFrom = last < Math.max(applied, durable) ? Infinity : first
   const isWhole = unbrokenFrom === 1 && hasBeginning
+  // If the loss begins with the run's first keys, it may also reach back to groups that the segments no longer have.
   const isForgetful = !isWhole && firstForgotten < firstKept
   if (firstForgotten < Infinity)
     original.noteDamage('.', 'LevelDB lacks writes that the segments have')
@@ -73,6 +91,7 @@ interface Comparison {
   firstForgotten: number
 }
 
+/** Compares each key's version in LevelDB with its version in the segments. */
 async function compare(
   versions: Versions,
   { holes }: LevelLosses,
@@ -108,6 +127,7 @@ async function compare(
   return found
 }
 
+/** Reports the writes that may be in neither copy. */
 function reportUnknown(
   original: Original,
   { holes, logs, isListed }: LevelLosses,
