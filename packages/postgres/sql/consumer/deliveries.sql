@@ -71,6 +71,28 @@ begin
     from unnest(ids) own (id));
 end $$;
 
+-- Locks the cursors of these deliveries, in the order of their numbers. Returns their present rows,
+-- in one array for each cursor.
+create function goethe.lock_deliveries(wanted goethe.deliveries[]) returns setof tid[]
+language plpgsql as $$
+declare
+  own record;
+begin
+  perform goethe.share_cursors();
+  for own in
+    select cursor, array_agg(id) as ids
+    from unnest(wanted)
+    group by cursor
+    order by cursor
+  loop
+    perform
+    from goethe.cursors
+    where number = own.cursor
+    for no key update;
+    return next goethe.rows_of(own.cursor, own.ids);
+  end loop;
+end $$;
+
 -- Moves the clock of a cursor or a limit to the time of a request. If that time has gone back, the
 -- offset makes up for it. `given_time` is null unless the log has a clock for tests.
 create function goethe.advance_clock(

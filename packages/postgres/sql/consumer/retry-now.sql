@@ -52,7 +52,9 @@ declare
 begin
   if c.number is null then return null; end if;
   if wanted_id is not null then
-    return jsonb_build_object('after', null, 'ids', goethe.deliveries_of_event(c, wanted_id, query));
+    return jsonb_build_object(
+      'ids', goethe.deliveries_of_event(c, wanted_id, query),
+      'after', null);
   end if;
   select
     count(*) as count,

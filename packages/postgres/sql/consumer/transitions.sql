@@ -84,9 +84,9 @@ begin
   end if;
 end $$;
 
--- Does the same if the consumer has an order. Each delivery gets its id as its `place` in its lanes;
--- see lanes.sql. Rarely, a replay has that place or a later one. Then this changes nothing, and
--- `count` is null.
+-- Does the same if the consumer has an order. Each delivery gets its id as its `place` in its
+-- lanes; see lanes.sql. Rarely, a replay has that place or a later one. Then this changes nothing,
+-- and `count` is null.
 create function goethe.add_ordered(
   c goethe.cursors, search jsonb, count_max int, mark bigint, has_inherited boolean,
   out count int, out last_id bigint

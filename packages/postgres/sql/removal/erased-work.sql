@@ -244,22 +244,10 @@ declare
     where error is not null
     order by topic
     limit count_max);
-  own record;
   row_ids tid[];
 begin
   if cardinality(failed) < count_max then return false; end if;
-  perform goethe.share_cursors();
-  for own in
-    select cursor, array_agg(id) as ids
-    from unnest(failed)
-    group by cursor
-    order by cursor
-  loop
-    perform
-    from goethe.cursors
-    where number = own.cursor
-    for no key update;
-    row_ids := goethe.rows_of(own.cursor, own.ids);
+  for row_ids in select goethe.lock_deliveries(failed) loop
     update goethe.deliveries
     set error = null
     where ctid = any (row_ids);

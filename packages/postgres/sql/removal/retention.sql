@@ -3,12 +3,13 @@
 -- Every process has a timer. At each tick, it compares the database's clock with the time that has
 -- passed by its own monotonic clock, because a clock that jumps ahead must not remove young events.
 -- The processes share the result in `retention_clock`. The first one that finds a run due claims it
--- there, asks for the due topics, and calls `trim` for them. If it dies, the next run does the rest.
+-- there, asks for the due topics, and calls `trim` for them. If it dies, the next run does the
+-- rest.
 --
--- A run visits only the topics whose `due_at` has come. That time may be too early, and the run then
--- corrects it. It must never be too late. Appends do not touch it, so each run first notes which
--- topics have got events since the last one. A topic whose first event a holding cursor has yet to
--- read waits for that cursor instead of a time.
+-- A run visits only the topics whose `due_at` has come. That time may be too early, and the run
+-- then corrects it. It must never be too late. Appends do not touch it, so each run first notes
+-- which topics have got events since the last one. A topic whose first event a holding cursor has
+-- yet to read waits for that cursor instead of a time.
 --
 -- Two columns of `topics` say what a topic waits for:
 --

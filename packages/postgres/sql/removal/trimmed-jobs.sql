@@ -62,7 +62,7 @@ declare
   of_topic text := request->>'topic';
   from_id bigint := request->>'fromId';
   through bigint := goethe.gone_through(of_topic);
-  -- This includes the leased ones, because a lease may be ending in a call that still saw the event.
+  -- This includes the leased ones, because a call that still saw the event may be ending a lease.
   gone goethe.deliveries[] := array(
     select d::goethe.deliveries
     from goethe.valued_deliveries() d
@@ -70,21 +70,9 @@ declare
       and id between from_id and through
     order by topic, id
     limit count_max);
-  own record;
   row_ids tid[];
 begin
-  perform goethe.share_cursors();
-  for own in
-    select cursor, array_agg(id) as ids
-    from unnest(gone)
-    group by cursor
-    order by cursor
-  loop
-    perform
-    from goethe.cursors
-    where number = own.cursor
-    for no key update;
-    row_ids := goethe.rows_of(own.cursor, own.ids);
+  for row_ids in select goethe.lock_deliveries(gone) loop
     perform goethe.forget_values(array(
       select d
       from goethe.deliveries d
