@@ -44,14 +44,6 @@ export function promisesOfOpenApi(document: {
   )
 }
 
-/** Releases up to 0.8 described each item of a streamed read as a page, but they sent an event. */
-export function asSent(promise: string): Promises {
-  const [, stream, field = ''] =
-    /^(GET .* 200:(?:application\/x-ndjson|text\/event-stream))(\..*)/.exec(promise) ?? []
-  if (field.startsWith('.events[].')) return [`${stream}${field.slice('.events[]'.length)}`]
-  return /^\.(events|warnings|next|point)\b/.test(field) ? [] : [promise]
-}
-
 function fieldsOf(place: string, content: Content = {}, side: 'request' | 'answer'): Promises {
   return Object.entries(content).flatMap(([type, { schema }]) => [
     `${place}:${type}`,

@@ -1,28 +1,12 @@
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { Output } from '../../packages/cli/src/output/output.js'
 import { program } from '../../packages/cli/src/program.js'
 import { startTestServer } from '../../packages/server/tests-support/test-server.js'
-import { releasedFiles } from '../../scripts/support/releases.mjs'
 import { root } from '../../scripts/support/run.mjs'
 import { promisesOfCommand } from './command-line.js'
 import { exportedNames, isPublic } from './exported-names.js'
-import { asSent, promisesOfOpenApi } from './http-api.js'
-import { type Promises, broken } from './promises.js'
-
-/**
- * Returns what the present interface breaks in any release. If `npm run keep-released` has named a
- * folder in GOETHE_TEST_KEEP_RELEASED, first records the promised part of the interface there.
- */
-function brokenIn(name: string, present: Promises, promised = present): string[] {
-  const folder = process.env['GOETHE_TEST_KEEP_RELEASED']
-  if (folder) writeFileSync(join(folder, name), `${[...new Set(promised)].join('\n')}\n`)
-  return releasedFiles(name).flatMap((file) => {
-    const released = readFileSync(file, 'utf8').trimEnd().split('\n').flatMap(asSent)
-    return broken(released, present).map((line) => `${line} (${file})`)
-  })
-}
+import { promisesOfOpenApi } from './http-api.js'
+import { brokenIn } from './lists.js'
 
 test('every released command and option of the command line still exists', async () => {
   const shell = {

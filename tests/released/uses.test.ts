@@ -24,7 +24,9 @@ test('the programs of all releases but the newest are unchanged', () => {
 // No release keeps declarations for the folders with a suffix, so their programs have checksums from the start.
 test('the programs that import the package goethe, or that came after their release, are unchanged', async () => {
   const uses = join(import.meta.dirname, 'uses')
-  for (const name of readdirSync(uses).filter((one) => /^\w+-\w+$/.test(one))) {
+  const names = readdirSync(uses).filter((one) => /^[\d.]+-\w+$/.test(one))
+  expect(names).not.toEqual([])
+  for (const name of names) {
     await expect(checksumsOf(name), `Undo the change in uses/${name}`).toMatchFileSnapshot(
       join(uses, `${name}.sha256`),
     )
