@@ -167,7 +167,8 @@ export class AppendSender {
 
   /**
    * Removes and returns the appends that form a series with one that has a time and conditions. All later appends with a
-   * time would have to wait for its response.
+   * time would have to wait for its response. An append with a signal stays in the queue, where it can still be aborted.
+   * So does a row of appends without conditions, which can share one batch and one commit.
    */
   #takeFollowers(first: Call): Call[] {
     if (first.gathers || !first.topics.includes(timedTopic) || first.bytes > jsonBytesMax) return []
@@ -181,6 +182,8 @@ export class AppendSender {
     while (at < this.#waiting.length && passed.length < passedMax && taken.length + 1 < seriesMax) {
       const call = this.#waiting[at++]!
       const follows =
+        !this.#listening.has(call) &&
+        !(call.gathers && taken.at(-1)?.gathers) &&
         call.topics.some((topic) => topics.has(topic)) &&
         !call.topics.some((topic) => blocked.has(topic)) &&
         call.bytes <= Math.min(jsonBytesMax, batchBytesMax - bytes) &&
@@ -194,7 +197,6 @@ export class AppendSender {
         bytes += call.bytes
         events += eventsOfCall(call)
         sequences += sequencesOf(call)
-        this.#listening.get(call)?.()
       } else passed.push(call)
     }
     this.#waiting = [...passed, ...this.#waiting.slice(at)]

@@ -112,6 +112,35 @@ test('the appends that an outage has refused go again together', async () => {
   expect(paths.length).toBeLessThan(10)
 })
 
+test('a signal aborts the appends that wait behind one with a time and a condition', async () => {
+  await using own = client()
+  await Promise.all(burst(own, 3))
+  const stop = new AbortController()
+  const appendAll = log.appendAll.bind(log)
+  vi.spyOn(log, 'appendAll').mockImplementation((...values) => (stop.abort(), appendAll(...values)))
+  const outcomes = await Promise.allSettled(
+    timesOf(6)
+      .slice(3)
+      .map((time, at) => own.append('a', `${at}`, { time, expect: at, signal: stop.signal })),
+  )
+  const aborted = { reason: { code: 'GOETHE_ABORTED' } }
+  expect(outcomes).toMatchObject([{ status: 'fulfilled' }, aborted, aborted])
+  expect(await storedIds()).toEqual(timesOf(4))
+})
+
+test('appends without conditions share a commit, although they follow one with a condition', async () => {
+  await using own = client()
+  await Promise.all(burst(own, 3))
+  const appendAll = vi.spyOn(log, 'appendAll')
+  await Promise.all(
+    timesOf(30)
+      .slice(3)
+      .map((time, at) => own.append('a', `${at}`, { time, ...(at === 0 && { expect: 0 }) })),
+  )
+  expect(appendAll.mock.calls.length).toBeLessThanOrEqual(3)
+  expect(await storedIds()).toEqual(timesOf(30))
+})
+
 const losingResponses: Series = async (send, isTest) => {
   const response = await send()
   if (isTest) return response
