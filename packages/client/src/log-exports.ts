@@ -82,6 +82,7 @@ export type {
   RedactResult,
   ReplayOptions,
   ReplayResult,
+  RetryApi,
   RetryNowOptions,
   RetryNowResult,
   RunOptions,

@@ -5,6 +5,7 @@ import type {
   EventLogApi,
   OwnReplayOptions,
   ReplayResult,
+  RetryApi,
 } from '@goethe/core'
 import type { Method } from './service.js'
 
@@ -25,7 +26,7 @@ type OtherMethod =
   | typeof Symbol.asyncDispose
 
 /** The operations of a log, with the options that only a server passes. */
-interface OperatedLog extends Required<Omit<EventLogApi, OtherMethod>> {
+interface OperatedLog extends Omit<EventLogApi, OtherMethod>, RetryApi {
   replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult>
   settleDeadLetter(
     topic: string,

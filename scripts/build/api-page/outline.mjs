@@ -44,6 +44,7 @@ export const variables = {
   ConsumerApi: 'worker',
   CursorApi: 'cursor',
   EventLogApi: 'log',
+  RetryApi: 'log',
 }
 
 /** These members serve only the log's own code. */
@@ -116,7 +117,7 @@ export const sections = {
     'Delivery',
     'NackOptions',
     'PostponeOptions',
-    'EventLogApi.retryNow',
+    'RetryApi.retryNow',
     'RetryNowOptions',
   ],
   Topics: [

@@ -22,6 +22,7 @@ import type {
   ReadOptions,
   ReadTopics,
   ReplayResult,
+  RetryApi,
 } from '@goethe/core'
 import type { Attendance } from '@goethe/core/internal'
 
@@ -29,7 +30,7 @@ import type { Attendance } from '@goethe/core/internal'
  * The log as the services use it: the API, and methods that only an embedded log has. The
  * implementation that a service gets decides what its caller may do.
  */
-export interface ServedLog extends EventLogApi {
+export interface ServedLog extends EventLogApi, RetryApi {
   readonly id: string
   /** A log that is restricted to the rights of a caller lacks this. */
   readonly bucket?: LogBucket | undefined
@@ -45,7 +46,6 @@ export interface ServedLog extends EventLogApi {
   cursors(options?: OwnCursorsOptions): Promise<CursorDescription[]>
   waitForErasure(options?: OwnErasureOptions): Promise<void>
   replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult>
-  retryNow: NonNullable<EventLogApi['retryNow']>
   settleDeadLetter(
     topic: string,
     id: bigint,

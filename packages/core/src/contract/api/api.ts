@@ -28,7 +28,6 @@ import type {
   SeekOptions,
   TopicSelector,
 } from './read-api.js'
-import type { RetryNowOptions, RetryNowResult } from './retry-api.js'
 import type { RunOutcome, ScheduledOptions } from './schedule-api.js'
 import type {
   DeleteTopicArgument,
@@ -239,26 +238,6 @@ export interface EventLogApi {
   pauseConsumer(topics: ReadTopics, consumer: string): Promise<void>
   /** Resumes a paused consumer. Idempotent. Rejects as `pauseConsumer` does. */
   resumeConsumer(topics: ReadTopics, consumer: string): Promise<void>
-  /**
-   * Makes a consumer's delayed retries and postponed jobs due now, also while no worker runs. Resolves once that is
-   * stored. The jobs keep their attempts, and `orderBy`, limits and a pause still apply. The call changes no running
-   * job, dead letter or scheduled event. Every log has this method; only your own implementations may lack it.
-   *
-   * @example
-   * await log.setHold('orders', 'webhooks', true) // This creates the consumer.
-   * const { count } = await log.retryNow('orders', 'webhooks', { match: { tags: ['merchant:4'] } })
-   * console.log(count) //=> 0
-   *
-   * @throws ArgumentError if there is no such consumer.
-   * @throws An error that asks for an upgrade if the server or the schema is too old.
-   * @see {@link RetryNowOptions}
-   * @see `goethe/docs/2-build/jobs.md#retry-now`
-   */
-  retryNow?(
-    topics: ReadTopics,
-    consumer: string,
-    options?: RetryNowOptions,
-  ): Promise<RetryNowResult>
   /**
    * Sets or releases the hold of a consumer or a cursor; see `ConsumerOptions.hold`. The call keeps the position,
    * and interrupts no worker. A consumer that has never run holds all events. Idempotent. Resolves with false if

@@ -1,5 +1,28 @@
 import type { AbortSignalLike } from './abort-signal.js'
-import type { EventQuery } from './read-api.js'
+import type { EventQuery, ReadTopics } from './read-api.js'
+
+/**
+ * Every log and client has this method. `EventLogApi` lacks it, so that your own implementations and wrappers need not have it.
+ * To ask for both, write `EventLogApi & RetryApi`.
+ */
+export interface RetryApi {
+  /**
+   * Makes a consumer's delayed retries and postponed jobs due now, also while no worker runs. Resolves once that is
+   * stored. The jobs keep their attempts, and `orderBy`, limits and a pause still apply. The call changes no running
+   * job, dead letter or scheduled event.
+   *
+   * @example
+   * await log.setHold('orders', 'webhooks', true) // This creates the consumer.
+   * const { count } = await log.retryNow('orders', 'webhooks', { match: { tags: ['merchant:4'] } })
+   * console.log(count) //=> 0
+   *
+   * @throws ArgumentError if there is no such consumer.
+   * @throws An error that asks for an upgrade if the server or the schema is too old.
+   * @see {@link RetryNowOptions}
+   * @see `goethe/docs/2-build/jobs.md#retry-now`
+   */
+  retryNow(topics: ReadTopics, consumer: string, options?: RetryNowOptions): Promise<RetryNowResult>
+}
 
 export interface RetryNowOptions {
   /** Retries only the jobs whose events match. Default: all. */
