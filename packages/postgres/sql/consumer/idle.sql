@@ -21,8 +21,11 @@ begin
     perform
     from goethe.delays_of(f) d
     where due_at <= case when waits then latest_time else now end
-      -- The delivery of a removed event stays until it is due, but nobody needs to wait for it.
-      and (due_at <= now or (select true from goethe.stored_events e where e.id = d.id))
+      -- The delivery of a removed event stays until it is due. Nobody needs to wait for it once it
+      -- has left its lanes, where other events may wait behind it; see trimmed-jobs.sql.
+      and (due_at <= now
+        or lanes <> '{}'
+        or (select true from goethe.stored_events e where e.id = d.id))
     order by due_at
     limit 1;
     return found;
