@@ -233,6 +233,63 @@ begin
   perform goethe.all_leave_lanes(d.cursor, array[d]);
 end $$;
 
+-- Takes deliveries without a lease out of all their lanes for good, wherever they stand in them.
+create function goethe.give_up_lanes(of_cursor bigint, leaving goethe.deliveries[]) returns void
+language plpgsql as $$
+declare
+  row_ids tid[] := goethe.rows_of(of_cursor, array(select id from unnest(leaving)));
+  entries record;
+  freed record;
+begin
+  select array_agg(row_id) as rows,
+    array_agg(lane) filter (where is_first) as lanes,
+    array_agg(place) filter (where is_first) as places
+  into entries
+  from (
+    select own as lane, d.place,
+      (select ctid
+       from goethe.lanes l
+       where l.cursor = of_cursor and l.lane = own and l.place = d.place) as row_id,
+      d.blockers = 0 or (
+        select l.place
+        from goethe.lanes l
+        where l.cursor = of_cursor and l.lane = own and l.place < d.place
+        order by l.place desc
+        limit 1) is null as is_first
+    from unnest(leaving) d, unnest(d.lanes) own
+    offset 0
+  ) entry;
+  delete from goethe.lanes
+  where ctid = any (entries.rows);
+
+  with changed as (
+    update goethe.deliveries
+    set lanes = null, blockers = 0
+    where ctid = any (row_ids)
+    returning rank, ready_at, limit_key, due_at
+  )
+  select min(rank) filter (where ready_at = 0) as first_new,
+    min(ready_at) filter (where ready_at > 0) as first_retry,
+    array_agg(limit_key) filter (where limit_key <> '') as keys
+  into freed
+  from changed
+  where due_at is null;
+  perform goethe.lower_floors(
+    of_cursor, new_from => freed.first_new, retry_from => freed.first_retry);
+  perform goethe.add_keys(of_cursor, freed.keys);
+
+  -- The lanes that have lost their first delivery may have a new one.
+  perform goethe.unblock_all(of_cursor, array(
+    select next.id
+    from unnest(entries.lanes, entries.places) own (lane, place),
+      lateral (
+        select l.id
+        from goethe.lanes l
+        where l.cursor = of_cursor and l.lane = own.lane and l.place > own.place
+        order by l.place
+        limit 1) next));
+end $$;
+
 create function goethe.line_up_again(c goethe.cursors, d goethe.deliveries) returns void
 language plpgsql as $$
 begin

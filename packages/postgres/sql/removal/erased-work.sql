@@ -119,8 +119,16 @@ declare
   c goethe.cursors;
 begin
   for own in
-    select cursor, array_agg(d) as deliveries
+    select cursor,
+      array_agg(d) as deliveries,
+      array_agg(d) filter (where lanes <> '{}' and e.is_stored is null) as gone,
+      array_agg(d) filter (where lanes <> '{}' and e.is_stored) as redacted
     from unnest(deliveries) d
+    left join lateral (
+      select true as is_stored
+      from goethe.stored_events
+      where id = d.id
+      offset 0) e on true
     group by cursor
   loop
     select *
@@ -128,9 +136,10 @@ begin
     from goethe.cursors
     where number = own.cursor;
     perform goethe.replace_keys(c, own.deliveries);
+    -- A trim may take a whole backlog, so its deliveries share their statements.
+    if own.gone is not null then perform goethe.give_up_lanes(c.number, own.gone); end if;
     perform goethe.leave_lost_lanes(c, d)
-    from unnest(own.deliveries) d
-    where d.lanes <> '{}';
+    from unnest(own.redacted) d;
     -- A change of `wakes` tells resting workers to look for work.
     update goethe.cursors
     set wakes = wakes + 1

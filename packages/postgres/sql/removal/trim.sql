@@ -148,7 +148,8 @@ begin
   end if;
   perform goethe.forget_producers(t.topic, now - (request->>'producerExpiryMs')::bigint * 1000000);
   return jsonb_build_object('count', removed, 'throughSequence', t.trimmed_sequence + removed,
-    'heldBy', held_by, 'isLast', step.is_last, 'lastId', last_id::text);
+    'heldBy', held_by, 'isLast', step.is_last, 'lastId', last_id::text,
+    'fromId', (t.trimmed_id + 1)::text);
 end $$;
 
 -- One step of a trim of { topic } through { throughId }. With { retention }, it also removes what exceeds that count

@@ -4,10 +4,32 @@
 -- calls these functions after each step. Once a minute, one process also calls them for all topics,
 -- because the process of a trim may die, or run an earlier release.
 --
--- A leased delivery keeps its lanes until its lease ends; see erased-work.sql.
+-- A leased delivery keeps its lanes until its lease ends; see erased-work.sql. A delivery that has
+-- only a key of `limitEach` keeps nothing back, so a trim leaves it to the workers.
 
--- Answers the topics that have deliveries of removed events with lanes or limit keys: those among
--- the { topics }, or else all.
+-- The deliveries with lanes among these ids of a topic. Sort them by `topic` and `id`,
+-- so that the planner takes their index.
+create function goethe.trimmed_jobs(of_topic text, from_id bigint, through bigint)
+returns setof goethe.deliveries language sql stable as $$
+  select *
+  from goethe.valued_deliveries()
+  where topic = any (array[of_topic]) and id between from_id and through and lanes <> '{}'
+$$;
+
+create function goethe.has_trimmed_jobs(of_topic text, from_id bigint) returns boolean
+language plpgsql stable as $$
+declare
+  through bigint := goethe.gone_through(of_topic);
+begin
+  perform
+  from goethe.trimmed_jobs(of_topic, from_id, through)
+  order by topic, id
+  limit 1;
+  return found;
+end $$;
+
+-- Answers the places at which such deliveries may begin, each as { topic, fromId }: those among the
+-- { starts }, or else one for each topic that has any.
 create function goethe.topics_with_trimmed_jobs(request jsonb) returns jsonb
 language plpgsql stable with fixed plans as $$
 declare
@@ -15,18 +37,13 @@ declare
   -- A row of `removals`. Its `removed_id` is the highest id that its topic has lost.
   removal goethe.removals;
   next_topic text := '';
-  topics text[] := '{}';
+  starts jsonb[] := '{}';
 begin
-  if jsonb_exists(request, 'topics') then
+  if jsonb_exists(request, 'starts') then
     return to_jsonb(array(
       select own
-      from jsonb_array_elements_text(request->'topics') own
-      where goethe.gone_through(own) >= (
-        select id
-        from goethe.valued_deliveries()
-        where topic = any (array[own])
-        order by topic, id
-        limit 1)));
+      from jsonb_array_elements(request->'starts') own
+      where goethe.has_trimmed_jobs(own->>'topic', (own->>'fromId')::bigint)));
   end if;
   -- The two searches take turns, so the one with fewer topics bounds the work.
   loop
@@ -46,11 +63,13 @@ begin
     exit when not found;
     next_topic := removal.topic;
     continue when removal.topic <> first.topic;
-    if first.id <= removal.removed_id then topics := topics || first.topic; end if;
+    if first.id <= removal.removed_id and goethe.has_trimmed_jobs(first.topic, first.id) then
+      starts := starts || jsonb_build_object('topic', first.topic, 'fromId', first.id::text);
+    end if;
     -- No name lies between a topic and this one.
     next_topic := next_topic || chr(1);
   end loop;
-  return to_jsonb(topics);
+  return to_jsonb(starts);
 end $$;
 
 -- One step for a { topic }, from the id { fromId } on. It locks only the cursors of these
@@ -65,9 +84,7 @@ declare
   -- This includes the leased ones, because a call that still saw the event may be ending a lease.
   gone goethe.deliveries[] := array(
     select d::goethe.deliveries
-    from goethe.valued_deliveries() d
-    where topic = any (array[of_topic])
-      and id between from_id and through
+    from goethe.trimmed_jobs(of_topic, from_id, through) d
     order by topic, id
     limit count_max);
   row_ids tid[];

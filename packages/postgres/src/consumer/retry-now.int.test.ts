@@ -2,6 +2,8 @@
 import type { ConsumerOptions } from '@goethe/core'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { HeldJobs } from '../../../core/conformance/held-jobs.js'
+import { assertSound } from '../../../core/conformance/support.js'
+import { requireCounters } from '../../tests-support/pages-visited.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
 import { hasReleasedEngine, released } from '../../tests-support/released-engine.js'
 import { useDatabase } from '../../tests-support/test-database.js'
@@ -75,6 +77,51 @@ describe.skipIf(!hasPostgres)('delayed jobs', () => {
     expect(await jobs.finish(1)).toEqual(['a2'])
   })
 
+  test('a trim leaves the jobs that have only a limit to the workers', async () => {
+    const log = await database.open()
+    const limitEach = { by: 'shop', concurrency: 1 }
+    await log.append('jobs', Array(3).fill({ tags: ['shop:a'] }))
+    const jobs = new HeldJobs(log)
+    jobs.start('jobs', { limitEach, onWarning: () => undefined })
+    await jobs.next()
+    const client = await database.pool.connect()
+    onTestFinished(() => client.release(true))
+    await client.query(`begin; select from ${log.schema}.cursors for no key update`)
+    expect(await log.trim('jobs', { before: 4 })).toMatchObject({ count: 3 })
+    await client.query('rollback')
+  })
+
+  test('the trimmed jobs of a backlog leave their lanes together', async (context) => {
+    const pool = database.newPool({ max: 1, options: '-c track_functions=pl' })
+    await requireCounters(pool, context)
+    const log = await database.open({}, pool)
+    const tagsOf = (at: number): string[] => [`shop:a${at % 2}`, `shop:b${at % 3}`]
+    await log.append(
+      'jobs',
+      Array.from({ length: 100 }, (_, at) => ({ payload: String(at), tags: tagsOf(at) })),
+    )
+    const jobs = new HeldJobs(log)
+    const worker = jobs.start('jobs', ordered)
+    for (const _ of 'ab') await (await jobs.next()).end(({ nack }) => nack(later))
+    await jobs.assertNone()
+    await worker.close()
+    const unblockings = async (): Promise<number> => {
+      await pool.query('select pg_stat_force_next_flush()')
+      const { rows } = await pool.query(
+        `select coalesce(sum(calls), 0)::int as calls from pg_stat_user_functions
+          where schemaname = $1 and funcname = 'unblock_all'`,
+        [log.schema],
+      )
+      return rows[0].calls
+    }
+    const before = await unblockings()
+    await log.trim('jobs', { before: 97 })
+    expect((await unblockings()) - before).toBe(1)
+    await assertSound(log)
+    jobs.start('jobs', ordered)
+    expect(await jobs.finish(4)).toEqual(['96', '97', '98', '99'])
+  })
+
   describe.skipIf(!hasReleasedEngine)('in a rolling update from the last release', () => {
     async function openEarlier(): Promise<{ schema: string; earlier: PostgresLog }> {
       const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined)
@@ -97,6 +144,19 @@ describe.skipIf(!hasPostgres)('delayed jobs', () => {
       await upgradeSchema(database.pool, { schema })
       expect(await retry()).toEqual({ count: 1 })
       expect(await jobs.finish(2)).toEqual(['b1', 'b2'])
+    })
+
+    test('idle() waits for the jobs behind a retry that an earlier trim has removed', async () => {
+      const { schema, earlier } = await openEarlier()
+      const log = await database.open({ schema })
+      const jobs = await stick(log)
+      await earlier.trim('jobs', { before: 3 })
+      const request = { topics: 'jobs', consumer: 'worker', waitsForRetries: true, stepsMax: 10 }
+      const { rows } = await database.pool.query(`select ${schema}.consumer_rest($1) as rest`, [
+        request,
+      ])
+      expect(rows[0].rest.isIdle).toBe(false)
+      await jobs.assertNone()
     })
 
     test('a worker has an order and a limit on the earlier schema, and tidying follows an earlier trim', async () => {

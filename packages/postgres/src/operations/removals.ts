@@ -8,11 +8,11 @@ export interface RemovalOperations {
   trim_topics: { request: { trims: readonly TrimRequest[] }; answer: (TrimStep | null)[] }
   /** Since version 6 of the schema. */
   topics_with_trimmed_jobs: {
-    request: { topics?: readonly string[] | undefined }
-    answer: string[]
+    request: { starts?: readonly TrimmedJobs[] | undefined }
+    answer: TrimmedJobs[]
   }
   /** Since version 6 of the schema. */
-  release_trimmed_jobs: { request: { topic: string; fromId: Id }; answer: Id | null }
+  release_trimmed_jobs: { request: TrimmedJobs; answer: Id | null }
   set_retention: { request: { topic: string; retention: Retention | null }; answer: boolean }
   retained_topics: { request: { after: string; limit: number }; answer: RetainedTopic[] }
   note_growth: { request: { throughId: Id }; answer: boolean }
@@ -73,6 +73,14 @@ export interface TrimStep {
   readonly heldBy: string | null
   readonly isLast: boolean
   readonly lastId: Id
+  /** The step has removed no event before this id. Since version 6 of the schema. */
+  readonly fromId?: Id
+}
+
+/** Where a search for the jobs of trimmed events begins. */
+export interface TrimmedJobs {
+  readonly topic: string
+  readonly fromId: Id
 }
 
 export interface RetainedTopic {

@@ -55,8 +55,10 @@ export class SharedTrims {
 
   async #send(trims: TrimRequest[]): Promise<(TrimStep | null)[]> {
     const outcomes = await this.#trim(trims)
-    const topics = trims.flatMap(({ topic }, index) => (outcomes[index]?.count ? topic : []))
-    if (topics.length > 0) await releaseTrimmedJobs(this.#context, topics)
+    const starts = outcomes.flatMap((step, at) =>
+      step?.count ? { topic: trims[at]!.topic, fromId: step.fromId ?? '0' } : [],
+    )
+    if (starts.length > 0) await releaseTrimmedJobs(this.#context, starts)
     return outcomes
   }
 
