@@ -97,6 +97,7 @@ import {
   warnOfWildcardRetention,
   warnOfWildcardUnschedule,
   watchTimes,
+  withoutIndex,
 } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError, deleting } from '../connection/error-kinds.js'
@@ -443,10 +444,11 @@ export class WebClient implements WebLogApi {
     if (retention) warnOfWildcardRetention(this, topic)
   }
 
-  async deleteTopic(topic: string, options?: DeleteTopicArgument): Promise<void> {
+  deleteTopic(topic: string, options?: DeleteTopicArgument): Promise<void>
+  async deleteTopic(topic: string, options?: DeleteTopicArgument, array?: unknown): Promise<void> {
     this.#assertOpen()
     const path = pathOf(topic)
-    const conditions = checkDeleteOptions(options)
+    const conditions = checkDeleteOptions(withoutIndex(topic, options, array))
     const { lastId, ifUnused } = conditions
     const body = JSON.stringify({ lastId: lastId?.toString(), ifUnused })
     // An earlier server would ignore conditions of DELETE, but it refuses the other route.

@@ -8,6 +8,7 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
+import { withoutIndex } from '@goethe/core/internal'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sampleOf, withoutHeavyCases } from '../../../core/tests-support/samples.js'
 import { ClusteredStores } from '../../tests-support/clustered-stores.js'
@@ -84,6 +85,10 @@ function followerLog(): EventLogApi {
   return new Proxy(log, {
     get(_, name) {
       if (name === 'close') return close
+      // A client drops the index of `map` before it sends the call.
+      if (name === 'deleteTopic')
+        return (...given: Parameters<typeof withoutIndex>) =>
+          log.deleteTopic(given[0], withoutIndex(...given))
       if (name === 'cursor')
         return (...given: Parameters<typeof log.cursor>) => withErrorsOfClient(log.cursor(...given))
       // Clients send consumers to the leader themselves, and then read there. These reads stay with the follower,

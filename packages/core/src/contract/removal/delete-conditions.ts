@@ -12,7 +12,6 @@ export interface DeleteConditions {
 
 /** Throws ArgumentError for wrong options. */
 export function checkDeleteOptions(options: DeleteTopicOptions | undefined): DeleteConditions {
-  if (isIndex(options)) return { lastId: undefined, ifUnused: false }
   checkOptions(options, ['lastId', 'ifUnused'])
   const { lastId, ifUnused } = options ?? {}
   if (
@@ -26,9 +25,14 @@ export function checkDeleteOptions(options: DeleteTopicOptions | undefined): Del
   return { lastId, ifUnused: checkBoolean('ifUnused', ifUnused) }
 }
 
-/** `map` passes an index to its callback. An id is no index, even as a number, because it is far too large. */
-function isIndex(value: unknown): boolean {
-  return typeof value === 'number' && value >>> 0 === value
+/** Drops the index that `topics.map(log.deleteTopic, log)` passes with its array. Any other number stays, and is refused. */
+export function withoutIndex(
+  topic: string,
+  options: DeleteTopicOptions | undefined,
+  array: unknown,
+): DeleteTopicOptions | undefined {
+  const isIndex = typeof options === 'number' && Array.isArray(array) && array[options] === topic
+  return isIndex ? undefined : options
 }
 
 export function hasConditions({ lastId, ifUnused }: DeleteConditions): boolean {
