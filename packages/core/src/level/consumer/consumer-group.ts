@@ -111,7 +111,6 @@ export class ConsumerGroup {
     this.removed = new RemovedJobs({
       jobs,
       elapsedMs: context.elapsedMs,
-      reads: (topic) => this.reads(topic),
       cursor: () => this.#cursor,
       leases: () => this.#unsettled.leases,
       serve: () => this.#dispatcher.serve(),

@@ -26,6 +26,23 @@ it.each(['jobs', '*'])('a trim of finished events of %s passes over no job', asy
   expect((await worker.take(1))[0]!.event.text()).toBe('behind')
 })
 
+it('the removal of a finished topic passes over no job of another topic', async () => {
+  const sweeps = vi.spyOn(Lanes.prototype, 'removeAll')
+  onTestFinished(() => sweeps.mockRestore())
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('stuck', { payload: 'stuck', tags })
+  await log.append('finished', 'finished')
+  const worker = log.consumer('*', 'worker', options)
+  await (await worker.take(1))[0]!.postpone(anHour)
+  await (await worker.take(1))[0]!.ack()
+
+  await log.trim('finished', { before: 'end' })
+  await log.deleteTopic('finished')
+  expect(sweeps).toHaveBeenCalledTimes(0)
+  await log.deleteTopic('stuck')
+  expect(sweeps).toHaveBeenCalled()
+})
+
 it('a delayed replay frees its order once its dead letter is trimmed', async () => {
   await using log = await EventLog.open(new MemoryLevel())
   await log.append('jobs', { payload: 'stuck', tags })

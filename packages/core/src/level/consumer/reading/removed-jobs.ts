@@ -12,7 +12,6 @@ import type { WaitingJobs } from '../waiting/waiting-jobs.js'
 interface GroupParts {
   readonly jobs: WaitingJobs
   elapsedMs(): number
-  reads(topic: string): boolean
   cursor(): GroupCursor
   leases(): Lease[]
   serve(): void
@@ -31,8 +30,7 @@ export class RemovedJobs {
 
   /** The events of the topic up to this id are gone. */
   noteRemoval(topic: string, throughId: bigint): void {
-    const { count, leaseCount } = this.#group.jobs
-    if (count + leaseCount === 0 || !this.#mayHaveJobs(topic, throughId)) return
+    if (!this.#mayHaveJobs(topic, throughId)) return
     this.#throughIds.set(topic, throughId)
     this.#planSweep()
   }
@@ -45,8 +43,9 @@ export class RemovedJobs {
 
   /** Most retention removes only finished events, which must not cost a sweep. */
   #mayHaveJobs(topic: string, throughId: bigint): boolean {
+    if (!this.#group.jobs.hasTopic(topic)) return false
     const { progress, replays } = this.#group.cursor()
-    return replays.hasTopic(topic) || (progress.settledId < throughId && this.#group.reads(topic))
+    return replays.hasTopic(topic) || progress.settledId < throughId
   }
 
   /** A sweep passes over all jobs, so the topics of one write share it. */

@@ -35,6 +35,8 @@ export class WaitingJobs {
   #eventCache = new KeptEvents()
   /** Undefined without `orderBy`, when all events may be delivered at the same time. */
   #lanes: Lanes | undefined
+  /** How many jobs each topic has, from `add` until `leave`. */
+  readonly #topicCounts = new Map<string, number>()
 
   constructor(unsettled: UnsettledEvents, limits: JobLimits) {
     this.#unsettled = unsettled
@@ -87,9 +89,15 @@ export class WaitingJobs {
     return this.#lanes
   }
 
+  /** Whether a job of this topic waits or runs. */
+  hasTopic(topic: string): boolean {
+    return this.#topicCounts.has(topic)
+  }
+
   /** Drops the ready and the blocked jobs. Later jobs are ordered by `orders`; see `ConsumerOptions.orderBy`. */
   reset(orders: ReadonlySet<string>): void {
     this.#ready.takeAll()
+    this.#topicCounts.clear()
     this.#eventCache = new KeptEvents()
     this.#lanes = orders.size === 0 ? undefined : new Lanes(orders, (job) => this.#enqueue(job))
   }
@@ -102,6 +110,7 @@ export class WaitingJobs {
 
   /** Adds a job. `event` only supplies its key; call `load` to keep the event in memory. */
   add(job: Job, event: LogEvent | undefined): void {
+    this.#count(job.task, 1)
     job.key = event && this.#limits.keyOf(event)
     const isBlocked = this.#lanes?.keep(job) === true
     // A job that may wait for long keeps its event in memory only if the cache has room.
@@ -151,6 +160,7 @@ export class WaitingJobs {
 
   /** Removes a finished event from its lanes, which unblocks the next jobs. */
   leave(task: Task): void {
+    this.#count(task, -1)
     this.#lanes?.leave(task)
   }
 
@@ -178,6 +188,12 @@ export class WaitingJobs {
   /** Drops these events from memory, so that they are read again. Their jobs keep their places. */
   forget(isStale: (event: LogEvent) => boolean): void {
     this.#eventCache.dropAll(isStale)
+  }
+
+  #count({ topic }: Task, change: number): void {
+    const count = (this.#topicCounts.get(topic) ?? 0) + change
+    if (count > 0) this.#topicCounts.set(topic, count)
+    else this.#topicCounts.delete(topic)
   }
 
   /** Adds a job to the delayed or the ready ones. A retry has no `rank` until it is due. */
