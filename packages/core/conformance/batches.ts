@@ -55,14 +55,16 @@ export function batchTests(suite: Suite): void {
 
     test('the retries of a bad event stay out of the batches of new events', async ({ log }) => {
       await log.append('a', numbered('e', 40))
-      const retries: number[][] = []
+      // The number of calls in an attempt depends on how many new events wait.
+      const retries = new Set<string>()
       const handler: BatchHandler = (events, { deliveries }) => {
-        if (deliveries.some(({ attempt }) => attempt > 1)) retries.push(sequences(events))
+        const retry = deliveries.find(({ attempt }) => attempt > 1)
+        if (retry !== undefined) retries.add(`${sequences(events).join()}/${retry.attempt}`)
         if (sequences(events).includes(1)) throw new Error('bad')
       }
       const worker = log.consumer('a', 'w', { ...once, maxAttempts: 3, retryDelayMs: 0 })
       await drain(worker, handler, { size: 4, ...silent })
-      assertEqual([retries, await deadTexts(log)], [[[1], [1]], ['e1']])
+      assertEqual([[...retries], await deadTexts(log)], [['1/2', '1/3'], ['e1']])
     })
 
     // The worker of a client pauses by the client's own clock.

@@ -44,8 +44,8 @@ export const mutants: Mutant[] = [
     name: 'a look past bad events lets retries use their attempts sooner',
     promise: 'Retries back off',
     file: `${batches}/look-ahead.ts`,
-    before: 'await pacer.pause(extraPauses)',
-    after: 'await Promise.resolve(extraPauses)',
+    before: 'await this.#fails(oldest, waiting)',
+    after: 'return',
     tests: [`${batches}/look-ahead.test.ts`],
   },
   {

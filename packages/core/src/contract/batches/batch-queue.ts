@@ -110,9 +110,12 @@ export class BatchQueue<Event> implements WaitingEvents<Event> {
   async #start(): Promise<void> {
     this.#stopTimer?.()
     this.#stopTimer = undefined
+    const mixedSize = Math.min(this.#waiting.length, this.#settings.size)
     const items = this.#takeBatch()
+    // A service may fail now and then. So suspects get as many calls for an attempt as the halves of a mixed batch give.
+    const repeats = items[0]!.isSuspect ? Math.ceil(Math.log2(mixedSize / items.length)) : 0
     this.#runningCount++
-    const handled = this.#splitter.handle(items, this)
+    const handled = this.#splitter.handle(items, this, repeats)
     this.#plan()
     await handled
     this.#runningCount--

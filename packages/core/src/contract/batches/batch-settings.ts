@@ -28,6 +28,8 @@ export interface BatchSettings {
   readonly heldMax: number
   /** The pause before each call while all calls fail. */
   readonly outagePauseMs: number
+  /** False with a single attempt. Such a worker has no retries, so a program may rely on the order of its events. */
+  readonly mayReorder: boolean
   /** False if the worker has a rate limit, or might have one. A postponed event would count against it twice. */
   readonly mayPostpone: boolean
   /** Only the first call warns. */
@@ -82,6 +84,7 @@ export function settingsFor(
     handlerTimeoutMs,
     heldMax: Math.min(eventsMax, reachable),
     outagePauseMs: Math.min(settings?.retryDelayMs ?? Infinity, outagePauseMsMax),
+    mayReorder: settings?.maxAttempts !== 1,
     mayPostpone:
       settings !== undefined && (settings.limit?.count ?? settings.limitEach?.count) === undefined,
     warnOfPauses: () => warn(batchesPauseWarning(consumer, topic)),

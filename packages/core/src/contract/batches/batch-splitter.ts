@@ -43,10 +43,17 @@ export class BatchSplitter<Event> {
     return this.#pacer.isPausing
   }
 
-  /** Ends the wait of `run` for each item, and never rejects. While calls pause, it also takes items of `waiting`. */
-  async handle(items: readonly BatchItem<Event>[], waiting: WaitingEvents<Event>): Promise<void> {
+  /**
+   * Ends the wait of `run` for each item, and never rejects. It repeats a failed batch `repeats` times before it splits
+   * it. While calls pause, it also takes items of `waiting`.
+   */
+  async handle(
+    items: readonly BatchItem<Event>[],
+    waiting: WaitingEvents<Event>,
+    repeats: number,
+  ): Promise<void> {
     const outcome: Outcome<Event> = {}
-    await this.#split(items, waiting, outcome)
+    await this.#split(items, waiting, outcome, repeats)
     const { failure, isReported } = outcome
     if (failure !== undefined && !isReported) this.#onBatchError(failure.error, failure.events)
   }
@@ -60,6 +67,7 @@ export class BatchSplitter<Event> {
     given: readonly BatchItem<Event>[],
     waiting: WaitingEvents<Event>,
     outcome: Outcome<Event>,
+    repeats = 0,
   ): Promise<void> {
     if (given.length === 0) return
     const pacer = this.#pacer
@@ -69,13 +77,15 @@ export class BatchSplitter<Event> {
     if (items.length === 0) return
     if (isOutage && pacer.isStopped) return items.forEach(giveBack)
     try {
-      await this.#call(items)
+      await this.#call(items, repeats > 0)
     } catch (error) {
-      if (items.length === 1) {
+      const isRepeated = repeats > 0 && !isPermanent({ error })
+      if (items.length === 1 && !isRepeated) {
         outcome.isReported = true
         return this.#fail(items[0]!, error)
       }
       outcome.failure ??= { error, events: items.map(({ event }) => event) }
+      if (isRepeated) return this.#split(items, waiting, outcome, repeats - 1)
       const rest = openItems(items, outcome)
       const half = Math.ceil(rest.length / 2)
       await this.#split(rest.slice(0, half), waiting, outcome)
@@ -96,13 +106,14 @@ export class BatchSplitter<Event> {
   }
 
   /** Acknowledges the events if the call succeeds. Otherwise it rejects with the call's error. */
-  async #call(items: readonly BatchItem<Event>[]): Promise<void> {
+  async #call(items: readonly BatchItem<Event>[], mayRepeat = false): Promise<void> {
     try {
       await new BatchCall(items, this.#settings).run(this.#handler)
     } catch (error) {
       // A handler that knows that no retry can help has had a response.
       if (isPermanent({ error })) this.#pacer.noteResponse()
-      else this.#pacer.noteFailure()
+      // Otherwise the repeats of a few bad events would look like an outage.
+      else if (!mayRepeat) this.#pacer.noteFailure()
       throw error
     }
     this.#pacer.noteResponse()

@@ -42,7 +42,7 @@ export class CallPacer {
     for (const end of this.#pauses) end()
   }
 
-  pause(count = 1): Promise<void> {
+  pause(): Promise<void> {
     const { clock, outagePauseMs, warnOfPauses } = this.#settings
     return new Promise((resolve) => {
       const end = (): void => {
@@ -50,7 +50,7 @@ export class CallPacer {
         stopTimer()
         resolve()
       }
-      const stopTimer = clock.setTimer(end, Math.ceil(outagePauseMs * count))
+      const stopTimer = clock.setTimer(end, outagePauseMs)
       this.#pauses.add(end)
       // The program may close the worker when it gets the warning.
       warnOfPauses()

@@ -27,6 +27,7 @@ async function start(
   const append = (count: number) => log.append('a', Array<string>(count).fill('e'))
   await append(backlog)
   const seen = { calls: 0, deliveries: 0, handled: 0, failed: 0, dead: 0, warnings: [] as string[] }
+  const order: number[] = []
   const { maxAttempts = 20 } = options
   const onWarning = (text: string): void => void seen.warnings.push(text)
   const worker = log.consumer('a', 'w', { ...options, maxAttempts, deadLetter: 'dead', onWarning })
@@ -35,6 +36,7 @@ async function start(
     const error = events.map(({ sequence }) => errorOf(sequence)).find(Boolean)
     if (error !== undefined) throw error
     seen.handled += events.length
+    order.push(...events.map(({ sequence }) => sequence))
   }
   const run: typeof worker.run = (handle, runOptions) =>
     worker.run((event, delivery) => {
@@ -69,7 +71,7 @@ async function start(
     }
   }
   await settle()
-  return { log, append, seen, wait }
+  return { log, append, seen, order, wait }
 }
 
 test('a new event gets past the retries of a row of bad events', async () => {
@@ -103,7 +105,7 @@ test('an outage gets ten calls a second, and one warning', async () => {
 })
 
 test('a failed probe uses no attempt', async () => {
-  const { seen, wait } = await start(1000, () => down, { maxAttempts: 1 })
+  const { seen, wait } = await start(1000, () => down, { maxAttempts: 2 })
   const { failed } = seen
   await wait(2000)
   expect(seen.deliveries).toBeGreaterThan(500)
@@ -123,6 +125,25 @@ test('after an outage, no postponed event waits', async () => {
   error = undefined
   await wait(100)
   expect(seen.handled).toBe(1000)
+})
+
+test.for([500, 600, 700, 800])('one pause notices the end of an outage of %i ms', async (ms) => {
+  let error: Error | undefined = down
+  const { seen, wait } = await start(70, () => error)
+  await wait(ms)
+  error = undefined
+  await wait(100)
+  expect(seen.handled).toBeGreaterThan(0)
+})
+
+test('a worker with a single attempt keeps its order in an outage', async () => {
+  let error: Error | undefined = down
+  const { seen, order, wait } = await start(200, () => error, { maxAttempts: 1 })
+  await wait(500)
+  error = undefined
+  await wait(100)
+  expect(seen.handled + seen.dead).toBe(200)
+  expect(order).toEqual(order.toSorted((one, other) => one - other))
 })
 
 test.for([

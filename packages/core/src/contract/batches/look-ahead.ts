@@ -23,10 +23,11 @@ const postponedMax = 20_000
 const newShareMin = 0.25
 
 /**
- * After a postponement, each ordinary call waits this many pauses longer. A retry may now overtake a whole batch, and
- * must still use its attempt no sooner than before.
+ * After a postponement, each ordinary call leaves this many turns to probes of the oldest waiting event. A retry may now
+ * overtake a whole batch, and must still use its attempt no sooner than before. A longer pause would notice the end of
+ * an outage later.
  */
-const extraPauses = 1.5
+const extraProbes = 2
 
 /** The events that wait for a batch. */
 export interface WaitingEvents<Event> {
@@ -66,19 +67,24 @@ export class LookAhead<Event> {
       const item = this.#nextProbe(waiting)
       if (item !== undefined) await this.#fails(item, waiting)
     }
-    while (pacer.isPausing) {
+    for (let extras = 0; pacer.isPausing;) {
       await pacer.pause()
       const item = this.#nextProbe(waiting)
-      if (item === undefined) break
-      if (await this.#fails(item, waiting)) this.#makeRoom(waiting)
+      if (item !== undefined) {
+        if (await this.#fails(item, waiting)) this.#makeRoom(waiting)
+        continue
+      }
+      const [oldest] = this.#series.postponed > 0 && pacer.isPausing ? waiting.items : []
+      if (oldest === undefined || extras++ === extraProbes) return
+      await this.#fails(oldest, waiting)
     }
-    if (pacer.isPausing && this.#series.postponed > 0) await pacer.pause(extraPauses)
   }
 
   /** Returns the newest event without a probe, if it is time for one. */
   #nextProbe(waiting: WaitingEvents<Event>): BatchItem<Event> | undefined {
     const { isPausing, failedCalls } = this.#pacer
-    if (!isPausing || failedCalls < this.#series.nextProbeAt) return undefined
+    if (!this.#settings.mayReorder || !isPausing || failedCalls < this.#series.nextProbeAt)
+      return undefined
     return newestOf(this.#newItems(waiting).filter((item) => !this.#probed.has(item)))
   }
 

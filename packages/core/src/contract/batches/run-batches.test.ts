@@ -92,7 +92,21 @@ test('the retries of a handler that uses nack share the batches of new events, u
   await worker.close()
   await running
   expect(calls.find((call) => call.includes('35/2'))).toHaveLength(10)
-  expect(calls.filter((call) => call.includes('70/2'))).toEqual([['70/2']])
+  expect(calls.filter((call) => call.includes('70/2'))).toEqual([['70/2'], ['70/2'], ['70/2']])
+})
+
+test('a retry gets as many calls for its attempt as in a batch of new events', async () => {
+  const worker = log.consumer('a', 'w', { maxAttempts: 2, deadLetter: 'dead' })
+  let failures = 0
+  // The first attempt takes four calls: with eight events, four, two and one.
+  const handler: BatchHandler = (events) => {
+    if (events.some(({ sequence }) => sequence === 1) && ++failures < 8) throw new Error('busy')
+  }
+  const running = runBatches(worker, handler, { ...full, size: 8, waitMs: 0 })
+  await worker.idle()
+  await worker.close()
+  await running
+  expect([failures, await deadCount()]).toEqual([8, 0])
 })
 
 test('extend() restarts the timeout of the call', async () => {

@@ -15,6 +15,7 @@ export interface LinkedWorker {
   readonly settings?:
     | {
         readonly maxInFlight: number
+        readonly maxAttempts?: number
         readonly retryDelayMs?: number
         readonly limit?: CheckedLimit | undefined
         readonly limitEach?: CheckedLimitEach | undefined
