@@ -1,17 +1,22 @@
 -- Removes the oldest events of a topic.
 --
--- A process calls `trim` until it is done. Each call takes the log's lock, and removes a bounded number of events from
--- the start of the topic. So between two calls, and after a crash, everybody sees the result of a shorter trim.
+-- A process calls `trim` until it is done. Each call takes the log's lock, and removes a bounded
+-- number of events from the start of the topic. So between two calls, and after a crash, everybody
+-- sees the result of a shorter trim.
 --
--- Small trims that begin together, as those of retention do, share one call of `trim_topics`, and so one commit.
+-- Small trims that begin together, as those of retention do, share one call of `trim_topics`, and
+-- so one commit.
+--
+-- In `topics`, `trimmed_id` and `trimmed_sequence` belong to the last removed event, and
+-- `trimmed_bytes` is the size of all removed payloads.
 
--- The last event that one step should remove, or null for none, and whether that step is the last. An event goes if
--- its id is at most `through_id`, if its sequence is at most `through_sequence`, or if it lies within the topic's
--- first `excess_bytes`. No event after `last_id` goes.
+-- The last event that one step should remove, or null for none, and whether that step is the last.
+-- An event goes if its id is at most `through_id`, if its sequence is at most `through_sequence`,
+-- or if it lies within the topic's first `excess_bytes`. No event after `last_id` goes.
 create function goethe.next_step(
   t goethe.topics, last_id bigint, through_id bigint, through_sequence bigint, excess_bytes bigint,
-  out end_id bigint, out is_last boolean)
-language plpgsql stable as $$
+  out end_id bigint, out is_last boolean
+) language plpgsql stable as $$
 declare
   count_max constant int := 1000;
   bytes_max constant int := 16 * 1024 * 1024;
@@ -19,83 +24,142 @@ declare
 begin
   -- If only one of the bounds removes events, the search ends there.
   if (excess_bytes > 0) is not true then
-    if (through_sequence > t.trimmed_sequence) is not true then last_id := least(last_id, through_id);
-    elsif through_id <= t.trimmed_id then rows_max := least(count_max, through_sequence - t.trimmed_sequence);
+    if (through_sequence > t.trimmed_sequence) is not true then
+      last_id := least(last_id, through_id);
+    elsif through_id <= t.trimmed_id then
+      rows_max := least(count_max, through_sequence - t.trimmed_sequence);
     end if;
   end if;
+
   select max(id) filter (where bytes - size < bytes_max),
-      count(*) < count_max and count(*) filter (where bytes - size >= bytes_max) = 0
-    into end_id, is_last
-    from (select *, sum(size) over (rows unbounded preceding) as bytes
-      from (select e.id, e.sequence, octet_length(e.payload) as size from goethe.stored_events e
-        where e.topic = any (array[t.topic]) and e.id > t.trimmed_id and e.id <= last_id
-        order by e.topic, e.id limit rows_max) first_events) summed
-    where id <= through_id or sequence <= through_sequence or (excess_bytes > 0 and bytes <= excess_bytes);
+    count(*) < count_max and count(*) filter (where bytes - size >= bytes_max) = 0
+  into end_id, is_last
+  from (
+    -- `bytes` is the size of this event and of all before it.
+    select *, sum(size) over (rows unbounded preceding) as bytes
+    from (
+      select e.id, e.sequence, octet_length(e.payload) as size
+      from goethe.stored_events e
+      where e.topic = any (array[t.topic])
+        and e.id > t.trimmed_id
+        and e.id <= last_id
+      order by e.topic, e.id
+      limit rows_max
+    ) first_events
+  ) summed
+  where id <= through_id
+    or sequence <= through_sequence
+    or (excess_bytes > 0 and bytes <= excess_bytes);
 end $$;
 
--- Call this before `trimmed_id` moves. The search begins there, so it passes no dead rows of earlier trims.
-create function goethe.forget_letters(of_topic text, through_id bigint) returns void language plpgsql as $$
+-- Call this before `trimmed_id` moves. The search begins there, so it passes no dead rows of
+-- earlier trims.
+create function goethe.forget_letters(of_topic text, through_id bigint) returns void
+language plpgsql as $$
 begin
-  delete from goethe.letters where topic = of_topic and id <= through_id
+  delete from goethe.letters
+  where topic = of_topic
+    and id <= through_id
     and id > (select trimmed_id from goethe.topics where topic = of_topic);
 end $$;
 
 -- Removes the events of a topic up to an id, and returns their number. The caller holds the lock.
-create function goethe.remove_events(t goethe.topics, through bigint, now bigint) returns int language plpgsql as $$
+create function goethe.remove_events(t goethe.topics, through bigint, now bigint) returns int
+language plpgsql as $$
 declare
   removed record;
 begin
-  if through is null or through <= t.trimmed_id then return 0; end if;
+  if through is null or through <= t.trimmed_id then
+    return 0;
+  end if;
   perform goethe.mark();
+
   with events as (
-    delete from goethe.stored_events e where e.ctid = any (array(
-      -- With `=`, the planner could walk the primary key. A comparison of rows would scan to the end of the topic.
-      select ctid from goethe.stored_events
-      where topic = any (array[t.topic]) and id > t.trimmed_id and id <= through order by topic, id))
-    returning e.id, e.sequence, octet_length(e.payload) as size, goethe.indexed_tags(e.tags, e.origin_topics) as tags),
+    delete from goethe.stored_events e
+    where e.ctid = any (array(
+      -- With `=`, the planner could walk the primary key. A comparison of rows would scan to the
+      -- end of the topic.
+      select ctid
+      from goethe.stored_events
+      where topic = any (array[t.topic])
+        and id > t.trimmed_id
+        and id <= through
+      order by topic, id))
+    returning e.id, e.sequence,
+      octet_length(e.payload) as size,
+      goethe.indexed_tags(e.tags, e.origin_topics) as tags
+  ),
   untagged as (
-    delete from goethe.tags where ctid = any (array(
+    delete from goethe.tags
+    where ctid = any (array(
       select (select ctid from goethe.tags x where x.tag = own.tag and x.id = events.id)
-      from events, unnest(events.tags) own (tag))))
-  select count(*), max(id) as id, max(sequence) as sequence, sum(size) as bytes into removed from events;
-  if removed.count = 0 then return 0; end if;
+      from events, unnest(events.tags) own (tag)))
+  )
+  select count(*), max(id) as id, max(sequence) as sequence, sum(size) as bytes
+  into removed
+  from events;
+  if removed.count = 0 then
+    return 0;
+  end if;
+
   perform goethe.forget_letters(t.topic, removed.id);
   update goethe.topics
-    set trimmed_id = removed.id, trimmed_sequence = removed.sequence, trimmed_bytes = trimmed_bytes + removed.bytes
-    where topic = t.topic;
+  set trimmed_id = removed.id,
+    trimmed_sequence = removed.sequence,
+    trimmed_bytes = trimmed_bytes + removed.bytes
+  where topic = t.topic;
   perform goethe.note_trim(t.topic, removed.id, now);
   return removed.count;
 end $$;
 
--- Forgets some of a topic's results of producers from before a time. A producer without results is a new one.
-create function goethe.forget_producers(of_topic text, before bigint) returns void language plpgsql as $$
+-- Forgets some of a topic's results of producers from before a time. A producer without results is
+-- a new one.
+create function goethe.forget_producers(of_topic text, before bigint) returns void
+language plpgsql as $$
 declare
   old record;
 begin
-  for old in select r.producer, r.sequence from goethe.producers r
-    where r.topic = of_topic and r.at >= 0 and r.at < before order by r.at limit 1000
+  for old in
+    select r.producer, r.sequence
+    from goethe.producers r
+    where r.topic = of_topic
+      and r.at >= 0
+      and r.at < before
+    order by r.at
+    limit 1000
   loop
-    -- The earlier results go too, even if a clock was set back. Otherwise one of them would count as the last.
+    -- The earlier results go too, even if a clock was set back. Otherwise one of them would count
+    -- as the last.
     delete from goethe.producers r
-      where r.topic = of_topic and r.producer = old.producer and r.sequence <= old.sequence;
+    where r.topic = of_topic
+      and r.producer = old.producer
+      and r.sequence <= old.sequence;
   end loop;
 end $$;
 
 -- The `next_step` for a request of `trim`, without regard to holds.
-create function goethe.requested_step(t goethe.topics, request jsonb, out end_id bigint, out is_last boolean)
-language plpgsql stable as $$
+create function goethe.requested_step(
+  t goethe.topics, request jsonb,
+  out end_id bigint, out is_last boolean
+) language plpgsql stable as $$
 declare
   retention jsonb := request->'retention';
   log_end bigint := goethe.last_id();
   head record := goethe.topic_end(t.topic, log_end);
 begin
-  select * into end_id, is_last from goethe.next_step(t, coalesce((request->>'lastId')::bigint, log_end),
-    (request->>'throughId')::bigint, head.sequence - (retention->>'count')::bigint,
+  select *
+  into end_id, is_last
+  from goethe.next_step(
+    t,
+    coalesce((request->>'lastId')::bigint, log_end),
+    (request->>'throughId')::bigint,
+    head.sequence - (retention->>'count')::bigint,
     head.bytes - t.trimmed_bytes - (retention->>'bytes')::bigint);
 end $$;
 
--- The searches of a step that must not run under the log's lock. Returns { scanned } for `hold_up_to`, and the
--- { unfinished } events of consumers up to { searchedId }. The caller shares the lock of the topic's dead letters.
+-- The searches of a step that must not run under the log's lock. Returns { scanned } for
+-- `hold_up_to`, and the { unfinished } events of consumers up to { searchedId }. The caller shares
+-- the lock of the topic's dead letters.
 create function goethe.prepare_trim(request jsonb) returns jsonb language plpgsql stable as $$
 declare
   t goethe.topics;
@@ -103,15 +167,25 @@ declare
   unfinished jsonb := '{}';
 begin
   if exists (select from goethe.unprotected_consumers(request->>'topic')) then
-    select * into t from goethe.topics where topic = request->>'topic';
-    if found then searched_id := coalesce((goethe.requested_step(t, request)).end_id, 0); end if;
+    select *
+    into t
+    from goethe.topics
+    where topic = request->>'topic';
+    if found then
+      searched_id := coalesce((goethe.requested_step(t, request)).end_id, 0);
+    end if;
     unfinished := goethe.unfinished_events(t.topic, t.trimmed_id, searched_id);
   end if;
-  return jsonb_build_object('scanned', goethe.scan_holds(request->>'topic'), 'searchedId', searched_id, 'unfinished', unfinished);
+  return jsonb_build_object(
+    'scanned', goethe.scan_holds(request->>'topic'),
+    'searchedId', searched_id,
+    'unfinished', unfinished);
 end $$;
 
--- Takes the step that `prepare_trim` has prepared, and returns the response of `trim`. The caller holds the log's lock.
-create function goethe.apply_trim(request jsonb, prepared jsonb) returns jsonb language plpgsql as $$
+-- Takes the step that `prepare_trim` has prepared, and returns the response of `trim`. The caller
+-- holds the log's lock.
+create function goethe.apply_trim(request jsonb, prepared jsonb) returns jsonb
+language plpgsql as $$
 declare
   retention jsonb := request->'retention';
   unfinished jsonb := prepared->'unfinished';
@@ -124,11 +198,17 @@ declare
   removed int := 0;
   now bigint;
 begin
-  select * into t from goethe.topics where topic = request->>'topic';
-  if not found then return null; end if;
+  select *
+  into t
+  from goethe.topics
+  where topic = request->>'topic';
+  if not found then
+    return null;
+  end if;
   now := goethe.now(request);
   last_id := coalesce((request->>'lastId')::bigint, goethe.last_id());
   step := goethe.requested_step(t, request);
+
   if retention is not null and retention is distinct from t.retention then
     step.is_last := true;
   elsif step.end_id is not null then
@@ -141,20 +221,28 @@ begin
     perform goethe.add_losses(unfinished, t.trimmed_id, step.end_id, now);
     -- Appends or another trim may have moved the end of the step since the search.
     if step.end_id > searched_id then
-      unfinished := goethe.unfinished_events(t.topic, greatest(searched_id, t.trimmed_id), step.end_id);
+      unfinished := goethe.unfinished_events(
+        t.topic, greatest(searched_id, t.trimmed_id), step.end_id);
       perform goethe.add_losses(unfinished, t.trimmed_id, step.end_id, now);
     end if;
     removed := goethe.remove_events(t, step.end_id, now);
   end if;
+
+  -- The log's times are in nanoseconds.
   perform goethe.forget_producers(t.topic, now - (request->>'producerExpiryMs')::bigint * 1000000);
-  return jsonb_build_object('count', removed, 'throughSequence', t.trimmed_sequence + removed,
-    'heldBy', held_by, 'isLast', step.is_last, 'lastId', last_id::text,
+  return jsonb_build_object(
+    'count', removed,
+    'throughSequence', t.trimmed_sequence + removed,
+    'heldBy', held_by,
+    'isLast', step.is_last,
+    'lastId', last_id::text,
     'fromId', (t.trimmed_id + 1)::text);
 end $$;
 
--- One step of a trim of { topic } through { throughId }. With { retention }, it also removes what exceeds that count
--- and those bytes, and it removes nothing if the topic has got another retention. A later step passes the { lastId }
--- of the first, so that appends cannot prolong the trim. Answers null if there is no such topic.
+-- One step of a trim of { topic } through { throughId }. With { retention }, it also removes what
+-- exceeds that count and those bytes, and it removes nothing if the topic has got another
+-- retention. A later step passes the { lastId } of the first, so that appends cannot prolong the
+-- trim. Answers null if there is no such topic.
 create function goethe.trim(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
   prepared jsonb;
@@ -165,34 +253,50 @@ begin
   return goethe.apply_trim(request, prepared);
 end $$;
 
--- About what part of the largest step the next step of a trim is. The work for the topic itself counts as 30 events.
+-- About what part of the largest step the next step of a trim is; `next_step` has the two bounds.
+-- The work for the topic itself counts as 30 events.
 create function goethe.weight_of_trim(request jsonb) returns numeric language plpgsql stable as $$
 declare
   t goethe.topics;
   reached record;
 begin
-  select * into t from goethe.topics where topic = request->>'topic';
+  select *
+  into t
+  from goethe.topics
+  where topic = request->>'topic';
   reached := goethe.topic_end(t.topic, coalesce((goethe.requested_step(t, request)).end_id, 0));
-  return greatest((30 + coalesce(reached.sequence - t.trimmed_sequence, 0)) / 1000.0,
+  return greatest(
+    (30 + coalesce(reached.sequence - t.trimmed_sequence, 0)) / 1000.0,
     (reached.bytes - t.trimmed_bytes) / (16.0 * 1024 * 1024));
 end $$;
 
--- One step of each of the first { trims }, which are requests of `trim`. It takes as many as keep appends waiting no longer
--- than one large step does, and at least one. Answers their responses; the process sends the other trims again.
-create function goethe.trim_topics(request jsonb) returns jsonb language plpgsql with fixed plans as $$
+-- One step of each of the first { trims }, which are requests of `trim`. It takes as many as keep
+-- appends waiting no longer than one large step does, and at least one. Answers their responses;
+-- the process sends the other trims again.
+create function goethe.trim_topics(request jsonb) returns jsonb
+language plpgsql with fixed plans as $$
 declare
-  trims jsonb[] := array(select (request - 'trims') || own from jsonb_array_elements(request->'trims') own);
+  trims jsonb[] := array(
+    select (request - 'trims') || own
+    from jsonb_array_elements(request->'trims') own);
   weight numeric := 0;
   prepared jsonb[] := '{}';
   responses jsonb[] := '{}';
 begin
   -- All calls take these locks in the same order.
-  perform goethe.share_letters(own->>'topic') from (select own from unnest(trims) own order by hashtext(own->>'topic')) sorted;
+  perform goethe.share_letters(own->>'topic')
+  from (
+    select own
+    from unnest(trims) own
+    order by hashtext(own->>'topic')
+  ) sorted;
+
   for n in 1 .. cardinality(trims) loop
     weight := weight + goethe.weight_of_trim(trims[n]);
     exit when weight > 1 and n > 1;
     prepared := array_append(prepared, goethe.prepare_trim(trims[n]));
   end loop;
+
   perform goethe.lock_log();
   for n in 1 .. cardinality(prepared) loop
     responses := array_append(responses, goethe.apply_trim(trims[n], prepared[n]));
