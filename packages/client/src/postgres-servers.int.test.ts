@@ -1,12 +1,14 @@
 /** What servers on one database do beyond the conformance suite. */
+import { runBatches } from '@goethe/core'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { create, eventLogMethods, messages } from '@goethe/protocol'
 import { defaultConfig, hashToken, printConfig } from '@goethe/server'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { faultyPool, lostConnection } from '../../postgres/tests-support/faulty-pool.js'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { ReusedSchemas } from '../../postgres/tests-support/reused-schemas.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
+import { StreamLedger } from '../../server/src/postgres/stream-ledger.js'
 import { grpcCaller } from '../../server/tests-support/grpc-caller.js'
 import { type TestServer, startTestServer } from '../../server/tests-support/test-server.js'
 import { type Client, connect } from './index.js'
@@ -110,6 +112,27 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
     await take(one, 'instance=busy')
     await one.server.log.append('mails', Array<string>(10).fill('b'))
     expect(await take(one, `instance=free&max=10${query}`)).toHaveLength(count)
+  })
+
+  test('a batch worker over gRPC prefetches, and still leaves no jobs to a busy one', async () => {
+    const steps = vi.spyOn(StreamLedger.prototype, 'nextStep')
+    onTestFinished(() => steps.mockRestore())
+    await one.server.log.append('mails', 'a')
+    await take(one, 'instance=busy')
+    await one.server.log.append('mails', Array<string>(40).fill('b'))
+    const worker = clientOf('all', one).consumer('mails', 'mailer')
+    const sizes: number[] = []
+    const running = runBatches(worker, ({ length }) => void sizes.push(length), { size: 10 })
+    const handled = () =>
+      expect.poll(() => sizes.reduce((sum, size) => sum + size, 0), { timeout: 60_000 })
+    await handled().toBe(40)
+    sizes.length = 0
+    await one.server.log.append('mails', Array<string>(10).fill('c'))
+    await handled().toBe(10)
+    await worker.close()
+    await running
+    expect(sizes).toEqual([10])
+    expect(steps.mock.results.some(({ value }) => value.demand.ahead > 0)).toBe(true)
   })
 
   test('a token works only for its own caller, and only with a number that was delivered', async () => {

@@ -6,7 +6,6 @@ import {
   type ConsumerApi,
   type Delivery,
   EventLog,
-  runBatches,
 } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
@@ -197,30 +196,6 @@ it('a pause takes back the events that a worker over gRPC has prefetched', async
   expect(await Promise.race([following, client.topics()])).toEqual(['jobs'])
   await client.resumeConsumer('jobs', 'worker')
   expect(await following).toMatchObject({ event: { sequence: 22 }, attempt: 1 })
-})
-
-it('a batch worker over gRPC takes no events beyond its next batch', async () => {
-  const { log, client } = await serve('gRPC', manualClock())
-  await log.append('jobs', Array.from({ length: 1000 }, String))
-  const worker = client.consumer('jobs', 'worker')
-  let finish: (() => void) | undefined
-  let handled = 0
-  const running = runBatches(
-    worker,
-    async ({ length }) => {
-      if (handled >= 300 && finish === undefined) await new Promise<void>((end) => (finish = end))
-      handled += length
-    },
-    { size: 10 },
-  )
-  await expect.poll(() => finish, { timeout: 60_000 }).toBeDefined()
-  await client.topics()
-  const { event } = await next(log.consumer('jobs', 'worker'))
-  const taken = event.sequence - 1 - handled
-  finish!()
-  await worker.close()
-  await running
-  expect(taken).toBeLessThanOrEqual(20)
 })
 
 it('an event that a worker over HTTP has prefetched counts as running once it has begun', async () => {

@@ -62,7 +62,7 @@ export interface Step {
 interface Demand {
   readonly wanted: number
   readonly ahead: number
-  /** True if the program may not ask again until it has finished these events. It then leaves others no share. */
+  /** True if the program may not ask again until it has finished these events, as with a batch. It then leaves others no share. */
   readonly asksOnce?: boolean
 }
 

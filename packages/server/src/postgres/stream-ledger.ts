@@ -44,7 +44,7 @@ export class StreamLedger {
       ? this.#awaitedTo + this.#gap.size - this.#lastSent
       : credit
     const wanted = Math.max(Math.min(awaited, credit), 0)
-    return { wanted, ahead: credit - wanted }
+    return { wanted, ahead: credit - wanted, asksOnce: this.#open.usesBatches }
   }
 
   add({ begun = 0, awaited = 0, credit, ...command }: ConsumeCommand): void {
