@@ -206,6 +206,9 @@ begin
   end if;
   if not jsonb_exists(facts, 'leases') then
     facts := facts || goethe.describe_leases(c, ids);
+    if jsonb_array_length(facts->'leases') < cardinality(ids) then
+      facts := facts || goethe.end_trimmed_leases(c, ids);
+    end if;
   end if;
   return jsonb_build_object(
     'mark', mark::text,

@@ -365,6 +365,28 @@ begin
       ) e);
 end $$;
 
+-- A trim may remove an event just after a call has leased it. The worker never hears of that lease,
+-- so this ends it, and describes the others.
+create function goethe.end_trimmed_leases(c goethe.cursors, ids bigint[]) returns jsonb
+language plpgsql as $$
+declare
+  described jsonb;
+  gone tid[];
+begin
+  -- One statement sees the same events for both.
+  select goethe.describe_leases(c, ids),
+    goethe.rows_of(c.number, array(
+      select leased.id
+      from unnest(ids) leased (id)
+      where (select true from goethe.stored_events e where e.id = leased.id) is null))
+  into described, gone;
+  perform goethe.requeue(c, d, null)
+  from goethe.deliveries d
+  where ctid = any (gone)
+    and lease is not null;
+  return described || '{"hasMore": true, "isDrained": false}';
+end $$;
+
 create function goethe.has_ready(c goethe.cursors) returns boolean language plpgsql stable as $$
 begin
   -- Without `limitEach`, and after the end of a change of it, all deliveries have the key ''.

@@ -77,6 +77,40 @@ describe.skipIf(!hasPostgres)('delayed jobs', () => {
     expect(await jobs.finish(1)).toEqual(['a2'])
   })
 
+  test('a job that a trim removes while a call leases it keeps no other job waiting', async () => {
+    const log = await database.open()
+    const { schema } = log
+    await log.append(
+      'jobs',
+      ['a1', 'a2'].map((payload) => ({ payload, tags: ['shop:a'] })),
+    )
+    const client = await database.pool.connect()
+    onTestFinished(() => client.release(true))
+    const lock = `hashtext('test of ${schema}')`
+    await client.query(`
+      create function ${schema}.hold() returns trigger language plpgsql as
+        $$ begin perform pg_advisory_xact_lock(${lock}); return null; end $$;
+      create trigger hold after insert or update on ${schema}.deliveries
+        for each row when (new.lease is not null) execute function ${schema}.hold();
+      select pg_advisory_lock(${lock})`)
+    const jobs = new HeldJobs(log)
+    const limitEach = { by: 'shop', concurrency: 1 }
+    jobs.start('jobs', { ...ordered, limitEach, ackTimeoutMs: 3_600_000 })
+    const count = (rows: string) =>
+      expect.poll(async () => (await client.query(`select from ${rows}`)).rowCount, {
+        timeout: 60_000,
+      })
+    await count(
+      'pg_locks where not granted and pg_backend_pid() = any (pg_blocking_pids(pid))',
+    ).toBe(1)
+    const trimmed = log.trim('jobs', { before: 2 })
+    await count(`${schema}.stored_events`).toBe(1)
+    await client.query(`select pg_advisory_unlock(${lock})`)
+    await trimmed
+    expect(await jobs.finish(1)).toEqual(['a2'])
+    await assertSound(log)
+  })
+
   test('a trim leaves the jobs that have only a limit to the workers', async () => {
     const log = await database.open()
     const limitEach = { by: 'shop', concurrency: 1 }
