@@ -85,5 +85,9 @@ export async function runBatches<Event = LogEvent>(
 }
 
 function printBatchError(error: unknown, events: readonly unknown[]): void {
-  console.error(`A batch of ${events.length} events failed, but none of them failed alone:`, error)
+  const message =
+    events.length === 1
+      ? 'The batch of a retried event failed, and the worker repeated it:'
+      : `A batch of ${events.length} events failed, but none of them failed alone:`
+  console.error(message, error)
 }
