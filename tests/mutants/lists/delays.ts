@@ -94,7 +94,7 @@ export const mutants: Mutant[] = [
     name: 'a trimmed retry in PostgreSQL keeps its lanes',
     promise: removals,
     file: `${postgres}/src/removal/shared-trims.ts`,
-    before: 'if (topics.length > 0) await releaseTrimmedJobs(this.#context, topics)',
+    before: 'if (starts.length > 0) await releaseTrimmedJobs(this.#context, starts)',
     after: 'void [topics, releaseTrimmedJobs, this.#context]',
     ...inPostgres('an order after a trim the events behind'),
   },
