@@ -95,7 +95,7 @@ export const mutants: Mutant[] = [
     promise: removals,
     file: `${postgres}/src/removal/shared-trims.ts`,
     before: 'if (starts.length > 0) await releaseTrimmedJobs(this.#context, starts)',
-    after: 'void [topics, releaseTrimmedJobs, this.#context]',
+    after: 'void [starts, releaseTrimmedJobs, this.#context]',
     ...inPostgres('an order after a trim the events behind'),
   },
   {
