@@ -1,6 +1,6 @@
 /** Sends requests with the client's token and a deadline, and repeats them. `server-choice.ts` says where they go. */
 import { type AbortSignalLike, ArgumentError, GoetheError } from '@goethe/core'
-import { abortedError, onAbort } from '@goethe/core/contract'
+import { abortedError, onAbort, rejectionAtCaller } from '@goethe/core/contract'
 import { AppendGate } from '../connection/append-gate.js'
 import { retryDelayMs } from '../connection/backoff.js'
 import {
@@ -120,7 +120,9 @@ export class Requests {
         return await this.answer<Answer>(request, { ...patience, ...each })
       } catch (failure) {
         if (!(failure instanceof GoetheError)) throw failure
-        if (!(await this.mayRepeat(failure, failures, patience))) throw asThrown(failure)
+        // A stack has ten frames, and those that read the response could leave no room for the caller.
+        if (!(await this.mayRepeat(failure, failures, patience)))
+          return await rejectionAtCaller(asThrown(failure))
         request.onRetry?.(failure)
       }
     }
