@@ -24,13 +24,16 @@ it.each([false, true])(
 
       const [handled, acknowledged] = [new Set<number>(), new Set<number>()]
       const acksMax = random.int(1, jobCount / 2)
-      const running = log.consumer('jobs', 'worker', options).run(
+      const first = log.consumer('jobs', 'worker', options)
+      const running = first.run(
         ({ sequence }, { ack }) => {
           handled.add(sequence)
           const noteAck = (): void => {
             if (acknowledged.add(sequence).size === acksMax) disk.fail('end')
           }
-          ack().then(noteAck, () => undefined)
+          const settled = ack().then(noteAck, () => undefined)
+          // One sync may store all acks. No write then meets the failure, and the worker waits for more jobs.
+          if (sequence === jobCount) settled.then(() => first.close()).catch(() => undefined)
         },
         { concurrency: random.pick([1, 10]), startTogether, onError: () => undefined },
       )
