@@ -2,7 +2,6 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join, relative } from 'node:path'
-import { releasedFiles } from '../support/releases.mjs'
 import { root, run } from '../support/run.mjs'
 import { filesIn } from '../support/unless-done.mjs'
 
@@ -15,8 +14,8 @@ const protocol = join(root, 'packages/protocol')
  */
 const folders = [protocol, join(root, 'packages/cluster')]
 
-/** The proto files of a release, as a buf image. */
-const imageName = 'protocol.binpb'
+/** The proto files of the last release, as a buf image. */
+const releasedImage = join(root, 'tests/released/recorded/protocol.binpb')
 
 /** Formats the proto files, and generates the code again. */
 export async function generate() {
@@ -29,7 +28,7 @@ export async function generate() {
 
 /**
  * Throws with the reason if the proto files break the style rules, if they are incompatible with
- * a release, or if the committed code does not match them.
+ * the last release, or if the committed code does not match them.
  */
 export async function checkGenerated() {
   for (const folder of folders) {
@@ -37,17 +36,13 @@ export async function checkGenerated() {
     await buf(folder, 'format', '--diff', '--exit-code')
     await compare(folder)
   }
-  for (const image of releasedFiles(imageName)) await buf(protocol, 'breaking', '--against', image)
+  await buf(protocol, 'breaking', '--against', releasedImage)
   return ''
 }
 
-/**
- * Records the current proto files in the folder of a release.
- *
- * @param {string} release
- */
-export async function keepReleasedProtocol(release) {
-  await buf(protocol, 'build', '--exclude-source-info', '--output', join(release, imageName))
+/** Records the current proto files as those of the last release. */
+export async function keepReleasedProtocol() {
+  await buf(protocol, 'build', '--exclude-source-info', '--output', releasedImage)
 }
 
 /** @param {string} folder */

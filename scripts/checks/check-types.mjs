@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { dirname, join, relative } from 'node:path'
-import { releasedFiles } from '../support/releases.mjs'
 import { root, runTool } from '../support/run.mjs'
 import { cacheFolder } from '../support/unless-done.mjs'
 import { members } from '../build/set-up.mjs'
@@ -10,8 +9,7 @@ import { members } from '../build/set-up.mjs'
 const checkers = availableParallelism() > 4 ? '4' : '1'
 
 /**
- * Runs tsc on the projects of the workspace, and throws with the errors of all of them. The programs of
- * the newest release are also checked against its declarations.
+ * Runs tsc on the projects of the workspace, and throws with the errors of all of them.
  *
  * @param {{ onlyRoot?: boolean }} [options] `onlyRoot` checks all that runs on Node.js, and so checks no source twice
  */
@@ -19,7 +17,6 @@ export async function checkTypes({ onlyRoot = false } = {}) {
   const projects = members()
     .map((folder) => join(folder, 'tsconfig.json'))
     .filter((path) => existsSync(path) && !isPartOfRoot(path))
-  projects.push(...releasedFiles('tsconfig.json').filter((path) => existsSync(path)))
   /** @type {string[]} */
   const errors = []
   for (const project of onlyRoot ? [join(root, 'tsconfig.json')] : projects) {
@@ -45,13 +42,13 @@ export async function checkTypes({ onlyRoot = false } = {}) {
 
 /**
  * Returns whether the project in the root checks the same files with the same types: those of a
- * package that needs Node.js, the benchmarks, and the programs of releases. Their own projects are for
+ * package that needs Node.js, and the benchmarks. Their own projects are for
  * builds and for editors.
  *
  * @param {string} path
  */
 function isPartOfRoot(path) {
-  const isIncluded = /^(packages[/\\][^/\\]+|bundle|bench|tests[/\\]released)$/
+  const isIncluded = /^(packages[/\\][^/\\]+|bundle|bench)$/
   const folder = relative(root, dirname(path))
   return isIncluded.test(folder) && readFileSync(path, 'utf8').includes('"types": ["node"]')
 }

@@ -387,7 +387,7 @@ function summarize() {
   if (isQuickRun) {
     const left = Object.values(checks).flatMap(({ leftToCi }) => leftToCi ?? [])
     console.log(
-      `Left to CI, or to CI=true npm test: the build, the types for browsers and of the last release, the lint rules that need types, .slow and most .int tests, a short list of .e2e tests, ${left.join(', ')}`,
+      `Left to CI, or to CI=true npm test: the build, the types for browsers, the lint rules that need types, .slow and most .int tests, a short list of .e2e tests, ${left.join(', ')}`,
     )
     console.log('To run all tests of what you have changed, name it: npm test -- packages/store')
   } else if (isPlainRun && !runsAll) {

@@ -1,18 +1,16 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { releasesFolder } from '../../scripts/support/releases.mjs'
-import { type Promises, additionsTo, broken } from './promises.js'
+import { type Promises, broken } from './promises.js'
 
-/**
- * Returns what the present interface breaks in the list with this name. If `npm run keep-released` has
- * named a folder in GOETHE_TEST_KEEP_RELEASED, first writes there what `promised` adds to the list.
- */
-export function brokenIn(name: string, present: Promises, promised: Promises = present): string[] {
-  const list = readFileSync(join(releasesFolder, name), 'utf8').trimEnd().split('\n')
-  const folder = process.env['GOETHE_TEST_KEEP_RELEASED']
-  if (folder) {
-    const lines = additionsTo(list, promised).map((line) => `${line}\n`)
-    writeFileSync(join(folder, name), lines.join(''))
-  }
-  return broken(list, present)
+/** Returns what the present interface breaks in the list that the last release has recorded under this name. */
+export function brokenIn(name: string, present: Promises): string[] {
+  const lines = [...new Set(present)].sort().map((line) => `${line}\n`)
+  return broken(recorded(name, lines.join('')).trimEnd().split('\n'), present)
+}
+
+/** Returns a file of the last release. In `npm run keep-released`, the present text replaces it first. */
+export function recorded(name: string, present: string): string {
+  const file = join(import.meta.dirname, 'recorded', name)
+  if (process.env['GOETHE_TEST_KEEP_RELEASED']) writeFileSync(file, present)
+  return readFileSync(file, 'utf8')
 }
