@@ -76,8 +76,8 @@ export const mutants: Mutant[] = [
     name: 'a server on PostgreSQL fails on an option of a later release',
     promise: 'Streams continue',
     file: `${source}/remote/stored-definition.ts`,
-    before: 'only(all, (name) => consumerOptionNames.includes(name))',
-    after: 'all',
+    before: '.filter(([name]) => consumerOptionNames.includes(name))',
+    after: '',
     tests: remote,
   },
   {

@@ -101,9 +101,15 @@ describe.skipIf(!hasPostgres)('the worker of a server', () => {
     const options = { maxInFlight: 3, limitEach: { by: 'tenant', concurrency: 1 } }
     const { schema, workers, worker, valueOf } = await open(options)
     const stored = await valueOf('definition::jsonb', 'remote_workers')
-    expect(stored.options).toEqual({ maxInFlight: 3 })
-    stored.laterOptions.ofTheNextRelease = true
-    await database.pool.query(`update ${schema}.remote_workers set definition = $1`, [stored])
-    expect((await workers.find(worker.stored.id))!.stored.definition.options).toEqual(options)
+    expect(stored.options).toEqual(options)
+    const ofOthers = [
+      { options: { ...options, ofTheNextRelease: true } },
+      { options: { maxInFlight: 3 }, laterOptions: { limitEach: options.limitEach } },
+    ]
+    for (const parts of ofOthers) {
+      const definition = { ...stored, ...parts }
+      await database.pool.query(`update ${schema}.remote_workers set definition = $1`, [definition])
+      expect((await workers.find(worker.stored.id))!.stored.definition.options).toEqual(options)
+    }
   })
 })
