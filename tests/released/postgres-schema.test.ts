@@ -3,7 +3,8 @@ import { schemaSql } from '../../packages/postgres/src/index.js'
 import { recorded } from './lists.js'
 
 const withoutComments = (sql: string) => sql.replaceAll(/--.*/g, '').replaceAll(/\s+/g, ' ')
-const versionOf = (sql: string) => Number(/schema_version\(\) returns .* select (\d+)/.exec(sql)![1])
+const versionOf = (sql: string) =>
+  Number(/schema_version\(\) returns .* select (\d+)/.exec(sql)![1])
 
 test('SQL that differs from that of the last release has a higher version', () => {
   const released = recorded('postgres-schema.sql', schemaSql())

@@ -1,4 +1,4 @@
-/** How long the appends of release 0.7 wait while the present code upgrades the schema of their log. */
+/** How long the appends of the last release wait while the present code upgrades the schema of their log. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type * as Postgres from '@goethe/postgres'
 import type * as ReleasedEngine from '../../../scripts/programs/released-engine.mjs'
@@ -14,7 +14,7 @@ const marginMs = 500
 
 export const upgrade: Workload = {
   name: 'upgrade',
-  title: 'upgrade of the schema under release 0.7',
+  title: 'upgrade of the schema under the last release',
   unit: 'ms',
   stocks: [],
   contestants: Object.entries(sizes).map(([name, events]) => ({
@@ -66,11 +66,11 @@ async function measure({ scale }: Run, events: number): Promise<Sample> {
   })
 }
 
-/** Builds the engine of the last release with an earlier schema from the git history. The script finds its files by its own address, so it is not bundled. */
+/** Builds the engine of the last release from the git history. The script finds its files by its own address, so it is not bundled. */
 async function earlierRelease(): Promise<typeof Postgres> {
   const script = new URL('../../scripts/programs/released-engine.mjs', import.meta.url).href
-  const { buildReleasedEngine, release07 } = (await import(script)) as typeof ReleasedEngine
-  return (await import(await buildReleasedEngine(release07))) as typeof Postgres
+  const { buildReleasedEngine } = (await import(script)) as typeof ReleasedEngine
+  return (await import(await buildReleasedEngine())) as typeof Postgres
 }
 
 /** Appends would take minutes. Each topic has ten events. For 20 events, there is a failed job and a scheduled event. */

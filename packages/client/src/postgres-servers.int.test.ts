@@ -304,7 +304,7 @@ describe.skipIf(!hasPostgres)('servers on PostgreSQL', () => {
         isReachable: true,
         address: database.server.address,
         schema,
-        schemaVersion: 6,
+        schemaVersion: 7,
         synchronousCommit: 'on',
       },
     })

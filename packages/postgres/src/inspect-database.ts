@@ -109,6 +109,7 @@ async function stateOf(query: Query, schema: string, audits: boolean): Promise<D
   const found = await inspectSchema(query, schema)
   if (found === undefined) return { ...server, log: undefined }
   if (found.isRenamed) throw renamedSchema(schema)
+  // Version 1 of the schema keeps no id.
   const id = found.logId ?? (found.version >= 2 ? await keptIdOf(query, schema) : undefined)
   if (id === undefined) return { ...server, log: undefined }
   const log = { id, schemaVersion: found.version, ...(await ask(logSql)) }

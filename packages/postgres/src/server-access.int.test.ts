@@ -37,7 +37,7 @@ describe.skipIf(!hasPostgres)('the secret for tickets', () => {
     expect(await secretOf(standby.address, schema)).toBe(original)
   })
 
-  test('stays the one of running servers through an upgrade, but not in copies from before or after it', async () => {
+  test('stays the one of version 1 of the schema through an upgrade, but not in copies from before or after it', async () => {
     const schema = database.newSchema()
     await database.pool.query(firstSchemaSql(schema))
     const { rows } = await database.pool.query(`select ${schema}.secret_of_servers('{}') as secret`)

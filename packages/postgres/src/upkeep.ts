@@ -48,7 +48,7 @@ export class Tidying {
     try {
       if (database.schemaVersion < schemaVersion) await database.reviewSchema()
       await database.catchUp()
-      // Only one process a minute gets true, and none on schema 1, which has no floors.
+      // Only one process a minute gets true.
       const hasTidied = await database.change('tidy', { answerMs: answerKeptMs })
       await this.#continueErasures()
       if (!hasTidied) return

@@ -1,8 +1,18 @@
-/** The SQL with which release 0.5 created its schema, which has version 1. */
+/** The SQL with which earlier releases have created their schemas. It needs no history of the repository. */
 import { readFileSync } from 'node:fs'
 
-const kept = new URL('../fixtures/schema-1.sql', import.meta.url)
-
+/** Version 1, which release 0.5 creates. */
 export function firstSchemaSql(schema: string): string {
-  return readFileSync(kept, 'utf8').replaceAll('"goethe"', `"${schema}"`)
+  return sqlIn('../fixtures/schema-1.sql').replaceAll('"goethe"', `"${schema}"`)
+}
+
+/** The schema of the last release, on which the present code runs too. */
+export function releasedSchemaSql(schema: string): string {
+  return sqlIn('../../../tests/released/recorded/postgres-schema.sql')
+    .replaceAll('"goethe"', `"${schema}"`)
+    .replaceAll(/(?<='|'goethe schema )goethe(?=')/g, schema)
+}
+
+function sqlIn(path: string): string {
+  return readFileSync(new URL(path, import.meta.url), 'utf8')
 }

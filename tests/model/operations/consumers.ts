@@ -45,7 +45,7 @@ export class Consumers {
         narrow: differ ? { types: types.slice(0, 1) } : query,
         wide: differ ? { types: types.slice(0, 2) } : query,
         orderBy: random.pick([undefined, undefined, 'topic', 'course']),
-        placesReplays: this.jobs !== undefined && !world.without.includes('schema2'),
+        placesReplays: this.jobs !== undefined,
         hold: (hasSetHold(world) && random.chance(0.3)) || undefined,
       })
     })
@@ -56,7 +56,7 @@ export class Consumers {
   }
 
   get #hasRetryNow(): boolean {
-    return !['jobs', 'retryNow', 'schema2'].some((name) => this.world.without.includes(name))
+    return !['jobs', 'retryNow'].some((name) => this.world.without.includes(name))
   }
 
   mayHold(topic: string): boolean {
@@ -177,8 +177,7 @@ export class Consumers {
   /** Adds a consumer with jobs that never succeed. Call it while no other caller works. */
   async troubleJobs(): Promise<void> {
     const { world, jobs } = this
-    // Version 1 of the schema in PostgreSQL does not keep these promises.
-    if (jobs === undefined || world.without.includes('schema2')) return
+    if (jobs === undefined) return
     const name = 'troubled'
     const everything = { topics: '*', narrow: undefined, wide: undefined, orderBy: undefined }
     const work = new Work(world.history, { name, ...everything, placesReplays: true })

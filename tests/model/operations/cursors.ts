@@ -196,7 +196,7 @@ export class Cursors {
   }
 }
 
-/** An earlier release lacks it, and so does an earlier schema in PostgreSQL. */
+/** An earlier release lacks it. */
 export function hasSetHold({ without }: World): boolean {
-  return !without.includes('setHold') && !without.includes('schema2')
+  return !without.includes('setHold')
 }

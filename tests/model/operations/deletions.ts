@@ -108,7 +108,7 @@ export class Deletions {
   }
 }
 
-/** An earlier release lacks them, and so does an earlier schema in PostgreSQL. */
+/** An earlier release lacks them. */
 export function hasDeleteConditions({ without }: World): boolean {
-  return !without.includes('deleteConditions') && !without.includes('schema2')
+  return !without.includes('deleteConditions')
 }

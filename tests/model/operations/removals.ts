@@ -89,9 +89,9 @@ export class Removals {
     const { world, holders } = this
     const { history, round } = world
     const settled = await Promise.allSettled(topics.map((topic) => this.#setRetention(topic)))
-    const changes = settled.flatMap((one) => {
+    const changes = settled.map((one) => {
       if (one.status === 'rejected') throw one.reason
-      return one.value ?? []
+      return one.value
     })
     const { upkeep } = world
     if (changes.length === 0 || upkeep === undefined) return
@@ -216,7 +216,6 @@ export class Removals {
     )
   }
 
-  /** Resolves with undefined if the log refuses. */
   async #setRetention(topic: string) {
     const { world } = this
     const { random } = world
@@ -231,25 +230,17 @@ export class Removals {
     const own = retention === null ? [] : [retention]
     this.#retentions.set(topic, [...(this.#retentions.get(topic) ?? []), ...own])
     const set = world.begin('setRetention', { topic, retention })
-    const call = world.log.setRetention(topic, retention)
-    // Only an earlier schema in PostgreSQL needs the topic.
-    const refusal = await this.#change(topic, set, call, () => true)
+    await world.end(set, world.log.setRetention(topic, retention))
     this.#retentions.set(topic, own)
-    return refusal === undefined ? { topic, retention, set } : undefined
+    return { topic, retention, set }
   }
 
-  /** A call that needs its topic to exist. If it `mayLackTopic`, its success proves nothing. */
-  async #change<Result>(
-    topic: string,
-    span: Span,
-    call: Promise<Result>,
-    mayLackTopic = (): boolean => false,
-  ) {
+  /** A call that needs its topic to exist. */
+  async #change<Result>(topic: string, span: Span, call: Promise<Result>) {
     const { history, round } = this.world
     const answer = await this.world.end(span, orCode(call, 'GOETHE_TOPIC_NOT_FOUND'))
     const exists = typeof answer !== 'string'
-    if (!exists || !mayLackTopic())
-      round.judges.push(() => judgeExistence(history, topic, exists, span))
+    round.judges.push(() => judgeExistence(history, topic, exists, span))
     return answer
   }
 }

@@ -4,12 +4,12 @@ import { isGoetheError } from '@goethe/core'
 import * as postgres from '@goethe/postgres'
 import type { Random } from '../../../packages/core/tests-support/random.js'
 import type { Pool } from '../../../packages/postgres/tests-support/driver.js'
-import { firstSchemaSql } from '../../../packages/postgres/tests-support/released-schema.js'
+import { releasedSchemaSql } from '../../../packages/postgres/tests-support/released-schema.js'
 
 const lockedTables = ['stored_events', 'marks', 'calls', 'cursors', 'deliveries', 'waiting']
 const lockNotAvailable = '55P03'
 
-let firstSchemas = 0
+let releasedSchemas = 0
 
 // Each process that opens an outdated schema warns of it.
 const { warn } = console
@@ -35,10 +35,10 @@ export async function block(pool: Pool, schema: string, random: Random): Promise
   }
 }
 
-/** Creates a schema as release 0.5 did, and returns its name. */
-export async function createFirstSchema(pool: Pool): Promise<string> {
-  const schema = `First-${process.pid}-${++firstSchemas}`
-  await pool.query(firstSchemaSql(schema))
+/** Creates a schema as the last release does, and returns its name. */
+export async function createReleasedSchema(pool: Pool): Promise<string> {
+  const schema = `Released-${process.pid}-${++releasedSchemas}`
+  await pool.query(releasedSchemaSql(schema))
   return schema
 }
 

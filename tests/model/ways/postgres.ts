@@ -3,7 +3,7 @@ import type { EventLogApi, GoetheError } from '@goethe/core'
 // Not by their names, because the clone of `--checkout` may lack the package.
 import * as postgres from '@goethe/postgres'
 import { check } from '../check.js'
-import { block, createFirstSchema, upgrade } from '../postgres/administrator.js'
+import { block, createReleasedSchema, upgrade } from '../postgres/administrator.js'
 import { Link } from '../postgres/link.js'
 import { type Database, databaseAt } from '../postgres/server.js'
 import type { Copy, Transaction, Upkeep, Way, WayOptions } from './way.js'
@@ -18,16 +18,16 @@ interface Process {
 /**
  * Several logs on one schema stand for processes, and each call goes to any of them. They close and die. In most
  * seeds they lose statements and answers all the time. That counts as no fault, because no caller may notice it.
- * Some seeds begin on version 1 of the schema, which is upgraded in the middle of their calls.
+ * Some seeds begin on the schema of the last release, which is upgraded in the middle of their calls.
  */
 export class PostgresWay implements Way {
   readonly isRemote = true
   readonly repeatsCalls = true
-  readonly lacks: readonly string[]
+  readonly lacks: readonly string[] = ['branches']
   readonly #database: Database
   #schema = ''
-  /** True while the log is in a schema that had version 1. No later seed reuses such a schema. */
-  #isOfFirstVersion: boolean
+  /** True while the log is in a schema that the last release has created. No later seed reuses such a schema. */
+  #isOfLastRelease: boolean
   /** The upgrade begins after so many more uses of a log. */
   #usesBeforeUpgrade = Infinity
   #upgrading: Promise<void> | undefined
@@ -38,8 +38,7 @@ export class PostgresWay implements Way {
 
   constructor(private readonly options: WayOptions) {
     this.#database = databaseAt(options.database!)
-    this.#isOfFirstVersion = options.random.chance(0.2)
-    this.lacks = this.#isOfFirstVersion ? ['branches', 'limitEach', 'schema2'] : ['branches']
+    this.#isOfLastRelease = options.random.chance(0.2)
     this.#lossShare = options.random.pick([0, 0.02, 0.1, 0.3])
   }
 
@@ -146,17 +145,17 @@ export class PostgresWay implements Way {
   async close(): Promise<void> {
     await this.#close(this.#processes)
     const { pool, schemas } = this.#database
-    if (this.#isOfFirstVersion) await pool.query(`drop schema "${this.#schema}" cascade`)
+    if (this.#isOfLastRelease) await pool.query(`drop schema "${this.#schema}" cascade`)
     else await schemas.giveBack(pool, this.#schema)
-    this.#isOfFirstVersion = false
+    this.#isOfLastRelease = false
     this.#usesBeforeUpgrade = Infinity
   }
 
   async #takeSchema(): Promise<void> {
     const { pool, schemas } = this.#database
     if (this.#processes.length > 0) await this.close()
-    this.#schema = this.#isOfFirstVersion ? await createFirstSchema(pool) : schemas.take()
-    if (this.#isOfFirstVersion) this.#usesBeforeUpgrade = this.options.random.int(5, 100)
+    this.#schema = this.#isOfLastRelease ? await createReleasedSchema(pool) : schemas.take()
+    if (this.#isOfLastRelease) this.#usesBeforeUpgrade = this.options.random.int(5, 100)
   }
 
   #beginUpgrade(): void {
@@ -181,7 +180,7 @@ export class PostgresWay implements Way {
     const link = new Link(this.#database.pool, random, trace)
     const log = await postgres.openPostgresLog(link, {
       schema: this.#schema,
-      createSchema: !this.#isOfFirstVersion,
+      createSchema: !this.#isOfLastRelease,
       // No machine is too slow for this.
       deadlineMs: 300_000,
       pollIntervalMs: random.pick([10, 30]),

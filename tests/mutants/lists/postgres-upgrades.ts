@@ -33,6 +33,15 @@ export const mutants: Mutant[] = [
     title: 'too new',
   },
   {
+    name: 'an export of a process that is too old goes ahead',
+    promise,
+    file: 'packages/postgres/sql/transfer/export.sql',
+    before: "perform goethe.check_caller(request - 'checksLog');",
+    after: 'null;',
+    tests: upgrade,
+    title: 'a release that is too old',
+  },
+  {
     name: 'a renamed schema is used as it is',
     promise,
     file: 'packages/postgres/src/schema/inspect-schema.ts',

@@ -3,7 +3,10 @@ import { defaultConfig, startServer } from '@goethe/server'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { freePort } from '../../../core/tests-support/free-ports.js'
 import { hasPostgres } from '../../../postgres/tests-support/postgres-server.js'
-import { firstSchemaSql } from '../../../postgres/tests-support/released-schema.js'
+import {
+  firstSchemaSql,
+  releasedSchemaSql,
+} from '../../../postgres/tests-support/released-schema.js'
 import { useDatabase } from '../../../postgres/tests-support/test-database.js'
 import { type RunOptions, jsonLines, runGoethe } from '../../tests-support/run-goethe.js'
 import { openLocalConsole } from '../opening/local-console.js'
@@ -136,17 +139,28 @@ describe.skipIf(!hasPostgres)('with a log in PostgreSQL', () => {
 
   test('the printed SQL creates a log', async () => {
     await database.pool.query((await goethe('postgres schema')).stdout)
-    expect(await results('postgres status')).toMatchObject([{ schema, log: { schemaVersion: 6 } }])
+    expect(await results('postgres status')).toMatchObject([{ schema, log: { schemaVersion: 7 } }])
   })
 
-  test('--apply upgrades the schema of an earlier release, and no other command does', async () => {
-    await database.pool.query(firstSchemaSql(schema))
+  test('--apply upgrades the schema of the last release, and no other command does', async () => {
+    await database.pool.query(releasedSchemaSql(schema))
     expect((await goethe('append orders one')).code).toBe(0)
-    expect(await results('postgres status')).toMatchObject([{ log: { schemaVersion: 1 } }])
+    expect(await results('postgres status')).toMatchObject([{ log: { schemaVersion: 6 } }])
     expect((await goethe('postgres schema --apply')).stdout).toContain(
-      'from version 1 to version 6',
+      'from version 6 to version 7',
     )
     expect(await results('read orders')).toHaveLength(1)
+  })
+
+  test('a command refuses a schema that is too old, and --apply upgrades it', async () => {
+    await database.pool.query(firstSchemaSql(schema))
+    expect(await goethe('append orders one')).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/Stop all processes.*postgres schema --apply/s),
+    })
+    expect(await results('postgres status')).toMatchObject([{ log: { schemaVersion: 1 } }])
+    expect((await goethe('postgres schema --apply')).stdout).toContain('from version 1 to')
+    expect((await goethe('append orders one')).code).toBe(0)
   })
 
   test('--apply creates a log once, and the doctor checks it', async () => {

@@ -53,8 +53,9 @@ function schemaCommand(shell: Shell): Command {
   return withManual(command, {
     details: [
       `Without --apply, the command does not connect to a database. The SQL upgrades any earlier version
-of the schema, also while processes use the log, and a second run does no harm. Run it as the owner
-of the schema. It needs no superuser and no extension.`,
+of the schema, and a second run does no harm. Processes of this release and of the previous one can
+go on meanwhile; stop older ones first. Run it as the owner of the schema. It needs no superuser and
+no extension.`,
     ],
     examples: [
       ['goethe postgres schema > goethe.sql', 'write a file for your own migrations'],

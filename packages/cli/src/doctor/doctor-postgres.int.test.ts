@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { applicationRole } from '../../../postgres/tests-support/administration.js'
 import { hasPostgres } from '../../../postgres/tests-support/postgres-server.js'
-import { firstSchemaSql } from '../../../postgres/tests-support/released-schema.js'
+import {
+  firstSchemaSql,
+  releasedSchemaSql,
+} from '../../../postgres/tests-support/released-schema.js'
 import { useDatabase } from '../../../postgres/tests-support/test-database.js'
 import { examinePostgres } from './doctor-postgres.js'
 
@@ -91,12 +94,15 @@ describe.skipIf(!hasPostgres)('the doctor for a log in PostgreSQL', () => {
     )
   })
 
-  test('names the command for an outdated schema', async () => {
+  test.each([
+    ['an outdated schema', releasedSchemaSql, 'warning schema: .*lacks the fixes'],
+    ['a schema that is too old', firstSchemaSql, 'bad schema: .*version 1.*Stop all processes'],
+  ])('names the command for %s', async (_, sqlOf, problem) => {
     const schema = database.newSchema()
-    await database.pool.query(firstSchemaSql(schema))
+    await database.pool.query(sqlOf(schema))
     expect(await problemsOf(schema)).toEqual([
       expect.stringMatching(
-        `^warning schema: .*version 1.*goethe postgres schema --apply --postgres-schema ${schema}`,
+        `^${problem}.*goethe postgres schema --apply --postgres-schema ${schema}`,
       ),
     ])
   })

@@ -103,8 +103,7 @@ begin
   update goethe.instances set last_call = (request->>'call')::bigint, outcome = refused,
     lives_until = now() + (request->>'silenceMs')::int * interval '1 ms',
     left_at = case when jsonb_exists(request, 'leaves') then c.clock_at end,
-    -- A server of release 0.5 may take the acks of a worker with this option, and does not send it.
-    limit_each = coalesce(request->'limitEach', limit_each)
+    limit_each = request->'limitEach'
   where ctid = (select * from goethe.row_of_instance(c.number, request->>'instance')) returning limit_each into own;
   if own is not null or c.limit_by is not null then
     step := goethe.gather_key_limits(c);

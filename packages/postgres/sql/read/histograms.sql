@@ -10,8 +10,8 @@
 create function goethe.bucket_end(id bigint, request jsonb) returns numeric language plpgsql stable as $$
 declare
   unit text := request->>'calendarUnit';
-  width numeric := coalesce(request->>'bucketNs', request->>'intervalNs');
-  origin numeric := coalesce(request->>'originNs', '0');
+  width numeric := request->>'bucketNs';
+  origin numeric := request->>'originNs';
 begin
   if unit is null then return id::numeric + width - mod(mod(id - origin, width) + width, width) - 1; end if;
   return 1e9 * extract(epoch from
@@ -25,7 +25,7 @@ language plpgsql stable as $$
 declare
   first_event record;
   last_event record;
-  width bigint := coalesce(request->>'bucketNs', request->>'intervalNs');
+  width bigint := request->>'bucketNs';
 begin
   events := 0;
   ends := 0;

@@ -79,7 +79,8 @@ $$;
 -- What the poll of a process wants to know: the last mark, the last id, the number of the last change without an
 -- event, and when the first scheduled event is due.
 -- `topics` are those with events above { after }; null if there are too many events to look at.
--- Pending events raise the last id, so that each release takes them for events without a mark, and has them placed.
+-- Pending events raise the last id, so that a process takes them for events without a mark, and has
+-- them placed.
 create function goethe.news(request jsonb) returns jsonb language plpgsql stable with fixed plans as $$
 declare
   mark bigint := goethe.last_mark();

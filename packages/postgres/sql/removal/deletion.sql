@@ -4,9 +4,9 @@
 --
 -- A plain deletion is an erasure from its start (erasure.sql), so another process finishes it if its caller dies.
 --
--- A deletion with conditions checks them in each step, under the locks that keep appends and new holds out. It becomes an
--- erasure only in its last step, when just the dead letters are left to redact. So no other process removes an event or
--- a scheduled event on its behalf, and a release that does not know the conditions cannot ignore them.
+-- A deletion with conditions checks them in each step, under the locks that keep appends and new
+-- holds out. It becomes an erasure only in its last step, when just the dead letters are left to
+-- redact. So no other process removes an event or a scheduled event on its behalf.
 
 -- Whether the log has anything of a topic: events, a retention, or scheduled events.
 create function goethe.can_delete(of_topic text) returns boolean language plpgsql stable as $$

@@ -2,7 +2,7 @@
 --
 -- A trim cannot do that itself, because it must not lock a cursor after the log. So its process
 -- calls these functions after each step. Once a minute, one process also calls them for all topics,
--- because the process of a trim may die, or run an earlier release.
+-- because the process of a trim may die.
 --
 -- A leased delivery keeps its lanes until its lease ends; see erased-work.sql. A delivery that has
 -- only a key of `limitEach` keeps nothing back, so a trim leaves it to the workers.

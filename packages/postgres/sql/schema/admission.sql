@@ -1,9 +1,10 @@
 -- What each change checks first: whether its process may still use this schema, and whether the log has its first rows.
 --
--- Each request has { knows }, the newest version of the schema that its process knows, and { openedLog }, the id of the
--- log that it has opened. A request without them comes from release 0.5. With { checksLog }, a change is refused if the
--- schema has another log now; log-identity.ts decides what follows.
+-- Each request has { knows }, the newest version of the schema that its process knows, and
+-- { openedLog }, the id of the log that it has opened. With { checksLog }, a change is refused if
+-- the schema has another log now; log-identity.ts decides what follows.
 
+-- A request without { knows } counts as one of version 1, so it is refused.
 create function goethe.knows_enough(request jsonb, oldest_version int) returns boolean language sql immutable as $$
   select coalesce((request->>'knows')::int, 1) >= oldest_version
 $$;
@@ -16,7 +17,9 @@ declare
 begin
   select oldest_version, id into oldest, log_id from goethe.log;
   if not goethe.knows_enough(request, oldest) then
-    raise 'The log needs a program that knows version % of its schema, but this one knows only version %',
+    -- The process adds the advice to upgrade Goethe.
+    raise 'The log needs a program that knows version % of its schema, but this one knows only '
+      'version %. A newer release has upgraded the schema, so stop all processes of this one',
       oldest, coalesce(request->>'knows', '1') using errcode = 'GT020';
   end if;
   if (request->'checksLog')::boolean and log_id <> (request->>'openedLog')::uuid then

@@ -140,9 +140,8 @@ begin
   return goethe.is_behind(case when not found then '{}'::int[] end);
 end $$;
 
--- Places the events that an ended process has left, when another one opens the log. Processes of
--- release 0.5 get here too. The log must open even if it is locked or damaged, so a failure leaves
--- the events to a later call.
+-- Places the events that an ended process has left, when another one opens the log. The log must
+-- open even if it is locked or damaged, so a failure leaves the events to a later call.
 create function goethe.place_on_opening(request jsonb)
 returns void language plpgsql set lock_timeout = '1s' as $$
 begin

@@ -4,8 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { steadyLevel } from '../../../core/tests-support/unsteady-level.js'
 import { move, problemsOf } from '../../tests-support/exports.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
-import { hasReleasedEngine, released06 } from '../../tests-support/released-engine.js'
-import { firstSchemaSql } from '../../tests-support/released-schema.js'
+import { hasReleasedEngine, releaseWithSchema } from '../../tests-support/released-engine.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { nextOf, untilIdle } from '../../tests-support/workers.js'
 import { upgradeSchema } from '../index.js'
@@ -59,15 +58,21 @@ describe.skipIf(!hasPostgres)('a consumer with a backlog', () => {
     'the deletion of its topic': { length: 2000, run: (log) => log.deleteTopic('jobs') },
   }
 
-  test.each(Object.entries(changes))(
+  test.for(Object.entries(changes))(
     "does linear work for %s, and none of it under the log's lock",
-    async (_, { run, topics = 'jobs', length = 300, isOfFirstVersion = false }) => {
+    async ([, { run, topics = 'jobs', length = 300, isOfFirstVersion = false }], { skip }) => {
+      skip(isOfFirstVersion && !hasReleasedEngine)
       const schema = database.newSchema()
-      if (isOfFirstVersion) await database.pool.query(firstSchemaSql(schema))
-      const log = await database.open({ schema, createSchema: !isOfFirstVersion })
-      await log.append('jobs', [job('dead', 'stuck'), ...Array<object>(length).fill(job('stuck'))])
-      await work(log, topics)
-      if (isOfFirstVersion) await upgradeSchema(database.pool, { schema })
+      const writer = isOfFirstVersion
+        ? await (await releaseWithSchema(1)).openPostgresLog(database.pool, { schema })
+        : await database.open({ schema })
+      await writer.append('jobs', [
+        job('dead', 'stuck'),
+        ...Array<object>(length).fill(job('stuck')),
+      ])
+      await work(writer, topics)
+      await writer.close()
+      const log = await database.open({ schema })
       // The trigger samples the changed deliveries. A session's counters also have its recent transactions.
       await database.pool.query(`
         create table ${schema}.samples (xid bigint, is_locked boolean, entries bigint);
@@ -135,7 +140,8 @@ describe.skipIf(!hasPostgres)('a consumer with a backlog', () => {
     'leaves its heir exactly the open jobs, also after an upgrade and a move',
     async () => {
       const schema = database.newSchema()
-      await using earlier = await released06.openPostgresLog(database.pool, { schema })
+      const { openPostgresLog } = await releaseWithSchema(2)
+      await using earlier = await openPostgresLog(database.pool, { schema })
       const open = await inherit(earlier, 470)
       await earlier.close()
       await upgradeSchema(database.pool, { schema })

@@ -106,7 +106,7 @@ describe.skipIf(!hasPostgres)('a backlog under limitEach in PostgreSQL', () => {
 
   test('loses the keys of removed events in steps of an erasure', async () => {
     const { log, call, countKeys } = await openBacklog(byTenant, 1100)
-    // A trim leaves the keys behind if its process dies, or runs an earlier release.
+    // A trim leaves the keys behind if its process dies.
     const throughId = String((await log.seek('jobs', 1099))!.id)
     const trim = { topic: 'jobs', throughId, producerExpiryMs: 1e6 }
     for (const count of [1000, 99]) expect(await call('trim', trim)).toMatchObject({ count })

@@ -4,11 +4,10 @@ import { manualClock } from '@goethe/core/testing'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { faultyPool } from '../../tests-support/faulty-pool.js'
 import { hasPostgres } from '../../tests-support/postgres-server.js'
-import { firstSchemaSql } from '../../tests-support/released-schema.js'
+import { hasReleasedEngine, releaseWithSchema } from '../../tests-support/released-engine.js'
 import { checkQueues } from '../../tests-support/queue-invariants.js'
 import { useDatabase } from '../../tests-support/test-database.js'
 import { ask, nextOf, numbers, patiently } from '../../tests-support/workers.js'
-import { upgradeSchema } from '../index.js'
 
 const dead = { maxAttempts: 9, deadLetter: 'dead' }
 const ordered = { orderBy: 'lane', ...dead }
@@ -94,18 +93,22 @@ describe.skipIf(!hasPostgres)('the turns of jobs in PostgreSQL', () => {
     expect((await database.pool.query(`table ${log.schema}.lanes`)).rows).toEqual([])
   })
 
-  test('let a replay pass a postponed job from before the upgrade', async () => {
-    const schema = database.newSchema()
-    await database.pool.query(firstSchemaSql(schema))
-    const log = await database.open({ schema, createSchema: false })
-    await log.append('jobs', inLanes('a1', 'a2'))
-    const consumer = log.consumer('jobs', 'worker', ordered)
-    await (await nextOf(consumer)).nack({ permanent: true })
-    await (await nextOf(consumer)).postpone({ delayMs: 3_600_000 })
-    await upgradeSchema(database.pool, { schema })
-    await log.replayDeadLetters('dead')
-    expect(await finish([consumer], 1)).toBe('a1')
-  })
+  test.skipIf(!hasReleasedEngine)(
+    'let a replay pass a job that was postponed on version 1 of the schema',
+    async () => {
+      const schema = database.newSchema()
+      const { openPostgresLog } = await releaseWithSchema(1)
+      await using earlier = await openPostgresLog(database.pool, { schema })
+      await earlier.append('jobs', inLanes('a1', 'a2'))
+      const consumer = earlier.consumer('jobs', 'worker', ordered)
+      await (await nextOf(consumer)).nack({ permanent: true })
+      await (await nextOf(consumer)).postpone({ delayMs: 3_600_000 })
+      await earlier.close()
+      const log = await database.open({ schema })
+      await log.replayDeadLetters('dead')
+      expect(await finish([log.consumer('jobs', 'worker', ordered)], 1)).toBe('a1')
+    },
+  )
 
   test('end with a dead letter if the last attempt keeps its extensions from the database', async () => {
     const clock = manualClock()

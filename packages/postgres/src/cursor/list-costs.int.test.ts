@@ -15,7 +15,7 @@ describe.skipIf(!hasPostgres)('the cost of looking at consumers', () => {
     const sum = `select sum(pg_stat_get_xact_blocks_fetched(oid))::int from pg_class where relnamespace = $1::regnamespace`
     try {
       await client.query('begin')
-      await client.query(`select ${schema}.${operation}($1)`, [{ knows: 2, ...request }])
+      await client.query(`select ${schema}.${operation}($1)`, [request])
       return (await client.query(sum, [schema])).rows[0].sum
     } finally {
       client.release(true)

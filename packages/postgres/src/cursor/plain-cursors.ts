@@ -18,7 +18,7 @@ export interface StoredQueue {
   oldestWaitingAt?: Id
 }
 
-/** The waiting events of those cursors that read with a query, by 'TOPICS:CONSUMER'. It needs version 2 of the schema. */
+/** The waiting events of those cursors that read with a query, by 'TOPICS:CONSUMER'. */
 export async function queuesByQuery(
   database: Database,
   names: readonly string[],

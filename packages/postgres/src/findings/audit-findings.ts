@@ -1,5 +1,6 @@
 /** Turns the audit of a log in PostgreSQL into findings. */
 import { type Finding, bad, good, warning } from '@goethe/core/engine'
+import { lateUpgradeAdvice, oldestUsableVersion } from '../database/versions.js'
 import type { LogAudit, MissingRight } from '../schema/audit-log.js'
 
 const namesMax = 4
@@ -25,6 +26,13 @@ export function schemaFinding(schema: string, version: number, audit: LogAudit):
   }
   if (missingRoutines.length > 0)
     return bad('schema', `${subject} lacks these routines: ${listOf(missingRoutines)}.`, apply)
+  if (version < oldestUsableVersion) {
+    return bad(
+      'schema',
+      `${subject} has version ${version}, but this Goethe needs at least version ${oldestUsableVersion}.`,
+      `${lateUpgradeAdvice(schema)}.`,
+    )
+  }
   if (version >= newestSchemaVersion) return good('schema', `${subject} has version ${version}.`)
   return warning(
     'schema',

@@ -147,7 +147,7 @@ export class Watcher {
         after: after === undefined ? undefined : textOfId(after),
       })
       const { mark, change } = (this.#last = {
-        mark: BigInt(answer.mark ?? 0),
+        mark: BigInt(answer.mark),
         change: answer.change,
       })
       for (const waiter of waiters) this.#tell(waiter, mark, change, answer.topics)
@@ -155,7 +155,7 @@ export class Watcher {
         this.#isDue ||= !waiters.has(waiter) && this.#knowsMoreThan(waiter.interest)
       }
       if (answer.dueInMs !== null) onDue(answer.dueInMs)
-      await this.#markLeftEvents(mark, BigInt(answer.lastId ?? 0))
+      await this.#markLeftEvents(mark, BigInt(answer.lastId))
     } catch (error) {
       if (isGoetheError(error, 'GOETHE_UNAVAILABLE')) onError(error)
       else this.#fail(error)

@@ -16,7 +16,7 @@ export interface ConsumerOperations {
       | (Joined & {
           warning: JoinWarning | null
           narrowedAfter: Id | null
-          hasOldHold?: boolean
+          hasOldHold: boolean
           lost?: number
         })
       | { waits: true; change: number }
@@ -29,7 +29,7 @@ export interface ConsumerOperations {
   }
   wakes_of: {
     request: { waiters: readonly Waiter[] }
-    answer: { change: number; wakes: readonly boolean[]; dueMs?: readonly (number | null)[] }
+    answer: { change: number; wakes: readonly boolean[]; dueMs: readonly (number | null)[] }
   }
   heartbeat: {
     request: {
@@ -42,7 +42,7 @@ export interface ConsumerOperations {
   }
   consumer_rest: {
     request: CursorName & { query?: Query; waitsForRetries?: Flag; stepsMax: number }
-    answer: { isIdle: boolean; isBehind?: boolean; hasPassed: boolean; change: number }
+    answer: { isIdle: boolean; isBehind: boolean; hasPassed: boolean; change: number }
   }
   catch_up: { request: CursorName & { stepsMax: number }; answer: void }
   settle_letters: {

@@ -29,7 +29,6 @@ export interface CursorOperations {
   delete_cursor: { request: CursorName; answer: void }
   set_hold: { request: CursorName & { hold: boolean }; answer: boolean | 'new' }
   pause_consumer: { request: CursorName & { isPaused: boolean }; answer: boolean }
-  /** Since version 6 of the schema. */
   find_delayed: {
     request: CursorName & {
       query?: Query
@@ -39,7 +38,6 @@ export interface CursorOperations {
     }
     answer: { ids: readonly Id[]; after: DelayPosition | null } | null
   }
-  /** Since version 6 of the schema. */
   end_delays: { request: CursorName & { ids: readonly Id[] }; answer: number }
   cursor_position: { request: CursorName; answer: Id | null }
   describe_position: { request: CursorName; answer: (StoredPosition & { updatedAt: Id }) | null }
@@ -83,8 +81,8 @@ interface DescribedConsumer {
   readonly running: readonly RunningDelivery[]
   readonly delayed: readonly DelayedDelivery[]
   readonly handled: ConsumerDescription['handled'] | null
-  /** Version 1 of the schema does not answer it. */
-  readonly backlog?: StoredBacklog | null
+  /** Null unless the request asks for it. */
+  readonly backlog: StoredBacklog | null
 }
 
 export interface StoredBacklog extends Omit<FoundBacklog, 'waiting'> {

@@ -2,8 +2,8 @@
  * The border between TypeScript and SQL: each function `(request jsonb) returns jsonb` that a process calls, with the
  * types of its request and its answer. operations.slow.test.ts compares this table with the SQL.
  *
- * A process of an earlier release calls the same functions, so requests and answers only grow. An earlier schema does
- * not know a new field of an answer, so such a field is optional.
+ * A process of the previous release calls the same functions, so all that it sends and reads must stay. The schema of
+ * that release does not know a new field of an answer, so such a field is optional.
  */
 import type { ConsumerOperations } from './consumers.js'
 import type { CursorOperations } from './cursors.js'

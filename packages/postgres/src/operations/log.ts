@@ -6,21 +6,17 @@ export interface LogOperations {
   describe_log: { request: NoRequest; answer: LogFacts }
   set_interval: { request: { intervalMs: number }; answer: number }
   tidy: { request: { answerMs: number }; answer: true | null }
-  /** Since version 2 of the schema. */
   unsound_cursors: { request: NoRequest; answer: readonly CursorName[] }
-  /** Since version 2 of the schema. */
   repair_floors: { request: CursorName; answer: void }
   mark_left_events: { request: NoRequest; answer: void }
   news: { request: { after?: Id | undefined }; answer: PollAnswer }
   staged_outcome: { request: OutcomeRequest; answer: StagedOutcome }
   replicated_outcome: { request: OutcomeRequest; answer: StagedOutcome }
-  /** Since version 2 of the schema. */
   watch_commits: {
     request: { xids: readonly string[]; roundMsMin?: number | undefined }
     answer: { ended: readonly string[]; arePlaced: boolean }
   }
   secret_of_servers: { request: NoRequest; answer: string | null }
-  /** Since version 2 of the schema. */
   add_secret: { request: NoRequest; answer: void }
   describe_progress: {
     request: NoRequest
@@ -38,14 +34,13 @@ export interface LogFacts {
   readonly id: string
   readonly intervalMs: number
   readonly durability: Durability
-  /** False if the process may only read. Since version 2 of the schema. */
-  readonly mayPlace?: boolean | undefined
+  /** False if the process may only read. */
+  readonly mayPlace: boolean
 }
 
 export interface PollAnswer {
-  /** Both are null if somebody has emptied the tables of a schema of version 1. */
-  readonly mark: Id | null
-  readonly lastId: Id | null
+  readonly mark: Id
+  readonly lastId: Id
   readonly change: number
   readonly topics: readonly string[] | null
   readonly dueInMs: number | null

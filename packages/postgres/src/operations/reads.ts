@@ -30,8 +30,8 @@ export interface ReadOperations {
       after: Id
       through: Id
       intervalNs: string
-      /** The width of a bucket, and either the start of any bucket or their unit. Release 0.5 sends none of them. */
-      bucketNs?: string
+      /** The width of a bucket, and either the start of any bucket or their unit. */
+      bucketNs: string
       originNs?: string
       calendarUnit?: 'month' | 'year'
     }

@@ -23,7 +23,7 @@ export interface RemoteOperations {
         holder?: string | undefined
         earliest?: Id | undefined
         /** The last number that the server has seen of this worker. */
-        usedTo?: number
+        usedTo: number
         maxInFlight: number
         actions: Readonly<Record<number, ActionRow>>
         burials: readonly SettlementRow[]

@@ -26,8 +26,8 @@ export interface AppendRequest {
 }
 
 export interface ExportStart {
-  /** Whether the part 'retentions' may have rows. Versions 1 and 2 of the schema lack both. */
-  readonly hasRetentions?: boolean
+  /** Whether the part 'retentions' may have rows. */
+  readonly hasRetentions: boolean
   readonly lastId: Id
   readonly mark: Id
   readonly spans: readonly SpanRow[]

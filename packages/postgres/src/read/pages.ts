@@ -3,7 +3,7 @@ import { type LogEvent, isGoetheError, nextTurn } from '@goethe/core/engine'
 import type { Row } from '../database/attempt.js'
 import type { Database } from '../database/database.js'
 import { eventsOf } from '../database/event-rows.js'
-import { idMax, textOfId } from '../database/ids.js'
+import { textOfId } from '../database/ids.js'
 import { lockIdsOfSearch } from '../database/lock-ids.js'
 import { pageBytesMax, readStatementsMax, readsPerStatementMax } from '../limits.js'
 import type { Search } from '../operations/fields.js'
@@ -124,14 +124,12 @@ function mayBeLong({ search, removal }: PageRequest): boolean {
 
 function pageOf({ countMax }: PageRequest, row: Row): Page {
   const events = eventsOf(row['lines']!, row['payloads']!)
-  const through = BigInt(row['through']!)
   const bytes = Number(row['bytes'] ?? 0)
   return {
     events,
     bytes,
     isFull: events.length === countMax || bytes >= pageBytesMax,
-    // On version 1 of the schema, emptied tables have no mark to bound the request.
-    through: through === idMax ? 0n : through,
+    through: BigInt(row['through']!),
     removal: row['removal']!,
     isTorn: row['torn'] !== null,
   }

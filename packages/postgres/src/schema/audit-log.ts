@@ -1,7 +1,7 @@
 /** Finds what would stop an append, a worker or the upkeep although the log opens. It changes nothing. */
 import type { Query } from '../database/attempt.js'
 import { inSchema } from '../database/schema-name.js'
-import { schemaVersion } from '../database/versions.js'
+import { oldestUsableVersion, schemaVersion } from '../database/versions.js'
 import { routinesSql } from './routines.js'
 import { steps } from './steps.js'
 
@@ -90,7 +90,7 @@ export async function auditLog(query: Query, schema: string, version: number): P
     relations,
   )
   const canLook =
-    version >= 2 &&
+    version >= oldestUsableVersion &&
     missingRoutines.length + missingRelations.length === 0 &&
     !found.missingRights.some(({ right }) => right === 'select' || right === 'execute')
   return {

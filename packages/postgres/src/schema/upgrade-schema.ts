@@ -21,7 +21,7 @@ const otherUpgradeMs = 60_000
 
 /**
  * Runs the SQL of `schemaSql`, as `goethe postgres schema --apply` does. It creates the log or upgrades it, and repairs
- * its routines. Processes that use the log may go on running.
+ * its routines. Processes of this release and of the previous one may go on running. Stop older ones first.
  *
  * It tries once. It rejects with GOETHE_UNAVAILABLE if a long transaction such as a dump is in the way, and otherwise
  * as `openPostgresLog` does.
