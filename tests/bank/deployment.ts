@@ -6,16 +6,7 @@ import { type Host, type Input, perform } from './application.js'
 
 export interface Library {
   readonly define: typeof workflows
-  /** A version from '0.6' on, or 'present'. */
-  readonly release: string
-}
-
-export function hasStrictRuns(release: string): boolean {
-  return release !== '0.6' && release !== '0.7'
-}
-
-export function hasUndos(release: string): boolean {
-  return hasStrictRuns(release) && release !== '0.8' && release !== '0.9'
+  readonly isPresent: boolean
 }
 
 function performing(host: Host): Definitions {
@@ -33,7 +24,7 @@ export class Deployment {
     machine: Machine,
     libraries: readonly Library[],
     host: Omit<Host, 'isDead'>,
-    definitionsOf: (host: Host, release: string) => Definitions = performing,
+    definitionsOf: (host: Host) => Definitions = performing,
   ) {
     this.machine = machine
     this.#host = { isDead: false, ...host }
@@ -41,11 +32,11 @@ export class Deployment {
       if (this.#host.isDead || String(error).includes('leaves such runs to other workers')) return
       host.judge.findings.add('error', String((error as Error).stack))
     }
-    this.flows = libraries.map(({ define, release }) =>
-      define(machine.log, definitionsOf(this.#host, release), {
+    this.flows = libraries.map(({ define }) =>
+      define(machine.log, definitionsOf(this.#host), {
         watch: ['signals'],
         onError,
-        ...(hasStrictRuns(release) && { strict: host.isStrict }),
+        strict: host.isStrict,
       }),
     )
   }

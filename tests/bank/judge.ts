@@ -61,9 +61,8 @@ export class Judge {
     return this.#requests.get(runId) ?? 0
   }
 
-  /** `canInsist` is false for release 0.6, which stores only the first request. */
-  async cancel(runId: string, request: () => Promise<boolean>, canInsist: boolean): Promise<void> {
-    const count = canInsist && this.#goneOn.has(runId) ? 2 : 1
+  async cancel(runId: string, request: () => Promise<boolean>): Promise<void> {
+    const count = this.#goneOn.has(runId) ? 2 : 1
     if (await request()) this.#requests.set(runId, Math.max(count, this.requestsFor(runId)))
   }
 

@@ -18,17 +18,16 @@ const { values: options } = parseArgs({
     undos: { type: 'boolean', default: false },
     /** Makes each seed a saga, and not only each fourth. */
     sagas: { type: 'boolean', default: false },
-    release: { type: 'string', default: '0.11' },
-    /** The URL of the module of that release. */
+    /** The URL of the module of the last release. */
     released: { type: 'string' },
   },
 })
 
 async function librariesOf(name: string): Promise<Library[]> {
-  const present = { define: workflows, release: 'present' }
+  const present = { define: workflows, isPresent: true }
   if (name === 'present') return [present]
   const { workflows: define } = (await import(options.released!)) as { workflows: typeof workflows }
-  const released = { define, release: options.release }
+  const released = { define, isPresent: false }
   if (name === 'mixed') return [present, released]
   if (name === 'released') return [released]
   throw new Error(`--way must be present, mixed or released; got ${name}`)
@@ -36,7 +35,7 @@ async function librariesOf(name: string): Promise<Library[]> {
 
 function scenarioOf(seed: number): Scenario | UndoScenario {
   const random = new Random(seed)
-  if (options.undos || (seed % 8 === 2 && !options.sagas && options.way !== 'released'))
+  if (options.undos || (seed % 8 === 2 && !options.sagas))
     return new UndoScenario(random, libraries, findings)
   return new Scenario(random, libraries, findings, options.sagas || seed % 4 === 0)
 }
@@ -47,7 +46,7 @@ function giveUp(seed: number): never {
 }
 
 const libraries = await librariesOf(options.way)
-const way = options.way === 'present' ? '' : ` --way ${options.way} --release ${options.release}`
+const way = options.way === 'present' ? '' : ` --way ${options.way}`
 const first = Number(options.from ?? Math.floor(Math.random() * 2 ** 31))
 const count = Number(options.seeds ?? (options.from === undefined ? 2000 : 1))
 const ends = new Map<string, number>()

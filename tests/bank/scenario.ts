@@ -7,7 +7,7 @@ import {
   boot,
 } from '../../packages/workflows/tests-support/memory-image.js'
 import { passTurns } from './application.js'
-import { Deployment, type Library, hasStrictRuns } from './deployment.js'
+import { Deployment, type Library } from './deployment.js'
 import type { Findings } from './findings.js'
 import { Judge } from './judge.js'
 import { generateSaga } from './sagas.js'
@@ -57,13 +57,9 @@ export class Scenario {
         ? 'nowhere'
         : random.pick(['nowhere', 'nowhere', 'inLoops', 'inLoops', 'everywhere']),
       hasReleases: random.chance(0.4),
-      hasNewOptions: libraries[0]!.release !== '0.6',
     }
     const task = isSaga ? undefined : generate(random, this.#style)
-    this.#isStrict =
-      random.chance(0.6) &&
-      this.#style.repeatsNames === 'nowhere' &&
-      hasStrictRuns(libraries[0]!.release)
+    this.#isStrict = random.chance(0.6) && this.#style.repeatsNames === 'nowhere'
     this.#task = task ?? generateSaga(random, this.#style.hasReleases, this.#isStrict)
     const items = (fits: (task: Task) => boolean): string[] =>
       tasksIn(this.#task).flatMap((task) => (fits(task) ? task.item : []))
@@ -80,7 +76,7 @@ export class Scenario {
     await this.#deploy(await boot())
     try {
       const end = await this.#round(1)
-      const reusesId = !this.#isSaga && this.#style.hasNewOptions && this.#random.chance(0.1)
+      const reusesId = !this.#isSaga && this.#random.chance(0.1)
       return reusesId && this.#findings.faults.size === 0 ? await this.#round(2) : end
     } finally {
       if (this.#findings.faults.size > 0) await this.#deployment.traceJournal()
@@ -95,11 +91,9 @@ export class Scenario {
   async #round(round: number): Promise<string> {
     const random = this.#random
     this.#judge.forgetJournal()
-    // Release 0.6 does not see a run during its delay.
-    const mayDelay = this.#libraries.every(({ release }) => release !== '0.6')
     const options = {
       ...(round > 1 && { reuse: 'ended' as const }),
-      ...(random.chance(0.1) && mayDelay && { delayMs: 1000 }),
+      ...(random.chance(0.1) && { delayMs: 1000 }),
     }
     await this.#flows.start('perform', id, { round, task: this.#task }, options)
     this.#backup = this.#deployment.machine.image()
@@ -113,8 +107,7 @@ export class Scenario {
     }
     const status = await this.#finish()
     await this.#checkNotes()
-    // The workers of earlier releases cut clean-ups short.
-    if (this.#isSaga && this.#libraries.length === 1) await this.#checkRefunds(round)
+    if (this.#isSaga) await this.#checkRefunds(round)
     return this.#checkEnd(round, status)
   }
 
@@ -137,8 +130,8 @@ export class Scenario {
     const random = this.#random
     const { machine } = this.#deployment
     const flows = random.pick(this.#deployment.flows)
-    const { release } = this.#libraries[this.#deployment.flows.indexOf(flows)]!
-    this.#findings.trace.push(release === 'present' ? action : `${action} (release ${release})`)
+    const { isPresent } = this.#libraries[this.#deployment.flows.indexOf(flows)]!
+    this.#findings.trace.push(isPresent ? action : `${action} (earlier release)`)
     switch (action) {
       case 'time':
         return machine.clock.advance(random.pick([1000, 5000, 20_000]))
@@ -149,7 +142,7 @@ export class Scenario {
       case 'retry':
         return flows.retry(id)
       case 'cancel':
-        return this.#judge.cancel(id, () => flows.cancel(id), release !== '0.6')
+        return this.#judge.cancel(id, () => flows.cancel(id))
       case 'release':
         await this.#deployment.closeWorkers()
         this.#release = (this.#release + 1) % 3

@@ -43,8 +43,6 @@ export interface Style {
   /** Where the items use the same names for their operations. */
   readonly repeatsNames: 'nowhere' | 'inLoops' | 'everywhere'
   readonly hasReleases: boolean
-  /** False for the code of an application on release 0.6. */
-  readonly hasNewOptions: boolean
 }
 
 export function generate(random: Random, style: Style): Task {
@@ -80,7 +78,7 @@ class Generator {
   }
 
   workflow(depth: number): Task {
-    if (!this.#style.hasNewOptions || this.#random.chance(0.85)) return this.#body(depth)
+    if (this.#random.chance(0.85)) return this.#body(depth)
     return this.#repeated('stages', this.#body(depth + 1), true)
   }
 
@@ -208,7 +206,7 @@ class Generator {
     const kind = this.#random.pick(['pay', 'pay', 'note', 'sleep', 'wait'] as const)
     if (kind === 'pay') return this.#payment()
     if (kind === 'sleep') return this.#task({ kind, delayMs: this.#random.pick([1000, 20_000]) })
-    const repeats = kind === 'wait' && this.#style.hasNewOptions && this.#random.chance(0.3)
+    const repeats = kind === 'wait' && this.#random.chance(0.3)
     return this.#task({ kind: repeats ? 'instalments' : kind })
   }
 
@@ -217,13 +215,12 @@ class Generator {
   }
 
   #luck(): Pick<Payment, 'trouble' | 'turns'> {
-    const silence = this.#style.hasNewOptions ? 'hangs' : 'lost'
     const trouble = this.#random.pick([
       'declined',
       'declined',
       'declined',
       'lost',
-      silence,
+      'hangs',
     ] as const)
     return {
       trouble: this.#random.chance(0.3) ? trouble : undefined,

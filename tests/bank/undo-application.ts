@@ -7,17 +7,9 @@ import { type Charge, type Saga, partsIn } from './undo-sagas.js'
 export interface Accounts {
   readonly charges: Map<string, Set<string>>
   readonly refunds: Map<string, Set<string>>
-  /** The charges that code with undos has made. */
-  readonly covered: Set<string>
 }
 
-/** Before release 0.10, the application has the same saga without its undos. */
-export function undoWorkflows(
-  host: Host,
-  whole: Saga,
-  accounts: Accounts,
-  hasUndos: boolean,
-): Definitions {
+export function undoWorkflows(host: Host, whole: Saga, accounts: Accounts): Definitions {
   const parts = new Map(partsIn(whole).map((part) => [part.name, part]))
 
   function book(side: 'charges' | 'refunds', name: string, key: string): void {
@@ -33,7 +25,6 @@ export function undoWorkflows(
     await passTurns(turns)
     if (trouble === 'declined' || (trouble === 'busy' && attempt === 1)) throw new Error('Declined')
     book('charges', name, key)
-    if (hasUndos) accounts.covered.add(name)
     await passTurns(1)
     if (trouble === 'silent' || (trouble === 'lost' && attempt === 1)) throw new Error('No answer')
   }
@@ -68,19 +59,14 @@ export function undoWorkflows(
     const kept: string[] = []
     async function perform(part: Saga): Promise<unknown> {
       const { name } = part
-      const options = hasUndos ? { undo: [takeBack, name] as const } : {}
+      const options = { undo: [takeBack, name] as const }
       if (part.releases?.includes(host.release) === false) return undefined
       switch (part.kind) {
         case 'charge':
           await run.step(name, (step) => charge(part, step), { maxAttempts: 2, ...options })
           return kept.push(name)
         case 'hold':
-          await run.append(
-            name,
-            'seats',
-            { type: hasUndos ? 'Held' : 'HeldWithoutUndo', data: name },
-            options,
-          )
+          await run.append(name, 'seats', { type: 'Held', data: name }, options)
           return kept.push(name)
         case 'child':
           return kept.push(
@@ -105,5 +91,5 @@ export function undoWorkflows(
     return [...kept]
   }
 
-  return hasUndos ? { saga, takeBack } : { saga }
+  return { saga, takeBack }
 }

@@ -22,7 +22,7 @@ export type Saga = Shape & {
   releases?: number[]
 }
 
-export function generateUndoSaga(random: Random, hasReleases: boolean, hasChildren: boolean): Saga {
+export function generateUndoSaga(random: Random, hasReleases: boolean): Saga {
   let count = 0
   const named = (shape: Shape): Saga => ({ name: `${shape.kind}${count++}`, ...shape })
   const sleep = (): Saga => named({ kind: 'sleep', delayMs: random.pick([0, 1000, 20_000]) })
@@ -53,7 +53,7 @@ export function generateUndoSaga(random: Random, hasReleases: boolean, hasChildr
       return random.pick([charge, charge, sleep, () => named({ kind: 'hold' })])()
     const branch = (): Saga => loop(part(depth - 1), part(depth - 1))
     const kind = random.pick(['all', 'race', 'deadline', 'fallback', 'child', 'child'] as const)
-    if (kind === 'child') return hasChildren ? named({ kind, parts: [branch()] }) : branch()
+    if (kind === 'child') return named({ kind, parts: [branch()] })
     if (kind === 'fallback') return named({ kind, parts: [charge(0.5), charge()] })
     if (kind !== 'deadline') return named({ kind, parts: [branch(), branch()] })
     return named({ kind: 'race', parts: [branch(), loop(sleep(), named({ kind: 'bug' }))] })

@@ -3,7 +3,7 @@ import type { RunStatus, Workflows } from '@goethe/workflows'
 import type { Random } from '../../packages/core/tests-support/random.js'
 import { type Machine, boot } from '../../packages/workflows/tests-support/memory-image.js'
 import { passTurns } from './application.js'
-import { Deployment, type Library, hasUndos } from './deployment.js'
+import { Deployment, type Library } from './deployment.js'
 import type { Findings } from './findings.js'
 import { Judge } from './judge.js'
 import { type Accounts, undoWorkflows } from './undo-application.js'
@@ -21,7 +21,7 @@ export class UndoScenario {
   readonly #isStrict: boolean
   readonly #saga: Saga
   readonly #declined = new Set<string>()
-  readonly #accounts: Accounts = { charges: new Map(), refunds: new Map(), covered: new Set() }
+  readonly #accounts: Accounts = { charges: new Map(), refunds: new Map() }
   #deployment!: Deployment
   #release = 0
   /** More would rightly stop a run that gets no further between them. */
@@ -33,8 +33,7 @@ export class UndoScenario {
     this.#findings = findings
     this.#hasReleases = random.chance(0.5)
     this.#isStrict = random.chance(0.6)
-    // A parent that only the old code executes would owe nothing for its children.
-    this.#saga = generateUndoSaga(random, this.#hasReleases, libraries.length === 1)
+    this.#saga = generateUndoSaga(random, this.#hasReleases)
     for (const part of partsIn(this.#saga))
       if (part.kind === 'charge' && part.refundTrouble === 'declined') this.#declined.add(part.name)
     findings.trace.push(JSON.stringify({ isStrict: this.#isStrict, ...this.#saga }))
@@ -70,8 +69,8 @@ export class UndoScenario {
       isStrict: this.#isStrict,
       declined: this.#declined,
     }
-    this.#deployment = new Deployment(machine, this.#libraries, host, (own, release) =>
-      undoWorkflows(own, this.#saga, this.#accounts, hasUndos(release)),
+    this.#deployment = new Deployment(machine, this.#libraries, host, (own) =>
+      undoWorkflows(own, this.#saga, this.#accounts),
     )
     await this.#deployment.work()
   }
@@ -127,11 +126,10 @@ export class UndoScenario {
 
   async #judge({ state, result, error, isOwing, isUndone }: RunStatus): Promise<string> {
     const findings = this.#findings
-    const { charges, refunds, covered } = this.#accounts
+    const { charges, refunds } = this.#accounts
     for (const event of await this.#deployment.machine.log.read('seats').toArray()) {
       const [side, name] = [event.type === 'Released' ? refunds : charges, event.data as string]
       side.set(name, (side.get(name) ?? new Set<string>()).add(String(event.id)))
-      if (event.type === 'Held') covered.add(name)
     }
     const isStopped = error?.name === 'Stopped'
     if (isStopped && !this.#hasReleases) findings.add('needless stop', error.message)
@@ -139,8 +137,7 @@ export class UndoScenario {
       const [charged, refunded] = [charges.get(name)?.size ?? 0, refunds.get(name)?.size ?? 0]
       const facts = `${name} has ${charged} charges and ${refunded} refunds in a ${state} run`
       // A function that returns keeps the finished work that a release has removed from it.
-      const mayStay =
-        isOwing || !covered.has(name) || (releases && this.#mayHaveReturned(name, state))
+      const mayStay = isOwing || (releases && this.#mayHaveReturned(name, state))
       if (charged > 1 || refunded > charged) findings.add('doubled', facts)
       else if ((result as string[] | undefined)?.includes(name)) {
         if (charged === refunded) findings.add('unpaid', facts)

@@ -519,7 +519,7 @@ export const mutants: readonly Mutant[] = [
     title: 'gets no answer',
   },
   {
-    name: 'earlier workers execute a run that owes an undo',
+    name: 'a run that owes an undo is stored in a format without undos',
     promise: undone,
     file: `${source}/upkeep/copies.ts`,
     before: 'format: undoFormat,',

@@ -1,7 +1,7 @@
 import type { RunState } from './run-state.js'
 import { storableValue } from '../values/value.js'
 
-/** As `storableValue`. A run of format 1 gets plain JSON, because older workers may replay it and must see the same. */
+/** As `storableValue`. A run of format 1 gets plain JSON, because that format stores no types, and each replay must see the same. */
 export function valueFor(run: RunState, what: string, given: unknown): unknown {
   const value = storableValue(what, given)
   return run.isFormat1 && value !== undefined ? JSON.parse(JSON.stringify(value, plain)) : value

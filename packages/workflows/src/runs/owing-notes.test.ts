@@ -17,9 +17,7 @@ beforeEach(async () => {
   const bench = await setUp(inMemory)
   const order = (run: Run): Promise<never> => till.pay(run, run.id).then(() => fail('Sold out'))
   const twice = (run: Run): Promise<string> => till.pay(run, 'a').then(() => till.pay(run, 'a'))
-  // Under a rate, the copies of a sweep have quiet types.
-  const limit = { name: 'bank', count: 1000, perMs: 1000 }
-  deployed = await bench.deploy({ order, twice, ...till.undos }, { strict: true }, { limit })
+  deployed = await bench.deploy({ order, twice, ...till.undos }, { strict: true })
   log = bench.log
   flows = deployed.flows
 })

@@ -1,22 +1,17 @@
-/** Runs with undos beside the real code of earlier releases. Those up to 0.9 know no undos. */
+/** The real code of an earlier release writes a journal, and the present one finishes its undos. Releases up to 0.9 know no undos. */
 import { describe, expect, test } from 'vitest'
 import {
   buildReleasedWorkflows,
   hasLastRelease,
   release06,
-  release07,
-  release08,
   release09,
   release010,
 } from '../../../../scripts/programs/released-engine.mjs'
-import { onlyInAll } from '../../../core/tests-support/all-tests.js'
 import { hasPostgres } from '../../../postgres/tests-support/postgres-server.js'
 import { useDatabase } from '../../../postgres/tests-support/test-database.js'
 import { type OpenLog, inMemory } from '../../tests-support/logs.js'
 import { inReusedSchema } from '../../tests-support/reused-schema.js'
-import { asRival } from '../../tests-support/rival.js'
 import {
-  Gate,
   awaitPayment,
   fail,
   minute,
@@ -42,10 +37,7 @@ async function openShop(open: OpenLog, commit: string) {
     await buildReleasedWorkflows(commit)
   )
   const till = new Till()
-  const onError = (error: unknown): unknown =>
-    String(error).includes('lacks format') || errors.push(error)
-  const defineOld = (order: Workflow, own = log): Workflows =>
-    released.workflows(own, { order }, { watch: ['payments'], onError }) as Workflows
+  const onError = (error: unknown): unknown => errors.push(error)
   async function turns(...releases: Workflows[]): Promise<void> {
     for (const flows of releases) {
       clock.advance(minute)
@@ -53,46 +45,36 @@ async function openShop(open: OpenLog, commit: string) {
       await worker.idle()
     }
   }
-  const old = defineOld(orderWith((run, item) => till.payWithoutUndo(run, item)))
+  const order = orderWith((run, item) => till.payWithoutUndo(run, item))
+  const old = released.workflows(log, { order }, { watch: ['payments'], onError }) as Workflows
   const present = define({ order: orderWith((run, item) => till.pay(run, item)), ...till.undos })
-  return { log, till, old, present, turns, define, defineOld }
+  return { log, till, old, present, turns, define }
 }
 
-function testBeside(open: OpenLog, commit: string): void {
-  test('a run that began without undos loses none through rollbacks and their sweeps', async () => {
-    const { log, till, old, present, turns } = await openShop(open, commit)
-    async function rollBack(): Promise<void> {
-      await turns(old)
-      await old.sweep({ keepMs: 0 })
-      await turns(old)
-      expect((await old.describe('r')).timeline).not.toContain(undefined)
-    }
+function testTakeOver(open: OpenLog): void {
+  test('a run of format 1 that began without undos gets them, and keeps them through sweeps', async () => {
+    const { log, till, old, present, turns } = await openShop(open, release06)
     await old.start('order', 'r')
     await turns(old)
     await log.append('payments', paid(1))
     await turns(present)
-    await log.append('payments', paid(2))
-    await rollBack()
+    await present.sweep({ keepMs: 0 })
     till.refused.add('a')
+    await log.append('payments', paid(2))
     await turns(present)
     expect(till.moves).toEqual(['+a', '+b', '-b'])
-    await rollBack()
+    await present.sweep({ keepMs: 0 })
     expect(await present.describe('r')).toMatchObject({ state: 'failed', isOwing: true })
     expect(await present.counts({ owing: true })).toMatchObject({ failed: 1 })
     till.refused.clear()
     await present.retry('r')
-    await rollBack()
     await turns(present)
-    // The old release cannot refuse this retry.
-    expect(await old.retry('r')).toBe(true)
-    await turns(old, present)
     expect(till.moves).toEqual(['+a', '+b', '-b', '-a'])
     expect(await present.describe('r')).toMatchObject({ isUndone: true })
-    await expect(old.result('r')).rejects.toThrow('No van')
   })
 
   test('a retry does not run an undone child again that an old sweep has removed', async () => {
-    const { till, old, turns, define } = await openShop(open, commit)
+    const { till, old, turns, define } = await openShop(open, release09)
     let calls = 0
     const ship = (): unknown => calls++ || fail('No van')
     const part: Workflow = (run) =>
@@ -109,27 +91,10 @@ function testBeside(open: OpenLog, commit: string): void {
     await turns(flows)
     expect([calls, (await flows.describe('r')).state]).toEqual([1, 'failed'])
   })
-
-  test('an old worker that is in the middle of a run cannot end it once it owes an undo', async () => {
-    const { log, till, old, present, turns, defineOld } = await openShop(open, commit)
-    const gate = new Gate()
-    await old.start('order', 'r')
-    const paused = await defineOld((run) => run.step('a', gate.work), asRival(log)).work()
-    till.charge('a', await gate.entered)
-    {
-      await using worker = await present.work()
-      await worker.idle()
-    }
-    gate.open('late')
-    await paused.close()
-    expect(await old.cancel('r')).toBe(true)
-    await turns(old, present)
-    expect([till.moves, (await old.describe('r')).state]).toEqual([['+a', '-a'], 'cancelled'])
-  })
 }
 
 describe.skipIf(!hasLastRelease())('undos', () => {
-  test('an operator sees a stuck refund that workers of release 0.10 begin, stop and finish', async () => {
+  test('an operator sees a stuck refund that release 0.10 has begun in format 4', async () => {
     const { log, clock, define } = await setUp(inMemory)
     const released: { workflows: typeof workflows } = await import(
       await buildReleasedWorkflows(release010)
@@ -150,23 +115,20 @@ describe.skipIf(!hasLastRelease())('undos', () => {
       return (await present.counts({ owing: true })).failed
     }
     await old.start('order', 'r')
-    expect([await owingAfter(old), await owingAfter(present), await owingAfter(old)]).toEqual([
+    expect([await owingAfter(old), await owingAfter(present), await owingAfter(present)]).toEqual([
       0, 0, 1,
     ])
     expect(warnings).toEqual([expect.stringContaining('2 times in 20 minutes')])
     expect((await present.describe('r')).undoCause?.error?.message).toBe('No van')
     isFrozen = false
-    await old.retry('r')
-    expect(await owingAfter(old)).toBe(0)
+    await present.retry('r')
+    expect(await owingAfter(present)).toBe(0)
   })
 
-  describe.each([
-    ...onlyInAll<[string, string]>(['0.6', release06], ['0.7', release07], ['0.8', release08]),
-    ['0.9', release09],
-  ])('beside %s in memory', (_, commit) => {
-    testBeside(inMemory, commit)
+  describe('in memory', () => {
+    testTakeOver(inMemory)
   })
-  describe.skipIf(!hasPostgres)('beside 0.9 in PostgreSQL', () => {
-    testBeside(inReusedSchema(useDatabase()), release09)
+  describe.skipIf(!hasPostgres)('in PostgreSQL', () => {
+    testTakeOver(inReusedSchema(useDatabase()))
   })
 })

@@ -2,8 +2,7 @@
  * Builds the events that record a workflow run's new debts. A debt is a compensation, as in a saga: the `undo` that an
  * operation has declared. The run stores it in its journal before the operation begins, so that a crash cannot lose it.
  *
- * With its first debt, a run changes to a newer stored format. Workers of releases without undo do not execute that
- * format, so they cannot end the run without its compensations.
+ * With its first debt, a run changes to the stored format that has undos.
  */
 import type { NewEvent } from '@goethe/core'
 import { bytesOfText } from '@goethe/core/internal'
@@ -53,7 +52,7 @@ export function debtEventsOf(
 }
 
 /**
- * Returns a copy of the run's events in the newer format, which must be written before its first debt. The result is
+ * Returns a copy of the run's events in that format, which must be written before its first debt. The result is
  * empty if the run already has that format, and undefined if the run has been removed or erased meanwhile.
  */
 export async function formatChange(

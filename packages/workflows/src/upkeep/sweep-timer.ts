@@ -1,6 +1,6 @@
 /**
- * A recurring event makes one of the workers sweep. Each worker of release 0.6 replaces or removes that event when it
- * starts. So while the event has the tag that the journal's first worker gave it, no such worker has ever run.
+ * A recurring event makes one of the workers sweep. While it has the tag that the journal's first worker gave it, the
+ * journal has no records of release 0.6, whose workers replaced or removed that event.
  */
 import type { NewEvent, WaitingEvent } from '@goethe/core'
 import { type Journal, unlessConflict } from '../journal/journal.js'
@@ -10,8 +10,11 @@ import { holdCursorName } from './hold.js'
 
 export const sweepDue = 'SweepDue'
 
+/** Workers with a rate get `SweepDue` through this consumer, so that it does not count against the rate. */
+export const sweeperName = 'sweeper'
+
 const key = 'sweep'
-const newWorkersTag = 'journal:format-2'
+const typedWaitsTag = 'journal:format-2'
 
 /** Appends `Created` if this is the journal's first worker, and sets the recurring event. */
 export async function scheduleSweeps(journal: Journal, keepMs: number): Promise<void> {
@@ -23,15 +26,16 @@ export async function scheduleSweeps(journal: Journal, keepMs: number): Promise<
     await log.schedule(topic, dueEvent([]), { key, everyMs })
 }
 
-export async function hasOnlyNewWorkers(journal: Journal): Promise<boolean> {
-  return (await timerOf(journal))?.tags.includes(newWorkersTag) ?? false
+/** True if each stored wait is known to name its types in a tag. */
+export async function hasOnlyTypedWaits(journal: Journal): Promise<boolean> {
+  return (await timerOf(journal))?.tags.includes(typedWaitsTag) ?? false
 }
 
 async function create(journal: Journal, everyMs: number): Promise<WaitingEvent | undefined> {
   const { log, topic } = journal
   if ((await journal.cursorOf(topic, holdCursorName)) === undefined) {
     const unless = { match: { types: ['Created'] } }
-    const schedule = [{ key, everyMs, event: dueEvent([newWorkersTag]) }]
+    const schedule = [{ key, everyMs, event: dueEvent([typedWaitsTag]) }]
     await unlessConflict(log.append(topic, journalEvent({ type: 'Created' }), { unless, schedule }))
   }
   return timerOf(journal)

@@ -46,7 +46,7 @@ test('a wait for any type gets its event on a busy tag', async () => {
   expect(await flows.describe('any')).toMatchObject({ result: 'Viewed' })
 })
 
-test('beside release 0.6, a worker checks each wait once, and finds one that names no types', async () => {
+test('in a journal of release 0.6, a worker checks each wait once, and finds one that names no types', async () => {
   const { log, worker, costOfOtherType } = await withBusyTag()
   await log.schedule('workflows', { type: 'SweepDue' }, { key: 'sweep', everyMs: day / 24 })
   expect([await costOfOtherType(), await costOfOtherType()]).toEqual([10 + runs, 10])

@@ -7,7 +7,7 @@ import type { EventQueryItem, LogEvent } from '@goethe/core'
 import type { Journal } from '../journal/journal.js'
 import { anyType, awaitsTag, namesAwaitedTypes, waitTag } from '../journal/stored-form.js'
 import { busyTagRecords, busyTagsMax, routedTagsMax } from '../tuning.js'
-import { hasOnlyNewWorkers } from '../upkeep/sweep-timer.js'
+import { hasOnlyTypedWaits } from '../upkeep/sweep-timer.js'
 
 export class WaitSearch {
   readonly #journal: Journal
@@ -32,7 +32,7 @@ export class WaitSearch {
 
   /** In a journal that release 0.6 may have written, a worker looks at each wait of a busy tag once. */
   async #areTyped(tags: readonly string[]): Promise<boolean> {
-    if (await hasOnlyNewWorkers(this.#journal)) return true
+    if (await hasOnlyTypedWaits(this.#journal)) return true
     const groups = new Map<bigint, Set<string>>()
     for (const tag of tags) {
       const after = this.#typedUpTo.get(tag) ?? 0n
