@@ -8,7 +8,13 @@ import { child } from './child.js'
 import type { Operation, Settings } from './operation.js'
 import type { Call, Control } from './replay/replay.js'
 import { step } from './step.js'
-import { withUndo } from '../undo/undo-option.js'
+import {
+  checkChildInput,
+  checkOnlyUndo,
+  hasStrayUndo,
+  refuseStrayUndo,
+  withUndo,
+} from '../undo/undo-option.js'
 import { sleep, waitFor } from './waits.js'
 
 export function callOf(
@@ -31,25 +37,54 @@ function runObject(
   { open, continueWith, isReplaying }: Control<Operation>,
 ): Run {
   const { catalog } = settings
+  const checked = (surplus: unknown[], create: () => Operation): (() => Operation) =>
+    hasStrayUndo(catalog, surplus) ? refuseStrayUndo : create
+  const undoable = (options: unknown, surplus: unknown[], create: () => Operation) =>
+    checked(surplus, () => withUndo(catalog, options, create))
   return {
     id,
     version,
     get isReplaying() {
       return isReplaying()
     },
-    step: (name: string, work: (step: Step) => unknown, options?: StepOptions) =>
-      open(name, () => withUndo(catalog, options, () => step(settings, work, options))),
-    append: (name, topic, events, options) =>
-      open(name, () => withUndo(catalog, options, () => append(topic, events))),
-    decide: (name, topic, options, callback) =>
-      open(name, () =>
-        withUndo(catalog, options, () => decide(settings, topic, options, callback)),
+    step: (name: string, work: (step: Step) => unknown, options?: StepOptions, ...surplus: []) =>
+      open(
+        name,
+        undoable(options, surplus, () => step(settings, work, options)),
       ),
-    sleep: (name, delayMs) => open(name, () => sleep(delayMs)),
-    waitFor: (name: string, match: EventQuery, options?: WaitOptions) =>
-      open(name, () => waitFor(settings, log, match, options)),
-    child: (name: string, workflow: unknown, input?: unknown, options?: unknown) =>
-      open(name, () => withUndo(catalog, options, () => child(settings, workflow, input))),
-    continueWith,
+    append: (name, topic, events, options, ...surplus) =>
+      open(
+        name,
+        undoable(options, surplus, () => {
+          checkOnlyUndo(options)
+          return append(topic, events)
+        }),
+      ),
+    decide: (name, topic, options, callback, ...surplus) =>
+      open(
+        name,
+        undoable(options, surplus, () => decide(settings, topic, options, callback)),
+      ),
+    sleep: (name, delayMs, ...surplus) =>
+      open(
+        name,
+        checked(surplus, () => sleep(delayMs)),
+      ),
+    waitFor: (name: string, match: EventQuery, options?: WaitOptions, ...surplus: []) =>
+      open(
+        name,
+        checked(surplus, () => waitFor(settings, log, match, options)),
+      ),
+    child: (name: string, workflow: unknown, input?: unknown, options?: unknown, ...surplus: []) =>
+      open(
+        name,
+        undoable(options, surplus, () => {
+          checkOnlyUndo(options)
+          checkChildInput(catalog, input, options)
+          return child(settings, workflow, input)
+        }),
+      ),
+    continueWith: (input, ...surplus) =>
+      hasStrayUndo(catalog, surplus) ? open('continueWith', refuseStrayUndo) : continueWith(input),
   }
 }

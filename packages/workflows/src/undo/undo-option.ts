@@ -3,7 +3,7 @@
  * stops the run. An error would send the replay of a finished step into its `catch`, or undo the whole run.
  */
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/contract'
+import { checkOptions, describeValue } from '@goethe/core/contract'
 import type { Catalog, Definition } from '../catalog.js'
 import { WrongUndo } from '../errors.js'
 import type { Debt } from '../journal/run-state.js'
@@ -22,7 +22,6 @@ export function withUndo<Operation extends Undoable>(
   create: () => Operation,
 ): Operation {
   if (options === undefined) return create()
-  // Released programs may pass anything to `append` and `child`, so this refuses only a misplaced workflow.
   const given = Object(options) as Record<string, unknown>
   const { undo } = given
   const others = Object.keys(given).flatMap((key) => (takingFunctions.has(key) ? [] : given[key]))
@@ -41,6 +40,41 @@ export function withUndo<Operation extends Undoable>(
       : ''
     throw new WrongUndo(`${(error as Error).message}${hint}`)
   }
+}
+
+/** Checks the options of `append` and `child`. Any other name may be a misspelt `undo`. */
+export function checkOnlyUndo(options: unknown): void {
+  try {
+    checkOptions(options, ['undo'])
+  } catch (error) {
+    throw new WrongUndo((error as Error).message)
+  }
+}
+
+/** The journal stores no functions, so it would drop an undo that is in the place of a child's input. */
+export function checkChildInput(catalog: Catalog, input: unknown, options: unknown): void {
+  if (undoIn(options) !== undefined || !isWorkflow(catalog, undoIn(input))) return
+  throw new WrongUndo(
+    'Its input has the undo. Write run.child(name, workflow, input, { undo }), with undefined for no input',
+  )
+}
+
+/** Whether one of the arguments beyond the last parameter of a method is an undo, or has one. */
+export function hasStrayUndo(catalog: Catalog, surplus: readonly unknown[]): boolean {
+  return surplus.some((value) => undoIn(value) !== undefined || isWorkflow(catalog, value))
+}
+
+export function refuseStrayUndo(): never {
+  throw new WrongUndo('Only the options of step, append, decide and child take an undo')
+}
+
+function undoIn(options: unknown): unknown {
+  return (options as { undo?: unknown } | null | undefined)?.undo
+}
+
+/** Whether a value is the function of a workflow, alone or with an input. */
+function isWorkflow(catalog: Catalog, value: unknown): boolean {
+  return catalog.hasFunction(Array.isArray(value) ? value[0] : value)
 }
 
 function debtOf(catalog: Catalog, { kind }: Undoable, undo: unknown): Debt {

@@ -611,6 +611,46 @@ test.each<[string, () => unknown]>([
   expect([till.moves, await bench.typesIn('seats')]).toEqual([[], []])
 })
 
+/** A program in JavaScript can pass any arguments. */
+type LooseRun = Record<
+  Exclude<keyof Run, 'id' | 'version' | 'isReplaying'>,
+  (...values: unknown[]) => unknown
+>
+
+test.each<[string, (run: LooseRun, undo: unknown) => unknown]>([
+  ['Its input has the undo', (run, undo) => run.child('a', book, { undo })],
+  ['Its input has the undo', (run, undo) => run.child('a', book, { undo: [undo, 1] })],
+  ["Unknown option 'undos'", (run) => run.child('a', book, undefined, { undos: 'refund' })],
+  ["Unknown option 'onUndo'", (run) => run.append('a', 'seats', 'held', { onUndo: 'refund' })],
+  ['must be an object', (run) => run.append('a', 'seats', 'held', 'refund')],
+  ['Only the options', (run, undo) => run.step('a', bug, {}, { undo })],
+  ['Only the options', (run, undo) => run.append('a', 'seats', 'held', {}, undo)],
+  ['Only the options', (run, undo) => run.decide('a', 'seats', {}, () => 'held', { undo })],
+  ['Only the options', (run, undo) => run.child('a', book, undefined, undefined, [undo, 1])],
+  ['Only the options', (run) => run.sleep('a', 0, { undo: 'refund' })],
+  ['Only the options', (run, undo) => run.waitFor('a', { tags: ['order:1'] }, {}, { undo })],
+  ['Only the options', (run, undo) => run.continueWith(undefined, { undo })],
+])(
+  'an undo that would be ignored stops the run before any effect: %s (%#)',
+  async (message, call) => {
+    await start((run) => call(run as unknown as LooseRun, till.refund))
+    expect([await summary(), await bench.typesIn('seats')]).toEqual(['stopped', []])
+    await expect(flows.result('r')).rejects.toThrow(message)
+  },
+)
+
+test("the input of a child may have data with the name 'undo', or repeat the undo of its options", async () => {
+  const echo: Workflow = (_run, input) => input
+  const both = { seat: 7, undo: till.refund }
+  const options = { undo: till.refund }
+  await start(
+    (run) =>
+      Promise.all([run.child('a', echo, { undo: 'refund' }), run.child('b', echo, both, options)]),
+    { echo },
+  )
+  expect(await flows.result('r')).toEqual([{ undo: 'refund' }, { seat: 7 }])
+})
+
 test('a run with an undo is stored in version 4', async () => {
   till.refused.add('nothing')
   await start((run) => run.step('a', () => 1, { undo: [till.refund, 7] }).then(bug))
