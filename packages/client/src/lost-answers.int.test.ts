@@ -8,7 +8,6 @@ import {
   type ConsumerApi,
   type Delivery,
   type GoetheError,
-  type RetryApi,
   decide,
 } from '@goethe/core'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
@@ -64,7 +63,7 @@ const repeatable: Record<string, Write> = {
   setRetention: (log, topic) => log.setRetention(topic, { count: 5 }),
   setHold: (log, topic) => log.setHold(topic, 'billing', true),
   pauseConsumer: (log, topic) => log.pauseConsumer(topic, 'billing'),
-  retryNow: (log, topic) => (log as BasicLogApi & RetryApi).retryNow(topic, 'billing'),
+  retryNow: (log, topic) => log.retryNow(topic, 'billing'),
   seek: (log, topic) => log.cursor(topic, 'billing').seek('end'),
   async commit(log, topic) {
     const cursor = log.cursor(topic, 'billing')

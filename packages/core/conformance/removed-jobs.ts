@@ -1,7 +1,6 @@
 /** A trimmed, deleted or redacted event keeps no other event waiting. */
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions, Delivery } from '../src/contract/api/consumer-api.js'
-import type { RetryApi } from '../src/contract/api/retry-api.js'
 import { assertEqual } from './assert.js'
 import { HeldJobs } from './held-jobs.js'
 import type { Suite } from './suite.js'
@@ -137,7 +136,7 @@ function otherTests({ test }: Suite): void {
     await log.redact('first', { ...redaction, keepTags: ['customer'] })
     await jobs.assertNone()
     assertEqual((await log.describeConsumer('first', 'worker')).delayed.length, 1)
-    await (log as EventLogApi & RetryApi).retryNow('first', 'worker')
+    await log.retryNow('first', 'worker')
     assertEqual(await jobs.finish(3), ['', 'second', 'third'])
   })
 

@@ -2,7 +2,7 @@
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions, Delivery } from '../src/contract/api/consumer-api.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
-import type { RetryApi, RetryNowOptions } from '../src/contract/api/retry-api.js'
+import type { RetryNowOptions } from '../src/contract/api/retry-api.js'
 import { assert, assertEqual, assertRejectsWithArgumentError } from './assert.js'
 import { HeldJobs } from './held-jobs.js'
 import type { Suite } from './suite.js'
@@ -30,7 +30,7 @@ async function retry(
   topics: ReadTopics,
   options?: RetryNowOptions,
 ): Promise<number> {
-  return (await (log as EventLogApi & RetryApi).retryNow(topics, 'worker', options)).count
+  return (await log.retryNow(topics, 'worker', options)).count
 }
 
 /** Appends jobs, and starts a worker that delays each of them. */
@@ -207,7 +207,7 @@ function ruleTests({ test }: Suite): void {
     await log.schedule('jobs', 'later', { key: 'later', delayMs })
     const { jobs } = await delayAll(log, 'jobs', 'a1')
     await log.setHold('jobs', 'other', true)
-    assertEqual(await (log as EventLogApi & RetryApi).retryNow('jobs', 'other'), { count: 0 })
+    assertEqual(await log.retryNow('jobs', 'other'), { count: 0 })
     await jobs.assertNone()
     assertEqual(await retry(log, 'jobs'), 1)
     assertEqual((await log.scheduled('jobs')).length, 1)

@@ -5,7 +5,6 @@ import {
   type EventLogApi,
   type Receipt,
   type RedactOptions,
-  type RetryApi,
   type TopicSelector,
 } from '@goethe/core'
 import { erasing, retentionsOf, shareRetentions } from '@goethe/core/internal'
@@ -18,7 +17,7 @@ import { warn } from './warn.js'
  * A log whose directory several processes use. Its methods work in each of them, and go on when the owner
  * changes. In a process that does not own the directory, they can also reject with the errors of a client.
  */
-export interface SharedLog extends EventLogApi, RetryApi {
+export interface SharedLog extends EventLogApi {
   /** Identifies the log; it never changes. */
   readonly id: string
   /** True while this process owns the directory. */
@@ -36,8 +35,7 @@ const notForwarded = new Set([
 ])
 
 // oxlint-disable-next-line typescript/no-unsafe-declaration-merging -- the static block defines them
-export interface ForwardingLog
-  extends Omit<EventLogApi, 'close' | typeof Symbol.asyncDispose>, RetryApi {}
+export interface ForwardingLog extends Omit<EventLogApi, 'close' | typeof Symbol.asyncDispose> {}
 
 /** Passes each call to the log itself if this process owns it, and otherwise to a client of the owner. */
 export class ForwardingLog implements SharedLog {

@@ -6,7 +6,6 @@ import type {
   Delivery,
   EventLogApi,
   LogEvent,
-  RetryApi,
   RetryNowOptions,
 } from '@goethe/core'
 import { check } from '../check.js'
@@ -97,10 +96,7 @@ export class Jobs {
         .isOf({ topics: '*', match: options.match, withoutCopies: false }, isRedacted)
     const span = world.begin('retryNow', name, options)
     this.#attempts.retries.push({ work, span, maySelect: (event) => isSelected(event, false) })
-    const answer = await world.end(
-      span,
-      (log as EventLogApi & RetryApi).retryNow(topics, name, options).catch(isUnknown),
-    )
+    const answer = await world.end(span, log.retryNow(topics, name, options).catch(isUnknown))
     if (answer === true) return this.#judgeUnknown(work, span)
     const now = Number(world.clock.now() / 1_000_000n)
     const asking = world.begin('describeConsumer', name)

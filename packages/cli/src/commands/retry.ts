@@ -1,4 +1,4 @@
-import type { EventLogApi, RetryApi, TopicSelector } from '@goethe/core'
+import type { TopicSelector } from '@goethe/core'
 import { checkCursorTopics, describeTopics } from '@goethe/core/contract'
 import { type Command, InvalidArgumentError } from 'commander'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
@@ -26,11 +26,7 @@ export function retryCommand(shell: Shell): Command {
       const topic = checkCursorTopics(topics).name
       const selection = { match: matchOf(options), id: options.id }
       await withLog(shell, options, { create: false }, async (log) => {
-        const { count } = await (log as EventLogApi & RetryApi).retryNow(
-          topics,
-          consumer,
-          selection,
-        )
+        const { count } = await log.retryNow(topics, consumer, selection)
         if (isJson(options, output)) return output.json({ topic, consumer, count })
         const name = escapeControls(`${consumer} of ${describeTopics(topic)}`)
         await output.line(`Ended the delay of ${plural(count, 'job')} of ${name}`)

@@ -22,7 +22,6 @@ import type {
   ReadOptions,
   ReadTopics,
   ReplayResult,
-  RetryApi,
 } from '@goethe/core'
 import type { Attendance } from '@goethe/core/internal'
 
@@ -30,7 +29,7 @@ import type { Attendance } from '@goethe/core/internal'
  * The log as the services use it: the API, and methods that only an embedded log has. The
  * implementation that a service gets decides what its caller may do.
  */
-export interface ServedLog extends EventLogApi, RetryApi {
+export interface ServedLog extends EventLogApi {
   readonly id: string
   /** A log that is restricted to the rights of a caller lacks this. */
   readonly bucket?: LogBucket | undefined

@@ -28,6 +28,7 @@ import type {
   SeekOptions,
   TopicSelector,
 } from './read-api.js'
+import type { RetryApi } from './retry-api.js'
 import type { RunOutcome, ScheduledOptions } from './schedule-api.js'
 import type {
   DeleteTopicArgument,
@@ -61,7 +62,7 @@ import type { ProjectionDescription, ProjectionReport, ReportOptions } from './p
  * All methods may be called concurrently. Wrong arguments throw ArgumentError (async methods reject
  * with it); every other failure is a GoetheError with a `code`.
  */
-export interface EventLogApi {
+export interface EventLogApi extends RetryApi {
   /**
    * Appends one event or several atomically; they get consecutive ids and sequences. An event is text, bytes, or
    * an object such as `{ type, data, tags }`. The first append creates the topic.

@@ -1,10 +1,7 @@
 import type { AbortSignalLike } from './abort-signal.js'
 import type { EventQuery, ReadTopics } from './read-api.js'
 
-/**
- * Every log and client has this method. `EventLogApi` lacks it, so that your own implementations and wrappers need not have it.
- * To ask for both, write `EventLogApi & RetryApi`.
- */
+/** The part of `EventLogApi` that ends the delays of jobs. */
 export interface RetryApi {
   /**
    * Makes a consumer's delayed retries and postponed jobs due now, also while no worker runs. Resolves once that is
