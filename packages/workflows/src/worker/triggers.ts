@@ -1,5 +1,5 @@
 /** The functions of `on`. Each topic has one consumer, which all workers of the journal share. */
-import { ArgumentError, type EventHandler, type EventLogApi, type LogEvent } from '@goethe/core'
+import { ArgumentError, type EventHandler, type LogEvent } from '@goethe/core'
 import { checkOptions, describeValue } from '@goethe/core/contract'
 import { warn } from '@goethe/core/internal'
 import type { Settings } from '../execution/operation.js'
@@ -75,8 +75,7 @@ async function warnOfRival(
   const others = earlier.json<{ workflows: string[] }>().workflows
   if (others.some((other) => workflows.includes(other))) return
   // A service that has renamed its only workflow finds its own note.
-  const log: Partial<EventLogApi> = journal.log
-  const consumer = log.describeConsumer && (await ifAllowed(log.describeConsumer(topic, name)))
+  const consumer = await ifAllowed(journal.log.describeConsumer(topic, name))
   if (consumer?.instances === 0) return
   warn(
     'GOETHE_TRIGGER_SHARED',

@@ -300,7 +300,7 @@ test('a stop lists the outcomes in doubt, and the force of a parent reaches its 
   })
   await expect(flows.run('company', 'r')).rejects.toThrow('Declined')
   isClosed = false
-  await Promise.all(['r'].map(flows.retry))
+  await flows.retry('r')
   await expect(flows.result('r')).rejects.toThrow(
     "used again: 'pay-b', 'pause', 'pay-c', 'pause~2'.",
   )
