@@ -126,9 +126,6 @@ import {
 } from './results.js'
 import { type WaitingJson, waitingOfJson } from './waiting-json.js'
 
-/** The part of `EventLogApi` that a client over HTTP has: everything except export, import and verification. */
-export type WebLogApi = BasicLogApi
-
 /**
  * An event log on a server, over its HTTP API: for browsers, Deno, Bun and edge workers. Its methods
  * and argument checks are those of an embedded log. It sends nothing before the first call.
@@ -138,7 +135,7 @@ export type WebLogApi = BasicLogApi
  * Calls also reject with GOETHE_UNAUTHENTICATED, GOETHE_FORBIDDEN, GOETHE_LIMIT and
  * GOETHE_READ_ONLY.
  */
-export class WebClient implements WebLogApi {
+export class WebClient implements BasicLogApi {
   readonly #requests: Requests
   readonly #sender: AppendSender
   readonly #retentions = shareRetentions(this, new KnownRetentions())

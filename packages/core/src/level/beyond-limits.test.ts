@@ -129,6 +129,8 @@ describe('a fold', () => {
     const errors: GoetheError[] = []
     const losing: DecisionLog = {
       read: log.read.bind(log),
+      history: log.history.bind(log),
+      appendAll: log.appendAll.bind(log),
       append: async (topic, events, options) => {
         if ((events as unknown[]).length === 0) return log.append(topic, events, options)
         errors.push(new GoetheError('GOETHE_OUTCOME_UNKNOWN', `Answer ${errors.length} is lost`))

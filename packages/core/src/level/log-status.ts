@@ -46,7 +46,7 @@ export interface LogStatus {
   /** Number of redaction and deletion batches whose old bytes may still be in the files of this store. */
   pendingErasures: number
   /** How many milliseconds the next scheduled event is overdue; 0 on a follower. */
-  scheduledOverdueMs?: number
+  scheduledOverdueMs: number
   /** Only a log with a bucket has this. */
   bucket?: BucketStatus
 }

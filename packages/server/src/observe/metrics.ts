@@ -254,7 +254,7 @@ export class Metrics {
     )
     gauge('log_scheduled_overdue_seconds', 'How long the next scheduled event is overdue.', () => {
       const current = status()
-      return current && (current.scheduledOverdueMs ?? 0) / 1000
+      return current && current.scheduledOverdueMs / 1000
     })
     gauge('bucket_replica', '1 if the server follows a bucket, and so never takes writes.', () =>
       Number(sources.isReplica === true),

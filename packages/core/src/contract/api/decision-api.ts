@@ -13,18 +13,16 @@ import type {
 } from './read-api.js'
 import type { WithUnless } from './typed-log.js'
 
-/** What `fold` needs from a log. Without `history`, each call folds all events. */
+/** What `fold` needs from a log. */
 export type FoldLog = {
   read<Shape extends EventShape = never>(
     topics: ReadTopics,
     options?: ReadOptions,
   ): EventReader<EventOf<Shape>>
-} & Partial<Pick<BasicLogApi, 'history'>>
+} & Pick<BasicLogApi, 'history'>
 
 /** What `decide` needs from a log. */
-export type DecisionLog = FoldLog &
-  Pick<BasicLogApi, 'append'> &
-  Partial<Pick<BasicLogApi, 'appendAll'>>
+export type DecisionLog = FoldLog & Pick<BasicLogApi, 'append' | 'appendAll'>
 
 /** A state, and the position up to which it includes the events. */
 export interface Snapshot<State> {

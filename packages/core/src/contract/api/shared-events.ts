@@ -39,18 +39,3 @@ export type LogEventName =
   | 'retentionHeld'
   | 'consumerFull'
   | 'error'
-
-/** The methods of an emitter for one event. A log of either engine has them for each of its events. */
-export interface EventListeners<Name, Listener> {
-  on(event: Name, listener: Listener): this
-  once(event: Name, listener: Listener): this
-  off(event: Name, listener: Listener): this
-  addListener(event: Name, listener: Listener): this
-  removeListener(event: Name, listener: Listener): this
-  prependListener(event: Name, listener: Listener): this
-  prependOnceListener(event: Name, listener: Listener): this
-  removeAllListeners(event?: Name): this
-  listenerCount(event: Name): number
-  listeners(event: Name): Listener[]
-  rawListeners(event: Name): Listener[]
-}

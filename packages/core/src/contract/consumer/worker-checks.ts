@@ -16,7 +16,7 @@ export type CheckedSettings = Pick<
   'deadLetter' | 'onWarning' | 'limit' | 'limitEach' | 'maxInFlight' | 'start'
 >
 
-export type CheckedLog = Pick<BasicLogApi, 'describe'> & Partial<Pick<BasicLogApi, 'read'>>
+export type CheckedLog = Pick<BasicLogApi, 'describe' | 'read'>
 
 /** Some events may rightly lack a tag. If a worker gets this many before any has it, it searches its topics for the tag. */
 const untaggedEventsMax = 100
@@ -108,8 +108,8 @@ export class WorkerChecks {
   async #checkSequence(log: CheckedLog, start: number): Promise<void> {
     try {
       // A read waits out an outage. Unlike `describe`, it does not delay the close of a client meanwhile.
-      const latest = await log.read?.(this.#topics, { reverse: true, limit: 1 }).toArray()
-      if (start <= (latest?.[0]?.sequence ?? 0) + 1) return
+      const latest = await log.read(this.#topics, { reverse: true, limit: 1 }).toArray()
+      if (start <= (latest[0]?.sequence ?? 0) + 1) return
       const { last } = await log.describe(this.#topics, { consistency: 'linearizable' })
       if (start <= last.sequence + 1) return
     } catch (error) {
@@ -156,10 +156,10 @@ export class WorkerChecks {
 
   /** Warns only if no event has ever had the tag. */
   async #searchTag(log: CheckedLog, { name: tag, harms }: UnseenTag): Promise<void> {
-    const events = log.read?.(topicsOfCursor(this.#topics), { limit: searchedEventsMax })
+    const events = log.read(topicsOfCursor(this.#topics), { limit: searchedEventsMax })
     const untrimmed = new Set<string>()
     let [count, bytes] = [0, 0]
-    for await (const event of events ?? []) {
+    for await (const event of events) {
       if (event.sequence === 1) untrimmed.add(event.topic)
       if (!untrimmed.has(event.topic) || event.redacted || orderKeysOf(event, tag).length > 0)
         return

@@ -2,6 +2,7 @@ import { getEventListeners } from 'node:events'
 import { setImmediate } from 'node:timers/promises'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, expectTypeOf, test, vi } from 'vitest'
+import { arrayReader } from '../../../tests-support/array-reader.js'
 import { Random } from '../../../tests-support/random.js'
 import type { DecisionLog } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
@@ -33,14 +34,18 @@ beforeEach(async () => {
 
 /** The log as another process has it, with queues of its own. */
 function view(members: Partial<DecisionLog> = {}): DecisionLog {
-  return { read: log.read.bind(log), append: log.append.bind(log), ...members }
+  return {
+    read: log.read.bind(log),
+    history: log.history.bind(log),
+    append: log.append.bind(log),
+    appendAll: log.appendAll.bind(log),
+    ...members,
+  }
 }
 
 function reading(toArray: (topics: string, options: ReadOptions) => Promise<LogEvent[]>) {
-  const read = (topics: string, options: ReadOptions) => ({
-    mayBeTorn: false,
-    toArray: () => toArray(topics, options),
-  })
+  const read = (topics: string, options: ReadOptions) =>
+    arrayReader(() => toArray(topics, options), { mayBeTorn: false })
   return { read: read as unknown as DecisionLog['read'] }
 }
 
@@ -165,15 +170,14 @@ describe.each([
   /** Changes the log behind the first event of one read. Its readers do not say whether they may be torn. */
   function interrupted(readNumber: number, change: () => Promise<unknown>): DecisionLog {
     let count = 0
-    const read = (topics: string, given: ReadOptions) => ({
-      async toArray() {
+    const read = (topics: string, given: ReadOptions) =>
+      arrayReader(async () => {
         if (given.limit !== undefined || ++count !== readNumber)
           return log.read(topics, given).toArray()
         const [first] = await log.read(topics, given).toArray()
         await change()
-        return [first, ...(await log.read(topics, { ...given, from: first!.id + 1n }).toArray())]
-      },
-    })
+        return [first!, ...(await log.read(topics, { ...given, from: first!.id + 1n }).toArray())]
+      })
     return view({ read: read as unknown as DecisionLog['read'] })
   }
 
@@ -222,17 +226,17 @@ describe.each([
     expect(decided).toMatchObject({ state: 'b', attempts: 1 })
   })
 
-  /** Before each of the first checks, a new event replaces all others. */
+  /** After each of the first reads of the state, a new event replaces all others. */
   function replacing(count: number): DecisionLog {
-    const read = (topics: string, given: ReadOptions) => ({
-      async toArray() {
-        if (given.limit !== undefined && count-- > 0) {
+    const read = (topics: string, given: ReadOptions) =>
+      arrayReader(async () => {
+        const events = await log.read(topics, given).toArray()
+        if (given.limit === undefined && count-- > 0) {
           const { firstId } = await log.append('courses', named('x'))
           await log.trim('courses', { before: firstId })
         }
-        return log.read(topics, given).toArray()
-      },
-    })
+        return events
+      })
     return view({ read: read as unknown as DecisionLog['read'] })
   }
 
@@ -539,9 +543,8 @@ test('a decision checks a torn read up to the first event of its last topic', as
   for (const topic of ['courses', 'courses', 'rooms', 'rooms']) await log.append(topic, booked)
   const torn = [(await log.read('*').toArray()).slice(0, 3)]
   await log.deleteTopic('rooms')
-  const read = (topics: string, given: ReadOptions) => ({
-    toArray: async () => torn.pop() ?? log.read(topics, given).toArray(),
-  })
+  const read = (topics: string, given: ReadOptions) =>
+    arrayReader(async () => torn.pop() ?? log.read(topics, given).toArray())
   const tearing = view({ read: read as unknown as DecisionLog['read'] })
   expect((await decide(tearing, 'courses', { ...seats, in: '*' }, () => booked)).state).toBe(2)
 })

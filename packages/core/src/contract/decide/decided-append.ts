@@ -1,7 +1,7 @@
 /** Stores a decision that has an idempotency key, or events for several topics. */
 import type { AppendOptions, Receipt } from '../api/append-api.js'
 import type { DecidedWrite, DecisionLog } from '../api/decision-api.js'
-import { ArgumentError, type GoetheError, isGoetheError } from '../errors.js'
+import { type GoetheError, isGoetheError } from '../errors.js'
 import { decisionFingerprint } from '../format/key-tags.js'
 import { decisionResendsMax } from '../limits.js'
 
@@ -20,8 +20,6 @@ export async function appendDecided(
   options: AppendOptions,
 ): Promise<Receipt[]> {
   if (others.length === 0) return [await log.append(topic, events, options)]
-  if (log.appendAll === undefined)
-    throw new ArgumentError("A decision with 'others' needs a log with appendAll()")
   const { expect, unless, schedule, unschedule, ...ofCall } = options
   const own = { topic, payloads: events, expect, unless, schedule, unschedule }
   return log.appendAll(

@@ -20,7 +20,7 @@ export async function eachEvent(
 ): Promise<boolean> {
   const pace = new Pace(sink, onlyShort)
   // Goethe's readers of blocks have a faster way to short results than `batches`.
-  const rest = await ('blocks' in reader || reader.batches === undefined
+  const rest = await ('blocks' in reader
     ? (reader as { toArray(drain: Drain): Promise<LogEvent[]> }).toArray(pace)
     : drainBatches(reader, pace))
   // One answer of a server can have many small events.

@@ -1,5 +1,6 @@
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, expectTypeOf, test, vi } from 'vitest'
+import { arrayReader } from '../../../tests-support/array-reader.js'
 import type { DecisionLog } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { ReadOptions } from '../api/read-api.js'
@@ -47,8 +48,9 @@ function client(
   read = (topics: string, options: ReadOptions) => log.read(topics, options).toArray(),
 ): DecisionLog {
   return {
-    read: (topics, options) => ({ toArray: () => read(topics as string, options!) }) as never,
+    read: (topics, options) => arrayReader(() => read(topics as string, options!)) as never,
     append: (...all) => log.append(...all),
+    appendAll: (...all) => log.appendAll(...all),
     history: (options) => log.history(options),
   }
 }
@@ -401,11 +403,12 @@ test.each<[string, () => Promise<unknown>, string]>([
   await log.append('ledger', [entry('c'), entry('d')])
   await using follower = await copyOfLog()
   await change()
-  const read = (topics: string, options: ReadOptions) => ({
-    mayBeTorn: false,
-    toArray: () =>
-      (options.consistency === 'linearizable' ? log : follower).read(topics, options).toArray(),
-  })
+  const read = (topics: string, options: ReadOptions) =>
+    arrayReader(
+      () =>
+        (options.consistency === 'linearizable' ? log : follower).read(topics, options).toArray(),
+      { mayBeTorn: false },
+    )
   const { state } = await decide({ ...client(), read: read as never }, 'ledger', plain, () => [])
   expect(state.join('')).toBe(text)
 })

@@ -20,9 +20,9 @@ export async function versionOf(
 ): Promise<Version | undefined> {
   if (signal?.aborted) throw abortedError(signal)
   try {
-    const asked = log.history?.({ of: topics, includes: before?.point })
-    const result = await (asked && signal ? unlessAborted(asked, signal) : asked)
-    return result?.removals === undefined ? undefined : (result as Version)
+    const asked = log.history({ of: topics, includes: before?.point })
+    const result = await (signal ? unlessAborted(asked, signal) : asked)
+    return result.removals === undefined ? undefined : (result as Version)
   } catch (error) {
     if (error instanceof ArgumentError || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT'))
       return undefined

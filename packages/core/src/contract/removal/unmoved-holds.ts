@@ -1,13 +1,14 @@
 /** Names the holds that nobody moves, such as that of a consumer's former name. They let their topics grow for ever. */
-import type { BasicLogApi, EventLogApi } from '../api/api.js'
+import type { BasicLogApi } from '../api/api.js'
 import type { CursorDescription } from '../api/cursor-api.js'
 import { checkCursorTopics, describeTopics } from '../arguments/cursor-topics.js'
 import { isGoetheError } from '../errors.js'
 import { isNewHold } from './new-holds.js'
 import { excuse, isExcused, isSilenced, warn } from '../warnings/warn.js'
 
-export type HoldingLog = Pick<BasicLogApi, 'cursors'> &
-  Partial<Pick<EventLogApi, 'describeConsumer' | 'projections'>> & { readonly id?: string }
+export type HoldingLog = Pick<BasicLogApi, 'cursors' | 'describeConsumer' | 'projections'> & {
+  readonly id?: string
+}
 
 const dayNs = 86_400_000_000_000n
 
@@ -79,9 +80,9 @@ async function hasWorker(
 ): Promise<boolean> {
   const subjects = [log.id, undefined].map((id) => subjectOf(id, topic, consumer))
   if (subjects.some((subject) => isExcused('GOETHE_OLD_HOLD', subject))) return true
-  if ((await log.describeConsumer?.(topic, consumer))?.instances) return true
+  if ((await log.describeConsumer(topic, consumer)).instances > 0) return true
   if (!consumer.startsWith(holdOfProjection(''))) return false
-  return ((await log.projections?.()) ?? []).some(
+  return (await log.projections()).some(
     ({ name, topics, isRunning }) =>
       isRunning && holdOfProjection(name) === consumer && checkCursorTopics(topics).name === topic,
   )
