@@ -6,7 +6,7 @@ import type { LogStore } from './store/log-store.js'
 export async function openConfiguredStore(
   parts: DirectoryParts & PostgresParts,
 ): Promise<LogStore> {
-  if (parts.config.postgres?.url !== undefined) {
+  if (parts.config.postgres.url !== undefined) {
     const { openPostgresStore } = await import('./postgres/open-postgres-store.js')
     return openPostgresStore(parts)
   }

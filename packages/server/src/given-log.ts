@@ -41,7 +41,7 @@ export function prepare(
     ...read,
     data: '',
     eventBytesMax: Math.min(eventBytesMax, read.limits.messageBytesMax - framingBytes),
-    bucket: { ...read.bucket!, url: bucket?.url, replica: bucket?.role === 'replica' },
+    bucket: { ...read.bucket, url: bucket?.url, replica: bucket?.role === 'replica' },
   }
   const openStore: PartDependencies['openStore'] = async (parts) => {
     if (engine === 'level') return givenLevelStore(log as EventLog, parts)

@@ -67,7 +67,7 @@ async function start(
   const stop: Server['stop'] = ({ deadlineMs = config.shutdown.deadlineMs } = {}) => {
     stopping ??= steps.undo(deadlineMs).then(async () => {
       // The log is already closed. Closing it again only returns the result.
-      if (config.bucket?.url !== undefined)
+      if (config.bucket.url !== undefined)
         await store.close(0).catch((error: Error) => (failure = error))
       logger.info('Goethe has stopped')
       onStopped(failure)
@@ -76,8 +76,8 @@ async function start(
   }
   void store.fenced?.then((reason) => {
     if (stopping !== undefined) return undefined
-    if (config.bucket?.takeOver !== true || reason.code === 'GOETHE_DIVERGED') failure = reason
-    if (config.bucket?.takeOver !== true) return stop()
+    if (!config.bucket.takeOver || reason.code === 'GOETHE_DIVERGED') failure = reason
+    if (!config.bucket.takeOver) return stop()
     logger.info('The server ends in a minute, because a restart would take the bucket back')
     const cancel = context.clock.setTimer(() => void stop(), handedOverMs)
     return stopped.then(cancel)

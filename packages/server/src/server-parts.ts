@@ -113,8 +113,8 @@ export async function startParts(
   metrics.observe({
     status: () => (store.isReadable ? store.log.status() : undefined),
     writable: () => store.state.type === 'open',
-    isBucketFailing: () => (config.bucket?.url === undefined ? undefined : store.isBucketFailing),
-    isReplica: config.bucket?.replica === true,
+    isBucketFailing: () => (config.bucket.url === undefined ? undefined : store.isBucketFailing),
+    isReplica: config.bucket.replica,
     inFlightBytes: () => admission.inFlightBytes,
   })
   // The listeners stop at the same time, because each may need the whole deadline.

@@ -43,8 +43,8 @@ export async function startServer(
 ): Promise<Server.Server> {
   // Root in a container may begin a log on a volume of another user.
   const isSudo = environment['SUDO_UID'] !== undefined
-  if (config.postgres?.url === undefined) await refuseOtherUser(config.data, isSudo)
-  if (!config.bucket?.replica) await refuseOthersBucket(config.bucket?.url, isSudo)
+  if (config.postgres.url === undefined) await refuseOtherUser(config.data, isSudo)
+  if (!config.bucket.replica) await refuseOthersBucket(config.bucket.url, isSudo)
   return (await import('@goethe/server')).startServer(config, dependencies)
 }
 

@@ -22,7 +22,7 @@ export function serveBanner(
     isOpen ? '' : ' --token TOKEN',
   ].join('')
   const { postgres, data } = config
-  const place = postgres?.url === undefined ? data : `schema '${postgres.schema}' of PostgreSQL`
+  const place = postgres.url === undefined ? data : `schema '${postgres.schema}' of PostgreSQL`
   return [
     '',
     `Goethe serves the log in ${escapeControls(place)}`,

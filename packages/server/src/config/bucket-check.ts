@@ -2,15 +2,15 @@ import type { Config } from './config.js'
 
 /** No sentence repeats an address, because it may have a password. */
 export function bucketProblems({ bucket, durability, cluster }: Config): string[] {
-  if (bucket?.url === undefined) {
+  if (bucket.url === undefined) {
     const idle = {
       'durability is bucket': durability === 'bucket',
-      'bucket.endpoint is set': bucket?.endpoint !== undefined,
-      'bucket.region is set': bucket?.region !== undefined,
-      'bucket.virtualHost is set': bucket?.virtualHost === true,
-      'bucket.instanceRole is set': bucket?.instanceRole === true,
-      'bucket.takeOver is set': bucket?.takeOver === true,
-      'bucket.replica is set': bucket?.replica === true,
+      'bucket.endpoint is set': bucket.endpoint !== undefined,
+      'bucket.region is set': bucket.region !== undefined,
+      'bucket.virtualHost is set': bucket.virtualHost,
+      'bucket.instanceRole is set': bucket.instanceRole,
+      'bucket.takeOver is set': bucket.takeOver,
+      'bucket.replica is set': bucket.replica,
     }
     return thatHold(idle).map((what) => `${what} without bucket.url: name the bucket too`)
   }

@@ -49,7 +49,7 @@ export function roleOf(context: ServerContext): Role {
       const refusal = context.refusal()
       if (isMember) return refusal?.code === 'GOETHE_UNAVAILABLE'
       // The workers of a shared directory have no other server.
-      if (context.config.bucket?.url === undefined) return false
+      if (context.config.bucket.url === undefined) return false
       const hasLog = refusal === undefined && context.storeState().type !== 'closed'
       const bucket = hasLog ? context.bucket?.()?.status() : undefined
       return bucket?.acknowledges === true && bucket.error !== undefined

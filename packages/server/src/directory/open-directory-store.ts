@@ -44,7 +44,7 @@ function openerOf(
     ...logOptions,
     bucket,
     durability: config.durability,
-    readOnly: config.bucket?.replica,
+    readOnly: config.bucket.replica,
     reserveBytes: config.disk.reserveBytes,
   }
   return bucketOpener(directory, options, clock, logger)

@@ -26,7 +26,7 @@ const callDeadlineMs = 20_000
 
 export async function openPostgresStore(parts: PostgresParts): Promise<LogStore> {
   const { config, logger } = parts
-  const { url, schema } = config.postgres!
+  const { url, schema } = config.postgres
   const address = shownAddress(url!)
   logger.info({ address, schema }, 'Goethe connects to PostgreSQL')
   const { log, close } = await openLog(parts)
@@ -40,7 +40,7 @@ async function openLog(
 ): Promise<{ log: PostgresLog; close: LogStore['close'] }> {
   const { config, clock, logger, steps, postgresOptions } = parts
   const { index, eventBytesMax, holdScheduled } = config
-  const { schema, createSchema, pollIntervalMs, poolSize } = config.postgres!
+  const { schema, createSchema, pollIntervalMs, poolSize } = config.postgres
   const pool = withLoginsAsOutages(await openPool(parts, poolSize), logger)
   const log = await openPostgresLog(pool, {
     schema,
@@ -67,7 +67,7 @@ async function openPool(
   connectionsMax: number,
 ): Promise<PostgresPool> {
   if (postgresPool !== undefined) return postgresPool
-  const pool = await createPool(config.postgres!.url!, { connectionsMax })
+  const pool = await createPool(config.postgres.url!, { connectionsMax })
   // The end of a pool would wait for a database that does not answer.
   steps.done('connections', async () => void pool.end())
   return pool

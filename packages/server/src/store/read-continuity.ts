@@ -38,7 +38,7 @@ export function continuityOf(
   read: ContinuedRead,
 ): Continuity | undefined {
   const { config } = server
-  if (config.bucket?.url === undefined || config.cluster.mode !== 'none') return undefined
+  if (config.bucket.url === undefined || config.cluster.mode !== 'none') return undefined
   return read.options.reverse === true ? undefined : new Continuity(log, server, read)
 }
 
