@@ -17,11 +17,11 @@ const compiler = join(root, 'node_modules/typescript-7/bin/tsc')
  *
  * @param {string} folder the package, with a tsconfig.json
  * @param {Record<string, string>} entries source files by the names of their entries
- * @param {{ inlined?: string[], paths?: Record<string, string[]> }} [options] inlined: packages whose
+ * @param {{ inlined: string[], paths: Record<string, string[]> }} options inlined: packages whose
  * declarations become part of these; paths: source files from the root, by the names of the packages
  * that they replace
  */
-export async function writeDeclarations(folder, entries, { inlined = [], paths = {} } = {}) {
+export async function writeDeclarations(folder, entries, { inlined, paths }) {
   // Inside the package, so that the compiler finds its dependencies.
   const modules = join(folder, 'dist/modules')
   /** @param {string} source */

@@ -27,5 +27,8 @@ export const web = { web: '../packages/client/src/web/index.ts' }
 
 export const entries = { ...forNode, ...additions, ...postgres, ...web }
 
-/** The declarations of the entries contain those of these packages. */
+/**
+ * The declarations of the entries contain those of these packages. As a dependency, typed-emitter would break the
+ * types of programs with `nodenext`, and install rxjs.
+ */
 export const inlinedTypes = ['@standard-schema/spec', 'typed-emitter']

@@ -17,7 +17,7 @@ jobs:
   platforms:
     uses: ./.github/workflows/platforms.yml
 
-  # npm never takes a version back, so the image must be ready before any package is published.
+  # npm never takes a version back, so the image must be ready before the package is published.
   image-check:
     runs-on: ubuntu-latest
     steps:
@@ -34,12 +34,12 @@ jobs:
           push: false
           platforms: linux/amd64,linux/arm64
 
-  packages:
+  package:
     needs: [test, platforms, image-check]
     runs-on: ubuntu-latest
     permissions:
       contents: read
-      # npm knows this workflow as a trusted publisher of the packages, so there is no token.
+      # npm knows this workflow as a trusted publisher of the package, so there is no token.
       id-token: write
     steps:
       - uses: actions/checkout@v4
@@ -49,8 +49,8 @@ jobs:
       - run: npm run release
 
   image:
-    # That job also checks that the tag names the version of the packages.
-    needs: packages
+    # That job also checks that the tag names the version of the package.
+    needs: package
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4

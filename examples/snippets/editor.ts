@@ -1,6 +1,4 @@
-import { join } from 'node:path'
 import ts from 'typescript'
-import { root } from '../../scripts/support/run.mjs'
 
 export interface Hover {
   text: string
@@ -24,15 +22,9 @@ const settings: ts.CompilerOptions = {
   target: ts.ScriptTarget.ES2022,
   lib: ['lib.es2023.d.ts', 'lib.esnext.disposable.d.ts'],
   types: ['node'],
-  // Only a packed `goethe` has declarations. These paths reach those of the built packages, which load faster than sources.
-  paths: {
-    goethe: [join(root, 'bundle/index.ts')],
-    'goethe/web': [join(root, 'packages/client/dist/web.d.ts')],
-    'goethe/*': [join(root, 'packages/*/dist/index.d.ts'), join(root, 'bundle/*.ts')],
-  },
 }
 
-/** Opens programs in TypeScript's language service. */
+/** Opens programs in TypeScript's language service, which reads the declarations of the built package. */
 export function openEditor(programs: readonly string[]): Editor {
   const folder = import.meta.dirname.replaceAll('\\', '/')
   const pathOf = (program: string): string => `${folder}/unsaved-${programs.indexOf(program)}.mts`

@@ -2,20 +2,15 @@ import { fileURLToPath } from 'node:url'
 import type { Options } from 'tsup'
 import { packageConfig } from '../../build-settings/package-config.mjs'
 
-const web = { web: 'src/web/index.ts' }
-
-// As a dependency typed-emitter would break the types of consumers with `nodenext`, and install rxjs.
-const index = packageConfig(
-  { index: 'src/index.ts', local: 'src/local.ts' },
-  { inlined: ['typed-emitter'], beside: web },
-)
-const browser = packageConfig(web, { portable: true, declarations: false })
-
-export default (options: Options): Options[] => [
-  index(options),
+export default [
+  // Both builds run at once, so this one must not remove the files of the other.
+  {
+    ...packageConfig({ index: 'src/index.ts', local: 'src/local.ts' }),
+    clean: ['!web.js*'],
+  },
   // A page can load this file as it is, because it has what it needs of core and protocol.
   {
-    ...browser(options),
+    ...packageConfig({ web: 'src/web/index.ts' }, { portable: true }),
     clean: false,
     noExternal: [/^@goethe\/(core|protocol)/],
     esbuildOptions: (build) => {
@@ -24,4 +19,4 @@ export default (options: Options): Options[] => [
       build.alias = { '@goethe/directory-lock': fileURLToPath(noDirectories) }
     },
   },
-]
+] satisfies Options[]

@@ -8,8 +8,6 @@ const entry = {
   internal: 'src/internal.ts',
   repair: 'src/repair.ts',
   testing: 'src/testing.ts',
-  conformance: 'conformance/index.ts',
 }
 
-// As a dependency typed-emitter would break the types of consumers with `nodenext`, and install rxjs.
-export default packageConfig(entry, { portable: true, inlined: ['typed-emitter'] })
+export default packageConfig(entry, { portable: true })

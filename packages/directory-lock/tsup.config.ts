@@ -4,4 +4,4 @@ import { packageConfig } from '../../build-settings/package-config.mjs'
 // browsers use the second one, which imports nothing.
 const entry = { index: 'src/index.ts', 'no-directories': 'src/no-directories.ts' }
 
-export default packageConfig(entry, { declarations: false })
+export default packageConfig(entry)

@@ -1,4 +1,4 @@
-// Builds the package `goethe` in bundle/dist. The examples need only its code, so the declarations
+// Builds the package `goethe` in bundle/dist. The container image needs only its code, so the declarations
 // are a step of their own.
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -52,6 +52,5 @@ export function declareBundle() {
 }
 
 function inputs() {
-  const own = ['package.json', 'scripts/build/build-bundle.mjs'].map((path) => join(root, path))
-  return [...buildInputs(folder, join(root, 'packages')), ...own]
+  return [...buildInputs(folder, join(root, 'packages')), join(root, 'scripts/build/build-bundle.mjs')]
 }

@@ -8,6 +8,7 @@ const shared = [
   'build-settings/declarations.mjs',
   'build-settings/licence-notices.mjs',
   'build-settings/package-config.mjs',
+  'package.json',
   'tsconfig.base.json',
   'pnpm-lock.yaml',
 ]

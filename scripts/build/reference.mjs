@@ -5,7 +5,7 @@ import '../support/check-node.mjs'
 // Imported after the check of Node.js, because an old version cannot parse these modules.
 const { join } = await import('node:path')
 const { pathToFileURL } = await import('node:url')
-const { declarationFiles, declareBundle } = await import('./build-bundle.mjs')
+const { declarationFiles } = await import('./build-bundle.mjs')
 const { root } = await import('../support/run.mjs')
 const { setUp } = await import('./set-up.mjs')
 const { step } = await import('../support/step.mjs')
@@ -16,7 +16,6 @@ const { result } = await step('reference', 'Writing the reference', writeReferen
 process.exitCode = result === 'ok' ? 0 : 1
 
 async function writeReference() {
-  await declareBundle()
   const { Application, TSConfigReader } = await import('typedoc')
   // A name that several entry points export has its page in the first one, so `goethe` comes last.
   const [index = '', ...others] = declarationFiles

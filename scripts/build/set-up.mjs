@@ -2,7 +2,7 @@
 // part if nothing has changed since the last time, so that a second `npm start` starts at once.
 import { existsSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { buildBundle } from './build-bundle.mjs'
+import { buildBundle, declareBundle } from './build-bundle.mjs'
 import { packageInputs } from './build-inputs.mjs'
 import { inParallel } from '../support/in-parallel.mjs'
 import { root, run, runTool } from '../support/run.mjs'
@@ -110,7 +110,8 @@ function changedAtMs(path) {
 
 async function build() {
   const built = await inParallel(packages(), buildPackage)
-  if ((await buildBundle()) !== unchanged) built.push(['goethe'])
+  const notes = [await buildBundle(), await declareBundle()]
+  if (notes.some((note) => note !== unchanged)) built.push(['goethe'])
   return built.flat().join(', ') || unchanged
 }
 
@@ -130,7 +131,7 @@ async function buildPackage({ folder, manifest }) {
 }
 
 /**
- * Returns the files that the manifest of a package promises, in its exports and commands.
+ * Returns the files that the build of a package writes: its exports, or else its command.
  *
  * @param {any} manifest
  * @returns {string[]}
@@ -139,9 +140,7 @@ function outputsOf(manifest) {
   /** @param {unknown} value @returns {string[]} */
   const strings = (value) =>
     typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(strings)
-  return strings([manifest.exports, manifest.publishConfig?.bin]).filter((path) =>
-    path.startsWith('./dist/'),
-  )
+  return strings(manifest.exports ?? './dist/main.js').filter((path) => path.startsWith('./dist/'))
 }
 
 /** @param {string} path */

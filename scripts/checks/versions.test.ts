@@ -1,18 +1,17 @@
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { packages } from '../build/set-up.mjs'
+import { members } from '../build/set-up.mjs'
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
 const { version } = JSON.parse(read('package.json')) as { version: string }
 
-test('all packages have the version of the root, which is the package `goethe`', () => {
-  const others = packages().filter(({ manifest }) => manifest.version !== version)
-  expect(others.map(({ manifest }) => manifest.name)).toEqual([])
-})
-
-test('packages need exactly their own version of each other, because they share internal names', () => {
-  const ranges = JSON.stringify(packages()).match(/workspace:[^"]*/g)
-  expect(new Set(ranges)).toEqual(new Set(['workspace:*']))
+test('only the root, which is the package `goethe`, can be published', () => {
+  const names = members()
+    .map((folder) => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')))
+    .filter((manifest) => manifest.private !== true)
+    .map(({ name }) => name)
+  expect(names).toEqual(['goethe'])
 })
 
 test.each([
@@ -21,7 +20,7 @@ test.each([
   'deploy/kubernetes/overlays/production/kustomization.yaml',
   'deploy/kubernetes/overlays/trial/kustomization.yaml',
   'docs/1-start/installing.md',
-])('%s names that version', (path) => {
+])('%s names the version of the package', (path) => {
   const named = read(path).match(/(?<=goethe[:-]|ersion: |newTag: )\d+\.\d+\.\d+(-\w+(\.\d+)?)?/g)
   expect(new Set(named)).toEqual(new Set([version]))
 })

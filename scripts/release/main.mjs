@@ -1,9 +1,8 @@
-// `npm run release`: checks the release, packs all packages, and publishes those whose version is not
-// published yet. So a release that broke off can be repeated.
+// `npm run release`: checks the release, packs the package, and publishes it unless its version is
+// published already. So a release that broke off can be repeated.
 //
 //     npm run release -- --dry-run              does everything but publish, and lists what is left to do
 //     npm run release -- --dry-run --no-smoke   also leaves out `npm run smoke`
-//     npm run release -- --main-only            leaves out the packages of the scope @goethe
 //
 // `--tag`, `--otp` and `--registry` go to npm. Without `--tag`, a prerelease gets the tag `next`.
 import '../support/check-node.mjs'
@@ -14,7 +13,7 @@ const { tmpdir } = await import('node:os')
 const { join } = await import('node:path')
 const { parseArgs } = await import('node:util')
 const { obstacles, releaseState } = await import('./obstacles.mjs')
-const { packAll, partNames, publish } = await import('./publish.mjs')
+const { pack, publish } = await import('./publish.mjs')
 const { missingRights } = await import('./rights.mjs')
 const { releaseSettings } = await import('./settings.mjs')
 const { run } = await import('../support/run.mjs')
@@ -35,7 +34,6 @@ async function release() {
     options: {
       'dry-run': { type: 'boolean' },
       'no-smoke': { type: 'boolean' },
-      'main-only': { type: 'boolean' },
       tag: { type: 'string' },
       otp: { type: 'string' },
       registry: { type: 'string' },
@@ -44,7 +42,6 @@ async function release() {
   const {
     'dry-run': hasOption,
     'no-smoke': skipsSmoke,
-    'main-only': isMainOnly,
     ...forNpm
   } = values
   // Without the `--` before it, npm takes the option for itself and passes on only this variable.
@@ -54,10 +51,9 @@ async function release() {
 
   const options = Object.entries(forNpm).map(([name, value]) => `--${name}=${value}`)
   const settings = releaseSettings()
-  const parts = isMainOnly ? [] : partNames()
   const found = [
     ...obstacles(await releaseState()),
-    ...(await missingRights(settings.name, parts, options)),
+    ...(await missingRights(settings.name, options)),
   ]
   if (!isDryRun && found.length > 0) throw new Error(found.join('\n'))
 
@@ -65,15 +61,14 @@ async function release() {
   if (reports.some(({ result }) => result !== 'ok')) throw new Error('The build has failed.')
   if (!skipsSmoke) await run(process.execPath, ['scripts/smoke/main.mjs'], { loud: true })
 
-  for (const tarball of await packAll(folder, parts, settings)) {
-    const outcome = isDryRun ? 'would be published' : await publish(tarball, options)
-    console.log(`${tarball.name}@${tarball.version} ${outcome}, ${tarball.files.length} files`)
-  }
+  const tarball = await pack(folder, settings)
+  const outcome = isDryRun ? 'would be published' : await publish(tarball, options)
+  console.log(`${tarball.name}@${tarball.version} ${outcome}, ${tarball.files.length} files`)
   if (!isDryRun) return
   if (found.length > 0)
     console.log(['\nA real release would stop for these reasons:', ...found].join('\n- '))
   console.log(`
 The workflow also needs these settings, which this run cannot check:
-- On npm, release.yml must be a trusted publisher of each package, with the permission to publish (npm trust github --allow-publish).
+- On npm, release.yml must be a trusted publisher of the package, with the permission to publish (npm trust github --allow-publish).
 - On GitHub, set the variable IMAGE and the secrets IMAGE_REGISTRY_USER and IMAGE_REGISTRY_TOKEN.`)
 }

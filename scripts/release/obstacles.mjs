@@ -1,15 +1,10 @@
 // Checks that a checkout is ready to be published.
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
-import { root, run } from '../support/run.mjs'
-import { packages } from '../build/set-up.mjs'
+import { run } from '../support/run.mjs'
 import { releaseSettings } from './settings.mjs'
 
 /**
  * @typedef {object} ReleaseState
  * @property {string} version of the package `goethe`
- * @property {string[]} versions of the other packages
- * @property {string[]} changesets that no changelog has yet
  * @property {string[]} tags of the commit
  * @property {boolean} hasChanges that are not committed
  * @property {string | undefined} repository its URL in package.json
@@ -23,8 +18,6 @@ import { releaseSettings } from './settings.mjs'
  */
 export function obstacles({
   version,
-  versions,
-  changesets,
   tags,
   hasChanges,
   repository,
@@ -36,10 +29,6 @@ export function obstacles({
     .slice(-2)
     .join('/')
   return [
-    changesets.length > 0 &&
-      'Some changesets are left: copy their texts into CHANGELOG.md, and then run `npx changeset version`.',
-    versions.some((other) => other !== version) &&
-      `Not all packages have the version ${version} of package.json.`,
     hasChanges && 'Some changes are not committed.',
     !tags.includes(`v${version}`) && `The commit lacks the tag v${version}.`,
     !named && 'Trusted publishing needs the repository: run `npm pkg set repository.url=URL`.',
@@ -56,8 +45,6 @@ export async function releaseState() {
     version,
     repository,
     workflowRepository: process.env['GITHUB_REPOSITORY'],
-    versions: packages().map(({ manifest }) => manifest.version),
-    changesets: readdirSync(join(root, '.changeset')).filter((name) => name.endsWith('.md')),
     tags: (await run('git', ['tag', '--points-at', 'HEAD'])).split('\n'),
     hasChanges: (await run('git', ['status', '--porcelain'])) !== '',
   }

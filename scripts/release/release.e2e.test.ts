@@ -13,18 +13,17 @@ import { repack } from './repack.mjs'
 import { releaseSettings } from './settings.mjs'
 import { npmPack } from '../support/npm-pack.mjs'
 import { run } from '../support/run.mjs'
-import { packages } from '../build/set-up.mjs'
 
-// It builds the declarations and packs all packages, and only a hang should meet the timeout.
-test('a dry run packs every package, and publishes none', { timeout: 900_000 }, async () => {
+// It builds and packs the package, and only a hang should meet the timeout.
+test('a dry run packs one package, and does not publish it', { timeout: 900_000 }, async () => {
   const registry = await startRegistry()
   const options = ['--dry-run', '--no-smoke', `--registry=${registry.url}`]
   const NODE_EXTRA_CA_CERTS = process.env['GOETHE_TEST_CERTIFICATES_FOR_NPM']
   const env = { ...process.env, NODE_EXTRA_CA_CERTS }
   const printed = await run('npm', ['run', 'release', '--', ...options], { env })
   const named = [...printed.matchAll(/^(\S+) would be published/gm)].map(([, spec]) => spec)
-  const all = [...packages().map((one) => one.manifest), releaseSettings()]
-  expect(new Set(named)).toEqual(new Set(all.map(({ name, version }) => `${name}@${version}`)))
+  const { name, version } = releaseSettings()
+  expect(named).toEqual([`${name}@${version}`])
   expect(printed).toContain('- Run `npm login`')
   expect(registry.uploads).toEqual([])
 })
@@ -74,8 +73,6 @@ test('a page for contributors may link to a source file', () => {
 
 const ready = {
   version: '0.2.0',
-  versions: ['0.2.0'],
-  changesets: [],
   tags: ['v0.2.0'],
   hasChanges: false,
   repository: 'git+https://example.com/anna/log.git',
@@ -84,8 +81,6 @@ const ready = {
 
 test.each([
   [{}, []],
-  [{ changesets: ['a.md'] }, [expect.stringContaining('changeset version')]],
-  [{ versions: ['0.2.0', '0.1.0'] }, [expect.stringContaining('version 0.2.0')]],
   [{ tags: ['v0.1.0'] }, [expect.stringContaining('tag v0.2.0')]],
   [{ hasChanges: true }, [expect.stringContaining('not committed')]],
   [{ repository: undefined }, [expect.stringContaining('repository.url')]],

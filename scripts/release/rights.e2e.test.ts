@@ -52,29 +52,37 @@ beforeEach(() => void vi.stubEnv('ACTIONS_ID_TOKEN_REQUEST_URL', undefined))
 afterEach(() => void vi.unstubAllEnvs())
 
 test.each([
-  ['anna', 'own', ['free', '@anna/a', '@team/a'], []],
-  ['anna', 'taken', ['@others/a', '@none/a'], ['publishConfig.name', '@others.', '@none.']],
-  ['anna', 'broken', [], ['could not be checked']],
-  ['expired', 'taken', ['@team/a'], ['npm login', 'belongs to annabel']],
-])('the rights of the login %s to %s and %j', async (token, main, parts, expected) => {
-  expect(await missingRights(main, parts, loginOf(token))).toEqual(sentencesWith(expected))
+  ['anna', 'own', []],
+  ['anna', 'free', []],
+  ['anna', '@anna/a', []],
+  ['anna', '@team/a', []],
+  ['anna', 'taken', ['publishConfig.name']],
+  ['anna', '@others/a', ['@others.']],
+  ['anna', '@none/a', ['@none.']],
+  ['anna', 'broken', ['could not be checked']],
+  ['expired', '@team/a', ['npm login']],
+  ['expired', 'taken', ['npm login', 'belongs to annabel']],
+])('the rights of the login %s to %s', async (token, name, expected) => {
+  expect(await missingRights(name, loginOf(token))).toEqual(sentencesWith(expected))
 })
 
 test('a registry that lists no maintainers causes a warning, and no refusal', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
   onTestFinished(() => warn.mockRestore())
-  expect(await missingRights('unlisted', ['empty'], loginOf('anna'))).toEqual([])
+  expect(await missingRights('unlisted', loginOf('anna'))).toEqual([])
+  expect(await missingRights('empty', loginOf('anna'))).toEqual([])
   expect(warn.mock.calls.flat()).toEqual(
     sentencesWith(['unlisted, so this check cannot tell', 'empty, so this check cannot tell']),
   )
 })
 
 test.each([
-  ['job', ['trusted publisher of own']],
-  ['expired', ['no identity token']],
-])('the rights of a workflow with the token %s', async (token, expected) => {
+  ['job', '@team/a', []],
+  ['job', 'own', ['trusted publisher of own']],
+  ['expired', 'own', ['no identity token']],
+])('the rights of a workflow with the token %s to %s', async (token, name, expected) => {
   vi.stubEnv('ACTIONS_ID_TOKEN_REQUEST_URL', `http:${host()}identity`)
   vi.stubEnv('ACTIONS_ID_TOKEN_REQUEST_TOKEN', token)
-  const missing = await missingRights('own', ['@team/a'], [`--registry=http:${host()}`])
+  const missing = await missingRights(name, [`--registry=http:${host()}`])
   expect(missing).toEqual(sentencesWith(expected))
 })

@@ -1,20 +1,19 @@
-// Asks the registry whether this user or this workflow may publish each package. It changes no package.
+// Asks the registry whether this user or this workflow may publish the package. It changes nothing.
 import { run } from '../support/run.mjs'
 
 /**
  * Resolves with a sentence for each right that is missing, or whose check has failed. If the registry lists no
- * maintainers of a package, this only prints a warning, because a refusal would shut out the owner too.
+ * maintainers of the package, this only prints a warning, because a refusal would shut out the owner too.
  *
- * @param {string} main the published name of the package `goethe`
- * @param {string[]} parts the names of the other packages
+ * @param {string} name the published name of the package `goethe`
  * @param {string[]} options for npm
  * @returns {Promise<string[]>}
  */
-export async function missingRights(main, parts, options) {
+export async function missingRights(name, options) {
   try {
     return process.env['ACTIONS_ID_TOKEN_REQUEST_URL']
-      ? await missingForWorkflow([main, ...parts], options)
-      : await missingForUser(main, parts, options)
+      ? await missingForWorkflow(name, options)
+      : await missingForUser(name, options)
   } catch (error) {
     const reason = String(error).split('\n').slice(0, 3).join(' ')
     return [`The right to publish could not be checked. ${reason}`]
@@ -22,20 +21,14 @@ export async function missingRights(main, parts, options) {
 }
 
 /** @type {typeof missingRights} */
-async function missingForUser(main, parts, options) {
+async function missingForUser(name, options) {
   const user = await ask(['whoami', ...options], /code (ENEEDAUTH|E401)/)
-  const missing = new Set(
-    user ? [] : ['Run `npm login`, so that the right to each name can be checked.'],
-  )
-  for (const name of user ? [main, ...parts] : [main]) {
-    const refusal = await refusalOf(name, user, options)
-    const remedy =
-      name === main
-        ? 'If you cannot get the right to it, run `npm pkg set publishConfig.name=NAME`.'
-        : 'If you cannot get the right to it, release with --main-only.'
-    if (refusal !== undefined) missing.add(`${refusal} ${remedy}`)
-  }
-  return [...missing]
+  const refusal = await refusalOf(name, user, options)
+  return [
+    user === undefined && 'Run `npm login`, so that the right to the name can be checked.',
+    refusal !== undefined &&
+      `${refusal} If you cannot get the right to it, run \`npm pkg set publishConfig.name=NAME\`.`,
+  ].filter((sentence) => sentence !== false)
 }
 
 /**
@@ -83,29 +76,18 @@ async function ask(args, expected) {
 /**
  * Makes the exchange of tokens with which `npm publish` begins. npm has no command that reports its result.
  *
- * @param {string[]} names
+ * @param {string} name
  * @param {string[]} options
  */
-async function missingForWorkflow(names, options) {
+async function missingForWorkflow(name, options) {
   const registry = new URL((await run('npm', ['config', 'get', 'registry', ...options])).trim())
   const source = new URL(process.env['ACTIONS_ID_TOKEN_REQUEST_URL'] ?? '')
   source.searchParams.append('audience', `npm:${registry.hostname}`)
-  const missing = []
-  for (const name of names) {
-    const identity = await request('GET', source, process.env['ACTIONS_ID_TOKEN_REQUEST_TOKEN'])
-    if (!identity.ok) throw new Error(`GitHub gives no identity token: status ${identity.status}.`)
-    const path = `/-/npm/v1/oidc/token/exchange/package/${name.replace('/', '%2f')}`
-    const { ok, status } = await request(
-      'POST',
-      new URL(path, registry),
-      JSON.parse(identity.text).value,
-    )
-    if (!ok)
-      missing.push(
-        `This workflow must be a trusted publisher of ${name}, but npm answers ${status}.`,
-      )
-  }
-  return missing
+  const identity = await request('GET', source, process.env['ACTIONS_ID_TOKEN_REQUEST_TOKEN'])
+  if (!identity.ok) throw new Error(`GitHub gives no identity token: status ${identity.status}.`)
+  const path = `/-/npm/v1/oidc/token/exchange/package/${name.replace('/', '%2f')}`
+  const { ok, status } = await request('POST', new URL(path, registry), JSON.parse(identity.text).value)
+  return ok ? [] : [`This workflow must be a trusted publisher of ${name}, but npm answers ${status}.`]
 }
 
 /**

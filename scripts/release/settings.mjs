@@ -7,7 +7,7 @@ import { root } from '../support/run.mjs'
  * @typedef {object} ReleaseSettings
  * @property {string} name under which the package `goethe` is published
  * @property {string} version
- * @property {string | undefined} repository the URL that each published package gets
+ * @property {string | undefined} repository the URL that the published package gets
  */
 
 /** @returns {ReleaseSettings} */

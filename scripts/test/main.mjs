@@ -4,7 +4,6 @@ import { dirname } from 'node:path'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
 const { checkGitInstall } = await import('../checks/check-git-install.mjs')
-const { checkPackages } = await import('../checks/check-packages.mjs')
 const { checkTypes } = await import('../checks/check-types.mjs')
 const { installCondaProgram } = await import('../programs/conda-programs.mjs')
 const { installDebian, nemesisPackages } = await import('../programs/install-debian.mjs')
@@ -87,12 +86,6 @@ const onAnySystem = [
  * @type {Record<string, { title: string, work: () => Promise<string>, needs?: string[], beside?: boolean, loud?: boolean, leftToCi?: string, installs?: boolean, ownJob?: boolean, partOfTests?: boolean, onSources?: boolean }>}
  */
 const checks = {
-  packages: {
-    title: 'Packing the packages and using them in another project',
-    work: checkPackages,
-    beside: true,
-    leftToCi: 'the packed packages',
-  },
   'git-install': {
     title: 'Installing the repository from its git URL',
     work: checkGitInstall,

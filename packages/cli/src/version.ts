@@ -1,4 +1,2 @@
-/**
- * The version of this package. The build inserts the text, so that a bundle needs no package.json.
- */
-export { version } from '../package.json'
+/** The version of Goethe. The build copies the text, so that a bundle needs no package.json. */
+export { version } from '../../../package.json'
