@@ -1,18 +1,10 @@
-import { execFile } from 'node:child_process'
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { promisify } from 'node:util'
-import { beforeEach, describe, expect, test } from 'vitest'
-import {
-  PostgresServer,
-  hasPostgres,
-} from '../../packages/postgres/tests-support/postgres-server.js'
+import { describe, expect, test } from 'vitest'
 import { blocks, shown } from './code-blocks.js'
-import { runServer } from './running-server.js'
+import { assertSnippetRuns, canRun } from './run-snippet.js'
 
-const execute = promisify(execFile)
 const here = fileURLToPath(new URL('.', import.meta.url))
 // `npm run smoke` names a project that has installed the packed package, with a copy of the snippets.
 const programs = process.env.GOETHE_TEST_PROJECT ?? here
@@ -56,32 +48,9 @@ const pages = [
 
 describe.each(files)('%s', (name) => {
   const source = readFileSync(join(here, name), 'utf8')
-  let directory: string
 
-  beforeEach(() => {
-    directory = mkdtempSync(join(tmpdir(), 'goethe-snippet-'))
-    return () => rmSync(directory, { recursive: true, force: true })
-  })
-
-  const needsPostgres = name.includes('postgres')
-
-  test.skipIf(needsPostgres && !hasPostgres)(
-    'it runs and prints what its comments say',
-    async () => {
-      // The client's snippet needs a server.
-      await using server = name.startsWith('client') ? await runServer() : undefined
-      await using postgres = needsPostgres ? await PostgresServer.start() : undefined
-      const { stdout, stderr } = await execute(process.execPath, [join(programs, name)], {
-        cwd: directory,
-        env: {
-          ...process.env,
-          ...(server && { GOETHE_SERVER: server.address }),
-          ...(postgres && { DATABASE_URL: postgres.address, ...postgres.environment }),
-        },
-      })
-      expect(stderr).toBe('')
-      expect(stdout.split('\n').slice(0, -1)).toEqual(announced(source))
-    },
+  test.skipIf(!canRun(name))('it runs and prints what its comments say', () =>
+    assertSnippetRuns(join(programs, name)),
   )
 
   test('a page shows its code unchanged', () => {
@@ -97,11 +66,6 @@ test('all code in these pages is a snippet that runs', () => {
   const all = [...files, ...wholeFiles].map((name) => shown(readFileSync(join(here, name), 'utf8')))
   for (const block of pages.flatMap(snippetsIn)) expect(all).toContain(block)
 })
-
-/** Returns the output that the `//=>` comments of a snippet announce. */
-function announced(source: string): string[] {
-  return [...source.matchAll(/\/\/=> (.*)$/gm)].map(([, line]) => line ?? '')
-}
 
 function snippetsIn(page: string): string[] {
   return blocks(page, ['js', 'ts'])

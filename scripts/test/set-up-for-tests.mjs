@@ -40,6 +40,6 @@ export function runsOnSources(file) {
   // The model bundles the sources itself.
   if (path.startsWith('tests/model/')) return true
   const folders =
-    /^(packages|build-settings|scripts\/(checks|support|test)|tests\/(mutants|released))\//
+    /^(packages|build-settings|scripts\/(checks|support|test)|tests\/(mutants|released(?!\/manual)))\//
   return folders.test(path) && !path.endsWith('.e2e.test.ts')
 }

@@ -5,6 +5,7 @@ import { startTestServer } from '../../packages/server/tests-support/test-server
 import { promisesOfCommand } from './command-line.js'
 import { promisesOfOpenApi } from './http-api.js'
 import { brokenIn } from './lists.js'
+import { withoutSteps } from './upgrade-steps.js'
 
 test('every released command and option of the command line still exists', async () => {
   const shell = {
@@ -17,12 +18,12 @@ test('every released command and option of the command line still exists', async
   }
   // Only `completion` loads the options of all commands.
   const present = promisesOfCommand(await program(shell, ['completion']))
-  expect(brokenIn('command-line.txt', present)).toEqual([])
+  expect(withoutSteps(brokenIn('command-line.txt', present))).toEqual([])
 })
 
 test('every released path, parameter and field of the HTTP API still exists', async () => {
   await using server = await startTestServer()
   const { json } = await server.get('/openapi.json')
   const present = promisesOfOpenApi(json as Parameters<typeof promisesOfOpenApi>[0])
-  expect(brokenIn('http-api.txt', present)).toEqual([])
+  expect(withoutSteps(brokenIn('http-api.txt', present))).toEqual([])
 })

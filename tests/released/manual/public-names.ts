@@ -1,0 +1,93 @@
+/** Lists what the entry points of `goethe` offer, and finds the part of it that a manual shows. */
+import ts from 'typescript'
+
+/** The names of an export's members, options and string values, by `ENTRY NAME`. */
+export type PublicNames = ReadonlyMap<string, ReadonlySet<string>>
+
+/**
+ * Reads the exports of the entry points whose names begin with `goethe`.
+ *
+ * @param paths as the compiler option of that name, with absolute paths
+ */
+export function publicNames(paths: Record<string, string[]>): PublicNames {
+  const entries = Object.entries(paths).filter(([name]) => name.startsWith('goethe'))
+  const program = ts.createProgram(
+    entries.flatMap(([, files]) => files),
+    {
+      paths,
+      strict: true,
+      module: ts.ModuleKind.Preserve,
+      target: ts.ScriptTarget.ES2022,
+      lib: ['lib.es2023.d.ts', 'lib.esnext.disposable.d.ts'],
+      types: ['node'],
+    },
+  )
+  const checker = program.getTypeChecker()
+  const names = new Map<string, ReadonlySet<string>>()
+  for (const [entry, [file]] of entries) {
+    const module = checker.getSymbolAtLocation(program.getSourceFile(file!)!)!
+    for (const symbol of checker.getExportsOfModule(module))
+      names.set(`${entry} ${symbol.name}`, membersOf(symbol, checker))
+  }
+  return names
+}
+
+/** Returns the words in the code of these pages, and in their headings of one word. */
+export function shownWords(pages: readonly string[]): Set<string> {
+  const code = pages.flatMap((page) => page.match(/```[^]*?```|`[^`\n]+`|^#+ \w+$/gm) ?? [])
+  return new Set(code.join(' ').match(/\w+/g))
+}
+
+/**
+ * Returns the shown names that are gone. A type that the manual does not name may go or get another name, but while it
+ * exists, it keeps the members that the manual shows.
+ */
+export function missingNames(
+  released: PublicNames,
+  present: PublicNames,
+  shown: ReadonlySet<string>,
+): string[] {
+  return [...released].flatMap(([line, members]) => {
+    const kept = present.get(line)
+    if (kept === undefined) return shown.has(line.split(' ')[1]!) ? [`lacks ${line}`] : []
+    return [...members]
+      .filter((member) => shown.has(member) && !kept.has(member))
+      .map((member) => `lacks ${line}.${member}`)
+  })
+}
+
+/** Follows the types that have no name, such as inline options. Each named type has an export of its own. */
+function membersOf(exported: ts.Symbol, checker: ts.TypeChecker): Set<string> {
+  const symbol =
+    exported.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported
+  const members = new Set<string>()
+  const visited = new Set<ts.Type>()
+  const visit = (type: ts.Type): void => {
+    if (visited.has(type)) return
+    visited.add(type)
+    if (type.isStringLiteral()) members.add(type.value)
+    if (type.isUnionOrIntersection()) return type.types.forEach(visit)
+    if (!(type.flags & ts.TypeFlags.Object)) return
+    const properties = type.getProperties().filter(isPublic)
+    for (const { name } of properties) members.add(name)
+    const signatures = [...type.getCallSignatures(), ...type.getConstructSignatures()]
+    const parts = [...properties, ...signatures.flatMap(({ parameters }) => parameters)]
+    for (const part of parts) visitUnnamed(checker.getTypeOfSymbol(part))
+  }
+  const visitUnnamed = (type: ts.Type): void => {
+    if (type.aliasSymbol !== undefined) return
+    if (type.isUnionOrIntersection()) return type.types.forEach(visitUnnamed)
+    if (type.isStringLiteral() || (type.getSymbol()?.flags ?? 0) & unnamed) visit(type)
+  }
+  if (symbol.flags & ts.SymbolFlags.Type) visit(checker.getDeclaredTypeOfSymbol(symbol))
+  if (symbol.flags & ts.SymbolFlags.Value) visit(checker.getTypeOfSymbol(symbol))
+  return members
+}
+
+const unnamed = ts.SymbolFlags.TypeLiteral | ts.SymbolFlags.Method
+
+/** The declarations of the package lack what is marked as internal. */
+function isPublic(property: ts.Symbol): boolean {
+  const tags = property.getJsDocTags()
+  return !property.name.startsWith('#') && !tags.some(({ name }) => name === 'internal')
+}

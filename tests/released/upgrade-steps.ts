@@ -1,0 +1,33 @@
+/** What the next release breaks on purpose. The checks of this folder allow these changes, and no others. */
+
+export interface UpgradeStep {
+  /** The heading of the step in CHANGELOG.md. */
+  readonly title: string
+  /** The names, members, flags and parameters that are gone. The step must name each of them. */
+  readonly removes?: readonly string[]
+  /** What the step changes in the examples of the last release. */
+  readonly edits?: readonly Edit[]
+}
+
+export interface Edit {
+  /** The path below `examples`. */
+  readonly file: string
+  readonly from: string
+  readonly to: string
+}
+
+export const upgradeSteps: readonly UpgradeStep[] = [
+  {
+    title: 'Remove the pinned format',
+    removes: ['--format-hold', '--format-allow', 'keepFormat', 'holdFormat'],
+  },
+]
+
+/** Leaves out the lines of `broken` whose missing name an upgrade step removes. */
+export function withoutSteps(
+  lines: readonly string[],
+  steps: readonly UpgradeStep[] = upgradeSteps,
+): string[] {
+  const removed = new Set(steps.flatMap(({ removes = [] }) => removes))
+  return lines.filter((line) => !line.split(/[ .]/).some((word) => removed.has(word)))
+}
