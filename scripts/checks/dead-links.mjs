@@ -14,14 +14,14 @@ export function checkPackedLinks(packed) {
 }
 
 /**
- * Returns the links of the README, the upgrade steps and the guides to files and folders that are not packed. The pages
+ * Returns the links of the README, the changelog and the guides to files and folders that are not packed. The pages
  * for contributors link to sources, which only the repository has.
  *
  * @param {string[]} packed the paths of the packed files
  */
 export function deadLinks(packed) {
   const pages = packed.filter((path) =>
-    /^(README|UPGRADING|docs\/(?!internals\/).*)\.md$/.test(path),
+    /^(README|CHANGELOG|docs\/(?!internals\/).*)\.md$/.test(path),
   )
   return pages.flatMap((page) =>
     [...readFileSync(join(root, page), 'utf8').matchAll(/\]\(([^)#:]+)[)#]/g)]
