@@ -49,6 +49,10 @@ export async function writeDeclarations(folder, entries, { inlined, paths }) {
     const bundle = await rollup({
       input: Object.fromEntries(input),
       external: (id) => isPackage(id) && !inlined.includes(id) && !(id in paths),
+      // The plugin also reports the types of private members. nameless-types.mjs finds those that programs need.
+      onwarn: (warning, warn) => {
+        if (!warning.message.includes('private shared type exports')) warn(warning)
+      },
       plugins: [
         dts({ includeExternal: inlined, compilerOptions: { paths: Object.fromEntries(found) } }),
       ],

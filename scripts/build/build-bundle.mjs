@@ -52,5 +52,8 @@ export function declareBundle() {
 }
 
 function inputs() {
-  return [...buildInputs(folder, join(root, 'packages')), join(root, 'scripts/build/build-bundle.mjs')]
+  return [
+    ...buildInputs(folder, join(root, 'packages')),
+    join(root, 'scripts/build/build-bundle.mjs'),
+  ]
 }

@@ -39,11 +39,7 @@ async function release() {
       registry: { type: 'string' },
     },
   })
-  const {
-    'dry-run': hasOption,
-    'no-smoke': skipsSmoke,
-    ...forNpm
-  } = values
+  const { 'dry-run': hasOption, 'no-smoke': skipsSmoke, ...forNpm } = values
   // Without the `--` before it, npm takes the option for itself and passes on only this variable.
   const isDryRun = hasOption === true || process.env.npm_config_dry_run === 'true'
   // Otherwise npm would neither pack nor install in the checks.

@@ -16,13 +16,7 @@ import { releaseSettings } from './settings.mjs'
  *
  * @param {ReleaseState} state
  */
-export function obstacles({
-  version,
-  tags,
-  hasChanges,
-  repository,
-  workflowRepository,
-}) {
+export function obstacles({ version, tags, hasChanges, repository, workflowRepository }) {
   const named = repository
     ?.replace(/(\.git)?\/?$/, '')
     .split(/[/:]/)

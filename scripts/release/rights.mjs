@@ -86,8 +86,14 @@ async function missingForWorkflow(name, options) {
   const identity = await request('GET', source, process.env['ACTIONS_ID_TOKEN_REQUEST_TOKEN'])
   if (!identity.ok) throw new Error(`GitHub gives no identity token: status ${identity.status}.`)
   const path = `/-/npm/v1/oidc/token/exchange/package/${name.replace('/', '%2f')}`
-  const { ok, status } = await request('POST', new URL(path, registry), JSON.parse(identity.text).value)
-  return ok ? [] : [`This workflow must be a trusted publisher of ${name}, but npm answers ${status}.`]
+  const { ok, status } = await request(
+    'POST',
+    new URL(path, registry),
+    JSON.parse(identity.text).value,
+  )
+  return ok
+    ? []
+    : [`This workflow must be a trusted publisher of ${name}, but npm answers ${status}.`]
 }
 
 /**

@@ -15,7 +15,7 @@ import { applyEdits, releasedPaths, unpackLastRelease } from './released-files.j
 const advice = 'If users gain by this break, add its step to tests/released/upgrade-steps.ts'
 
 /** An example's file that imports one of these is a test of the repository, and no user's program. */
-const importsInternals = /from '(@goethe\/|(\.\.\/)+(packages|scripts|tests)\/)/
+const importsInternals = /from '(@goethe\/|(\.\.\/)+(scripts|tests)\/)/
 
 /** Only their own tests install what these examples import. */
 const needsOtherPackages = /^examples\/postgres\/(orms|prisma)\//
@@ -31,7 +31,10 @@ describe.skipIf(!hasLastRelease())('the manual of the last release', () => {
   beforeAll(() => {
     folder = realpathSync(mkdtempSync(join(tmpdir(), 'goethe-last-release-')))
     unpackLastRelease(folder)
-    applyEdits(folder, upgradeSteps.flatMap(({ edits = [] }) => edits))
+    applyEdits(
+      folder,
+      upgradeSteps.flatMap(({ edits = [] }) => edits),
+    )
   })
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 

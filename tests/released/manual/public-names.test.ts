@@ -20,7 +20,7 @@ const present = `
 const page = [
   '## decide',
   'We assert no secret. Pass `follow` or `{ order: "newest" }`, and catch `GOETHE_LIMIT`.',
-  '```js\nLog.open({ shared: true }).trim().read()\n```',
+  '```js\nLog.open({ shared: true }).trim().read() // no secret\n```',
 ].join('\n')
 
 test('a missing export, member, option or value is found if the manual shows it', async () => {

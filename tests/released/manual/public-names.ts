@@ -35,7 +35,8 @@ export function publicNames(paths: Record<string, string[]>): PublicNames {
 /** Returns the words in the code of these pages, and in their headings of one word. */
 export function shownWords(pages: readonly string[]): Set<string> {
   const code = pages.flatMap((page) => page.match(/```[^]*?```|`[^`\n]+`|^#+ \w+$/gm) ?? [])
-  return new Set(code.join(' ').match(/\w+/g))
+  const withoutComments = code.join('\n').replaceAll(/\/\/ .*/g, '')
+  return new Set(withoutComments.match(/\w+(-\w+)*/g))
 }
 
 /**
@@ -86,8 +87,9 @@ function membersOf(exported: ts.Symbol, checker: ts.TypeChecker): Set<string> {
 
 const unnamed = ts.SymbolFlags.TypeLiteral | ts.SymbolFlags.Method
 
-/** The declarations of the package lack what is marked as internal. */
+/** Leaves out the members of other libraries, and those that the declarations of the package lack. */
 function isPublic(property: ts.Symbol): boolean {
-  const tags = property.getJsDocTags()
-  return !property.name.startsWith('#') && !tags.some(({ name }) => name === 'internal')
+  const file = property.declarations?.[0]?.getSourceFile().fileName ?? ''
+  const isInternal = property.getJsDocTags().some(({ name }) => name === 'internal')
+  return !file.includes('/node_modules/') && !property.name.startsWith('#') && !isInternal
 }

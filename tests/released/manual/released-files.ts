@@ -21,7 +21,8 @@ export function unpackLastRelease(folder: string): void {
   )
   for (const member of ['', ...members]) {
     const installed = join(root, member, 'node_modules')
-    if (existsSync(installed)) symlinkSync(installed, join(folder, member, 'node_modules'), 'junction')
+    if (existsSync(installed))
+      symlinkSync(installed, join(folder, member, 'node_modules'), 'junction')
   }
 }
 
@@ -30,7 +31,8 @@ export function applyEdits(folder: string, edits: readonly Edit[]): void {
   for (const { file, from, to } of edits) {
     const path = join(folder, 'examples', file)
     const text = readFileSync(path, 'utf8')
-    if (!text.includes(from)) throw new Error(`The last release's ${file} does not contain: ${from}`)
+    if (!text.includes(from))
+      throw new Error(`The last release's ${file} does not contain: ${from}`)
     writeFileSync(path, text.split(from).join(to))
   }
 }
