@@ -12,10 +12,9 @@ import {
   newWorld,
   textsOf,
 } from '../tests-support/world.js'
-import { type LinkHeader, seal, unseal } from './format/link.js'
+import { seal } from './format/link.js'
 import { names } from './format/names.js'
 import { describeBucket } from './inspect.js'
-import { Bucket } from './objects/bucket.js'
 
 const locked = { code: 'GOETHE_LOCKED' }
 const fenced = { code: 'GOETHE_FENCED' }
@@ -275,24 +274,6 @@ test('one failed request after a freeze does not count as an outage', async () =
   const failing = log.connection.requests.length + 1
   log.connection.fault = ({ number }) => (number === failing ? 'refused' : undefined)
   await expect(log.append('t', 'late')).rejects.toMatchObject(fenced)
-})
-
-test('a writer notices a claim that came without a knock', async () => {
-  await using world = await newWorld()
-  const log = await start(world, 'one')
-  const bucket = new Bucket(world.memory.connect(), world.clock)
-  const name = world.memory.names('chain/').at(-1)!
-  const { header, hash } = unseal<LinkHeader>(bucket, name, (await bucket.get(name))!)
-  const claim = {
-    ...header,
-    number: header.number + 1,
-    kind: 'claim',
-    writer: 'other',
-    previous: hash,
-  }
-  await bucket.create(names.link(claim.number), seal(claim).bytes)
-  await pass(world.time, 12_000)
-  await expect(log.confirm()).rejects.toMatchObject(fenced)
 })
 
 test('a replaced writer does not upload again what its successor has purged', async () => {

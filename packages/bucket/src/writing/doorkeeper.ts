@@ -24,8 +24,6 @@ export interface DoorkeeperHost {
 
 /** After a stall, so many looks must fail before that counts as an outage. */
 const stallLooksMax = 5
-/** Release 0.3 may claim without a knock, so one in so many looks checks the chain too. */
-const looksPerCheck = 5
 
 export class Doorkeeper {
   /** Set while the place of the bucket does not exist. */
@@ -41,7 +39,6 @@ export class Doorkeeper {
   #sureAt: Moment
   /** The id of this writer's object. While that stays, nobody has knocked, so nobody has taken over. */
   #checked: string | undefined
-  #looks = 0
   #stallLooksLeft = 0
   /** How much longer than usual the bucket tells newcomers to wait, because requests are slow. */
   #patienceMs = 0
@@ -146,7 +143,7 @@ export class Doorkeeper {
     if (mark !== found) await objects.put(names.knock, seal(mark).bytes)
     this.#patienceMs = patienceMs ?? 0
     const isKnown = mark === found && mark.id === this.#checked
-    if (!isKnown || ++this.#looks % looksPerCheck === 0) await this.#chain.checkTurn(objects)
+    if (!isKnown) await this.#chain.checkTurn(objects)
     this.#checked = mark.id
   }
 

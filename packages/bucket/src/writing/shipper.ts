@@ -317,7 +317,7 @@ export class Shipper<Position> implements LogBucket {
     return 'staying'
   }
 
-  /** A newcomer of release 0.3 sees only this link. It also stops a claim that is on its way. */
+  /** This link stops a claim that is on its way, and refuses a newcomer whose answer another knock has replaced. */
   async #stay({ id }: Knock): Promise<void> {
     this.#isStaying = true
     const append = () => this.#chain.append({ kind: 'staying', answers: id })
