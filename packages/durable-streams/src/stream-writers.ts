@@ -1,6 +1,6 @@
 /**
  * What the writers of a stream have done last. An append stores this as a writer's record, and as a
- * mark on its last message, which is all that earlier versions write and read. The later one counts.
+ * mark on its last message. Earlier releases have stored only the mark, so the later of the two counts.
  */
 import type { AppendEntry, NewEvent } from '@goethe/core'
 import { originOf, streamTags } from '@goethe/core/contract'

@@ -17,8 +17,6 @@ interface WriterRecord extends WriterMark {
   readonly topic: string
   /** The id after which the messages of the request begin. */
   readonly after: string
-  /** Earlier versions warn of each of the server's topics whose last event lacks this. */
-  readonly contentType: string
 }
 
 /** Outdated records are removed after this many new ones. */
@@ -37,7 +35,7 @@ export function writerEntry(
   const { topic, record, last } = stream
   const start = startOf(record)
   const after = String(last.id > start.id ? last.id : start.id)
-  const data: WriterRecord = { ...mark, topic, after, contentType: record.contentType }
+  const data: WriterRecord = { ...mark, topic, after }
   return { topic: writersTopicOf(topic), payloads: { data, tags: tags.map(shortNameOf) } }
 }
 
