@@ -39,8 +39,7 @@ describe.skipIf(!hasEtcd)('limits and pauses hold', { timeout }, () => {
     const places = { name: `places-${topic}`, concurrency: 2 }
     await log.append(topic, ['a', 'b', 'c', 'd'])
     await log.cursor(topic, 'paused').seek('start')
-    // The leader refuses the first pause until all members have said that they know its format.
-    await vi.waitFor(() => log.pauseConsumer(topic, 'paused'), { timeout })
+    await log.pauseConsumer(topic, 'paused')
 
     let finish!: () => void
     // These handlers ignore their signals, so they go on under the next leader.

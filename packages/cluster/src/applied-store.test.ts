@@ -1,5 +1,5 @@
 import { MemoryLevel } from 'memory-level'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { FaultyLevel } from '../../core/tests-support/faulty-level.js'
 import { AppliedStore } from './applied-store.js'
 import type { StoredEntry } from './journal/stored-entry.js'
@@ -53,40 +53,19 @@ describe('AppliedStore', () => {
     expect(root.writes).toBe(2)
   })
 
-  it('reports up to which entry it is flushed', async () => {
-    const root = new FaultyLevel(new MemoryLevel())
-    const syncs: (boolean | undefined)[] = []
-    root.faults.write = async (operations, write, { sync }) => {
-      syncs.push(sync)
-      await write(operations)
-    }
-    const store = await opened(root)
+  it('reports an entry as flushed once the database has synced it', async () => {
+    const sync = vi.fn<() => Promise<void>>(() => Promise.resolve())
+    const store = await opened(Object.assign(new MemoryLevel(), { sync }))
     await store.apply([put(1)])
+    sync.mockRejectedValueOnce(new Error('EIO'))
+    await expect(store.flush()).rejects.toThrow('EIO')
     expect(store.flushedLsn).toBe(0)
     await store.flush()
     expect(store.flushedLsn).toBe(1)
     await store.flush()
     await store.apply([put(2)], { flush: true })
     expect(store.flushedLsn).toBe(2)
-    expect(syncs).toEqual([false, true, false, true])
-    await store.apply([put(3)])
-    await store.close()
-    const again = await opened(root)
-    expect([again.applied.lsn, again.flushedLsn]).toEqual([3, 2])
-  })
-
-  it('writes the note of a flush only after it has synced the files of the database', async () => {
-    const root = new FaultyLevel(new MemoryLevel())
-    const calls: string[] = []
-    const store = new AppliedStore(root, async () => void calls.push('files'))
-    root.faults.write = async (operations, write, { sync }) => {
-      calls.push(sync === true ? 'synced write' : 'write')
-      await write(operations)
-    }
-    await store.open()
-    await store.apply([put(1)])
-    await store.flush()
-    expect(calls).toEqual(['write', 'files', 'synced write'])
+    expect(sync).toHaveBeenCalledTimes(3)
   })
 
   it('never replaces a note by an older one', async () => {

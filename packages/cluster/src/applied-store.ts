@@ -5,15 +5,16 @@
  *
  *     '!store!'    the content of the store: an event log
  *     '!cluster!'  'applied': the last applied entry (8 bytes lsn, 8 bytes epoch, CRC-32 of both)
- *                  'flushed': the same for the last entry of the last flush; only without segments
- *                  the journal, if the database has segments (`journal/journal-records.ts`)
+ *                  the journal (`journal/journal-records.ts`)
+ *                  'flushed': only in a store that an earlier release ran without segments; see below
  *
  * Entries are applied without a sync, because the journal has them. A database with segments keeps the
  * order of its writes even if the power fails: what it has when it opens is complete up to its note.
  *
- * With LevelDB, the note of the last entry may be there although earlier data is missing: LevelDB syncs
- * only its current log file, not the one before, and reads both when it opens. The member therefore
- * applies the entries between the two notes again, before anybody reads (`member/reapply.ts`).
+ * Without segments, the note of the last entry may be there although earlier data is missing: LevelDB syncs
+ * only its current log file, not the one before, and reads both when it opens. So such a store has a second
+ * note, for the last entry of its last flush. The member applies the entries between the two notes again,
+ * before anybody reads (`member/reapply.ts`).
  */
 import { crc32 } from 'node:zlib'
 import { type Database, GoetheError } from '@goethe/core'
@@ -37,22 +38,16 @@ export class AppliedStore {
   readonly level: ReturnType<typeof sublevelsOf>['store']
   readonly #appliedKey: Uint8Array
   readonly #flushedKey: Uint8Array
-  readonly #syncFiles: () => Promise<void>
-  /** True if a database with segments still has a note of the last flush from its time without them. */
-  #hasOldNote = false
+  /** True until the first flush of a database that has run without segments. That flush deletes its second note. */
+  #ranWithoutSegments = false
   #applied: JournalPosition = origin
   #flushedLsn = 0
   #damage: Error | undefined
   #writing: Promise<void> = Promise.resolve()
 
-  /**
-   * Fastest with a database whose encodings are `view`, because all keys and values are bytes.
-   * `syncFiles` makes everything durable that the database has written to the system so far. Leave
-   * it out for a database in memory, or one that has the method `sync`.
-   */
-  constructor(root: Database, syncFiles: () => Promise<void> = () => Promise.resolve()) {
+  /** Fastest with a database whose encodings are `view`, because all keys and values are bytes. */
+  constructor(root: Database) {
     this.root = root as unknown as LocalDatabase
-    this.#syncFiles = syncFiles
     const { store, cluster } = sublevelsOf(this.root)
     this.level = store
     const keyOf = (name: string): Uint8Array =>
@@ -73,9 +68,10 @@ export class AppliedStore {
     await this.level.open()
     this.#applied = await this.positionAt()
     const flushed = await this.#noteAt(this.#flushedKey)
-    const hasSegments = this.root.sync !== undefined
-    this.#hasOldNote = hasSegments && flushed !== origin
-    this.#flushedLsn = hasSegments && flushed === origin ? this.#applied.lsn : flushed.lsn
+    // A store without segments that was never flushed has no such note.
+    this.#ranWithoutSegments =
+      flushed !== origin || (this.root.lacksSegments === true && this.#applied.lsn > 0)
+    this.#flushedLsn = this.#ranWithoutSegments ? flushed.lsn : this.#applied.lsn
   }
 
   /** The last applied entry, which readers see. */
@@ -134,7 +130,10 @@ export class AppliedStore {
    * repeated in order.
    */
   reapply(entries: readonly StoredEntry[]): Promise<void> {
-    return this.#inOrder(() => this.#write(this.#writesOf(entries)))
+    // This write may give the store its segments. After another crash, only the note tells where to begin again.
+    const value = encodePosition({ lsn: this.#flushedLsn, epoch: 0 })
+    const note: Write = { type: 'put', key: this.#flushedKey, value }
+    return this.#inOrder(() => this.#write([...this.#writesOf(entries), note]))
   }
 
   /**
@@ -174,13 +173,13 @@ export class AppliedStore {
     throw new GoetheError('GOETHE_CORRUPT', 'A snapshot has ended before it was complete')
   }
 
-  /** Writes the notes last, so that they never precede the data that they describe. */
+  /** Writes the note last, so that it never precedes the data that it describes. */
   async #restored(applied: JournalPosition): Promise<JournalPosition> {
-    const value = encodePosition(applied)
-    const notes: Write[] = [{ type: 'put', key: this.#appliedKey, value }]
-    if (this.root.sync === undefined) notes.push({ type: 'put', key: this.#flushedKey, value })
-    await (this.root.sync?.() ?? this.#syncFiles())
-    await this.#write(notes, true)
+    await this.root.sync?.()
+    await this.#write(
+      [{ type: 'put', key: this.#appliedKey, value: encodePosition(applied) }],
+      true,
+    )
     this.#applied = applied
     this.#flushedLsn = applied.lsn
     return applied
@@ -214,18 +213,9 @@ export class AppliedStore {
   async #flush(): Promise<void> {
     const position = this.#applied
     if (position.lsn === this.#flushedLsn) return
-    if (this.root.sync === undefined) {
-      // Write the note last, so that it never precedes the data that it describes.
-      await this.#syncFiles()
-      await this.#write(
-        [{ type: 'put', key: this.#flushedKey, value: encodePosition(position) }],
-        true,
-      )
-    } else {
-      if (this.#hasOldNote) await this.#write([{ type: 'del', key: this.#flushedKey }])
-      this.#hasOldNote = false
-      await this.root.sync()
-    }
+    if (this.#ranWithoutSegments) await this.#write([{ type: 'del', key: this.#flushedKey }])
+    this.#ranWithoutSegments = false
+    await this.root.sync?.()
     this.#flushedLsn = position.lsn
   }
 

@@ -15,6 +15,7 @@ import { SlowLinks } from '../tests-support/slow-links.js'
 import { ClusterMember } from './cluster-member.js'
 import { CoordinatorMemory } from './coordinator/memory-coordinator.js'
 import { StaticDiscovery } from './discovery/static-discovery.js'
+import { memberDatabase } from './member/member-database.js'
 import type { ClusterMemberOptions, MemberSecurity } from './member/member-options.js'
 import type { SnapshotChunk } from './snapshot-source.js'
 import { StoreDirectory } from './member/store-directory.js'
@@ -434,7 +435,7 @@ describe('a cluster over real connections', () => {
     expect(use).toBeUndefined()
   })
 
-  it('applies entries again that a loss of power removed from its store', async () => {
+  it('applies entries again that a loss of power removed from a store without segments', async () => {
     await using folder = await tempFolder()
     await using cluster = await TestCluster.start(folder.path)
     const [name, leader] = await cluster.leader()
@@ -444,12 +445,12 @@ describe('a cluster over real connections', () => {
     for (const each of names) await cluster.close(each)
     // Simulates a loss of power that kept the note of the last entry, but not the entry.
     const root = databaseAt(join(folder.path, name, 'store'))
-    await root.del('!cluster!flushed', { keyEncoding: 'utf8' })
     for await (const key of root.keys({ gt: '!store!', lt: '!store"', keyEncoding: 'utf8' })) {
       await root.del(key, { keyEncoding: 'utf8' })
     }
     await root.close()
 
+    cluster.more = { database: memberDatabase }
     const member = await cluster.open(name)
     expect(member.status.replica.appliedLsn).toBeGreaterThan(0)
     const events = await (await logOf(member)).read('orders').toArray()

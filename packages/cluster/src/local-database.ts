@@ -5,7 +5,10 @@ import type { AbstractLevel } from 'abstract-level'
 
 /** The full interface of an abstract-level store, because members use more of it than a log does. */
 export type LocalDatabase = AbstractLevel<any, any, any> &
-  Pick<Database, 'checkPlace' | 'onFailure' | 'sync' | 'space' | 'verifyFiles' | 'checkTables'> & {
+  Pick<
+    Database,
+    'checkPlace' | 'onFailure' | 'sync' | 'space' | 'lacksSegments' | 'verifyFiles' | 'checkTables'
+  > & {
     readonly location?: string
     readonly directory?: PinnedDirectory
     freeSpace?(): Promise<void>
@@ -17,20 +20,12 @@ export type Write = Parameters<NonNullable<Batch['setBytes']>>[0][number]
 
 export const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
 
-/** From this mean size of the values on, an array of operations costs less than a chained batch. */
-const largeValueBytes = 4096
-
 /** Writes all or nothing. */
 export async function writeBatch(
   database: LocalDatabase,
   writes: readonly Write[],
   sync = false,
 ): Promise<void> {
-  if (database.sync === undefined && hasLargeValues(writes)) {
-    // This frees their memory right after the write, not at V8's next garbage collection.
-    const options = { ...views, sync }
-    return database.batch([...writes], options)
-  }
   const batch = (database as unknown as Database).batch()
   if (batch.setBytes?.(writes) !== true) {
     // Options take abstract-level as long as everything else.
@@ -43,10 +38,4 @@ export async function writeBatch(
     }
   }
   return batch.write({ sync })
-}
-
-function hasLargeValues(writes: readonly Write[]): boolean {
-  let bytes = 0
-  for (const write of writes) if (write.type === 'put') bytes += write.value.length
-  return bytes >= largeValueBytes * writes.length
 }

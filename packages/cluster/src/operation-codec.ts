@@ -3,8 +3,8 @@
  * operation is 1 byte of type (1 put, 2 delete), the key and, for a put, the value. Keys and values
  * are their length (a varint: LEB128, as in the log's records) and their bytes.
  *
- * A put that replaces a value comes directly behind a deletion of its key, which changes nothing for
- * members of earlier versions.
+ * A put that replaces a value has no type of its own: it comes directly behind a deletion of its key.
+ * Stored journals have this form.
  */
 import { GoetheError } from '@goethe/core'
 import { putVarint, varintBytes, varintEnd, varintOf } from '@goethe/core/contract'

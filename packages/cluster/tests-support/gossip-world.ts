@@ -1,4 +1,5 @@
 /** Simulates members that gossip over a network with losses and delays, in virtual time. */
+import { logFormatMax } from '@goethe/core/contract'
 import type { Random } from '../../core/tests-support/random.js'
 import { Gossip, type GossipEffect, type GossipOptions } from '../src/gossip/gossip.js'
 import type { GossipMessage } from '../src/gossip/gossip-message.js'
@@ -10,9 +11,12 @@ export const calm: MemberReport = {
   clusterId: 'one',
   epoch: 1,
   lastLsn: 0,
+  lastEpoch: 0,
   commitLsn: 0,
   load: 0,
   hearsLeader: true,
+  logFormat: logFormatMax,
+  clockMs: 0,
 }
 
 export function gossipOf(

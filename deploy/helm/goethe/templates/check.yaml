@@ -15,7 +15,7 @@
 {{- fail (printf "%s does not apply to servers on PostgreSQL: remove it" $name) }}
 {{- end }}
 {{- end }}
-{{- range $name, $_ := pick .Values.config "data" "durability" "queueBytesMax" "trustClock" "format" "bucket" "disk" "cluster" }}
+{{- range $name, $_ := pick .Values.config "data" "durability" "queueBytesMax" "trustClock" "bucket" "disk" "cluster" }}
 {{- fail (printf "config.%s does not apply to servers on PostgreSQL: remove it" $name) }}
 {{- end }}
 {{- else }}

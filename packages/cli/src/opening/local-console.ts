@@ -34,7 +34,7 @@ export async function openLocalConsole(
 async function forDirectory(directory: string, port: number): Promise<ConsolePort> {
   const { openConsolePort } = await import('@goethe/shared')
   return await openConsolePort(directory, {
-    ...(await sharedOptions(directory, { create: false })),
+    ...sharedOptions({ create: false }),
     port,
   })
 }

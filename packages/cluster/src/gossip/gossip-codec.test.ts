@@ -1,6 +1,8 @@
 import fc from 'fast-check'
 import { isGoetheError } from '@goethe/core'
+import { logFormatMax } from '@goethe/core/contract'
 import { describe, expect, it } from 'vitest'
+import { calm } from '../../tests-support/gossip-world.js'
 import { decodeGossip, encodeGossip } from './gossip-codec.js'
 import type { GossipMessage } from './gossip-message.js'
 
@@ -20,8 +22,23 @@ const report = fc.record(
     commitLsn: count,
     load: fc.double({ min: 0, max: 1, noNaN: true }).map((load) => load + 0),
     hearsLeader: fc.boolean(),
+    logFormat: fc.constant(logFormatMax),
+    clockMs: count,
   },
-  { requiredKeys: ['health', 'role', 'epoch', 'lastLsn', 'commitLsn', 'load', 'hearsLeader'] },
+  {
+    requiredKeys: [
+      'health',
+      'role',
+      'epoch',
+      'lastLsn',
+      'lastEpoch',
+      'commitLsn',
+      'load',
+      'hearsLeader',
+      'logFormat',
+      'clockMs',
+    ],
+  },
 )
 const state = fc
   .tuple(
@@ -40,6 +57,13 @@ const body = fc.oneof(
 )
 const message = fc.record({ from: text, clusterId: text, body }) as fc.Arbitrary<GossipMessage>
 
+/** Returns gossip in which a member tells the state of member b. */
+function about(from: string, changes: object): GossipMessage {
+  const identity = { member: 'b', storeId: 'store of b', incarnation: 'b/1', address: 'b:1337' }
+  const states = [{ ...identity, generation: 1, version: 1, report: { ...calm, ...changes } }]
+  return { from, clusterId: 'c', body: { type: 'states', states } }
+}
+
 describe('encoded gossip', () => {
   it('is decoded as it was encoded', () => {
     fc.assert(
@@ -49,17 +73,27 @@ describe('encoded gossip', () => {
     )
   })
 
-  it('may lack the fields that earlier versions do not send', () => {
-    const calm = { health: 'serving', role: 'follower', load: 0, hearsLeader: true } as const
-    const report = { ...calm, epoch: 3, lastLsn: 300, commitLsn: 300 }
-    const identity = { member: 'b', storeId: 'store of b', incarnation: 'b/1', address: 'b:1337' }
-    const states = [{ ...identity, generation: 1, version: 1, report }]
-    const said: GossipMessage = { from: 'b', clusterId: 'c', body: { type: 'states', states } }
-    expect(decodeGossip(encodeGossip(said))).toEqual(said)
-    const wrong = { ...report, lastEpoch: -1 }
-    const body = { type: 'states', states: [{ ...states[0]!, report: wrong }] } as const
-    expect(() => decodeGossip(encodeGossip({ ...said, body }))).toThrow('a report')
-  })
+  it.for([{ lastEpoch: -1 }, { clockMs: undefined }, { knownFormat: 'all' }])(
+    'must not have a report with %o',
+    (changes) => {
+      expect(() => decodeGossip(encodeGossip(about('b', changes)))).toThrow('a report')
+    },
+  )
+
+  it.for([{ logFormat: 246 }, { logFormat: undefined, lastEpoch: undefined, clockMs: undefined }])(
+    'is refused from a member that is too old, and others cannot pass its state on: %o',
+    (changes) => {
+      expect(() => decodeGossip(encodeGossip(about('b', changes)))).toThrow('upgrade it to 0.13')
+      expect(decodeGossip(encodeGossip(about('a', changes))).body).toMatchObject({ states: [] })
+    },
+  )
+
+  it.for([{ logFormat: 502 }, { logFormat: 1, knownFormat: 502 }])(
+    'is accepted from release 0.13, also with a pinned format: %o',
+    (changes) => {
+      expect(decodeGossip(encodeGossip(about('b', changes)))).toEqual(about('b', changes))
+    },
+  )
 
   it('throws only GOETHE_CORRUPT, whatever it contains', () => {
     fc.assert(

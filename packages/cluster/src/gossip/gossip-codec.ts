@@ -1,13 +1,15 @@
 /** Encodes gossip as JSON, because there is little of it and people may want to read it. */
 import { GoetheError } from '@goethe/core'
+import { featuresOf, hasFeature } from '@goethe/core/contract'
 import type { DigestEntry, GossipBody, GossipMessage } from './gossip-message.js'
 import type { MemberReport, MemberState } from './member-state.js'
+import { oldestFormat } from './oldest-format.js'
 
 export function encodeGossip(message: GossipMessage): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(message))
 }
 
-/** Throws GOETHE_CORRUPT for bytes that are not gossip. */
+/** Throws GOETHE_CORRUPT for bytes that are not gossip, and GOETHE_FORMAT if the sender's release is too old. */
 export function decodeGossip(bytes: Uint8Array): GossipMessage {
   let value: unknown
   try {
@@ -17,10 +19,10 @@ export function decodeGossip(bytes: Uint8Array): GossipMessage {
   }
   const { from, clusterId, body } = fieldsOf(value)
   if (!isText(from) || !isOptionalText(clusterId)) throw malformed('its sender')
-  return { from, clusterId, body: bodyOf(fieldsOf(body)) }
+  return { from, clusterId, body: bodyOf(fieldsOf(body), from) }
 }
 
-function bodyOf(body: Fields): GossipBody {
+function bodyOf(body: Fields, from: string): GossipBody {
   switch (body['type']) {
     case 'digest':
       return { type: 'digest', digest: listOf(body['digest'], digestEntry) }
@@ -29,10 +31,10 @@ function bodyOf(body: Fields): GossipBody {
         if (isText(member)) return member
         throw malformed('a wanted member')
       })
-      return { type: 'answer', states: listOf(body['states'], memberState), wanted }
+      return { type: 'answer', states: statesOf(body['states'], from), wanted }
     }
     case 'states':
-      return { type: 'states', states: listOf(body['states'], memberState) }
+      return { type: 'states', states: statesOf(body['states'], from) }
     default:
       throw malformed('its type')
   }
@@ -42,6 +44,24 @@ function digestEntry(value: unknown): DigestEntry {
   const { member, generation, version } = fieldsOf(value)
   if (!isText(member) || !isCount(generation) || !isCount(version)) throw malformed('a digest')
   return { member, generation, version }
+}
+
+/** Leaves out the state of a member that is too old if another one passes it on. */
+function statesOf(value: unknown, from: string): MemberState[] {
+  return listOf(value, fieldsOf).flatMap((state) => {
+    if (!isTooOld(fieldsOf(state['report']))) return memberState(state)
+    if (state['member'] !== from) return []
+    throw new GoetheError(
+      'GOETHE_FORMAT',
+      `${from} runs a release before 0.13, which cannot be in one cluster with a release after 0.13: ` +
+        'upgrade it to 0.13 first, or stop all members and upgrade them together',
+    )
+  })
+}
+
+function isTooOld({ logFormat = 1, knownFormat = logFormat }: Fields): boolean {
+  if (!isCount(knownFormat)) throw malformed('a report')
+  return featuresOf(oldestFormat).some((feature) => !hasFeature(knownFormat, feature))
 }
 
 function memberState(value: unknown): MemberState {
@@ -64,13 +84,9 @@ function reportOf(report: Fields): MemberReport {
     isOptionalText(shortOfRoom) &&
     isOptionalText(peerAddress) &&
     isOptionalText(clusterId) &&
-    [epoch, lastLsn, commitLsn].every(isCount) &&
-    (lastEpoch === undefined || isCount(lastEpoch)) &&
+    [epoch, lastLsn, lastEpoch, commitLsn, report['logFormat'], report['clockMs']].every(isCount) &&
     (coordinatorSilentMs === undefined || isCount(coordinatorSilentMs)) &&
     typeof load === 'number' &&
-    (report['knownFormat'] === undefined || isCount(report['knownFormat'])) &&
-    (report['logFormat'] === undefined || isCount(report['logFormat'])) &&
-    (report['clockMs'] === undefined || isCount(report['clockMs'])) &&
     (report['shippedLsn'] === undefined || isCount(report['shippedLsn'])) &&
     typeof hearsLeader === 'boolean'
   if (!isWhole) throw malformed('a report')

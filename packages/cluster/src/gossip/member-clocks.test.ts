@@ -5,7 +5,7 @@ import type { MemberView } from './membership-view.js'
 
 const hour = 3_600_000
 
-function viewOf(member: string, clockMs?: number, more: Partial<MemberView> = {}): MemberView {
+function viewOf(member: string, clockMs: number, more: Partial<MemberView> = {}): MemberView {
   return {
     member,
     storeId: member,
@@ -38,13 +38,18 @@ it('adds the time since a clock was sent', () => {
   expect(majorityClockMs(members)).toBe(9700)
 })
 
-it('ignores suspected members and members without a clock', () => {
-  const members = [viewOf('a', hour), viewOf('b', 5, { suspected: true }), viewOf('c')]
+it('ignores suspected members', () => {
+  const members = [viewOf('a', hour), viewOf('b', 5, { suspected: true })]
   expect(majorityClockMs(members)).toBe(hour)
 })
 
 it('returns how far each clock is ahead of the majority', () => {
-  const members = [viewOf('a', 2 * hour), viewOf('b', hour), viewOf('c', hour - 5), viewOf('d')]
+  const members = [
+    viewOf('a', 2 * hour),
+    viewOf('b', hour),
+    viewOf('c', hour - 5),
+    viewOf('d', 0, { suspected: true }),
+  ]
   expect(clocksAhead(members)).toEqual([
     { member: 'a', aheadMs: hour },
     { member: 'b', aheadMs: 0 },

@@ -6,7 +6,7 @@ import type { MemberView } from './membership-view.js'
 
 /**
  * Returns the latest time, in UNIX milliseconds, that the clocks of more than half of the members
- * have reached. Returns undefined if no member has sent its time.
+ * have reached. Returns undefined if all members are suspected.
  */
 export function majorityClockMs(members: readonly MemberView[]): number | undefined {
   const clocks = members.flatMap((member) => clockMsOf(member) ?? [])
@@ -26,7 +26,7 @@ export function clocksAhead(
   })
 }
 
-/** Returns undefined for a suspected member, and for one whose version does not send its time. */
+/** Returns undefined for a suspected member. */
 function clockMsOf({ suspected, report, silentMs }: MemberView): number | undefined {
-  return suspected || report.clockMs === undefined ? undefined : report.clockMs + silentMs
+  return suspected ? undefined : report.clockMs + silentMs
 }

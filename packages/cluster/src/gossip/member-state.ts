@@ -33,7 +33,7 @@ export interface MemberReport {
    * answers.
    */
   readonly coordinatorSilentMs?: number | undefined
-  /** True while its files are damaged. `reason` has the details. Earlier versions do not send it. */
+  /** True while its files are damaged. `reason` has the details. */
   readonly isDamaged?: boolean | undefined
   /** True while something keeps it from catching up. `reason` says what. */
   readonly isStuck?: boolean | undefined
@@ -44,19 +44,19 @@ export interface MemberReport {
   readonly clusterId?: string | undefined
   readonly epoch: number
   readonly lastLsn: number
-  /** The epoch of the entry `lastLsn`. Earlier versions do not send it. */
-  readonly lastEpoch?: number | undefined
+  /** The epoch of the entry `lastLsn`. */
+  readonly lastEpoch: number
   readonly commitLsn: number
   /** The used part of its capacity, from 0 for idle to 1 for fully used. */
   readonly load: number
   /** True if it hears from the leader of `epoch`. */
   readonly hearsLeader: boolean
-  /** The format with all features that it accepts in the log. Default: 1, which has none. */
-  readonly logFormat?: number | undefined
-  /** The format with all features that it can read, if it holds the log to fewer. */
+  /** The format with all replicated features that it can read, unless `knownFormat` says that. */
+  readonly logFormat: number
+  /** Only a member of release 0.13 with a pinned format sends this. Its `logFormat` has fewer features than it reads. */
   readonly knownFormat?: number | undefined
-  /** The time of its wall clock, in UNIX milliseconds. Earlier versions do not send it. */
-  readonly clockMs?: number | undefined
+  /** The time of its wall clock, in UNIX milliseconds. */
+  readonly clockMs: number
   /** The last entry that the bucket no longer needs from a journal. Absent without a bucket. */
   readonly shippedLsn?: number | undefined
 }

@@ -41,7 +41,7 @@ export class AgreedClock implements ScheduleClock {
   #clocksOf(members: readonly MemberView[]): bigint[] {
     const clocks = [this.#clock.now()]
     for (const { self, report, silentMs } of members) {
-      if (self || report.clockMs === undefined) continue
+      if (self) continue
       clocks.push(BigInt(Math.floor(report.clockMs + silentMs)) * 1_000_000n)
     }
     return clocks.sort((first, second) => Number(second - first))

@@ -1,43 +1,52 @@
-import { expect, test } from 'vitest'
-import { whyKeepFormat } from './common-format.js'
+import { formatOf } from '@goethe/core/contract'
+import { afterAll, expect, test, vi } from 'vitest'
 
-type Members = Parameters<typeof whyKeepFormat>[0]
+// In these tests, the previous release knows only `attributes`.
+vi.resetModules()
+vi.doMock('../gossip/oldest-format.js', () => ({ oldestFormat: formatOf(['attributes']) }))
+const { featureRefusal } = await import('./common-format.js')
+afterAll(() => {
+  vi.doUnmock('../gossip/oldest-format.js')
+  vi.resetModules()
+})
 
-const member = (name: string, logFormat: number | undefined, suspected = false): Members[number] =>
-  ({ member: name, suspected, report: { logFormat } }) as Members[number]
+type Member = Parameters<typeof featureRefusal>[0][number]
 
-test('the log keeps its format while a member of an earlier version is there', () => {
-  const old = member('goethe-1', undefined)
-  expect(whyKeepFormat([member('goethe-0', 2), old], 'attributes')).toMatchObject({
+const previous = { logFormat: formatOf(['attributes']) }
+const present = { logFormat: formatOf(['attributes', 'merges', 'lists']) }
+const inSync = [{ member: 'goethe-1' }]
+
+const member = (name: string, report: Partial<Member['report']>, suspected = false): Member =>
+  ({ member: name, suspected, report }) as Member
+const leader = member('goethe-0', present)
+
+test('a new feature waits while a member of the previous release is there', () => {
+  expect(featureRefusal([leader, member('goethe-1', previous)], 'lists')).toMatchObject({
     code: 'GOETHE_FORMAT',
     message: expect.stringContaining('upgrade goethe-1 first') as string,
   })
-  expect(
-    whyKeepFormat([member('goethe-0', 2), member('goethe-1', 2)], 'attributes'),
-  ).toBeUndefined()
+  expect(featureRefusal([leader, member('goethe-1', present)], 'lists')).toBeUndefined()
   // A member that is gone for good must not keep the others from going on.
-  expect(
-    whyKeepFormat([member('goethe-0', 2), member('goethe-1', undefined, true)], 'attributes'),
-  ).toBeUndefined()
+  expect(featureRefusal([leader, member('goethe-1', previous, true)], 'lists')).toBeUndefined()
 })
 
-test('merges wait until all members know them, also those that are away', () => {
-  expect(
-    whyKeepFormat([member('goethe-0', 6), member('goethe-1', 2, true)], 'merges'),
-  ).toBeDefined()
-  expect(whyKeepFormat([member('goethe-0', 6), member('goethe-1', 6)], 'merges')).toBeUndefined()
+test('an optional feature waits until all members know it, also those that are away', () => {
+  expect(featureRefusal([leader, member('goethe-1', previous, true)], 'merges')).toBeDefined()
+  expect(featureRefusal([leader, member('goethe-1', present)], 'merges')).toBeUndefined()
 })
 
-test('one member that holds the format holds it for all', () => {
-  const holder = member('goethe-1', 1)
-  const members = [{ ...holder, report: { ...holder.report, knownFormat: 6 } }]
-  expect(whyKeepFormat(members, 'attributes')?.message).toContain('end format.hold on goethe-1')
+test('a new feature waits for every in-sync member, even a silent one', () => {
+  const silent = member('goethe-1', previous, true)
+  expect(featureRefusal([silent], 'lists', inSync)?.code).toBe('GOETHE_FORMAT')
+  expect(featureRefusal([], 'lists', inSync)?.code).toBe('GOETHE_UNAVAILABLE')
 })
 
-test('a feature waits for every in-sync member, even a silent one', () => {
-  const inSync = [{ member: 'goethe-1' }]
-  expect(whyKeepFormat([member('goethe-1', 1, true)], 'attributes', inSync)?.code).toBe(
-    'GOETHE_FORMAT',
-  )
-  expect(whyKeepFormat([], 'attributes', inSync)?.code).toBe('GOETHE_UNAVAILABLE')
+test('a feature of the previous release waits for no report', () => {
+  expect(featureRefusal([], 'attributes', inSync)).toBeUndefined()
+})
+
+test('a member with a pinned format delays no feature that it can read', () => {
+  const pinned = member('goethe-1', { logFormat: 1, knownFormat: present.logFormat })
+  expect(featureRefusal([pinned], 'merges', inSync)).toBeUndefined()
+  expect(featureRefusal([pinned], 'fields', inSync)?.code).toBe('GOETHE_FORMAT')
 })

@@ -5,10 +5,11 @@
  * there are. It also tells the replica when other members hear the leader, whose disks have too
  * little room, and who can read the log.
  */
-import type { Clock, LogFeature } from '@goethe/core'
+import { type Clock, type GoetheError, type LogFeature, isGoetheError } from '@goethe/core'
 import type { Discovery } from '../discovery/discovery.js'
 import { decodeGossip, encodeGossip } from '../gossip/gossip-codec.js'
 import { Gossip, type GossipInput } from '../gossip/gossip.js'
+import type { GossipMessage } from '../gossip/gossip-message.js'
 import type { MemberIdentity, MemberReport } from '../gossip/member-state.js'
 import type { MembershipView } from '../gossip/membership-view.js'
 import type { PeerIdentity, PeerTransport } from '../transport/peer-transport.js'
@@ -50,6 +51,8 @@ export class GossipDriver {
   #shortTold = ''
   #readersTold = ''
   #outdated: ReadonlyMap<string, string> = new Map()
+  /** By member, the process whose gossip has shown that its release is too old. */
+  readonly #tooOld = new Map<string, { incarnation: string; refusal: GoetheError }>()
   /** For each other member, the version of the last report that said that it hears the leader. */
   readonly #heardVersions = new Map<string, string>()
   #stopTick: () => void = () => undefined
@@ -85,6 +88,11 @@ export class GossipDriver {
     return this.#outdated
   }
 
+  /** The members that are refused because their release is too old, with the reason as a sentence. */
+  get tooOld(): ReadonlyMap<string, string> {
+    return new Map([...this.#tooOld].map(([member, { refusal }]) => [member, refusal.message]))
+  }
+
   /** The other members that discovery names: they run, or will start soon. */
   get discovered(): readonly string[] {
     return this.#peers.found
@@ -92,13 +100,22 @@ export class GossipDriver {
 
   /**
    * Throws GOETHE_CORRUPT if `bytes` are no gossip message, and GOETHE_UNAUTHENTICATED if the
-   * message is not from `peer`.
+   * message is not from `peer`. Throws GOETHE_FORMAT if the peer's release is too old.
    */
   receive(peer: PeerIdentity, bytes: Uint8Array): void {
-    const message = decodeGossip(bytes)
+    this.checkRelease(peer)
+    const message = this.#decode(peer, bytes)
     checkSpeaker(peer, { member: message.from })
     this.#step({ type: 'message', nowMs: this.#options.nowMs(), message })
     this.#tellReaders()
+  }
+
+  /** Throws GOETHE_FORMAT if the gossip of this process has shown that its release is too old. */
+  checkRelease({ member, incarnation }: PeerIdentity): void {
+    const known = this.#tooOld.get(member)
+    if (known === undefined) return
+    if (known.incarnation === incarnation) throw known.refusal
+    this.#tooOld.delete(member)
   }
 
   /** Tells the other members and the transport the current state of this member. */
@@ -117,6 +134,16 @@ export class GossipDriver {
   stop(): void {
     this.#stopTick()
     this.#stopDiscovery()
+  }
+
+  #decode({ member, incarnation }: PeerIdentity, bytes: Uint8Array): GossipMessage {
+    try {
+      return decodeGossip(bytes)
+    } catch (error) {
+      if (isGoetheError(error, 'GOETHE_FORMAT'))
+        this.#tooOld.set(member, { incarnation, refusal: error })
+      throw error
+    }
   }
 
   #tick(): void {

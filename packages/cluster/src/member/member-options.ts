@@ -1,11 +1,10 @@
 /** The options of a member, and how members authenticate each other. */
-import type { Clock, Database } from '@goethe/core'
+import type { Clock, Database, LogFeature } from '@goethe/core'
 import type { Coordinator } from '../coordinator/coordinator.js'
 import type { Discovery } from '../discovery/discovery.js'
 import type { ReplicaLimits, ReplicaTimes } from '../replica/options.js'
 import type { PeerTransportOptions } from '../transport/peer-settings.js'
 import type { PeerTlsFiles } from '../transport/peer-tls.js'
-import type { MemberFormat } from './member-format.js'
 import type { NamedLeader } from './named-leader.js'
 import type { ReplicaListener } from './replica-listener.js'
 
@@ -46,10 +45,10 @@ export interface ClusterMemberOptions {
    */
   shortOfRoom?(): string | undefined
   /**
-   * With the features of its log, a leader keeps members out of the in-sync set that cannot read it.
-   * Default: every member can.
+   * Returns the features that the log has now. A leader keeps members out of the in-sync set that cannot read
+   * them. Default: every member can.
    */
-  readonly format?: MemberFormat | undefined
+  features?(): readonly LogFeature[]
   readonly times?: Partial<ReplicaTimes>
   readonly limits?: Partial<ReplicaLimits>
   /**

@@ -9,6 +9,7 @@ const condition: MemberCondition = {
   coordinatorSilentMs: undefined,
   peerAddress: '10.0.0.1:1339',
   load: 0,
+  clockMs: 0,
 }
 
 const store = { member: 'a', storeId: 'a/1' }

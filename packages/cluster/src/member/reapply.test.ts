@@ -1,4 +1,4 @@
-// After a power loss a store may lack anything that was applied since the last flush.
+// After a power loss, a store that an earlier release ran without segments may lack anything that was applied since the last flush.
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { openJournal } from '../../tests-support/journals.js'
@@ -28,14 +28,20 @@ const entries = [
   entry(5, put(1, 5), put(5, 5)),
 ]
 
-/** Returns a store that has applied all entries, and has flushed those up to `flushed`. */
+/** Returns a store that has applied all entries, and has a note that it has flushed those up to `flushed`, unless that is 0. */
 async function applied(flushed: number): Promise<{ root: MemoryLevel; journal: Journal }> {
   const root = new MemoryLevel()
   const journal = await openJournal(new MemoryDisk())
   await journal.append(entries)
   const store = new AppliedStore(root as never)
   await store.open()
-  for (const each of entries) await store.apply([each], { flush: each.lsn === flushed })
+  const bytes = { valueEncoding: 'view' }
+  for (const each of entries) {
+    await store.apply([each])
+    if (each.lsn !== flushed) continue
+    const note = await root.get<string, Uint8Array>('!cluster!applied', bytes)
+    await root.put('!cluster!flushed', note, bytes)
+  }
   await store.close()
   return { root, journal }
 }
@@ -50,7 +56,7 @@ const contentOf = async (store: AppliedStore) =>
   (await store.level.iterator().all()).map(([at, value]) => [at[0], value[0]])
 
 it('applies again whatever a power loss has taken', async () => {
-  for (const flushed of [0, 2, 4]) {
+  for (const flushed of [1, 2, 4]) {
     const { root, journal } = await applied(flushed)
     const damaged = await opened(root)
     const whole = await contentOf(damaged)
@@ -75,7 +81,18 @@ it('applies again whatever a power loss has taken', async () => {
     await reapply(store, journal)
     expect(await contentOf(store)).toEqual(whole)
     expect([store.applied.lsn, store.flushedLsn]).toEqual([5, 5])
+    expect(await root.has('!cluster!flushed')).toBe(false)
   }
+})
+
+it('begins again at the first entry if a crash interrupts a store that was never flushed', async () => {
+  const { root } = await applied(0)
+  const first = await opened(Object.assign(root, { lacksSegments: true }))
+  expect(first.flushedLsn).toBe(0)
+  await first.reapply(entries.slice(0, 1))
+  await first.close()
+  const second = await opened(Object.assign(root, { lacksSegments: false }))
+  expect([second.applied.lsn, second.flushedLsn]).toEqual([5, 0])
 })
 
 it('does nothing if everything was flushed', async () => {

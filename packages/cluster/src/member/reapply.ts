@@ -8,9 +8,8 @@ const batchBytesMax = 4 * 1024 * 1024
 /**
  * Completes a store that was just opened, up to the last entry that it claims to have applied.
  *
- * A power loss may have taken parts of what was applied since the last flush, so all of that is
- * applied again. Call this before anybody reads the store. If the store was flushed when it was
- * closed, there is nothing to do.
+ * If an earlier release ran it without segments, a power loss may have taken parts of what was applied
+ * since the last flush, so all of that is applied again. Call this before anybody reads the store.
  */
 export async function reapply(store: AppliedStore, journal: Journal): Promise<void> {
   const source = new EntrySource(journal, 0)

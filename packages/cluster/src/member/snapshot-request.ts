@@ -3,7 +3,7 @@ import { GoetheError } from '@goethe/core'
 /** The request of a member that is too far behind, and needs a snapshot. */
 export interface SnapshotRequest {
   readonly epoch: number
-  /** True if any member may answer. Earlier versions ignore this, and answer only as the leader. */
+  /** True if any member may answer. Otherwise only the leader of `epoch` does. */
   readonly heals?: boolean | undefined
   /** The session that a broken connection has interrupted. Default: a new one. */
   readonly session?: string | undefined

@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, rm, symlink } from 'node:fs/promises'
+import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
@@ -48,23 +48,6 @@ describe('a directory with a store', () => {
     await settled.close()
     expect(await readdir(directory)).toEqual(['goethe.lock', 'goethe.pid', 'store'])
   })
-
-  it.skipIf(process.platform === 'win32')(
-    'syncs every log of its store before it reports entries as durable',
-    async () => {
-      const stores = await open()
-      await stores.current.apply([{ lsn: 1, epoch: 1, operations: new Uint8Array(0) }])
-      // A log that cannot be synced.
-      const log = join(directory, 'store', 'loop.log')
-      await symlink(log, log)
-      await expect(stores.current.flush()).rejects.toMatchObject({ code: 'ELOOP' })
-      expect(stores.current.flushedLsn).toBe(0)
-      await rm(log)
-      await stores.current.flush()
-      expect(stores.current.flushedLsn).toBe(1)
-      await stores.close()
-    },
-  )
 
   it('ignores a snapshot that has not replaced the store', async () => {
     const stores = await open()

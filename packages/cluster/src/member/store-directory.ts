@@ -12,16 +12,16 @@
  * removes what a crash has left unfinished.
  */
 import { existsSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { type Database, GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
-import { PinnedDirectory, SegmentLevel, isDamage, replaceFile, syncDirectory } from '@goethe/store'
+import { PinnedDirectory, isDamage, replaceFile, syncDirectory } from '@goethe/store'
 import { AppliedStore } from '../applied-store.js'
 import type { JournalPosition } from '../replica/position.js'
 import { ownDirectory } from './owned-directory.js'
 import { SnapshotProof } from './snapshot-proof.js'
 import type { SnapshotChunk } from '../snapshot-source.js'
-import { removeFolder, syncStoreFiles } from './store-files.js'
+import { removeFolder } from './remove-folder.js'
 
 export interface StoreDirectoryOptions {
   readonly directory: string
@@ -120,8 +120,8 @@ export class StoreDirectory {
   #watchStore(): void {
     const store = this.current
     store.root.onFailure?.((error) => {
-      // The member replaces a damaged store with a snapshot. A store without segments has closed itself.
-      if (isDamage(error) && store.root instanceof SegmentLevel) store.noteDamage(error)
+      // The member replaces a damaged store with a snapshot.
+      if (isDamage(error)) store.noteDamage(error)
       else this.#onLost?.(error)
     })
   }
@@ -264,13 +264,7 @@ function storeAt(
   pinned: PinnedDirectory,
   { database }: StoreDirectoryOptions,
 ): AppliedStore {
-  return new AppliedStore(database(path, pinned), async () => {
-    // By its path, a file on a mount that is away would count as one that needs no sync.
-    await syncStoreFiles(pinned.pathOf(basename(path))).catch((error: unknown) => {
-      throw pinned.explain(error)
-    })
-    pinned.check()
-  })
+  return new AppliedStore(database(path, pinned))
 }
 
 function paths(directory: string) {

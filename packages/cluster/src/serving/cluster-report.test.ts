@@ -30,6 +30,8 @@ function member(name: string, more: Partial<MemberView['report']> = {}): MemberV
       commitLsn: 20_000,
       load: 0,
       hearsLeader: true,
+      logFormat: 1,
+      clockMs: 0,
       ...more,
     },
   }
@@ -290,8 +292,8 @@ describe('the status of a cluster', () => {
     const longer = member('goethe-1', { lastLsn: 20_000, lastEpoch: 2 })
     const most = member('goethe-2', { lastLsn: 19_500, lastEpoch: 3 })
     const same = member('goethe-3', { lastLsn: 19_500, lastEpoch: 3 })
-    const early = member('goethe-4', { lastLsn: 90_000, lastEpoch: undefined })
-    const one = clusterStatus(seen(alone, [three[0]!, longer, most, early]))
+    const empty = member('goethe-4', { lastLsn: 0, lastEpoch: 0 })
+    const one = clusterStatus(seen(alone, [three[0]!, longer, most, empty]))
     expect(one.furthest).toEqual(['goethe-2'])
     expect(one.summary[2]).toBe(
       'goethe-2 has the most entries, as far as is known: up to entry 19,500 of epoch 3.',

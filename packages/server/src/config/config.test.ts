@@ -196,11 +196,6 @@ describe('readConfig', () => {
       "'http.allowedOrigins' in goethe.yaml:2 has 'https://b.example/', but should be a list of origins, each a scheme and a host without a path, such as 'https://app.example.com', or '*' for all",
     ],
     [
-      'allowed features without a hold',
-      { file: file('format:\n  allow: [merges]') },
-      'format.allow is set without format.hold, so the log would get all features: set format.hold too, or remove format.allow',
-    ],
-    [
       'a certificate without its key',
       { flags: { 'tls-cert': 'a.pem' } },
       'tls.cert is set without tls.key: TLS needs both',

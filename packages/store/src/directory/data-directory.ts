@@ -3,7 +3,6 @@
  * server never writes among foreign files, and never opens the log of a single server as a cluster
  * member or the other way round.
  */
-import { existsSync, readdirSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
@@ -35,13 +34,6 @@ export async function contentOf(directory: string): Promise<DirectoryContent> {
 export async function hasSegments(directory: string): Promise<boolean> {
   if ((await namesIn(directory)).includes('goethe.durable')) return true
   return (await namesIn(join(directory, 'segments'))).length > 0
-}
-
-/** Like `hasSegments`, for a caller that cannot wait. */
-export function hasSegmentsNow(directory: string): boolean {
-  if (existsSync(join(directory, 'goethe.durable'))) return true
-  const folder = join(directory, 'segments')
-  return existsSync(folder) && !readdirSync(folder).every(isAnybodys)
 }
 
 /** True if the log in the directory was copied to or from a bucket, and can continue there. */

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { Store } from '../../../core/src/level/store/store.js'
 import { scannedEventsMax } from '../../../core/src/level/tuning.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
-import { withoutMerges } from '../../../core/tests-support/without-merges.js'
+import { withoutMerges } from '../../../core/tests-support/without-features.js'
 import { logDatabase } from '../index.js'
 
 const tags = ['currency:eur']

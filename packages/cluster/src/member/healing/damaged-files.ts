@@ -11,7 +11,7 @@ import { nodeDisk } from '../../disk/node-disk.js'
 import { type DurableFacts, noFacts } from '../../replica/durable-facts.js'
 import type { ReplicaStatus } from '../../replica/status.js'
 import { ownDirectory } from '../owned-directory.js'
-import { removeFolder } from '../store-files.js'
+import { removeFolder } from '../remove-folder.js'
 
 const folderName = 'damaged'
 /** The name of the folder until all parts are in it. */

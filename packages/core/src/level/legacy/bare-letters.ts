@@ -1,6 +1,6 @@
 /**
- * Without the feature `attributes`, a dead letter is only a payload. The log knows in which topic it is,
- * but cannot tell it from the other events there.
+ * Releases up to 0.13 could store a dead letter as a bare payload, in a log without the feature `attributes`. The
+ * log knows in which topic it is, but cannot tell it from the other events there.
  */
 import type { LogEvent } from '../../contract/api/log-event.js'
 import { type CheckedSelector, checkSelector } from '../../contract/arguments/position.js'

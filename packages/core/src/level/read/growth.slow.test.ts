@@ -1,6 +1,6 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
-import { withoutMerges } from '../../../tests-support/without-merges.js'
+import { withoutMerges } from '../../../tests-support/without-features.js'
 import { EventLog, type LogEvent } from '../../index.js'
 import { TopicStates } from '../state/topic-state.js'
 import { views } from '../store/database.js'

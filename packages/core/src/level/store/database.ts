@@ -81,7 +81,7 @@ export interface DatabaseFeatures {
    */
   readonly orderedBatches?: boolean
   /**
-   * Added by Goethe: the database keeps large values in files that earlier programs do not know.
+   * Added by Goethe: the database keeps large values in files of its own, which LevelDB does not know.
    */
   readonly segments?: boolean
   /** Added by Goethe: the database is replicated and has the method `confirm`. */

@@ -5,7 +5,7 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, it, onTestFinished } from 'vitest'
 import { mergedBlockCount, storedBlocks } from '../../../tests-support/stored-blocks.js'
-import { withoutMerges } from '../../../tests-support/without-merges.js'
+import { withoutMerges } from '../../../tests-support/without-features.js'
 import { EventLog } from '../../index.js'
 import { manualClock } from '../../testing.js'
 import { rebuiltLabels } from '../labels/rebuilt-labels.js'

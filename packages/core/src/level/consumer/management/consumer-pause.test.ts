@@ -1,16 +1,6 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
-import { EventLog, holdFormat } from '../../../index.js'
-
-it('a held format refuses a pause, and the consumer goes on', async () => {
-  await using log = await EventLog.open(new MemoryLevel(), { keepFormat: holdFormat() })
-  await log.append('jobs', ['a', 'b'])
-  const worker = log.consumer('jobs', 'worker', { limit: { name: 'api', count: 9, perMs: 1000 } })
-  await worker.take(1)
-  await expect(log.pauseConsumer('jobs', 'worker')).rejects.toMatchObject({ code: 'GOETHE_FORMAT' })
-  await log.resumeConsumer('jobs', 'worker')
-  await (await worker.take(1))[0]!.ack()
-})
+import { EventLog } from '../../../index.js'
 
 it('a pause recalls only the events that the program has not begun', async () => {
   await using log = await EventLog.open(new MemoryLevel())

@@ -7,7 +7,7 @@ import { leftoversDelayMs } from '../../tuning.js'
 import { views } from '../../store/database.js'
 import { appendId, keyspaces } from '../../store/keyspace.js'
 import { manualClock } from '../../../testing.js'
-import { withoutMerges } from '../../../../tests-support/without-merges.js'
+import { withoutMerges } from '../../../../tests-support/without-features.js'
 
 const { events, meta } = keyspaces('')
 const count = 2200
