@@ -25,10 +25,7 @@ const attempts = { title: 'Attempts', look: 'attempts' }
 
 export function WaitingJobs(props: ListProps): JSX.Element {
   const { backlog } = props.work
-  if (backlog === undefined)
-    return (
-      <Empty>This list needs a newer leader, or a newer version of the schema in PostgreSQL.</Empty>
-    )
+  if (backlog === undefined) return <Empty>This list needs a newer leader.</Empty>
   const total = props.cursor.waiting ?? 0
   return (
     <JobTable
