@@ -140,7 +140,7 @@ describe.skipIf(!hasChromium)('the console', () => {
       else await delivery.ack()
       if (++count === 2) break
     }
-    await open('consumers?consumer=mails%3Amailer')
+    await open('consumers/mailer?of=mails')
     await page.getByRole('cell', { name: 'The address does not exist' }).waitFor()
     const shown = () => page.locator('.counts b').allTextContents()
     await expect.poll(shown, { timeout: waitMs }).toEqual(['1', '0', '0', '0', '0'])

@@ -146,6 +146,7 @@ describe('values arrive as they were sent:', () => {
           topic: text,
           consumer: text,
           lag: number,
+          waiting: number,
           hold: fc.boolean(),
           acknowledgedAhead: number,
         }),

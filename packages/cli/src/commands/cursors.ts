@@ -129,9 +129,8 @@ function positionOf({ topic, id, sequence }: CursorDescription): string {
   return isOverSeveral(topic) ? `id ${id}` : `#${sequence}`
 }
 
-/** The server or the schema of an earlier release does not count the waiting events. */
-function boundedCount(count: number | undefined, isPartial = false): string {
-  return count === undefined ? '?' : `${formatCount(count)}${isPartial ? '+' : ''}`
+function boundedCount(count: number, isPartial = false): string {
+  return `${formatCount(count)}${isPartial ? '+' : ''}`
 }
 
 const columns = [

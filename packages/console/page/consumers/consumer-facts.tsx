@@ -5,14 +5,14 @@ import { countText, plural } from '../parts/quantity.js'
 import { linkTo } from '../parts/route.js'
 import { agoText } from '../parts/time.js'
 import type { Cursor } from '../server/answers.js'
-import type { ConsumerWork, LimitEach } from '../server/consumer-work.js'
+import type { WorkWithBacklog, LimitEach } from '../server/consumer-work.js'
 import { LastProgress, Position, holdText, lagText } from './cursor-parts.js'
 import { rateText } from './limit-table.js'
 import { purposeOf, troublesOf } from './trouble.js'
 
 interface FactsProps {
   readonly cursor: Cursor
-  readonly work: ConsumerWork | undefined
+  readonly work: WorkWithBacklog | undefined
 }
 
 /** Says what keeps the jobs from starting, as far as the log knows it. */
@@ -21,11 +21,11 @@ export function WhyJobsWait({ cursor, work }: FactsProps): JSX.Element {
   return <div role="status">{reason && <p class="notice">{reason}</p>}</div>
 }
 
-function reasonOf(cursor: Cursor, work: ConsumerWork | undefined): string | undefined {
+function reasonOf(cursor: Cursor, work: WorkWithBacklog | undefined): string | undefined {
   if (cursor.paused) return 'The consumer is paused. It starts no job until somebody resumes it.'
   const purpose = purposeOf(cursor)
   if (purpose !== undefined) return purpose
-  if (work === undefined || !(cursor.waiting ?? cursor.lag)) return undefined
+  if (work === undefined || cursor.waiting === 0) return undefined
   if (work.instances === 0) return 'Jobs wait, but no worker is running.'
   const { limit } = work
   if (limit && limit.running >= (limit.concurrency ?? Infinity))
@@ -36,7 +36,7 @@ function reasonOf(cursor: Cursor, work: ConsumerWork | undefined): string | unde
 
 export function ConsumerFacts({ cursor, work }: FactsProps): JSX.Element {
   const limit = work?.limit
-  const limitEach = work?.backlog?.limitEach
+  const limitEach = work?.backlog.limitEach
   return (
     <dl class="facts">
       <Fact name="Workers">{work && (work.instances || 'none')}</Fact>

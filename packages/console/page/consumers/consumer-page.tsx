@@ -6,7 +6,7 @@ import { zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import { useLast } from '../parts/use-last.js'
 import type { Cursor } from '../server/answers.js'
-import { type ConsumerWork, workPath } from '../server/consumer-work.js'
+import { type WorkWithBacklog, workPath } from '../server/consumer-work.js'
 import { type CursorName, isPlain, keyOf, loadCursor, topicsOf } from '../server/cursors.js'
 import { may } from '../server/rights.js'
 import { BusiestValues } from './busiest-values.js'
@@ -92,7 +92,7 @@ function Jobs({ cursor, onChange }: { cursor: Cursor; onChange: () => void }): J
     (cursor.retrying ?? 0) > length &&
     cursor.postponed
   const limit = isMixed ? lengths[2] : length
-  const { result, problem } = useAnswer<ConsumerWork>(workPath(cursor, limit, true), {
+  const { result, problem } = useAnswer<WorkWithBacklog>(workPath(cursor, limit, true), {
     everyMs: refreshMs,
   })
   const work = useLast(result)
@@ -113,7 +113,7 @@ function Jobs({ cursor, onChange }: { cursor: Cursor; onChange: () => void }): J
       {work && view === 'waiting' && <WaitingJobs cursor={cursor} work={work} {...list} />}
       {view === 'scheduled' && <ScheduledJobs cursor={cursor} schedule={schedule} />}
       {work && view === 'busiest' && (
-        <BusiestValues cursor={cursor} limit={work.backlog?.limitEach} />
+        <BusiestValues cursor={cursor} limit={work.backlog.limitEach} />
       )}
       <QueueChart cursor={cursor} />
       <PositionFacts cursor={cursor} />

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { countText } from '../parts/quantity.js'
 import { ageText, agoText } from '../parts/time.js'
 import type { Cursor } from '../server/answers.js'
-import type { ConsumerWork } from '../server/consumer-work.js'
+import type { WorkWithBacklog } from '../server/consumer-work.js'
 import { valueText } from './busiest-values.js'
 import { type View, linkToConsumer } from './consumer-link.js'
 import type { Schedule } from './scheduled-jobs.js'
@@ -11,7 +11,7 @@ import { retryingOf } from './trouble.js'
 
 interface JobCountsProps {
   readonly cursor: Cursor
-  readonly work: ConsumerWork | undefined
+  readonly work: WorkWithBacklog | undefined
   readonly schedule: Schedule | undefined
   readonly view: View
 }
@@ -22,7 +22,7 @@ export function JobCounts({ cursor, work, schedule, view }: JobCountsProps): JSX
   const retrying = retryingOf(cursor)
   const [longest] = work?.running ?? []
   const [next] = schedule?.events ?? []
-  const limitEach = work?.backlog?.limitEach
+  const limitEach = work?.backlog.limitEach
   const [busiest] = limitEach?.busiest ?? []
   const kinds = [
     retrying && `${countText(retrying)} retrying`,
@@ -84,6 +84,6 @@ export function JobCounts({ cursor, work, schedule, view }: JobCountsProps): JSX
 }
 
 /** A follower lists cursors without their running jobs, but it asks the leader for the work. */
-export function runningOf({ running = 0 }: Cursor, work: ConsumerWork | undefined): number {
+export function runningOf({ running = 0 }: Cursor, work: WorkWithBacklog | undefined): number {
   return Math.max(running, work?.running.length ?? 0)
 }

@@ -5,7 +5,7 @@ import { Moment } from '../parts/moment.js'
 import { Empty } from '../parts/notice.js'
 import { countText } from '../parts/quantity.js'
 import type { Cursor, EventReference } from '../server/answers.js'
-import type { ConsumerWork } from '../server/consumer-work.js'
+import type { WorkWithBacklog } from '../server/consumer-work.js'
 import { mayInAll } from '../server/cursors.js'
 import { timeOfId } from '../server/ids.js'
 import { JobHeaders, JobRow } from '../topics/job-row.js'
@@ -14,7 +14,7 @@ import { RetryNowDialog } from './retry-now.js'
 
 interface ListProps {
   readonly cursor: Cursor
-  readonly work: ConsumerWork
+  readonly work: WorkWithBacklog
   /** How many jobs the list shows at most. */
   readonly length: number
   /** Undefined if the list cannot get longer. */
@@ -24,15 +24,12 @@ interface ListProps {
 const attempts = { title: 'Attempts', look: 'attempts' }
 
 export function WaitingJobs(props: ListProps): JSX.Element {
-  const { backlog } = props.work
-  if (backlog === undefined) return <Empty>This list needs a newer leader.</Empty>
-  const total = props.cursor.waiting ?? 0
   return (
     <JobTable
       {...props}
       state="waiting"
-      jobs={backlog.waiting}
-      total={total}
+      jobs={props.work.backlog.waiting}
+      total={props.cursor.waiting}
       columns={[{ title: 'Appended', look: 'moment' }]}
     >
       {({ id }) => (

@@ -19,7 +19,7 @@ const refreshMs = 2000
 
 /** A cursor without workers: where it is, and what follows. */
 export function PlainCursor({ cursor }: { cursor: Cursor }): JSX.Element {
-  const { lag, waiting = lag, oldestWaitingAt, paused } = cursor
+  const { lag, waiting, oldestWaitingAt, paused } = cursor
   const purpose = purposeOf(cursor)
   return (
     <>

@@ -11,7 +11,7 @@ const samplesMax = 900
 /** Shows whether the queue grows or shrinks. It appears once the number of waiting jobs has changed. */
 export function QueueChart({ cursor }: { cursor: Cursor }): JSX.Element | null {
   const [points, setPoints] = useState<readonly ChartPoint[]>([])
-  const value = cursor.waiting ?? cursor.lag
+  const value = cursor.waiting
   const noun = isPlain(cursor) ? 'uncommitted event' : 'waiting job'
   useEffect(() => {
     setPoints((earlier) => [...earlier, { time: Date.now() / 1000, value }].slice(-samplesMax))

@@ -43,8 +43,6 @@ export function TroubleBadges({ cursor }: { cursor: Cursor }): JSX.Element {
   )
 }
 
-/** Without `waiting`, this shows the lag, which also counts the events that do not match. */
-export function waitingText({ waiting, isWaitingPartial, lag }: Cursor): string {
-  if (waiting === undefined) return lag === 0 ? '0' : `up to ${countText(lag)}`
+export function waitingText({ waiting, isWaitingPartial }: Cursor): string {
   return `${countText(waiting)}${isWaitingPartial ? '+' : ''}`
 }

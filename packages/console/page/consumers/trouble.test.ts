@@ -6,7 +6,7 @@ const ago = (minutes: number): string => new Date(Date.now() - minutes * 60_000)
 
 function cursor(consumer: string, fields: Partial<Cursor> = {}): Cursor {
   const position = { id: '1', sequence: 1, updatedAt: ago(60), lag: 0, acknowledgedAhead: 0 }
-  return { topic: 'jobs', consumer, hold: false, ...position, ...fields }
+  return { topic: 'jobs', consumer, hold: false, waiting: 0, ...position, ...fields }
 }
 
 const old = { waiting: 3, oldestWaitingAt: ago(10) }

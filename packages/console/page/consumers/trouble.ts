@@ -53,7 +53,7 @@ const most =
 const byText = new Intl.Collator('en', { numeric: true }).compare
 const byName: Compare = (a, b) => byText(a.consumer, b.consumer) || byText(a.topic, b.topic)
 const byFailed = most(({ failed = 0 }) => failed)
-const byWaiting = most(({ waiting = 0 }) => waiting)
+const byWaiting = most(({ waiting }) => waiting)
 const byWorst = most((cursor) => {
   const [worst] = troublesOf(cursor)
   return worst === undefined ? 0 : troubles.length - troubles.indexOf(worst)

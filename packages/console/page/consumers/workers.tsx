@@ -14,7 +14,7 @@ export function Workers({ cursor }: { cursor: Cursor }): JSX.Element {
     everyMs: refreshMs,
   })
   const shown = problem === undefined ? result?.instances : '?'
-  const { lag, waiting = lag, retrying = 0 } = cursor
+  const { waiting, retrying = 0 } = cursor
   const hasWork = waiting + retrying > 0 && purposeOf(cursor) === undefined
   return (
     <td ref={ref} class="minor" title={problem}>

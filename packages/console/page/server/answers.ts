@@ -58,8 +58,7 @@ export interface Cursor {
   readonly updatedAt: string
   readonly lag: number
   readonly isLagPartial?: true
-  /** Missing while a log in PostgreSQL has the schema of release 0.5. */
-  readonly waiting?: number
+  readonly waiting: number
   readonly isWaitingPartial?: true
   readonly oldestWaitingAt?: string
   /** True if the log knows of no worker that has used the cursor. */

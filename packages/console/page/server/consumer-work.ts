@@ -31,8 +31,11 @@ export interface ConsumerWork {
   readonly handled?: readonly { readonly from: number; readonly to: number }[]
   readonly paused?: true
   readonly limit?: Limit
-  /** Missing while the leader or the schema in PostgreSQL is that of release 0.5. */
-  readonly backlog?: { readonly waiting: readonly EventReference[]; readonly limitEach?: LimitEach }
+}
+
+/** The response to a request with `backlog`. */
+export interface WorkWithBacklog extends ConsumerWork {
+  readonly backlog: { readonly waiting: readonly EventReference[]; readonly limitEach?: LimitEach }
 }
 
 export function workPath(

@@ -55,12 +55,11 @@ test('a shared limit counts once, and each consumer has its own running events a
   ])
 })
 
-test('waiting events have their number and the age of the oldest, unless the log does not count them', async () => {
+test('waiting events have their number and the age of the oldest', async () => {
   const now = new Date(Number(manualClock().now() / 1_000_000n))
   const ago = (seconds: number): Date => new Date(+now - seconds * 1000)
   const { list } = setUp([
     { topic: 'a', consumer: 'seen', lag: 303, waiting: 3, oldestWaitingAt: ago(90) },
-    { topic: 'a', consumer: 'uncounted', lag: 7 },
     ...Array.from({ length: namedCursorsMax }, (_, at) => ({
       topic: 'hidden',
       consumer: `at-${at}`,

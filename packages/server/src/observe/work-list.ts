@@ -104,7 +104,7 @@ async function allCursors(log: BasicLogApi): Promise<Omit<Work, 'projections'>> 
       // That cursor notes which dead letters went back, so its lag is not work that waits.
       if (cursor.consumer === replayConsumer) continue
       if (cursors.length < namedCursorsMax) cursors.push(cursor)
-      else further = sumOf(further ?? { lag: 0 }, cursor)
+      else further = sumOf(further ?? { lag: 0, waiting: 0 }, cursor)
     }
     if (page.length < namedCursorsMax) return { cursors, furtherCursors: further }
     after = page.at(-1)
@@ -124,7 +124,7 @@ function sumOf(one: CursorCounts, other: CursorCounts): CursorCounts {
     paused: sum('paused'),
     lost: sum('lost'),
     lastLostAt: new Date(Math.max(Number(one.lastLostAt ?? 0), Number(other.lastLostAt ?? 0))),
-    ...((one.waiting ?? other.waiting) !== undefined && { waiting: sum('waiting') }),
+    waiting: sum('waiting'),
     ...((one.isWaitingPartial ?? other.isWaitingPartial) && { isWaitingPartial: true }),
     ...(times.length > 0 && { oldestWaitingAt: new Date(Math.min(...times.map(Number))) }),
   }

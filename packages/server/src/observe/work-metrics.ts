@@ -28,17 +28,14 @@ const ofConsumers: Measure<CursorCounts>[] = [
   {
     name: 'waiting_partial',
     help: '1 for a consumer that may have more waiting events, because the count has reached a limit.',
-    of: ({ waiting, isWaitingPartial = false }) =>
-      waiting === undefined ? undefined : Number(isWaitingPartial),
+    of: ({ isWaitingPartial = false }) => Number(isWaitingPartial),
     join: Math.max,
   },
   {
     name: 'waiting_seconds',
     help: 'Age of the oldest waiting event of a consumer; 0 if it has none.',
-    of: ({ waiting, oldestWaitingAt }, listedAt) =>
-      waiting === undefined
-        ? undefined
-        : Math.max(+listedAt - +(oldestWaitingAt ?? listedAt), 0) / 1000,
+    of: ({ oldestWaitingAt }, listedAt) =>
+      Math.max(+listedAt - +(oldestWaitingAt ?? listedAt), 0) / 1000,
     join: Math.max,
   },
   {

@@ -370,7 +370,6 @@ export interface EventLogApi extends RetryApi {
    * await log.deleteTopic('scratch', { lastId })
    *
    * @throws GOETHE_CONFLICT if a condition does not hold, and while the topic has unhandled replays of dead letters.
-   * @throws An error that asks for an upgrade if the server or the schema is too old for conditions. Nothing is deleted then.
    * @throws The errors of `trim`.
    * @see {@link DeleteTopicOptions}, {@link EventLogApi.trim}
    * @see `goethe/docs/2-build/events.md#delete-old-events-trims-and-retention`

@@ -192,9 +192,9 @@ export interface CursorDescription extends CursorPosition {
   isLagPartial?: true
   /**
    * Number of events that wait for a worker: the consumer will get them, and they are neither redacted, `running`
-   * nor `retrying`. Missing only if the server or the PostgreSQL schema is from release 0.5 or earlier.
+   * nor `retrying`.
    */
-  waiting?: number
+  waiting: number
   /**
    * True if `waiting` is only a lower bound. With a query or several topics, the count stops at 1,000 waiting
    * events, or after it has scanned about 10,000 others.

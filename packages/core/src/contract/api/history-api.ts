@@ -25,8 +25,7 @@ export interface HistoryResult {
   includes: boolean | undefined
   /**
    * With the option `of`: a string that changes whenever an event of these topics is trimmed, redacted or
-   * deleted. It may also change for other reasons. Absent if the log cannot tell, for example on a server of an
-   * earlier release.
+   * deleted. It may also change for other reasons. Absent if the log cannot tell.
    */
   removals?: string | undefined
 }

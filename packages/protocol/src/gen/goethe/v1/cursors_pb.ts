@@ -739,7 +739,7 @@ export type CursorDescription = Message<"goethe.v1.CursorDescription"> & {
   isLagPartial: boolean;
 
   /**
-   * Events that the consumer will get, and that are neither running nor retrying. Absent if the log does not count them.
+   * Events that the consumer will get, and that are neither running nor retrying.
    *
    * @generated from field: optional uint64 waiting = 16;
    */
