@@ -8,7 +8,7 @@ import {
   WrapEventStore,
   isExpectedVersionConflictError,
 } from '@event-driven-io/emmett'
-import { type EventLogApi, GoetheError } from '@goethe/core'
+import type { EventLogApi } from '@goethe/core'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { useLogs } from '../tests-support/logs.js'
 import {
@@ -181,19 +181,6 @@ describe.each(Object.keys(logs))('on %s', (kind) => {
       vi.spyOn(log, 'append').mockImplementationOnce(async (...given) => {
         await log.deleteTopic('counts')
         return log.append(...given)
-      })
-      await expect(append('counts', STREAM_EXISTS)).rejects.toEqual(conflict('0'))
-    })
-
-    test("that the stream exists holds after many lost races on a server without 'exists'", async () => {
-      await append('counts', STREAM_DOES_NOT_EXIST)
-      const appendToLog = log.append.bind(log)
-      let races = 0
-      vi.spyOn(log, 'append').mockImplementation(async (topic, events, options) => {
-        if (options?.expect === 'exists')
-          throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'Upgrade')
-        await (++races < 10 ? appendToLog(topic, events) : log.deleteTopic(topic))
-        return appendToLog(topic, events, options)
       })
       await expect(append('counts', STREAM_EXISTS)).rejects.toEqual(conflict('0'))
     })

@@ -54,20 +54,20 @@ export class Continuity {
   }
 
   /** The point to store with a batch. Rejects if its events do not continue the history of the read model. */
-  async pointOf(events: readonly LogEvent[], progress: Progress): Promise<string | undefined> {
+  async pointOf(events: readonly LogEvent[], progress: Progress): Promise<string> {
     const { history, name } = this.#context
     const event = events.at(-1)!
-    const result = await history.compare(progress, event.id)
-    if (result?.includes === false) throw foreignError(name, progress)
+    const { includes, point } = await history.compare(progress, event.id)
+    if (includes === false) throw foreignError(name, progress)
     // Two copies of a log without histories may have the same sequences.
-    if (result?.includes !== true) await this.checkLog(progress)
+    if (includes !== true) await this.checkLog(progress)
     // A log gives a point for any id, and another copy may have taken its address since the read.
-    if (result !== undefined && !(await history.hasHad(event))) throw replacedError(name, event)
+    if (!(await history.hasHad(event))) throw replacedError(name, event)
     // A repaired log and an intact copy have the same last event.
     const standIn = events.find(({ redacted }) => redacted?.lost === true)
     if (standIn !== undefined && (await history.hasOriginalOf(standIn)))
       throw replacedError(name, standIn)
-    return result?.point
+    return point
   }
 
   /** Call this between reading events and applying them, and without events at the end of a read. */

@@ -114,20 +114,3 @@ test('a projection does not run after catchUp', async () => {
   await projection.catchUp()
   await expect.poll(listed, { interval: 1 }).toMatchObject({ isRunning: false })
 })
-
-test('a server that knows no instances gets reports without them, until its upgrade', async () => {
-  const store = log.reportProjection.bind(log)
-  const earlier = vi
-    .spyOn(log, 'reportProjection')
-    .mockImplementation(async (topics, name, report) => {
-      if (report?.instance) throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'unknown')
-      await store(topics, name, report)
-    })
-  const running = projection.run()
-  await untilListed({ state: 'ok' })
-  expect(await listed()).not.toHaveProperty('isRunning')
-  earlier.mockRestore()
-  await untilListed({ isRunning: true })
-  await projection.close()
-  await running
-})

@@ -9,7 +9,6 @@ import {
   type ProjectionReport,
   type ProjectionState,
   type ReadTopics,
-  ArgumentError,
   isGoetheError,
 } from '@goethe/core'
 import { textOfError } from '@goethe/core/contract'
@@ -49,8 +48,6 @@ export class Reporter {
   /** Defined while the projection runs. */
   #endHeartbeats: (() => void) | undefined
   #isHeartbeatDue = false
-  /** True while the server is of a release that knows no instances. */
-  #isServerEarlier = false
   #hasNews = false
   #isUrgent = false
   #hasFailed = false
@@ -185,22 +182,8 @@ export class Reporter {
     const signal = AbortSignal.timeout(timeoutMs)
     this.#isHeartbeatDue = false
     try {
-      await this.#call({ instance, ...report }, signal)
-      this.#isServerEarlier = false
-    } catch (failure) {
-      const isRefused =
-        failure instanceof ArgumentError || isGoetheError(failure, 'GOETHE_INVALID_ARGUMENT')
-      if (!isRefused) throw failure
-      if (!isHeartbeat) await this.#call(report, signal)
-      // One report without an instance tells the leader behind that server to expect no heartbeats.
-      else if (!this.#isServerEarlier && this.#lastId !== undefined) this.#hasNews = true
-      this.#isServerEarlier = true
-    }
-  }
-
-  async #call(report: ProjectionReport, signal: AbortSignal): Promise<void> {
-    try {
-      await this.#log.reportProjection(this.#topics, this.#projection.name, report, { signal })
+      const { name } = this.#projection
+      await this.#log.reportProjection(this.#topics, name, { instance, ...report }, { signal })
     } catch (failure) {
       // A program may have the right to read, and no other.
       if (isGoetheError(failure, 'GOETHE_FORBIDDEN')) this.#isOver = true

@@ -6,7 +6,7 @@ import type { EventLog } from '@goethe/core'
 /** A report for each commit would wake all processes, and slow down appends. */
 const reportMs = 100
 
-/** One byte, which the owner of an earlier version leaves unread. No request begins with it. */
+/** The byte with which a process asks for the reports. No request begins with it. */
 export const greeting = '?'
 
 /** The owner's last line if other files have replaced those of its log. No point looks like it. */

@@ -1,5 +1,5 @@
 /** What a process knows of the log's history. Each new owner must have all of it. */
-import { type EventLogApi, type Receipt, isGoetheError } from '@goethe/core'
+import type { EventLogApi, Receipt } from '@goethe/core'
 import { pointOfId } from '@goethe/core/internal'
 
 export class SeenHistory {
@@ -15,13 +15,8 @@ export class SeenHistory {
   }
 
   async isLackedBy(log: Pick<EventLogApi, 'history'>): Promise<boolean> {
-    try {
-      for (const includes of [this.point, pointOfId(this.#lastId)])
-        if ((await log.history({ includes })).includes === false) return true
-    } catch (error) {
-      // The owner runs an earlier version.
-      if (!isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')) throw error
-    }
+    for (const includes of [this.point, pointOfId(this.#lastId)])
+      if ((await log.history({ includes })).includes === false) return true
     return false
   }
 }

@@ -63,8 +63,8 @@ export const mutants: readonly Mutant[] = [
     name: 'a running projection goes on in another history',
     promise: 'Histories do not mix',
     file: 'packages/projections/src/continuity.ts',
-    before: 'if (result?.includes === false) throw foreignError(name, progress)',
-    after: 'if (result?.includes === false) return result.point',
+    before: 'if (includes === false) throw foreignError(name, progress)',
+    after: 'if (includes === false) return point',
     tests: ['packages/projections/src/continuity.int.test.ts'],
   },
   {

@@ -52,7 +52,7 @@ async function backupIn(path: string): Promise<ExportOrigin | Error | undefined>
   }
 }
 
-/** An earlier server refuses the question. */
+/** False also if the log cannot answer now, as a member without a leader. */
 async function confirms(log: EventLogApi, point: string): Promise<boolean> {
   return (await log.history({ includes: point }).catch(() => undefined))?.includes === true
 }

@@ -171,8 +171,8 @@ async function pointOf(path: string): Promise<string> {
 }
 
 /**
- * Throws if the last backup in the directory is of another log. An earlier server does not compare histories, so
- * this also throws if that backup is newer than the log.
+ * Throws if the last backup in the directory is of another log, or newer than this one. The history of the log cannot
+ * always tell that.
  */
 function checkSameLog(
   directory: string,

@@ -101,7 +101,7 @@ function parseId(text: string): bigint {
   throw new InvalidArgumentError('It must be the id of an event, such as 1769860800000000001.')
 }
 
-/** Only for the announcement, so no right to read, damage and an earlier server do not stop the deletion. */
+/** Only for the announcement, so neither a missing permission nor damage stops the deletion. */
 async function hasWaitingEvents(log: EventLogApi, topic: string): Promise<boolean> {
   return (await log.scheduled(topic, { limit: 1 }).catch(() => [])).length > 0
 }

@@ -58,7 +58,7 @@ describe('dead-letters', () => {
     const { stdout, stderr } = await goethe('dead-letters', 'mails-failed', '--json')
     expect([jsonLines(stdout), stderr]).toMatchObject([[{ payload: 'one' }], ''])
     using asked = vi.spyOn(EventLog.prototype, 'describeConsumer')
-    asked.mockRejectedValue(new GoetheError('GOETHE_INVALID_ARGUMENT', 'An earlier version'))
+    asked.mockRejectedValue(new GoetheError('GOETHE_UNAVAILABLE', 'The cluster has no leader'))
     expect((await goethe('dead-letters', 'mails-failed')).stderr).toContain('may include 1 ')
   })
 

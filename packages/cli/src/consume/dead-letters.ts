@@ -54,7 +54,7 @@ async function settledRanges(
   try {
     return (await log.describeConsumer(topic, replayConsumer, { limit: 1000 })).handled ?? []
   } catch (error) {
-    // An earlier server cannot tell, nor can a cluster without a leader.
+    // A cluster without a leader cannot tell.
     if (isGoetheError(error)) return []
     throw error
   }

@@ -130,7 +130,7 @@ test('extend() restarts the timeout of the call', async () => {
 test('after the loss of one event, the others are repeated once the handler has ended', async () => {
   const controllers = [1, 2].map(() => new AbortController())
   let outcomes: unknown
-  // This worker does not know of batches, like one of an earlier release.
+  // This worker does not know of batches.
   const worker: BatchWorker<number> = {
     async run(handle) {
       const work = controllers.map(({ signal }, index) => handle(index, { signal } as Delivery))

@@ -77,7 +77,7 @@ export async function runBatches<Event = LogEvent>(
     },
   }
   await worker.run((event, delivery) => {
-    // The worker of an earlier release does not know the link.
+    // A program's own worker, or a wrapper that drops the options, does not use the link.
     queue ??= queueFor({ clock: systemClock(), ackTimeoutMs: ackTimeoutMsDefault })
     return queue.add(event, delivery)
   }, runOptions)

@@ -56,7 +56,7 @@ export function permanentErrorWarning(consumer: string, topics: string): string 
   )
 }
 
-/** A wrapper or the worker of an earlier release may not tell these names. */
+/** A wrapper of the worker may not tell these names. */
 export function batchesPauseWarning(consumer?: string, topics?: string): string {
   const name = consumer === undefined ? 'A consumer' : `Consumer '${consumer}'`
   return warningText(

@@ -155,10 +155,10 @@ describe('a kept state', () => {
   })
 
   test('is not used on a log without versions', async () => {
-    const earlier = { ...client(), history: () => log.history() }
-    await textOf(earlier)
+    const wrapper = { ...client(), history: () => log.history() }
+    await textOf(wrapper)
     await redact('b')
-    expect(await textOf(earlier)).toBe('a')
+    expect(await textOf(wrapper)).toBe('a')
   })
 
   test.each<[string, () => Promise<unknown>]>([

@@ -2,7 +2,7 @@
 import { type AbortSignalLike, unlessAborted } from '../api/abort-signal.js'
 import type { FoldLog } from '../api/decision-api.js'
 import type { ReadTopics } from '../api/read-api.js'
-import { ArgumentError, abortedError, isGoetheError } from '../errors.js'
+import { abortedError } from '../errors.js'
 
 export interface Version {
   readonly point: string
@@ -11,7 +11,7 @@ export interface Version {
   readonly includes?: boolean | undefined
 }
 
-/** Linearizable. Resolves to undefined if the log cannot tell, as one of an earlier release. */
+/** Linearizable. Resolves to undefined if the log cannot tell. */
 export async function versionOf(
   log: FoldLog,
   topics: ReadTopics,
@@ -19,15 +19,9 @@ export async function versionOf(
   signal: AbortSignalLike | undefined,
 ): Promise<Version | undefined> {
   if (signal?.aborted) throw abortedError(signal)
-  try {
-    const asked = log.history({ of: topics, includes: before?.point })
-    const result = await (signal ? unlessAborted(asked, signal) : asked)
-    return result.removals === undefined ? undefined : (result as Version)
-  } catch (error) {
-    if (error instanceof ArgumentError || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT'))
-      return undefined
-    throw error
-  }
+  const asked = log.history({ of: topics, includes: before?.point })
+  const result = await (signal ? unlessAborted(asked, signal) : asked)
+  return result.removals === undefined ? undefined : (result as Version)
 }
 
 /**

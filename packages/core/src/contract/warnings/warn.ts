@@ -81,7 +81,6 @@ export function isFirstCheck(code: WarningCode, scope: object, subject: string):
 }
 
 function report(text: string, { scope, subject = text, onWarning }: WarnOptions = {}): void {
-  // A server of an earlier release sends no code.
   const code = /\[(GOETHE_\w+)\]$/.exec(text)?.[1] as WarningCode | undefined
   if ((code !== undefined && isSilenced(code)) || !isFirst(scope ?? globalThis, code, subject))
     return
