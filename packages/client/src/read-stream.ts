@@ -26,7 +26,7 @@ const farewellMs = 5000
 export class ReadStream {
   readonly #call: ClientDuplexStream<messages.ReadRequest, ReadMessage>
   readonly #clock: Clock
-  /** True if the server ends a read when its request ends; old servers do not. */
+  /** True once the server's headers have said that it ends a read when its request ends. A gateway may drop them. */
   readonly #endsReads: boolean
   #error: Error | undefined
   #isOver = false

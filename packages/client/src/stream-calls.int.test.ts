@@ -1,15 +1,13 @@
 /** The option `streamCalls`. Most cases also run without it, because it must change none of their results. */
-import { promisify } from 'node:util'
-import { Client as GrpcClient, Server, ServerCredentials, type sendUnaryData } from '@grpc/grpc-js'
+import { Client as GrpcClient } from '@grpc/grpc-js'
 import { GoetheError, type LogEvent } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
-import { create, eventLogMethods, messages } from '@goethe/protocol'
+import { eventLogMethods } from '@goethe/protocol'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Cursor } from '../../core/src/level/cursor/cursor.js'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { authorized } from '../../server/src/auth/authorized-log.js'
 import { RunningCalls } from '../../server/src/auth/running-calls.js'
-import { methodDefinition } from '../../server/src/grpc/method-definition.js'
 import { type Identify, type Identity, everybody } from '../../server/src/identity.js'
 import { Metrics } from '../../server/src/observe/metrics.js'
 import { ClusteredStores } from '../../server/tests-support/clustered-stores.js'
@@ -405,23 +403,6 @@ it('a server that ignores calls in the stream is asked only once', async () => {
   for (const sequence of [1, 2, 3]) await commit(sequence)
   expect(await seek(2)).toMatchObject({ sequence: 2 })
   expect(recorded).toEqual(['CommitCursor OK', 'CommitCursor OK', 'CommitCursor OK', 'Seek OK'])
-  expect(streams).toHaveBeenCalledOnce()
-})
-
-it('a server without ReadPages is asked only once', async () => {
-  const server = new Server()
-  onTestFinished(() => server.forceShutdown())
-  const Seek = (_: unknown, answer: sendUnaryData<messages.SeekResponse>): void =>
-    answer(null, create(messages.SeekResponseSchema))
-  server.addService({ Seek: methodDefinition(eventLogMethods.seek) }, { Seek })
-  const port = await promisify(server.bindAsync.bind(server))(
-    '127.0.0.1:0',
-    ServerCredentials.createInsecure(),
-  )
-  await using client = connect(`127.0.0.1:${port}`, { streamCalls: true, clock: manualClock() })
-  const { unary, streams } = watchCalls()
-  for (const sequence of [1, 2]) expect(await client.seek('orders', sequence)).toBeUndefined()
-  expect(unary()).toEqual(['Seek', 'Seek'])
   expect(streams).toHaveBeenCalledOnce()
 })
 

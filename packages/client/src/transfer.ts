@@ -58,7 +58,6 @@ export async function exportRemote(
     const client = await connection.acquire(deadline, signal)
     const metadata = await connection.metadata(deadline, signal)
     const request = create(messages.ExportRequestSchema, {
-      // An earlier server knows only the id.
       after,
       since: options.since ?? '',
       skipDamaged: onDamage !== undefined,

@@ -58,11 +58,8 @@ export function appendToSend(part: AppendPart): SentAppend {
   return { ...part, unless: conflictToSend(part.unless) }
 }
 
-/**
- * True if the events go into the field `events`. Servers that do not know types, tags, metadata and
- * `unless` then refuse the append, because they find no payloads.
- */
-export function hasNewEvents({ attributes, unless, changes }: SentAppend): boolean {
+/** True if the events go into the field `events`. A server that skips it finds no payloads, and so stores nothing. */
+function hasNewEvents({ attributes, unless, changes }: SentAppend): boolean {
   return attributes !== undefined || unless !== undefined || changes !== undefined
 }
 
@@ -259,7 +256,7 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
     throw new MessageError(notWithSchedule)
   if (also.length > 0) part.also = also
   if (described !== undefined || part.unless !== undefined) {
-    // An earlier server would append the payloads without the rest.
+    // The protocol forbids this, because a server that skips these fields would append the payloads alone.
     if (payloads.length > (described?.length ?? 0)) throw new MessageError(notInEvents)
     if (described?.some((own) => own !== undefined) === true) part.attributes = described
   }

@@ -87,10 +87,7 @@ export interface ClusterMember {
   epoch: number
   /** The last entry of its journal. */
   lastLsn: number
-  /**
-   * The epoch of that entry; undefined if the member has no entry or runs a version that does not
-   * report it.
-   */
+  /** The epoch of that entry; undefined if the member has no entry, or has not reported it. */
   lastEpoch: number | undefined
   /** The last entry that it knows to be committed. */
   commitLsn: number

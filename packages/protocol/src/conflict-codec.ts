@@ -48,8 +48,8 @@ export function writeConflict(writer: MessageWriter, conflict: SentConflict): vo
 }
 
 /**
- * An earlier server skips the list, and would look in the topic of the append. So an empty topic comes
- * first, which that server refuses. For all others, the list takes its place.
+ * A server that skipped the list would look in the topic of the append. So an empty topic comes first, which every
+ * server refuses unless the list takes its place.
  */
 function writeList(writer: MessageWriter, topics: readonly string[]): void {
   writer.textField(fields.selector.topic, '')

@@ -7,7 +7,7 @@ import {
   knownOptions,
   optionsFromMessage,
   optionsToMessage,
-  unknownOption,
+  refusalOfOptions,
 } from './consume-open.js'
 import { optionsFromQuery, optionsToQuery, parameterRows } from './consumer-options.js'
 import { ConsumeOpenSchema } from './gen/goethe/v1/consume_pb.js'
@@ -50,15 +50,16 @@ it.each(['limit', 'limitEach'])('an empty message for %s is refused, and not ign
   expect(() => checkConsumerOptions('jobs', options)).toThrow(`'${name}.`)
 })
 
-it('a server knows a newer option only if it lists it', () => {
-  const options = {
-    limit: { name: 'mail', concurrency: 1 },
-    limitEach: { by: 'tenant', concurrency: 1 },
-  }
-  expect(unknownOption(options, firstReport({}))).toBe('limit')
-  expect(unknownOption(options, firstReport({ knowsLimits: true }))).toBe('limitEach')
-  expect(unknownOption(options, firstReport({ knowsLimits: true, knownOptions }))).toBeUndefined()
-  expect(
-    unknownOption({ retryDelayMs: 0, inheritProgress: false }, firstReport({})),
-  ).toBeUndefined()
+it('a server knows an option only if it lists it', () => {
+  const options = { retryDelayMs: 0, inheritProgress: false, limitEach: { by: 'tenant', count: 1 } }
+  const refusal = (known: readonly string[]): string | undefined =>
+    refusalOfOptions(options, firstReport({ knownOptions: known }))?.message
+  expect(refusal(knownOptions)).toBeUndefined()
+  expect(refusal(['retryDelayMs', 'limitEach'])).toBeUndefined()
+  expect(refusal(['limitEach'])).toContain("the option 'retryDelayMs'")
+  expect(refusal(['retryDelayMs'])).toContain("the option 'limitEach'")
+})
+
+it('a server that lists no options is refused, even for a consumer without any', () => {
+  expect(refusalOfOptions({}, firstReport({}))?.message).toMatch(/earlier version.*upgrade it/)
 })

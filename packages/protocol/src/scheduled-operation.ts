@@ -19,7 +19,6 @@ import { eventLogMethods } from './service.js'
 
 export const scheduledOperation = operation('scheduled', eventLogMethods.listScheduled, {
   kind: 'read',
-  subject: 'scheduled events',
   request(topics, options) {
     const { key = '', after = '', limit, consistency } = checkScheduled(topics, options)
     return create(messages.ListScheduledRequestSchema, {

@@ -55,8 +55,8 @@ export const mutants: Mutant[] = [
     name: 'a client lets an earlier server ignore limitEach',
     promise: 'Limits hold',
     file: 'packages/protocol/src/consume-open.ts',
-    before: 'report.knownOptions?.includes(name) === true',
-    after: 'report.knownOptions?.includes(name) !== false',
+    before: 'isSet(name) && !known.includes(name)',
+    after: "isSet(name) && name !== 'limitEach' && !known.includes(name)",
     tests: ['packages/protocol/src/consume-open.test.ts'],
   },
 ]

@@ -1,6 +1,6 @@
 import { status } from '@grpc/grpc-js'
 import { expect, test } from 'vitest'
-import { errorOf, isUnknownMethod } from './failures.js'
+import { errorOf } from './failures.js'
 
 test.each([
   ['New streams cannot be created after receiving a GOAWAY', 'GOETHE_UNAVAILABLE'],
@@ -16,14 +16,22 @@ const tooLarge = (bytes: number) => `Received message larger than max (${bytes} 
 test.each([
   [status.UNIMPLEMENTED, '', 'GOETHE_UNAVAILABLE'],
   [status.UNIMPLEMENTED, 'Received HTTP status code 404', 'GOETHE_UNAVAILABLE'],
-  [status.UNIMPLEMENTED, 'The server does not implement the method Redact', 'GOETHE_INTERNAL'],
   [status.UNKNOWN, 'Received HTTP status code 500', 'GOETHE_UNAVAILABLE'],
   [status.PERMISSION_DENIED, 'Received HTTP status code 403', 'GOETHE_FORBIDDEN'],
   [status.RESOURCE_EXHAUSTED, tooLarge(Buffer.from('html').readUInt32BE()), 'GOETHE_UNAVAILABLE'],
   [status.RESOURCE_EXHAUSTED, tooLarge(0x616161), 'GOETHE_LIMIT'],
 ])('the status %i (%s) without a trailer has the code %s', (code, details, own) => {
   const error = errorOf(Object.assign(new Error(details), { code, details }))
-  expect([error.code, isUnknownMethod(error)]).toEqual([own, own === 'GOETHE_INTERNAL'])
+  expect(error.code).toBe(own)
+})
+
+test('a method that the server lacks asks for an upgrade', () => {
+  const details = 'The server does not implement the method Redact'
+  expect(errorOf({ code: status.UNIMPLEMENTED, details })).toMatchObject({
+    code: 'GOETHE_INVALID_ARGUMENT',
+    message: expect.stringContaining('does not know the method Redact: upgrade it'),
+    details: { needsNewerServer: true },
+  })
 })
 
 test.each([

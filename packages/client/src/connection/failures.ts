@@ -2,9 +2,12 @@
 import { isBytes, isError } from '@goethe/core/internal'
 import { status as grpcStatus, type ServiceError } from '@grpc/grpc-js'
 import { GoetheError } from '@goethe/core'
-import { decodeError, detailsTrailer } from '@goethe/protocol'
+import { decodeError, detailsTrailer, unknownToServer } from '@goethe/protocol'
 
 export { asThrown, closedError, isDisconnect, isPassing, isUndone } from './error-kinds.js'
+
+/** grpc-js refuses an unknown method with these words, and then names it. */
+const notImplemented = 'The server does not implement '
 
 const proxyAdvice =
   "check the proxy's limits on the size and the duration of a request, such as client_max_body_size of nginx"
@@ -32,6 +35,8 @@ export function errorOf(failure: unknown): GoetheError {
     const message = `A gateway or another service answered in place of the server; check the address and the route (${details})${advice}`
     return new GoetheError('GOETHE_UNAVAILABLE', message, { cause: failure })
   }
+  if (bytes === undefined && code === grpcStatus.UNIMPLEMENTED)
+    return unknownToServer(details!.slice(notImplemented.length), failure)
   const known = decodeError(code, details ?? '', bytes)
   const isTooLarge = bytes === undefined && details?.startsWith('Received HTTP status code 413')
   const message = isTooLarge ? `${known.message}; ${proxyAdvice}` : known.message
@@ -49,19 +54,9 @@ export function isFromServer({ cause }: GoetheError): boolean {
   return isBytes((cause as Partial<ServiceError> | undefined)?.metadata?.get(detailsTrailer)[0])
 }
 
-/** True if the server is too old to know the method. */
-export function isUnknownMethod(failure: unknown): boolean {
-  if (!isError(failure)) return false
-  const { code, details } = failure as Partial<ServiceError>
-  return code === grpcStatus.UNIMPLEMENTED
-    ? !isFromGateway(code, details)
-    : isUnknownMethod(failure.cause)
-}
-
 /** True for what a gateway answers while it lacks the server or its route. */
 function isFromGateway(code: number, details = ''): boolean {
-  // Every release refuses an unknown method with these words of grpc-js.
-  if (code === grpcStatus.UNIMPLEMENTED) return !details.startsWith('The server does not implement')
+  if (code === grpcStatus.UNIMPLEMENTED) return !details.startsWith(notImplemented)
   if (/^Received HTTP status code (408|5\d\d)/.test(details)) return true
   // grpc-js may parse an error page before it knows the status. It then takes four characters for a length.
   const length = /^Received message larger than max \((\d+)/.exec(details)?.[1]

@@ -110,7 +110,7 @@ function isPassingStatus(status: number, hasWorked: boolean): boolean {
   return status >= 500 || status === 408 || status === 429 || (status === 404 && hasWorked)
 }
 
-/** How an earlier server refuses a path, a field or a value that it does not know. */
+/** How a server refuses a path, a field or a value that it does not know. */
 const unknownToServer = /^There is no \w+ \/v1\/|^The (body|query) .*(unknown|expect is|be string)/
 
 /** Creates the error that a server describes. */

@@ -49,8 +49,7 @@ export function cursorOfJson({
 }
 
 export interface ConsumerJson extends Omit<ConsumerDescription, 'delayed' | 'running' | 'backlog'> {
-  /** An earlier server does not send it. */
-  running?: InJson<RunningEvent>[]
+  running: InJson<RunningEvent>[]
   delayed: InJson<DelayedEvent>[]
   backlog?: InJson<ConsumerBacklog>
 }
@@ -64,7 +63,7 @@ export function consumerOfJson({ backlog, ...json }: ConsumerJson): ConsumerDesc
         waiting: backlog.waiting.map((one) => ({ ...one, id: BigInt(one.id) })),
       },
     }),
-    running: (json.running ?? []).map((one) => ({
+    running: json.running.map((one) => ({
       ...one,
       id: BigInt(one.id),
       startedAt: new Date(one.startedAt),

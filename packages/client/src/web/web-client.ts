@@ -371,9 +371,7 @@ export class WebClient implements BasicLogApi {
     this.#assertOpen()
     const { topics: checked, limit, backlog } = checkDescribeConsumer(topics, consumer, options)
     const path = `${cursorPath(checked.name, consumer)}/work`
-    // An earlier server refuses the parameter.
-    const query = { limit, ...(backlog && { backlog }) }
-    return consumerOfJson(await this.#call<ConsumerJson>({ path, query }))
+    return consumerOfJson(await this.#call<ConsumerJson>({ path, query: { limit, backlog } }))
   }
 
   async pauseConsumer(topics: ReadTopics, consumer: string): Promise<void> {
@@ -448,7 +446,7 @@ export class WebClient implements BasicLogApi {
     const conditions = checkDeleteOptions(withoutIndex(topic, options, array))
     const { lastId, ifUnused } = conditions
     const body = JSON.stringify({ lastId: lastId?.toString(), ifUnused })
-    // An earlier server would ignore conditions of DELETE, but it refuses the other route.
+    // DELETE takes no conditions.
     const request = hasConditions(conditions)
       ? ({ method: 'POST', path: `${path}/delete`, body } as const)
       : ({ method: 'DELETE', path } as const)

@@ -19,7 +19,7 @@ export async function earlyStartWarnings(
   if (await start.mustWait()) {
     const message =
       `Consumer '${open.consumer}' begins at the end and gets all new events, although its 'from' is in the future. ` +
-      "Delete its cursor, and start it at that time. Goethe's own client waits by itself since release 0.8"
+      "Delete its cursor, and start it at that time. Goethe's own client waits by itself"
     warnOnce((text) => warnings.push(text))(warningText('GOETHE_FUTURE_POSITION', message))
   }
   return warnings

@@ -1,6 +1,6 @@
 /**
  * Stops a browser whose stream is complete. An EventSource reconnects after every end, with the last id that it has
- * seen, until it gets status 204. A named last event would not stop it, and released clients would take it for an event.
+ * seen, until it gets status 204. A named last event would not stop it, and other clients would take it for an event of the log.
  *
  * Only a period or a read backwards can be complete. After `limit` or `follow=false` alone, a later request may get more.
  */

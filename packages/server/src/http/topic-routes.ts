@@ -316,7 +316,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
       return sendJson(reply, toJson({ deleted: request.params.topic }))
     },
   )
-  // An earlier server would ignore conditions of DELETE, but it refuses this route.
+  // Conditions have a route of their own, so that the topic stays if they get lost on the way.
   app.post<{ Params: TopicParams; Body: { lastId?: string; ifUnused?: boolean } }>(
     '/topics/:topic/delete',
     {

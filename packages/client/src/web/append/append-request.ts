@@ -19,7 +19,6 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     first!.unless === undefined &&
     first!.keepRecords === undefined &&
     first!.changes === undefined &&
-    // An earlier server would ignore the header.
     first!.idempotency === undefined &&
     isPathPart(first!.topic)
   if (!isRaw) return { method: 'POST', path: '/append-all', body: appendJson(entries) }

@@ -2,7 +2,7 @@
  * Sends a series of appends through `POST /v1/append-each`, which keeps their order and gives each its own outcome. Appends
  * with conditions cannot share a batch, and would otherwise need a round trip each.
  *
- * An earlier server or a gateway may lack that route. So an empty series tests it first, and until that has succeeded,
+ * A gateway that lists its routes may lack that one. So an empty series tests it first, and until that has succeeded,
  * the appends go one by one.
  */
 import { type Problem, errorOfProblem, withOrigin } from '../answers.js'

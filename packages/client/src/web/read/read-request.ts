@@ -8,7 +8,7 @@ export interface ReadRequest {
   readonly selector: CheckedTopics
   readonly from: CheckedPosition
   readonly to?: bigint | undefined
-  /** Set only if `from` cannot express them. A server of release 0.7 or earlier refuses both. */
+  /** Set only if `from` cannot express them. */
   readonly since?: bigint | undefined
   readonly until?: bigint | undefined
   readonly match: CheckedQuery | undefined

@@ -300,7 +300,7 @@ export type HistogramResponse = Message<"goethe.v1.HistogramResponse"> & {
   buckets: HistogramBucket[];
 
   /**
-   * False from a server of release 0.8 or earlier, which ignores `since`, `until` and `time_zone`.
+   * True if the server has applied `since`, `until` and `time_zone`.
    *
    * @generated from field: bool knows_periods = 2;
    */

@@ -274,7 +274,7 @@ export type ClusterMember = Message<"goethe.v1.ClusterMember"> & {
   url: string;
 
   /**
-   * The epoch of its last entry; 0 if it has no entry or runs a version that does not report it.
+   * The epoch of its last entry; 0 if it has no entry, or has not reported it.
    *
    * @generated from field: uint64 last_epoch = 14;
    */

@@ -571,7 +571,7 @@ export type ConsumeResponse = Message<"goethe.v1.ConsumeResponse"> & {
 
   /**
    * In the first message: the options of ConsumeOpen that the server knows, in camel case, except `match` and `from`.
-   * A server ignores all others, so end the stream if one that you need is missing. Servers up to 0.5 send none.
+   * A server ignores all others, so end the stream if one that you need is missing.
    *
    * @generated from field: repeated string known_options = 13;
    */

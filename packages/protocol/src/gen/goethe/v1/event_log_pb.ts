@@ -372,7 +372,7 @@ export const EventLog: GenService<{
     output: typeof DeleteTopicResponseSchema;
   },
   /**
-   * Deletes a topic if conditions hold. An earlier server refuses this method with UNIMPLEMENTED.
+   * Deletes a topic if conditions hold.
    *
    * @generated from rpc goethe.v1.EventLog.DeleteTopicIf
    */

@@ -509,7 +509,7 @@ export type BlockRange = Message<"goethe.v1.BlockRange"> & {
   topic: string;
 
   /**
-   * A stored block, or the part of one that belongs to the read. Only servers up to 0.7 send further events.
+   * A stored block, or the part of one that belongs to the read.
    *
    * @generated from field: goethe.v1.EventBlock block = 2;
    */
