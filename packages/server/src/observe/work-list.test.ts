@@ -16,7 +16,8 @@ function setUp(cursors: Partial<CursorDescription>[] = []) {
     meanwhile: (): unknown => undefined,
     async cursors({ after, limit }: CursorsOptions = {}) {
       const from = cursors.findIndex(({ consumer }) => consumer === after?.consumer) + 1
-      return cursors.slice(from, from + limit!) as CursorDescription[]
+      const page = cursors.slice(from, from + limit!)
+      return page.map((cursor) => ({ waiting: 0, ...cursor })) as CursorDescription[]
     },
     async projections() {
       log.lists++

@@ -13,8 +13,7 @@ import { addWorkflowMetrics } from './workflow-metrics.js'
 interface Measure<Item> {
   readonly name: string
   readonly help: string
-  /** Undefined if the log does not tell. */
-  readonly of: (item: Item, listedAt: Date) => number | undefined
+  readonly of: (item: Item, listedAt: Date) => number
   /** Joins the values of one series. Default: the sum. */
   readonly join?: (one: number, other: number) => number
 }
@@ -119,7 +118,7 @@ export function workMetrics(
       const values = new Map<string, number>()
       for (const [at, key] of labels.entries()) {
         const value = of(items[at]!, listedAt)
-        if (value !== undefined) values.set(key, join(values.get(key) ?? 0, value))
+        values.set(key, join(values.get(key) ?? 0, value))
       }
       const labelNames = ['topics', kind]
       const gauge = new Gauge({
