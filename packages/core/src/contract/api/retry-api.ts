@@ -14,7 +14,6 @@ export interface RetryApi {
    * console.log(count) //=> 0
    *
    * @throws ArgumentError if there is no such consumer.
-   * @throws An error that asks for an upgrade if the server or the schema is too old.
    * @see {@link RetryNowOptions}
    * @see `goethe/docs/2-build/jobs.md#retry-now`
    */
