@@ -13,7 +13,7 @@ import { type Plugin, build } from 'esbuild'
 import { noteBundledFiles } from '../build-settings/bundled-files.mjs'
 import { withClassNames } from '../build-settings/class-names.mjs'
 
-const coreModules = ['@goethe/core', '@goethe/core/contract', '@goethe/core/internal']
+const coreModules = ['@goethe/core', '@goethe/core/internal']
 const grpc = '@grpc/grpc-js'
 
 const deferredConnect = (client: string): string => `

@@ -23,7 +23,6 @@ export type {
 } from '@goethe/server'
 // The index of the server would load all of it.
 export { ConfigError } from '../packages/server/src/config/config-error.js'
-export { loadConfig } from '../packages/server/src/config/config-file.js'
 export { readConfig } from '../packages/server/src/config/read-config.js'
 export { runUntilSignal } from '../packages/server/src/run-until-signal.js'
 export { startServer } from './start-server.js'

@@ -2,7 +2,6 @@ import { packageConfig } from '../../build-settings/package-config.mjs'
 
 const entry = {
   index: 'src/index.ts',
-  contract: 'src/contract.ts',
   basics: 'src/basics.ts',
   engine: 'src/engine.ts',
   internal: 'src/internal.ts',

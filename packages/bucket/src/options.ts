@@ -1,5 +1,5 @@
 import { ArgumentError, type Clock } from '@goethe/core'
-import { checkBoolean, checkOptions, describeValue, durationOfText } from '@goethe/core/contract'
+import { checkBoolean, checkOptions, describeValue, durationOfText } from '@goethe/core/internal'
 import { Bucket } from './objects/bucket.js'
 import type { ObjectStore } from './objects/object-store.js'
 import { type BucketAddress, addressOptions, objectsAt } from './objects/objects-at.js'

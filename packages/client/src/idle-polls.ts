@@ -1,6 +1,6 @@
 /** The calls of `idle` of a consumer on a server. Each asks again until the server says yes. */
 import type { AbortSignalLike } from '@goethe/core'
-import { abortedError, onAbort } from '@goethe/core/contract'
+import { abortedError, onAbort } from '@goethe/core/internal'
 
 export class IdlePolls {
   readonly #ending = new AbortController()

@@ -1,7 +1,11 @@
-import type { Clock } from '@goethe/core'
-import { ArgumentError, systemClock } from '@goethe/core'
-import { checkNumber, checkOptions, describeValue, elapsedMsOf } from '@goethe/core/contract'
-import type { RunningHandlers } from '@goethe/core/internal'
+import { ArgumentError, type Clock, systemClock } from '@goethe/core'
+import {
+  type RunningHandlers,
+  checkNumber,
+  checkOptions,
+  describeValue,
+  elapsedMsOf,
+} from '@goethe/core/internal'
 
 /** PEM texts of certificates and keys. */
 export interface TlsOptions {

@@ -1,11 +1,12 @@
 import type { CommittedEvent, CursorApi, CursorOptions, ReadTopics } from '@goethe/core'
 import {
   type CheckedCursor,
+  type CursorOwner,
   CursorShell,
   type CursorTransport,
+  type DeclaredHolds,
   checkOptions,
-} from '@goethe/core/contract'
-import type { CursorOwner, DeclaredHolds } from '@goethe/core/internal'
+} from '@goethe/core/internal'
 
 /** The named position of a consumer, on a server; see `CursorApi`. */
 export interface RemoteCursor extends CursorApi {

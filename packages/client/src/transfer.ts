@@ -2,16 +2,16 @@
  * Verify, export and import through a server. After a broken connection they fail and do not
  * resume.
  */
-import type {
-  ByteSink,
-  ExportOptions,
-  ImportOptions,
-  TransferResult,
-  VerifyOptions,
-  VerifyStep,
+import {
+  type ByteSink,
+  type ExportOptions,
+  GoetheError,
+  type ImportOptions,
+  type TransferResult,
+  type VerifyOptions,
+  type VerifyStep,
 } from '@goethe/core'
-import { GoetheError } from '@goethe/core'
-import { abortedError, checkExport, checkImport, outputOf } from '@goethe/core/contract'
+import { abortedError, checkExport, checkImport, outputOf } from '@goethe/core/internal'
 import {
   create,
   errorFromMessage,

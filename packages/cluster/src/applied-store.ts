@@ -18,8 +18,8 @@
  */
 import { crc32 } from 'node:zlib'
 import { type Database, GoetheError } from '@goethe/core'
+import { putNumber, takeNumber, viewOf } from '@goethe/core/internal'
 import type { AbstractSnapshot } from 'abstract-level'
-import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
 import type { StoredEntry } from './journal/stored-entry.js'
 import type { SnapshotChunk } from './snapshot-source.js'
 import { decodeOperations } from './operation-codec.js'

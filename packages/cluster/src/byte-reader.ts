@@ -3,8 +3,8 @@
  * that so many bytes are there.
  */
 import { GoetheError } from '@goethe/core'
+import { takeNumber, viewOf } from '@goethe/core/internal'
 import { textBytesMax } from './byte-writer.js'
-import { takeNumber, viewOf } from '@goethe/core/contract'
 
 export class ByteReader {
   readonly #bytes: Buffer

@@ -1,6 +1,5 @@
 /** Writes numbers, texts and bytes one after the other, for messages between members. */
-import { assert } from '@goethe/core'
-import { putNumber } from '@goethe/core/contract'
+import { assert, putNumber } from '@goethe/core/internal'
 
 /** Maximum bytes of a text. Texts are names and ids, which are far shorter. */
 export const textBytesMax = 1024

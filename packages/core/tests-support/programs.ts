@@ -22,7 +22,6 @@ export async function program(name: string, packageFolder = corePackage): Promis
     platform: 'node',
     target: 'node20',
     alias: {
-      '@goethe/core/contract': sourceOf('contract'),
       '@goethe/core/internal': sourceOf('internal'),
       '@goethe/core/repair': sourceOf('repair'),
       '@goethe/core': sourceOf('index'),

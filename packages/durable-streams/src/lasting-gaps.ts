@@ -1,4 +1,4 @@
-import { BoundedCache } from '@goethe/core/contract'
+import { BoundedCache } from '@goethe/core/internal'
 import type { Producer } from './producer-order.js'
 
 export const gapRefusalsMax = 50

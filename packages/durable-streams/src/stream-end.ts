@@ -3,7 +3,7 @@
  * time, and their events must not go unless somebody with the right `admin` wanted that.
  */
 import type { LogEvent, NewEvent } from '@goethe/core'
-import { originOf } from '@goethe/core/contract'
+import { originOf } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { type Place, placeOfOffset } from './stream-place.js'
 import type { StreamRecord } from './stream-record.js'

@@ -3,7 +3,7 @@
  * mark on its last message. Earlier releases have stored only the mark, so the later of the two counts.
  */
 import type { AppendEntry, NewEvent } from '@goethe/core'
-import { originOf, streamTags } from '@goethe/core/contract'
+import { originOf, streamTags } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import type { Producer } from './producer-order.js'
 import { type Stream, startOf } from './streams.js'

@@ -1,6 +1,6 @@
 /** The streams of a log: finds out how each one is now. */
 import { type Consistency, GoetheError, type TopicDescription, isGoetheError } from '@goethe/core'
-import { nanoseconds } from '@goethe/core/contract'
+import { nanoseconds } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { LastingGaps } from './lasting-gaps.js'
 import { type Place, beginning, placeOfOffset } from './stream-place.js'

@@ -7,7 +7,7 @@ import {
   tryPublishMessagesAfterCommit,
 } from '@event-driven-io/emmett'
 import type { BasicLogApi, Consistency } from '@goethe/core'
-import { checkConsistencyOptions, checkOptions } from '@goethe/core/contract'
+import { checkConsistencyOptions, checkOptions } from '@goethe/core/internal'
 import { EventConsumer } from './event-consumer.js'
 import { appendExpecting } from './expected-version.js'
 import {

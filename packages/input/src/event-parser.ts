@@ -1,5 +1,5 @@
 /** Decides from the options of a command how the records of its input become events. */
-import type { EventAttributes } from '@goethe/core/contract'
+import type { EventAttributes } from '@goethe/core/internal'
 import {
   type AttributeFieldOptions,
   AttributeFields,

@@ -1,5 +1,11 @@
-import { type ParsedText, calendarDatesOfDigits, timeOfText } from '@goethe/core/contract'
-import { type DateParts, datePartsOf, timeOfParts } from '@goethe/core/internal'
+import {
+  type DateParts,
+  type ParsedText,
+  calendarDatesOfDigits,
+  datePartsOf,
+  timeOfParts,
+  timeOfText,
+} from '@goethe/core/internal'
 import { LocalTimes, type OrderOptions } from './local-times.js'
 import { formatsAdvice } from './time-format-advice.js'
 import { TimeFormat } from './time-format.js'

@@ -1,5 +1,5 @@
 import { escapeTopic } from '@goethe/core'
-import type { EventAttributes } from '@goethe/core/contract'
+import type { EventAttributes } from '@goethe/core/internal'
 import { compactJson } from '@goethe/protocol/text'
 import { withArrayAdvice } from './array-advice.js'
 import type { FieldTimes } from './field-time.js'

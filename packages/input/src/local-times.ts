@@ -2,8 +2,7 @@
  * Converts the local times of a zone to UNIX time. As in Temporal, a time that the clocks skip moves ahead by the length
  * of the gap, and a time that they show twice means the earlier instant, unless a rule lets the order of the rows decide.
  */
-import type { ParsedText } from '@goethe/core/contract'
-import { TimeZone, warnOfMisleadingZone } from '@goethe/core/internal'
+import { type ParsedText, TimeZone, warnOfMisleadingZone } from '@goethe/core/internal'
 import { InputError } from './input-error.js'
 
 /** The values of --repeated-hour. */

@@ -1,6 +1,5 @@
 import { ArgumentError, type NewEvent } from '@goethe/core'
-import { type EventAttributes, checkAppend } from '@goethe/core/contract'
-import { metadataDepthMax } from '@goethe/core/internal'
+import { type EventAttributes, checkAppend, metadataDepthMax } from '@goethe/core/internal'
 import { InputError } from './input-error.js'
 import { isDeeperThan } from './json-fields.js'
 

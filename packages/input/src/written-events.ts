@@ -2,7 +2,7 @@
  * Parses events as `goethe read --json`, `goethe export` and the HTTP API write them: JSON objects
  * with a payload, and with the topic, the type and all else that the log knows about the event.
  */
-import { type EventAttributes, eventIdOfText, hasRecords, isOwnTopic } from '@goethe/core/contract'
+import { type EventAttributes, eventIdOfText, hasRecords, isOwnTopic } from '@goethe/core/internal'
 import {
   bytesOfBase64,
   bytesOfHex,

@@ -1,6 +1,5 @@
 import type { BasicLogApi } from '@goethe/core'
-import { checkCursorTopics, isTopicList } from '@goethe/core/contract'
-import { selects, warn } from '@goethe/core/internal'
+import { checkCursorTopics, isTopicList, selects, warn } from '@goethe/core/internal'
 import type { Progress, Source } from './versions.js'
 
 /** The search of a wider prefix also passes the events of the earlier topics, so it needs a bound. */

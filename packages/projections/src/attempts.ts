@@ -1,6 +1,5 @@
 import type { LogEvent } from '@goethe/core'
-import { backoffMs } from '@goethe/core/contract'
-import { pause } from '@goethe/core/internal'
+import { backoffMs, pause } from '@goethe/core/internal'
 import type { CheckedProjection } from './projection-options.js'
 
 /**

@@ -1,6 +1,6 @@
 /** The events that a version of a projection has not applied yet. */
 import type { BasicLogApi, LogEvent, ReadOptions } from '@goethe/core'
-import { checkRead, isCopyWithin } from '@goethe/core/contract'
+import { checkRead, isCopyWithin } from '@goethe/core/internal'
 import type { Source } from './versions.js'
 
 export class Backlog {

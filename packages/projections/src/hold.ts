@@ -3,8 +3,13 @@
  * cursor moves only after a transaction, and so a crash leaves it holding too much instead of too little.
  */
 import { type BasicLogApi, isGoetheError } from '@goethe/core'
-import { Serial, checkCursorTopics } from '@goethe/core/contract'
-import { excuseHold, holdOfProjection, warn } from '@goethe/core/internal'
+import {
+  Serial,
+  checkCursorTopics,
+  excuseHold,
+  holdOfProjection,
+  warn,
+} from '@goethe/core/internal'
 import type { CheckedProjection } from './projection-options.js'
 import { type Progress, type Source, activeProgress, decodeVersions } from './versions.js'
 

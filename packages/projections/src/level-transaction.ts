@@ -1,5 +1,5 @@
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/contract'
+import { describeValue } from '@goethe/core/internal'
 import type { LevelOperation, LevelSublevel } from './level-database.js'
 
 /**

@@ -1,5 +1,5 @@
 import { ArgumentError } from '@goethe/core'
-import { checkNumber, checkOptions } from '@goethe/core/contract'
+import { checkNumber, checkOptions } from '@goethe/core/internal'
 import {
   type PGliteDatabase,
   guarded,

@@ -1,32 +1,33 @@
 import {
   type AbortSignalLike,
   type AnyQuery,
+  ArgumentError,
   type BasicLogApi,
   type EventTypeOf,
+  GoetheError,
   type KnownQuery,
   type LogEvent,
   type Matching,
   type ProjectionState,
   type ReadOptions,
-  type StoredEventOf,
   type ReadTopics,
   type Receipt,
+  type StoredEventOf,
   type TypedLog,
-  ArgumentError,
-  GoetheError,
   isGoetheError,
   systemClock,
 } from '@goethe/core'
 import {
   type CheckedTopics,
   abortedError,
+  checkAwaited,
   checkOptions,
   checkRead,
   checkSignal,
   describeValue,
   isCopyWithin,
-} from '@goethe/core/contract'
-import { checkAwaited, pause } from '@goethe/core/internal'
+  pause,
+} from '@goethe/core/internal'
 import { Attempts } from './attempts.js'
 import { checkAddedTopics } from './added-topics.js'
 import { Backlog } from './backlog.js'

@@ -1,7 +1,6 @@
 /** Waits until a lagging replica of PostgreSQL has an append. */
 import { type Clock, GoetheError, systemClock } from '@goethe/core'
-import { abortedError, elapsedMsOf } from '@goethe/core/contract'
-import { pause } from '@goethe/core/internal'
+import { abortedError, elapsedMsOf, pause } from '@goethe/core/internal'
 import type { LogHistory } from './log-history.js'
 
 /** A request may be waiting. This is also the default deadline of a call. */

@@ -4,8 +4,7 @@
  * nobody runs that code.
  */
 import { type BasicLogApi, GoetheError } from '@goethe/core'
-import { abortedError, elapsedMsOf } from '@goethe/core/contract'
-import { pause } from '@goethe/core/internal'
+import { abortedError, elapsedMsOf, pause } from '@goethe/core/internal'
 import { Backlog } from './backlog.js'
 import type { LogHistory } from './log-history.js'
 import type { CheckedProjection } from './projection-options.js'

@@ -3,7 +3,7 @@
  * thousands of appends.
  */
 import type { Expectation, ProducerSequence } from '@goethe/core'
-import { type AppendPart, type EventAttributes, mapped } from '@goethe/core/contract'
+import { type AppendPart, type EventAttributes, mapped } from '@goethe/core/internal'
 import {
   type SentConflict,
   conflictSize,

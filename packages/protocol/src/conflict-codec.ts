@@ -1,6 +1,6 @@
 /** Hand-written codec for the condition `unless` of an append. */
 import type { ConflictingEvents, EventQueryItem, ReadTopics, TopicSelector } from '@goethe/core'
-import { type CheckedConflict, isTopicList, topicsArgument } from '@goethe/core/contract'
+import { type CheckedConflict, isTopicList, topicsArgument } from '@goethe/core/internal'
 import type { MessageReader } from './message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize } from './message-writer.js'
 import { itemFromMessage, itemsOfQuery } from './event-query.js'

@@ -3,7 +3,7 @@
  * acknowledgement.
  */
 import type { GoetheError } from '@goethe/core'
-import type { EventAttributes } from '@goethe/core/contract'
+import type { EventAttributes } from '@goethe/core/internal'
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
 import { ReadAttributes, attributesSize, writeAttributes } from './attribute-fields.js'

@@ -1,13 +1,13 @@
 /** The operations on a consumer and on one dead letter, for the table in `operations.ts`. */
 import { create } from '@bufbuild/protobuf'
 import type { ConsumerDescription } from '@goethe/core'
-import { withJson } from '@goethe/core/contract'
 import {
   checkDescribeConsumer,
   checkPauseConsumer,
   checkRetryNow,
   checkSetHold,
   checkSettle,
+  withJson,
 } from '@goethe/core/internal'
 import { backlogFromMessage, backlogToMessage } from './consumer-backlog.js'
 import { selectorFromMessage, selectorToMessage } from './convert.js'

@@ -1,12 +1,12 @@
 import {
   type CursorDescription,
   type EventPlace,
+  LogEvent,
   type Position,
   type TopicDescription,
   type VerifyStep,
-  LogEvent,
 } from '@goethe/core'
-import { dateOf } from '@goethe/core/contract'
+import { dateOf } from '@goethe/core/internal'
 import {
   type DescMessage,
   type MessageShape,

@@ -8,7 +8,7 @@ import {
   checkPosition,
   checkReference,
   isOverSeveral,
-} from '@goethe/core/contract'
+} from '@goethe/core/internal'
 import { positionToMessage } from './convert.js'
 import { queryToMessage } from './event-query.js'
 import * as messages from './messages.js'

@@ -1,4 +1,5 @@
-import { type GoetheErrorCode, errorCodes } from '@goethe/core'
+import type { GoetheErrorCode } from '@goethe/core'
+import { errorCodes } from '@goethe/core/internal'
 import { describe, expect, it } from 'vitest'
 import { grpcStatus, grpcStatusOf, httpStatusOf, mayBeDone } from './error-status.js'
 

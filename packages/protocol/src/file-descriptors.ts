@@ -5,15 +5,6 @@ import { file_goethe_v1_event_log } from './gen/goethe/v1/event_log_pb.js'
 import { file_grpc_health_v1_health } from './gen/grpc/health/v1/health_pb.js'
 import { file_io_typusomega_goethe_goethe } from './gen/io/typusomega/goethe/goethe_pb.js'
 
-/**
- * The proto files as google.protobuf.FileDescriptorProto, for reflection and similar tools. Each
- * file comes after its imports. They include the health service and, with `legacy`, the service of
- * the original Goethe.
- */
-export function fileDescriptors(options: { legacy?: boolean } = {}): Uint8Array[] {
-  return withImports(servedFiles(options)).map(descriptorOf)
-}
-
 /** The proto files of the services that a server offers, without their imports. */
 export function servedFiles({ legacy = false }: { legacy?: boolean } = {}): DescFile[] {
   const files = [file_goethe_v1_event_log, file_goethe_v1_cluster, file_grpc_health_v1_health]

@@ -3,7 +3,7 @@
  * would take longer than finding them.
  */
 import { LogEvent } from '@goethe/core'
-import { Block, BlockError, encodeEvents, mapped } from '@goethe/core/contract'
+import { Block, BlockError, encodeEvents, mapped } from '@goethe/core/internal'
 import { MessageReader } from './message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize, varintSize } from './message-writer.js'
 

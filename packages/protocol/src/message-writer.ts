@@ -1,5 +1,5 @@
 /** Writes protobuf messages into one array, whose size was computed before. */
-import { putUint64LittleEndian } from '@goethe/core/contract'
+import { putUint64LittleEndian } from '@goethe/core/internal'
 
 const encoder = new TextEncoder()
 

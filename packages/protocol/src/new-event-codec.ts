@@ -1,5 +1,5 @@
 /** Hand-written codec for the events of an append that have a type, tags or metadata. */
-import type { EventAttributes } from '@goethe/core/contract'
+import type { EventAttributes } from '@goethe/core/internal'
 import { ReadAttributes, attributesSize, writeAttributes } from './attribute-fields.js'
 import type { MessageReader } from './message-reader.js'
 import { type MessageWriter, bytesFieldSize } from './message-writer.js'

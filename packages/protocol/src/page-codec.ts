@@ -1,7 +1,7 @@
 /** Hand-written codec for the answers of ReadPages, which carry answers of Read. */
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
 import type { LogEvent } from '@goethe/core'
-import { mapped } from '@goethe/core/contract'
+import { mapped } from '@goethe/core/internal'
 import { type Error as ErrorMessage, ErrorSchema } from './gen/goethe/v1/error_pb.js'
 import { decodeLoadedEvents, loadedEventsOf } from './loaded-events-codec.js'
 import { MessageReader } from './message-reader.js'

@@ -3,7 +3,7 @@
  * loads before a decision, and pages. It also handles short calls. A message with any other read takes the generated codec.
  */
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
-import { mapped } from '@goethe/core/contract'
+import { mapped } from '@goethe/core/internal'
 import {
   type PageRequest,
   type Position,

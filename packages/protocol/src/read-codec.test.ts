@@ -1,4 +1,4 @@
-import { Block, BlockError, BlockRange } from '@goethe/core/contract'
+import { Block, BlockError, BlockRange } from '@goethe/core/internal'
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

@@ -1,5 +1,5 @@
 /** Hand-written codec for the answers of Read, which carry stored blocks unchanged. */
-import { Block, BlockError, BlockRange } from '@goethe/core/contract'
+import { Block, BlockError, BlockRange } from '@goethe/core/internal'
 import { MessageReader } from './message-reader.js'
 import {
   MessageWriter,

@@ -1,6 +1,6 @@
 /** Hand-written codec for what an append schedules and unschedules. */
 import type { Recurrence } from '@goethe/core'
-import type { CheckedSchedule, ScheduleChanges, WaitingName } from '@goethe/core/contract'
+import type { CheckedSchedule, ScheduleChanges, WaitingName } from '@goethe/core/internal'
 import { type SentConflict, conflictSize, readConflict, writeConflict } from './conflict-codec.js'
 import type { MessageReader } from './message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize, varintSize } from './message-writer.js'

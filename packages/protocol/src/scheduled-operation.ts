@@ -1,8 +1,7 @@
 /** The operations that list scheduled events, and run one. */
 import { create } from '@bufbuild/protobuf'
 import type { ConflictingEvents, Recurrence } from '@goethe/core'
-import { WaitingEvent, checkQuery, checkScheduled } from '@goethe/core/contract'
-import { checkRunScheduled } from '@goethe/core/internal'
+import { WaitingEvent, checkQuery, checkRunScheduled, checkScheduled } from '@goethe/core/internal'
 import { attributesOf } from './attribute-fields.js'
 import {
   consistencyFromMessage,

@@ -12,7 +12,7 @@ export {
   textOfBody,
   utf8OfBody,
 } from './exact-json.js'
-export { checkJson, countJsonValues, isJson } from './json-check.js'
+export { isJson } from './json-check.js'
 export {
   compactJson,
   elementsOfJson,
@@ -23,5 +23,5 @@ export {
   stringOfJson,
 } from './json-text.js'
 export { base64Of, onOneLine, textOf } from './payload-text.js'
-export { type ShownEncoding, decodeText, encodingBytes, encodingOf } from './text-encoding.js'
+export { encodingBytes, encodingOf } from './text-encoding.js'
 export { envelopeWarning } from './envelope-warning.js'

@@ -1,11 +1,10 @@
 /** Values that go over the wire, for property tests. */
 import {
   type Durability,
+  GoetheError,
   type GoetheErrorCode,
   type GoetheErrorDetails,
-  GoetheError,
   type Receipt,
-  errorCodes,
 } from '@goethe/core'
 import {
   Block,
@@ -14,8 +13,9 @@ import {
   blockHeaderBytes,
   encodeAttributes,
   encodeBlock,
+  errorCodes,
   payloadBytesInBlock,
-} from '@goethe/core/contract'
+} from '@goethe/core/internal'
 import { create, toBinary } from '@bufbuild/protobuf'
 import { crc32 } from 'node:zlib'
 import fc from 'fast-check'

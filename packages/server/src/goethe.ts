@@ -44,7 +44,7 @@ export async function startServer(
 ): Promise<Server> {
   if (![config?.log, config?.limits, config?.cluster].every(Boolean)) {
     throw new ArgumentError(
-      'startServer() opens a log itself, and needs the result of readConfig() or loadConfig(), as in ' +
+      'startServer() opens a log itself, and needs the result of readConfig(), as in ' +
         "startServer(readConfig({ settings: { data: './my-log' } })). To serve a log that is already open, " +
         "call serve(log, settings) of 'goethe/server'",
     )

@@ -1,5 +1,5 @@
 /** Evaluates grants. Their patterns are a topic name, or a prefix followed by `*`. */
-import { type CheckedTopics, nameBytes } from '@goethe/core/contract'
+import { type CheckedTopics, nameBytes } from '@goethe/core/internal'
 import type { Grant, Identity, Right } from './identity.js'
 
 /** The topics that a pattern matches. */

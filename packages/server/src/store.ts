@@ -5,7 +5,6 @@
 export { diskSpace } from './directory/disk-space.js'
 export {
   absolutePath,
-  hasSegments,
   isShared,
   isUnwritable,
   openLog as openStore,
@@ -15,5 +14,4 @@ export {
   syncHandle,
 } from '@goethe/store'
 export { repairLog } from '@goethe/cluster/repair'
-export type { DiskSpace } from './directory/disk-space.js'
 export type { OpenLogOptions as StoreOptions } from '@goethe/store'

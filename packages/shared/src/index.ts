@@ -1,5 +1,5 @@
-export { type ConsolePortOptions, openConsolePort } from './console-port.js'
-export { type ConsolePort, type Upstream, openGuardedPort } from './guarded-port.js'
+export { openConsolePort } from './console-port.js'
+export { type ConsolePort, openGuardedPort } from './guarded-port.js'
 export { openSharedLog } from './open-shared-log.js'
 export type { SharedLogOptions } from './options.js'
 export type { SharedLog } from './shared-log.js'

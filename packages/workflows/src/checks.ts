@@ -1,7 +1,6 @@
 /** Checks of the arguments that the journal stores. */
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/contract'
-import { bytesOfText, checkLabel } from '@goethe/core/internal'
+import { bytesOfText, checkLabel, describeValue } from '@goethe/core/internal'
 import { erasureTagsMax, foreverMs, idBytesMax, nameBytesMax } from './limits.js'
 
 export function checkId(id: string): void {

@@ -1,6 +1,12 @@
 import { ArgumentError, type ConflictingEvents, type ScheduleOptions } from '@goethe/core'
-import { checkOptions, crc32Of, describeValue } from '@goethe/core/contract'
-import { blankScheduledAfter, bytesOfText, warn } from '@goethe/core/internal'
+import {
+  blankScheduledAfter,
+  bytesOfText,
+  checkOptions,
+  crc32Of,
+  describeValue,
+  warn,
+} from '@goethe/core/internal'
 import type { Catalog } from './catalog.js'
 import { checkDelay, checkId } from './checks.js'
 import { delayed, unlessStarted, withDelayFlag } from './journal/delayed-start.js'

@@ -1,6 +1,5 @@
 /** Begins the turn of a leader: it restores a cluster without a log, or finds where the bucket's copy ends. */
-import type { LeaderJournal } from '@goethe/core/contract'
-import type { EpochNames } from '@goethe/core/internal'
+import type { EpochNames, LeaderJournal } from '@goethe/core/internal'
 import { anotherLog } from '../directory/log-directory.js'
 import type { Link } from '../format/link.js'
 import { unusable } from '../objects/object-store.js'

@@ -1,5 +1,4 @@
-import type { JournalPlace, LeaderJournal } from '@goethe/core/contract'
-import type { EpochNames } from '@goethe/core/internal'
+import type { EpochNames, JournalPlace, LeaderJournal } from '@goethe/core/internal'
 import type { Link } from '../format/link.js'
 import type { BucketSettings } from '../options.js'
 import type { Shipped, Snapshot, Source } from '../writing/source.js'

@@ -1,7 +1,11 @@
 /** The work of one leader on the bucket. No failure ends it, and none holds up a cluster that has its log. */
 import { type BucketStatus, GoetheError, isGoetheError } from '@goethe/core'
-import type { BucketTurn, BucketTurnListener, LeaderJournal } from '@goethe/core/contract'
-import { EpochNames } from '@goethe/core/internal'
+import {
+  type BucketTurn,
+  type BucketTurnListener,
+  EpochNames,
+  type LeaderJournal,
+} from '@goethe/core/internal'
 import { Jobs } from '../jobs.js'
 import type { BucketSettings } from '../options.js'
 import type { Shipper } from '../writing/shipper.js'

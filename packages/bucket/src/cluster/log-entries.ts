@@ -1,6 +1,11 @@
 /** The part of a leader's store that belongs to the log, and so to the bucket. */
-import { type LeaderJournal, logIdOfEntry, restoreMarkKey } from '@goethe/core/contract'
-import { epochNamesKey, logIdKey } from '@goethe/core/internal'
+import {
+  type LeaderJournal,
+  epochNamesKey,
+  logIdKey,
+  logIdOfEntry,
+  restoreMarkKey,
+} from '@goethe/core/internal'
 import { textOfKey } from '../format/changes.js'
 
 const clusterKeys = [restoreMarkKey, epochNamesKey]

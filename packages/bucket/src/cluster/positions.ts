@@ -9,8 +9,12 @@
  */
 import { randomUUID } from 'node:crypto'
 import type { GoetheError } from '@goethe/core'
-import type { JournalPlace, LeaderJournal } from '@goethe/core/contract'
-import { type EpochName, epochNamesMax } from '@goethe/core/internal'
+import {
+  type EpochName,
+  type JournalPlace,
+  type LeaderJournal,
+  epochNamesMax,
+} from '@goethe/core/internal'
 import type { Link } from '../format/link.js'
 import { bucketError } from '../objects/bucket-error.js'
 

@@ -5,11 +5,11 @@
 import {
   type JournalOperation,
   type LeaderJournal,
+  formatKey,
   replicatedFormatEntry,
   restoreMarkKey,
   writtenOncePrefixes,
-} from '@goethe/core/contract'
-import { formatKey } from '@goethe/core/internal'
+} from '@goethe/core/internal'
 import { differences } from '../directory/differences.js'
 import { isErasureEnd, fullErasure } from '../directory/log-directory.js'
 import { type Operation, textOfKey } from '../format/changes.js'

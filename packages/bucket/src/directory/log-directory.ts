@@ -1,13 +1,13 @@
 /** A directory as the target of a chain. It tells from its upload position whether it continues the chain, or has left it. */
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
-import { logIdOfEntry } from '@goethe/core/contract'
 import {
-  pendingErasureOfAll,
   isPackKey,
   isPendingErasureKey,
   logIdKey,
+  logIdOfEntry,
   packPrefixes,
+  pendingErasureOfAll,
 } from '@goethe/core/internal'
 import type { UploadPosition, Position, Turn, WriteOperation } from '@goethe/store'
 import { type Operation, textOfKey } from '../format/changes.js'

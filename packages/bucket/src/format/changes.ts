@@ -2,8 +2,7 @@
  * The result of some batches: for each key its last value, or that it was deleted. Links and parts have the same
  * encoding; see docs/internals/storage.md.
  */
-import { crc32Of, putVarint, varintEnd, varintOf } from '@goethe/core/contract'
-import { isPackKey } from '@goethe/core/internal'
+import { crc32Of, isPackKey, putVarint, varintEnd, varintOf } from '@goethe/core/internal'
 import { compress, decompress } from './compression.js'
 
 export type Operation =

@@ -1,6 +1,6 @@
 /** Adds to an object store what every user of it needs: retries, and an end to all waiting. */
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
-import { backoffMs } from '@goethe/core/contract'
+import { backoffMs } from '@goethe/core/internal'
 import { BucketTime } from './bucket-time.js'
 import { type ListedObject, type Listing, type ObjectStore, unavailable } from './object-store.js'
 

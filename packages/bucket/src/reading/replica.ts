@@ -1,6 +1,6 @@
 /** Keeps a read-only log at the end of the chain. */
 import { type BucketStatus, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
+import { Serial } from '@goethe/core/internal'
 import { names } from '../format/names.js'
 import { Jobs } from '../jobs.js'
 import type { Moment } from '../objects/bucket.js'

@@ -1,6 +1,6 @@
 /** Checks that the bucket still has every object that a restore of the latest state needs. */
 import type { GoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
+import { Serial } from '@goethe/core/internal'
 import { getCheckpoint, noBody } from '../format/link.js'
 import { names, numberIn } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'

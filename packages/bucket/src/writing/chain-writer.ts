@@ -1,7 +1,7 @@
 /** Adds links to the chain, one at a time. */
 import { randomUUID } from 'node:crypto'
 import type { GoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
+import { Serial } from '@goethe/core/internal'
 import {
   type Link,
   type LinkHeader,

@@ -1,5 +1,5 @@
 /** Has reads and writes wait while a writer cannot be sure that it still is the writer. */
-import { Serial } from '@goethe/core/contract'
+import { Serial } from '@goethe/core/internal'
 import type { BucketSettings } from '../options.js'
 import type { ChainWriter } from './chain-writer.js'
 import type { Doorkeeper } from './doorkeeper.js'

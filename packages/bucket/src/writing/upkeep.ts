@@ -1,6 +1,6 @@
 /** Keeps restores fast and the bucket small: uploads rolls, takes checkpoints, and collects garbage. */
 import { isGoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
+import { Serial } from '@goethe/core/internal'
 import { numberIn } from '../format/names.js'
 import type { BucketSettings } from '../options.js'
 import { earliestTime, listCheckpoints } from '../reading/checkpoints.js'

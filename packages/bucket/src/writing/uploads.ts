@@ -1,6 +1,6 @@
 /** Turns the writes of a source into links and checkpoints. */
 import { GoetheError, isGoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
+import { Serial } from '@goethe/core/internal'
 import { Changes } from '../format/changes.js'
 import type { Link } from '../format/link.js'
 import type { Moment } from '../objects/bucket.js'

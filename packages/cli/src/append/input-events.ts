@@ -1,6 +1,6 @@
 /** Reads the events of a command's inputs, in the order in which the command appends them. */
 import type { EventLogApi } from '@goethe/core'
-import { eventBytesMaxDefault } from '@goethe/core/contract'
+import { eventBytesMaxDefault } from '@goethe/core/internal'
 import {
   type EventOptions,
   type EventParser,

@@ -3,8 +3,7 @@
  * decides about a real append, because its clock and its limits may differ from those of the command.
  */
 import { ArgumentError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
-import { eventBytesMaxDefault, nameBytes } from '@goethe/core/contract'
-import { futureTimeMsMax } from '@goethe/core/internal'
+import { eventBytesMaxDefault, futureTimeMsMax, nameBytes } from '@goethe/core/internal'
 import { InputError, type InputEvent, type InputRecord } from '@goethe/input'
 import { linesOfError } from '../output/failure.js'
 import { formatCount } from '../output/quantity-text.js'

@@ -1,4 +1,4 @@
-import { type EventAttributes, checkAppend } from '@goethe/core/contract'
+import { type EventAttributes, checkAppend } from '@goethe/core/internal'
 import { isJson, lostNumberOfJson } from '@goethe/protocol/text'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { checked, parseTag, parseType } from './event-label.js'

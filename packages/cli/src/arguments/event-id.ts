@@ -1,4 +1,4 @@
-import { eventIdOfText } from '@goethe/core/contract'
+import { eventIdOfText } from '@goethe/core/internal'
 import { valueOfText } from './parsed-text.js'
 
 /** Parses the id of an event from decimal digits. */

@@ -1,5 +1,5 @@
 import { ArgumentError } from '@goethe/core'
-import { checkQuery } from '@goethe/core/contract'
+import { checkQuery } from '@goethe/core/internal'
 import { type Command, InvalidArgumentError } from 'commander'
 
 /** Parses the type of an event. */

@@ -4,8 +4,8 @@ import {
   GoetheError,
   type TopicSelector,
 } from '@goethe/core'
+import { isOverSeveral } from '@goethe/core/internal'
 import { parseSelector } from './position.js'
-import { isOverSeveral } from '@goethe/core/contract'
 
 /**
  * Throws GOETHE_TOPIC_NOT_FOUND if `topics` names a single topic that does not exist. Commands call

@@ -1,4 +1,4 @@
-import { nanoseconds } from '@goethe/core/contract'
+import { nanoseconds } from '@goethe/core/internal'
 import { describe, expect, test } from 'vitest'
 import { idOrTimeParser, parseSelector, positionParser } from './position.js'
 

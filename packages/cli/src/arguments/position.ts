@@ -3,9 +3,9 @@ import {
   idOrTimeOfText,
   nanoseconds,
   positionOfText,
+  startOfText,
   trimPositionOfText,
-} from '@goethe/core/contract'
-import { startOfText } from '@goethe/core/internal'
+} from '@goethe/core/internal'
 import { InvalidArgumentError } from 'commander'
 import { valueOfText } from './parsed-text.js'
 

@@ -1,4 +1,4 @@
-import { sizeOfText } from '@goethe/core/contract'
+import { sizeOfText } from '@goethe/core/internal'
 import { InvalidArgumentError } from 'commander'
 import { valueOfText } from './parsed-text.js'
 

@@ -1,4 +1,4 @@
-import { nearest } from '@goethe/core/contract'
+import { nearest } from '@goethe/core/internal'
 import type { Command } from 'commander'
 
 /** Maps commands of other programs to the equivalent command of this one. */

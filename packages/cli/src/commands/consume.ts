@@ -1,6 +1,5 @@
 import type { ConsumerApi, ConsumerOptions, EventLogApi, TopicSelector } from '@goethe/core'
-import { isOverSeveral } from '@goethe/core/contract'
-import { runAckTimeoutMsMin } from '@goethe/core/internal'
+import { isOverSeveral, runAckTimeoutMsMin } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { type DeliveryHandler, runDeliveries } from '../consume/delivery-loop.js'
 import { parseDuration, parsePositiveDuration } from '../arguments/duration.js'

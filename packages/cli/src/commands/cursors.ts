@@ -6,6 +6,7 @@ import type {
   LimitDescription,
   RunningEvent,
 } from '@goethe/core'
+import { isOverSeveral, originOf } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { cursorPages } from '../listing/cursor-pages.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
@@ -19,7 +20,6 @@ import { formatCount, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { tableLines } from '../output/table.js'
 import { formatTime } from '../arguments/time.js'
-import { isOverSeveral, originOf } from '@goethe/core/contract'
 
 export function cursorsCommand(shell: Shell): Command {
   const command = logCommand(

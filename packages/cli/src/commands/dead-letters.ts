@@ -1,5 +1,5 @@
 import { type EventLogApi, GoetheError, type ReplayOptions } from '@goethe/core'
-import { describeTopics, originOf } from '@goethe/core/contract'
+import { describeTopics, originOf } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { checkListedTopic } from '../arguments/named-topic.js'

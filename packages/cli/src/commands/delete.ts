@@ -1,5 +1,5 @@
 import { type DeleteTopicOptions, type EventLogApi, isGoetheError } from '@goethe/core'
-import { isOverSeveral } from '@goethe/core/contract'
+import { isOverSeveral } from '@goethe/core/internal'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { confirm } from '../removal/confirm.js'
 import { type NamedConsumer, namedConsumer } from '../removal/named-consumer.js'

@@ -1,6 +1,5 @@
 import type { HistogramBucket, HistogramOptions, TopicSelector } from '@goethe/core'
-import { bucketWidthOfText } from '@goethe/core/contract'
-import { TimeZone } from '@goethe/core/internal'
+import { TimeZone, bucketWidthOfText } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
 import { withManual } from '../output/manual.js'

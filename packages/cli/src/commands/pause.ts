@@ -1,5 +1,5 @@
 import type { TopicSelector } from '@goethe/core'
-import { checkCursorTopics, describeTopics } from '@goethe/core/contract'
+import { checkCursorTopics, describeTopics } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { parseSelector } from '../arguments/position.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'

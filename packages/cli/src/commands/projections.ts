@@ -4,7 +4,7 @@ import {
   type ProjectionDescription,
   type ReadTopics,
 } from '@goethe/core'
-import { isTopicList } from '@goethe/core/contract'
+import { isTopicList } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { formatTime } from '../arguments/time.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'

@@ -1,5 +1,5 @@
 import { isGoetheError } from '@goethe/core'
-import type { RepairNote, RepairReport } from '@goethe/core/contract'
+import type { RepairNote, RepairReport } from '@goethe/core/repair'
 import { Command } from 'commander'
 import { repairLog } from '../opening/directory-openers.js'
 import { formatCount, plural } from '../output/quantity-text.js'

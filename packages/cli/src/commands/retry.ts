@@ -1,5 +1,5 @@
 import type { TopicSelector } from '@goethe/core'
-import { checkCursorTopics, describeTopics } from '@goethe/core/contract'
+import { checkCursorTopics, describeTopics } from '@goethe/core/internal'
 import { type Command, InvalidArgumentError } from 'commander'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { parseSelector } from '../arguments/position.js'

@@ -1,5 +1,5 @@
 import type { CursorStart, EventLogApi, LogEvent, PositionInput, SeekOptions } from '@goethe/core'
-import { checkCursorTopics, isOverSeveral } from '@goethe/core/contract'
+import { checkCursorTopics, isOverSeveral } from '@goethe/core/internal'
 import { type Command, InvalidArgumentError } from 'commander'
 import { eventFields, eventLine } from '../output/event-view.js'
 import { exitCode } from '../output/exit-code.js'

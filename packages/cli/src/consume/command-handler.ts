@@ -1,6 +1,6 @@
 /** Handles deliveries with the command of `goethe consume --exec`. */
 import { type Delivery, systemClock } from '@goethe/core'
-import { onAbort } from '@goethe/core/contract'
+import { onAbort } from '@goethe/core/internal'
 import type { DeliveryHandler } from './delivery-loop.js'
 import { isByEnding, runForEvent } from './event-command.js'
 import { formatDuration } from '../output/duration-text.js'

@@ -8,7 +8,7 @@ import {
   type ReplayOptions,
   isGoetheError,
 } from '@goethe/core'
-import { originOf, replayConsumer } from '@goethe/core/contract'
+import { originOf, replayConsumer } from '@goethe/core/internal'
 import { cursorPages } from '../listing/cursor-pages.js'
 
 export interface DeadLetter {

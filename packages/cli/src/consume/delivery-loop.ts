@@ -1,6 +1,6 @@
 /** Runs a consumer until its work is done or the signal fires, and then waits for its handlers. */
 import { type ConsumerApi, type Delivery, isGoetheError } from '@goethe/core'
-import { onAbort } from '@goethe/core/contract'
+import { onAbort } from '@goethe/core/internal'
 
 /**
  * Acknowledges or returns the delivery. Resolves with 'interrupted' instead if the end of this program kept it from

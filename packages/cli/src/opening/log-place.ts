@@ -1,5 +1,5 @@
 import { homedir } from 'node:os'
-import { pathOfText } from '@goethe/core/contract'
+import { pathOfText } from '@goethe/core/internal'
 import { Option } from 'commander'
 import { defaultServer } from './default-server.js'
 import { Failure } from '../output/failure.js'

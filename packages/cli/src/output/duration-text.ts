@@ -1,4 +1,4 @@
-import { durationUnitsMs } from '@goethe/core/contract'
+import { durationUnitsMs } from '@goethe/core/internal'
 
 export { formatDuration } from '@goethe/core/internal'
 

@@ -1,5 +1,5 @@
 import { LogEvent } from '@goethe/core'
-import { EventAttributes } from '@goethe/core/contract'
+import { EventAttributes } from '@goethe/core/internal'
 import picocolors from 'picocolors'
 import { expect, test } from 'vitest'
 import { eventFields, eventLine } from './event-view.js'

@@ -1,5 +1,5 @@
 import type { CursorDescription, EventLogApi } from '@goethe/core'
-import { describeTopics } from '@goethe/core/contract'
+import { describeTopics } from '@goethe/core/internal'
 import { shellWord } from '../arguments/command-line.js'
 import { cursorPages } from '../listing/cursor-pages.js'
 import { ifAllowed } from '../listing/if-allowed.js'

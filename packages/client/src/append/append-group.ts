@@ -5,8 +5,8 @@ import {
   type EventAttributes,
   type ScheduleChanges,
   bytesOfChanges,
-} from '@goethe/core/contract'
-import { warnOfReusedSequence } from '@goethe/core/internal'
+  warnOfReusedSequence,
+} from '@goethe/core/internal'
 import type { SentAppend, StreamedAppend, StreamedReceipt } from '@goethe/protocol'
 import { asThrown } from '../connection/failures.js'
 

@@ -7,7 +7,7 @@
  * many producers as groups in flight. With a single producer, one refused group would make the
  * server refuse all later ones.
  */
-import type { ScheduleChanges } from '@goethe/core/contract'
+import type { ScheduleChanges } from '@goethe/core/internal'
 import type { StreamedAppend } from '@goethe/protocol'
 import {
   type CallerCount,

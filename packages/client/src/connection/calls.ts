@@ -10,7 +10,7 @@ import type {
   ServiceError,
 } from '@grpc/grpc-js'
 import { type AbortSignalLike, GoetheError } from '@goethe/core'
-import { abortedError } from '@goethe/core/contract'
+import { abortedError } from '@goethe/core/internal'
 import type { Method } from '@goethe/protocol'
 import { retryDelayMs } from './backoff.js'
 import type { CallContext } from './call-context.js'

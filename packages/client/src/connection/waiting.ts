@@ -1,7 +1,6 @@
 /** Waits with a limit: a deadline, an AbortSignal, or the end of the client. */
-import type { AbortSignalLike } from '@goethe/core'
-import { GoetheError } from '@goethe/core'
-import { abortedError } from '@goethe/core/contract'
+import { type AbortSignalLike, GoetheError } from '@goethe/core'
+import { abortedError } from '@goethe/core/internal'
 import type { CallContext } from './call-context.js'
 import { closedError } from './failures.js'
 

@@ -1,5 +1,5 @@
 import { ArgumentError } from '@goethe/core'
-import { checkNumber, checkOptions, describeValue } from '@goethe/core/contract'
+import { checkNumber, checkOptions, describeValue } from '@goethe/core/internal'
 import { type CommonOptions, type ConnectOptions, checkCommonOptions } from '../options.js'
 
 /** Options for connecting to the HTTP API of a server. */

@@ -1,6 +1,10 @@
 /** Topics, positions and queries as the parameters of requests have them. */
-import type { CheckedPosition, CheckedQuery, CheckedTopics } from '@goethe/core/contract'
-import { itemsOf } from '@goethe/core/internal'
+import {
+  type CheckedPosition,
+  type CheckedQuery,
+  type CheckedTopics,
+  itemsOf,
+} from '@goethe/core/internal'
 import type { Query } from './requests.js'
 
 const highestId = 2n ** 64n - 2n

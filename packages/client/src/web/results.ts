@@ -11,7 +11,7 @@ import type {
   RunningEvent,
   TopicDescription,
 } from '@goethe/core'
-import { withJson } from '@goethe/core/contract'
+import { withJson } from '@goethe/core/internal'
 
 /** JSON has no bigint and no Date. */
 type InJson<Value> = Value extends bigint | Date

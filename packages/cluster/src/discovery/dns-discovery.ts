@@ -9,7 +9,7 @@ import {
   GoetheError,
   systemClock,
 } from '@goethe/core'
-import { backoffMs, checkNumber } from '@goethe/core/contract'
+import { backoffMs, checkNumber } from '@goethe/core/internal'
 import { CallLimits } from '../call-limits.js'
 import type { Discovery, Peer } from './discovery.js'
 import { type DnsResolver, systemResolver } from './dns-resolver.js'

@@ -1,6 +1,6 @@
 /** Peers from the configuration. Members that were added later may be missing. */
 import { type AbortSignalLike, ArgumentError, GoetheError } from '@goethe/core'
-import { abortedError, describeValue } from '@goethe/core/contract'
+import { abortedError, describeValue } from '@goethe/core/internal'
 import type { Discovery, Peer } from './discovery.js'
 import { peerList } from './peer-list.js'
 

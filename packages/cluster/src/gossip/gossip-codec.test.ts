@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { isGoetheError } from '@goethe/core'
-import { logFormatMax } from '@goethe/core/contract'
+import { logFormatMax } from '@goethe/core/internal'
 import { describe, expect, it } from 'vitest'
 import { calm } from '../../tests-support/gossip-world.js'
 import { decodeGossip, encodeGossip } from './gossip-codec.js'

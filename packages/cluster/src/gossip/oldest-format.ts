@@ -1,4 +1,4 @@
-import { formatOf } from '@goethe/core/contract'
+import { formatOf } from '@goethe/core/internal'
 
 /**
  * The replicated features of the previous release, 0.13. Members refuse a peer that lacks one of them, so the log

@@ -1,6 +1,6 @@
 /** Runs a member's work on the bucket of its cluster. */
 import type { Clock, GoetheError, LogBucket } from '@goethe/core'
-import type { BucketTurn, ClusterBucket } from '@goethe/core/contract'
+import type { BucketTurn, ClusterBucket } from '@goethe/core/internal'
 import type { ClusterMember } from '../cluster-member.js'
 import type { MemberLogger } from './member-logger.js'
 

@@ -1,4 +1,5 @@
-import { GoetheError, assert } from '@goethe/core'
+import { GoetheError } from '@goethe/core'
+import { assert } from '@goethe/core/internal'
 import type { Refusal } from '../replica/effect.js'
 
 /** A write, and the callbacks for its outcome. */

@@ -5,7 +5,8 @@
  * The driver passes one input after the other to the state machine, and carries out each effect at
  * once. Work that takes time ends in another input.
  */
-import { GoetheError, unreachable } from '@goethe/core'
+import { GoetheError } from '@goethe/core'
+import { unreachable } from '@goethe/core/internal'
 import type { StoredEntry } from '../journal/stored-entry.js'
 import type { MemberStore } from '../record.js'
 import type { Effect, Refusal } from '../replica/effect.js'

@@ -5,7 +5,7 @@
  * the whole in-sync set holds (rule 4), and maintains the set in the coordinator's record (rules 5
  * and 6).
  */
-import { assert } from '@goethe/core'
+import { assert } from '@goethe/core/internal'
 import type { VersionedRecord } from '../coordinator/coordinator.js'
 import type { ClusterRecord } from '../record.js'
 import { type Context, envelope } from './context.js'

@@ -5,7 +5,7 @@
  * same in every role, and passes inputs on to the current role, leader or follower. `Roles`
  * switches between the roles.
  */
-import { unreachable } from '@goethe/core'
+import { unreachable } from '@goethe/core/internal'
 import { CaughtUp } from './caught-up.js'
 import { type Context, contextOf } from './context.js'
 import type { Effect } from './effect.js'

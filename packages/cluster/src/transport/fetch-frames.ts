@@ -1,5 +1,6 @@
 /** The frame that ends failed bulk data: the code of an error, and its message. */
-import { GoetheError, type GoetheErrorCode, errorCodes, isGoetheError } from '@goethe/core'
+import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
+import { errorCodes } from '@goethe/core/internal'
 import { ByteWriter } from '../byte-writer.js'
 import { readFrame } from './hello.js'
 

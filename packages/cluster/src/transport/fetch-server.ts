@@ -3,7 +3,8 @@
  * wait to be sent, so a slow reader costs little memory.
  */
 import { setImmediate } from 'node:timers/promises'
-import { GoetheError, assert } from '@goethe/core'
+import { GoetheError } from '@goethe/core'
+import { assert } from '@goethe/core/internal'
 import type { AcceptedConnection } from './accepted-connection.js'
 import { type FrameKind, FrameError } from './frame.js'
 import { encodeFetchError, fetchAheadBytes } from './fetch-frames.js'

@@ -9,7 +9,8 @@ import {
   createServer as createTcpServer,
 } from 'node:net'
 import { Server as TlsServer, createServer as createTlsServer } from 'node:tls'
-import { GoetheError, assert } from '@goethe/core'
+import { GoetheError } from '@goethe/core'
+import { assert } from '@goethe/core/internal'
 import { AcceptedConnection, type AcceptedHandler } from './accepted-connection.js'
 import { PeerRefusal, problemKindOf } from './peer-refusal.js'
 import type { PeerSettings } from './peer-settings.js'

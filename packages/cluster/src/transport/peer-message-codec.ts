@@ -18,8 +18,8 @@
  * Neither direction copies operations: the encoder returns them as parts, and decoded operations
  * are views of the message.
  */
-import { GoetheError, assert, unreachable } from '@goethe/core'
-import { isBytes } from '@goethe/core/internal'
+import { GoetheError } from '@goethe/core'
+import { assert, isBytes, unreachable } from '@goethe/core/internal'
 import { ByteReader } from '../byte-reader.js'
 import { ByteWriter } from '../byte-writer.js'
 import type { StoredEntry } from '../journal/stored-entry.js'

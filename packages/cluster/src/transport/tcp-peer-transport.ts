@@ -12,7 +12,8 @@
  * there is no difference. Own frames also let the transport decide about limits, backpressure, and
  * when a connection counts as lost. TLS makes the round trip of a small message about 40 % longer.
  */
-import { type AbortSignalLike, ArgumentError, GoetheError, assert } from '@goethe/core'
+import { type AbortSignalLike, ArgumentError, GoetheError } from '@goethe/core'
+import { assert } from '@goethe/core/internal'
 import { FetchClient, fetchClosedError } from './fetch-client.js'
 import { FetchServer } from './fetch-server.js'
 import { ForwardClient, forwardClosedError } from './forward-client.js'

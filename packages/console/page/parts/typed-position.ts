@@ -1,5 +1,5 @@
 /** The server reads a date without a zone as UTC, but the reader means the zone that the page shows. */
-import { timeOfText } from '@goethe/core/contract'
+import { timeOfText } from '@goethe/core/internal'
 
 const dayMs = 86_400_000
 

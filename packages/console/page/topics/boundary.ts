@@ -1,5 +1,5 @@
 /** Turns a typed position into an id, which means the same in both orders and in all topics. */
-import { positionOfText } from '@goethe/core/contract'
+import { positionOfText } from '@goethe/core/internal'
 import type { EventPlace, LogStatus } from '../server/answers.js'
 import { type CursorList, cursorsPathOf } from '../server/cursors.js'
 import { pathOf } from '../server/path.js'

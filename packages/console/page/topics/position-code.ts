@@ -1,4 +1,4 @@
-import { idOrTimeOfText } from '@goethe/core/contract'
+import { idOrTimeOfText } from '@goethe/core/internal'
 
 const nanosecondsPerMs = 1_000_000n
 

@@ -1,5 +1,5 @@
 import { LogEvent } from '@goethe/core'
-import { EventAttributes } from '@goethe/core/contract'
+import { EventAttributes } from '@goethe/core/internal'
 import { CloudEvent } from 'cloudevents'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'

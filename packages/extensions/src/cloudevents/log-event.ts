@@ -3,7 +3,7 @@
  * has all other attributes.
  */
 import { ArgumentError, type LogEvent, type NewEvent, isGoetheError } from '@goethe/core'
-import { checkAppend } from '@goethe/core/contract'
+import { checkAppend } from '@goethe/core/internal'
 import { isJson, membersOfJson, textOf } from '@goethe/protocol/text'
 import {
   type AttributeValue,

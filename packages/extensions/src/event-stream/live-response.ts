@@ -1,6 +1,6 @@
 /** The whole response of a live route: its headers, its resume position and its events. */
 import { ArgumentError, type ReadOptions, type ReadTopics, isGoetheError } from '@goethe/core'
-import { checkNumber, checkOptions, describeValue } from '@goethe/core/contract'
+import { checkNumber, checkOptions, describeValue } from '@goethe/core/internal'
 import { type LiveRequest, checkRequest, isKnownHttp1, resumeIdOf } from './live-request.js'
 import {
   type EventBatches,

@@ -1,6 +1,6 @@
 /** Sends events to web pages, which receive them with `EventSource`. */
 import { ArgumentError, type LogEvent, isGoetheError } from '@goethe/core'
-import { describeValue } from '@goethe/core/contract'
+import { describeValue } from '@goethe/core/internal'
 
 export interface EventStreamOptions {
   /**

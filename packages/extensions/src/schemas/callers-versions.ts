@@ -1,6 +1,6 @@
 /** A server and its callers are updated at different times, so a caller may send any declared version. */
 import { ArgumentError, type LogEvent, type NewEvent } from '@goethe/core'
-import { describeValue } from '@goethe/core/contract'
+import { describeValue } from '@goethe/core/internal'
 import { checkedBy, storedData } from './checked-new-event.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
 import { refuseNewerFields, refuseReplacedFields } from './forgotten-version.js'

@@ -1,5 +1,5 @@
 import { ArgumentError, type NewEvent, type Payload } from '@goethe/core'
-import { describeValue } from '@goethe/core/contract'
+import { describeValue } from '@goethe/core/internal'
 import { plainEvent, withMetadata } from '../new-events.js'
 import { dataOfJson } from './data-fields.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'

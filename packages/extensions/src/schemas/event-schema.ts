@@ -1,6 +1,5 @@
 import { ArgumentError, type LogEvent } from '@goethe/core'
-import { describeValue } from '@goethe/core/contract'
-import { isPromise } from '@goethe/core/internal'
+import { describeValue, isPromise } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { type OldOutput, OutputCheck } from './output-check.js'
 import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'

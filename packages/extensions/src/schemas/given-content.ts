@@ -1,6 +1,5 @@
 import type { AppendEntry, IdempotencyOptions } from '@goethe/core'
-import { checkAppendAll } from '@goethe/core/contract'
-import { appendOptionNames, plainCopy, fingerprintOf } from '@goethe/core/internal'
+import { appendOptionNames, checkAppendAll, fingerprintOf, plainCopy } from '@goethe/core/internal'
 
 /**
  * Returns the options of an append with a key, with the fingerprint of the events as the program gave them. A

@@ -1,6 +1,5 @@
 import { LogEvent, type NewEvent } from '@goethe/core'
-import { EventAttributes } from '@goethe/core/contract'
-import { isBytes } from '@goethe/core/internal'
+import { EventAttributes, isBytes } from '@goethe/core/internal'
 import { jsonOf } from './checked-new-event.js'
 
 declare class TextEncoder {

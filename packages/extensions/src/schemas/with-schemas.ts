@@ -7,12 +7,12 @@ import {
   type Payload,
   type TimeInput,
 } from '@goethe/core'
-import { describeValue } from '@goethe/core/contract'
 import {
   type SchemaHooks,
   checkAwaited,
   checkedEventKey,
   checkedNewEventKey,
+  describeValue,
   uncheckedKey,
 } from '@goethe/core/internal'
 import { mapEvents } from '../new-events.js'

@@ -9,6 +9,7 @@ import {
   type ConsumerOptions,
   type CursorDescription,
   type DeadLetterAction,
+  type DeleteTopicOptions,
   type DescribeConsumerOptions,
   type EventOf,
   type EventShape,
@@ -23,7 +24,6 @@ import {
   type LogStatus,
   type NewEvent,
   type OwnCursorsOptions,
-  type DeleteTopicOptions,
   type OwnErasureOptions,
   type OwnReplayOptions,
   type Payload,
@@ -59,13 +59,14 @@ import {
   checkAppendAll,
   checkCursorTopics,
   checkReadTopics,
+  checkRunScheduled,
   checkScheduleChanges,
   checkSelector,
+  isOfRemainingRuns,
   nameBytes,
   optionsToSchedule,
-} from '@goethe/core/contract'
+} from '@goethe/core/internal'
 import { warnOfRemainingRuns } from '@goethe/core/engine'
-import { checkRunScheduled, isOfRemainingRuns } from '@goethe/core/internal'
 import type { Grant, Identity, Right } from '../identity.js'
 import type {
   BlockReader,

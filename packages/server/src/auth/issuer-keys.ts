@@ -4,7 +4,7 @@
  * invented keys can make the server ask the issuer.
  */
 import { type Clock, GoetheError } from '@goethe/core'
-import { BoundedCache } from '@goethe/core/contract'
+import { BoundedCache } from '@goethe/core/internal'
 import { type JWTVerifyGetKey, createRemoteJWKSet, errors } from 'jose'
 import { RateLimit } from '../limits/rate-limit.js'
 import { hashToken } from './tokens.js'

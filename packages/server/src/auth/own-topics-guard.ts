@@ -1,6 +1,6 @@
 /** Keeps callers from changing the topics in which the server has its own records. */
 import { type AppendConditions, GoetheError, type ReadTopics } from '@goethe/core'
-import { checkCursorTopics, isOwnTopic, ownTopicPrefix } from '@goethe/core/contract'
+import { checkCursorTopics, isOwnTopic, ownTopicPrefix } from '@goethe/core/internal'
 import { isStreamRecord } from '@goethe/durable-streams'
 import { type ArgumentsOf, callOperation, operations } from '@goethe/protocol'
 import type { ServedLog } from '../store/served-log.js'

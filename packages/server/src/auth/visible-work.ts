@@ -1,6 +1,6 @@
 /** What a caller sees of consumers, projections and scheduled events. */
 import type { ConsumerDescription, CursorDescription, ProjectionDescription } from '@goethe/core'
-import { type CheckedTopics, WaitingEvent, checkReadTopics } from '@goethe/core/contract'
+import { type CheckedTopics, WaitingEvent, checkReadTopics } from '@goethe/core/internal'
 import { allows, allowsSelector } from '../grants.js'
 import type { Grant } from '../identity.js'
 

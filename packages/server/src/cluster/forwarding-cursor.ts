@@ -7,7 +7,7 @@ import {
   type RangeSource,
   Reader,
   topicsOfCursor,
-} from '@goethe/core/contract'
+} from '@goethe/core/internal'
 import { cursorWrites } from '@goethe/protocol'
 import type { BlockReader, ServedCursor } from '../store/served-log.js'
 

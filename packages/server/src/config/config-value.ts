@@ -1,6 +1,6 @@
 /** The kinds of values that settings have: how each is parsed, checked and described. */
 import { homedir } from 'node:os'
-import { pathOfText, textOfDuration, textOfSize } from '@goethe/core/contract'
+import { pathOfText, textOfDuration, textOfSize } from '@goethe/core/internal'
 import { z } from 'zod'
 import { bytesSchema, durationSchema } from './config-measure.js'
 import { structureProblems, typeText } from './config-structure.js'

@@ -1,5 +1,5 @@
 import type { OwnDelivery } from '@goethe/core'
-import { NumberMap } from '@goethe/core/contract'
+import { NumberMap } from '@goethe/core/internal'
 
 /** How many lost deliveries an instance remembers. */
 const lostMax = 10_000

@@ -1,5 +1,5 @@
 import type { ConsumerOptions } from '@goethe/core'
-import { checkCursorTopics } from '@goethe/core/contract'
+import { checkCursorTopics } from '@goethe/core/internal'
 import { allows, allowsSelector } from '../grants.js'
 import type { Identity } from '../identity.js'
 

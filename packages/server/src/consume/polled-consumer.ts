@@ -5,8 +5,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { type Clock, GoetheError, type OwnDelivery, isGoetheError } from '@goethe/core'
-import { abortedError } from '@goethe/core/contract'
-import { setSilenceTimer } from '@goethe/core/internal'
+import { abortedError, setSilenceTimer } from '@goethe/core/internal'
 import type { ServedConsumer } from '../store/served-log.js'
 import { NumberedDeliveries, releaseAll } from './numbered-deliveries.js'
 import type { Watched } from './outage-watch.js'

@@ -3,7 +3,7 @@
  * when that is possible. It runs from the first question until `stop`.
  */
 import { type Clock, GoetheError } from '@goethe/core'
-import { elapsedMsOf } from '@goethe/core/contract'
+import { elapsedMsOf } from '@goethe/core/internal'
 import { everybody } from '../identity.js'
 import type { ServerContext } from '../server-context.js'
 

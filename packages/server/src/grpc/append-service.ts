@@ -14,7 +14,7 @@ import {
   type ScheduleChanges,
   bytesOfChanges,
   mapped,
-} from '@goethe/core/contract'
+} from '@goethe/core/internal'
 import {
   type AppendOutcome,
   type SentAppend,

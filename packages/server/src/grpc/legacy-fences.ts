@@ -1,5 +1,5 @@
 /** Tells the operator when instances of a client of the original protocol keep taking a cursor from each other. */
-import { elapsedMsOf } from '@goethe/core/contract'
+import { elapsedMsOf } from '@goethe/core/internal'
 import type { ServerContext } from '../server-context.js'
 
 /** A deployment or a seek fences a reader too, but not this often in a row. */

@@ -1,7 +1,6 @@
 /** ReadPages: answers many short reads and calls through one stream. */
-import { nextTurn } from '@goethe/core/internal'
+import { type BlockRange, nextTurn } from '@goethe/core/internal'
 import type { ServerDuplexStream } from '@grpc/grpc-js'
-import type { BlockRange } from '@goethe/core/contract'
 import {
   type ReadPage,
   type messages,

@@ -1,7 +1,7 @@
 /** Read streams the stored blocks of a range, and ReadEvents its single events. */
 import type { Metadata, ServerDuplexStream } from '@grpc/grpc-js'
 import { GoetheError, type Position, type ReadOptions } from '@goethe/core'
-import type { BlockRange } from '@goethe/core/contract'
+import type { BlockRange } from '@goethe/core/internal'
 import {
   type ReadMessage,
   consistencyFromMessage,

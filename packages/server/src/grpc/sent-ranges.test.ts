@@ -7,7 +7,7 @@ import {
   encodeBlock,
   encodeEvents,
   payloadBytesInBlock,
-} from '@goethe/core/contract'
+} from '@goethe/core/internal'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sentRanges } from './sent-ranges.js'

@@ -1,6 +1,5 @@
 /** The blocks of a read in the form in which its client gets them. */
-import { Block, BlockRange, encodeEvents, partsOf } from '@goethe/core/contract'
-import { withoutKeys } from '@goethe/core/internal'
+import { Block, BlockRange, encodeEvents, partsOf, withoutKeys } from '@goethe/core/internal'
 import type { messages } from '@goethe/protocol'
 
 /** What a client knows of blocks, and the order of its read. */

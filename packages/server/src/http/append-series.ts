@@ -7,7 +7,7 @@ import {
   type Receipt,
   isGoetheError,
 } from '@goethe/core'
-import { elapsedMsOf } from '@goethe/core/contract'
+import { elapsedMsOf } from '@goethe/core/internal'
 
 export const seriesMax = 100
 

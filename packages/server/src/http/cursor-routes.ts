@@ -11,7 +11,7 @@ import {
   type Position,
   type ReplayOptions,
 } from '@goethe/core'
-import { topicsOfCursor } from '@goethe/core/contract'
+import { FutureStarts, topicsOfCursor } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { ServedCursor, ServedCursorOptions } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
@@ -45,7 +45,6 @@ import {
   workQuery,
   workSchema,
 } from './cursor-schemas.js'
-import { FutureStarts } from '@goethe/core/internal'
 import { type Warnings, warnCaller } from './answer-warning.js'
 
 interface ConsumerParams {

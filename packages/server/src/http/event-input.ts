@@ -4,7 +4,7 @@
  * `payload` has text instead, and `payloadBase64` bytes.
  */
 import { ArgumentError, GoetheError, type NewEvent } from '@goethe/core'
-import { checkAppend } from '@goethe/core/contract'
+import { checkAppend } from '@goethe/core/internal'
 import { itemCosts } from '@goethe/protocol'
 import {
   bytesOfBase64,

@@ -2,7 +2,7 @@
  * Events and receipts as JSON. Ids are text, because a JSON number would lose their last digits.
  */
 import type { LogEvent, Receipt } from '@goethe/core'
-import type { EventAttributes } from '@goethe/core/contract'
+import type { EventAttributes } from '@goethe/core/internal'
 import { base64Of, isJson, onOneLine, textOf } from '@goethe/protocol/text'
 
 /**

@@ -12,9 +12,9 @@ import {
   idOrTimeOfText,
   positionOfText,
   sizeOfText,
+  startOfText,
   trimPositionOfText,
-} from '@goethe/core/contract'
-import { startOfText } from '@goethe/core/internal'
+} from '@goethe/core/internal'
 
 export const positionHelp =
   'start, end, an id, after:<id>, seq:<sequence>, cursor:<consumer>, a date such as 2026-01-31T12:00Z, or a time ago such as -5m'

@@ -1,6 +1,6 @@
 /** The list of projections, and the reports that it is made of. */
 import type { EventQuery, ProjectionReport, ProjectionState, ReadTopics } from '@goethe/core'
-import { projectionStates } from '@goethe/core/contract'
+import { projectionStates } from '@goethe/core/internal'
 import type { FastifyInstance } from 'fastify'
 import { logOf, sendJson } from './call.js'
 import { toJson } from './event-json.js'

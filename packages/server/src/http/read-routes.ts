@@ -9,7 +9,7 @@ import {
   type TimeInput,
   type TopicSelector,
 } from '@goethe/core'
-import { abortedError } from '@goethe/core/contract'
+import { type ReadRange, abortedError, rangeOf } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { continuityOf } from '../store/read-continuity.js'
 import type { ServedLog } from '../store/served-log.js'
@@ -26,7 +26,6 @@ import { cloudEventsPage, jsonPage } from './page-format.js'
 import { parseEventId, parseStart, parseTime, withTimeAsText } from './position.js'
 import { object, topicParams } from './schemas.js'
 import { readAnswers, readProperties, ticketProperty, topicsProperties } from './read-schemas.js'
-import { type ReadRange, rangeOf } from '@goethe/core/internal'
 import { type Warnings, warnCaller } from './answer-warning.js'
 import { closingId, isFinished } from './finished-streams.js'
 

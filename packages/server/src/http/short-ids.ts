@@ -3,7 +3,7 @@
  * a cursor would begin anew. Topics that do begin that early keep their short ids.
  */
 import { GoetheError } from '@goethe/core'
-import { topicsOfCursor } from '@goethe/core/contract'
+import { topicsOfCursor } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { logOf } from './call.js'
 import { longIdMin } from './low-start.js'

@@ -3,10 +3,10 @@
  * in flight.
  */
 import { type Clock, GoetheError, type ReadTopics } from '@goethe/core'
+import { isTopicList } from '@goethe/core/internal'
 import type { Config } from '../config/config.js'
 import { type Identity, everybody } from '../identity.js'
 import { RateLimit } from './rate-limit.js'
-import { isTopicList } from '@goethe/core/contract'
 
 /** Releases what was admitted. Further calls do nothing. */
 export type Release = () => void

@@ -1,6 +1,6 @@
 /** Limits how often something happens in an interval, separately for each name. */
 import type { Clock } from '@goethe/core'
-import { elapsedMsOf } from '@goethe/core/contract'
+import { elapsedMsOf } from '@goethe/core/internal'
 
 /** How many names are remembered. Beyond that, those that were idle longest are forgotten. */
 const namesMax = 10_000

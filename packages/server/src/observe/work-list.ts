@@ -9,7 +9,7 @@ import {
   type ProjectionDescription,
   isGoetheError,
 } from '@goethe/core'
-import { dateOf, elapsedMsOf, replayConsumer } from '@goethe/core/contract'
+import { dateOf, elapsedMsOf, replayConsumer } from '@goethe/core/internal'
 import { type JournalFailures, failuresOfJournals } from './workflow-metrics.js'
 
 export interface CursorCounts extends Pick<

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { ProjectionDescription } from '@goethe/core'
-import { type CheckedTopics, checkCursorTopics, checkReadTopics } from '@goethe/core/contract'
+import { type CheckedTopics, checkCursorTopics, checkReadTopics } from '@goethe/core/internal'
 import { Gauge, Registry } from 'prom-client'
 import { addLimitMetrics } from './limit-metrics.js'
 import type { CursorCounts, Work } from './work-list.js'

@@ -1,6 +1,6 @@
 /** gRPC sends events in blocks, and PostgreSQL returns them in pages of rows. */
 import type { LogEvent } from '@goethe/core'
-import { BlockRange } from '@goethe/core/contract'
+import { BlockRange } from '@goethe/core/internal'
 import { Block, encodeEvents } from '@goethe/core/engine'
 import type { BlockReader } from '../store/served-log.js'
 

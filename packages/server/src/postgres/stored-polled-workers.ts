@@ -1,7 +1,7 @@
 /** Answers the requests of HTTP workers from the database, so that each request may reach another server. */
 import { createHash, randomUUID } from 'node:crypto'
 import { type Clock, isGoetheError } from '@goethe/core'
-import { abortedError, onAbort } from '@goethe/core/contract'
+import { abortedError, onAbort } from '@goethe/core/internal'
 import type { RemoteDelivery, RemoteWorker, RemoteWorkers, Step } from '@goethe/postgres/served'
 import { actOnTokens } from '../consume/delivery-tokens.js'
 import type { Identity } from '../identity.js'

@@ -22,7 +22,7 @@ import type {
   VerifyOptions,
   VerifyStep,
 } from '@goethe/core'
-import { optionsToSchedule } from '@goethe/core/contract'
+import { optionsToSchedule } from '@goethe/core/internal'
 import {
   type ArgumentsOf,
   type OperationName,

@@ -1,4 +1,4 @@
-import { writtenOncePrefixes } from '@goethe/core/contract'
+import { writtenOncePrefixes } from '@goethe/core/internal'
 import { SegmentLevel } from './segment-level.js'
 import type { SegmentLevelOptions } from './segment-options.js'
 

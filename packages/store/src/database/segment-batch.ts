@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events'
 import type { Database } from '@goethe/core'
-import { mapped } from '@goethe/core/contract'
+import { mapped } from '@goethe/core/internal'
 import { AbstractChainedBatch } from 'abstract-level'
 import type { WriteOperation } from '../write/batch-groups.js'
 import type { WriteOptions } from '../write/writer.js'

@@ -1,6 +1,12 @@
 /** Derives the postings of a block: one for its topic, one for the log, and one for each tag of each event. */
-import { Block, BlockError } from '@goethe/core/contract'
-import { EventWalk, checksumOfBlock, crc32OfBlock, uint64BigEndian } from '@goethe/core/internal'
+import {
+  Block,
+  BlockError,
+  EventWalk,
+  checksumOfBlock,
+  crc32OfBlock,
+  uint64BigEndian,
+} from '@goethe/core/internal'
 import type { ValuePlace } from '../format/pointer.js'
 import { type LabelHashes, topicLabel } from './label-hashes.js'
 import {

@@ -3,7 +3,7 @@
  * run, so recovery derives the rest from the groups that it repeats. Nothing exists only here. If something goes wrong, the
  * store discards the index and builds it again.
  */
-import { Serial, assert } from '@goethe/core/contract'
+import { Serial, assert } from '@goethe/core/internal'
 import type { ValuePlace } from '../format/pointer.js'
 import { startsWith } from '../format/written-once.js'
 import { BlockPostings, idBytes } from './block-postings.js'

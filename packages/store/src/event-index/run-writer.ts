@@ -1,6 +1,6 @@
 /** Writes a run. */
 import { randomInt } from 'node:crypto'
-import { assert } from '@goethe/core/contract'
+import { assert } from '@goethe/core/internal'
 import { syncFile, writeParts } from '../system/files.js'
 import {
   allBlocks,

@@ -31,7 +31,7 @@ import {
   varintEnd,
   varintOf,
   viewOf,
-} from '@goethe/core/contract'
+} from '@goethe/core/internal'
 
 export type Operation =
   | {

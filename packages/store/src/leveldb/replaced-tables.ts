@@ -4,8 +4,7 @@
  * replaced it: an open file can still be read after its deletion.
  */
 import { closeSync, openSync } from 'node:fs'
-import { Serial } from '@goethe/core/contract'
-import { nextTurn } from '@goethe/core/internal'
+import { Serial, nextTurn } from '@goethe/core/internal'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { type Compaction, compactedTables } from './compacted-tables.js'
 import { levelFileName } from './file-names.js'

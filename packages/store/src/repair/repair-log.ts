@@ -1,5 +1,5 @@
 import { ArgumentError, GoetheError, isGoetheError } from '@goethe/core'
-import { abortedError, checkOptions, checkSignal, describeValue } from '@goethe/core/contract'
+import { abortedError, checkOptions, checkSignal, describeValue } from '@goethe/core/internal'
 import type { RepairReport } from '@goethe/core/repair'
 import { copyStore } from './copy-store.js'
 import { NewDirectory } from './new-directory.js'

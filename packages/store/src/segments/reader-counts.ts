@@ -1,4 +1,4 @@
-import { assert } from '@goethe/core/contract'
+import { assert } from '@goethe/core/internal'
 
 /** An iterator or a snapshot. It may stay for long, but it sees no later writes. */
 export interface FixedReader {

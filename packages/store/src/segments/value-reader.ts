@@ -1,6 +1,6 @@
 /** Reads the values that pointers stand for. Neighbours need only one read. */
 import { type GoetheError, isGoetheError } from '@goethe/core'
-import { crc32Of, mapped, noteCrc32 } from '@goethe/core/contract'
+import { crc32Of, mapped, noteCrc32 } from '@goethe/core/internal'
 import { damageError, damagedAt, missing } from '../damage.js'
 import { hasCode } from '../system/files.js'
 import type { ValuePlace, Pointers } from '../format/pointer.js'

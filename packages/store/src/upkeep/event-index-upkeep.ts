@@ -1,6 +1,6 @@
 /** Builds the event index if the store has none, and merges its runs. */
 import { setTimeout as delay } from 'node:timers/promises'
-import { Serial } from '@goethe/core/contract'
+import { Serial } from '@goethe/core/internal'
 import type { FileProblem } from '../damage.js'
 import { postingWords } from '../format/posting.js'
 import { EventIndexDamage } from '../format/run-format.js'

@@ -1,7 +1,6 @@
 /** Decides when an open store makes checkpoints, frees space, and erases. */
 import { GoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
-import type { BackgroundJob } from '@goethe/core/internal'
+import { type BackgroundJob, Serial } from '@goethe/core/internal'
 import type { FileProblem } from '../damage.js'
 import type { KeyRange } from '../leveldb/flush.js'
 import type { StoreParts } from '../store-parts.js'

@@ -9,8 +9,7 @@
  * so the store syncs and flushes before that happens (`flush`).
  */
 import { GoetheError } from '@goethe/core'
-import { assert, mapped } from '@goethe/core/contract'
-import { nextTurn } from '@goethe/core/internal'
+import { assert, mapped, nextTurn } from '@goethe/core/internal'
 import {
   BatchGroups,
   type BatchGroupsOptions,

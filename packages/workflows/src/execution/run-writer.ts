@@ -1,6 +1,6 @@
 /** One worker's view of one run. It writes only if that view is complete, so it needs no lease to be safe. */
 import type { AppendEntry } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
+import { Serial } from '@goethe/core/internal'
 import type { Change } from '../journal/changes.js'
 import { type Journal, type View, viewOf } from '../journal/journal.js'
 import type { Reaction } from '../journal/reactions.js'

@@ -1,5 +1,4 @@
-import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/contract'
-import { isPermanent, warn } from '@goethe/core/internal'
+import { checkBoolean, checkNumber, checkOptions, isPermanent, warn } from '@goethe/core/internal'
 import { checkFunction } from '../checks.js'
 import { looksLikeBug, storedError } from '../errors.js'
 import { done, retrying } from '../journal/changes.js'

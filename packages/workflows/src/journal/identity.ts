@@ -1,6 +1,5 @@
 /** An id can serve many runs, one after another. These names tell the runs apart. */
-import { crc32Of } from '@goethe/core/contract'
-import { bytesOfText } from '@goethe/core/internal'
+import { bytesOfText, crc32Of } from '@goethe/core/internal'
 import { idBytesMax } from '../limits.js'
 import type { RunState } from './run-state.js'
 

@@ -10,8 +10,7 @@ import {
   type WaitingEvent,
   isGoetheError,
 } from '@goethe/core'
-import { nameBytes } from '@goethe/core/contract'
-import { checkReadable } from '@goethe/core/internal'
+import { checkReadable, nameBytes } from '@goethe/core/internal'
 import { cursorsPerPage, runsPerRead, shortRunEvents } from '../tuning.js'
 import type { Change } from './changes.js'
 import { RunState } from './run-state.js'

@@ -1,7 +1,7 @@
 /** `waitFor` stores a copy of its event, so that a replay needs neither a search nor the event's topic. */
 import { type BasicLogApi, LogEvent } from '@goethe/core'
-import { EventAttributes } from '@goethe/core/contract'
 import {
+  EventAttributes,
   type SchemaHooks,
   bytesOfBase64,
   bytesOfText,

@@ -1,5 +1,5 @@
 /** Counts runs by the same candidates as a list, so that the two agree. */
-import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/contract'
+import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/internal'
 import type { Journal } from '../journal/journal.js'
 import { entryOf, isNote, runIdOf, runTag, withQuiet } from '../journal/stored-form.js'
 import { countedRunsDefault, candidatesPerCountedRun } from '../limits.js'

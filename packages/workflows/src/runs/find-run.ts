@@ -1,5 +1,5 @@
 import type { WaitingEvent } from '@goethe/core'
-import { nanoseconds } from '@goethe/core/contract'
+import { nanoseconds } from '@goethe/core/internal'
 import { checkId } from '../checks.js'
 import { UnknownRunError } from '../errors.js'
 import { delayedFrom, hasDelayFlag, unlessStarted } from '../journal/delayed-start.js'

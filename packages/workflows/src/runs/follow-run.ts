@@ -1,4 +1,4 @@
-import { checkOptions } from '@goethe/core/contract'
+import { checkOptions } from '@goethe/core/internal'
 import type { Journal } from '../journal/journal.js'
 import { RunState } from '../journal/run-state.js'
 import { entryOf, runTag } from '../journal/stored-form.js'

@@ -1,5 +1,4 @@
-import { checkBoolean, checkNumber, checkOptions } from '@goethe/core/contract'
-import { checkLabel } from '@goethe/core/internal'
+import { checkBoolean, checkLabel, checkNumber, checkOptions } from '@goethe/core/internal'
 import type { Journal } from '../journal/journal.js'
 import type { RunState } from '../journal/run-state.js'
 import { listedRunsMax } from '../limits.js'

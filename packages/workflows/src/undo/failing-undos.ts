@@ -1,6 +1,5 @@
 /** The steps of an undo retry for a day before their run stops. This warning tells an operator much earlier. */
-import { dateOf } from '@goethe/core/contract'
-import { warn } from '@goethe/core/internal'
+import { dateOf, warn } from '@goethe/core/internal'
 import type { RunState } from '../journal/run-state.js'
 import type { Entry, RunData } from '../journal/stored-form.js'
 import { undoWarningMs } from '../limits.js'

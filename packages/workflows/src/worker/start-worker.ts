@@ -6,7 +6,7 @@ import {
   checkOptions,
   describeValue,
   nameBytes,
-} from '@goethe/core/contract'
+} from '@goethe/core/internal'
 import { checkFunction } from '../checks.js'
 import { type Journal, executorName } from '../journal/journal.js'
 import { wakeUpTypes, runIdOf } from '../journal/stored-form.js'

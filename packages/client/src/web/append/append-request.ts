@@ -1,5 +1,5 @@
 /** The request for an append: JSON, or a large payload as it is. */
-import type { AppendPart } from '@goethe/core/contract'
+import type { AppendPart } from '@goethe/core/internal'
 import { idText } from '../query.js'
 import { type WebRequest, isPathPart, pathPart } from '../requests.js'
 import { entryJson, expectText } from './entry-json.js'

@@ -10,9 +10,9 @@ import {
   abortedError,
   bytesOfChanges,
   onAbort,
+  producerResultsMax,
   rejectionAtCaller,
-} from '@goethe/core/contract'
-import { producerResultsMax } from '@goethe/core/internal'
+} from '@goethe/core/internal'
 import { ProducerPool } from '../../append/producer-pool.js'
 import type { Requests } from '../requests.js'
 import { uniqueName } from '../unique-name.js'

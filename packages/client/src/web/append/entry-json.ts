@@ -6,9 +6,9 @@ import {
   type CheckedSchedule,
   type EventAttributes,
   base64,
+  itemsOf,
   topicsArgument,
-} from '@goethe/core/contract'
-import { itemsOf } from '@goethe/core/internal'
+} from '@goethe/core/internal'
 import { textOfBytes } from '../payload.js'
 import { idText } from '../query.js'
 

@@ -1,7 +1,6 @@
 /** Events as the HTTP API sends them. */
 import { LogEvent } from '@goethe/core'
-import { EventAttributes } from '@goethe/core/contract'
-import { bytesOfBase64, bytesOfText } from '@goethe/core/internal'
+import { EventAttributes, bytesOfBase64, bytesOfText } from '@goethe/core/internal'
 
 export interface EventJson {
   topic: string

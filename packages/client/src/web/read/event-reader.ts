@@ -1,7 +1,6 @@
 /** Iterates over events that come from a server in batches. */
 import type { AbortSignalLike, DisposableReader, LogEvent } from '@goethe/core'
-import { abortedError } from '@goethe/core/contract'
-import { EventIterator } from '@goethe/core/internal'
+import { EventIterator, abortedError } from '@goethe/core/internal'
 
 /** The events of one iteration. */
 export interface EventSource {

@@ -1,5 +1,5 @@
 import type { AbortSignalLike, Consistency } from '@goethe/core'
-import type { CheckedPosition, CheckedQuery, CheckedTopics } from '@goethe/core/contract'
+import type { CheckedPosition, CheckedQuery, CheckedTopics } from '@goethe/core/internal'
 import { idText, matchText, positionText, topicsQuery } from '../query.js'
 import type { Query } from '../requests.js'
 

@@ -1,6 +1,6 @@
 /** Finds the route of a request to a handler that is mounted under a path. */
 import { ArgumentError } from '@goethe/core'
-import { describeValue } from '@goethe/core/contract'
+import { describeValue } from '@goethe/core/internal'
 
 /** The URL as the routes know it, or where the browser must go instead. */
 export type Place = { url: string } | { location: string }
