@@ -1,4 +1,5 @@
 // The promise to programs: what the manual of the last release shows still compiles and runs with today's built package.
+// If users gain by a break, add its step to ../upgrade-steps.ts.
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -11,8 +12,6 @@ import { root, runTool } from '../../../scripts/support/run.mjs'
 import { upgradeSteps, withoutSteps } from '../upgrade-steps.js'
 import { missingNames, publicNames, shownWords } from './public-names.js'
 import { applyEdits, releasedPaths, unpackLastRelease } from './released-files.js'
-
-const advice = 'If users gain by this break, add its step to tests/released/upgrade-steps.ts'
 
 /** An example's file that imports one of these is a test of the repository, and no user's program. */
 const importsInternals = /from '(@goethe\/|(\.\.\/)+(scripts|tests)\/)/
@@ -53,7 +52,7 @@ describe.skipIf(!hasLastRelease())('the manual of the last release', () => {
     const pages = releasedPaths(/^(README|docs\/(?!internals).*|examples\/.*)\.md$/)
     expect(released.get('goethe EventLog')).toContain('append')
     const missing = missingNames(released, present, shownWords(pages.map(read)))
-    expect(withoutSteps(missing), advice).toEqual([])
+    expect(withoutSteps(missing)).toEqual([])
   })
 
   test('its examples compile', async () => {
@@ -72,7 +71,7 @@ describe.skipIf(!hasLastRelease())('the manual of the last release', () => {
     const compiled = runTool('typescript-7/bin/tsc', ['-p', 'examples.json', '--checkers', '1'], {
       cwd: folder,
     })
-    await expect(compiled, advice).resolves.toBe('')
+    await expect(compiled).resolves.toBe('')
   })
 
   test("its examples' own unit tests pass", async () => {
@@ -80,7 +79,7 @@ describe.skipIf(!hasLastRelease())('the manual of the last release', () => {
     expect(files).toContain('examples/ledger/ledger.test.ts')
     const options = ['--no-isolate', '--maxWorkers=1', '--testTimeout=180000', '--no-cache']
     const ran = runTool('vitest/vitest.mjs', ['run', ...files, ...options], { cwd: folder })
-    await expect(ran, advice).resolves.toContain(`${files.length} passed`)
+    await expect(ran).resolves.toContain(`${files.length} passed`)
   })
 
   for (const path of hasLastRelease() ? releasedPaths(/^examples\/snippets\/[^/]+\.mjs$/) : []) {

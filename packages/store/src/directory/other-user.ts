@@ -33,7 +33,8 @@ export function otherUserError(
 
 /**
  * Call it before an opening, and call its result afterwards. That warns if root has taken the log from another user.
- * A program gets no refusal, because released versions have let it open such a log.
+ * A program gets no refusal, because root in a container may rightly use the volume of another user. At worst, that
+ * user's next opening fails, and nothing is lost.
  */
 export function watchUser(directory: string): () => void {
   const path = join(directory, 'CURRENT')
