@@ -19,6 +19,7 @@ interface Trim {
   readonly topic: string
   readonly span: Span
   readonly round: Round
+  readonly isCovered: (event: StoredEvent) => boolean
   result?: TrimResult
 }
 
@@ -48,9 +49,9 @@ export class Removals {
         ? random.pick(letters).id + 1n
         : (beforeId ?? random.pick([choose.time(), choose.sequence(topic)]))
     const span = world.begin('trim', { topic, before })
-    const trim: Trim = { topic, span, round }
-    this.#trims.push(trim)
     const isCovered = (event: StoredEvent) => event.topic === topic && compare(event, before) < 0
+    const trim: Trim = { topic, span, round, isCovered }
+    this.#trims.push(trim)
     history.removals.push({
       span,
       mayReach: (event) => isCovered(event) && !holders.mustHold(event, span),
@@ -184,8 +185,8 @@ export class Removals {
   }
 
   /** Trims that share a step must each get their own result, and no event may count twice. */
-  #judgeBesideOthers(trim: Trim, { throughSequence }: TrimResult): void {
-    const { history, situations } = this.world
+  #judgeBesideOthers(trim: Trim, { throughSequence, heldBy }: TrimResult): void {
+    const { history, situations, way } = this.world
     const { topic, span, round } = trim
     const all = this.#trims.filter((one) => one.round === round && one.topic === topic)
     const others = all.filter((one) => one !== trim && overlap(one.span, span))
@@ -197,7 +198,12 @@ export class Removals {
 
     const ofTopic = history.of(topic)
     const events = ofTopic.slice(ofTopic.findLastIndex(({ sequence }) => sequence === 1))
-    const least = events.findLast(({ removed }) => removed.ended <= span.ended)?.sequence ?? 0
+    const mustCount = (event: StoredEvent): boolean =>
+      way.reordersResponses
+        ? isBefore(event.removed, span) ||
+          (trim.isCovered(event) && heldBy === undefined && isBefore(event.stored, span))
+        : event.removed.ended <= span.ended
+    const least = events.findLast(mustCount)?.sequence ?? 0
     const most = events.findLast(({ removed }) => mayBeBefore(removed, span))?.sequence ?? 0
     const isRight = least <= throughSequence && throughSequence <= most
     check(promise, isRight, topic, span, { throughSequence, least, most })

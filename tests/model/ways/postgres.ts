@@ -23,6 +23,7 @@ interface Process {
 export class PostgresWay implements Way {
   readonly isRemote = true
   readonly repeatsCalls = true
+  readonly reordersResponses = true
   readonly lacks: readonly string[] = ['branches']
   readonly #database: Database
   #schema = ''

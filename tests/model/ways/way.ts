@@ -22,6 +22,8 @@ export interface Way {
   readonly isRepeatable?: boolean
   /** True if events travel to a consumer before it asks for them. */
   readonly isRemote?: boolean
+  /** True if a call may respond before one that took effect earlier, because several processes serve them. */
+  readonly reordersResponses?: boolean
   /** For the report of a seed that hangs. */
   readonly state?: unknown
   /** Set if the log must notice that its directory is replaced. */
