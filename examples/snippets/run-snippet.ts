@@ -4,10 +4,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, onTestFinished } from 'vitest'
-import {
-  PostgresServer,
-  hasPostgres,
-} from '../../packages/postgres/tests-support/postgres-server.js'
+import { PostgresServer } from '../../packages/postgres/tests-support/postgres-server.js'
 import { runServer } from './running-server.js'
 
 /** Runs a snippet in an empty directory. It must print what its `//=>` comments announce, and no warning. */
@@ -29,11 +26,6 @@ export async function assertSnippetRuns(path: string): Promise<void> {
   expect(stdout.split('\n').slice(0, -1)).toEqual([...comments].map(([, line]) => line))
 }
 
-/** False if the snippet needs a program that this machine lacks. */
-export function canRun(path: string): boolean {
-  return hasPostgres || !needsPostgres(path)
-}
-
-function needsPostgres(path: string): boolean {
+export function needsPostgres(path: string): boolean {
   return basename(path).includes('postgres')
 }

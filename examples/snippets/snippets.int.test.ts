@@ -2,8 +2,9 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
+import { hasPostgres } from '../../packages/postgres/tests-support/postgres-server.js'
 import { blocks, shown } from './code-blocks.js'
-import { assertSnippetRuns, canRun } from './run-snippet.js'
+import { assertSnippetRuns, needsPostgres } from './run-snippet.js'
 
 const here = fileURLToPath(new URL('.', import.meta.url))
 // `npm run smoke` names a project that has installed the packed package, with a copy of the snippets.
@@ -49,7 +50,7 @@ const pages = [
 describe.each(files)('%s', (name) => {
   const source = readFileSync(join(here, name), 'utf8')
 
-  test.skipIf(!canRun(name))('it runs and prints what its comments say', () =>
+  test.skipIf(needsPostgres(name) && !hasPostgres)('it runs and prints what its comments say', () =>
     assertSnippetRuns(join(programs, name)),
   )
 

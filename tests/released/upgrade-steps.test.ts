@@ -15,8 +15,12 @@ test('the newest release of the changelog has each step, with the names that it 
 })
 
 test('a step excuses only the names that it removes', () => {
-  const steps = [{ title: 'Remove them', removes: ['--from', 'follow'] }]
-  const kept = ['lacks goethe read --from-file <>', 'lacks goethe Options.followers']
+  const steps = [{ title: 'Remove them', removes: ['--from', 'Options.follow'] }]
+  const kept = [
+    'lacks goethe read --from-file <>',
+    'lacks goethe Options.followers',
+    'lacks goethe Other.follow',
+  ]
   const gone = ['lacks goethe read --from <>', 'lacks goethe Options.follow']
   expect(withoutSteps([...kept, ...gone], steps)).toEqual(kept)
 })

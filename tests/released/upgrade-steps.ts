@@ -19,7 +19,14 @@ export interface Edit {
 export const upgradeSteps: readonly UpgradeStep[] = [
   {
     title: 'Remove the pinned format',
-    removes: ['--format-hold', '--format-allow', 'keepFormat', 'holdFormat'],
+    removes: [
+      '--format-hold',
+      '--format-allow',
+      'Config.format',
+      'keepFormat',
+      'KeepFormat',
+      'holdFormat',
+    ],
   },
 ]
 
@@ -28,6 +35,7 @@ export function withoutSteps(
   lines: readonly string[],
   steps: readonly UpgradeStep[] = upgradeSteps,
 ): string[] {
-  const removed = new Set(steps.flatMap(({ removes = [] }) => removes))
-  return lines.filter((line) => !line.split(/[ .]/).some((word) => removed.has(word)))
+  const wordsOf = (text: string): string => ` ${text.replaceAll('.', ' ')} `
+  const removed = steps.flatMap(({ removes = [] }) => removes).map(wordsOf)
+  return lines.filter((line) => !removed.some((words) => wordsOf(line).includes(words)))
 }

@@ -6,7 +6,8 @@ import { basename, join } from 'node:path'
 import ts from 'typescript'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { entries } from '../../../bundle/entries.mjs'
-import { assertSnippetRuns, canRun } from '../../../examples/snippets/run-snippet.js'
+import { assertSnippetRuns, needsPostgres } from '../../../examples/snippets/run-snippet.js'
+import { hasPostgres } from '../../../packages/postgres/tests-support/postgres-server.js'
 import { hasLastRelease } from '../../../scripts/programs/released-engine.mjs'
 import { root, runTool } from '../../../scripts/support/run.mjs'
 import { upgradeSteps, withoutSteps } from '../upgrade-steps.js'
@@ -83,8 +84,9 @@ describe.skipIf(!hasLastRelease())('the manual of the last release', () => {
   })
 
   for (const path of hasLastRelease() ? releasedPaths(/^examples\/snippets\/[^/]+\.mjs$/) : []) {
-    test.skipIf(!canRun(path))(`${basename(path)} prints what its comments say`, () =>
-      assertSnippetRuns(join(folder, path)),
+    test.skipIf(needsPostgres(path) && !hasPostgres)(
+      `${basename(path)} prints what its comments say`,
+      () => assertSnippetRuns(join(folder, path)),
     )
   }
 })

@@ -32,10 +32,10 @@ test('a missing export, member, option or value is found if the manual shows it'
   }
   expect(missingNames(namesOf(released), namesOf(present), shownWords([page])).sort()).toEqual([
     'lacks goethe Code.GOETHE_LIMIT',
-    'lacks goethe Log.shared',
+    'lacks goethe Log.open.shared',
     'lacks goethe Log.trim',
     'lacks goethe Options.follow',
-    'lacks goethe Options.newest',
+    'lacks goethe Options.order.newest',
     'lacks goethe decide',
   ])
 })

@@ -1,7 +1,7 @@
 /** Lists what the entry points of `goethe` offer, and finds the part of it that a manual shows. */
 import ts from 'typescript'
 
-/** The names of an export's members, options and string values, by `ENTRY NAME`. */
+/** The paths of an export's members, options and string values, such as `open.shared`, by `ENTRY NAME`. */
 export type PublicNames = ReadonlyMap<string, ReadonlySet<string>>
 
 /**
@@ -52,8 +52,8 @@ export function missingNames(
     const kept = present.get(line)
     if (kept === undefined) return shown.has(line.split(' ')[1]!) ? [`lacks ${line}`] : []
     return [...members]
-      .filter((member) => shown.has(member) && !kept.has(member))
-      .map((member) => `lacks ${line}.${member}`)
+      .filter((path) => !kept.has(path) && path.split('.').every((name) => shown.has(name)))
+      .map((path) => `lacks ${line}.${path}`)
   })
 }
 
@@ -62,28 +62,31 @@ function membersOf(exported: ts.Symbol, checker: ts.TypeChecker): Set<string> {
   const symbol =
     exported.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported
   const members = new Set<string>()
-  const visited = new Set<ts.Type>()
-  const visit = (type: ts.Type): void => {
-    if (visited.has(type)) return
-    visited.add(type)
-    if (type.isStringLiteral()) members.add(type.value)
-    if (type.isUnionOrIntersection()) return type.types.forEach(visit)
+  const visit = (type: ts.Type, path: readonly string[]): void => {
+    if (path.length === depthMax) return
+    if (type.isStringLiteral()) members.add([...path, type.value].join('.'))
+    if (type.isUnionOrIntersection()) return type.types.forEach((one) => visit(one, path))
     if (!(type.flags & ts.TypeFlags.Object)) return
-    const properties = type.getProperties().filter(isPublic)
-    for (const { name } of properties) members.add(name)
+    for (const property of type.getProperties().filter(isPublic)) {
+      members.add([...path, property.name].join('.'))
+      visitUnnamed(checker.getTypeOfSymbol(property), [...path, property.name])
+    }
     const signatures = [...type.getCallSignatures(), ...type.getConstructSignatures()]
-    const parts = [...properties, ...signatures.flatMap(({ parameters }) => parameters)]
-    for (const part of parts) visitUnnamed(checker.getTypeOfSymbol(part))
+    for (const parameter of signatures.flatMap(({ parameters }) => parameters))
+      visitUnnamed(checker.getTypeOfSymbol(parameter), path)
   }
-  const visitUnnamed = (type: ts.Type): void => {
+  const visitUnnamed = (type: ts.Type, path: readonly string[]): void => {
     if (type.aliasSymbol !== undefined) return
-    if (type.isUnionOrIntersection()) return type.types.forEach(visitUnnamed)
-    if (type.isStringLiteral() || (type.getSymbol()?.flags ?? 0) & unnamed) visit(type)
+    if (type.isUnionOrIntersection()) return type.types.forEach((one) => visitUnnamed(one, path))
+    if (type.isStringLiteral() || (type.getSymbol()?.flags ?? 0) & unnamed) visit(type, path)
   }
-  if (symbol.flags & ts.SymbolFlags.Type) visit(checker.getDeclaredTypeOfSymbol(symbol))
-  if (symbol.flags & ts.SymbolFlags.Value) visit(checker.getTypeOfSymbol(symbol))
+  if (symbol.flags & ts.SymbolFlags.Type) visit(checker.getDeclaredTypeOfSymbol(symbol), [])
+  if (symbol.flags & ts.SymbolFlags.Value) visit(checker.getTypeOfSymbol(symbol), [])
   return members
 }
+
+/** A type may contain itself. */
+const depthMax = 4
 
 const unnamed = ts.SymbolFlags.TypeLiteral | ts.SymbolFlags.Method
 
