@@ -33,7 +33,7 @@ async function answersTo(
     signal: new AbortController().signal,
     log: { read: () => ({ blocks }) },
     context: {
-      config: { limits: { streamsPerConnection: 1 } },
+      config: { limits: { streamsPerConnection: 1 }, bucket: {} },
       admission: { request: nothing },
       metrics: { read: nothing },
     },
