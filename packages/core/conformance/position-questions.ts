@@ -12,6 +12,8 @@ export interface Spot {
   readonly text: string
   /** The same position in one of the library's forms. */
   readonly value: NonNullable<ReadOptions['from']>
+  /** The highest id for which the position stands, if its text is a date. */
+  readonly lastIdOfDate?: bigint | undefined
   /** Negative for an event before the position, 0 for one at it, and positive for one after it. */
   compare(event: LogEvent): number
 }
@@ -78,6 +80,10 @@ function readOf(random: () => number, choose: Spots, topics: string, events: Log
   if (chance(random, 0.8)) spots.from = choose.any(topics, reverse ? 'before' : 'after')
   for (const name of ['to', 'since', 'until'] as const)
     if (chance(random, 0.3)) spots[name] = choose.time()
+  const [start, end] = [spots.from?.lastIdOfDate, spots.to?.lastIdOfDate]
+  // The log refuses a read backwards from one time to a later one.
+  if (reverse && start !== undefined && end !== undefined && start < end)
+    Object.assign(spots, { from: spots.to, to: spots.from })
   const { from, to, since, until } = spots
   const direction = reverse ? -1 : 1
   const found = events
@@ -123,15 +129,20 @@ class Spots {
     const shift = pick(this.#random, [-1, 0, 0, 1])
     if (chance(this.#random, 0.7)) {
       const date = new Date(near.time.getTime() + shift)
-      return this.#spot(date.toISOString(), date, ({ time }) => time.getTime() - date.getTime())
+      return {
+        lastIdOfDate: BigInt(date.getTime() + 1) * 1_000_000n - 1n,
+        ...this.#spot(date.toISOString(), date, ({ time }) => time.getTime() - date.getTime()),
+      }
     }
     const id = near.id + BigInt(shift)
     const exactDate = new Date(Number(id / 1_000_000n))
       .toISOString()
       .replace('Z', `${String(id).slice(-6)}Z`)
-    return this.#spot(pick(this.#random, [String(id), exactDate]), id, (event) =>
-      Number(event.id - id),
-    )
+    const text = pick(this.#random, [String(id), exactDate])
+    return {
+      lastIdOfDate: text === exactDate ? id : undefined,
+      ...this.#spot(text, id, (event) => Number(event.id - id)),
+    }
   }
 
   any(topics: string, side: 'after' | 'before'): Spot {

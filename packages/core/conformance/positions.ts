@@ -1,6 +1,6 @@
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { LogEvent } from '../src/contract/api/log-event.js'
-import type { PositionInput } from '../src/contract/api/read-api.js'
+import type { PositionInput, ReadOptions } from '../src/contract/api/read-api.js'
 import { silenceWarnings } from '../src/contract/warnings/warn.js'
 import { assertArgumentError, assertEqual } from './assert.js'
 import { type Question, parametersOf, positionQuestions } from './position-questions.js'
@@ -21,6 +21,19 @@ export function positionTests({ group, test }: Suite): void {
       } finally {
         undo()
       }
+    })
+
+    test('a read backwards from one time to a later one is refused', async ({ log }) => {
+      for (const day of '135') await log.append('orders', day, { time: `2019-05-0${day}` })
+      const read = async (options: ReadOptions): Promise<string[]> =>
+        texts(await log.read('orders', { reverse: true, ...options }).toArray())
+      const [early, late] = ['2019-05-02', new Date('2019-05-06')]
+      await assertArgumentError(() => read({ from: early, to: late }))
+      await assertArgumentError(() => read({ from: '-1h', to: 'now' }))
+      assertEqual(await read({ since: early, until: late }), ['5', '3'])
+      assertEqual(await read({ from: late, to: early }), ['5', '3'])
+      assertEqual(await read({ from: late, to: late }), [])
+      assertEqual(await read({ from: (await log.seek('orders', 1))!.id, to: early }), [])
     })
 
     test("'closest' prefers an event of that very time to one whose id is nearer", async ({

@@ -18,6 +18,10 @@ export async function readSome(world: World): Promise<void> {
     until: choose.maybe(0.15, () => choose.time()),
     limit: choose.maybe(0.3, () => random.int(0, 10)),
   }
+  const { from, to } = question
+  // The log refuses a read backwards from one time to a later one.
+  if (reverse && from instanceof Date && to instanceof Date && from < to)
+    Object.assign(question, { from: to, to: from })
   // The log keeps what is read more than once.
   do await read(world, question)
   while (random.chance(0.3))

@@ -21,11 +21,14 @@ test('reads and seeks equal a filter over an array, in both directions', async (
   }
 })
 
-test("a period in the wrong order warns, and 'since' and 'until' page through it", async () => {
+test("a period in the wrong order is refused, and 'since' and 'until' page through it", async () => {
   for (const day of '1357')
     await server.server.log.append('orders', day, { time: new Date(`2019-05-0${day}`) })
   const wrong = await server.get(`${orders}/events?from=2019-05-02&to=2019-05-06&reverse=true`)
-  expect(wrong.json).toEqual({ events: [], warnings: warned('REVERSED_PERIOD') })
+  expect(wrong.status).toBe(400)
+  expect(JSON.stringify(wrong.json)).toContain("as 'since' and 'until'")
+  const empty = await server.get(`${orders}/events?since=2019-05-06&until=2019-05-02&reverse=true`)
+  expect(empty.json).toEqual({ events: [], warnings: warned('REVERSED_PERIOD') })
   const url = `${orders}/events?since=2019-05-02&until=2019-05-06&reverse=true&limit=1`
   const first = (await server.get(url)).json
   expect(first['events']).toMatchObject([{ payload: '5' }])

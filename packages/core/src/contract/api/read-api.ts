@@ -125,7 +125,10 @@ export interface ReadOptions extends ConsistencyOptions {
   since?: TimeInput | undefined
   /** Returns only events before this time, in either direction. It ends a read with `follow` as `to` does. Default: no limit. */
   until?: TimeInput | undefined
-  /** Reads the newest events first, so that `from` is later than `to`. Default: false, or true with `from: { before: id }`. */
+  /**
+   * Reads the newest events first. If `from` and `to` are times, `from` must not be the earlier one. Default: false, or
+   * true with `from: { before: id }`.
+   */
   reverse?: boolean | undefined
   /** Maximum number of matching events. Default: no limit. */
   limit?: number | undefined

@@ -12,7 +12,6 @@ function warningsOf(options: ReadOptions): string[] {
 const [early, late] = ['2019-05-02', new Date('2019-05-06')]
 
 test.each<ReadOptions>([
-  { from: early, to: late },
   { since: early, to: late },
   { from: early, until: late },
   { since: late, until: early },

@@ -4,6 +4,7 @@ import { checkBoolean } from '../arguments/arguments.js'
 import { exactPosition, exactTime, idBehind, isTime } from '../arguments/exact-position.js'
 import { type ReadStart, isAfter, isBefore } from '../arguments/position.js'
 import type { Clock } from '../clock.js'
+import { ArgumentError } from '../errors.js'
 import { type WarnOptions, warn } from '../warnings/warn.js'
 
 /**
@@ -20,7 +21,7 @@ export interface ReadRange {
 
 type Bound = 'from' | 'to' | 'since' | 'until'
 
-/** Throws ArgumentError for invalid text, times and ids. */
+/** Throws ArgumentError for invalid text, times and ids, and for a read backwards from one time to a later one. */
 export function rangeOf(options: ReadOptions, clock: Clock, warnings?: WarnOptions): ReadRange {
   const { from, to, since, until } = options
   const before = idBehind('before', from)
@@ -35,20 +36,16 @@ export function rangeOf(options: ReadOptions, clock: Clock, warnings?: WarnOptio
     until: until === undefined ? undefined : exactTime('until', until, clock),
     reverse,
   }
-  if (reverse && isReversedPeriod(options, range)) {
-    warn(
-      'GOETHE_REVERSED_PERIOD',
-      "A read with 'reverse' goes back from 'from' to 'to', so this one misses the period between its two times. To " +
-        "read a period in either direction, pass its earlier and its later time as 'since' and 'until'",
-      warnings,
-    )
-  }
+  if (reverse) checkBackwards(options, range, warnings)
   if (since === undefined && until === undefined) return range
   return reverse ? narrowedBackwards(range) : narrowedForwards(range)
 }
 
-/** Whether a read backwards has two times that would mean a period only in another order or under other names. */
-function isReversedPeriod(options: ReadOptions, range: ReadRange): boolean {
+const periodAdvice =
+  "To read a period in either direction, pass its earlier and its later time as 'since' and 'until'"
+
+/** It compares only times, because the last page of a read may begin at an id beyond its end. */
+function checkBackwards(options: ReadOptions, range: ReadRange, warnings?: WarnOptions): void {
   const isEarlier = (one: Bound, other: Bound): boolean => {
     const id = range[one]
     return (
@@ -58,10 +55,22 @@ function isReversedPeriod(options: ReadOptions, range: ReadRange): boolean {
       id < (range[other] as bigint)
     )
   }
-  if (isEarlier('from', 'to') || isEarlier('until', 'since')) return true
-  // With a third bound, one of these pairs may be a page of a period.
-  if ((range.from ?? range.until) === undefined) return isEarlier('since', 'to')
-  return (range.since ?? range.to) === undefined && isEarlier('from', 'until')
+  if (isEarlier('from', 'to')) {
+    throw new ArgumentError(
+      `A read with 'reverse' goes back from 'from' to 'to', so 'from' must be the later time. ${periodAdvice}`,
+    )
+  }
+  // Correct programs pass these pairs too: a computed period may be empty, and `from` or `to` may name a page of one.
+  const mayMissPeriod =
+    isEarlier('until', 'since') ||
+    ((range.from ?? range.until) === undefined && isEarlier('since', 'to')) ||
+    ((range.since ?? range.to) === undefined && isEarlier('from', 'until'))
+  if (!mayMissPeriod) return
+  warn(
+    'GOETHE_REVERSED_PERIOD',
+    `This read with 'reverse' leaves out the period between its two times. ${periodAdvice}`,
+    warnings,
+  )
 }
 
 function narrowedForwards({ from = 'start', to, since, until }: ReadRange): ReadRange {
