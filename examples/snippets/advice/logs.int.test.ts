@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { openLog } from 'goethe'
-import { EventLog, type LogEvent, decide, fold, silenceWarnings } from 'goethe/core'
+import { type LogEvent, decide, fold, silenceWarnings } from 'goethe/core'
 import { Projection, levelStore } from 'goethe/projections'
 import { versions, withSchemas } from 'goethe/schemas'
 import { MemoryLevel } from 'memory-level'
@@ -100,12 +100,6 @@ follow('OLD_HOLD', '{ hold: false }', async ({ log, follows }) => {
     await projection.catchUp()
   }
   expect((await log.trim('bookings', { before: 'end' })).count).toBe(follows ? 2 : 1)
-})
-
-follow('UNLOCKED_STORE', 'soleWriter: true', async ({ follows }) => {
-  const store = new MemoryLevel()
-  Object.assign(store.supports, { permanence: true })
-  await (await EventLog.open(store, follows ? { soleWriter: true } : {})).close()
 })
 
 follow('SHARED_LOG', 'eventBytesMax', async ({ follows }) => {

@@ -1,6 +1,5 @@
 /** Keeps the writers of other processes and tabs out of a store. Two writers would assign the same sequences. */
 import { GoetheError } from '../../contract/errors.js'
-import { warn } from '../../contract/warnings/warn.js'
 import { needsAdapter } from './adapted-database.js'
 import type { AnyDatabase } from './database.js'
 import { directoryOf } from './store-directory.js'
@@ -15,15 +14,13 @@ const unlockable =
   'process at a time opens the log, pass `soleWriter: true` to EventLog.open. For several processes, use ' +
   '`openLog(directory, { shared: true })`, PostgreSQL or a server'
 
-/** Throws GOETHE_INVALID_STORE, or warns, if nothing keeps a second writer out of this store. */
+/** Throws GOETHE_INVALID_STORE if nothing keeps a second writer out of this store. */
 export function checkLockable(root: Described): void {
   if (root.supports.permanence === false || directoryOf(root) !== undefined) return
   if (root.type === 'browser-level' || root.localCopy !== undefined) return
-  if (needsAdapter(root) || root.type === 'many-level') {
-    throw new GoetheError('GOETHE_INVALID_STORE', unlockable)
-  }
-  // Released programs open the other stores without the option. LevelDB's relatives have a lock of their own.
-  if (!root.supports.createIfMissing) warn('GOETHE_UNLOCKED_STORE', unlockable, { scope: root })
+  // LevelDB's relatives have a lock of their own. A proxy only repeats what the store behind it supports.
+  if (root.supports.createIfMissing && !needsAdapter(root) && root.type !== 'many-level') return
+  throw new GoetheError('GOETHE_INVALID_STORE', unlockable)
 }
 
 /** Locks the log with this prefix, if the store is IndexedDB. Rejects with GOETHE_LOCKED. */
