@@ -45,14 +45,6 @@ follow('REDACTED_TAGS', "in 'keepTags'", async ({ log, follows, printed }) => {
   expect((await fold(log, 'bookings', count)).state).toBe(Number(follows))
 })
 
-follow('MISLEADING_ZONE', 'Europe/London', ({ log, follows }) =>
-  log.schedule('ticks', 'tick', {
-    key: 'daily',
-    cron: '0 9 * * *',
-    timeZone: follows ? 'Europe/London' : 'BST',
-  }),
-)
-
 follow('INEXACT_DATA', '{ exact: true }', async ({ log, follows }) => {
   const data = { cents: 1, secret: 'x' }
   await withSchemas(

@@ -12,11 +12,6 @@ const leapDays = { cron: '30 2 29 2 *', timeZone: 'Asia/Tokyo' }
 
 const yearMs = 365 * 24 * everyMs
 
-declare const console: { warn(message: string): void }
-
-/** A process warns once of each time zone, so this list serves all runs of the suite. */
-const warnings: string[] = []
-
 async function waiting(log: EventLogApi): Promise<WaitingEvent> {
   return (await log.scheduled('a', { consistency: 'linearizable' }))[0]!
 }
@@ -88,19 +83,15 @@ export function recurrenceTests({ test }: Suite): void {
     )
   }
 
-  test('an abbreviation of a time zone gets a warning that names its zone', async ({ log }) => {
-    const { warn } = console
-    console.warn = (message) => void warnings.push(message)
-    try {
-      await log.schedule('a', 'due', { key: 'k', cron: '0 9 29 2 *', timeZone: 'BST' })
-    } finally {
-      console.warn = warn
+  test('an abbreviation of a time zone is refused, unless it has one meaning', async ({ log }) => {
+    const schedule = (timeZone: string): Promise<void> =>
+      log.schedule('a', 'due', { key: 'k', cron: '0 9 29 2 *', timeZone })
+    await assertArgumentError(() => schedule('BST'))
+    await assertArgumentError(() => log.histogram('a', { timeZone: 'BST' }))
+    for (const timeZone of ['CET', 'Europe/Berlin', '+01:00']) {
+      await schedule(timeZone)
+      assertEqual((await waiting(log)).at.toJSON().slice(11, 16), '08:00')
     }
-    assertEqual((await waiting(log)).at.toJSON().slice(11, 16), '03:00')
-    assert(
-      warnings.some((warning) => warning.includes("'BST' for Asia/Dhaka")),
-      'no warning names Asia/Dhaka',
-    )
   })
 
   test('an unless on other topics keeps the next time, but not the position', async ({ log }) => {

@@ -2,7 +2,7 @@
  * Converts the local times of a zone to UNIX time. As in Temporal, a time that the clocks skip moves ahead by the length
  * of the gap, and a time that they show twice means the earlier instant, unless a rule lets the order of the rows decide.
  */
-import { type ParsedText, TimeZone, warnOfMisleadingZone } from '@goethe/core/internal'
+import { type ParsedText, TimeZone, isAmbiguousZone } from '@goethe/core/internal'
 import { InputError } from './input-error.js'
 
 /** The values of --repeated-hour. */
@@ -45,17 +45,7 @@ export class LocalTimes {
     this.#name = name
     this.#rule = repeatedHour
     this.#direction = newestFirst ? -1n : 1n
-    try {
-      this.#zone = new TimeZone(name)
-    } catch (cause) {
-      throw new InputError(`--time-zone '${name}' is not a known time zone`, {
-        advice:
-          'Pass a name such as Europe/Berlin, America/New_York or UTC, or an offset such as -07:00',
-        fault: 'options',
-        cause,
-      })
-    }
-    warnOfMisleadingZone(name)
+    this.#zone = zoneOf(name)
   }
 
   /** Says how many of the times so far fell into a change of the clocks. */
@@ -160,5 +150,21 @@ export class LocalTimes {
   #offsetMsOn(day: number): number {
     if (!this.#offsetsMs.has(day)) this.#offsetsMs.set(day, this.#zone.offsetAt(day * dayMs))
     return this.#offsetsMs.get(day)!
+  }
+}
+
+function zoneOf(name: string): TimeZone {
+  const refusal = (why: string, cause?: unknown): InputError =>
+    new InputError(`--time-zone '${name}' ${why}`, {
+      advice:
+        'Pass a name such as Europe/Berlin, America/New_York or UTC, or an offset such as -07:00',
+      fault: 'options',
+      cause,
+    })
+  if (isAmbiguousZone(name)) throw refusal('is an abbreviation, which can mean several offsets')
+  try {
+    return new TimeZone(name)
+  } catch (cause) {
+    throw refusal('is not a known time zone', cause)
   }
 }

@@ -8,10 +8,10 @@ const positions = ['packages/cli/src/commands/keys-and-pages.int.test.ts']
 
 export const mutants: Mutant[] = [
   {
-    name: 'an abbreviation of a time zone passes without a warning',
+    name: 'an abbreviation of a time zone passes',
     promise,
     file: 'packages/core/src/contract/append/schedule-check.ts',
-    before: 'warnOfMisleadingZone(timeZone)',
+    before: 'checkUnambiguousZone(timeZone)',
     after: '',
     tests: conformance,
     title: 'an abbreviation',

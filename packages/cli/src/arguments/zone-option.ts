@@ -1,5 +1,5 @@
 /** The option --time-zone of commands that take times as positions. */
-import { TimeZone, datePartsOf, timeOfParts, warnOfMisleadingZone } from '@goethe/core/internal'
+import { TimeZone, datePartsOf, isAmbiguousZone, timeOfParts } from '@goethe/core/internal'
 import { type Command, InvalidArgumentError } from 'commander'
 
 export interface ZoneOptions {
@@ -63,13 +63,12 @@ export function positionInUtc(text: string, zone: TimeZone | undefined): string 
 }
 
 function parseZone(name: string): TimeZone {
+  const rule = 'It must be a zone such as Europe/Berlin or UTC, or an offset such as -07:00.'
+  if (isAmbiguousZone(name))
+    throw new InvalidArgumentError(`An abbreviation can mean several offsets. ${rule}`)
   try {
-    const zone = new TimeZone(name)
-    warnOfMisleadingZone(name)
-    return zone
+    return new TimeZone(name)
   } catch {
-    throw new InvalidArgumentError(
-      'It must be a zone such as Europe/Berlin or UTC, or an offset such as -07:00.',
-    )
+    throw new InvalidArgumentError(rule)
   }
 }

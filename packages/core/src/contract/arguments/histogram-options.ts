@@ -4,7 +4,7 @@ import { type Clock, systemClock } from '../clock.js'
 import { checkOptions } from './arguments.js'
 import { checkLabel } from './event-label.js'
 import { exactTime } from './exact-position.js'
-import { warnOfMisleadingZone } from './misleading-zone.js'
+import { checkUnambiguousZone } from './ambiguous-zone.js'
 
 /** The options of a histogram, with an id in place of each time. */
 export interface ExactHistogram {
@@ -34,7 +34,7 @@ export function exactHistogram(
   }
   if (timeZone !== undefined) {
     checkLabel("'timeZone'", timeZone)
-    warnOfMisleadingZone(timeZone)
+    checkUnambiguousZone(timeZone)
     exact.timeZone = timeZone
   }
   return exact
