@@ -28,6 +28,28 @@ const plain = { type: undefined, tags: [], metadata: undefined }
 
 export function attributeTests({ group, test }: Suite): void {
   group('type, tags and metadata', () => {
+    test('an event whose content JSON would lose is refused with its whole call', async ({
+      log,
+    }) => {
+      const error = Object.assign(new Error('declined'), { code: 402 })
+      for (const event of [
+        { data: { customer: Promise.resolve('Lotte') } },
+        { data: { error } },
+        { data: [Number('12,50')] },
+        { metadata: { roles: new Set(['admin']) } },
+      ]) {
+        await assertArgumentError(() => log.append('a', [{ data: 1 }, event]))
+        await assertArgumentError(() => log.appendAll([{ topic: 'a', payloads: event }]))
+        await assertArgumentError(() => log.schedule('a', event, { key: 'k', delayMs: 1 }))
+      }
+      await log.append('a', {
+        data: { at: new Date(0), coupon: null, note: undefined, extras: {} },
+      })
+      assertEqual(texts(await eventsOf(log, 'a')), [
+        '{"at":"1970-01-01T00:00:00.000Z","coupon":null,"extras":{}}',
+      ])
+    })
+
     test('come back with the event, and its data as a value', async ({ log }) => {
       await log.append('orders', placed)
       const [event] = await eventsOf(log, 'orders')

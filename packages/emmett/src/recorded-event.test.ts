@@ -73,3 +73,17 @@ test('an event for which a handler returns an error is not handled', async () =>
   await expect(consumer.start()).rejects.toThrow('no')
   expect(await log.cursor('*', 'mailer').lag()).toBe(1)
 })
+
+test('an append refuses content that JSON would lose, but takes a bigint', async () => {
+  await using log = await memoryLog()
+  const store = getGoetheEventStore(log)
+  const append = (items: unknown) =>
+    store.appendToStream('cart', [{ type: 'Filled', data: { items } }])
+  await expect(append(new Map([['Faust', 2]]))).rejects.toThrow(
+    "'data.items' is an instance of Map",
+  )
+  await append({ Faust: 2n })
+  expect((await store.readStream('cart')).events).toMatchObject([
+    { data: { items: { Faust: '2' } } },
+  ])
+})

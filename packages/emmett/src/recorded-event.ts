@@ -5,6 +5,7 @@ import {
   type ReadEventMetadataWithGlobalPosition,
 } from '@event-driven-io/emmett'
 import type { LogEvent, NewEvent, Receipt, Redaction } from '@goethe/core'
+import { checkKeptInJson } from '@goethe/core/internal'
 import { streamOf } from './stream-topic.js'
 
 /** What the store adds to the metadata of the events that it returns. */
@@ -38,16 +39,19 @@ interface PlainEvent {
 
 /**
  * Returns an event as the log appends it. As in Emmett's own stores, a bigint becomes its decimal
- * text, and a Date its ISO text.
+ * text, and a Date its ISO text. Throws ArgumentError for content that JSON would lose, such as a Map.
  */
 export function newEventOf(event: Event, tags: readonly string[] | undefined): NewEvent {
   const { type, data, metadata } = event as PlainEvent
-  return {
+  const stored = {
     type,
     payload: JSONParser.stringify(data),
     ...(metadata && { metadata: JSON.parse(JSONParser.stringify(metadata)) as object }),
     ...(tags && { tags }),
   }
+  checkKeptInJson('data', data, type)
+  checkKeptInJson('metadata', metadata, type)
+  return stored
 }
 
 /**

@@ -1,5 +1,5 @@
 import { ArgumentError, type NewEvent, type Payload } from '@goethe/core'
-import { describeValue } from '@goethe/core/internal'
+import { checkKeptInJson, describeValue } from '@goethe/core/internal'
 import { plainEvent, withMetadata } from '../new-events.js'
 import { dataOfJson } from './data-fields.js'
 import type { EventSchema, TypeSchemas } from './event-schema.js'
@@ -55,6 +55,8 @@ export function checkedBy(schema: EventSchema, formOf: FormOf, event: NewEvent):
     output: data,
     validate,
   })
+  // The log checks `data`, but it gets only a payload if the schema changes something.
+  if (form.json !== json) checkKeptInJson('data', given.data, type)
   const stored = form.json === json ? given : withJson(given, form.json)
   return withOwnFields(withTags(stored, schema.tagsOf(data)), form.metadata)
 }

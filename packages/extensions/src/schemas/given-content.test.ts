@@ -24,11 +24,3 @@ test('generated defaults do not make a retry other content', async () => {
     'other content',
   )
 })
-
-test('values that JSON leaves empty do not make a retry other content', async () => {
-  await using stored = await EventLog.open(new MemoryLevel())
-  const log = withSchemas(stored, { Paid: z.object({ seen: z.unknown() }) })
-  const event = { type: 'Paid', data: { seen: new Set([1]) } } as const
-  await stored.append('a', event, { idempotencyKey: 'k' })
-  expect((await log.append('a', event, { idempotencyKey: 'k' })).repeated).toBe(true)
-})

@@ -1,16 +1,6 @@
 import { runInNewContext } from 'node:vm'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { checkEvents } from './new-event.js'
-
-let count = 0
-
-/** Each call has its own type, because a warning comes once for each. */
-function warningsOf(...events: object[]): string[] {
-  using warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined)
-  const type = `Lossy${count++}`
-  checkEvents(events.map((event) => ({ type, ...event })))
-  return warn.mock.calls.map(([text]) => text as string)
-}
 
 class Money {
   #cents = 5
@@ -27,22 +17,21 @@ test.each([
   ['an instance of ArrayBuffer', new ArrayBuffer(1)],
   ['an instance of Money', new Money()],
   ['an Error', new Error('declined')],
+  ['an Error', Object.assign(new Error('gone'), { code: 'ENOENT' })],
+  ['an instance of Map', Object.assign(new Map([[1, 2]]), { name: 'items' })],
   ['NaN', Number('12,50')],
+  ['Infinity', 1 / 0],
   ['an invalid Date', new Date('soon')],
-])('%s gets one warning with its path, anywhere in an append', (what, value) => {
+])('%s is refused with its path, anywhere in an append', (what, value) => {
   const lossy = { items: [1, { value }] }
   for (const field of ['data', 'metadata']) {
-    expect(warningsOf({ data: 1 }, { [field]: lossy }, { [field]: lossy })).toEqual([
-      expect.stringContaining(`'${field}.items[1].value' is ${what}.`),
-    ])
+    expect(() => checkEvents([{ data: 1 }, { [field]: lossy }])).toThrow(
+      `'${field}.items[1].value' is ${what}.`,
+    )
   }
 })
 
-test('an error that keeps only its code gets a warning', () => {
-  expect(warningsOf({ data: Object.assign(new Error('gone'), { code: 'ENOENT' }) })).toHaveLength(1)
-})
-
-test('values that keep their content get no warning', () => {
+test('values that keep their content pass', () => {
   class Marker {
     describe() {}
   }
@@ -51,7 +40,8 @@ test('values that keep their content get no warning', () => {
     converted: [new Date(), new URL('https://example.com'), Buffer.from('a'), new Uint8Array(0)],
     own: Object.assign(new Map([[1, 2]]), { toJSON: () => [1, 2] }),
     advised: [Object.fromEntries(new Map([[1, 2]])), Array.from(new Set([1]))],
+    withoutMessage: Object.assign(new Error(), { code: 402 }),
     constructor: null,
   }
-  expect(warningsOf({ data, metadata: data })).toEqual([])
+  expect(checkEvents({ data, metadata: data }).payloads).toHaveLength(1)
 })

@@ -1,6 +1,6 @@
-/** Warns of content that `JSON.stringify` drops without an error. Events never change, so it is lost for good. */
+/** Refuses content that `JSON.stringify` drops without an error. Events never change, so it would be lost for good. */
+import { ArgumentError } from '../errors.js'
 import { isDate, isError, kindOf } from '../support/kinds.js'
-import { warn } from '../warnings/warn.js'
 
 interface Loss {
   /** The way to the value, such as `.items[2]`. */
@@ -14,21 +14,14 @@ const remedies: Readonly<Record<string, string>> = {
   Set: 'Convert it with Array.from()',
 }
 
-/** Whether JSON has the traces that most losses leave. */
-export function mayHaveLoss(json: string): boolean {
-  return json.includes('{}') || json.includes('null')
-}
-
-/** Takes a value that `JSON.stringify` has accepted, so it has no cycle. Warns once for each type and kind of loss. */
-export function warnOfLoss(field: string, value: unknown, type: string | undefined): void {
+/** Throws ArgumentError for such content. Takes a value that `JSON.stringify` has accepted, so it has no cycle. */
+export function checkKeptInJson(field: string, value: unknown, type: string | undefined): void {
   const loss = lossIn(value, depthMax)
   if (loss === undefined) return
   const event = type === undefined ? 'an event' : `an event of type '${type}'`
-  warn(
-    'GOETHE_LOST_IN_JSON',
-    `In ${event}, '${field}${loss.path}' is ${loss.what}. JSON cannot express that, so the log stores the event ` +
-      `without this content. ${loss.remedy}`,
-    { subject: `${type} ${loss.what}` },
+  throw new ArgumentError(
+    `In ${event}, '${field}${loss.path}' is ${loss.what}. JSON cannot express that, so the event would lose ` +
+      `this content. ${loss.remedy}`,
   )
 }
 
@@ -67,10 +60,12 @@ function lossOfInstance(value: object): Loss | undefined {
   if (typeof (value as { then?: unknown }).then === 'function')
     return lossOf('a Promise', "Add the missing 'await'")
   const names = Object.keys(value)
-  if (isError(value))
-    return names.includes('message') ? undefined : lossOf('an Error', 'Pass its message')
-  if (names.length > 0) return undefined
+  if (isError(value)) {
+    const isKept = names.includes('message') || (value.message === '' && names.length > 0)
+    return isKept ? undefined : lossOf('an Error', 'Pass its message')
+  }
   const kind = kindOf(value)
+  if (names.length > 0 && kind !== 'Map' && kind !== 'Set') return undefined
   if (kind === 'Number' || kind === 'String' || kind === 'Boolean') return undefined
   if (kind === 'Object' && !hasGetters(value)) return undefined
   const name = kind === 'Object' ? value.constructor.name : kind
