@@ -230,7 +230,7 @@ function reading(count: number, topics: ReadTopics, options?: ReadOptions): Call
 }
 
 function hourFrom(from: Date): { from: Date; to: Date } {
-  return { from, to: new Date(from.getTime() + hourMs - 1) }
+  return { from, to: new Date(from.getTime() + hourMs) }
 }
 
 async function deadLetter({ log, fresh, begin }: Scene): Promise<{ topic: string; id: bigint }> {

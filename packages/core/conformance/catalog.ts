@@ -130,14 +130,14 @@ export function catalogTests({ group, test }: Suite): void {
       }
     })
 
-    test('from and to bound it to whole intervals', async ({ log }) => {
+    test('from and to bound it', async ({ log }) => {
       for (const at of range(1, 9)) await log.append('a', payload(''), { time: BigInt(at) * hour })
       const counts = async (from: bigint, to: bigint): Promise<number> => {
         const buckets = await log.histogram('a', { from, to })
         return buckets.reduce((sum, { count }) => sum + count, 0)
       }
       assertEqual(await counts(3n * hour, 6n * hour), 3)
-      assertEqual(await counts(3n * hour + 5n, 6n * hour + 5n), 4)
+      assertEqual(await counts(3n * hour + 5n, 6n * hour + 5n), 3)
       assertEqual(await counts(6n * hour, 3n * hour), 0)
       assertEqual(await counts(0n, 1n), 0)
     })

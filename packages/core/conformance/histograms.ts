@@ -73,14 +73,18 @@ export function histogramTests({ group, test }: Suite): void {
       }
     })
 
-    test('from and to are rounded to the index, and since and until are not', async ({ log }) => {
+    test('each bound is exact, as in a read', async ({ log }) => {
       for (const minute of [10, 20, 30])
         await log.append('a', 'x', { time: new Date(`2019-05-03T12:${minute}Z`) })
       const [early, late] = ['2019-05-03T12:20Z', '2019-05-03T12:30Z']
       for (const [options, counts] of [
-        [{ from: early, to: late }, [3]],
-        [{ since: early, to: late }, [2]],
-        [{ from: early, until: late }, [2]],
+        [{ from: early, to: late }, [1]],
+        [{ since: early, to: late }, [1]],
+        [{ from: early, until: late }, [1]],
+        [{ from: late, since: early }, [1]],
+        [{ from: early, since: late }, [1]],
+        [{ to: early, until: late }, [1]],
+        [{ to: late, until: early }, [1]],
         [{ since: early, until: late }, [1]],
         [{ since: late, until: early }, []],
         [{ since: '2019-05-03T12:31Z' }, []],

@@ -58,8 +58,8 @@ const calls: Record<string, [Call, unknown, unknown]> = {
     'b',
     'c',
   ],
-  'histogram from': [(log, from) => counts(log, { from }), '3,1', '3,1'],
-  'histogram to': [(log, to) => counts(log, { to }), '1', '1,3'],
+  'histogram from': [(log, from) => counts(log, { from }), '3,1', '2,1'],
+  'histogram to': [(log, to) => counts(log, { to }), '1', '1,1'],
   'histogram since': [(log, since) => counts(log, { since }), '3,1', '2,1'],
   'histogram until': [(log, until) => counts(log, { until }), '1', '1,1'],
   'cursor from': [

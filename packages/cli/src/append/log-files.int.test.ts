@@ -274,7 +274,6 @@ test.for([
   ['read a --time-zone +25:00', 'must be a zone'],
   ['read a --time-zone BST', 'several offsets'],
   ['append a --time-field at --time-zone BST', 'several offsets'],
-  ['histogram a --local-dates', 'needs --time-zone'],
 ])('%s is wrong usage', async ([line, message]) => {
   expect(await goethe(line!)).toMatchObject({ code: 2, stderr: expect.stringContaining(message!) })
 })

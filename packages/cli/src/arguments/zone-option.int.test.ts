@@ -60,11 +60,10 @@ describe.each([
     expect((await goethe('seek sales 2')).stdout).toContain(new Date(first).toISOString())
   })
 
-  test('a histogram keeps its dates in UTC, and names the option for local ones', async () => {
-    const plain = await goethe(`histogram sales ${march}`)
-    expect(jsonLines(plain.stdout)).toHaveLength(2)
-    expect(plain.stderr).toContain('pass --local-dates')
-    const local = await goethe(`histogram sales ${march} --local-dates`)
-    expect([jsonLines(local.stdout), local.stderr]).toMatchObject([[{ count: 2 }], ''])
+  test('a histogram counts the period of a read', async () => {
+    for (const period of [march, '--from 2022-03 --to 2022-04']) {
+      const { stdout, stderr } = await goethe(`histogram sales ${period}`)
+      expect([jsonLines(stdout), stderr]).toMatchObject([[{ count: 2 }], ''])
+    }
   })
 })

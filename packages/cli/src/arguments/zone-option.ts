@@ -27,7 +27,7 @@ export function withZoneOption(
 export function withLocalDates(
   command: Command,
   names: readonly string[],
-  zoneOf: (texts: readonly string[]) => TimeZone | undefined,
+  zoneOf: () => TimeZone | undefined,
 ): Command {
   const options = command.options.filter((option) => names.includes(option.attributeName()))
   const texts = new Map<(typeof options)[number], string>()
@@ -35,7 +35,7 @@ export function withLocalDates(
     command.on(`option:${option.name()}`, (text: string) => texts.set(option, text))
   }
   return command.hook('preAction', () => {
-    const zone = zoneOf([...texts.values()])
+    const zone = zoneOf()
     for (const [option, text] of texts) {
       const utc = positionInUtc(text, zone)
       if (utc === text) continue

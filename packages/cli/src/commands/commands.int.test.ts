@@ -304,7 +304,8 @@ b           1   2 B  2026-01-01T00:00:00Z  2026-01-01T00:00:00Z
   })
 
   test('a histogram shows a period in the days of a zone', async () => {
-    const period = '--since 2026-01-02 --until 2026-01-03 -i 1d --text --time-zone'.split(' ')
+    const period =
+      '--since 2026-01-02T00:00Z --until 2026-01-03T00:00Z -i 1d --text --time-zone'.split(' ')
     const dayIn = async (zone: string): Promise<string> =>
       (await goethe(['histogram', '*', ...period, zone])).stdout
     expect(await dayIn('Europe/Berlin')).toMatch(/^2026-01-02 1 █+\n$/)

@@ -7,15 +7,12 @@ import { withLog } from '../opening/open-log.js'
 import type { Output } from '../output/output.js'
 import { valueOfText } from '../arguments/parsed-text.js'
 import { idOrTimeParser, parseSelector } from '../arguments/position.js'
-import { positionInUtc, withLocalDates } from '../arguments/zone-option.js'
-import { exitCode } from '../output/exit-code.js'
-import { Failure } from '../output/failure.js'
+import { withLocalDates } from '../arguments/zone-option.js'
 import { formatCount, formatSize } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 
 interface Options extends LogCommandOptions, HistogramOptions {
   size?: true
-  localDates?: true
 }
 
 export function histogramCommand(shell: Shell): Command {
@@ -31,19 +28,10 @@ export function histogramCommand(shell: Shell): Command {
     .option('--until <time>', 'count only events before this time', idOrTimeParser())
     .option(
       '--time-zone <zone>',
-      'the zone of the buckets, such as Europe/Berlin or -07:00 (default: UTC)',
+      'zone of the buckets and of dates without an offset, such as Europe/Berlin or -07:00 (default: UTC)',
     )
-    .option('--local-dates', 'dates without an offset are in --time-zone too (default: in UTC)')
-    .option(
-      '-f, --from <time>',
-      'like --since, but rounded down to an interval of the index',
-      idOrTimeParser(),
-    )
-    .option(
-      '-t, --to <time>',
-      'like --until, but rounded up to an interval of the index',
-      idOrTimeParser(),
-    )
+    .option('-f, --from <time>', 'the same as --since', idOrTimeParser())
+    .option('-t, --to <time>', 'the same as --until', idOrTimeParser())
     .option('--size', 'show the size of the payloads instead of the number of events')
     .action(async (topics: TopicSelector, options: Options) => {
       const { output, signal } = shell
@@ -62,9 +50,10 @@ export function histogramCommand(shell: Shell): Command {
         await output.lines(barsOf(buckets, options, output))
       })
     })
-  withLocalDates(command, ['since', 'until', 'from', 'to'], (texts) =>
-    zoneOfDates(shell, texts, command.opts<Options>()),
-  )
+  withLocalDates(command, ['since', 'until', 'from', 'to'], () => {
+    const { timeZone } = command.opts<Options>()
+    return timeZone === undefined ? undefined : new TimeZone(timeZone)
+  })
   return withManual(command, {
     details: [
       `This command is fast: it reads the time index, not the events. A bucket cannot be narrower than a
@@ -75,34 +64,12 @@ out. Weeks start on Monday. For the formats of widths and times, see docs/refere
       ['goethe histogram orders --interval 1d --since -30d', 'show the last 30 days by day'],
       ['goethe histogram orders -i 1d --time-zone Europe/Berlin', 'show the days of Berlin'],
       [
-        'goethe histogram orders --since 2019-05 --time-zone Europe/Berlin --local-dates',
+        'goethe histogram orders --since 2019-05 --time-zone Europe/Berlin',
         'show the months of Berlin from its May on',
       ],
       ["goethe histogram '*' --interval year", 'show the whole log by year'],
     ],
   })
-}
-
-/** Released scripts pass dates in UTC beside --time-zone, so the zone applies to them only on request. */
-function zoneOfDates(
-  { notes }: Shell,
-  texts: readonly string[],
-  { timeZone, localDates }: Options,
-): TimeZone | undefined {
-  if (timeZone === undefined) {
-    if (!localDates) return undefined
-    throw new Failure('--local-dates needs --time-zone', { exitCode: exitCode.wrongUsage })
-  }
-  if (texts.length === 0) return undefined
-  const zone = new TimeZone(timeZone)
-  if (localDates) return zone
-  const date = texts.find((text) => positionInUtc(text, zone) !== text)
-  if (date !== undefined) {
-    void notes.line(
-      `${date} is in UTC, because --time-zone sets only the zone of the buckets. If it is in ${timeZone}, pass --local-dates`,
-    )
-  }
-  return undefined
 }
 
 const barWidthMax = 60

@@ -6,10 +6,8 @@ import { checkLabel } from './event-label.js'
 import { exactTime } from './exact-position.js'
 import { checkUnambiguousZone } from './ambiguous-zone.js'
 
-/** The options of a histogram, with an id in place of each time. */
+/** The options of a histogram, with an id in place of each time. `since` and `until` have taken `from` and `to` in. */
 export interface ExactHistogram {
-  from?: bigint
-  to?: bigint
   since?: bigint
   until?: bigint
   interval?: BucketWidth
@@ -23,10 +21,13 @@ export function exactHistogram(
 ): ExactHistogram {
   checkOptions(options, ['from', 'to', 'since', 'until', 'interval', 'timeZone'])
   const exact: ExactHistogram = {}
-  for (const name of ['from', 'to', 'since', 'until'] as const) {
-    const time = options[name]
-    if (time !== undefined) exact[name] = exactTime(name, time, clock)
-  }
+  const idsOf = (...names: ('from' | 'to' | 'since' | 'until')[]): bigint[] =>
+    names.flatMap((name) => {
+      const time = options[name]
+      return time === undefined ? [] : [exactTime(name, time, clock)]
+    })
+  for (const id of idsOf('from', 'since')) if (id >= (exact.since ?? id)) exact.since = id
+  for (const id of idsOf('to', 'until')) if (id <= (exact.until ?? id)) exact.until = id
   const { interval, timeZone } = options
   if (interval !== undefined) {
     if (interval !== 'month' && interval !== 'year') intervalMs(interval)

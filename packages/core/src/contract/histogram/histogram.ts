@@ -32,14 +32,14 @@ export interface HistogramSource {
 /** Throws ArgumentError for wrong arguments of `histogram`. */
 export function checkHistogram(
   topics: TopicSelector,
-  { from = 0n, to = 2n ** 63n, since = 0n, until, interval, timeZone }: ExactHistogram,
+  { since = 0n, until, interval, timeZone }: ExactHistogram,
   indexIntervalMs: number,
 ): HistogramRange & { selector: CheckedSelector } {
   const intervalNs = idAt(indexIntervalMs)
-  const end = roundUp(to, intervalNs)
+  const end = roundUp(2n ** 63n, intervalNs)
   return {
     selector: checkSelector(topics),
-    from: later(roundDown(from, intervalNs), since),
+    from: since,
     to: earlier(end, until ?? end),
     intervalNs,
     ...gridOf(interval, timeZone, indexIntervalMs),

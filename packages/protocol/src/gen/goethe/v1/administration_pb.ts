@@ -238,16 +238,14 @@ export type HistogramRequest = Message<"goethe.v1.HistogramRequest"> & {
   topics?: Selector | undefined;
 
   /**
-   * Start of the range: the interval that contains this time. UNIX nanoseconds. Default: the first
-   * event.
+   * The same as `since`. If both are set, the later one applies.
    *
    * @generated from field: optional fixed64 from = 2;
    */
   from?: bigint | undefined;
 
   /**
-   * Exclusive end of the range: the first interval that starts at or after this time. UNIX
-   * nanoseconds. Default: the last event.
+   * The same as `until`. If both are set, the earlier one applies.
    *
    * @generated from field: optional fixed64 to = 3;
    */
