@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { isGoetheError } from '@goethe/core'
 import { openLog } from '@goethe/store'
 import { type Link, decodeRoll, getCheckpoint, getLink } from './format/link.js'
-import { names, numberIn } from './format/names.js'
+import { collectedFolders, names, numberIn } from './format/names.js'
 import type { Bucket } from './objects/bucket.js'
 import { noLog } from './objects/object-store.js'
 import type { BucketOptions } from './options.js'
@@ -31,8 +31,8 @@ export interface BucketDescription {
 }
 
 /**
- * Resolves with a sentence for each setting of the bucket that harms a log: versioning, object locks, and rules
- * that expire or archive objects. Rejects if the bucket cannot be listed.
+ * Resolves with a sentence for each setting of the bucket that harms a log: object locks, rules that expire or
+ * archive objects, and versioning that may keep erased events. Rejects if the bucket cannot be listed.
  */
 export function bucketWarnings(
   place: string | BucketOptions,
@@ -40,8 +40,25 @@ export function bucketWarnings(
 ): Promise<string[]> {
   return withBucket(place, call, async (bucket) => {
     await bucket.page('scratch/')
-    return bucket.warnings()
+    return [...(await versionWarnings(bucket)), ...(await bucket.warnings())]
   })
+}
+
+/** A collection deletes the lowest numbers, so the first page of a folder shows whether it has left versions. */
+async function versionWarnings({ url, versions }: Bucket): Promise<string[]> {
+  if (versions === undefined) return []
+  const hasVersioning = await versions.hasVersioning()
+  if (hasVersioning === false) return []
+  for (const folder of collectedFolders) {
+    const page = await versions.list(folder)
+    if (page === undefined) {
+      const sentence = `The bucket ${url} has versioning and refuses to list versions, so old ones may keep erased events`
+      return hasVersioning ? [sentence] : []
+    }
+    if (page.versions.some(({ name, kind }) => kind === 'old' && numberIn(name) > 0))
+      return [`The bucket ${url} has old versions of deleted objects, which may keep erased events`]
+  }
+  return []
 }
 
 /** Lists all objects of the log. */

@@ -99,7 +99,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a purge leaves the rolls',
     promise: 'A purge leaves no secret',
-    file: 'packages/bucket/src/writing/collect.ts',
+    file: 'packages/bucket/src/format/names.ts',
     before: "['checkpoints/', 'parts/', 'rolls/', 'chain/']",
     after: "['checkpoints/', 'parts/', 'chain/']",
     tests: ['packages/bucket/src/old-objects.int.test.ts'],

@@ -13,6 +13,12 @@ export const names = {
   scratch: () => `scratch/${randomUUID()}`,
 }
 
+/**
+ * The folders that a collection deletes from, in its order. Checkpoints go first, so that none lacks its parts or
+ * links. Replicas rely on that too.
+ */
+export const collectedFolders = ['checkpoints/', 'parts/', 'rolls/', 'chain/']
+
 /** True for a name that `names.scratch` may have returned. */
 export function isScratch(name: string): boolean {
   return /^scratch\/[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(name)

@@ -2,12 +2,20 @@
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
 import { backoffMs } from '@goethe/core/internal'
 import { BucketTime } from './bucket-time.js'
-import { type ListedObject, type Listing, type ObjectStore, unavailable } from './object-store.js'
+import {
+  type ListedObject,
+  type Listing,
+  type ObjectStore,
+  type VersionStore,
+  unavailable,
+} from './object-store.js'
 
 /** The pauses between these attempts take about ten seconds. */
 const attemptsMax = 8
 const pauseMsMax = 4000
 const timerMsMax = 2 ** 31 - 1
+/** So many deletions are in flight together. */
+export const deletionsMax = 16
 
 /** A suspended machine stops its monotonic clock, and the other one may be set back. */
 export type Moment = readonly [wallMs: number, elapsedMs: number]
@@ -23,6 +31,8 @@ export class BucketDamage extends GoetheError {
 export class Bucket {
   readonly url: string
   readonly clock: Clock
+  /** See `ObjectStore.versions`. */
+  readonly versions: VersionStore | undefined
   readonly #objects: ObjectStore
   readonly #time: BucketTime
   readonly #waiting = new Set<(error: GoetheError) => void>()
@@ -35,6 +45,12 @@ export class Bucket {
     this.#objects = objects
     this.clock = clock
     this.#time = new BucketTime(clock)
+    const { versions } = objects
+    this.versions = versions && {
+      hasVersioning: () => this.#retried(() => versions.hasVersioning()),
+      list: (folder, next) => this.#retried(() => versions.list(folder, next)),
+      delete: (version) => this.#retried(() => versions.delete(version)),
+    }
   }
 
   /** See `ObjectStore.onReplaced`. */
@@ -132,8 +148,8 @@ export class Bucket {
   }
 
   async delete(names: readonly string[]): Promise<void> {
-    for (let at = 0; at < names.length; at += 16) {
-      const some = names.slice(at, at + 16)
+    for (let at = 0; at < names.length; at += deletionsMax) {
+      const some = names.slice(at, at + deletionsMax)
       await Promise.all(some.map((name) => this.#retried(() => this.#objects.delete(name))))
     }
   }

@@ -11,12 +11,6 @@ interface HarmfulSetting {
 
 export const harmfulSettings: readonly HarmfulSetting[] = [
   {
-    query: 'versioning',
-    name: 'versioning',
-    harm: 'which keeps erased events in old versions',
-    isHarmful: (xml) => xml.includes('<Status>Enabled</Status>'),
-  },
-  {
     query: 'object-lock',
     name: 'object locks',
     harm: 'which can keep erased events',

@@ -16,6 +16,31 @@ export interface Listing {
   readonly now: number
 }
 
+/** One version of an object. */
+export interface ListedVersion {
+  readonly name: string
+  readonly id: string
+  /** A delete marker has no content. It hides the earlier versions of its object. */
+  readonly kind: 'current' | 'old' | 'marker'
+}
+
+export interface VersionListing {
+  /** In the order of their names. The versions of the last object may continue on the next page. */
+  readonly versions: readonly ListedVersion[]
+  /** Asks for the next page, if there is one. */
+  readonly next: string | undefined
+}
+
+/** The versions that a bucket with versioning keeps of deleted objects. */
+export interface VersionStore {
+  /** Resolves with true if versioning is enabled or suspended, and with undefined if the bucket does not tell. */
+  hasVersioning(): Promise<boolean | undefined>
+  /** Resolves with undefined if the bucket refuses to list versions. */
+  list(folder: string, next?: string): Promise<VersionListing | undefined>
+  /** Resolves with false if the bucket refuses. */
+  delete(version: ListedVersion): Promise<boolean>
+}
+
 /**
  * The objects below one prefix. Each call is one attempt. It rejects with GOETHE_UNAVAILABLE if another attempt
  * may succeed; a write may then have happened, or may still happen. A `signal` tells that nobody
@@ -26,6 +51,8 @@ export interface ObjectStore {
   readonly url: string
   /** True if listings have the time of this machine. */
   readonly lacksClock?: boolean
+  /** Absent if a deletion never leaves a version behind. */
+  readonly versions?: VersionStore
   /** The store calls this when it goes on in another place, such as a copy of its directory. */
   onReplaced?: () => void
   /** Resolves with undefined only if the bucket exists, and says that the object does not. */

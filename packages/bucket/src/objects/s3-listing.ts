@@ -1,4 +1,4 @@
-import type { ListedObject } from './object-store.js'
+import type { ListedObject, ListedVersion } from './object-store.js'
 import { elementsOf, textOf } from './s3-xml.js'
 
 /** One answer to ListObjectsV2. */
@@ -24,7 +24,43 @@ export function pageOf(xml: string): S3Page | undefined {
   }
 }
 
-/** S3 orders keys by their bytes in UTF-8. */
+/** One response to ListObjectVersions. */
+export interface S3VersionPage {
+  /** In the order of their names, which are whole keys. */
+  readonly versions: readonly ListedVersion[]
+  readonly isTruncated: boolean
+  /** These two ask for the next page. */
+  readonly nextKey: string
+  readonly nextId: string
+}
+
+/** Returns undefined if the text is no listing of versions. */
+export function versionPageOf(xml: string): S3VersionPage | undefined {
+  if (!xml.includes('</ListVersionsResult>')) return undefined
+  const versionOf = (one: string, kind: ListedVersion['kind']): ListedVersion => ({
+    name: textOf(one, 'Key'),
+    id: textOf(one, 'VersionId'),
+    kind,
+  })
+  const versions = [
+    ...elementsOf(xml, 'Version').map((one) =>
+      versionOf(one, textOf(one, 'IsLatest') === 'false' ? 'old' : 'current'),
+    ),
+    ...elementsOf(xml, 'DeleteMarker').map((one) => versionOf(one, 'marker')),
+  ]
+  return {
+    versions: versions.sort((one, other) => compareKeys(one.name, other.name)),
+    isTruncated: textOf(xml, 'IsTruncated') === 'true',
+    nextKey: textOf(xml, 'NextKeyMarker'),
+    nextId: textOf(xml, 'NextVersionIdMarker'),
+  }
+}
+
 export function follows(key: string, other: string): boolean {
-  return Buffer.compare(Buffer.from(key), Buffer.from(other)) > 0
+  return compareKeys(key, other) > 0
+}
+
+/** S3 orders keys by their bytes in UTF-8. */
+function compareKeys(key: string, other: string): number {
+  return Buffer.compare(Buffer.from(key), Buffer.from(other))
 }

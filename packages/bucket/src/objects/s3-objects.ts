@@ -3,12 +3,20 @@ import { subtle } from 'node:crypto'
 import type { Clock } from '@goethe/core'
 import aws4 from 'aws4'
 import { harmfulSettings } from './harmful-settings.js'
-import { type Listing, type ObjectStore, unavailable } from './object-store.js'
+import {
+  type ListedVersion,
+  type Listing,
+  type ObjectStore,
+  type VersionListing,
+  type VersionStore,
+  unavailable,
+} from './object-store.js'
 import { type Answer, type Request, S3Connections } from './s3-connections.js'
 import { type CredentialsSource, RenewedCredentials } from './s3-credentials.js'
-import { follows, pageOf } from './s3-listing.js'
+import { follows, pageOf, versionPageOf } from './s3-listing.js'
 import { codeOf, errorOf, notLikeS3, refusalOf } from './s3-refusals.js'
 import type { S3Server } from './s3-server.js'
+import { textOf } from './s3-xml.js'
 
 export interface S3Place {
   readonly url: string
@@ -26,10 +34,17 @@ const busyStatuses = [429, 502, 503, 504]
 
 export class S3Objects implements ObjectStore {
   readonly url: string
+  readonly versions: VersionStore = {
+    hasVersioning: () => this.#hasVersioning(),
+    list: (folder, next) => this.#listVersions(folder, next),
+    delete: (version) => this.#deleteVersion(version),
+  }
   readonly #place: S3Place
   readonly #connections: S3Connections
   readonly #credentials: RenewedCredentials
   readonly #worked = new Set<Action>()
+  /** A delete marker reveals versioning even to credentials that may not read the setting. */
+  #hasLeftMarker = false
   #isClosed = false
 
   /** The clock measures the network and the life of credentials, so it is not that of the log. */
@@ -62,6 +77,7 @@ export class S3Objects implements ObjectStore {
   async delete(name: string): Promise<void> {
     const answer = await this.#send('DELETE', this.#path(name))
     if (!this.#isMissing('delete', answer)) this.#accepted('delete', answer)
+    this.#hasLeftMarker ||= answer.headers['x-amz-delete-marker'] === 'true'
   }
 
   /** A server may send empty pages, as where it passes many deleted objects. Only their tokens lead further. */
@@ -90,13 +106,12 @@ export class S3Objects implements ObjectStore {
 
   async warnings(): Promise<string[]> {
     const warnings: string[] = []
-    const unread: string[] = []
+    const unread = (await this.#hasVersioning()) === undefined ? ['versioning'] : []
     const answers = new Map<string, Answer>()
     for (const { query, name, isHarmful, harm } of harmfulSettings) {
-      const answer = answers.get(query) ?? (await this.#send('GET', `/?${query}=`))
+      const answer = answers.get(query) ?? (await this.#setting(query))
       answers.set(query, answer)
       const { status, body } = answer
-      if (busyStatuses.includes(status)) throw errorOf(this.url, refusalOf(answer), false)
       if (!tellsSetting(answer)) unread.push(name)
       else if (status === 200 && isHarmful(body.toString(), this.#place.prefix))
         warnings.push(`The bucket ${this.url} has ${name}, ${harm}`)
@@ -112,6 +127,49 @@ export class S3Objects implements ObjectStore {
     this.#isClosed = true
     this.#credentials.close()
     this.#connections.close()
+  }
+
+  async #setting(query: string): Promise<Answer> {
+    const answer = await this.#send('GET', `/?${query}=`)
+    if (busyStatuses.includes(answer.status)) throw errorOf(this.url, refusalOf(answer), false)
+    return answer
+  }
+
+  async #hasVersioning(): Promise<boolean | undefined> {
+    if (this.#hasLeftMarker) return true
+    const answer = await this.#setting('versioning')
+    if (!tellsSetting(answer)) return undefined
+    return ['Enabled', 'Suspended'].includes(textOf(answer.body.toString(), 'Status'))
+  }
+
+  async #listVersions(folder: string, start = ''): Promise<VersionListing | undefined> {
+    const { prefix } = this.#place
+    const answer = await this.#send('GET', `/?versions=&prefix=${encode(prefix + folder)}${start}`)
+    // Servers that have no versions at all refuse in many ways.
+    const isFailure = answer.status >= 300 && !busyStatuses.includes(answer.status)
+    if (this.#hasLeftMarker ? isRefused(answer) : isFailure) return undefined
+    const xml = this.#accepted('list', answer).body.toString()
+    // A server without versions may ignore the parameter, and list the objects.
+    if (pageOf(xml) !== undefined) return undefined
+    const page = versionPageOf(xml)
+    if (page === undefined) throw unavailable(this.url, notLikeS3)
+    const { isTruncated, nextKey, nextId } = page
+    const next = `&key-marker=${encode(nextKey)}${nextId && `&version-id-marker=${encode(nextId)}`}`
+    if (isTruncated && (nextKey === '' || next === start))
+      throw unavailable(this.url, 'a listing was cut short')
+    const versions = page.versions
+      .filter(({ name }) => name.startsWith(prefix + folder))
+      .map((version) => ({ ...version, name: version.name.slice(prefix.length) }))
+    return { versions, next: isTruncated ? next : undefined }
+  }
+
+  async #deleteVersion({ name, id }: ListedVersion): Promise<boolean> {
+    const answer = await this.#send('DELETE', `${this.#path(name)}?versionId=${encode(id)}`)
+    if (answer.status === 404 && ['NoSuchKey', 'NoSuchVersion'].includes(codeOf(answer)))
+      return true
+    if (isRefused(answer)) return false
+    this.#accepted('delete', answer)
+    return true
   }
 
   #path(name: string): string {
@@ -193,6 +251,11 @@ function isFromGateway(action: Action, { status, body, headers }: Answer): boole
   if (action === 'list' || (action === 'delete' && status === 204)) return false
   // Web frameworks add a weak ETag to any answer, and S3 never does.
   return (headers.etag ?? 'W/').startsWith('W/') && headers['x-amz-request-id'] === undefined
+}
+
+/** True if the credentials lack a permission, an object is locked, or the server lacks the operation. */
+function isRefused(answer: Answer): boolean {
+  return answer.status >= 300 && ['rights', 'setup'].includes(refusalOf(answer).kind)
 }
 
 /** A gateway answers with 200 or 404 too. Only S3 sends the setting, or a code that says that there is none. */

@@ -1,6 +1,6 @@
 /** Deletes what no restore needs. Garbage stays garbage, so this is harmless also after another writer took over. */
 import { getCheckpoint } from '../format/link.js'
-import { names, numberIn } from '../format/names.js'
+import { collectedFolders, names, numberIn } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
 import { listCheckpoints, partsOf } from '../reading/checkpoints.js'
 import { deleteLeftovers } from './leftovers.js'
@@ -32,8 +32,7 @@ async function deleteBefore(
 ): Promise<number> {
   const claims = new Set([1, ...(await bucket.list('claims/')).map(({ name }) => numberIn(name))])
   let begunAt = 0
-  // Checkpoints go first, so that none lacks its parts or links. Replicas rely on that too.
-  for (const folder of ['checkpoints/', 'parts/', 'rolls/', 'chain/']) {
+  for (const folder of collectedFolders) {
     for await (const objects of bucket.pages(folder)) {
       begunAt = objects.find(({ name }) => name === names.link(1))?.time ?? begunAt
       const garbage = objects

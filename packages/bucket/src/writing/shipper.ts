@@ -72,6 +72,7 @@ export class Shipper<Position> implements LogBucket {
       onLoss: (error) => this.#mend(error),
     })
     this.#upkeep = new Upkeep(settings, chain, source, this.#uploads, this.#audit)
+    this.#upkeep.onVersionsKept = (error) => this.onError(error)
     this.#uploads.onCheckpoint = ({ time }) => {
       this.#upkeep.restorableFrom ??= time
       this.#loss = undefined

@@ -1,5 +1,5 @@
 /** Keeps restores fast and the bucket small: uploads rolls, takes checkpoints, and collects garbage. */
-import { isGoetheError } from '@goethe/core'
+import { type GoetheError, isGoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/internal'
 import { numberIn } from '../format/names.js'
 import type { BucketSettings } from '../options.js'
@@ -7,15 +7,24 @@ import { earliestTime, listCheckpoints } from '../reading/checkpoints.js'
 import type { Audit } from './audit.js'
 import type { ChainWriter } from './chain-writer.js'
 import { collect, collectLate } from './collect.js'
+import { deleteOldVersions } from './old-versions.js'
 import type { Source } from './source.js'
 import type { Uploads } from './uploads.js'
 
 /** A checkpoint that is further ahead of the bucket's clock would not grow old in time. */
 const futureMsMax = 60_000
+/**
+ * An opening may wait for a sweep, so one sweep deletes only so many old versions beyond its own garbage. Each collected
+ * link leaves a version and a marker, and rolls and parts add some.
+ */
+const backlogVersionsMax = 10_000
+const versionsPerLink = 4
 
 export class Upkeep<Position> {
   /** See `BucketStatus`. In UNIX milliseconds. */
   restorableFrom: number | undefined
+  /** Called when a collection leaves old versions behind. Uploads and restores still work. */
+  onVersionsKept: (error: GoetheError) => void = () => undefined
   readonly #settings: BucketSettings
   readonly #chain: ChainWriter
   readonly #source: Source<Position>
@@ -68,23 +77,32 @@ export class Upkeep<Position> {
       if (isOld && this.#chain.weight > 0) await this.#uploads.checkpoint()
       else await this.#checkpointIfHeavy()
       const { collected } = this.#chain
-      if (base === undefined || numberIn(base.name) <= collected)
-        return collectLate(bucket, collected)
+      if (base === undefined || numberIn(base.name) <= collected) {
+        await collectLate(bucket, collected)
+        if (collected > 0) await deleteOldVersions(bucket, collected, backlogVersionsMax)
+        return
+      }
       await this.#collect(numberIn(base.name)).catch(async (error: unknown) => {
         // Otherwise an idle log would never get an intact base.
         if (isGoetheError(error, 'GOETHE_CORRUPT') && base === newest && !this.#hasNewer(base.name))
           await this.#uploads.checkpoint()
         throw error
       })
+      const countMax = backlogVersionsMax + versionsPerLink * (numberIn(base.name) - collected)
+      const refusal = await deleteOldVersions(bucket, numberIn(base.name), countMax)
+      if (refusal !== undefined) this.onVersionsKept(refusal)
     })
   }
 
+  /** If the bucket keeps old versions, this rejects only after it has deleted all that it may. */
   purge(): Promise<void> {
     return this.#turns.run(async () => {
       await this.#audit.check('all')
       await this.#collect((await this.#uploads.checkpoint()).number)
       // Only a link tells the next writer which late uploads it must delete.
       await this.#chain.append({ kind: 'staying' })
+      const refusal = await deleteOldVersions(this.#settings.bucket, this.#chain.collected)
+      if (refusal !== undefined) throw refusal
     })
   }
 

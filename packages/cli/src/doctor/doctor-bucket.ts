@@ -76,6 +76,6 @@ function harmful(sentence: string): Finding {
   return warning(
     'bucket',
     `${escapeControls(sentence)}.`,
-    'Use a bucket without versioning, object locks, expiry rules and archive rules.',
+    'Use a bucket without object locks, expiry rules and archive rules. With versioning, allow s3:ListBucketVersions and s3:DeleteObjectVersion; goethe bucket purge then deletes old versions.',
   )
 }

@@ -27,7 +27,10 @@ export interface LogBucket {
    * bucket.
    */
   flush(): Promise<void>
-  /** Erases removed events from the bucket now. The log can then no longer be restored to an earlier time. */
+  /**
+   * Erases removed events from the bucket now. The log can then no longer be restored to an earlier time. Rejects with
+   * GOETHE_FORBIDDEN if the bucket has versioning, and refuses to list or delete old versions.
+   */
   purge(): Promise<void>
   status(): BucketStatus
 }
