@@ -3,16 +3,16 @@
  */
 import { create } from '@bufbuild/protobuf'
 import { type AbortSignalLike, ArgumentError, type GoetheError } from '@goethe/core'
-import { EtcdClient, type EtcdMethod, type EtcdOptions } from '../etcd/etcd-client.js'
+import { EtcdClient, type EtcdOptions } from '../etcd/etcd-client.js'
 import type { EtcdFailure } from '../etcd/etcd-failure.js'
+import { EtcdHistory } from '../etcd/etcd-history.js'
+import { range, transaction } from '../etcd/etcd-methods.js'
 import { etcdWatch } from '../etcd/etcd-watch.js'
 import {
   Compare_CompareResult,
   Compare_CompareTarget,
   RangeRequestSchema,
-  RangeResponseSchema,
   TxnRequestSchema,
-  TxnResponseSchema,
 } from '../gen/etcdserverpb/rpc_pb.js'
 import type { ClusterRecord } from '../record.js'
 import type { ChangeOutcome, Coordinator, VersionedRecord } from './coordinator.js'
@@ -24,34 +24,24 @@ export interface EtcdCoordinatorOptions extends EtcdOptions {
   key?: string
   /** Called with the reason when a watch is interrupted, for logs. */
   onProblem?: (error: GoetheError) => void
-}
-
-const range: EtcdMethod<typeof RangeRequestSchema, typeof RangeResponseSchema> = {
-  path: '/etcdserverpb.KV/Range',
-  request: RangeRequestSchema,
-  response: RangeResponseSchema,
-  isRepeatable: true,
-}
-
-const transaction: EtcdMethod<typeof TxnRequestSchema, typeof TxnResponseSchema> = {
-  path: '/etcdserverpb.KV/Txn',
-  request: TxnRequestSchema,
-  response: TxnResponseSchema,
-  isRepeatable: false,
+  /** Called with the reason if old revisions of the record pile up, and only an operator can compact them. */
+  onUncompacted?: (reason: string) => void
 }
 
 export class EtcdCoordinator implements Coordinator {
   readonly name = 'etcd'
   readonly #client: EtcdClient
   readonly #key: Uint8Array
+  readonly #history: EtcdHistory
   readonly #where: string
   readonly #onProblem: ((error: GoetheError) => void) | undefined
 
-  constructor({ key = 'goethe', onProblem, ...options }: EtcdCoordinatorOptions) {
+  constructor({ key = 'goethe', onProblem, onUncompacted, ...options }: EtcdCoordinatorOptions) {
     if (typeof key !== 'string' || key === '')
       throw new ArgumentError("'key' must be a non-empty string")
     this.#client = new EtcdClient(options)
     this.#key = Buffer.from(key)
+    this.#history = new EtcdHistory(this.#client, this.#key, onUncompacted)
     this.#where = `key ${JSON.stringify(key)} of etcd`
     this.#onProblem = onProblem
   }
@@ -104,6 +94,7 @@ export class EtcdCoordinator implements Coordinator {
     })
     try {
       const { succeeded, header } = await this.#client.call(transaction, request)
+      if (succeeded) void this.#history.written(header?.revision ?? 0n)
       return succeeded
         ? { outcome: 'changed', token: `${header?.revision}` }
         : { outcome: 'refused' }

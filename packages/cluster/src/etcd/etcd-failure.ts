@@ -68,6 +68,8 @@ function isStale(details: string): boolean {
 function codeOf(code: number, details: string): GoetheErrorCode {
   if (code === grpcStatus.PERMISSION_DENIED) return 'GOETHE_FORBIDDEN'
   if (code === grpcStatus.UNAUTHENTICATED || isAboutUser(details)) return 'GOETHE_UNAUTHENTICATED'
+  // The revision is compacted. The server is healthy, so the client must keep its connection.
+  if (code === grpcStatus.OUT_OF_RANGE) return 'GOETHE_INVALID_ARGUMENT'
   return 'GOETHE_UNAVAILABLE'
 }
 

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file mvccpb/kv.proto.
  */
 export const file_mvccpb_kv: GenFile = /*@__PURE__*/
-  fileDesc("Cg9tdmNjcGIva3YucHJvdG8SBm12Y2NwYiI8CghLZXlWYWx1ZRILCgNrZXkYASABKAwSFAoMbW9kX3JldmlzaW9uGAMgASgDEg0KBXZhbHVlGAUgASgMYgZwcm90bzM");
+  fileDesc("Cg9tdmNjcGIva3YucHJvdG8SBm12Y2NwYiJmCghLZXlWYWx1ZRILCgNrZXkYASABKAwSFwoPY3JlYXRlX3JldmlzaW9uGAIgASgDEhQKDG1vZF9yZXZpc2lvbhgDIAEoAxIPCgd2ZXJzaW9uGAQgASgDEg0KBXZhbHVlGAUgASgMYgZwcm90bzM");
 
 /**
  * @generated from message mvccpb.KeyValue
@@ -24,11 +24,25 @@ export type KeyValue = Message<"mvccpb.KeyValue"> & {
   key: Uint8Array;
 
   /**
+   * The revision of the store in which this key was created.
+   *
+   * @generated from field: int64 create_revision = 2;
+   */
+  createRevision: bigint;
+
+  /**
    * The revision of the store in which this key was last changed.
    *
    * @generated from field: int64 mod_revision = 3;
    */
   modRevision: bigint;
+
+  /**
+   * How often this key was written since its creation.
+   *
+   * @generated from field: int64 version = 4;
+   */
+  version: bigint;
 
   /**
    * @generated from field: bytes value = 5;
