@@ -59,6 +59,11 @@ describe.skipIf(tools === undefined).each(ways)('%s (CI fetches kubectl and helm
     ])
   })
 
+  test('a server without TLS accepts the short name of its Service', () => {
+    const { http, tls } = installed.config
+    expect(http.allowedHosts).toEqual(tls.cert === undefined ? ['goethe.weimar'] : [])
+  })
+
   test('the server finds all files in its settings, and its disk', () => {
     const { cluster, tls, data } = installed.config
     const { secretFile, tlsCa, tlsCert, tlsKey } = cluster
@@ -177,6 +182,12 @@ describe.skipIf(tools === undefined)('the chart (CI fetches kubectl and helm)', 
     },
   )
 
+  test('it keeps the allowed hosts of its values', async () => {
+    const hosts = ['--set', 'config.http.allowedHosts={a.example,b.example}']
+    const { config } = new Installation(objectsIn(await charted('goethe', ...insecure, ...hosts)))
+    expect(config.http.allowedHosts).toEqual(['goethe.weimar', 'a.example', 'b.example'])
+  })
+
   test('it creates the same objects as the manifests', async () => {
     const [theirs, ours] = await Promise.all([kustomized('base'), charted('goethe', ...insecure)])
     const made = plain(objectsIn(ours)).filter(({ kind }) => kind !== 'Secret')
@@ -288,7 +299,9 @@ function plain(objects: ReturnType<typeof objectsIn>): ReturnType<typeof objects
     'image',
   ])
   const without = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(without)
+    // Of the manifests, only the overlay that sets `insecure` has this variable.
+    if (Array.isArray(value))
+      return value.filter((item) => item?.name !== 'GOETHE_HTTP_ALLOWED_HOSTS').map(without)
     if (typeof value === 'string') return value.replace(/^(goethe-config)-[0-9a-z]{10}$/, '$1')
     if (typeof value !== 'object' || value === null) return value
     const kept = Object.entries(value).filter(([name]) => !added.has(name))

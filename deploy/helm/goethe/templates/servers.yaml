@@ -144,6 +144,13 @@ spec:
             - name: GOETHE_POSTGRES_SCHEMA
               value: {{ dig "postgres" "schema" "goethe" .Values.config | quote }}
             {{- end }}
+            {{- if not (or .Values.config.auth .Values.tls.secretName) }}
+            {{- $hosts := dig "http" "allowedHosts" list .Values.config }}
+            {{- $short := printf "%s.%s" (include "goethe.name" .) .Release.Namespace }}
+            # The server cannot tell the short name of its Service from a public host name.
+            - name: GOETHE_HTTP_ALLOWED_HOSTS
+              value: {{ list $short (join "," $hosts) | compact | join "," | quote }}
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}

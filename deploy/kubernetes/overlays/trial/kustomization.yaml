@@ -19,6 +19,12 @@ patches:
         value:
           name: GOETHE_INSECURE
           value: 'true'
+      # The server cannot tell the short name of its Service from a public host name.
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value:
+          name: GOETHE_HTTP_ALLOWED_HOSTS
+          value: goethe.$(POD_NAMESPACE)
       # A node may be all there is.
       - op: remove
         path: /spec/template/spec/affinity

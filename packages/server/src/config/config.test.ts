@@ -279,6 +279,11 @@ describe('a setting that could never have an effect is refused', () => {
       'but should be a list of origins',
     ],
     [
+      'an allowed host with a port',
+      { 'http-allowed-hosts': 'log.example.com:1338' },
+      'but should be a list of host names without a port',
+    ],
+    [
       'an origin that no web page has',
       { 'http-allowed-origins': 'ftp://example.com' },
       'but should be a list of origins',

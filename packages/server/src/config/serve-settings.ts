@@ -79,7 +79,7 @@ export function readServeSettings(settings: ServeSettings, isMounted: boolean): 
     // The log has its own limit, which need not fit into a message.
     eventBytesMax: 1,
     // The application decides for which host names it answers.
-    insecure: isMounted || undefined,
+    'http.allowedHosts': isMounted ? '*' : undefined,
   }
   return readConfig({ settings, flags })
 }

@@ -38,7 +38,7 @@ describe('web pages', () => {
   })
 
   test('can append from the same site behind a TLS proxy that keeps the Host header', async () => {
-    await using server = await startTestServer({ flags: { insecure: true } })
+    await using server = await startTestServer({ flags: { httpAllowedHosts: 'app.example.com' } })
     const headers = { host: 'app.example.com', origin }
     expect(await statusOf(server, '/v1/topics', headers)).toBe(200)
     const other = { host: 'app.example.com', origin: 'https://evil.example.com' }
@@ -66,10 +66,37 @@ describe('a server without authentication', () => {
     },
   )
 
-  test('answers to any name behind a proxy, with insecure: true', async () => {
+  test('refuses a public host name although it is insecure', async () => {
     await using server = await startTestServer({ flags: { insecure: true } })
+    for (const host of ['ads.example.net:1338', 'ads.example.net.', 'goethe.svc.example.net']) {
+      for (const path of [...paths, '/']) expect(await statusOf(server, path, { host })).toBe(403)
+    }
+  })
+
+  test('accepts the names of private networks only if it is insecure', async () => {
+    await using insecure = await startTestServer({ flags: { insecure: true } })
+    await using local = await startTestServer()
+    for (const host of [
+      'goethe:1338',
+      'shop_goethe_1',
+      'host.docker.internal',
+      'goethe.weimar.svc:1338',
+      'goethe-0.goethe-members.weimar.svc.cluster.local.:1338',
+    ]) {
+      expect(await statusOf(insecure, '/v1/topics', { host })).toBe(200)
+      expect(await statusOf(local, '/v1/topics', { host })).toBe(403)
+    }
+  })
+
+  test.each([
+    ['Log.example.com', ['log.EXAMPLE.com:8080'], ['a.log.example.com', 'example.com']],
+    ['.example.com', ['example.com', 'a.log.example.com'], ['otherexample.com']],
+    ['*', ['ads.example.net'], []],
+  ])('with the allowed host %s accepts %j, but not %j', async (allowed, accepted, refused) => {
+    await using server = await startTestServer({ flags: { httpAllowedHosts: allowed } })
     for (const path of ['/v1/topics', '/metrics']) {
-      expect(await statusOf(server, path, { host: 'goethe.example.com' })).toBe(200)
+      for (const host of accepted) expect(await statusOf(server, path, { host })).toBe(200)
+      for (const host of refused) expect(await statusOf(server, path, { host })).toBe(403)
     }
   })
 
