@@ -3,7 +3,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { type Caller, type ServableLog, createHandler } from 'goethe/server'
 
 /** The console knows neither the schemas nor the rules of accounts, so its users must not append. */
-const auditor: Caller = { name: 'auditor', grants: [{ topics: '*', rights: ['read'] }] }
+const auditor: Caller = { name: 'auditor', grants: [{ topics: { prefix: '' }, rights: ['read'] }] }
 
 const hashOf = (text: string): Buffer => createHash('sha256').update(text).digest()
 

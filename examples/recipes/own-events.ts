@@ -9,7 +9,7 @@ export async function withOwnEvents(app: Express, log: ServableLog, userOf: Logi
     authorize(request: Request) {
       const user = userOf(request)
       if (!user) return false
-      const name = `user-${user.id}` // no text that users choose: a last * would grant a prefix
+      const name = `user-${user.id}`
       return { name, grants: [{ topics: name, rights: ['read'] }] }
     },
   })

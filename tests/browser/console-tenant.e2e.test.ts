@@ -107,7 +107,10 @@ describe.skipIf(!hasChromium)('the console of a tenant', () => {
     'with %s, each page shows what the caller may see, and no request fails',
     async (given) => {
       grants = [
-        { topics: 'acme/*', rights: given.split(' ') as Caller['grants'][number]['rights'] },
+        {
+          topics: { prefix: 'acme/' },
+          rights: given.split(' ') as Caller['grants'][number]['rights'],
+        },
       ]
       const rights = given.replace('admin', 'consume')
       for (const [place, needs, shown] of places) {
@@ -121,7 +124,10 @@ describe.skipIf(!hasChromium)('the console of a tenant', () => {
   )
 
   test('a caller with several grants chooses one, and tags and live events stay within it', async () => {
-    grants = ['acme/*', 'acme/orders', 'globex/*'].map((topics) => ({ topics, rights: ['read'] }))
+    grants = [{ prefix: 'acme/' }, 'acme/orders', { prefix: 'globex/' }].map((topics) => ({
+      topics,
+      rights: ['read'],
+    }))
     await page.goto('#/scheduled')
     const choice = page.getByLabel('Topics that you may read')
     await choice.selectOption('globex/*')
@@ -140,7 +146,7 @@ describe.skipIf(!hasChromium)('the console of a tenant', () => {
   })
 
   test('a caller that may not read can move its cursor', async () => {
-    grants = [{ topics: 'globex/*', rights: ['consume'] }]
+    grants = [{ topics: { prefix: 'globex/' }, rights: ['consume'] }]
     await page.goto('#/consumers/report?of=globex%2Forders')
     await page.getByRole('button', { name: 'Move' }).click()
     await page.getByLabel('Continue at').fill('end')

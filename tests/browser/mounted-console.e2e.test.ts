@@ -14,7 +14,7 @@ import { PageServer, chromiumOptions, hasChromium } from './chromium'
 
 const sessions: Record<string, true | Caller> = {
   'session=admin': true,
-  'session=reader': { name: 'reader', grants: [{ topics: '*', rights: ['read'] }] },
+  'session=reader': { name: 'reader', grants: [{ topics: { prefix: '' }, rights: ['read'] }] },
 }
 
 describe.skipIf(!hasChromium)('the console in an application', () => {

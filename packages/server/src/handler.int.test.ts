@@ -9,6 +9,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { hasPostgres } from '../../postgres/tests-support/postgres-server.js'
 import { useDatabase } from '../../postgres/tests-support/test-database.js'
 import { mount } from '../tests-support/mounted.js'
+import type { Caller } from './auth/application-callers.js'
 import { createHandler } from './handler.js'
 import { DatabaseWatch } from './postgres/database-watch.js'
 
@@ -63,7 +64,7 @@ describe('authorize', () => {
     const authorize = vi.fn<() => any>()
     await using app = await mount(log, { authorize })
     const refusal = await (await app.ask('/v1/status')).text()
-    const grants = [{ topics: '*', rights: ['read'] }]
+    const grants = [{ topics: 'orders', rights: ['read'] }]
     const values = [
       1,
       'true',
@@ -76,8 +77,11 @@ describe('authorize', () => {
       ...[
         'admin',
         { topics: '', rights: ['read'] },
-        { topics: '*', rights: [] },
-        { topics: '*', rights: ['write'] },
+        { topics: 'orders', rights: [] },
+        { topics: 'orders', rights: ['write'] },
+        { topics: {}, rights: ['read'] },
+        { topics: { prefix: undefined }, rights: ['read'] },
+        { topics: { prefix: '', except: 'salaries' }, rights: ['read'] },
       ].map((grant) => ({ name: 'a', grants: [grant] })),
     ]
     const failing = [() => Promise.reject(new Error('secret')), () => JSON.parse('secret')]
@@ -96,6 +100,24 @@ describe('authorize', () => {
     expect((await app.ask(events, post)).status).toBe(403)
     const asked = { method: 'POST', headers: json, body: '{"topic":"orders"}' }
     expect(await (await app.ask('/v1/tickets', asked)).text()).toContain('takes no tickets')
+  })
+
+  test.each<[Caller['grants'][number]['topics'], string[] | undefined]>([
+    ['inbox-*', undefined],
+    ['*', undefined],
+    ['inbox-lotte', ['inbox-lotte']],
+    ['inbox-*-a', ['inbox-*-a']],
+    [{ prefix: 'inbox-*' }, ['inbox-*-a']],
+    [{ prefix: 'inbox-' }, ['inbox-*-a', 'inbox-lotte']],
+    [{ prefix: '' }, ['inbox-*-a', 'inbox-lotte', 'orders']],
+  ])('with the topics %j shows %j', async (topics, shown) => {
+    for (const topic of ['inbox-*-a', 'inbox-lotte']) await log.append(topic, 'a letter')
+    await using app = await mount(log, {
+      authorize: () => ({ name: 'user', grants: [{ topics, rights: ['read'] }] }),
+    })
+    const answer = await app.ask('/v1/topics')
+    const json = (await answer.json()) as { topics?: string[] }
+    expect([answer.status, json.topics]).toEqual([shown ? 200 : 403, shown])
   })
 
   test('admits a stream for five minutes', async () => {
