@@ -15,8 +15,6 @@ export const warningsProperty = {
   },
 }
 
-const earlyWarnings = new WeakMap<FastifyReply, string[]>()
-
 /**
  * Puts the warnings into the header Goethe-Warning, because not every answer is a JSON object. Returns them as the field
  * for those that are. It leaves out the warnings that the server silences.
@@ -30,34 +28,7 @@ export function warnCaller(reply: FastifyReply, ...texts: (string | undefined)[]
   // A header takes only ASCII, but the names in a warning may have any characters.
   void reply.header(
     'goethe-warning',
-    [...(earlyWarnings.get(reply) ?? []), ...warnings].map((text) =>
-      text.replaceAll(/[^ -~]/g, '?'),
-    ),
+    warnings.map((text) => text.replaceAll(/[^ -~]/g, '?')),
   )
   return { warnings }
-}
-
-/** Like `warnCaller`, for a hook. `withEarlyWarnings` later adds the warning to the JSON of the route. */
-export function warnBeforeHandler(reply: FastifyReply, text: string): void {
-  const { warnings } = warnCaller(reply, text)
-  if (warnings !== undefined) earlyWarnings.set(reply, warnings)
-}
-
-/** Edits the text of a JSON object, because parsing would round the numbers in payloads. A route's own `warnings` must come last. */
-export function withEarlyWarnings(reply: FastifyReply, json: string): string {
-  const early = earlyWarnings.get(reply)
-  if (early === undefined) return json
-  const items = JSON.stringify(early).slice(1, -1)
-  if (endsWithWarnings(json)) return `${json.slice(0, -2)},${items}]}`
-  return `${json.slice(0, -1)}${json === '{}' ? '' : ','}"warnings":[${items}]}`
-}
-
-function endsWithWarnings(json: string): boolean {
-  const start = json.lastIndexOf('"warnings":["')
-  try {
-    return start >= 0 && Object.keys(JSON.parse(`{${json.slice(start)}`) as object).length === 1
-  } catch {
-    // The field belongs to a payload.
-    return false
-  }
 }

@@ -7,7 +7,6 @@ import { addressOf } from '../limits/connections.js'
 import type { ClientCertificate, Identity } from '../identity.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
-import { withEarlyWarnings } from './answer-warning.js'
 import type { RequestSpan } from '../observe/tracing.js'
 import { keepSessionUnsaved } from './stale-session.js'
 
@@ -155,7 +154,7 @@ export function methodOf(request: FastifyRequest): string {
  * line.
  */
 export function sendJson(reply: FastifyReply, json: string | Readable): FastifyReply {
-  const body = typeof json === 'string' ? `${withEarlyWarnings(reply, json)}\n` : json
+  const body = typeof json === 'string' ? `${json}\n` : json
   return reply.type('application/json; charset=utf-8').send(body)
 }
 

@@ -13,9 +13,8 @@ beforeEach(async () => {
   return () => server[Symbol.asyncDispose]()
 })
 
-const payload = '{"cents":12345678901234567890,"warnings":["own"]}'
+const payload = '{"cents":12345678901234567890}'
 const orders = '/v1/topics/orders'
-const ignored = expect.stringContaining('[GOETHE_OPTION_IGNORED]')
 const entry = { topic: 'orders', events: [{ data: 1 }] }
 const redaction = { topics: 'orders', match: { types: ['Paid'] }, reason: 'asked' }
 const scheduled = { event: { data: 1 }, delayMs: 1e9 }
@@ -64,7 +63,7 @@ test('a request that would remove too much or lose its condition changes nothing
   ])
 })
 
-test('other misplaced options warn in the header and in the JSON', async () => {
+test('any other misplaced option of the route is refused too', async () => {
   const lastId = (await server.server.log.seek('orders', 'end'))!.id
   const rows: Row[] = [
     ['POST', `${orders}/consumers/a/take`, { max: 5 }],
@@ -76,16 +75,54 @@ test('other misplaced options warn in the header and in the JSON', async () => {
     ['POST', '/v1/append-all?producerId=p', { entries: [entry] }],
     ['PUT', `${orders}/retention?ageMs=1000`, { count: 100 }],
     ['PUT', `${orders}/scheduled/key?timeZone=UTC`, scheduled],
+    ['POST', '/v1/append-each?producerId=p', { appends: [{ entries: [entry] }] }],
+    ['POST', `${orders}/trim?before=seq:2`, { before: 'end' }],
+    ['POST', '/v1/append-all?expect=exists', { entries: [{ ...entry, expect: 'exists' }, entry] }],
   ]
   for (const row of rows) {
-    const { status, headers, json } = await server.send(...row)
-    expect([row, status, headers.get('goethe-warning'), json['warnings']]).toEqual([
-      row,
-      200,
-      ignored,
-      [ignored],
-    ])
+    const { status, text } = await server.send(...row)
+    expect([row, status, text]).toEqual([row, 400, expect.stringContaining('would ignore')])
   }
+  expect((await server.get(orders)).json).toMatchObject({ count: 2 })
+  expect(await server.server.log.cursors()).toEqual([])
+})
+
+test.each([
+  ['Goethe-Expect', 'empty'],
+  ['Goethe-Time', '2019-05-03'],
+  ['Goethe-Producer-Id', 'till-3'],
+  ['Goethe-Producer-Sequence', '1'],
+])('an append that would ignore the header %s is refused', async (name, value) => {
+  const rows: Row[] = [
+    ['POST', '/v1/append-all', { entries: [entry] }],
+    ['POST', '/v1/append-each', { appends: [{ entries: [entry] }] }],
+    ['PUT', `${orders}/scheduled/key`, scheduled],
+    ['PUT', '/v1/stream/chat', []],
+    ['POST', `${orders}/events?expect=exists&time=2020-01-01&producerId=p&producerSequence=2`, 'x'],
+  ]
+  for (const [method, path, body] of rows) {
+    const { status, text } = await server.send(method, path, body, { [name]: value })
+    expect([path, status, text]).toEqual([path, 400, expect.stringContaining(`header ${name}`)])
+  }
+})
+
+test('a removal refuses the header Goethe-Expect', async () => {
+  const { status } = await server.send('DELETE', orders, undefined, { 'goethe-expect': 'empty' })
+  expect([status, (await server.get(orders)).status]).toEqual([400, 200])
+})
+
+test('the headers of appends pass where they change nothing', async () => {
+  const exists = { 'goethe-expect': 'exists' }
+  const entries = [{ ...entry, expect: 'exists' }]
+  const answers = [
+    await server.send('POST', '/v1/append-all', { entries }, exists),
+    await server.send('POST', '/v1/append-each', { appends: [{ entries }] }, exists),
+    await server.send('POST', `${orders}/events?expect=exists`, 'x', exists),
+    await server.send('POST', `${orders}/cursors/c/begin`, {}, exists),
+    await server.get(`${orders}/events`, exists),
+    await server.send('DELETE', orders, undefined, { 'goethe-producer-id': 'till-3' }),
+  ]
+  expect(answers.map(({ status }) => status)).toEqual(answers.map(() => 200))
 })
 
 test('foreign parameters, payloads and options in both places pass in silence', async () => {
@@ -130,26 +167,13 @@ test('a deletion may carry the description of its topic', async () => {
   expect(await server.send('DELETE', `${orders}?dryRun=False`, json)).toMatchObject({ status: 200 })
 })
 
-test('the warning leaves payloads as they are', async () => {
-  const path = `${orders}/consumers/a/take?payload=json&waitMs=30000`
-  const { text, json } = await server.send('POST', path, { type: 'Paid' })
-  expect([text, json['warnings']]).toEqual([expect.stringContaining(payload), [ignored]])
-})
-
-test("the warning joins the route's own warnings", async () => {
-  const entries = [{ ...entry, time: '2019-05-03' }]
-  const { headers, json } = await server.send('POST', '/v1/append-all?fingerprint=a', { entries })
-  expect(json['warnings']).toEqual([expect.stringContaining('TIME_MOVED'), ignored])
-  expect(headers.get('goethe-warning')).toMatch(/OPTION_IGNORED.*TIME_MOVED/)
-})
-
 test.each([
-  ['{"limit":1}', ignored],
-  ['{}', undefined],
-])('a GET warns only if its body %s can have options', async (body, warning) => {
+  ['{"limit":1}', 400],
+  ['{}', 200],
+])('a GET with the body %s gets status %i', async (body, status) => {
   const sent = request(`${server.url}${orders}/events`, {
     headers: { 'content-length': body.length },
   })
   const [response] = (await once(sent.end(body), 'response')) as [IncomingMessage]
-  expect([response.resume().statusCode, response.headers['goethe-warning']]).toEqual([200, warning])
+  expect(response.resume().statusCode).toBe(status)
 })

@@ -1,15 +1,13 @@
 /**
- * Notices options that stand in the query instead of the body, or the other way round. Most parts of a request that have a
+ * Refuses options that stand where their route does not read them: in the query, the body or a header. Most parts of a request that have a
  * schema reject unknown fields. The other parts must keep ignoring them, because gateways add their own.
  */
 import { GoetheError } from '@goethe/core'
-import { warningText } from '@goethe/core/internal'
 import type { FastifyContextConfig, FastifyInstance, FastifyRequest } from 'fastify'
-import { warnBeforeHandler } from './answer-warning.js'
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** The route rejects these options instead of ignoring them, because nobody could undo the result. */
+    /** The route also refuses these options, which it may not have at all, because nobody could undo the result. */
     neverIgnores?: { names: readonly string[]; remedy: string; guesses?: Guesses }
   }
 }
@@ -23,6 +21,11 @@ interface Schema {
   properties?: Record<string, Schema>
   items?: Schema
   additionalProperties?: unknown
+}
+
+interface Schemas {
+  querystring?: Schema
+  body?: Schema
 }
 
 /** The options with which a caller may mean to remove only certain events, or none. */
@@ -49,56 +52,108 @@ export function deletion(remedy: string): FastifyContextConfig {
   return { neverIgnores: { names: narrowingOptions, remedy, guesses } }
 }
 
+/** The headers of an append to one topic, with the options that they stand for. */
+const optionsOfHeaders = Object.entries({
+  'Goethe-Expect': 'expect',
+  'Goethe-Time': 'time',
+  'Goethe-Producer-Id': 'producerId',
+  'Goethe-Producer-Sequence': 'producerSequence',
+}).map(([title, name]) => ({ title, header: title.toLowerCase(), name }))
+
+type Check = (request: FastifyRequest) => void
+
 export function checkOptionPlaces(app: FastifyInstance): void {
   app.addHook('onRoute', (route) => {
-    const { querystring, body } = (route.schema ?? {}) as { querystring?: Schema; body?: Schema }
-    const { neverIgnores, takesEvents } = route.config ?? {}
-    // Any field is valid in a body that is a payload.
-    if (querystring !== undefined && takesEvents === true) return
-    const hasBoth = querystring !== undefined && body !== undefined
-    if (hasBoth && querystring.additionalProperties === false) return
-    // The schema of a body rejects what belongs in the query, so only the query of such a route needs a check.
-    const ofQuery = hasBoth ? optionsOf(querystring) : []
-    const names = new Set([...optionsOf(body ?? querystring), ...(neverIgnores?.names ?? [])])
-    for (const name of ofQuery) names.delete(name)
-    if (names.size === 0 || route.method === 'HEAD') return
-    const takesQuery = querystring !== undefined && !hasBoth
-    const [right, wrong] = takesQuery ? ['query', 'body'] : ['body', 'query']
-
-    const optionOf = spellingsOf(neverIgnores?.names ?? [], neverIgnores?.guesses)
-
-    const check = (request: FastifyRequest): string | undefined => {
-      if (request.method === 'GET') return unreadBodyWarning(request)
-      const ignored = {
-        ...(!takesQuery && (request.query as Fields)),
-        ...(!body && withoutDescription(fieldsOf(request.body))),
-      }
-      const used = takesQuery ? request.query : body && request.body
-      const found = Object.keys(ignored).filter((given) => {
-        const name = optionOf(given)
-        return names.has(name) && !has(used, name) && !asksNothing(name, ignored[given])
-      })
-      if (found.length === 0) return undefined
-      const rejected = found.filter((name) => neverIgnores?.names.includes(optionOf(name)))
-      if (rejected.length === 0)
-        return `The server has ignored ${listOf(found)} in the ${wrong}. Pass ${hasBoth ? listOf(found) : 'the options of this route'} in the ${right}`
-      throw new GoetheError(
-        'GOETHE_INVALID_ARGUMENT',
-        `This route would ignore ${listOf(rejected)}, so the server has changed nothing. ${neverIgnores!.remedy}`,
-      )
+    if (route.method === 'HEAD') return
+    const schemas = (route.schema ?? {}) as Schemas
+    const config = route.config ?? {}
+    const checks =
+      route.method === 'GET'
+        ? [schemas.querystring && checkNoBody]
+        : [headerCheck(schemas, config), fieldCheck(schemas, config)]
+    // They run before the validation, which fills in defaults.
+    for (const check of checks) {
+      if (check === undefined) continue
+      route.preValidation = [
+        ...[route.preValidation ?? []].flat(),
+        (request, _reply, done) => {
+          check(request)
+          done()
+        },
+      ]
     }
-
-    // This runs before the validation, which fills in defaults.
-    route.preValidation = [
-      ...[route.preValidation ?? []].flat(),
-      (request, reply, done) => {
-        const message = check(request)
-        if (message !== undefined)
-          warnBeforeHandler(reply, warningText('GOETHE_OPTION_IGNORED', message))
-        done()
-      },
-    ]
   })
+}
+
+/** The server never reads the body of a GET. Some libraries always send `{}` or `null`. */
+function checkNoBody({ headers }: FastifyRequest): void {
+  if (Number(headers['content-length']) > 'null\n'.length)
+    throw refusal('the body of a GET', 'Pass its options in the query')
+}
+
+/** A client may send the same headers with all its requests, so only routes that append or remove events check them. */
+function headerCheck(
+  { querystring }: Schemas,
+  { takesEvents, neverIgnores }: FastifyContextConfig,
+): Check | undefined {
+  const options = optionsOfHeaders.filter(
+    ({ name }) => takesEvents === true || (neverIgnores !== undefined && name === 'expect'),
+  )
+  if (options.length === 0) return undefined
+  const readsHeaders = optionsOf(querystring).includes('expect')
+  return ({ headers, query, body }) => {
+    for (const { title, header, name } of options) {
+      const value = headers[header]
+      if (value === undefined) continue
+      if (!readsHeaders && !has(body, name, value))
+        throw refusal(
+          `the header ${title}`,
+          `Only POST /v1/topics/{topic}/events reads it. POST /v1/append-all takes '${name}' in its entries`,
+        )
+      if (readsHeaders && name in fieldsOf(query) && !has(query, name, value))
+        throw refusal(`the header ${title}`, `The query has another '${name}': remove one of them`)
+    }
+  }
+}
+
+function fieldCheck(
+  { querystring, body }: Schemas,
+  { takesEvents, neverIgnores }: FastifyContextConfig,
+): Check | undefined {
+  // Any field is valid in a body that is a payload.
+  if (querystring !== undefined && takesEvents === true) return undefined
+  const hasBoth = querystring !== undefined && body !== undefined
+  if (hasBoth && querystring.additionalProperties === false) return undefined
+  // The schema of a body rejects what belongs in the query, so only the query of such a route needs a check.
+  const ofQuery = hasBoth ? optionsOf(querystring) : []
+  const names = new Set([...optionsOf(body ?? querystring), ...(neverIgnores?.names ?? [])])
+  for (const name of ofQuery) names.delete(name)
+  if (names.size === 0) return undefined
+  const takesQuery = querystring !== undefined && !hasBoth
+  const optionOf = spellingsOf(neverIgnores?.names ?? [], neverIgnores?.guesses)
+
+  return (request) => {
+    const ignored = {
+      ...(!takesQuery && (request.query as Fields)),
+      ...(!body && withoutDescription(fieldsOf(request.body))),
+    }
+    const used = takesQuery ? request.query : body && request.body
+    const found = Object.entries(ignored).flatMap(([given, value]) => {
+      const name = optionOf(given)
+      return names.has(name) && !has(used, name, value) && !asksNothing(name, value) ? [given] : []
+    })
+    if (found.length === 0) return
+    throw found.some((given) => neverIgnores?.names.includes(optionOf(given)))
+      ? refusal(listOf(found), neverIgnores!.remedy)
+      : refusal(listOf(found), `Pass ${listOf(found)} only in the ${takesQuery ? 'query' : 'body'}`)
+  }
+}
+
+function refusal(ignored: string, remedy: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    `This route would ignore ${ignored}, so the server has changed nothing. ${remedy}`,
+  )
 }
 
 /**
@@ -117,18 +172,25 @@ function spellingsOf(names: readonly string[], guesses: Guesses = {}): (given: s
   }
 }
 
-/** An append to several topics has most of its options in its entries. */
+/** An append to several topics has most of its options in its entries, and a series has them in its appends. */
 function optionsOf({ properties = {} }: Schema = {}): string[] {
-  return Object.keys({ ...properties, ...properties['entries']?.items?.properties })
+  const inner = (properties['appends'] ?? properties['entries'])?.items
+  return [...Object.keys(properties), ...(inner ? optionsOf(inner) : [])]
 }
 
-function has(part: unknown, name: string): boolean {
-  const fields = fieldsOf(part)
-  if (name === 'dryRun' || name === 'ifUnused') return fields[name] === true
-  const { entries } = fields
-  return (
-    name in fields || (Array.isArray(entries) && entries.some((entry) => name in Object(entry)))
-  )
+/** True if the part that the route reads says the same, so that nothing is lost. Lists and objects are not compared. */
+function has(part: unknown, name: string, value: unknown, lists = ['appends', 'entries']): boolean {
+  const fields = Object(part) as Fields
+  const own = fields[name]
+  if (name === 'dryRun' || name === 'ifUnused') return own === true
+  if (own !== undefined)
+    return (
+      typeof own === 'object' || typeof value === 'object' || `${own as string}` === String(value)
+    )
+  const [list, ...deeper] = lists
+  const inner = list && fields[list]
+  if (Array.isArray(inner)) return inner.every((one) => has(one, name, value, deeper))
+  return deeper.length > 0 && has(part, name, value, deeper)
 }
 
 function asksNothing(name: string, value: unknown): boolean {
@@ -150,13 +212,6 @@ function fieldsOf(body: unknown): Fields {
   } catch {
     return {}
   }
-}
-
-/** The server never reads the body of a GET. Some libraries always send `{}` or `null`. */
-function unreadBodyWarning({ headers }: FastifyRequest): string | undefined {
-  return Number(headers['content-length']) > 'null\n'.length
-    ? 'The server ignores the body of a GET. Pass the options of this route in the query'
-    : undefined
 }
 
 function listOf(names: string[]): string {
