@@ -1,9 +1,13 @@
-import { warnOnce } from '@goethe/core/internal'
-import { envelopeWarning } from '@goethe/protocol/text'
-import type { Shell } from '../shell.js'
+import { envelopeProblem, isJson } from '@goethe/protocol/text'
+import { exitCode } from '../output/exit-code.js'
+import { Failure } from '../output/failure.js'
 
-/** Warns if a typed payload looks like a whole event. */
-export function warnOfEnvelope(shell: Shell, payload: Uint8Array): void {
-  const warning = envelopeWarning(payload, 'Pass only the data, with --type and --tag')
-  if (warning !== undefined) warnOnce((text) => void shell.notes.line(`goethe: ${text}`))(warning)
+/** Refuses an argument that looks like a whole event. */
+export function refuseEnvelope(text: string): void {
+  const problem = isJson(text) ? envelopeProblem(text) : undefined
+  if (problem === undefined) return
+  throw new Failure(
+    `${problem}. Pass only the data, with --type and --tag. If the whole text is your payload, pass it with --file or --whole`,
+    { exitCode: exitCode.wrongUsage },
+  )
 }

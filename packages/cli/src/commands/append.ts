@@ -28,7 +28,7 @@ import { withLog } from '../opening/open-log.js'
 import { parseCount } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
 import { wholeFile, wholeInput } from '../append/whole-payload.js'
-import { warnOfEnvelope } from '../append/envelope.js'
+import { refuseEnvelope } from '../append/envelope.js'
 
 interface Options
   extends LogCommandOptions, EventOptions, AttributeOptions, ConflictOptions, BadRowOptions {
@@ -249,6 +249,7 @@ function appendTogether(
 ): Append {
   checkWhole(topic, options)
   const attributes = attributesOfOptions(options)
+  if (attributes === undefined) for (const text of texts) refuseEnvelope(text)
   const { expect, idempotencyKey } = options
   const conditions = { expect, idempotencyKey, unless: conflictOf(options) }
   return async (log) => {
@@ -257,7 +258,6 @@ function appendTogether(
     await warnOfUnreadFiles(shell, texts, options)
     const events = payloads.map((payload) => eventToAppend(payload, attributes))
     const receipt = await log.append(topic, events, conditions)
-    if (texts.length > 0 && attributes === undefined) warnOfEnvelope(shell, payloads[0]!)
     const topics = new Set([topic])
     return { count: receipt.count, topics, first: receipt, last: receipt, late: 0 }
   }

@@ -44,8 +44,13 @@ test('the help says how a command works beside a program', async () => {
   expect((await goethe('--help')).stdout).toContain('shared: true')
 })
 
-test('a payload that looks like a whole event gets a warning, unless it has a type', async () => {
+test('an argument that looks like a whole event is refused, unless it has a type', async () => {
   const event = '{"type":"Paid","data":{"euro":12}}'
-  expect((await goethe('append', 'a', event)).stderr).toContain('GOETHE_EVENT_AS_PAYLOAD')
-  expect((await goethe('append', 'a', event, '--type', 'Forwarded')).stderr).toBe('')
+  expect(await goethe('append', 'envelopes', 'first', event)).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('--type and --tag'),
+  })
+  expect((await goethe('append', 'envelopes', event, '--type', 'Forwarded')).stderr).toBe('')
+  expect((await goethe('append', 'envelopes', '{"type":"book","title":"Faust"}')).stderr).toBe('')
+  expect((await goethe('read', 'envelopes')).stdout).not.toContain('first')
 })

@@ -2,7 +2,13 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { GoetheError, type NewEvent } from '@goethe/core'
 import { itemCosts } from '@goethe/protocol'
-import { checkJsonText, elementsOfJson, textOfBody, utf8OfBody } from '@goethe/protocol/text'
+import {
+  checkJsonText,
+  elementsOfJson,
+  envelopeProblem,
+  textOfBody,
+  utf8OfBody,
+} from '@goethe/protocol/text'
 import type { Spend } from './body-cost.js'
 import { cloudEventsOfBody } from './cloud-event-bodies.js'
 import { contentTypeOf, isStoredAsUtf8 } from './content-type.js'
@@ -19,13 +25,14 @@ const lineTypes = new Set([
 
 /**
  * Returns several events for a JSON array, JSON lines or a batch of CloudEvents, and one event for
- * any other body. `onlyData` is for CloudEvents. Throws GOETHE_INVALID_ARGUMENT.
+ * any other body. `onlyData` is for CloudEvents, and `hasLabels` says that the query has a type or tags.
+ * Throws GOETHE_INVALID_ARGUMENT.
  */
 export function eventsOfBody(
   body: Uint8Array,
   headers: IncomingHttpHeaders,
   spend: Spend,
-  onlyData = false,
+  { onlyData = false, hasLabels }: { onlyData: boolean | undefined; hasLabels: boolean },
 ): Uint8Array | NewEvent | (Uint8Array | NewEvent)[] {
   const cloudEvents = cloudEventsOfBody(body, headers, spend, onlyData)
   if (cloudEvents !== undefined) return cloudEvents
@@ -34,8 +41,19 @@ export function eventsOfBody(
   if (type === 'application/json') {
     const text = textOfBody(body, 'The body', charset)
     if (checkJsonText(text, 'The body')) return some(eventsOfList(text, spend))
+    if (!hasLabels) refuseEnvelope(text)
   }
   return isStoredAsUtf8(type) ? utf8OfBody(body, charset) : body
+}
+
+function refuseEnvelope(json: string): void {
+  const problem = envelopeProblem(json)
+  if (problem === undefined) return
+  throw new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    `${problem}. Send a list, such as [{ "type": "Paid", "tags": [], "data": {} }]. ` +
+      'If the whole body is your payload, add raw=true',
+  )
 }
 
 function eventsOfList(text: string, spend: Spend): (Uint8Array | NewEvent)[] {

@@ -2,13 +2,11 @@
  * CloudEvents to append: in the binary mode, in the structured mode, or a batch. Each gets the type,
  * tags and metadata that its attributes say.
  *
- * The payload is what has arrived: the data in the binary mode, and otherwise the whole CloudEvent. What
- * is not a valid CloudEvent is appended without attributes. With `onlyData`, the payload is always the
- * data, and the server refuses anything else than CloudEvents.
+ * The payload is what has arrived: the data in the binary mode, and otherwise the whole CloudEvent. With
+ * `onlyData`, the payload is always the data, and the server refuses anything else than CloudEvents.
  */
 import type { IncomingHttpHeaders } from 'node:http'
 import { GoetheError, type NewEvent, isGoetheError } from '@goethe/core'
-import { isBytes } from '@goethe/core/internal'
 import {
   attributesOfHeaders,
   cloudEventOfJson,
@@ -30,26 +28,24 @@ import { checkedEvent } from './event-input.js'
 
 const encoder = new TextEncoder()
 
-type Found = Uint8Array | NewEvent
-
 /** Returns undefined if the request has no CloudEvents. Throws GOETHE_INVALID_ARGUMENT. */
 export function cloudEventsOfBody(
   body: Uint8Array,
   headers: IncomingHttpHeaders,
   spend: Spend,
   onlyData: boolean,
-): Found | Found[] | undefined {
+): NewEvent | NewEvent[] | undefined {
   const { type, charset } = contentTypeOf({ headers })
   if (type === 'application/cloudevents-batch+json') {
     return eventsOfBatch(textOfBody(body, 'The body', charset), spend, onlyData)
   }
   if (type === cloudEventType) {
     const json = utf8OfBody(body, charset)
-    return eventOr(json, onlyData, () => eventOfJson(json, 'The body', onlyData))
+    return withRemedy(() => eventOfJson(json, 'The body', onlyData))
   }
   if (!onlyData && headers['ce-specversion'] === undefined) return undefined
   const data = isStoredAsUtf8(type) ? utf8OfBody(body, charset) : body
-  return eventOr(undefined, onlyData, () => {
+  return withRemedy(() => {
     const attributes = attributesOfHeaders(headers, 'The request', onlyData)
     // The charset of a body that was converted to UTF-8 is no longer true.
     const given = data === body ? attributes : new Map(attributes).set('datacontenttype', type)
@@ -57,7 +53,7 @@ export function cloudEventsOfBody(
   })
 }
 
-function eventsOfBatch(text: string, spend: Spend, onlyData: boolean): Found[] {
+function eventsOfBatch(text: string, spend: Spend, onlyData: boolean): NewEvent[] {
   if (!checkJsonText(text, 'The body')) {
     throw invalid('A batch of CloudEvents must be a JSON array')
   }
@@ -67,8 +63,8 @@ function eventsOfBatch(text: string, spend: Spend, onlyData: boolean): Found[] {
       throw invalid(`${place} is not a CloudEvent, because it is not an object`)
     }
     const json = encoder.encode(compactJson(element))
-    const event = eventOr(json, onlyData, () => eventOfJson(json, place, onlyData))
-    const { tags = [], metadata = {} } = isBytes(event) ? {} : event
+    const event = withRemedy(() => eventOfJson(json, place, onlyData))
+    const { tags = [], metadata = {} } = event
     spend(itemCosts.value * (tags.length + Object.keys(metadata).length))
     return event
   })
@@ -86,17 +82,13 @@ function eventOfJson(body: Uint8Array, place: string, onlyData: boolean): NewEve
   return checkedEvent(newEventOf(attributes, body), place)
 }
 
-/** Returns `otherwise` for what is not a valid CloudEvent, unless there must be one. */
-function eventOr<Otherwise>(
-  otherwise: Otherwise,
-  mustBeCloudEvent: boolean,
-  read: () => NewEvent,
-): NewEvent | Otherwise {
+/** Adds the way on to the error for an invalid CloudEvent. */
+function withRemedy(read: () => NewEvent): NewEvent {
   try {
     return read()
   } catch (error) {
-    if (mustBeCloudEvent || !isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')) throw error
-    return otherwise
+    if (!isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')) throw error
+    throw invalid(`${error.message}. To store the body as one plain payload, add raw=true`)
   }
 }
 

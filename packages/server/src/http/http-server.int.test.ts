@@ -84,8 +84,6 @@ describe('appending', () => {
     ['/v1/topics/a/events', `[{"payloadJson":${number}}]`, 'application/json'],
     ['/v1/topics/a/events', `{"payloadJson": ${number}}`, 'application/x-ndjson'],
     ['/v1/topics/a/events', number, 'application/json'],
-    ['/v1/topics/a/events', number, 'application/cloudevents+json'],
-    ['/v1/topics/a/events', `[ ${number} ]`, 'application/cloudevents-batch+json'],
     [
       '/v1/append-all',
       `{"entries":[{"topic":"a","events":[{"payloadJson":${number}}]}]}`,
@@ -99,20 +97,41 @@ describe('appending', () => {
     expect(text).toContain(`"payloadJson":${number}`)
   })
 
+  const required = '"specversion":"1.0","source":"/a","type":"t"'
+  const cloudEvent = `{${required},"id":"1","data":${number}}`
+
+  test.each([
+    [cloudEvent, 'application/cloudevents+json'],
+    [`[ ${cloudEvent} ]`, 'application/cloudevents-batch+json'],
+  ])('a CloudEvent keeps the digits of %s as %s', async (body, type) => {
+    await server.send('POST', '/v1/topics/a/events', body, { 'content-type': type })
+    expect(await read('a')).toMatchObject([{ payload: cloudEvent }])
+    const { text } = await server.get('/v1/topics/a/events?payload=json')
+    expect(text).toContain(`"payloadJson":${cloudEvent}`)
+  })
+
+  test('a CloudEvent in UTF-16 is stored as UTF-8 without a byte order mark', async () => {
+    const payload = `{${required},"id":"ä"}`
+    await server.send('POST', '/v1/topics/a/events', Buffer.from(`\ufeff${payload}`, 'utf16le'), {
+      'content-type': 'application/cloudevents+json',
+    })
+    expect(await read('a')).toMatchObject([{ payload }])
+  })
+
   test('a batch of CloudEvents is several events', async () => {
-    const batch = '[\n  { "id": "1", "source": "/a" },\n  { "id": "2", "source": "/a" }\n]'
+    const batch = `[\n  { "id": "1", ${required} },\n  { "id": "2", ${required} }\n]`
     const headers = { 'content-type': 'application/cloudevents-batch+json; charset=utf-8' }
     const { json } = await server.send('POST', '/v1/topics/a/events', batch, headers)
     expect(json).toMatchObject({ count: 2 })
     expect(await read('a')).toMatchObject([
-      { payload: '{"id":"1","source":"/a"}' },
-      { payload: '{"id":"2","source":"/a"}' },
+      { payload: `{"id":"1",${required}}` },
+      { payload: `{"id":"2",${required}}` },
     ])
   })
 
   test.each([
     ['a byte order mark', Buffer.from('\ufeff{"a":"ä"}'), 'application/json'],
-    ['UTF-16', Buffer.from('\ufeff{"a":"ä"}', 'utf16le'), 'application/cloudevents+json'],
+    ['UTF-16', Buffer.from('\ufeff{"a":"ä"}', 'utf16le'), 'application/json'],
     ['a charset', Buffer.from('{"a":"ä"}', 'latin1'), 'application/json; charset="ISO-8859-1"'],
   ])('JSON with %s is stored as UTF-8 without a byte order mark', async (_title, body, type) => {
     await server.send('POST', '/v1/topics/a/events', body, { 'content-type': type })

@@ -36,19 +36,27 @@ test("a period in the wrong order is refused, and 'since' and 'until' page throu
   expect(second).toEqual({ events: [expect.objectContaining({ payload: '3' })] })
 })
 
-test('an event without its list warns, unless the caller means the whole body', async () => {
-  const append = async (body: object, query = '') =>
-    (await server.send('POST', `${orders}/events${query}`, body)).json['warnings']
+test('an event without its list is refused, unless the caller means the whole body', async () => {
+  const append = async (body: object | string, query = '') =>
+    (await server.send('POST', `${orders}/events${query}`, body)).status
   const event = { type: 'Paid', tags: ['order:17'], payloadJson: { euro: 12 } }
-  expect(await append(event)).toEqual(warned('EVENT_AS_PAYLOAD'))
-  expect(await append({ type: 'Paid', data: {}, time: '2019-05-03' })).toEqual(
-    warned('EVENT_AS_PAYLOAD'),
-  )
+  expect(await append(event)).toBe(400)
+  expect(await append({ time: '2019-05-03', type: 'Paid', data: {} })).toBe(400)
+  expect(await append({ data: 'x'.repeat(100_000), tags: ['order:17'] })).toBe(400)
+  expect(await server.server.log.topics()).toEqual([])
+  expect(await append(event, '?raw=true')).toBe(200)
   expect((await server.server.log.seek('orders', 1))?.data).toEqual(event)
-  expect(await append([event])).toBeUndefined()
-  expect(await append(event, '?raw=true')).toBeUndefined()
-  expect(await append(event, '?type=Forwarded')).toBeUndefined()
-  expect(await append({ type: 'book', tags: [], title: 'Faust' })).toBeUndefined()
+  expect(await append([event])).toBe(200)
+  expect(await append(event, '?type=Forwarded')).toBe(200)
+  // A text has another content type.
+  expect(await append(JSON.stringify(event))).toBe(200)
+  for (const payload of [
+    { type: 'book', tags: [], title: 'Faust' },
+    { type: 'book' },
+    { type: 7, data: {} },
+    { data: [], metadata: { page: 1 } },
+  ])
+    expect(await append(payload)).toBe(200)
 })
 
 test('an append whose time has moved warns, whatever the name of its topic', async () => {

@@ -1,0 +1,40 @@
+/** Recognizes a payload that its sender has meant as a whole event, with a type or tags. */
+import { membersOfJson } from './json-text.js'
+
+const encodedPayloads = ['payloadJson', 'payloadBase64']
+const fields = ['type', 'tags', 'metadata', 'time', 'data', 'payload', ...encodedPayloads]
+const beginning = new RegExp(String.raw`^\s*\{\s*"(${fields.join('|')})"`)
+
+/** Ends the search in an object with more members than an event has. */
+const tooManyMembers = new Error('The object is no event')
+
+/**
+ * Says what would be lost if this text became the payload of an event without attributes. Returns undefined if it looks
+ * like any other payload. The text must be valid JSON.
+ */
+export function envelopeProblem(json: string): string | undefined {
+  const members = beginning.test(json) ? fewMembersOf(json) : undefined
+  if (members === undefined) return undefined
+  const names = [...members.keys()].filter((name) => name !== 'time')
+  const hasLabels = members.get('type')?.[0] === '"' || members.get('tags')?.[0] === '['
+  const isEnvelope =
+    names.every((name) => fields.includes(name)) &&
+    ((hasLabels && names.length > 1) || encodedPayloads.some((name) => members.has(name)))
+  if (!isEnvelope) return undefined
+  return (
+    `This JSON looks like an event with the fields ${names.join(', ')}. But all of it would become the ` +
+    'payload of an event without a type and tags, which no query finds'
+  )
+}
+
+function fewMembersOf(json: string): Map<string, string> | undefined {
+  let count = 0
+  try {
+    return membersOfJson(json, () => {
+      if (++count > fields.length) throw tooManyMembers
+    })
+  } catch (error) {
+    if (error !== tooManyMembers) throw error
+    return undefined
+  }
+}
