@@ -66,6 +66,14 @@ export function lateAnswer(url: string, deadlineMs: number): GoetheError {
   return error
 }
 
+/** Creates the error for a web page in place of a stream. A gateway may show one during an outage. */
+export function pageAnswer(url: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_UNAVAILABLE',
+    `${url} answered with a web page, but not as a Goethe server does`,
+  )
+}
+
 /** For what may take any time: a silent server is like one that cannot be reached, so others are tried. */
 export function afterSilence(error: GoetheError): GoetheError {
   if (error.code !== 'GOETHE_DEADLINE') return error
