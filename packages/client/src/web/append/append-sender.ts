@@ -13,6 +13,7 @@ import {
   producerResultsMax,
   rejectionAtCaller,
 } from '@goethe/core/internal'
+import { neverSent } from '../../append/append-errors.js'
 import { ProducerPool } from '../../append/producer-pool.js'
 import type { Requests } from '../requests.js'
 import { uniqueName } from '../unique-name.js'
@@ -127,6 +128,7 @@ export class AppendSender {
     this.#isScheduled = true
     void Promise.resolve().then(() => {
       this.#isScheduled = false
+      this.#rejectExpired()
       while (this.#inFlight < requestsMax && !this.#requests.gate.closed) {
         const calls = this.#take()
         if (calls.length === 0) break
@@ -134,6 +136,17 @@ export class AppendSender {
       }
       this.#noteIdle()
     })
+  }
+
+  /** An expired append must not join a batch, whose other appends would share its deadline. */
+  #rejectExpired(): void {
+    const nowMs = this.#requests.options.nowMs()
+    const live = this.#waiting.findIndex(({ deadline }) => deadline > nowMs)
+    if (live === 0) return
+    for (const call of this.#waiting.splice(0, live === -1 ? Infinity : live)) {
+      this.#listening.get(call)?.()
+      call.reject(neverSent(undefined))
+    }
   }
 
   /** Removes and returns the next appends that may go together. */

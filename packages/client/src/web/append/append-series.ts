@@ -41,7 +41,7 @@ export class AppendSeries {
   /** Resolves when all callers have their results. */
   async send(series: readonly BatchAttempts[]): Promise<void> {
     let left = [...series]
-    while (left.length > 0) {
+    while ((left = left.filter((one) => !one.expires())).length > 0) {
       if (left.length > 1 && this.checkRoute()) left = await this.#sendTogether(left)
       else await left.shift()!.sendAlone()
     }
@@ -52,7 +52,7 @@ export class AppendSeries {
     const { url } = this.#requests
     let results: Result[]
     try {
-      results = await this.#request(series, series[0]!.batch.deadline)
+      results = await this.#request(series, series[0]!.cutOffMs)
     } catch (failure) {
       this.#pause()
       const left: BatchAttempts[] = []

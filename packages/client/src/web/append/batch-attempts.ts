@@ -4,6 +4,7 @@ import {
   harmless,
   isOfAllAttempts,
   isProducerForgotten,
+  neverSent,
   noAnswerInTime,
   unknownOutcome,
 } from '../../append/append-errors.js'
@@ -21,6 +22,12 @@ const ofSome: ReadonlySet<string> = new Set([
   'GOETHE_INVALID_ARGUMENT',
   'GOETHE_TIME_IN_FUTURE',
 ])
+
+/**
+ * A request gets this long for its response, even just before its deadline. If the client cut it off at once and sent
+ * the next one, the server could store both, in the wrong order.
+ */
+const responseMsMin = 5000
 
 export class BatchAttempts {
   readonly batch: Batch
@@ -43,9 +50,26 @@ export class BatchAttempts {
     return (producer ?? idempotency) !== undefined || !this.#mayBeStored
   }
 
+  /** When a request that goes out now is cut off. */
+  get cutOffMs(): number {
+    const { nowMs, deadlineMs } = this.#requests.options
+    return Math.max(this.batch.deadline, nowMs() + Math.min(responseMsMin, deadlineMs))
+  }
+
+  /** Rejects the appends if their deadline has passed. Returns true in that case. */
+  expires(): boolean {
+    if (this.#requests.options.nowMs() < this.batch.deadline) return false
+    this.#done?.(this.#mayBeStored ? 'unknown' : 'refused')
+    const reason = this.#mayBeStored ? noAnswerInTime(undefined) : neverSent(undefined)
+    for (const { reject } of this.batch.calls) reject(reason)
+    return true
+  }
+
   /** Repeats a request of its own until the outcome is certain, or the deadline has passed. */
   async sendAlone(): Promise<void> {
-    const { request, deadline } = this.batch
+    if (this.expires()) return
+    const { request } = this.batch
+    const deadline = this.cutOffMs
     for (;;) {
       try {
         type Answer = { receipts: ReceiptJson[] } | ReceiptJson
