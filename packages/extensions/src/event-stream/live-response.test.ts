@@ -1,6 +1,7 @@
 import { EventLog } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
-import { beforeEach, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { type LiveOptions, type LiveRequest, liveResponse } from './index.js'
 
 let log: EventLog
@@ -54,7 +55,56 @@ it('resumes after a low id if the log has such ids', async () => {
   await log.close()
   log = await EventLog.open(new MemoryLevel())
   await log.append('orders', ['one', 'two'], { time: 1_700_000_000_001n })
-  expect(await received(requestOf('?from=after:1700000000001'))).toEqual(['two', 'new'])
+  const request = requestOf('?from=after:1700000000001')
+  expect(await received(request, { from: 'start' })).toEqual(['two', 'new'])
+})
+
+describe('a page that names an old position', () => {
+  const minuteMs = 60_000
+  let oldId: bigint
+
+  beforeEach(async () => {
+    await log.close()
+    const clock = manualClock()
+    log = await EventLog.open(new MemoryLevel(), { clock })
+    oldId = (await log.append('orders', ['old', 'secret'])).firstId
+    clock.advance(2 * minuteMs)
+    await log.append('orders', { type: 'Placed', payload: 'recent' })
+    clock.advance(59 * minuteMs)
+  })
+
+  it('is told to reload if it has missed an event of more than an hour ago', async () => {
+    const headers = { 'last-event-id': String(oldId) }
+    for (const request of [requestOf('?from=after:0'), requestOf('', headers)]) {
+      const text = await (await liveResponse(log, 'orders', request)).text()
+      expect(text).toMatch(/^event: reload\ndata: .+\nretry: \d+\n\n$/)
+    }
+  })
+
+  it('resumes if it has missed only recent events', async () => {
+    expect(await received(requestOf(`?from=after:${oldId + 1n}`))).toEqual(['recent', 'new'])
+  })
+
+  it('resumes if the old events do not match', async () => {
+    const match = { types: ['Placed'] }
+    expect(await received(requestOf('?from=after:0'), { match })).toEqual(['recent', 'new'])
+  })
+
+  it('resumes anywhere if the history is public', async () => {
+    const request = requestOf(`?from=after:${oldId}`)
+    expect(await received(request, { from: 'start' })).toEqual(['secret', 'recent', 'new'])
+  })
+
+  it('gets a broken stream and no event if the age cannot be checked', async () => {
+    const read = log.read.bind(log)
+    vi.spyOn(log, 'read')
+      .mockImplementationOnce(read)
+      .mockImplementationOnce(() => {
+        throw new Error('The disk has failed')
+      })
+    const response = await liveResponse(log, 'orders', requestOf('?from=after:0'))
+    await expect(response.text()).rejects.toThrow('The disk has failed')
+  })
 })
 
 it('rejects wrong topics, whatever the position', async () => {

@@ -10,7 +10,10 @@ import {
 } from './to-event-stream.js'
 
 export interface LiveOptions extends Pick<EventStreamOptions, 'heartbeatMs'> {
-  /** Where a new page begins. It does not keep a page from asking for earlier events. Default: 'end'. */
+  /**
+   * Where a new page begins. With 'end', a page can resume only within the last hour. With 'start', any page can get
+   * the whole history. Default: 'end'.
+   */
   from?: 'start' | 'end' | undefined
   /** Sends only the events that match. Default: all events. */
   match?: ReadOptions['match']
@@ -27,6 +30,13 @@ export interface LiveLog {
 /** Lower ids are in early 1970. A log may take such a number for a sequence, or for a time in the wrong unit. */
 const usualIdMin = 10n ** 16n
 
+/** Any visitor can name any position, so this is the history that all of them can read. */
+const resumableSince = '-1h'
+
+/** It has data, because a browser ignores a message without. A page that does not listen for it asks rarely. */
+const reloadMessage =
+  'event: reload\ndata: "The page has missed events that are older than an hour"\nretry: 60000\n\n'
+
 /** How long a browser waits before it reconnects. */
 const retryMs = 1000
 
@@ -36,7 +46,8 @@ const idleRetryMs = 10_000
 /**
  * Returns a response that sends the events of these topics to an `EventSource`. It resumes after the id in the header
  * `Last-Event-ID`, or else in the query `from=after:ID`, and has status 400 if that is invalid. Its first message has
- * the type `position`, and gives the page an id before any event arrives.
+ * the type `position`, and gives the page an id before any event arrives. Unless `from` is 'start', a page that has
+ * missed an event of more than an hour ago gets only a message of the type `reload`.
  */
 export async function liveResponse(
   log: LiveLog,
@@ -70,7 +81,13 @@ export async function liveResponse(
     // Firefox ignores an id without data. The type keeps this message from `onmessage`.
     position = `id: ${after}\nevent: position\ndata: "${after}"\n`
     if (signal?.aborted !== true) {
-      const events = log.read(topics, { from: { after }, match, follow: true, signal })
+      const isLimited = resumeId !== undefined && from !== 'start'
+      const missed = isLimited && (await missedOldEvents(log, topics, after, { match, signal }))
+      if (missed === true) return new Response(reloadMessage, { headers })
+      const events =
+        missed === false
+          ? log.read(topics, { from: { after }, match, follow: true, signal })
+          : missed
       const head = `${position}retry: ${retryMs}\n\n`
       return new Response(streamOf(head, events, heartbeatMs), { headers })
     }
@@ -93,16 +110,53 @@ async function refusalOf(
 ): Promise<string | undefined> {
   if (after === 0n || after >= usualIdMin || signal?.aborted === true) return undefined
   // Wrong topics are the program's mistake, and throw here.
-  const batches = log.read(topics, { from: { after }, limit: 1, signal }).batches()
+  const events = log.read(topics, { from: { after }, limit: 1, signal })
   try {
-    await batches.next()
-    await batches.return?.()
+    await firstIdOf(events)
   } catch (error) {
     // The live read reports all other errors.
     if (error instanceof ArgumentError || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT'))
       return error.message
   }
   return undefined
+}
+
+/**
+ * True if the first event after this id is too old to resume at. The id itself says nothing, because it is old in any
+ * quiet topic. The log's clock decides. If a read fails, this returns events that fail in the same way: the browser
+ * reconnects after a broken stream, but not after an error status.
+ */
+async function missedOldEvents(
+  log: LiveLog,
+  topics: ReadTopics,
+  after: bigint,
+  options: Pick<ReadOptions, 'match' | 'signal'>,
+): Promise<boolean | EventBatches> {
+  // Wrong topics are the program's mistake, and throw here.
+  const missed = log.read(topics, { from: { after }, limit: 1, ...options })
+  try {
+    const missedId = await firstIdOf(missed)
+    if (missedId === undefined) return false
+    const recentId = await firstIdOf(
+      log.read(topics, { since: resumableSince, limit: 1, ...options }),
+    )
+    return recentId === undefined || missedId < recentId
+  } catch (error) {
+    return failingWith(error)
+  }
+}
+
+async function firstIdOf(events: EventBatches): Promise<bigint | undefined> {
+  for await (const [first] of events.batches()) if (first !== undefined) return first.id
+  return undefined
+}
+
+function failingWith(error: unknown): EventBatches {
+  const batches: ReturnType<EventBatches['batches']> = {
+    next: () => Promise.reject(error as Error),
+    [Symbol.asyncIterator]: () => batches,
+  }
+  return { batches: () => batches }
 }
 
 function checkLiveOptions(options: LiveOptions): LiveOptions {
