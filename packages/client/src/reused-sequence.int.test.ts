@@ -1,39 +1,34 @@
-import { expect, test } from 'vitest'
-import { printedBy } from '../../core/conformance/printed-warnings.js'
+import { isNamedByProgram } from '@goethe/core/internal'
+import { expect, test, vi } from 'vitest'
 import { startTestServer } from '../../server/tests-support/test-server.js'
+import { ProducerPool } from './append/producer-pool.js'
 import { connect } from './index.js'
 import { connect as connectWeb } from './web/index.js'
 
-const code = 'GOETHE_SEQUENCE_REUSED'
-
-test.each(['gRPC', 'web'])('the %s client warns of a reused sequence, once', async (id) => {
+test.each(['gRPC', 'web'])('a log recognizes the own producers of the %s client', async (kind) => {
   await using served = await startTestServer()
-  const { log, addresses } = served.server
+  const { port } = served.server.addresses.grpc
   await using client =
-    id === 'web' ? connectWeb(served.url) : connect(`goethe://127.0.0.1:${addresses.grpc.port}`)
-  const producer = { id, sequence: 1 }
-  await log.append('orders', 'a', { producer })
-  const printed = (writer: typeof log | typeof client) =>
-    printedBy(async () => void (await writer.append('orders', ['a', 'b'], { producer })))
-  // The server gives its own warning first, so the next one comes from the client.
-  expect([await printed(log), await printed(client), await printed(client)]).toEqual([
-    [code],
-    [code],
-    [],
-  ])
+    kind === 'web' ? connectWeb(served.url) : connect(`goethe://127.0.0.1:${port}`)
+  using assign = vi.spyOn(ProducerPool.prototype, 'assign')
+  await client.append('orders', 'a')
+  await client.appendAll(
+    Array.from({ length: 70 }, () => ({ topic: 'orders', payloads: 'b', expect: 'exists' })),
+  )
+  const producers = assign.mock.calls
+    .flatMap(([{ part }]) => [part, ...(part.also ?? [])])
+    .map(({ producer }) => producer!)
+  expect(new Set(producers.map(({ id }) => id)).size).toBeGreaterThan(1)
+  expect(producers.filter(isNamedByProgram)).toEqual([])
 })
 
-test('HTTP responses warn of a reused sequence', async () => {
+test('HTTP answers a reused sequence with 409, and a retry with its receipt', async () => {
   await using served = await startTestServer()
-  const warningsOf = async (path: string, body: unknown) =>
-    (await served.send('POST', path, body)).json['warnings']
   const path = '/v1/topics/orders/events?producerId=p&producerSequence=1'
-  expect([await warningsOf(path, 'Faust'), await warningsOf(path, 'Faust')]).toEqual([
-    undefined,
-    undefined,
-  ])
-  const events = [{ data: 1 }, { data: 2 }]
-  const entries = [{ topic: 'orders', events, producerId: 'p', producerSequence: 1 }]
-  expect(await warningsOf(path, events)).toEqual([expect.stringContaining(code)])
-  expect(await warningsOf('/v1/append-all', { entries })).toEqual([expect.stringContaining(code)])
+  await served.send('POST', path, 'Faust')
+  expect((await served.send('POST', path, 'Faust')).json).toMatchObject({ repeated: true })
+  const refusal = { status: 409, json: { code: 'GOETHE_PRODUCER_SEQUENCE' } }
+  expect(await served.send('POST', path, 'Egmont')).toMatchObject(refusal)
+  const entries = [{ topic: 'orders', events: [{ data: 1 }], producerId: 'p', producerSequence: 1 }]
+  expect(await served.send('POST', '/v1/append-all', { entries })).toMatchObject(refusal)
 })

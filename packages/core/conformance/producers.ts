@@ -1,5 +1,5 @@
+import type { NewEvent, Receipt } from '../src/contract/api/append-api.js'
 import { assertEqual, assertRejects } from './assert.js'
-import { printedBy } from './printed-warnings.js'
 import type { Suite } from './suite.js'
 import { eventsOf, numbered, payload, range, texts } from './support.js'
 
@@ -13,7 +13,6 @@ export function producerTests({ group, test }: Suite): void {
       await log.append('orders', payload('other'))
       const again = await log.append('orders', numbered('o', 3), { producer })
       assertEqual(again, { ...first, repeated: true })
-      assertEqual(await log.append('orders', payload('fewer'), { producer }), again)
       assertEqual(texts(await eventsOf(log, 'orders')), ['o1', 'o2', 'o3', 'other'])
     })
 
@@ -34,11 +33,9 @@ export function producerTests({ group, test }: Suite): void {
     })
 
     for (const method of ['append', 'appendAll']) {
-      test(`${method} warns if it repeats a sequence with another count`, async ({ log }) => {
-        // Clients warn once in a process for each producer.
-        const producer = { id: `p-${(await log.append('ids', 'a')).lastId}-${method}`, sequence: 1 }
-        const send = async (count: number): Promise<void> => {
-          const payloads = numbered('o', count)
+      test(`${method} refuses other events under a known sequence`, async ({ log }) => {
+        const producer = { id: 'p', sequence: 1 }
+        const send = async (...payloads: NewEvent[]): Promise<Receipt> => {
           const other = { topic: 'other', payloads: 'a', producer }
           const call =
             method === 'append'
@@ -46,15 +43,65 @@ export function producerTests({ group, test }: Suite): void {
               : log.appendAll([other, { topic: 'orders', payloads, producer }])
           // A caller may reuse its list at once.
           payloads.length = 0
-          await call
+          return [await call].flat().at(-1)!
         }
-        await send(2)
-        assertEqual(await printedBy(() => send(2)), [])
-        // A server in this process warns too.
-        assertEqual([...new Set(await printedBy(() => send(3)))], ['GOETHE_SEQUENCE_REUSED'])
-        assertEqual(texts(await eventsOf(log, 'orders')), ['o1', 'o2'])
+        const one = { payload: 'Faust' }
+        const two = { type: 'Sold', tags: ['a', 'b'], payload: 'Tasso', metadata: { trace: 1 } }
+        const first = await send(one, two)
+        for (const events of [
+          [one],
+          [one, two, two],
+          [one, { ...two, payload: 'Tassa' }],
+          [one, { ...two, type: 'Lent' }],
+          [one, { ...two, tags: ['a'] }],
+          [one, { ...two, tags: ['a', 'c'] }],
+        ])
+          await assertRejects('GOETHE_PRODUCER_SEQUENCE', send(...events))
+        const again = await send(one, { ...two, tags: ['b', 'a'], metadata: { trace: 2 } })
+        assertEqual(again, { ...first, repeated: true })
+        assertEqual(texts(await eventsOf(log, 'orders')), ['Faust', 'Tasso'])
       })
     }
+
+    test('a repetition is compared with what trims and redactions have left', async ({ log }) => {
+      const send = (...names: string[]): Promise<Receipt> =>
+        log.append(
+          'orders',
+          names.map((name) => ({ payload: name, tags: [name] })),
+          { producer: { id: 'p', sequence: 1 } },
+        )
+      await send('a', 'b', 'c')
+      await log.trim('orders', { before: 2 })
+      await log.redact('orders', { match: { tags: ['b'] }, reason: 'asked' })
+      assertEqual((await send('a', 'b', 'c')).repeated, true)
+      await assertRejects('GOETHE_PRODUCER_SEQUENCE', send('a', 'b', 'd'))
+      await log.trim('orders', { before: 4 })
+      await assertRejects('GOETHE_PRODUCER_SEQUENCE', send('a', 'b'))
+    })
+
+    test(
+      'closing waits for the comparison of a repetition',
+      { needs: ['reopen'] },
+      async (subject) => {
+        const producer = { id: 'p', sequence: 1 }
+        await subject.log.append('orders', 'a', { producer })
+        await subject.reopen()
+        const outcomes = Promise.allSettled([
+          subject.log.append('orders', 'a', { producer }),
+          subject.log.appendAll([{ topic: 'orders', payloads: 'a', producer }]),
+        ])
+        const other = assertRejects(
+          'GOETHE_PRODUCER_SEQUENCE',
+          subject.log.append('orders', 'b', { producer }),
+        )
+        await subject.reopen()
+        await other
+        assertEqual(
+          (await outcomes).map(({ status }) => status),
+          ['fulfilled', 'fulfilled'],
+        )
+      },
+    )
 
     test('the first sequence of a producer may be any', async ({ log }) => {
       await log.append('orders', payload('a'), { producer: { id: 'p', sequence: 0 } })
@@ -87,7 +134,7 @@ export function producerTests({ group, test }: Suite): void {
         await log.append('orders', payload(`${sequence}`), { producer: { id: 'p', sequence } })
       }
       const repeat = (sequence: number): ReturnType<typeof log.append> => {
-        return log.append('orders', payload('again'), { producer: { id: 'p', sequence } })
+        return log.append('orders', payload(`${sequence}`), { producer: { id: 'p', sequence } })
       }
       assertEqual((await repeat(2)).firstSequence, 2)
       await assertRejects('GOETHE_PRODUCER_SEQUENCE', repeat(1))

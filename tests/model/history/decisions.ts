@@ -11,6 +11,9 @@ export interface Entry extends AppendConditions, IdempotencyOptions {
   payloads: readonly Content[]
 }
 
+/** Has the form of a client's own producer. The log does not compare its repetitions, which have new events here. */
+export const clientProducer = '1-2-3-4.0'
+
 /** Checks the conditions of a stored append against the events that stand before it. */
 export function judgeStored(history: History, { entries, firstEvents, span }: Append): void {
   const promise = 'A condition is true at its place'
@@ -65,10 +68,11 @@ export function judgeNotStored(
     const same = produced.find(({ sequence }) => sequence === entry.producer!.sequence)
     if (typeof answer !== 'string') {
       const { firstId, count } = answer[at]!
-      return firstId === same?.first.id && count === same.count
+      if (firstId !== same?.first.id || count !== same.count) return false
+      return entry.producer!.id === clientProducer || count === entry.payloads.length
     }
-    // The log refuses an `appendAll` that repeats only some of its entries.
-    if (same !== undefined) return entries.length > 1
+    // The log refuses an `appendAll` that repeats only some of its entries, and other events under a known sequence.
+    if (same !== undefined) return entries.length > 1 || entry.producer!.id !== clientProducer
     return produced.length > 0 && produced[0]!.sequence + 1 !== entry.producer!.sequence
   }
   const hasReason = entries.map((entry, at) =>

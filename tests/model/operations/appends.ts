@@ -10,7 +10,13 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import { check, checkEqual } from '../check.js'
-import { type Entry, judgeNotStored, judgeStored, judgeTurn } from '../history/decisions.js'
+import {
+  type Entry,
+  clientProducer,
+  judgeNotStored,
+  judgeStored,
+  judgeTurn,
+} from '../history/decisions.js'
 import type { Append } from '../history/history.js'
 import { isAnsweredByKey, judgeKeyStored } from '../history/keys.js'
 import { secretLength } from '../history/stored-event.js'
@@ -109,7 +115,7 @@ export function entryFor(world: World, topic: string, hasProducer: boolean): Ent
     }
   }
   if (hasProducer) {
-    const id = random.pick(['p', 'p', 'q'])
+    const id = random.pick([clientProducer, clientProducer, 'q'])
     const last = calls
       .flatMap(({ entries }): readonly Entry[] => entries)
       .findLast((one) => one.topic === topic && one.producer?.id === id)

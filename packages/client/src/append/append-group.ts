@@ -5,7 +5,6 @@ import {
   type EventAttributes,
   type ScheduleChanges,
   bytesOfChanges,
-  warnOfReusedSequence,
 } from '@goethe/core/internal'
 import type { SentAppend, StreamedAppend, StreamedReceipt } from '@goethe/protocol'
 import { asThrown } from '../connection/failures.js'
@@ -189,8 +188,6 @@ export class Group {
       const member = this.#members[0]!
       if (!this.#release(member)) return
       const repeated = receipt.repeated && member.ownProducer
-      if (repeated)
-        warnOfReusedSequence([this.part, ...(this.part.also ?? [])], [receipt, ...(also ?? [])])
       const { count } = receipt
       member.resolve(
         also === undefined

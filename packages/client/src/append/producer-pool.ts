@@ -29,7 +29,7 @@ export class ProducerPool {
   readonly #free: PooledProducer[] = []
   #made = 0
 
-  /** `name` is the prefix for the names of the producers. */
+  /** `name` is the prefix for the names of the producers. A log recognizes their form with `isNamedByProgram`. */
   constructor(name: string) {
     this.#name = name
   }

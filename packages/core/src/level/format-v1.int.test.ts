@@ -74,7 +74,7 @@ it('reads all of a log of format version 1, and appends to it', async () => {
   ).toEqual([0, 1, 2, 3, 4].map((n) => [start.getTime() + n * hour, 1]))
 
   const one = new Uint8Array([1])
-  const again = await log.append('produced', one, { producer: { id: 'producer', sequence: 7 } })
+  const again = await log.append('produced', 'first', { producer: { id: 'producer', sequence: 7 } })
   expect(again).toMatchObject({ repeated: true, firstSequence: 1 })
   const next = await log.append('trimmed', one, { producer: { id: 'producer', sequence: 8 } })
   expect(next.firstSequence).toBe(4)

@@ -7,6 +7,7 @@ import type { StoreLoss } from './store/store-watch.js'
 export class LogLifecycle {
   readonly #parts: LogParts
   readonly #onClose: () => void
+  readonly #appends = new Set<Promise<unknown>>()
   #hasUpkeep = false
   #closing: Promise<void> | undefined
   #cleanUp: Promise<void> | undefined
@@ -59,6 +60,16 @@ export class LogLifecycle {
     if (this.#hasUpkeep && this.#parts.format.has('schedules')) this.#parts.dueTimer.start()
   }
 
+  /** Makes closing wait for an append that still reads after its commit. */
+  async finish<Result>(append: Promise<Result>): Promise<Result> {
+    this.#appends.add(append)
+    try {
+      return await append
+    } finally {
+      this.#appends.delete(append)
+    }
+  }
+
   close(): Promise<void> {
     return (this.#closing ??= this.#close())
   }
@@ -94,6 +105,7 @@ export class LogLifecycle {
     await this.#parts.cursors.queued()
     await this.#parts.erasures.close()
     await committer.close(closedError)
+    await Promise.allSettled(this.#appends)
     recent.close(closedError())
     await space.close()
     this.#parts.removals.close()

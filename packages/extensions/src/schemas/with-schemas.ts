@@ -1,11 +1,11 @@
 import {
   ArgumentError,
+  type AppendOptions,
   type BasicLogApi,
   type DisposableReader,
   LogEvent,
   type NewEvent,
   type Payload,
-  type TimeInput,
 } from '@goethe/core'
 import {
   type SchemaHooks,
@@ -13,6 +13,7 @@ import {
   checkedEventKey,
   checkedNewEventKey,
   describeValue,
+  isNamedByProgram,
   uncheckedKey,
 } from '@goethe/core/internal'
 import { mapEvents } from '../new-events.js'
@@ -26,6 +27,7 @@ import { CheckedEvent } from './checked-event.js'
 import { checkedNewEvent } from './checked-new-event.js'
 import { type SchemaDefinition, type TypeSchemas, schemasOf } from './event-schema.js'
 import { mappedReader } from './mapped-reader.js'
+import { withProducerDigest } from './producer-digest.js'
 import type { EventSchemas, SchemaLog, SchemaOptions, WithTypedTags } from './schema-log.js'
 import type { CheckedData, StoredForm } from './stored-form.js'
 import { StoredInput } from './stored-input.js'
@@ -108,11 +110,16 @@ export function withSchemas<
 
 function checkedAppends(log: Appends, check: Check): Appends {
   const checkIn =
-    (topic: string, time?: TimeInput) => (event: Payload | NewEvent, ownTopic?: string) =>
-      check(event, ownTopic ?? topic, time)
+    (topic: string, conditions: Pick<AppendOptions, 'time' | 'producer'> | undefined) =>
+    (event: Payload | NewEvent, ownTopic?: string) => {
+      const checked = check(event, ownTopic ?? topic, conditions?.time)
+      return isNamedByProgram(conditions?.producer ?? undefined)
+        ? withProducerDigest(event, checked)
+        : checked
+    }
   return {
     async append(topic, events, options) {
-      const checkedOne = checkIn(topic, options?.time)
+      const checkedOne = checkIn(topic, options)
       const [payloads, own] = [mapEvents(events, checkedOne), mapScheduled(options, checkedOne)]
       if (own?.idempotencyKey === undefined) return log.append(topic, payloads, own)
       const given = {
@@ -125,9 +132,7 @@ function checkedAppends(log: Appends, check: Check): Appends {
     },
     schedule: async (topic, event, options) => log.schedule(topic, check(event, topic), options),
     async appendAll(entries, options) {
-      const checkedEntries = entries.map((entry) =>
-        mapEntry(entry, checkIn(entry?.topic, entry?.time)),
-      )
+      const checkedEntries = entries.map((entry) => mapEntry(entry, checkIn(entry?.topic, entry)))
       if (options?.idempotencyKey === undefined) return log.appendAll(checkedEntries, options)
       return log.appendAll(checkedEntries, withGivenContent(options, entries))
     },

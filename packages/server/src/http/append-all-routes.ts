@@ -3,10 +3,9 @@ import {
   type AppendEntry,
   GoetheError,
   type IdempotencyOptions,
-  type Receipt,
   type UnscheduleEntry,
 } from '@goethe/core'
-import { movedTimeWarning, reusedSequenceWarning } from '@goethe/core/internal'
+import { movedTimeWarning } from '@goethe/core/internal'
 import type { FastifyInstance } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import { noteError } from './answer-errors.js'
@@ -66,7 +65,7 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
         fingerprint: request.body.fingerprint,
         signal: request.call.gone,
       })
-      const warned = warnCaller(reply, ...warningsOf(entries, receipts))
+      const warned = warnCaller(reply, movedTimeWarning(entries, receipts))
       return sendJson(reply, JSON.stringify({ receipts: receipts.map(receiptJson), ...warned }))
     },
   )
@@ -113,7 +112,7 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
           return `{"error":${noteError(context, request, outcome.reason).body}}`
         // The warnings of one append are enough, because a header has little room.
         if (!warnings.some(Boolean))
-          warnings.push(...warningsOf(appends[at]!.entries, outcome.value))
+          warnings.push(movedTimeWarning(appends[at]!.entries, outcome.value))
         return JSON.stringify({ receipts: outcome.value.map(receiptJson) })
       })
       const warned = warnCaller(reply, ...warnings).warnings
@@ -139,10 +138,6 @@ function entriesOf({ entries }: AppendJson, path: string, now: bigint, spend: Sp
     ),
     unschedule,
   }))
-}
-
-function warningsOf(entries: Entry[], receipts: Receipt[]): (string | undefined)[] {
-  return [movedTimeWarning(entries, receipts), reusedSequenceWarning(entries, receipts)]
 }
 
 function keyInHeader(): GoetheError {

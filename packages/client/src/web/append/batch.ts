@@ -1,6 +1,6 @@
 /** The appends of one request: one with conditions, or several without. */
 import type { Durability } from '@goethe/core'
-import { type AppendPart, AppendReceipt, warnOfReusedSequence } from '@goethe/core/internal'
+import { type AppendPart, AppendReceipt } from '@goethe/core/internal'
 import type { NumberedAppend } from '../../append/producer-pool.js'
 import type { WebRequest } from '../requests.js'
 import { appendJson, appendRequest } from './append-request.js'
@@ -75,7 +75,6 @@ export class Batch {
           repeated && isNamed,
         )
       })
-      warnOfReusedSequence(parts, own)
       resolve(own)
     }
   }

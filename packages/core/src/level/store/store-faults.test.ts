@@ -122,10 +122,24 @@ describe('a write that fails', () => {
 describe('a read that fails', () => {
   const coded = (code: string): Error => Object.assign(new Error('it is bad'), { code })
 
+  it('of the events of a repetition leaves it unacknowledged', async () => {
+    const { level, log } = await openLog()
+    const append = () => log.append('a', one, { producer: { id: 'known', sequence: 1 } })
+    await append()
+    level.faults.read = () => {
+      throw coded('LEVEL_IO_ERROR')
+    }
+    await expect(append()).rejects.toMatchObject({ code: 'GOETHE_READ_FAILED' })
+    level.faults.read = undefined
+    expect((await append()).repeated).toBe(true)
+    await log.close()
+  })
+
   it('of what a producer did is needed once', async () => {
     const { level, log } = await openLog()
+    // The log reads no events for a repetition of a client's own producer.
     const append = (sequence: number) =>
-      log.append('a', one, { producer: { id: 'known', sequence } })
+      log.append('a', one, { producer: { id: '1-2-3-4.0', sequence } })
     await append(1)
     level.faults.read = () => {
       throw coded('LEVEL_IO_ERROR')
