@@ -246,7 +246,9 @@ export class Committer {
       if (this.#failure !== undefined) throw this.#failure
       const begunMs = this.#elapsedMs()
       plan = this.#plan(ready, this.#options.clock.now())
-      const isLazy = ready.every(({ options }) => options?.isLazy?.() === true)
+      const isLazy =
+        ready.every(({ options }) => options?.isLazy?.() === true) &&
+        store.maySkipSync(plan.operations)
       const isLone = before === undefined && plan.operations.length > 0
       if (!isLone || !store.writeNow(plan.operations, isLazy)) {
         const writing = plan.operations.length > 0 ? store.write(plan.operations, isLazy) : done

@@ -22,7 +22,8 @@ export interface WorkOptions extends AppendRequest {
   operations?(receipts: readonly Receipt[]): StoreOperation[]
   /**
    * True if the request needs no fsync, because it may be lost in a power failure. Called right before the write. A
-   * commit skips its fsync only if all of its requests are lazy.
+   * commit skips its fsync only if all of its requests are lazy, and `Store.maySkipSync` agrees. So lazy work that
+   * puts a single entry must not matter to later writes of other entries.
    */
   isLazy?(): boolean
   /**

@@ -77,7 +77,8 @@ export interface DatabaseFeatures {
   readonly createIfMissing?: boolean
   /**
    * Added by Goethe: the database carries out batches in the order of the calls, and none after a
-   * failed one. So the log may have several batches in flight.
+   * failed one. So the log may have several batches in flight. A power cut loses only the last batches, so a sync
+   * also covers all earlier ones.
    */
   readonly orderedBatches?: boolean
   /**

@@ -331,6 +331,18 @@ export class Store {
     }
   }
 
+  /**
+   * Whether these operations may be a lazy write. LevelDB closes a full log file without a sync, so a power cut can
+   * lose such a write and keep later ones. That is harmless for a single entry, which its next write replaces as a
+   * whole. But later writes build on the others, such as the deltas of a cursor or the record of a feature.
+   */
+  maySkipSync(operations: readonly StoreOperation[]): boolean {
+    if (this.root.supports.orderedBatches === true) return true
+    return (
+      this.#withNextWrite === undefined && operations.length <= 1 && operations[0]?.type !== 'del'
+    )
+  }
+
   /** Like `write`, but synchronous. Returns false if the caller must use `write`. */
   writeNow(operations: readonly StoreOperation[], lazy: boolean): boolean {
     if (this.#withNextWrite !== undefined || !operations.every(isBytes)) return false

@@ -3,14 +3,19 @@ import { describe, expect, it } from 'vitest'
 import { type Delivery, EventLog } from '../../../index.js'
 import { manualClock } from '../../../testing/manual-clock.js'
 import { nextTurn } from '../../../contract/support/next-turn.js'
-import { unsyncedAcksMsMax, unsyncedWritesMax } from '../../tuning.js'
+import { unsyncedAcksMsMax, unsyncedWritesMax, wholeCursorRowsMax } from '../../tuning.js'
 import { NotingLevel } from '../../../../tests-support/noting-level.js'
 
 const twice = { maxAttempts: 2, deadLetter: 'dead' }
 
-async function queueOf(count: number, durability: 'fsync' | 'os' = 'fsync') {
+async function queueOf(
+  count: number,
+  durability: 'fsync' | 'os' = 'fsync',
+  orderedBatches = false,
+) {
   // As in a directory, a commit first waits for a turn, so that an ack and the next start share it.
   const database = Object.assign(new NotingLevel(), { nextTurn })
+  Object.assign(database.supports, { orderedBatches })
   const clock = manualClock()
   const log = await EventLog.open(database, { clock, durability })
   await log.append('jobs', Array<string>(count).fill('job'))
@@ -36,6 +41,29 @@ it.each([1, 10])('quick jobs share their syncs at concurrency %i', async (concur
   expect(await Promise.all(acks)).toEqual(Array<boolean>(600).fill(true))
   expect(queue.syncs()).toBeLessThan(15)
   expect(queue.syncs()).toBeGreaterThan(1 + 600 / (unsyncedWritesMax + 1))
+  await worker.close()
+  await running
+})
+
+it.for([
+  ['are all synced on a store that may lose an earlier write and keep a later one', false],
+  ['share their syncs on a store that keeps the order of its writes', true],
+] as const)('the deltas of a cursor %s', async ([, orderedBatches]) => {
+  const [delayed, quick] = [2 * wholeCursorRowsMax, 100]
+  await using queue = await queueOf(delayed + quick, 'fsync', orderedBatches)
+  const { worker, database } = queue
+  let running!: Promise<void>
+  await new Promise<void>((resolve) => {
+    running = worker.run(({ sequence }, delivery) => {
+      // Events with the same time would share one row.
+      if (sequence <= delayed) return delivery.nack({ delayMs: 60_000 + 1000 * sequence })
+      if (sequence === delayed + 1) database.synced = []
+      if (sequence === delayed + quick) resolve()
+    })
+  })
+  const unsynced = database.synced.length - queue.syncs()
+  if (orderedBatches) expect(unsynced).toBeGreaterThan(quick / 2)
+  else expect(unsynced).toBe(0)
   await worker.close()
   await running
 })

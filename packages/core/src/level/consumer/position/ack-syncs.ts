@@ -6,6 +6,7 @@
  * writes skip the sync. The acks then wait for a later write that is synced, which comes once the starts pause.
  *
  * A start that follows a pause is synced together with its acks. So a worker with one slow handler needs no further write.
+ * On plain LevelDB, the writes of a cursor with deltas are synced anyway; see `Store.maySkipSync`.
  */
 import { nextTurn } from '../../../contract/support/next-turn.js'
 import { unsyncedAcksMsMax, unsyncedWritesMax } from '../../tuning.js'
