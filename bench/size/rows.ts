@@ -88,9 +88,9 @@ export const topics: Row = {
     open,
     grows('describe each', async (log) => {
       for (
-        let page = await log.topics();
+        let page = await log.topics({ limit: 1000 });
         page.length > 0;
-        page = await log.topics({ after: page.at(-1) })
+        page = await log.topics({ after: page.at(-1), limit: 1000 })
       ) {
         await Promise.all(page.map((name) => log.describe(name)))
       }

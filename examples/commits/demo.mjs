@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util'
 import { EventLog, GoetheError } from 'goethe/core'
 import { ClassicLevel } from 'classic-level'
 import { count, heading, printBars, printTable } from './draw.mjs'
-import { allTopics, importEvents } from './import-events.mjs'
+import { importEvents } from './import-events.mjs'
 import { sourceEvents } from './source.mjs'
 
 /** @import { LogEvent } from 'goethe/core' */
@@ -76,7 +76,7 @@ async function load(log, path) {
 
 /** @param {EventLog} log */
 async function show(log) {
-  const topics = await Promise.all((await allTopics(log)).map((topic) => log.describe(topic)))
+  const topics = await Promise.all((await log.topics()).map((topic) => log.describe(topic)))
   if (topics.length === 0) {
     console.log('  The file holds no events')
     return

@@ -58,25 +58,9 @@ export async function importEvents(log, events, onProgress) {
  */
 async function lastSequences(log) {
   const sequences = new Map()
-  for (const topic of await allTopics(log)) {
+  for (const topic of await log.topics()) {
     const { last } = await log.describe(topic)
     sequences.set(topic, last.sequence)
   }
   return sequences
-}
-
-/**
- * Lists the names of all topics, page by page.
- *
- * @param {EventLog} log
- * @returns {Promise<string[]>}
- */
-export async function allTopics(log) {
-  const limit = 1000
-  const topics = await log.topics({ limit })
-  for (let page = topics; page.length === limit;) {
-    page = await log.topics({ limit, after: /** @type {string} */ (page.at(-1)) })
-    topics.push(...page)
-  }
-  return topics
 }

@@ -5,16 +5,9 @@
  * @param {(topic: string) => boolean} isUnwanted
  */
 export async function removeTopics(log, isUnwanted) {
-  let topics = await log.topics()
-  while (topics.length > 0) {
-    for (const topic of topics.filter(isUnwanted)) await log.deleteTopic(topic)
-    topics = await log.topics({ after: topics.at(-1) })
-  }
+  for (const topic of await log.topics()) if (isUnwanted(topic)) await log.deleteTopic(topic)
 
   // `topics()` does not list a topic whose first event is still scheduled.
-  let waiting = await log.scheduled('*')
-  while (waiting.length > 0) {
-    for (const { topic, key } of waiting) if (isUnwanted(topic)) await log.unschedule(topic, key)
-    waiting = await log.scheduled('*', { after: waiting.at(-1)?.position })
-  }
+  for (const { topic, key } of await log.scheduled('*'))
+    if (isUnwanted(topic)) await log.unschedule(topic, key)
 }

@@ -39,6 +39,38 @@ export function catalogTests({ group, test }: Suite): void {
     })
   })
 
+  group('a list without a limit', () => {
+    const names = range(1000, 2000).map((number) => `t/${number}`)
+    const delayMs = 86_400_000
+
+    test('has all topics', async ({ log }) => {
+      await log.appendAll([...names, 'u'].map((topic) => ({ topic, payloads: payload('') })))
+      assertEqual(await log.topics({ prefix: 't/' }), names)
+      assertEqual(await log.topics({ after: names[0] }), [...names.slice(1), 'u'])
+      assertEqual(await log.topics({ limit: 1000 }), names.slice(0, 1000))
+    })
+
+    test('has all cursors', { cost: 'heavy' }, async ({ log }) => {
+      for (let at = 0; at < names.length; at += 50)
+        await Promise.all(names.slice(at, at + 50).map((name) => log.cursor('a', name).seek('end')))
+      assertEqual(
+        (await log.cursors()).map(({ consumer }) => consumer),
+        names,
+      )
+      assertEqual((await log.cursors({ topic: 'a' })).length, names.length)
+      assertEqual((await log.cursors({ limit: 1000 })).length, 1000)
+    })
+
+    test('has all scheduled events, also large ones', { cost: 'heavy' }, async ({ log }) => {
+      await log.append('a', [], { schedule: names.map((key) => ({ key, event: '', delayMs })) })
+      assertEqual((await log.scheduled('a')).map(({ key }) => key).sort(), names)
+      assertEqual((await log.scheduled('a', { limit: 1000 })).length, 1000)
+      for (const key of names.slice(0, 12))
+        await log.schedule('b', noise(200_000), { key, delayMs })
+      assertEqual((await log.scheduled('b')).length, 12)
+    })
+  })
+
   group('describe', () => {
     test('tells first, last, count and bytes', async ({ log }) => {
       await log.append('orders', [noise(10), noise(20)], { time: 1_000_000_000_000n })

@@ -1,7 +1,13 @@
 /** The operations that list scheduled events, and run one. */
 import { create } from '@bufbuild/protobuf'
 import type { ConflictingEvents, Recurrence } from '@goethe/core'
-import { WaitingEvent, checkQuery, checkRunScheduled, checkScheduled } from '@goethe/core/internal'
+import {
+  WaitingEvent,
+  checkQuery,
+  checkRunScheduled,
+  checkScheduled,
+  listPageDefault,
+} from '@goethe/core/internal'
 import { attributesOf } from './attribute-fields.js'
 import {
   consistencyFromMessage,
@@ -34,7 +40,7 @@ export const scheduledOperation = operation('scheduled', eventLogMethods.listSch
       {
         key: key || undefined,
         after: after || undefined,
-        limit: limit || undefined,
+        limit: limit || listPageDefault,
         consistency: consistencyFromMessage(consistency),
       },
     )

@@ -93,6 +93,9 @@ import {
   warnOfWildcard,
   warnOfWildcardRetention,
   warnOfWildcardUnschedule,
+  wholeCursorList,
+  wholeScheduledList,
+  wholeTopicList,
   watchTimes,
   withJson,
   withoutIndex,
@@ -203,7 +206,14 @@ export class WebClient implements BasicLogApi {
     await warnOfWildcardUnschedule(this, topic)
   }
 
-  async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
+  scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
+    return wholeScheduledList(options, (page) => this.#pageOfScheduled(topics, page))
+  }
+
+  async #pageOfScheduled(
+    topics: TopicSelector,
+    options?: ScheduledOptions,
+  ): Promise<WaitingEvent[]> {
     this.#assertOpen()
     const query = { ...checkScheduled(topics, options), ...topicsQuery(checkSelector(topics)) }
     const { events } = await this.#call<{ events: WaitingJson[] }>({ path: '/scheduled', query })
@@ -271,7 +281,11 @@ export class WebClient implements BasicLogApi {
     return this.#holds.addConsumer(WebConsumer.checked(this, own, this.#owner), options)
   }
 
-  async topics(options: TopicsOptions = {}): Promise<string[]> {
+  topics(options?: TopicsOptions): Promise<string[]> {
+    return wholeTopicList(options, (page) => this.#pageOfTopics(page))
+  }
+
+  async #pageOfTopics(options: TopicsOptions = {}): Promise<string[]> {
     this.#assertOpen()
     const query = { ...checkTopics(options) }
     return (await this.#call<{ topics: string[] }>({ path: '/topics', query })).topics
@@ -300,7 +314,11 @@ export class WebClient implements BasicLogApi {
     return buckets.map(bucketOfJson)
   }
 
-  async cursors(options: CursorsOptions = {}): Promise<CursorDescription[]> {
+  cursors(options?: CursorsOptions): Promise<CursorDescription[]> {
+    return wholeCursorList(options, (page) => this.#pageOfCursors(page))
+  }
+
+  async #pageOfCursors(options: CursorsOptions = {}): Promise<CursorDescription[]> {
     this.#assertOpen()
     const { topic, after, limit } = checkCursors(options)
     const query = { topic, limit, afterTopic: after?.topic, afterConsumer: after?.consumer }

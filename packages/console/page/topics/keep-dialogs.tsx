@@ -97,11 +97,12 @@ export function TrimDialog({
 
 export function DeleteDialog({ topic, description, onClose }: ActionDialogProps): JSX.Element {
   const [name, setName] = useState('')
-  const consumers = useAnswer<{ cursors: Cursor[] }>(
+  const consumers = useAnswer<{ cursors: Cursor[]; next?: object }>(
     may('consume', topic) ? pathOf(['v1', 'cursors'], { topic }) : undefined,
   )
   // Cursors over several topics outlive the topic.
   const count = consumers.result?.cursors.filter((cursor) => cursor.topic === topic).length ?? 0
+  const atLeast = consumers.result?.next ? 'at least ' : ''
   const remove = async (): Promise<void> => {
     await call(pathOf(['v1', 'topics', topic]), { method: 'DELETE' })
     location.hash = '#/topics'
@@ -119,8 +120,8 @@ export function DeleteDialog({ topic, description, onClose }: ActionDialogProps)
         This deletes the topic
         {description !== undefined &&
           ` with ${plural(description.count, 'event')} (${sizeText(description.bytes)})`}
-        {count > 0 && ` and the positions of ${plural(count, 'consumer')}`}. Nothing of it can come
-        back.
+        {count > 0 && ` and the positions of ${atLeast}${plural(count, 'consumer')}`}. Nothing of it
+        can come back.
       </p>
       <Field label="Type the name of the topic" hint={topic} value={name} onChange={setName} />
     </Dialog>

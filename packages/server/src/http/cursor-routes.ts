@@ -11,7 +11,7 @@ import {
   type Position,
   type ReplayOptions,
 } from '@goethe/core'
-import { FutureStarts, topicsOfCursor } from '@goethe/core/internal'
+import { FutureStarts, listPageDefault, topicsOfCursor } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { ServedCursor, ServedCursorOptions } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
@@ -86,11 +86,19 @@ function lookRoutes(app: FastifyInstance): void {
         summary: 'List cursors',
         tags,
         querystring: cursorsQuery,
-        response: answers(object({ cursors: { type: 'array', items: cursorSchema } })),
+        response: answers(
+          object({
+            cursors: { type: 'array', items: cursorSchema },
+            next: {
+              ...object({ afterTopic: { type: 'string' }, afterConsumer: { type: 'string' } }),
+              description: 'The parameters of the next page, if this one is full',
+            },
+          }),
+        ),
       },
     },
     async (request, reply) => {
-      const { afterTopic, afterConsumer, ...options } = request.query
+      const { afterTopic, afterConsumer, limit = listPageDefault, ...options } = request.query
       if ((afterTopic === undefined) !== (afterConsumer === undefined)) {
         throw new GoetheError(
           'GOETHE_INVALID_ARGUMENT',
@@ -99,8 +107,10 @@ function lookRoutes(app: FastifyInstance): void {
       }
       const after =
         afterTopic === undefined ? undefined : { topic: afterTopic, consumer: afterConsumer! }
-      const cursors = await logOf(request).cursors({ ...options, after })
-      return sendJson(reply, toJson({ cursors }))
+      const cursors = await logOf(request).cursors({ ...options, limit, after })
+      const last = cursors[limit - 1]
+      const next = last && { afterTopic: last.topic, afterConsumer: last.consumer }
+      return sendJson(reply, toJson({ cursors, next }))
     },
   )
   app.get<{ Params: ConsumerParams; Querystring: ConsistencyQuery & { checkStart?: boolean } }>(

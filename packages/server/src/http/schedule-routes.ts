@@ -1,5 +1,6 @@
 /** Schedules an event, removes or runs a waiting one, and lists them. */
 import type { Consistency, WaitingEvent } from '@goethe/core'
+import { listPageDefault } from '@goethe/core/internal'
 import type { FastifyInstance } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import {
@@ -81,18 +82,26 @@ export function waitingRoutes(app: FastifyInstance): void {
       schema: {
         operationId: 'listScheduled',
         summary: 'List scheduled events in the order of their times',
-        description: 'An empty page is the end.',
         tags,
         querystring: listQuery,
-        response: answers(object({ events: { type: 'array', items: waitingSchema } })),
+        response: answers(
+          object({
+            events: { type: 'array', items: waitingSchema },
+            next: { type: 'string', description: "The 'after' of the next page, if there is one" },
+          }),
+        ),
       },
     },
     async (request, reply) => {
-      const { key, after, limit, payload, consistency } = request.query
-      const options = { key, after, limit, consistency }
-      const events = await logOf(request).scheduled(selectorOf(request.query), options)
+      const { key, after, limit = listPageDefault, payload, consistency } = request.query
+      const [log, topics] = [logOf(request), selectorOf(request.query)]
+      const events = await log.scheduled(topics, { key, after, limit, consistency })
+      // A page of large events is short, so its length does not tell whether it is the last.
+      const last = key === undefined ? events.at(-1)?.position : undefined
+      const later = last === undefined ? [] : await log.scheduled(topics, { after: last, limit: 1 })
+      const next = later.length > 0 ? `,"next":${JSON.stringify(last)}` : ''
       const texts = events.map((event) => waitingJson(event, payload))
-      return sendJson(reply, `{"events":[${texts.join(',')}]}`)
+      return sendJson(reply, `{"events":[${texts.join(',')}]${next}}`)
     },
   )
   runRoute(app)

@@ -6,6 +6,7 @@ import type {
   Retention,
   TopicSelector,
 } from '@goethe/core'
+import { listPageDefault } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { deletion, removal, selectingOptions } from './misplaced-options.js'
 import type { ServerContext } from '../server-context.js'
@@ -87,10 +88,19 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const { limit = 1000, trimmedAfter: trimmed, deletedAfter: deleted } = request.query
+      const {
+        limit = listPageDefault,
+        trimmedAfter: trimmed,
+        deletedAfter: deleted,
+      } = request.query
       const trimmedAfter = trimmed === undefined ? undefined : BigInt(trimmed)
       const deletedAfter = deleted === undefined ? undefined : BigInt(deleted)
-      const topics = await logOf(request).topics({ ...request.query, trimmedAfter, deletedAfter })
+      const topics = await logOf(request).topics({
+        ...request.query,
+        limit,
+        trimmedAfter,
+        deletedAfter,
+      })
       const next = topics.length === limit ? { next: topics.at(-1) } : {}
       return sendJson(reply, toJson({ topics, ...next }))
     },

@@ -11,7 +11,7 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import { checkReadable, nameBytes } from '@goethe/core/internal'
-import { cursorsPerPage, runsPerRead, shortRunEvents } from '../tuning.js'
+import { runsPerRead, shortRunEvents } from '../tuning.js'
 import type { Change } from './changes.js'
 import { RunState } from './run-state.js'
 import {
@@ -103,7 +103,7 @@ export class Journal {
 
   /** The cursor of one of the workers' consumers, in the journal or in a watched topic. */
   async cursorOf(topic: string, consumer: string): Promise<CursorDescription | undefined> {
-    const cursors = await this.log.cursors({ topic, limit: cursorsPerPage })
+    const cursors = await this.log.cursors({ topic })
     return cursors.find((cursor) => cursor.topic === topic && cursor.consumer === consumer)
   }
 

@@ -133,8 +133,8 @@ export interface EventLogApi extends RetryApi {
    */
   unschedule(topic: string, key: string): Promise<void>
   /**
-   * Lists the scheduled events of one topic or of several, in the order of their times, one page at a time. An
-   * empty page is the end.
+   * Lists the scheduled events of one topic or of several, in the order of their times. With `limit`, it lists one
+   * page, and an empty page is the end.
    */
   scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]>
   /**
@@ -246,14 +246,10 @@ export interface EventLogApi extends RetryApi {
    */
   setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean>
   /**
-   * Lists topic names in byte order, by default 1,000 per page.
+   * Lists topic names in byte order: all of them, or one page with `limit`.
    *
    * @example
-   * let page = await log.topics()
-   * while (page.length > 0) {
-   *   for (const topic of page) console.log(topic)
-   *   page = await log.topics({ after: page.at(-1) })
-   * }
+   * for (const topic of await log.topics({ prefix: 'order-' })) console.log(topic)
    *
    * @see {@link TopicsOptions}, {@link EventLogApi.describe}
    * @see `goethe/docs/2-build/events.md#list-all-topics`
@@ -284,14 +280,10 @@ export interface EventLogApi extends RetryApi {
    */
   histogram(topics: TopicSelector, options?: HistogramOptions): Promise<HistogramBucket[]>
   /**
-   * Lists the cursors of all topics, or of one, sorted by topic and then by name, by default 1,000 per page.
+   * Lists the cursors of all topics, or of one, sorted by topic and then by name. With `limit`, it lists one page.
    *
    * @example
-   * let page = await log.cursors()
-   * while (page.length > 0) {
-   *   for (const { topic, consumer, lag } of page) console.log(topic, consumer, lag)
-   *   page = await log.cursors({ after: page.at(-1) })
-   * }
+   * for (const { topic, consumer, lag } of await log.cursors()) console.log(topic, consumer, lag)
    *
    * @see {@link CursorDescription}
    * @see `goethe/docs/2-build/cursors.md#list-all-cursors-and-consumers`

@@ -169,7 +169,7 @@ export interface CursorsOptions {
    * for several topics selects the cursors with exactly this name. Default: all cursors.
    */
   topic?: string | undefined
-  /** The page size, 1 to 10,000. Default: 1,000. */
+  /** The page size, 1 to 10,000. Default: none, for the whole list. */
   limit?: number | undefined
   /** The last cursor of the previous page. Default: none, for the first page. */
   after?: { readonly topic: string; readonly consumer: string } | undefined

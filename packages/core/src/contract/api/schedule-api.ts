@@ -5,7 +5,7 @@ export interface ScheduledOptions extends ConsistencyOptions {
   key?: string | undefined
   /** The `position` of the last event of the previous page. Default: none, for the first page. */
   after?: string | undefined
-  /** The page size, 1 to 10,000. A page of large events has fewer. Default: 1,000. */
+  /** The page size, 1 to 10,000. A page of large events has fewer. Default: none, for the whole list. */
   limit?: number | undefined
 }
 

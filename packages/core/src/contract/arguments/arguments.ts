@@ -1,4 +1,5 @@
 import { ArgumentError } from '../errors.js'
+import { listPageDefault } from '../limits.js'
 import { describeValue } from './names.js'
 import { kindOf } from '../support/kinds.js'
 
@@ -58,5 +59,5 @@ export function checkSignal(signal: unknown): void {
  * else.
  */
 export function checkPageLimit(limit: number | undefined): number {
-  return checkNumber('limit', limit, { default: 1000, min: 1, max: 10_000 })
+  return checkNumber('limit', limit, { default: listPageDefault, min: 1, max: 10_000 })
 }

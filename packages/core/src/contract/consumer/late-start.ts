@@ -94,14 +94,8 @@ export class LateStart {
       (await log.cursor(topics, consumer).position({ consistency: 'linearizable' })) !== undefined
     if (await hasPosition(topic)) return true
     if (!this.#options.inheritProgress) return false
-    for (
-      let page = await log.cursors();
-      page.length > 0;
-      page = await log.cursors({ after: page.at(-1) })
-    ) {
-      for (const other of page)
-        if (other.consumer === consumer && (await hasPosition(other.topic))) return true
-    }
+    for (const other of await log.cursors())
+      if (other.consumer === consumer && (await hasPosition(other.topic))) return true
     // Meanwhile another instance may have inherited the position, which removes the other cursor.
     return hasPosition(topic)
   }

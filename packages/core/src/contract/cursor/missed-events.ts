@@ -11,6 +11,7 @@ import type { LogEvent } from '../api/log-event.js'
 import { describeTopics, isOverSeveral, topicsOfCursor } from '../arguments/cursor-topics.js'
 import { type Clock, elapsedMsOf, nanosecondsPerMs } from '../clock.js'
 import type { GoetheError } from '../errors.js'
+import { listPageDefault } from '../limits.js'
 import { damageBefore } from '../read/damage-before.js'
 import { firstTopic } from '../read/first-topic.js'
 import { BoundedCache } from '../support/bounded-cache.js'
@@ -121,7 +122,7 @@ export class MissedEvents {
 
   /** It asks the log, because `setHold` or an earlier process may have set the hold. */
   async #hasHold({ topic, consumer }: CursorName): Promise<boolean> {
-    const cursors = await this.#log.cursors({ topic })
+    const cursors = await this.#log.cursors({ topic, limit: listPageDefault })
     return cursors.some((cursor) => cursor.consumer === consumer && cursor.hold)
   }
 

@@ -3,6 +3,7 @@ import type { BasicLogApi } from '../api/api.js'
 import type { CursorDescription } from '../api/cursor-api.js'
 import { checkCursorTopics, describeTopics } from '../arguments/cursor-topics.js'
 import { isGoetheError } from '../errors.js'
+import { listPageDefault } from '../limits.js'
 import { isNewHold } from './new-holds.js'
 import { excuse, isExcused, isSilenced, warn } from '../warnings/warn.js'
 
@@ -49,7 +50,7 @@ export async function warnOfUnmovedHolds(
   if (isSilenced('GOETHE_OLD_HOLD')) return
   const before = new Date(Number(longHeldBefore(now) / 1_000_000n))
   try {
-    for (const cursor of await log.cursors({ topic })) {
+    for (const cursor of await log.cursors({ topic, limit: listPageDefault })) {
       const { topic: topics, consumer, updatedAt } = cursor
       if (isNewHold(log, topics, consumer, longHeldBefore(now))) continue
       if (!standsStill(cursor, before) || (await hasWorker(log, cursor))) continue

@@ -1,0 +1,69 @@
+/**
+ * A list without `limit` has all entries. Logs and clients fetch it in pages, so that each request stays small. Each
+ * function takes the caller's options and a function that checks them and returns one page.
+ */
+import type { CursorDescription, CursorsOptions } from '../api/cursor-api.js'
+import type { ScheduledOptions } from '../api/schedule-api.js'
+import type { TopicsOptions } from '../api/topic-api.js'
+import type { WaitingEvent } from '../api/waiting-event.js'
+import { listPageDefault, waitingPageBytesMax } from '../limits.js'
+
+/**
+ * Only an empty page is the certain end of the scheduled events, but a busy log adds some between any two requests. So
+ * this many small pages in a row are the end too. Before the end, a page is small only if its events have just recurred.
+ */
+const smallPagesMax = 8
+
+export function wholeTopicList(
+  options: TopicsOptions | undefined,
+  pageOf: (options?: TopicsOptions) => Promise<string[]>,
+): Promise<string[]> {
+  return wholeList(options, pageOf)
+}
+
+export function wholeCursorList(
+  options: CursorsOptions | undefined,
+  pageOf: (options?: CursorsOptions) => Promise<CursorDescription[]>,
+): Promise<CursorDescription[]> {
+  return wholeList(options, pageOf)
+}
+
+/** An event that recurs or is replaced between two pages is listed once, at its later time. */
+export async function wholeScheduledList(
+  options: ScheduledOptions | undefined,
+  pageOf: (options?: ScheduledOptions) => Promise<WaitingEvent[]>,
+): Promise<WaitingEvent[]> {
+  let page = await pageOf(options)
+  if (options?.limit !== undefined || options?.key !== undefined) return page
+  const events = new Map<string, WaitingEvent>()
+  for (let smallPages = 0; page.length > 0;) {
+    for (const event of page) {
+      const name = `${event.topic}:${event.key}`
+      events.delete(name)
+      events.set(name, event)
+    }
+    smallPages = isSmall(page) ? smallPages + 1 : 0
+    if (smallPages === smallPagesMax) break
+    page = await pageOf({ ...options, after: page.at(-1)!.position })
+  }
+  return [...events.values()]
+}
+
+async function wholeList<Entry, Options extends { limit?: number | undefined }>(
+  options: Options | undefined,
+  pageOf: (options?: Options) => Promise<Entry[]>,
+): Promise<Entry[]> {
+  let page = await pageOf(options)
+  if (options?.limit !== undefined) return page
+  const pages = [page]
+  while (page.length === listPageDefault) {
+    page = await pageOf({ ...(options as Options), after: page.at(-1) })
+    pages.push(page)
+  }
+  return pages.flat()
+}
+
+/** Whether a page is far from both of its limits. */
+function isSmall(page: readonly WaitingEvent[]): boolean {
+  return page.length < listPageDefault / 2 && JSON.stringify(page).length < waitingPageBytesMax / 4
+}
