@@ -2,7 +2,7 @@
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { CursorApi } from '../src/contract/api/cursor-api.js'
 import { dateOf } from '../src/contract/clock.js'
-import { assertEqual } from './assert.js'
+import { assertArgumentError, assertEqual } from './assert.js'
 import { printedBy } from './printed-warnings.js'
 import type { Suite } from './suite.js'
 import { numbered, sequences } from './support.js'
@@ -97,7 +97,7 @@ export function cursorReportTests({ group, test }: Suite): void {
         assertEqual(printed, [])
       })
 
-      test('warns if it starts anew, unless the program says where to continue', async ({
+      test('warns beside a cursor of all topics, unless the program says where to continue', async ({
         log,
       }) => {
         const { lastId } = await log.append('orders', 'Faust')
@@ -113,6 +113,32 @@ export function cursorReportTests({ group, test }: Suite): void {
         await log.cursor('others', 'f').seek('end')
         const told = log.cursor(topics, 'e', { from: { after: lastId } })
         assertEqual(await warningsOf(log.cursor(topics, 'd'), told, log.cursor(topics, 'f')), [])
+      })
+
+      test('refuses a change of its topics, and stores no position', async ({ log }) => {
+        await log.append('orders', 'Faust')
+        await drain(log.cursor(topics === 'orders' ? ['orders', 'mails'] : 'orders', 'job'))
+        await log.append('orders', 'Egmont')
+        for (const from of [undefined, 'start', 'end', '-1h'] as const)
+          await assertArgumentError(() => drain(log.cursor(topics, 'job', { from })))
+        await assertArgumentError(() => log.cursor(topics, 'job', { from: 'end' }).lag())
+        assertEqual(await log.cursor(topics, 'job').position(), undefined)
+      })
+
+      test('takes other topics once the program says where to continue', async ({ log }) => {
+        const { lastId } = await log.append('orders', 'Faust')
+        const earlier = (name: string): CursorApi => log.cursor(['orders', 'mails'], name)
+        for (const name of ['told', 'deleted', 'moved']) await drain(earlier(name))
+        await earlier('unused').read().toArray()
+        await log.append('orders', 'Egmont')
+        for (const name of ['told', 'deleted'])
+          await assertArgumentError(() => drain(log.cursor(topics, name)))
+        assertEqual(await drain(log.cursor(topics, 'told', { from: { after: lastId } })), [2])
+        assertEqual(await drain(log.cursor(topics, 'told')), [])
+        await earlier('deleted').delete()
+        await log.cursor(topics, 'moved').seek('start')
+        for (const name of ['deleted', 'moved', 'unused', 'other'])
+          assertEqual(await drain(log.cursor(topics, name)), [1, 2])
       })
 
       test("the first lag() stores from: 'end', and fences no reader", async ({ log }) => {

@@ -114,6 +114,11 @@ const columns: Record<ColumnName, Column> = {
 const hasNoName = 'the log stores no position for it'
 const goesOn = ['its workers go on from there', { got: [1, 2, ...all] }] as const
 
+const refusesTopics = [
+  'it cannot inherit its progress',
+  { got: [1, 2], error: 'ArgumentError' },
+] as const
+
 const ownWays: readonly Way[] = [
   {
     name: 'a read',
@@ -141,7 +146,7 @@ const ownWays: readonly Way[] = [
       const done = each(reader, (event) => handle(event).then(() => cursor.commit(event)))
       return { done, cursor, close: () => reader[Symbol.asyncDispose]() }
     },
-    differs: {},
+    differs: { 'one more topic': refusesTopics },
   },
   {
     name: 'a cursor that commits after its loop',
@@ -154,6 +159,7 @@ const ownWays: readonly Way[] = [
     },
     differs: {
       "another's seek back": ['only a commit asks the log', { ...fenced, got: all }],
+      'one more topic': refusesTopics,
     },
   },
   {

@@ -24,7 +24,7 @@ function cursorTests({ test }: Suite): void {
     for (const day of '135') await log.append('orders', day, { time: new Date(`2019-05-0${day}`) })
     for (const topics of ['orders', '*']) {
       const open = (): CursorApi =>
-        log.cursor(topics, 'billing', { from: '2019-05-03', hold: true })
+        log.cursor(topics, `billing ${topics}`, { from: '2019-05-03', hold: true })
       assertEqual([await open().position(), await open().lag()], [undefined, 2])
       assertEqual((await open().position()) !== undefined, true)
       assertEqual(await drain(open()), ['3', '5'])

@@ -32,7 +32,8 @@ eventLogConformance({
 const needsOwnLog = /a time of its own|a position between events|before (a|that) time|GOETHE_CLOSED/
 
 /** The cursor of a client does this itself. A test below has the two calls that it then makes. */
-const isWorkOfClients = /cursor of .* > .*(warn|lag\(\))|skips its present event/
+const isWorkOfClients =
+  /cursor of .* > .*(warn|lag\(\)|of its topics|other topics)|skips its present event/
 
 const cases = collected.tests.filter(
   ({ title }) =>

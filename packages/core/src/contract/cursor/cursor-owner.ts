@@ -19,7 +19,7 @@ export function cursorOwner(
   return {
     log,
     starts: new FutureStarts(clock),
-    newCursors: new NewCursors(),
+    newCursors: new NewCursors(log),
     missed: new MissedEvents(log, clock),
   }
 }
