@@ -143,13 +143,6 @@ follow('OLD_HOLD', "log.cursor('a', 'old').delete()", async ({ log, clock, follo
   expect((await log.describe('a')).count).toBe(follows ? 1 : 2)
 })
 
-follow('NO_WILDCARD', "{ prefix: 'order-' }", async ({ log, follows }) => {
-  await log.append('order-1', '1')
-  expect(await drain(log.consumer(follows ? { prefix: 'order-' } : 'order-*', 'w'))).toHaveLength(
-    Number(follows),
-  )
-})
-
 follow('NEWER_EVENT', 'declares this version', async ({ log, follows }) => {
   const newer = withSchemas(log, { Paid: versions(z.number()).next(z.string(), String) })
   await newer.append('a', { type: 'Paid', data: '1' })

@@ -5,7 +5,7 @@ import type { LogEvent } from '../src/contract/api/log-event.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
 import { decide } from '../src/contract/decide/decide.js'
 import { fold } from '../src/contract/decide/fold.js'
-import { assert, assertEqual, assertRejects } from './assert.js'
+import { assert, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { codeOf, printedBy } from './printed-warnings.js'
 import { iterate, takeFrom } from './support.js'
@@ -63,19 +63,6 @@ function workerTests({ test }: Suite): void {
       )
     assertEqual([await fail('a'), await work(log, 'b')], [[], []])
     assertEqual(await fail('c'), ['GOETHE_FAILS_ON_REDACTED'])
-  })
-
-  test("a topic that ends with '*' must exist", async ({ log }) => {
-    await log.append('five*', 'hotel')
-    assertEqual(await work(log, 'five*'), [])
-    const codes = await printedBy(async (printed) => {
-      const worker = log.consumer(['five*', 'order-*'], 'other')
-      const running = worker.run(() => undefined)
-      assert((await printed).includes("{ prefix: 'order-' }"), 'the warning lacks the remedy')
-      await worker.close()
-      await running
-    })
-    assertEqual(codes, ['GOETHE_NO_WILDCARD'])
   })
 
   test('a change of the topics must leave no hold behind', async ({ log }) => {
@@ -254,34 +241,6 @@ function commandTests({ test }: Suite): void {
 }
 
 function redactionTests({ test }: Suite): void {
-  test("a redaction of a topic that ends with '*' needs that topic", async ({ log }) => {
-    for (const topic of ['acme/audit', 'five*']) await log.append(topic, { tags: ['person:4'] })
-    const redact = (topic: string, options?: object): Promise<string[]> =>
-      printedBy(async () => {
-        const match = { tags: ['person:5'] }
-        assertEqual(await log.redact(topic, { match, reason: 'asked', ...options }), { count: 0 })
-      })
-    assertEqual([await redact('five*'), await redact('*'), await redact('none')], [[], [], []])
-    let text = ''
-    await redact('acme*', { dryRun: true, onWarning: (one: string) => (text += one) })
-    assert(text.includes("{ prefix: 'acme' }"), `the warning is '${text}'`)
-    assertEqual([await redact('acme/*'), await redact('acme/*')], [['GOETHE_NO_WILDCARD'], []])
-  })
-
-  test("no other removal takes a '*' for a wildcard in silence", async ({ log }) => {
-    await log.append('acme/audit', 'first')
-    await assertRejects('GOETHE_TOPIC_NOT_FOUND', log.trim('acme/*', { before: 1 }))
-    await assertRejects('GOETHE_TOPIC_NOT_FOUND', log.deleteTopic('acme/*'))
-    assertEqual(await printedBy(() => log.unschedule('acme/*', 'key')), ['GOETHE_NO_WILDCARD'])
-    assertEqual(await printedBy(() => log.unschedule('acme/none', 'key')), [])
-    const codes = await printedBy(async (printed) => {
-      await log.cursor('acme*', 'siem').delete()
-      await printed
-    })
-    // A server in this process warns too.
-    assertEqual([...new Set(codes)], ['GOETHE_NO_WILDCARD'])
-  })
-
   test('a redaction without keepTags names the other tags, but not their values', async ({
     log,
   }) => {

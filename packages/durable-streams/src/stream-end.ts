@@ -3,7 +3,7 @@
  * time, and their events must not go unless somebody with the right `admin` wanted that.
  */
 import type { LogEvent, NewEvent } from '@goethe/core'
-import { originOf } from '@goethe/core/internal'
+import { literally, originOf } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { type Place, placeOfOffset } from './stream-place.js'
 import type { StreamRecord } from './stream-record.js'
@@ -23,7 +23,10 @@ export async function endOf(log: StreamLog, stream: Stream): Promise<Place> {
   if (stream.presence === 'present') return last
   let end = startOf(record)
   let usedAt = stream.touchedAt
-  for await (const event of log.read(topic, { from: { after: end.id }, to: last.id + 1n })) {
+  for await (const event of log.read(literally(topic), {
+    from: { after: end.id },
+    to: last.id + 1n,
+  })) {
     // Trimmed events may have kept the stream alive up to this one.
     const isAfterTrim = event.sequence > 1 && event.sequence !== end.sequence + 1
     const hadEnded =

@@ -3,6 +3,7 @@
  * the topics where they are.
  */
 import type { AbortSignalLike, LogEvent } from '@goethe/core'
+import { literally } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { type Place, beginning, isSamePlace, placeOfOffset } from './stream-place.js'
 import type { Inherited, StreamRecord } from './stream-record.js'
@@ -57,7 +58,11 @@ export async function pageOf(
   for (const { topic, after, through, isCut } of rangesAfter(stream, from)) {
     let before: Place = after
     const to = through && through.id + 1n
-    for await (const event of log.read(topic, { from: { after: after.id }, to, signal })) {
+    for await (const event of log.read(literally(topic), {
+      from: { after: after.id },
+      to,
+      signal,
+    })) {
       // The topic may have been created again after the range began, with sequences from 1.
       const isFirst = before === after && !isCut && event.sequence === 1
       if (checks && !isFirst && event.sequence !== before.sequence + 1) throw removedError(stream)

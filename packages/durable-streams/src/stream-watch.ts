@@ -1,5 +1,6 @@
 /** Waits for new events of a stream and for changes of its state, whichever comes first. */
 import type { AbortSignalLike, Clock, LogEvent } from '@goethe/core'
+import { literally } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import { stateTopicOf } from './stream-topics.js'
 
@@ -33,7 +34,7 @@ export class StreamWatch {
   ) {
     const { signal } = options
     const follow = (watched: string, id: bigint): Batches => {
-      return log.read(watched, { from: { after: id }, follow: true, signal }).batches()
+      return log.read(literally(watched), { from: { after: id }, follow: true, signal }).batches()
     }
     this.#options = options
     this.#events = follow(topic, after.event)

@@ -3,7 +3,7 @@
  * mark on its last message. Earlier releases have stored only the mark, so the later of the two counts.
  */
 import type { AppendEntry, NewEvent } from '@goethe/core'
-import { originOf, streamTags } from '@goethe/core/internal'
+import { literally, originOf, streamTags } from '@goethe/core/internal'
 import type { StreamLog } from './stream-log.js'
 import type { Producer } from './producer-order.js'
 import { type Stream, startOf } from './streams.js'
@@ -65,7 +65,7 @@ async function lastOf<Value>(
   const recorded = await lastWriterRecord(log, stream, tag)
   const after = recorded === undefined ? startOf(stream.record).id : BigInt(recorded.after)
   const to = after === 0n ? undefined : after
-  const events = log.read(stream.topic, { match: { tags: [tag] }, reverse: true, to })
+  const events = log.read(literally(stream.topic), { match: { tags: [tag] }, reverse: true, to })
   for await (const event of events) {
     // Other APIs may use the same tag, and a dead letter has the mark of another stream.
     const value = valueOf((event.metadata ?? {}) as WriterMark)

@@ -118,3 +118,9 @@ test('a stream of an embedded log takes one read', async () => {
   expect((await getGoetheEventStore(log).readStream('account')).currentStreamVersion).toBe(1n)
   expect(read).toHaveBeenCalledOnce()
 })
+
+test("a new stream may have a name that ends with '*'", async () => {
+  await using log = await memoryLog()
+  const store = getGoetheEventStore(log)
+  expect(await store.readStream('user-a*')).toMatchObject({ events: [], streamExists: false })
+})

@@ -7,6 +7,7 @@ import {
   type Reader,
   isGoetheError,
 } from '@goethe/core'
+import { literally } from '@goethe/core/internal'
 import { checkVersion, versionOfNoStream } from './expected-version.js'
 import { type GoetheReadEvent, type ReplaceRedacted, readEventOf } from './recorded-event.js'
 import { topicOf } from './stream-topic.js'
@@ -102,7 +103,7 @@ export class StreamReader {
   ): Promise<RangeEnd> {
     const { from = 1n, to = lastPosition, maxCount = lastPosition } = options
     const topic = topicOf(streamName)
-    const reader = this.#log.read(topic, {
+    const reader = this.#log.read(literally(topic), {
       from: from > 1n ? Number(from) : 'start',
       limit: Number(smallest(maxCount, atLeastZero(to - from + 1n))),
       consistency: this.#consistency,
@@ -136,7 +137,7 @@ export class StreamReader {
   /** A deletion ends a read early and without an error. `describe` may learn of it later than a read. */
   async #stillHas(streamName: string, id: bigint): Promise<boolean> {
     const options = { from: id, limit: 1, consistency: this.#consistency }
-    const [event] = await this.#log.read(topicOf(streamName), options).toArray()
+    const [event] = await this.#log.read(literally(topicOf(streamName)), options).toArray()
     return event?.id === id
   }
 

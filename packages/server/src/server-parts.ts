@@ -19,6 +19,7 @@ import { type Identify, type Identity, serverItself } from './identity.js'
 import type { Logger } from './observe/log-writer.js'
 import { Metrics } from './observe/metrics.js'
 import { connectionsWithin, openFilesMax } from './limits/open-files.js'
+import { withLiteralTopics } from './store/literal-topics.js'
 import type { LogStore } from './store/log-store.js'
 import type { ServedLog } from './store/served-log.js'
 import type { StoreParts } from './store/store-parts.js'
@@ -73,8 +74,8 @@ export async function startParts(
   const whole = { local: store.log, forwarding: store.forwardingLog ?? store.log }
   const { wrap = (log) => log } = dependencies
   const guarded = {
-    local: guardOwnTopics(wrap(whole.local)),
-    forwarding: guardOwnTopics(wrap(whole.forwarding)),
+    local: withLiteralTopics(guardOwnTopics(wrap(whole.local))),
+    forwarding: withLiteralTopics(guardOwnTopics(wrap(whole.forwarding))),
   }
   const stopping = new AbortController()
   try {

@@ -10,6 +10,8 @@ import { createLogger } from '../src/observe/log-writer.js'
 import { Metrics } from '../src/observe/metrics.js'
 import type { ServerContext } from '../src/server-context.js'
 import { Tracing } from '../src/observe/tracing.js'
+import { boundLog } from '../src/store/bound-log.js'
+import { withLiteralTopics } from '../src/store/literal-topics.js'
 
 export interface TestContextOptions {
   /** Settings by the names of their flags, such as `legacy`. */
@@ -29,6 +31,7 @@ export function testContext(
   const logger = createLogger({ level: 'silent', format: 'json' })
   const metrics = new Metrics()
   const { connectionsMax } = config.limits
+  const served = withLiteralTopics(boundLog(log))
   return {
     config,
     clock,
@@ -40,7 +43,7 @@ export function testContext(
     runningCalls: new RunningCalls(clock),
     identify: () => Promise.resolve(everybody),
     tickets: new Tickets(clock),
-    logFor: () => log,
+    logFor: () => served,
     storeState: () => ({ type: 'open' }),
     refusal: () => undefined,
     stopping,

@@ -38,7 +38,7 @@ describe.skipIf(!hasLastRelease())('beside the last release', () => {
   describe('the comparison', () => {
     const isToday: Program['run'] = async ({ goethe }) => goethe.EventLog === today.EventLog
     const difference = { reason: 'It has changed.', released: { gives: false } }
-    const warning = async (): Promise<void> => warn('GOETHE_NO_WILDCARD', 'It comes once')
+    const warning = async (): Promise<void> => warn('GOETHE_STARTS_LATER', 'It comes once')
 
     test.each<Program & { error: string }>([
       { title: 'another result', run: isToday, gives: true, error: 'differs from' },
@@ -46,7 +46,7 @@ describe.skipIf(!hasLastRelease())('beside the last release', () => {
         title: 'a new warning',
         run: async ({ goethe }) => (goethe === today ? warning() : undefined),
         gives: undefined,
-        warns: ['GOETHE_NO_WILDCARD'],
+        warns: ['GOETHE_STARTS_LATER'],
         error: 'differs from',
       },
       { title: 'a warning of both versions', run: warning, gives: undefined, error: 'on both' },

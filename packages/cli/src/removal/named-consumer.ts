@@ -1,9 +1,4 @@
-import {
-  type CursorApi,
-  type CursorPosition,
-  type EventLogApi,
-  silenceWarnings,
-} from '@goethe/core'
+import type { CursorApi, CursorPosition, EventLogApi } from '@goethe/core'
 import { shellWord } from '../arguments/command-line.js'
 import { parseSelector } from '../arguments/position.js'
 import { cursorPages } from '../listing/cursor-pages.js'
@@ -25,9 +20,7 @@ export async function namedConsumer(
   let otherTopics: string | undefined
   // The name of a single topic may end with an asterisk too.
   for (const topics of new Set([topic, parseSelector(topic)])) {
-    const undo = silenceWarnings('GOETHE_NO_WILDCARD')
     const cursor = log.cursor(topics, consumer)
-    undo()
     const position = await cursor.position()
     if (position !== undefined) return { cursor, position }
     for await (const page of cursorPages(log, cursor.topic)) {

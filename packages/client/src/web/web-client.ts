@@ -54,6 +54,7 @@ import {
   type CursorOwner,
   DeclaredHolds,
   KnownRetentions,
+  afterStarCheck,
   checkAppend,
   checkAppendAll,
   checkConsistencyOptions,
@@ -82,17 +83,17 @@ import {
   exactHistogram,
   exactTrim,
   hasConditions,
+  isStarTopic,
   itemsOf,
   nameBytes,
   optionsToSchedule,
   plainTopicOf,
+  readStarTopic,
   seekByReads,
   shareRetentions,
+  starCheckOf,
   topicsArgument,
   warnOfRedaction,
-  warnOfWildcard,
-  warnOfWildcardRetention,
-  warnOfWildcardUnschedule,
   wholeCursorList,
   wholeScheduledList,
   wholeTopicList,
@@ -202,8 +203,9 @@ export class WebClient implements BasicLogApi {
   }
 
   async unschedule(topic: string, key: string): Promise<void> {
-    await this.append(topic, [], { unschedule: [{ key }] })
-    await warnOfWildcardUnschedule(this, topic)
+    await afterStarCheck(starCheckOf(this, topic, 'names'), () =>
+      this.append(topic, [], { unschedule: [{ key }] }),
+    )
   }
 
   scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
@@ -230,9 +232,16 @@ export class WebClient implements BasicLogApi {
     topics: ReadTopics,
     options: ReadOptions = {},
   ): DisposableReader<EventOf<Shape>> {
+    if (!isStarTopic(topics)) return this.#read<Shape>(topics, options)
+    return readStarTopic(this, topics, (topic) => this.#read<Shape>(topic, options))
+  }
+
+  #read<Shape extends EventShape>(
+    topics: ReadTopics,
+    options: ReadOptions,
+  ): DisposableReader<EventOf<Shape>> {
     this.#assertOpen()
     const { bounds, follow, ...checked } = checkRead(topics, options, this.#clock)
-    warnOfWildcard(this, topics)
     const { match, to, since, until, limit } = bounds
     const request = { ...checked, match, to, since, until, limit, signal: options.signal }
     return new WebReader<EventOf<Shape>>(
@@ -261,7 +270,6 @@ export class WebClient implements BasicLogApi {
 
   cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): RemoteCursor {
     this.#assertOpen()
-    warnOfWildcard(this, topics)
     return remoteCursor(
       topics,
       consumer,
@@ -278,7 +286,12 @@ export class WebClient implements BasicLogApi {
       this.#consumers.delete(own)
     })
     this.#consumers.add(own)
-    return this.#holds.addConsumer(WebConsumer.checked(this, own, this.#owner), options)
+    const check = starCheckOf(this, topics)
+    return this.#holds.addConsumer(
+      WebConsumer.checked(this, own, this.#owner, check),
+      options,
+      check,
+    )
   }
 
   topics(options?: TopicsOptions): Promise<string[]> {
@@ -415,11 +428,15 @@ export class WebClient implements BasicLogApi {
   }
 
   setHold(topics: ReadTopics, consumer: string, hold: boolean): Promise<boolean> {
-    if (hold) warnOfWildcard(this, topics)
-    return this.#holds.after(() => this.#storeHold(topics, consumer, hold))
+    const check = hold ? starCheckOf(this, topics) : undefined
+    return afterStarCheck(check, () =>
+      this.#holds.after(() => this.#storeHold(topics, consumer, hold)),
+    )
   }
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
+    const checking = starCheckOf(this, topics, 'prefixes')?.run()
+    if (checking) await checking
     this.#assertOpen()
     const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
     const call = this.#post<RedactResult & { warnings?: string[] }>('/redact', {
@@ -443,6 +460,8 @@ export class WebClient implements BasicLogApi {
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {
+    const checking = retention && starCheckOf(this, topic, 'names')?.run()
+    if (checking) await checking
     this.#assertOpen()
     const kept = checkRetention(retention)
     const path = `${pathOf(topic)}/retention`
@@ -452,7 +471,6 @@ export class WebClient implements BasicLogApi {
         : { method: 'PUT', path, body: JSON.stringify(kept) },
     )
     this.#retentions.note(topic, kept)
-    if (retention) warnOfWildcardRetention(this, topic)
   }
 
   deleteTopic(topic: string, options?: DeleteTopicArgument): Promise<void>

@@ -3,6 +3,7 @@ import { type AppendConditions, GoetheError, type ReadTopics } from '@goethe/cor
 import { checkCursorTopics, isOwnTopic, ownTopicPrefix } from '@goethe/core/internal'
 import { isStreamRecord } from '@goethe/durable-streams'
 import { type ArgumentsOf, callOperation, operations } from '@goethe/protocol'
+import { boundLog } from '../store/bound-log.js'
 import type { ServedLog } from '../store/served-log.js'
 
 /**
@@ -42,13 +43,7 @@ export function guardOwnTopics(log: ServedLog): ServedLog {
       return log.deleteTopic(topic, options)
     },
   }
-  const others = new Proxy(log, {
-    get(target, name): unknown {
-      const value: unknown = Reflect.get(target, name)
-      return typeof value === 'function' ? value.bind(target) : value
-    },
-  })
-  return Object.setPrototypeOf(guarded, others) as ServedLog
+  return Object.setPrototypeOf(guarded, boundLog(log)) as ServedLog
 }
 
 /** Guards all operations that write, so that a new one needs no code here. */

@@ -6,6 +6,7 @@ import {
   type CursorWrites,
   type RangeSource,
   Reader,
+  literally,
   topicsOfCursor,
 } from '@goethe/core/internal'
 import { cursorWrites } from '@goethe/protocol'
@@ -42,7 +43,7 @@ export function forwardingCursor(
     read(begin, { limit, follow, signal, to }) {
       const open = async (): Promise<RangeSource> => {
         const { id } = await begin()
-        const blocks = read(topicsOfCursor(topic), {
+        const blocks = read(literally(topicsOfCursor(topic)), {
           from: { after: id },
           to,
           follow,

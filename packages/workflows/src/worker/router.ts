@@ -1,6 +1,6 @@
 /** Wakes the runs that wait for the events of a watched topic. Events that arrive together share one lookup. */
 import type { EventQueryItem, LogEvent } from '@goethe/core'
-import { nextTurn } from '@goethe/core/internal'
+import { literally, nextTurn } from '@goethe/core/internal'
 import type { Journal } from '../journal/journal.js'
 import { type Draft, type RunData, draft, entryOf, runIdOf } from '../journal/stored-form.js'
 import { routedEventsMax, routedTagsMax } from '../tuning.js'
@@ -21,10 +21,10 @@ export async function routerOf(journal: Journal, topic: string, firstId: bigint)
   const own = await journal.cursorOf(topic, name)
   const from = { after: own?.id ?? firstId }
   // Only a cursor can set a hold. If another worker has got further meanwhile, some events are routed twice.
-  if (!own?.hold) await log.cursor(topic, name, { hold: true }).seek(from)
+  if (!own?.hold) await log.cursor(literally(topic), name, { hold: true }).seek(from)
   const router = new Router(journal)
   return {
-    consumer: log.consumer(topic, name, { from, maxInFlight: 2 * routedEventsMax }),
+    consumer: log.consumer(literally(topic), name, { from, maxInFlight: 2 * routedEventsMax }),
     handler: (event) => router.route(event),
     options: { concurrency: routedEventsMax },
   }

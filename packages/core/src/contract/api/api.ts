@@ -145,6 +145,7 @@ export interface EventLogApi extends RetryApi {
   /**
    * Reads one topic, or several in log order: a list, those with a prefix, or all. That includes topics that are
    * created later. The reader is lazy, and each iteration starts over. A nonexistent topic has no events.
+   * If its name ends with '*', the reader rejects with GOETHE_TOPIC_NOT_FOUND, unless you pass the name in a list.
    *
    * @example
    * // Read the orders of the last hour.

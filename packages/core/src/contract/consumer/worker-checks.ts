@@ -5,11 +5,11 @@ import type { LogEvent } from '../api/log-event.js'
 import { checkCursorTopics, describeTopics, topicsOfCursor } from '../arguments/cursor-topics.js'
 import { type CheckedTopics, isTopicList, readsTopic } from '../arguments/position.js'
 import { isGoetheError } from '../errors.js'
-import { warnOfWildcard } from '../read/wildcard-warning.js'
 import { isSilenced, warningText } from '../warnings/warn.js'
 import type { WarningCode } from '../warnings/warning-codes.js'
 import type { ConsumerSettings } from './consumer-options.js'
 import { orderKeysOf } from './order-keys.js'
+import { literally } from '../read/star-topics.js'
 
 export type CheckedSettings = Pick<
   ConsumerSettings,
@@ -68,8 +68,7 @@ export class WorkerChecks {
 
   checkStart(): void {
     if (this.#log === undefined) return
-    const { start, onWarning } = this.#settings
-    warnOfWildcard(this.#log, topicsOfCursor(this.#topics), onWarning)
+    const { start } = this.#settings
     if (typeof start === 'number' && start > 1 && !isSilenced('GOETHE_FUTURE_POSITION'))
       void this.#checkSequence(this.#log, start)
   }
@@ -108,7 +107,7 @@ export class WorkerChecks {
   async #checkSequence(log: CheckedLog, start: number): Promise<void> {
     try {
       // A read waits out an outage. Unlike `describe`, it does not delay the close of a client meanwhile.
-      const latest = await log.read(this.#topics, { reverse: true, limit: 1 }).toArray()
+      const latest = await log.read(literally(this.#topics), { reverse: true, limit: 1 }).toArray()
       if (start <= (latest[0]?.sequence ?? 0) + 1) return
       const { last } = await log.describe(this.#topics, { consistency: 'linearizable' })
       if (start <= last.sequence + 1) return

@@ -28,6 +28,7 @@ import type { CursorOwner } from './cursor-owner.js'
 import { CursorPositions } from './cursor-positions.js'
 import { type CursorReadBounds, readCursor } from './cursor-reads.js'
 import { ReadFence } from './read-fence.js'
+import { starCheckOf } from '../read/star-topics.js'
 
 /** The checked arguments of `cursor()`. */
 export interface CheckedCursor {
@@ -109,9 +110,10 @@ export class CursorShell implements CursorApi {
     this.#hasQuery = query !== undefined
     this.#owner = owner
     this.#transport = transportOf({ topic, selector, consumer, match: query, hold })
-    this.#positions = new CursorPositions(this, options ?? {}, owner)
+    const starCheck = owner && starCheckOf(owner.log, topics)
+    this.#positions = new CursorPositions(this, options ?? {}, owner, starCheck)
     this.#holds = holds
-    if (hold) holds?.addCursor(this)
+    if (hold) holds?.addCursor(this, starCheck)
   }
 
   /** The session in which this object owns the cursor; undefined until it takes the cursor over. */
@@ -203,6 +205,8 @@ export class CursorShell implements CursorApi {
     this.#holds?.leaveTo(this)
     this.#transport.assertOpen?.()
     const target = this.#positions.check(position) as Exclude<Position, { cursor: string }>
+    const checking = this.#positions.checkTopic()
+    if (checking) await checking
     // Only `begin` carries the query, by which the log counts and holds events. And only its response tells whether the
     // cursor has reached a sequence.
     const move: Promise<EventReference | undefined> =
@@ -214,6 +218,8 @@ export class CursorShell implements CursorApi {
   }
 
   async lag(options?: ConsistencyOptions): Promise<number> {
+    const checking = this.#positions.checkTopic()
+    if (checking) await checking
     this.#transport.assertOpen?.()
     const consistency = checkConsistencyOptions(options)
     if (this.#positions.from === undefined) return this.#transport.lag(consistency)

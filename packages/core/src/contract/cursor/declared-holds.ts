@@ -7,6 +7,7 @@ import type { ReadTopics } from '../api/read-api.js'
 import { type CursorTopics, describeTopics } from '../arguments/cursor-topics.js'
 import { describeValue } from '../arguments/names.js'
 import { ArgumentError } from '../errors.js'
+import { type StarCheck, afterStarCheck } from '../read/star-topics.js'
 import { warn } from '../warnings/warn.js'
 import { checkCursor } from './cursor-options.js'
 
@@ -21,7 +22,7 @@ type SetHold = (topics: string, consumer: string, hold: boolean) => Promise<unkn
 export class DeclaredHolds {
   readonly #setHold: SetHold
   /** These cursors may still store their holds themselves. */
-  readonly #cursors = new Set<Holder>()
+  readonly #cursors = new Map<Holder, StarCheck | undefined>()
   readonly #calls = new Set<Promise<unknown>>()
 
   /** The log must finish a call of `setHold` before it closes. */
@@ -30,14 +31,18 @@ export class DeclaredHolds {
   }
 
   /** Stores the option `hold` of a new consumer, and returns the consumer. */
-  addConsumer<Consumer extends Holder>(consumer: Consumer, options?: ConsumerOptions): Consumer {
-    if (options?.hold !== undefined) this.#store(consumer, options.hold, options.onWarning)
+  addConsumer<Consumer extends Holder>(
+    consumer: Consumer,
+    options: ConsumerOptions | undefined,
+    check: StarCheck | undefined,
+  ): Consumer {
+    if (options?.hold !== undefined) this.#store(consumer, options.hold, check, options.onWarning)
     return consumer
   }
 
   /** Stores the hold of a new cursor, unless the program uses that cursor at once. */
-  addCursor(cursor: Holder): void {
-    this.#cursors.add(cursor)
+  addCursor(cursor: Holder, check: StarCheck | undefined): void {
+    this.#cursors.set(cursor, check)
     void Promise.resolve().then(() => this.flush())
   }
 
@@ -48,7 +53,7 @@ export class DeclaredHolds {
 
   /** Begins to store the holds of all new cursors. */
   flush(): void {
-    for (const cursor of this.#cursors) this.#store(cursor, true)
+    for (const [cursor, check] of this.#cursors) this.#store(cursor, true, check)
     this.#cursors.clear()
   }
 
@@ -58,9 +63,15 @@ export class DeclaredHolds {
     return this.#calls.size === 0 ? call() : Promise.all(this.#calls).then(call)
   }
 
-  #store(holder: Holder, hold: boolean, onWarning?: ConsumerOptions['onWarning']): void {
+  #store(
+    holder: Holder,
+    hold: boolean,
+    check: StarCheck | undefined,
+    onWarning?: ConsumerOptions['onWarning'],
+  ): void {
     const subject = `'${holder.consumer}' of ${describeTopics(holder.topic)}`
-    const call: Promise<unknown> = this.#setHold(holder.topic, holder.consumer, hold)
+    const store = (): Promise<unknown> => this.#setHold(holder.topic, holder.consumer, hold)
+    const call: Promise<unknown> = afterStarCheck(hold ? check : undefined, store)
       .catch((error: Error) => {
         const message =
           `The log has not stored the option 'hold' for ${subject}: ${error.message}. ` +

@@ -18,6 +18,7 @@ import { BoundedCache } from '../support/bounded-cache.js'
 import { freeTrimChecks, trimCheckMs, watchedCursorsMax, watchedTopicsMax } from '../tuning.js'
 import { isSilenced, warn } from '../warnings/warn.js'
 import { type CursorName, keyOf } from './cursor-name.js'
+import { literally } from '../read/star-topics.js'
 
 /** Gets the events of one read in their order, and an empty array at its end. It returns a promise if it asks the log. */
 export type GapWatch = (events: readonly LogEvent[]) => Promise<Damage | undefined> | undefined
@@ -116,7 +117,7 @@ export class MissedEvents {
   async #isEventGone({ topic }: CursorName, id: bigint): Promise<boolean> {
     // A move to a time ends right before a whole millisecond, and at no event.
     if (id === 0n || (id + 1n) % nanosecondsPerMs === 0n) return false
-    const reader = this.#log.read(topicsOfCursor(topic), { from: id, to: id + 1n })
+    const reader = this.#log.read(literally(topicsOfCursor(topic)), { from: id, to: id + 1n })
     return (await reader.toArray()).length === 0
   }
 

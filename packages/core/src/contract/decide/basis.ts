@@ -27,6 +27,7 @@ import { type Start, Tally } from './tally.js'
 import type { Definition } from './trial-fold.js'
 import { keyOfQuery } from './turn-keys.js'
 import { type Version, changeBetween, hasRedactions, versionOf } from './version.js'
+import { literally } from '../read/star-topics.js'
 
 export class Basis<State> {
   readonly options: OwnOptions<State>
@@ -40,6 +41,7 @@ export class Basis<State> {
   snapshotDropped: FoldResult<State>['snapshotDropped']
   readonly #log: FoldLog
   readonly #topic: string
+  readonly #topicsToRead: ReadTopics
   readonly #readsMax: number
   readonly #firstReader: EventReader
   /** An embedded log tells of removals without a call. */
@@ -50,13 +52,25 @@ export class Basis<State> {
   #tally!: Tally<State>
   #snapshotHead: Pick<FoldPlace, 'headCount' | 'headId'> | undefined
 
-  /** Throws ArgumentError for wrong topics, a wrong query or a wrong signal. Reads nothing yet. */
-  constructor(log: FoldLog, topic: string, options: FoldOptions<State>, readsMax: number) {
+  /**
+   * Throws ArgumentError for wrong topics, a wrong query or a wrong signal. Reads nothing yet. `createsTopic` says that
+   * the caller appends to `topic`, so that this is a name even if it ends with '*'.
+   */
+  constructor(
+    log: FoldLog,
+    topic: string,
+    options: FoldOptions<State>,
+    readsMax: number,
+    createsTopic = false,
+  ) {
     checkReadable(log)
     const { match, signal, in: topics = topic } = options
-    this.#firstReader = log.read(topics, { match, signal })
+    const toRead = (given: ReadTopics): ReadTopics =>
+      createsTopic && given === topic ? literally(topic) : given
+    this.#firstReader = log.read(toRead(topics), { match, signal })
     this.options = ownOptions(options)
     this.topics = this.options.in ?? topic
+    this.#topicsToRead = toRead(this.topics)
     this.#log = log
     this.#topic = topic
     this.definition = options
@@ -311,7 +325,7 @@ export class Basis<State> {
     const { match, signal } = this.options
     let [count, headId] = [0, 0n]
     if (limit === 0) return headId
-    await eachEvent(this.#log.read(this.topics, { match, limit, consistency, signal }), {
+    await eachEvent(this.#log.read(this.#topicsToRead, { match, limit, consistency, signal }), {
       add({ id }) {
         if (++count === limit) headId = id
       },
@@ -337,7 +351,7 @@ export class Basis<State> {
 
   #read(consistency: Consistency, from: bigint | undefined): EventReader {
     const { match, signal } = this.options
-    return this.#log.read(this.topics, { match, from, consistency, signal })
+    return this.#log.read(this.#topicsToRead, { match, from, consistency, signal })
   }
 
   /** A place also depends on the own topic, if that is among those of the query. */

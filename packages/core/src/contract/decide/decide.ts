@@ -138,7 +138,7 @@ class Command<State> {
     this.#log = log
     this.#topic = topic
     this.#callback = callback
-    this.#basis = new Basis(log, topic, options, this.#limits.attemptsMax)
+    this.#basis = new Basis(log, topic, options, this.#limits.attemptsMax, true)
     this.#options = this.#basis.options
     this.#locks = DecisionQueues.of(log)
     this.#queryLockKey = this.#basis.key

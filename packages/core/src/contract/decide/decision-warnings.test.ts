@@ -74,8 +74,3 @@ test('a comparison gets no event that has been redacted', async () => {
   for (const _ of [1, 2]) await load()
   expect(seen).toBe('')
 })
-
-test("a fold of 'order-*' warns once, as each read does", async () => {
-  for (const _ of [1, 2]) await fold(log, 'order-*', { initial, evolve: initial })
-  await expect.poll(() => warnings).toEqual(only('GOETHE_NO_WILDCARD'))
-})

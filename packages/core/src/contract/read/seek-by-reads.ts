@@ -3,6 +3,7 @@ import type { BasicLogApi } from '../api/api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { ReadOptions, ReadTopics, SeekOptions } from '../api/read-api.js'
 import { type CheckedSeek, closerOf } from './seek-options.js'
+import { literally } from './star-topics.js'
 
 /** The topic in which an engine can make this seek by itself; undefined if it takes `seekByReads`. */
 export function plainTopicOf(
@@ -22,7 +23,7 @@ export async function seekByReads(
   { match }: SeekOptions,
 ): Promise<LogEvent | undefined> {
   const first = async (options: ReadOptions): Promise<LogEvent | undefined> =>
-    (await log.read(topics, { limit: 1, consistency, ...options }).toArray())[0]
+    (await log.read(literally(topics), { limit: 1, consistency, ...options }).toArray())[0]
   if (nearest === 'previous' || from.type === 'end')
     return first({ from: start, match, reverse: true })
   if (nearest === 'next' || from.type === 'start') return first({ from: start, match })

@@ -52,3 +52,13 @@ test('a quiet stream of events has heartbeats, and the limit of readers applies'
   const { status, headers } = await server.get(polled)
   expect([status, headers.get('retry-after')]).toEqual([429, '1'])
 })
+
+test("an empty stream whose name ends with '*' can be read and awaited", async () => {
+  await using server = await startTestServer()
+  await server.send('PUT', '/v1/stream/five*', '', text)
+  expect((await server.get('/v1/stream/five*?offset=-1')).status).toBe(200)
+  const poll = server.get('/v1/stream/five*?offset=now&live=long-poll')
+  await waiting(server, 1)
+  await server.send('POST', '/v1/stream/five*', 'hotel', text)
+  expect((await poll).text).toBe('hotel')
+})

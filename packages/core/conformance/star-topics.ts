@@ -1,0 +1,104 @@
+/** A '*' at the end of a name is no wildcard. */
+import type { ReadTopics } from '../src/contract/api/read-api.js'
+import { decide } from '../src/contract/decide/decide.js'
+import { fold } from '../src/contract/decide/fold.js'
+import { assert, assertEqual, assertRejects } from './assert.js'
+import { printedBy } from './printed-warnings.js'
+import type { Suite } from './suite.js'
+import { texts } from './support.js'
+
+const match = { tags: ['person:4'] }
+const counting = { initial: (): number => 0, evolve: (count: number): number => count + 1 }
+
+export function starTopicTests({ group, test }: Suite): void {
+  group("a name that ends with '*'", () => {
+    test('is refused before any write if there is no such topic', async ({ log }) => {
+      await log.append('order-1', match)
+      const topic = 'order-*'
+      for (const call of [
+        () => log.read(topic).toArray(),
+        () => log.read(topic, { follow: true }).batches().next(),
+        () => log.read(topic, { follow: true })[Symbol.asyncIterator]().next(),
+        () => fold(log, topic, counting),
+        () => decide(log, 'order-1', { in: topic, ...counting }, () => ({ type: 'Placed' })),
+        () => log.cursor(topic, 'a', { from: 'end' }).read().toArray(),
+        () => log.cursor(topic, 'a', { from: 'end' }).lag(),
+        () => log.cursor(topic, 'a').seek('end'),
+        () => log.consumer(topic, 'a').run(() => undefined),
+        () => log.consumer(topic, 'a').idle(),
+        () => log.consumer(topic, 'a')[Symbol.asyncIterator]().next(),
+        () => log.setHold(topic, 'a', true),
+        () => log.setRetention(topic, { count: 1 }),
+        () => log.unschedule(topic, 'key'),
+        () => log.redact(topic, { match, reason: 'asked', keepTags: [] }),
+      ]) {
+        const { message } = await assertRejects('GOETHE_TOPIC_NOT_FOUND', call)
+        assert(message.includes("{ prefix: 'order-' }"), `the error is '${message}'`)
+      }
+      await assertRejects('GOETHE_TOPIC_NOT_FOUND', log.trim(topic, { before: 1 }))
+      await assertRejects('GOETHE_TOPIC_NOT_FOUND', log.deleteTopic(topic))
+      assertEqual(await log.cursors(), [])
+    })
+
+    test('gets no hold from the option of a cursor', async ({ log }) => {
+      const codes = await printedBy(async () => {
+        log.cursor('order-*', 'archive', { hold: true })
+        assertEqual(await log.cursors(), [])
+      })
+      assertEqual(codes, ['GOETHE_HOLD_NOT_STORED'])
+    })
+
+    test('works if the topic exists', async ({ log }) => {
+      const topic = 'five*'
+      await log.append(topic, [{ payload: 'hotel', ...match }, 'inn'])
+      assertEqual(texts(await log.read(topic).toArray()), ['hotel', 'inn'])
+      for await (const event of log.read(topic, { from: 2 })) assertEqual(event.text(), 'inn')
+      assertEqual((await log.cursor(topic, 'reader').read().toArray()).length, 2)
+      const worker = log.consumer(topic, 'worker')
+      const running = worker.run(() => undefined)
+      await worker.idle()
+      await worker.close()
+      await running
+      assertEqual(await log.cursor(topic, 'worker').lag(), 0)
+      assertEqual(await log.setHold(topic, 'archive', true), true)
+      await log.setRetention(topic, { count: 5 })
+      await log.unschedule(topic, 'key')
+      assertEqual(await log.redact(topic, { match, reason: 'asked', keepTags: [] }), { count: 1 })
+    })
+
+    test('can be awaited in a list', async ({ log }) => {
+      const topics: ReadTopics = ['five*']
+      assertEqual(await log.read(topics, { from: 2 }).toArray(), [])
+      const cursor = log.cursor(topics, 'reader', { from: 'end', hold: true })
+      assertEqual([await cursor.lag(), await cursor.read().toArray()], [0, []])
+      await log.setHold(topics, 'archive', true)
+      const worker = log.consumer(topics, 'worker', { hold: true })
+      await worker.idle()
+      const next = worker[Symbol.asyncIterator]().next()
+      await log.append('five*', 'hotel')
+      assertEqual((await next).value?.event.text(), 'hotel')
+      await worker.close()
+      assertEqual(texts(await cursor.read().toArray()), ['hotel'])
+      assertEqual(
+        (await log.cursors()).map(({ hold }) => hold),
+        [true, true, true],
+      )
+    })
+
+    test('can be created by a command or a scheduled event', async ({ log }) => {
+      await decide(log, 'five*', counting, () => ({ type: 'Rated' }))
+      assertEqual((await fold(log, 'five*', counting)).state, 1)
+      await log.schedule('six*', 'later', { key: 'key', delayMs: 86_400_000 })
+      await log.unschedule('six*', 'key')
+      assertEqual(await log.scheduled('six*'), [])
+    })
+
+    test('can lose its cursor, its hold and its retention without the topic', async ({ log }) => {
+      await log.setHold(['five*'], 'archive', true)
+      await log.setHold('five*', 'archive', false)
+      await log.setRetention('five*', null)
+      await log.cursor('five*', 'archive').delete()
+      assertEqual(await log.cursors(), [])
+    })
+  })
+}
