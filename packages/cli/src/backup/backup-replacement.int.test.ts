@@ -19,7 +19,7 @@ test('a replica that is behind does not replace a backup', async () => {
   await using replica = await EventLog.open(Object.assign(copy, { confirm }))
   await log.cursor('orders', 'mailer').seek('end')
   await log.exportTo((chunk) => appendFile(file, chunk))
-  const reasonToKeep = await checkReplacement(replica, file)
+  const reasonToKeep = await checkReplacement(replica, file, 0n)
   const result = await replica.exportTo(() => undefined)
   expect(await reasonToKeep(result, true)).toContain('has not reached the point')
 })

@@ -4,18 +4,28 @@ import { rename, stat } from 'node:fs/promises'
 import { type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
 import { type ExportOrigin, originOfExport } from '@goethe/core/internal'
 import { exportRefusal } from './export-refusal.js'
-import { messageOf } from '../output/failure.js'
+import { Failure, messageOf } from '../output/failure.js'
 
 /**
  * Call it before the export, because a replica may catch up during the export. Call the function that it returns
  * with the result. That function resolves with the reason why the present file must be kept, if there is one.
+ * Rejects if the new backup, which has the events after the id `after`, would begin later than the present one.
  */
 export async function checkReplacement(
   log: EventLogApi,
   path: string,
+  after: bigint,
 ): Promise<(result: TransferResult, isWhole: boolean) => Promise<string | undefined>> {
   const before = await backupIn(path)
-  const point = before instanceof Error ? undefined : before?.point
+  const origin = before instanceof Error ? undefined : before
+  if (origin !== undefined && origin.after < after) {
+    const content = origin.after === 0n ? 'a full backup' : `the events after ${origin.after}`
+    throw new Failure(
+      `${path} has ${content}, and a backup of the events after ${after} cannot be restored without it`,
+      { advice: 'Use a new file name for each incremental backup' },
+    )
+  }
+  const point = origin?.point
   const refusal = point === undefined ? undefined : await exportRefusal(log, { since: point })
   const isConfirmed = point !== undefined && (await confirms(log, point))
   return async ({ logId, lastId }, isWhole) => {

@@ -52,13 +52,13 @@ async function fileTarget(
   shell: Shell,
   log: EventLogApi,
   given: string,
-  options: BackupRange,
+  { after = 0n }: BackupRange,
 ): Promise<BackupTarget> {
   const path = await fileAt(given)
-  const reasonToKeep = await checkReplacement(log, path)
+  const reasonToKeep = await checkReplacement(log, path, after)
   const file = await NewFile.create(path)
   return {
-    after: options.after ?? 0n,
+    after,
     sink: (chunk) => file.write(chunk),
     keep: async (result, isWhole) => {
       await file.finish(path, async () => {

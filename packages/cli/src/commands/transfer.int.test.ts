@@ -209,6 +209,24 @@ describe('backup and restore', () => {
     expect(await readFile(`${single}.kept-1`)).toEqual(later)
   })
 
+  test('an incremental backup does not replace a backup that begins earlier', async () => {
+    const [full, next] = [join(folder, 'full'), join(folder, 'next')]
+    await goethe(['append', 'orders', 'Faust'])
+    const first = String((await json('backup', full))[0]!['lastId'])
+    await goethe(['append', 'orders', 'Egmont'])
+    const second = String((await json('backup', next, '--after', first))[0]!['lastId'])
+    await goethe(['append', 'orders', 'Stella'])
+    for (const [path, after] of [[full, first], [next, second]] as const) {
+      const before = await readFile(path)
+      const { code, stderr } = await goethe(['backup', path, '--after', after])
+      expect([code, stderr]).toEqual([1, expect.stringContaining('Use a new file name')])
+      expect(await readFile(path)).toEqual(before)
+    }
+    expect(await json('backup', next, '--after', first)).toMatchObject([{ events: 2 }])
+    data = join(folder, 'copy')
+    expect(await json('restore', full, next)).toMatchObject([{ events: 1 }, { events: 2 }])
+  })
+
   test('the backups of a restored log follow those of the former log in one directory', async () => {
     const backups = join(folder, 'backups/')
     await goethe(['append', 'orders', 'Faust'])

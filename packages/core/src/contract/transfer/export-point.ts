@@ -14,6 +14,8 @@ export function pointOfHeader({ spans, lastId, marked }: ExportHeader): Point | 
 
 export interface ExportOrigin {
   logId: string
+  /** The export has the events after this id. */
+  after: bigint
   lastId: bigint
   point: string
   isOfEarlierVersion: boolean
@@ -28,8 +30,9 @@ export async function originOfExport(source: AsyncIterable<Uint8Array>): Promise
     if (type !== 'header') break
     const header = headerOf(content)
     const point = pointOfHeader(header) ?? barePoint(header.lastId)
-    const { logId, lastId, spans } = header
-    return { logId, lastId, point: textOfPoint(point), isOfEarlierVersion: spans === undefined }
+    const { logId, after, lastId, spans } = header
+    const isOfEarlierVersion = spans === undefined
+    return { logId, after, lastId, point: textOfPoint(point), isOfEarlierVersion }
   }
   throw new GoetheError(
     'GOETHE_CORRUPT',
