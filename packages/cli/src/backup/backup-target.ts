@@ -1,12 +1,11 @@
 /** Where `goethe backup` writes: standard output, a file, or a directory that keeps many backups. */
-import { createReadStream } from 'node:fs'
 import { mkdir, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
-import { type ByteSink, type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
-import { exportEndBytesMax, originOfExport, recordsHashOf } from '@goethe/core/internal'
-import { type BackupName, backupName, backupsIn, logStart } from './backup-name.js'
+import type { ByteSink, EventLogApi, TransferResult } from '@goethe/core'
+import { exportEndBytesMax, recordsHashOf } from '@goethe/core/internal'
+import { type BackupName, backupName, backupsIn } from './backup-name.js'
 import { checkReplacement, setAside } from './backup-replacement.js'
-import { exportRefusal } from './export-refusal.js'
+import { checkHistory, checkNoGap, checkNotOlder, checkSameLog, checkSeries } from './backup-series.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { LastBytes, lastBytesOf } from './last-bytes.js'
@@ -44,7 +43,7 @@ export async function backupTarget(
     (info) => info.isDirectory(),
     () => path.endsWith('/') || path.endsWith(sep),
   )
-  if (isDirectory || options.sinceLast) return directoryTarget(shell, log, path, options)
+  if (isDirectory || options.sinceLast) return directoryTarget(log, path, options)
   return fileTarget(shell, log, path, options)
 }
 
@@ -99,7 +98,6 @@ function standardOutput({ output }: Shell, { after = 0n, sinceLast }: BackupRang
 }
 
 async function directoryTarget(
-  { notes }: Shell,
   log: EventLogApi,
   directory: string,
   { after: wanted, sinceLast }: BackupRange,
@@ -109,10 +107,13 @@ async function directoryTarget(
       cause,
     })
   })
-  const newest = (await backupsIn(directory)).at(-1)
+  const backups = await backupsIn(directory)
+  const newest = backups.at(-1)
   const last = sinceLast ? newest : undefined
-  const since = last && (await pointOf(join(directory, last.file)))
-  const lacksNewest = !sinceLast && newest && (await lacksBackup(log, join(directory, newest.file)))
+  const since = last && (await checkSeries(directory, backups))
+  if (wanted !== undefined) checkNoGap(directory, backups, wanted)
+  // With `since`, the export itself compares the histories.
+  if (newest !== undefined && since === undefined) await checkHistory(log, directory, newest)
   const after = last?.lastId ?? wanted ?? 0n
   const file = await NewFile.create(join(directory, 'goethe'))
   const end = new LastBytes(exportEndBytesMax)
@@ -125,6 +126,7 @@ async function directoryTarget(
     },
     keep: async (result) => {
       if (last !== undefined) checkSameLog(directory, last, result)
+      if (newest !== undefined) checkNotOlder(directory, newest, result)
       const before = await newestWithEnd(directory, result)
       const isIdle = last !== undefined && result.events === 0
       if (isIdle && before && (await hasSameRecords(join(directory, before.file), end.bytes)))
@@ -134,64 +136,10 @@ async function directoryTarget(
       const revision = (before?.revision ?? 0) + (isSame ? 0 : 1)
       const path = join(directory, backupName(result.logId, after, result.lastId, revision))
       await file.finish(path)
-      if (newest !== undefined && newest.lastId > result.lastId) {
-        await notes.line(
-          `${newest.file} has later events than this backup, so a restore of ${directory} takes that one. ` +
-            'If the log was restored to an earlier state, use a new directory',
-        )
-      } else if (lacksNewest) {
-        await notes.line(
-          `${newest.file} has changes that the log lacks, but a restore of ${directory} may take the new backup. ` +
-            'Keep that file, and use a new directory',
-        )
-      }
       return path
     },
     close: () => file.close(),
   }
-}
-
-/** A full backup goes into a new file in any case, so an older file that cannot be read does not stop it. */
-async function lacksBackup(log: EventLogApi, path: string): Promise<boolean> {
-  const since = await pointOf(path).catch(() => undefined)
-  return since !== undefined && (await exportRefusal(log, { since })) !== undefined
-}
-
-async function pointOf(path: string): Promise<string> {
-  try {
-    return (await originOfExport(createReadStream(path))).point
-  } catch (cause) {
-    if (!isGoetheError(cause, 'GOETHE_CORRUPT')) throw cause
-    throw new Failure(`The last backup, ${path}, is damaged: ${cause.message}`, {
-      advice: 'Make a full backup, without --since-last',
-      cause,
-    })
-  }
-}
-
-/**
- * Throws if the last backup in the directory is of another log, or newer than this one. The history of the log cannot
- * always tell that.
- */
-function checkSameLog(
-  directory: string,
-  last: BackupName,
-  { logId, lastId }: TransferResult,
-): void {
-  if (last.log !== logStart(logId)) {
-    throw new Failure(`The backups in ${directory} belong to another log`, {
-      advice: 'Use a separate backup directory for each log',
-    })
-  }
-  if (last.lastId <= lastId) return
-  throw new Failure(
-    `The last event of the log, ${lastId}, is older than that of the last backup in ${directory}, ` +
-      `${last.lastId}: this cluster member has not caught up, or an older copy replaced the log`,
-    {
-      advice:
-        'Back up another member. If the log is an older copy, make a full backup in a new directory',
-    },
-  )
 }
 
 /** The newest backup that ends with the same event. It may be one of the log from which this one was restored. */

@@ -1,10 +1,10 @@
 import { type EventLogApi, GoetheError, isGoetheError } from '@goethe/core'
 import { type Command, Option } from 'commander'
 import { countEvents } from '../listing/all-topics.js'
+import { otherHistory } from '../backup/backup-series.js'
 import { type BackupRange, backupTarget } from '../backup/backup-target.js'
 import { parseEventId } from '../arguments/event-id.js'
 import { type LogCommandOptions, isJson, logCommand } from '../opening/log-command.js'
-import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../opening/open-log.js'
 import { Progress } from '../output/progress.js'
@@ -39,9 +39,10 @@ after all of it is on disk.
 
 In a directory, the file name says which events a backup contains. With --since-last, a backup
 contains the new events and the complete state of topics and consumers, including deletions. If
-nothing has changed, the command writes no file. It refuses a log that lacks what the last backup has,
-as after a restore to an earlier time. goethe restore accepts the directory and selects the files
-that it needs. Make a full backup (without --since-last) regularly, and delete older ones.`,
+nothing has changed, the command writes no file. It refuses to continue if an earlier file is missing
+or cut short. No backup goes into a directory whose last backup has changes that the log lacks, as
+after a restore to an earlier time. goethe restore accepts the directory and selects the files that
+it needs. Make a full backup (without --since-last) regularly, and delete older ones.`,
     ],
     examples: [
       ['goethe backup orders.backup', 'back up the log to one file'],
@@ -96,13 +97,8 @@ async function backup(
         `last id ${result.lastId}`,
     )
   } catch (cause) {
-    if (isGoetheError(cause, 'GOETHE_DIVERGED') && target.since !== undefined) {
-      throw new Failure(
-        `The backups in ${path} belong to another log, or to another history of this one. A log lacks ` +
-          'changes of its last backup after a restore to an earlier time or a repair with losses, and so does a copy',
-        { advice: 'For this log, make a full backup in a new directory', cause },
-      )
-    }
+    if (isGoetheError(cause, 'GOETHE_DIVERGED') && target.since !== undefined)
+      throw otherHistory(path, cause)
     if (!isGoetheError(cause, 'GOETHE_CORRUPT') || options.skipDamaged) throw cause
     throw new GoetheError(
       cause.code,

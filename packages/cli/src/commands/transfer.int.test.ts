@@ -1,4 +1,14 @@
-import { cp, mkdir, readFile, readdir, rm, symlink, truncate, writeFile } from 'node:fs/promises'
+import {
+  cp,
+  mkdir,
+  readFile,
+  readdir,
+  rm,
+  stat,
+  symlink,
+  truncate,
+  writeFile,
+} from 'node:fs/promises'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { openStore } from '@goethe/server'
@@ -187,6 +197,7 @@ describe('backup and restore', () => {
     expect(await goethe(['backup', single, '--skip-damaged'])).toMatchObject({ code: 0 })
     expect(await readdir(backups)).toHaveLength(2)
     expect(await readFile(`${single}.kept-1`)).toEqual(intact)
+    expect(await goethe(['backup', backups, '--skip-damaged'])).toMatchObject({ code: 0 })
     data = join(folder, 'copy')
     expect((await goethe(['restore', backups])).stderr).toContain('has placeholders for')
   })
@@ -216,7 +227,10 @@ describe('backup and restore', () => {
     await goethe(['append', 'orders', 'Egmont'])
     const second = String((await json('backup', next, '--after', first))[0]!['lastId'])
     await goethe(['append', 'orders', 'Stella'])
-    for (const [path, after] of [[full, first], [next, second]] as const) {
+    for (const [path, after] of [
+      [full, first],
+      [next, second],
+    ] as const) {
       const before = await readFile(path)
       const { code, stderr } = await goethe(['backup', path, '--after', after])
       expect([code, stderr]).toEqual([1, expect.stringContaining('Use a new file name')])
@@ -332,12 +346,72 @@ describe('backup and restore', () => {
     await goethe(['append', 'orders', 'Egmont'])
     await goethe(['backup', backups, '--since-last'])
     data = earlier
-    const full = await goethe(['backup', backups])
-    expect([full.code, full.stderr]).toEqual([0, expect.stringContaining('has later events')])
     await goethe(['append', 'orders', 'Tasso'])
-    const { code, stderr } = await goethe(['backup', backups, '--since-last'])
-    expect([code, stderr]).toEqual([1, expect.stringContaining('another history')])
+    for (const options of [[], ['--since-last']]) {
+      const { code, stderr } = await goethe(['backup', backups, ...options])
+      expect([code, stderr]).toEqual([1, expect.stringContaining('another history')])
+    }
+    expect(await readdir(backups)).toHaveLength(1)
+  })
+
+  test('after a restore of an earlier state, a full backup needs a new directory', async () => {
+    const backups = join(folder, 'backups/')
+    await goethe(['append', 'orders', 'Faust'])
+    const monday = (await json('backup', backups))[0]!['file'] as string
+    await goethe(['append', 'orders', 'Egmont'])
+    await goethe(['backup', backups])
+    data = join(folder, 'restored')
+    await goethe(['restore', monday])
+    const { code, stderr } = await goethe(['backup', backups])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('full backup in a new directory')])
     expect(await readdir(backups)).toHaveLength(2)
+    expect(await json('backup', join(folder, 'new/'))).toMatchObject([{ events: 1 }])
+  })
+
+  test.for<[string, number, (path: string) => Promise<void>]>([
+    ['the full backup is missing', 0, (path) => rm(path)],
+    ['an incremental backup is missing', 1, (path) => rm(path)],
+    [
+      'the full backup is cut short',
+      0,
+      async (path) => truncate(path, (await stat(path)).size - 1),
+    ],
+    ['an incremental backup is empty', 1, (path) => truncate(path)],
+    [
+      'the last backup is cut short',
+      2,
+      async (path) => truncate(path, (await stat(path)).size - 40),
+    ],
+  ])('if %s, only a full backup continues the series', async ([, at, harm]) => {
+    const backups = join(folder, 'backups')
+    const files: string[] = []
+    for (const text of ['Faust', 'Egmont', 'Stella']) {
+      await goethe(['append', 'orders', text])
+      files.push((await json('backup', backups, '--since-last'))[0]!['file'] as string)
+    }
+    await harm(files[at]!)
+    const before = await readdir(backups)
+    const { code, stderr } = await goethe(['backup', backups, '--since-last'])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('Make a full backup')])
+    expect(await readdir(backups)).toEqual(before)
+    await goethe(['backup', backups])
+    await goethe(['append', 'orders', 'Tasso'])
+    expect(await json('backup', backups, '--since-last')).toMatchObject([{ events: 1 }])
+    data = join(folder, 'copy')
+    expect(await json('restore', backups)).toMatchObject([{ events: 3 }, { events: 1 }])
+  })
+
+  test('--after leaves no gap in a directory that can be restored', async () => {
+    const backups = join(folder, 'backups/')
+    await goethe(['append', 'orders', 'Faust'])
+    const first = String((await json('backup', backups))[0]!['lastId'])
+    const second = String((await json('append', 'orders', 'Egmont'))[0]!['lastId'])
+    const { code, stderr } = await goethe(['backup', backups, '--after', second])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('would leave a gap')])
+    expect(await json('backup', backups, '--after', first)).toMatchObject([{ events: 1 }])
+    expect(await goethe(['backup', join(folder, 'new/'), '--after', second])).toMatchObject({
+      code: 0,
+    })
   })
 
   test('backups of different logs are not mixed', async () => {
