@@ -1,4 +1,5 @@
 import { Command, Help } from 'commander'
+import { refuseEmptyValues } from './arguments/empty-values.js'
 import { commandTable } from './command-table.js'
 import { exitCodeTable } from './output/exit-code.js'
 import { defaultServer } from './opening/default-server.js'
@@ -51,6 +52,7 @@ and --json override this. NO_COLOR turns colours off.`,
   const below = goethe.commands.flatMap(({ commands }) => commands)
   for (const command of [goethe, ...goethe.commands, ...below]) {
     if (command.commands.length > 0) unknown?.explainUnknownCommands(command)
+    refuseEmptyValues(command)
     command
       .exitOverride()
       .showHelpAfterError(`(${nameOf(command, goethe)} --help shows the usage)`)

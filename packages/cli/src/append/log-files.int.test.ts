@@ -268,7 +268,7 @@ test.for([
   ['append a Faust --comment #', 'only with lines'],
   ['append a Faust --literal-quotes', 'only with lines'],
   ['append a --literal-quotes', 'Pass --delimiter'],
-  ['append a --comment=', 'first characters'],
+  ['append a --comment=\t', 'first characters'],
   ['append a --time-field at --repeated-hour order', 'Pass --time-zone'],
   ['import --topic a --allow-changed', 'needs --resume'],
   ['read a --time-zone +25:00', 'must be a zone'],

@@ -63,7 +63,8 @@ async function open(
 ): Promise<void> {
   // GOETHE_DATA does not count here, because it usually names the directory of the running server.
   const { GOETHE_POSTGRES, GOETHE_POSTGRES_SCHEMA } = shell.environment
-  const place = placeOf(options, isAddressTyped ? {} : { GOETHE_POSTGRES, GOETHE_POSTGRES_SCHEMA })
+  const variables = { GOETHE_POSTGRES: GOETHE_POSTGRES || undefined, GOETHE_POSTGRES_SCHEMA }
+  const place = placeOf(options, isAddressTyped ? {} : variables)
   if (place.type === 'server') {
     if (options.port !== undefined) {
       throw new Failure('--port needs --data or --postgres', {

@@ -15,7 +15,7 @@ describe('the choice of the log', () => {
   })
 
   test('the default is the server on this machine', () => {
-    expect(placeOf({}, { GOETHE_DATA: '' })).toEqual({
+    expect(placeOf({}, {})).toEqual({
       type: 'server',
       address: defaultServer,
       isDefault: true,
@@ -47,12 +47,36 @@ describe('the choice of the log', () => {
   test.each([
     [{ postgres: 'postgres://db', data: 'a' }, '--data and --postgres are both set'],
     [{ postgres: 'postgres://db', tlsCa: 'ca.pem' }, 'apply only to a Goethe server'],
-    [{ postgres: '' }, '--postgres is empty'],
     [{ postgresSchema: 'a' }, '--postgres-schema needs a database'],
     [{ data: 'postgres://db' }, '--data cannot be the address of a database'],
     [{ server: 'postgresql://db' }, '--server cannot be the address of a database'],
   ])('%j is refused', (options, message) => {
     expect(() => placeOf(options, {})).toThrow(message)
+  })
+
+  test.each(['GOETHE_DATA', 'GOETHE_POSTGRES', 'GOETHE_SERVER'])(
+    'an empty %s is refused, unless something else names the log',
+    (name) => {
+      expect(() => placeOf({}, { [name]: '' })).toThrow(`${name} is empty`)
+      expect(placeOf({ data: 'here' }, { [name]: '' })).toMatchObject({ directory: 'here' })
+      const other = name === 'GOETHE_DATA' ? 'GOETHE_SERVER' : 'GOETHE_DATA'
+      expect(Object.values(placeOf({}, { [name]: '', [other]: 'there' }))).toContain('there')
+    },
+  )
+
+  test('an empty GOETHE_POSTGRES_SCHEMA is refused only if it would choose the schema', () => {
+    const [postgres, environment] = ['postgres://db/shop', { GOETHE_POSTGRES_SCHEMA: '' }]
+    expect(() => placeOf({ postgres }, environment)).toThrow('GOETHE_POSTGRES_SCHEMA is empty')
+    expect(placeOf({ postgres, postgresSchema: 'a' }, environment)).toMatchObject({ schema: 'a' })
+    expect(placeOf({ data: 'here' }, environment)).toMatchObject({ directory: 'here' })
+  })
+
+  test('GOETHE_TLS is on or off, and any other value is refused', () => {
+    for (const GOETHE_TLS of ['1', 'true', 'yes', 'ON'])
+      expect(placeOf({}, { GOETHE_TLS })).toHaveProperty('tls', {})
+    for (const GOETHE_TLS of ['0', 'false', 'no', 'OFF', ''])
+      expect(placeOf({}, { GOETHE_TLS })).toHaveProperty('tls', undefined)
+    expect(() => placeOf({}, { GOETHE_TLS: 'require' })).toThrow('must be true or false')
   })
 
   test('a CA certificate or --tls turns on encryption', () => {

@@ -63,6 +63,8 @@ export interface PlaceOptions {
 
 const postgresAdvice = 'Pass --postgres postgres://USER@HOST/DATABASE, or set GOETHE_POSTGRES'
 
+const placeVariables = ['GOETHE_DATA', 'GOETHE_POSTGRES', 'GOETHE_SERVER']
+
 const heading = 'Which log:'
 
 /** Returns the options that every command on a log has. */
@@ -104,8 +106,6 @@ export function postgresOptions(): Option[] {
 
 /** Returns the log that a command should use. Options override the environment. */
 export function placeOf(options: PlaceOptions, environment: Environment): LogPlace {
-  // With an unset variable in `--postgres "$URL"`, the command would otherwise change another log.
-  if (options.postgres === '') throw wrongUsage('--postgres is empty', postgresAdvice)
   const chosen =
     onlyOne([
       { type: 'directory', name: '--data', value: options.data },
@@ -131,6 +131,7 @@ export function placeOf(options: PlaceOptions, environment: Environment): LogPla
     throw wrongUsage('--postgres-schema needs a database', postgresAdvice)
   }
   if (chosen !== undefined) refuseDatabaseAddress(chosen.name, chosen.value)
+  else for (const name of placeVariables) refuseEmptyVariable(name, environment)
   if (chosen?.type === 'directory') return { type: 'directory', directory: chosen.value }
   return {
     type: 'server',
@@ -150,7 +151,15 @@ export function postgresPlaceOf(options: PlaceOptions, environment: Environment)
 }
 
 export function schemaOf(options: PlaceOptions, environment: Environment): string {
-  return options.postgresSchema ?? (environment['GOETHE_POSTGRES_SCHEMA'] || 'goethe')
+  if (options.postgresSchema !== undefined) return options.postgresSchema
+  refuseEmptyVariable('GOETHE_POSTGRES_SCHEMA', environment)
+  return environment['GOETHE_POSTGRES_SCHEMA'] ?? 'goethe'
+}
+
+/** With an unset variable in `GOETHE_DATA="$DIRECTORY"`, the default would make the command change another log. */
+function refuseEmptyVariable(name: string, environment: Environment): void {
+  if (environment[name] === '')
+    throw wrongUsage(`${name} is empty`, 'Give it a value, or unset it to use the default')
 }
 
 /** The error of a command that has no meaning for a log in PostgreSQL. */
@@ -181,8 +190,18 @@ function tlsOf(options: PlaceOptions, environment: Environment): TlsFiles | unde
   const cert = options.tlsCert ?? pathOf('GOETHE_CLIENT_CERT', environment)
   const key = options.tlsKey ?? pathOf('GOETHE_CLIENT_KEY', environment)
   const files = { ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) }
-  const isOn = options.tls || /^(1|true|yes)$/i.test(environment['GOETHE_TLS'] ?? '')
+  const isOn = options.tls ?? isTlsOn(environment['GOETHE_TLS'] ?? '')
   return isOn || Object.keys(files).length > 0 ? files : undefined
+}
+
+/** An unknown value must not count as off, because the token would then travel without encryption. */
+function isTlsOn(value: string): boolean {
+  if (/^(1|true|yes|on)$/i.test(value)) return true
+  if (/^(0|false|no|off|)$/i.test(value)) return false
+  throw wrongUsage(
+    `GOETHE_TLS is '${value}', but must be true or false`,
+    'To use TLS, set GOETHE_TLS=true',
+  )
 }
 
 /** An option or a variable that can name the log. */
