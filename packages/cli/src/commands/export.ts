@@ -43,15 +43,14 @@ interface LineSink {
 export function exportCommand(shell: Shell): Command {
   const command = logCommand('export', 'Export events as JSON lines or CSV.')
     .argument('[topics]', "a topic, 'prefix*', or '*' for all topics", parseSelector, '*')
-    .option('-o, --output <file>', 'write to this file; a name that ends with .gz is compressed')
-    .action(async (topics: TopicSelector, options: Options) => {
+    .option(
+      '-o, --output <file>',
+      'write to this file; .csv or .tsv makes a table, and .gz compresses',
+    )
+    .action(async (topics: TopicSelector, typed: Options) => {
       const { output, notes, signal } = shell
+      const options = withFormatOfName(typed)
       checkCsvOptions(options)
-      if (options.format === undefined && /\.[ct]sv(\.gz)?$/i.test(options.output ?? '')) {
-        await notes.line(
-          `goethe: ${options.output} gets JSON lines. Pass --format csv for a table, or --format json to keep them`,
-        )
-      }
       const isToTerminal = options.output === undefined && output.isTerminal
       const print = options.format === 'csv' ? csvPrinter(options, isToTerminal) : jsonLinesOf
       await withLog(shell, options, { create: false }, async (log) => {
@@ -96,11 +95,20 @@ For a complete copy of the log, use goethe backup, which is also faster.`,
     ],
     examples: [
       ['goethe export -o all.ndjson.gz', 'all events'],
-      ['goethe export orders --type OrderPaid --format csv -o paid.csv', 'some, for a spreadsheet'],
+      ['goethe export orders --type OrderPaid -o paid.csv', 'some, for a spreadsheet'],
       ['goethe export orders --from 2026-01-01 | jq -r .payload', 'some, for another program'],
       ['goethe export orders | goethe import --server goethe://other:1337', 'to another log'],
     ],
   })
+}
+
+/** Without --format, the name of the file chooses the format, as it does for an import. */
+function withFormatOfName(options: Options): Options {
+  if (options.format !== undefined) return options
+  const [, extension] = /\.(csv|tsv)(\.gz)?$/i.exec(options.output ?? '') ?? []
+  if (extension === undefined) return options
+  const table: Options = { ...options, format: 'csv' }
+  return extension.toLowerCase() === 'tsv' ? { delimiter: '\t', ...table } : table
 }
 
 function jsonLinesOf(events: readonly LogEvent[]): string {

@@ -140,12 +140,19 @@ test('a long table has one header, and an empty one has it too', async () => {
   expect(await run('read order --format csv')).toMatchObject({ code: 3, stdout: '' })
 })
 
-test('a file named .csv gets JSON lines and a warning, unless --format decides', async () => {
+test('the name of a file chooses the format, unless --format does', async () => {
   await store({ payload: 'Faust' })
-  const file = join(folder, 'out.csv')
-  expect((await run(['export', '-o', file])).stderr).toContain('Pass --format csv')
-  expect(jsonLines(await readFile(file, 'utf8'))).toMatchObject([{ payload: 'Faust' }])
-  expect(await run(['export', '-o', file, '--format=json'])).toMatchObject({ code: 0, stderr: '' })
+  const exported = async (name: string, ...options: string[]): Promise<string> => {
+    await goethe(['export', '-o', join(folder, name), ...options])
+    const bytes = await readFile(join(folder, name))
+    return String(name.endsWith('.gz') ? gunzipSync(bytes) : bytes)
+  }
+  const fields = '--fields=topic,payload'
+  expect(await exported('out.csv', fields)).toBe('topic,payload\norders,Faust\n')
+  expect(await exported('out.TSV.gz', fields)).toBe('topic\tpayload\norders\tFaust\n')
+  expect(await exported('out.tsv', fields, '--delimiter=;')).toBe('topic;payload\norders;Faust\n')
+  for (const text of [await exported('out.csv', '--format=json'), await exported('csv.txt')])
+    expect(jsonLines(text)).toMatchObject([{ payload: 'Faust' }])
 })
 
 test.each([
