@@ -27,7 +27,7 @@ import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match
 import { parseCount } from '../arguments/quantity.js'
 import { ProcessGroups } from '../consume/process-groups.js'
 import type { Shell } from '../shell.js'
-import { warnOfExpandedVariable } from '../arguments/expanded-variables.js'
+import { refuseExpandedVariable } from '../arguments/expanded-variables.js'
 import { type ZoneOptions, withZoneOption } from '../arguments/zone-option.js'
 
 interface Options
@@ -145,6 +145,7 @@ export function consumeCommand(shell: Shell): Command {
         throw new Failure('--timeout, --stop-timeout and --postpone need --exec', {
           exitCode: exitCode.wrongUsage,
         })
+      if (exec !== undefined) refuseExpandedVariable(exec)
       await withLog(shell, options, { create: false }, (log) =>
         consume(shell, log, topics, options),
       )
@@ -236,7 +237,6 @@ async function consume(
       priority: options.priority,
       signal,
     })
-  if (exec !== undefined) warnOfExpandedVariable(shell, exec)
   const isDetached = exec !== undefined && !options.tty && process.platform !== 'win32'
   const groups = isDetached ? new ProcessGroups() : undefined
   await runDeliveries(open, {
