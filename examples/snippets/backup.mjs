@@ -10,7 +10,7 @@ import { createReadStream, createWriteStream } from 'node:fs'
 import { Writable } from 'node:stream'
 
 // Write a checksummed copy of the log as it is now. Appends continue meanwhile.
-const sink = Writable.toWeb(createWriteStream('backup.goethe'))
+const sink = Writable.toWeb(createWriteStream('backup.goethe', { mode: 0o600 }))
 const { lastId, events } = await log.exportTo(sink)
 console.log(events, 'events saved') //=> 2 events saved
 

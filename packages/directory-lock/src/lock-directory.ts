@@ -34,7 +34,8 @@ const fileName = 'goethe.lock'
  * system. A lock with another `name` is independent of the usual one.
  */
 export function lockDirectory(directory: string, name = fileName): DirectoryLockAttempt {
-  mkdirSync(directory, { recursive: true })
+  // The directory will hold a log, which other users of the machine must not read.
+  mkdirSync(directory, { recursive: true, mode: 0o770 })
   return lockFile(directory, name, () => openLockFile(directory, name), true)
 }
 

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto'
 import { link, mkdir, open, readFile, readdir, rm, stat, unlink } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { isGoetheError } from '@goethe/core'
-import { replaceFile, syncDirectory, syncHandle } from '@goethe/store'
+import { privateDirectoryMode, replaceFile, syncDirectory, syncHandle } from '@goethe/store'
 import { ChainFolder, type SeenLink } from './chain-folder.js'
 import {
   type ListedObject,
@@ -121,7 +121,7 @@ export class FileObjects implements ObjectStore {
   async #makeFolder(path: string): Promise<void> {
     if ((await this.#unlessMissing(() => stat(path))) !== undefined) return
     if (path !== this.#root) await this.#makeFolder(dirname(path))
-    await unlessExists(mkdir(path))
+    await unlessExists(mkdir(path, { mode: privateDirectoryMode }))
     await syncDirectory(dirname(path))
   }
 

@@ -15,6 +15,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { Failure } from '../output/failure.js'
+import { newFileMode } from '../output/file-modes.js'
 
 /** Gets the path of a file, and that of the copy with its earlier content. */
 export type OnCopy = (path: string, copy: string) => void
@@ -33,7 +34,9 @@ export class RewrittenFile {
   constructor(path: string, onCopy: OnCopy) {
     this.path = path
     this.#onCopy = onCopy
-    this.#descriptor = this.#writing(() => openSync(path, constants.O_WRONLY | constants.O_CREAT))
+    this.#descriptor = this.#writing(() =>
+      openSync(path, constants.O_WRONLY | constants.O_CREAT, newFileMode),
+    )
     const stats = fstatSync(this.#descriptor)
     this.#isFile = stats.isFile()
     this.#earlierBytes = this.#isFile ? stats.size : 0

@@ -5,9 +5,16 @@ import type { ByteSink, EventLogApi, TransferResult } from '@goethe/core'
 import { exportEndBytesMax, recordsHashOf } from '@goethe/core/internal'
 import { type BackupName, backupName, backupsIn } from './backup-name.js'
 import { checkReplacement, setAside } from './backup-replacement.js'
-import { checkHistory, checkNoGap, checkNotOlder, checkSameLog, checkSeries } from './backup-series.js'
+import {
+  checkHistory,
+  checkNoGap,
+  checkNotOlder,
+  checkSameLog,
+  checkSeries,
+} from './backup-series.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
+import { newDirectoryMode } from '../output/file-modes.js'
 import { LastBytes, lastBytesOf } from './last-bytes.js'
 import { NewFile, fileAt } from './new-file.js'
 import type { Shell } from '../shell.js'
@@ -102,7 +109,7 @@ async function directoryTarget(
   directory: string,
   { after: wanted, sinceLast }: BackupRange,
 ): Promise<BackupTarget> {
-  await mkdir(directory, { recursive: true }).catch((cause: Error) => {
+  await mkdir(directory, { recursive: true, mode: newDirectoryMode }).catch((cause: Error) => {
     throw new Failure(`The backup directory ${directory} cannot be created: ${cause.message}`, {
       cause,
     })

@@ -4,6 +4,7 @@ import { type FileHandle, open, readlink, rm, stat } from 'node:fs/promises'
 import { dirname, isAbsolute, sep } from 'node:path'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
+import { keepMode, modeToCreate } from '../output/file-modes.js'
 
 /**
  * Writes a file that exists either completely or not at all. It has a temporary name until all of
@@ -26,7 +27,7 @@ export class NewFile {
     try {
       // Another command may still write this file. It then fails, and the two do not mix their bytes.
       await rm(partial, { force: true })
-      return new NewFile(await open(partial, 'wx'), partial)
+      return new NewFile(await open(partial, 'wx', await modeToCreate(path)), partial)
     } catch (cause) {
       const { code } = cause as NodeJS.ErrnoException
       if (code === 'ENOENT' || code === 'ENOTDIR') {
@@ -54,6 +55,7 @@ export class NewFile {
   /** Waits until the file is on disk, and then gives it its name. `freeName` runs just before that. */
   async finish(path: string, freeName?: () => Promise<void>): Promise<void> {
     const { replaceFile, syncDirectory, syncHandle } = await import('@goethe/server/store')
+    await keepMode(this.#handle, path)
     await syncHandle(this.#handle)
     if (!(await this.#isInPlace())) {
       throw new Failure(`${this.#partial} was removed, moved or replaced while it was written`, {

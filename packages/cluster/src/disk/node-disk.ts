@@ -1,6 +1,6 @@
 import { type FileHandle, mkdir, open, readdir, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { replaceFile, syncDirectory, syncHandle } from '@goethe/store'
+import { privateDirectoryMode, replaceFile, syncDirectory, syncHandle } from '@goethe/store'
 import type { Disk, DiskFile } from './disk.js'
 
 /**
@@ -8,7 +8,7 @@ import type { Disk, DiskFile } from './disk.js'
  * call, or throws.
  */
 export async function nodeDisk(directory: string, reach = (): string => directory): Promise<Disk> {
-  await mkdir(directory, { recursive: true })
+  await mkdir(directory, { recursive: true, mode: privateDirectoryMode })
   await syncDirectory(dirname(directory))
   return {
     list: async () => readdir(reach()),

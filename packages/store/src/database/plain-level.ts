@@ -8,6 +8,7 @@ import { replaceLock, unlockedAddress } from '../leveldb/lock-file.js'
 import { OpenTables } from '../leveldb/open-tables.js'
 import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
 import { PinnedDirectory } from '../directory/pinned-directory.js'
+import { privateDirectoryMode } from '../directory/private-directory.js'
 
 type Method = (...args: unknown[]) => Promise<void>
 
@@ -74,7 +75,8 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
 
   async _open(options: { createIfMissing?: boolean }): Promise<void> {
     this.#checkPath?.()
-    if (options.createIfMissing) await mkdir(this.location, { recursive: true })
+    if (options.createIfMissing)
+      await mkdir(this.location, { recursive: true, mode: privateDirectoryMode })
     this.#checkPath?.()
     const directory = new PinnedDirectory(this.location)
     try {

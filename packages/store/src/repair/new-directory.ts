@@ -9,6 +9,7 @@ import { checkNotUnfinished, isAnybodys, unfinishedRepair } from '../directory/d
 import { syncDirectory, syncHandle } from '../system/files.js'
 import { absolutePath } from '../directory/absolute-path.js'
 import { PinnedDirectory } from '../directory/pinned-directory.js'
+import { closeToOthers, privateDirectoryMode } from '../directory/private-directory.js'
 import { checkPlace } from './check-place.js'
 
 export class NewDirectory {
@@ -25,12 +26,14 @@ export class NewDirectory {
     }
     await checkNotUnfinished(path)
     // The copy must not be open to more users than the original.
-    await mkdir(path, { recursive: true, mode: ((await stat(original)).mode & 0o777) | 0o700 })
+    const mode = ((await stat(original)).mode & privateDirectoryMode) | 0o700
+    await mkdir(path, { recursive: true, mode })
     const pinned = new PinnedDirectory(path, { withLock: false })
     try {
       if (!(await readdir(pinned.pathOf())).every(isAnybodys)) {
         throw invalid(`The directory ${path} is not empty: use an empty or new directory`)
       }
+      await closeToOthers(pinned.pathOf())
       await syncPath(pinned.pathOf('CURRENT'), 'wx')
       pinned.pin('CURRENT')
       await mkdir(pinned.pathOf(unfinishedRepair))

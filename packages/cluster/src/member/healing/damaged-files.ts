@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { replaceFile, syncDirectory } from '@goethe/store'
+import { privateDirectoryMode, replaceFile, syncDirectory } from '@goethe/store'
 import { readMeta } from '../../journal/journal-meta.js'
 import { nodeDisk } from '../../disk/node-disk.js'
 import { type DurableFacts, noFacts } from '../../replica/durable-facts.js'
@@ -83,7 +83,7 @@ async function move(directory: string, reason?: string): Promise<void> {
   const lock = ownDirectory(directory)
   try {
     const begun = join(directory, begunName)
-    await mkdir(begun, { recursive: true })
+    await mkdir(begun, { recursive: true, mode: privateDirectoryMode })
     await syncDirectory(directory)
     if (reason !== undefined) await writeFile(join(begun, reasonName), reason)
     for (const part of parts) {
