@@ -17,6 +17,7 @@ import { isCompactionDue } from '../leveldb/due-compaction.js'
 import { textOfKey } from '../keys.js'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { markBytes } from '../format/pointer.js'
+import { ownChangingFiles } from './own-files.js'
 import { cutToEnd, findEnd } from './replay.js'
 import { Segments } from '../segments/segments.js'
 import {
@@ -66,6 +67,7 @@ export async function recover(
     const tables = state.mustCheck ? files.tables : urgentTables(files, checkedTableBytes)
     const hasUnchecked = tables.length < files.tables.length
     await checkTables({ ...files, tables })
+    await ownChangingFiles(location, segments, state, files)
     await cutToEnd(segments, ending)
     if (!state.isClean) await emptyLogs(location, files, state)
     return {

@@ -6,6 +6,7 @@ import { assert } from '@goethe/core/internal'
 import { damageError, missing } from '../damage.js'
 import { warnOfFailure } from '../system/failure-warning.js'
 import { closeFile, hasCode, openFile, syncDirectory, unlessMissing } from '../system/files.js'
+import { breakHardLink } from '../system/hard-links.js'
 import { Pace } from '../system/pace.js'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { ReaderCounts } from './reader-counts.js'
@@ -158,6 +159,13 @@ export class Segments {
     return segment.walks.run(async () =>
       this.find(segment.number) === segment ? work() : undefined,
     )
+  }
+
+  /** Call it before the first change of an existing segment. It must not be the pinned one, which takes the writes. */
+  async ownFileOf(segment: Segment): Promise<void> {
+    if (!(await breakHardLink(this.#addressOf(segment.number)))) return
+    await segment.close()
+    await syncDirectory(this.address())
   }
 
   /** Makes all completed writes durable. */

@@ -83,6 +83,7 @@ async function eraseNoted(
   segment: Segment,
   moment: Moment,
 ): Promise<boolean> {
+  await parts.segments.ownFileOf(segment)
   segment.isErasing = true
   try {
     await checkpoints.store()
