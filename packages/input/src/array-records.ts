@@ -7,6 +7,7 @@ import { compactJson } from '@goethe/protocol/text'
 import { EmptyPages, type Page } from './empty-pages.js'
 import { InputError } from './input-error.js'
 import type { InputRecord } from './input-record.js'
+import { checkJsonDepth } from './json-depth.js'
 import { JsonValueEnd } from './json-value-end.js'
 import type { TextOptions } from './text-options.js'
 import { checkRecordSize } from './record-size.js'
@@ -229,12 +230,14 @@ class ArrayReader {
     this.#token = undefined
     this.#keep(token, last)
     if (token.role === 'other') return
-    const text = String(Buffer.concat(token.parts))
+    const bytes = Buffer.concat(token.parts)
+    const text = String(bytes)
     if (token.role === 'null') {
       if (text !== 'null') this.#document.otherPath = this.#document.nullPath!
       return
     }
     const place = this.#placeOf(token)
+    checkJsonDepth(bytes, place)
     let value: unknown
     try {
       value = JSON.parse(text)

@@ -1,5 +1,5 @@
 /** Reads the lists and objects that databases write as text into the cells of a table. */
-import { isJson } from '@goethe/protocol/text'
+import { isReadableJson } from './json-depth.js'
 import type { JsonObject } from './json-fields.js'
 
 /**
@@ -23,7 +23,7 @@ export function withCellValues(row: JsonObject, lists: readonly string[]): JsonO
 export function jsonOfCell(cell: string, isList: boolean): string | undefined {
   const list = isList ? postgresArrayOf(cell) : undefined
   if (list !== undefined) return JSON.stringify(list)
-  return cell === 'null' || (/^\s*[{[]/.test(cell) && isJson(cell)) ? cell : undefined
+  return cell === 'null' || (/^\s*[{[]/.test(cell) && isReadableJson(cell)) ? cell : undefined
 }
 
 /** Parses an array of one dimension, such as `{order:1,"two words",NULL}`. */

@@ -10,7 +10,9 @@ import { type InputOptions, type OnNote, checkInputOptions } from './input-recor
 import { type RecordParser, recordParser } from './line-events.js'
 import { exportedRecordParser, noteOfWrittenEvent, writtenEventParser } from './written-events.js'
 import { InputError } from './input-error.js'
+import { checkJsonDepth } from './json-depth.js'
 import { repeatedHourRules } from './local-times.js'
+import { bytesEncoding } from './utf8-text.js'
 
 /** Options that say what the records of an input mean. */
 export interface EventOptions extends InputOptions, AttributeFieldOptions, TimeOptions {
@@ -92,8 +94,12 @@ export class EventParser {
       attributes,
       fields: this.#fields,
     })
+    // With fields, the parser checks the depth itself.
+    const mayBeJson =
+      !hasFields(options) && options.format !== 'lines' && options.encoding !== bytesEncoding
     let isFirst = true
     this.parse = (record) => {
+      if (mayBeJson) checkJsonDepth(record.payload, record.place)
       const note = isFirst ? noteOfWrittenEvent(record) : undefined
       isFirst = false
       if (note !== undefined) void onNote(note)

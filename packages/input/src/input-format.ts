@@ -1,5 +1,6 @@
 /** Recognises the format of a text by its file name and its beginning. */
-import { elementsOfJson, isJson } from '@goethe/protocol/text'
+import { elementsOfJson } from '@goethe/protocol/text'
+import { isReadableJson, isTooDeep } from './json-depth.js'
 import { lineBytesMax } from './text-options.js'
 import { type LookedAhead, lookAhead } from './look-ahead.js'
 import { LeadingRemarks, beforeComment, possibleRemarkOf } from './remarks.js'
@@ -72,8 +73,9 @@ function formatOfStart(start: Uint8Array, isPipe: boolean): 'lines' | 'json' | u
     // No event is this long, but an array of events can be.
     return isArrayOfObjects(start.subarray(first)) ? 'json' : 'lines'
   }
+  if (isTooDeep(start.subarray(first, end))) return 'lines'
   const line = String(start.subarray(first, end))
-  if (!isJson(line)) return isJsonBegun(line) ? 'json' : 'lines'
+  if (!isReadableJson(line)) return isJsonBegun(line) ? 'json' : 'lines'
   if (!isListOfObjects(line)) return 'lines'
   const rest = start.subarray(end)
   const remarks = new LeadingRemarks()
@@ -104,7 +106,8 @@ function withoutRemarks(text: Uint8Array): string {
 /** Whether a text has JSON documents that are separated by CR instead of LF, as on old Macs. */
 function isJsonOfOldMacs(text: string): boolean {
   return (
-    text.includes('\r') && text.split(/\r+/).every((line) => /^[{[]/.test(line) && isJson(line))
+    text.includes('\r') &&
+    text.split(/\r+/).every((line) => /^[{[]/.test(line) && isReadableJson(line))
   )
 }
 
@@ -112,7 +115,7 @@ function isJsonOfOldMacs(text: string): boolean {
  * Whether a text is an array that contains only objects. An empty array is one too, without events.
  */
 function isListOfObjects(text: string): boolean {
-  if (!text.startsWith('[') || !isJson(text)) return false
+  if (!text.startsWith('[') || !isReadableJson(text)) return false
   return elementsOfJson(text).every((element) => element.startsWith('{'))
 }
 
@@ -131,7 +134,7 @@ function isJsonBegun(line: string): boolean {
   const end = missingBracketsOf(begun)
   if (end === '') return false
   return [begun, begun.replace(/,$/, ''), `${begun}null`, `${begun}:null`].some((text) => {
-    return isJson(text + end)
+    return isReadableJson(text + end)
   })
 }
 

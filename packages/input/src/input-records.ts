@@ -12,6 +12,7 @@ import { withoutFragments } from './json-fragments.js'
 import type { InputRecord, WrittenRow } from './input-record.js'
 import { jsonRecordsOf } from './json-records.js'
 import { InputError } from './input-error.js'
+import { isTooDeep } from './json-depth.js'
 import { linesOf } from './lines.js'
 import { withLiteralQuotes } from './literal-quotes.js'
 import { withoutFirstLines } from './skipped-lines.js'
@@ -227,7 +228,8 @@ const jsonFirstBytes = new Set([0x7b, 0x5b, 0xef])
 
 function isWrongJson({ payload }: InputRecord): boolean {
   const first = payload.find((byte) => !isBlankByte(byte))!
-  if (!jsonFirstBytes.has(first) || payload.length > lineBytesMax) return false
+  if (!jsonFirstBytes.has(first) || payload.length > lineBytesMax || isTooDeep(payload))
+    return false
   // Only `{"a"` or `[{"a"` looks like JSON. Other text in brackets is no mistake.
   const line = String(payload)
   if (/^\s*(\[\s*)?\{\s*("|$)/.test(line)) return !isJson(line)

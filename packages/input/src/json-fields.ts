@@ -3,6 +3,7 @@ import { metadataDepthMax } from '@goethe/core/internal'
 import { elementsOfJson, membersOfJson, textOf } from '@goethe/protocol/text'
 import type { InputRecord } from './input-record.js'
 import { InputError } from './input-error.js'
+import { checkJsonDepth } from './json-depth.js'
 import { refuseRemark } from './remarks.js'
 import type { RepeatedColumns } from './repeated-columns.js'
 
@@ -15,6 +16,7 @@ export interface JsonObject {
 
 /** Parses a record that must be a JSON object. */
 export function jsonObjectOf({ payload, place, row }: InputRecord): JsonObject {
+  checkJsonDepth(payload, place)
   const text = (textOf(payload) ?? '').trim()
   const rowFault = 'no valid JSON object'
   let value: unknown

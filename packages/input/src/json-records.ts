@@ -7,6 +7,7 @@ import { compactJson } from '@goethe/protocol/text'
 import type { InputRecord } from './input-record.js'
 import type { TextOptions } from './text-options.js'
 import { InputError } from './input-error.js'
+import { checkJsonDepth } from './json-depth.js'
 import { JsonValueEnd } from './json-value-end.js'
 import { checkRecordSize } from './record-size.js'
 import { beforeComment, refuseRemark, remarkStarts } from './remarks.js'
@@ -189,7 +190,9 @@ class JsonSplitter {
   }
 
   #record(): InputRecord {
-    const text = String(Buffer.concat(this.#parts))
+    const bytes = Buffer.concat(this.#parts)
+    checkJsonDepth(bytes, this.openPlace)
+    const text = String(bytes)
     try {
       JSON.parse(text)
     } catch (cause) {

@@ -11,7 +11,8 @@ export class JsonValueEnd {
   inString = false
   /** The size of the unfinished value, without the white space between its tokens. */
   compactBytes = 0
-  #depth = 0
+  /** The number of open objects and arrays. */
+  depth = 0
   #escaped = false
 
   /** Takes each byte of a value, from its first one on. Returns true for the last one. */
@@ -22,9 +23,9 @@ export class JsonValueEnd {
       else if (byte === backslash) this.#escaped = true
       else if (byte === quote) this.inString = false
     } else if (byte === quote) this.inString = true
-    else if (byte === openObject || byte === openArray) this.#depth++
-    else if (byte === closeObject || byte === closeArray) this.#depth--
-    if (this.#depth !== 0 || this.inString) return false
+    else if (byte === openObject || byte === openArray) this.depth++
+    else if (byte === closeObject || byte === closeArray) this.depth--
+    if (this.depth !== 0 || this.inString) return false
     this.compactBytes = 0
     return true
   }

@@ -73,6 +73,11 @@ export async function* tableRecordsOf(
 
 const quoteAdvice = 'If the table never quotes its values, as in many logs, pass --literal-quotes'
 const footerAdvice = 'To leave out the last lines, pass --skip-footer COUNT'
+const syntaxAdvices: Partial<Record<CsvError['code'], string>> = {
+  CSV_QUOTE_NOT_CLOSED: quoteAdvice,
+  CSV_RECORD_INCONSISTENT_COLUMNS:
+    'Check the delimiter and the line ends. To store each line unchanged, pass --format lines',
+}
 
 class Table {
   /** Notes about the last rows, to be shown to the user. */
@@ -222,9 +227,10 @@ class Table {
 
   wrong(error: CsvError): InputError {
     const reason = error.message.replace(/ at line \d+/, '')
+    const advice = syntaxAdvices[error.code]
     return new InputError(
       `${this.#name} is not a valid table: ${reason}, in the row at line ${this.#lines + 1}`,
-      { cause: error, ...(error.code === 'CSV_QUOTE_NOT_CLOSED' && { advice: quoteAdvice }) },
+      { cause: error, ...(advice && { advice }) },
     )
   }
 

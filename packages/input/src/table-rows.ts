@@ -3,6 +3,7 @@
  * newest row until more bytes arrive, so this module parses the complete lines of each chunk as a text of their own.
  */
 import { CsvError, type Options, parse } from 'csv-parse/sync'
+import { columnsMax, wideRowIn } from './table-width.js'
 import { lineBytesMax } from './text-options.js'
 
 export interface Row {
@@ -104,7 +105,12 @@ function parseRows(
     },
   }
   try {
-    parse(text, options)
+    const wideRow = wideRowIn(text, delimiter, lineEnd)
+    parse(text.subarray(0, wideRow), options)
+    if (wideRow !== undefined) {
+      const message = `there are more than ${columnsMax.toLocaleString('en')} columns`
+      throw new CsvError('CSV_RECORD_INCONSISTENT_COLUMNS', message)
+    }
     return { rows, rest: text.subarray(end) }
   } catch (error) {
     if (!(error instanceof CsvError)) throw error

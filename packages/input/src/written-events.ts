@@ -3,13 +3,7 @@
  * with a payload, and with the topic, the type and all else that the log knows about the event.
  */
 import { type EventAttributes, eventIdOfText, hasRecords, isOwnTopic } from '@goethe/core/internal'
-import {
-  bytesOfBase64,
-  bytesOfHex,
-  compactJson,
-  isJson,
-  lostNumberOfJson,
-} from '@goethe/protocol/text'
+import { bytesOfBase64, bytesOfHex, compactJson, lostNumberOfJson } from '@goethe/protocol/text'
 import { withArrayAdvice } from './array-advice.js'
 import { type Attributes, joinedAttributes } from './new-event.js'
 import type { FieldTimes } from './field-time.js'
@@ -17,6 +11,7 @@ import type { InputRecord } from './input-record.js'
 import { type JsonObject, describeField, fieldAt, jsonObjectOf, textAt } from './json-fields.js'
 import type { RecordParser } from './line-events.js'
 import { InputError } from './input-error.js'
+import { isReadableJson } from './json-depth.js'
 
 interface WrittenFormat {
   /** Replaces the topics of the events. */
@@ -103,7 +98,7 @@ export function writtenEventParser(format: WrittenFormat): RecordParser {
  */
 export function noteOfWrittenEvent({ payload, place }: InputRecord): string | undefined {
   const text = String(payload)
-  if (!text.startsWith('{') || !isJson(text)) return undefined
+  if (!text.startsWith('{') || !isReadableJson(text)) return undefined
   const value = JSON.parse(text) as Record<string, unknown>
   const isWritten = typeof value['id'] === 'string' && typeof value['sequence'] === 'number'
   if (!isWritten && !Array.isArray(value['tags'])) return undefined

@@ -421,7 +421,7 @@ describe('a line above 16 MiB', () => {
 test.for(['--time-field', '--topic-field', '--type-field', '--tag-field', '--meta-field'])(
   '%s says that its field has too many levels',
   async (option) => {
-    const input = `{"deep":${'['.repeat(100_000)}${']'.repeat(100_000)}}`
+    const input = `{"deep":${'['.repeat(9999)}${']'.repeat(9999)}}`
     expect(await goethe(`append a ${option} deep`, input)).toMatchObject({
       code: 1,
       stderr: expect.stringMatching(/Line 1 .* 256 levels/),
