@@ -50,13 +50,13 @@ export function chaosTests({ group, test }: Suite): void {
       })()
       const trimming = (async () => {
         for (let round = 0; round < 40; round++) {
-          await log.trim('orders', { before: 10 ** 9 }).catch((error: { code?: string }) => {
+          await log.trim('orders', { before: 'end' }).catch((error: { code?: string }) => {
             if (error.code !== 'GOETHE_TOPIC_NOT_FOUND') throw error
           })
         }
       })()
       await Promise.all([appending, reading, trimming])
-      await log.trim('orders', { before: 10 ** 9 })
+      await log.trim('orders', { before: 'end' })
       assertEqual(await eventsOf(log, 'orders'), [])
       await assertSound(log)
     })
@@ -110,7 +110,8 @@ async function act(log: EventLogApi, pick: () => string, random: () => number): 
       const names = [...new Set([topic, pick(), pick()])]
       await log.appendAll(names.map((name) => ({ topic: name, payloads: payload(name) })))
     } else if (chance < 0.75) {
-      await log.trim(topic, { before: Math.floor(random() * 200) })
+      const kept = await log.seek(topic, Math.floor(random() * 200))
+      await log.trim(topic, { before: kept?.id ?? 'end' })
     } else if (chance < 0.78) await log.deleteTopic(topic)
     else if (chance < 0.81) await log.setRetention(topic, { count: 50 })
     else if (chance < 0.85) await log.cursor(topic, 'mailer').seek(Math.floor(random() * 100))

@@ -36,7 +36,7 @@ export function consumerHoldTests({ group, test }: Suite): void {
     test('it holds before any worker has run, and leaves the start to `from`', async ({ log }) => {
       await log.append('a', ['a1', 'a2'])
       log.consumer('a', 'worker', { hold: true, from: 2 })
-      assertEqual(await log.trim('a', { before: 9 }), {
+      assertEqual(await log.trim('a', { before: 3 }), {
         count: 0,
         throughSequence: 0,
         heldBy: 'worker',
@@ -155,6 +155,6 @@ export function consumerHoldTests({ group, test }: Suite): void {
 
 /** Tries to trim all events of the topic 'a'. */
 async function leftByTrim(log: EventLogApi): Promise<string[]> {
-  await log.trim('a', { before: 100 })
+  await log.trim('a', { before: 'end' })
   return texts(await eventsOf(log, 'a'))
 }

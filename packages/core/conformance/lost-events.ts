@@ -85,7 +85,7 @@ export function lostEventTests({ group, test }: Suite): void {
       await log.cursor('a', 'worker').seek('end')
       await log.append('a', { tags: ['job:1'] })
       await log.redact('a', { match: { tags: ['job:1'] }, reason: 'cancelled' })
-      await log.trim('a', { before: 100 })
+      await log.trim('a', { before: 'end' })
       assertEqual(await lostOf(log), [undefined, undefined])
     })
 
@@ -142,7 +142,7 @@ export function lostEventTests({ group, test }: Suite): void {
 async function loseTwo(log: EventLogApi): Promise<void> {
   await warningsOfOneJob(log)
   await log.append('a', [job, job])
-  await log.trim('a', { before: 100 })
+  await log.trim('a', { before: 'end' })
 }
 
 /** Runs a worker for one new job. Resolves with the counts in its warnings. */

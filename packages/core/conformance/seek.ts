@@ -110,7 +110,7 @@ export function seekTests({ group, test }: Suite): void {
 
     test('of a topic all of which is trimmed nothing is found', async ({ log }) => {
       await log.append(topic, numbered('o', 3))
-      await log.trim(topic, { before: 100 })
+      await log.trim(topic, { before: 'end' })
       for (const position of ['start', 'end', 1, 3, 4] as const) {
         assertEqual(await log.seek(topic, position), undefined)
         assertEqual(await log.seek(topic, position, { nearest: 'previous' }), undefined)

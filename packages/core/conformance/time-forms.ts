@@ -136,15 +136,6 @@ export function timeFormTests({ group, test }: Suite): void {
       },
     )
 
-    test('a trim refuses an age in milliseconds, and takes other large numbers for all events', async ({
-      log,
-    }) => {
-      await log.append('t', ['a', 'b'])
-      for (const before of [3_600_000, 7 * 86_400_000, 365 * 86_400_000, '604800000'])
-        await assertArgumentError(() => log.trim('t', { before }))
-      assertEqual((await log.trim('t', { before: 1e9 })).count, 2)
-    })
-
     test('the error for another object says how to convert it', async ({ log }) => {
       const all: Call[] = [
         ...Object.values(calls).map(([call]) => call),

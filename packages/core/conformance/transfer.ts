@@ -363,7 +363,7 @@ export function transferTests(suite: Suite): void {
         await s.log.exportTo(async (chunk) => {
           chunks.push(chunk)
           await s.log.append('a', payload('meanwhile'))
-          await s.log.trim('b', { before: 100 })
+          await s.log.trim('b', { before: 'end' })
         })
         const restored = await s.another()
         await restored.log.importFrom(chunksOf(chunks))

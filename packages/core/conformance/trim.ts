@@ -1,4 +1,4 @@
-import { assert, assertEqual, assertRejects } from './assert.js'
+import { assert, assertArgumentError, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import {
   assertSound,
@@ -62,6 +62,21 @@ export function trimTests({ group, test }: Suite): void {
       }
     })
 
+    test('refuses a sequence beyond the next one, such as an age', async ({ log }) => {
+      await log.append(topic, ['a', 'b'])
+      for (const before of [4, 1_800_000, 7 * 86_400_000, 1e9, '604800000', 'seq:4'])
+        await assertArgumentError(() => log.trim(topic, { before }))
+      assertEqual(texts(await eventsOf(log, topic)), ['a', 'b'])
+    })
+
+    test("the next sequence and 'end' remove all events, also twice", async ({ log }) => {
+      for (const before of [3, 'end']) {
+        await log.append(topic, ['a', 'b'])
+        assertEqual((await log.trim(topic, { before })).count, 2)
+        assertEqual((await log.trim(topic, { before })).count, 0)
+      }
+    })
+
     test('removes the events before an id and before a time', async ({ log }) => {
       for (const time of [1_000_000n, 2_000_000n, 3_000_000n, 4_000_000n]) {
         await log.append(topic, [payload('1'), payload('2')], { time })
@@ -91,7 +106,7 @@ export function trimTests({ group, test }: Suite): void {
       await subject.log.trim(topic, { before: 8 })
       await subject.reopen()
       assertEqual(sequences(await eventsOf(subject.log, topic)), [8, 9, 10])
-      await subject.log.trim(topic, { before: 100 })
+      await subject.log.trim(topic, { before: 'end' })
       await subject.reopen()
       assertEqual((await subject.log.append(topic, payload('x'))).firstSequence, 11)
       await assertSound(subject.log)
@@ -105,7 +120,7 @@ export function trimTests({ group, test }: Suite): void {
       await log.appendAll(
         ['a', 'a!', 'b'].map((name) => ({ topic: name, payloads: numbered(name, 3) })),
       )
-      await log.trim('a', { before: 100 })
+      await log.trim('a', { before: 'end' })
       assertEqual(texts(await log.read('*').toArray()), ['a!1', 'a!2', 'a!3', 'b1', 'b2', 'b3'])
       await assertSound(log)
     })

@@ -23,7 +23,7 @@ function holding(options: Partial<ProjectionOptions<unknown>> = {}): Projection<
 }
 
 async function leftByTrim(): Promise<string[]> {
-  await log.trim('orders', { before: 100 })
+  await log.trim('orders', { before: 'end' })
   return (await log.read('orders').toArray()).map((event) => event.text())
 }
 

@@ -51,8 +51,11 @@ export const writes = {
   },
   async trim({ random, moments }, { log }) {
     if (!moments.state.events.some(({ topic }) => topic === 'b')) return
+    const next = (await log.describe('b')).last.sequence + 1
     moments.mayRemove(({ topic }) => topic === 'b')
-    await (random.chance(0.5) ? log.trim('b', { before: random.int(1, 4) }) : log.deleteTopic('b'))
+    await (random.chance(0.5)
+      ? log.trim('b', { before: Math.min(random.int(1, 4), next) })
+      : log.deleteTopic('b'))
   },
   /** One commit gets blocks of all topics. */
   async spread({ random, moments, secrets }, { log }) {
@@ -68,11 +71,14 @@ export const writes = {
   async burst({ random, moments }, { log }) {
     const doomed = new Set(moments.state.events.map(({ topic }) => topic))
     doomed.delete('a')
+    const descriptions = await Promise.all([...doomed].map((topic) => log.describe(topic)))
     moments.mayRemove(({ topic }) => doomed.has(topic))
-    const calls = [...doomed].flatMap((topic): Promise<unknown>[] =>
+    const calls = descriptions.flatMap(({ topic, last }): Promise<unknown>[] =>
       random.chance(0.3)
         ? [log.deleteTopic(topic)]
-        : [2, 5].map((most) => log.trim(topic, { before: random.int(1, most) })),
+        : [2, 5].map((most) =>
+            log.trim(topic, { before: Math.min(random.int(1, most), last.sequence + 1) }),
+          ),
     )
     await Promise.allSettled(calls)
     await Promise.all(calls)

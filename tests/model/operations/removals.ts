@@ -52,9 +52,10 @@ export class Removals {
     const isCovered = (event: StoredEvent) => event.topic === topic && compare(event, before) < 0
     const trim: Trim = { topic, span, round, isCovered }
     this.#trims.push(trim)
+    let isRefused = false
     history.removals.push({
       span,
-      mayReach: (event) => isCovered(event) && !holders.mustHold(event, span),
+      mayReach: (event) => !isRefused && isCovered(event) && !holders.mustHold(event, span),
       mustReach: ({ sequence }) => {
         const { result } = trim
         // A trim that ends among damaged events leaves them all.
@@ -62,8 +63,17 @@ export class Removals {
         return result !== undefined && (!mayStop || sequence <= result.throughSequence)
       },
     })
-    const answer = await this.#change(topic, span, world.log.trim(topic, { before }))
+    const call = world.log.trim(topic, { before }).catch((error: Error) => {
+      if (typeof before !== 'number' || !error.message.includes('is beyond the end')) throw error
+      return undefined
+    })
+    const answer = await this.#change(topic, span, call)
     if (typeof answer === 'string') return
+    if (answer === undefined) {
+      // A client repeats a call whose response was lost, and the topic may be a new one by then.
+      isRefused = !round.hasFault
+      return
+    }
     trim.result = answer
     world.situations.note(
       'a hold stops a trim that has begun',

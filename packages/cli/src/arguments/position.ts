@@ -56,7 +56,7 @@ function withWholeId(text: string): string {
 /** Like `positionParser`, for the position before which events are removed. */
 export function trimPositionParser(
   now: () => Date = () => new Date(),
-): (text: string) => bigint | number {
+): (text: string) => bigint | number | 'end' {
   return (text) => valueOfText(trimPositionOfText(text, nanoseconds(now())))
 }
 

@@ -14,7 +14,7 @@ import { noteHolders } from '../removal/holders.js'
 import { withZoneOption } from '../arguments/zone-option.js'
 
 interface Options extends LogCommandOptions {
-  before: bigint | number
+  before: bigint | number | 'end'
   dryRun?: true
   yes?: true
 }
@@ -24,7 +24,7 @@ export function trimCommand(shell: Shell): Command {
     .argument('<topic>')
     .requiredOption(
       '-b, --before <position>',
-      'remove all events before this time, id or sequence',
+      'remove all events before this time, id or sequence; end removes all',
       trimPositionParser(),
     )
     .option('--dry-run', 'only print how many events would be removed')

@@ -25,7 +25,11 @@ test('an operator sees who holds a topic, releases it, and sees what is lost', a
   expect(stderr).toMatch(/consumer billing of topic 'a'.*goethe hold .* --release/)
   expect((await goethe(['hold', 'a', 'biling', '--release'])).code).toBe(3)
   await goethe(['hold', 'a', 'billing', '--release'])
-  await goethe(['trim', 'a', '--before', 'seq:9', '--yes'])
+  for (const option of ['--yes', '--dry-run']) {
+    const refused = await goethe(['trim', 'a', '--before', 'seq:9', option])
+    expect(refused.stderr).toContain("Sequence 9 is beyond the end of topic 'a'")
+  }
+  await goethe(['trim', 'a', '--before', 'end', '--yes'])
   expect(jsonLines((await goethe(['cursors'])).stdout)).toMatchObject([{ hold: false, lost: 1 }])
   await goethe(['append', 'a'], { input: 'next' })
   const next = await goethe(['consume', 'a', '--consumer', 'billing', '--drain'])

@@ -6,6 +6,7 @@ import type {
   Retention,
   TopicDescription,
 } from '@goethe/core'
+import { checkTrimSequence } from '@goethe/core/internal'
 import { escapeControls } from '../output/payload.js'
 import { formatCount, plural } from '../output/quantity-text.js'
 import { formatTime } from '../arguments/time.js'
@@ -29,6 +30,8 @@ export function removalBefore(
   holds?: readonly CursorDescription[],
 ): Promise<Removal> {
   return removalOf(log, topic, holds, async ({ last }) => {
+    if (typeof before === 'number')
+      checkTrimSequence(before, { topic, lastSequence: last.sequence })
     const kept = before === 'end' ? undefined : await log.seek(topic, before)
     return kept === undefined ? last.sequence : kept.sequence - 1
   })

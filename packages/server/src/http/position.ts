@@ -35,7 +35,11 @@ export function withTimeAsText<Parsed>(text: string, parsed: Parsed): Parsed | s
 }
 
 /** Parses the position before which events are removed. */
-export function parseTrimPosition(name: string, text: string, now: bigint): bigint | number {
+export function parseTrimPosition(
+  name: string,
+  text: string,
+  now: bigint,
+): bigint | number | 'end' {
   return valueOf(name, text, trimPositionOfText(text, now))
 }
 

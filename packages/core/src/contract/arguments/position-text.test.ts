@@ -93,6 +93,7 @@ describe('a position before which events are removed', () => {
   it.each([
     ['seq:1000', 1000],
     ['1000', 1000],
+    ['end', 'end'],
     ['-90d', now - 90n * 86_400_000_000_000n],
     ['-6min', now - 360_000_000_000n],
     ['2019-05-03', 1_556_841_600_000_000_000n],
@@ -105,7 +106,7 @@ describe('a position before which events are removed', () => {
     ['190503', 'seq:190503 where it is a sequence, or 2019-05-03 where it is a time'],
     ['-6m', '-6min where it is minutes, or -183d where it is months'],
     ['now-6m', 'now-6min where it is minutes, or now-183d where it is months'],
-    ['end', 'a time, an id, or a sequence such as seq:42'],
+    ['start', 'a time, an id, or a sequence such as seq:42'],
     ['after:5', 'a time, an id, or a sequence such as seq:42'],
     ['cursor:billing', 'a time, an id, or a sequence such as seq:42'],
   ])('%s is refused, and its readings are named', (text, expected) => {

@@ -69,10 +69,10 @@ export function wholeIdOfText(digits: string): ParsedText<bigint> {
 }
 
 /**
- * Parses the position before which events are removed: an id, a time or a sequence. Also rejects
+ * Parses the position before which events are removed: an id, a time, a sequence or the end. Also rejects
  * `-6m` and `190503`, which may mean months and a date, because a wrong guess would remove events.
  */
-export function trimPositionOfText(text: string, now: bigint): ParsedText<bigint | number> {
+export function trimPositionOfText(text: string, now: bigint): ParsedText<bigint | number | 'end'> {
   const ago = text.includes('-') ? monthsOrMinutes(text) : undefined
   if (ago !== undefined) return { expected: ago }
   // A date without its century, such as `190503`.
@@ -81,7 +81,7 @@ export function trimPositionOfText(text: string, now: bigint): ParsedText<bigint
   const position = positionOfText(text, now)
   if ('expected' in position) return position
   const { value } = position
-  if (typeof value === 'bigint' || typeof value === 'number') return { value }
+  if (typeof value === 'bigint' || typeof value === 'number' || value === 'end') return { value }
   return { expected: 'a time, an id, or a sequence such as seq:42' }
 }
 

@@ -17,7 +17,7 @@ it.for([
       clock.advance(3_600_000)
     }
     await first.trim('order-1', { before: 2 })
-    await first.trim('order-2', { before: 1000 })
+    await first.trim('order-2', { before: 'end' })
     const describe = (log: EventLog) => Promise.all(names.map((topic) => log.describe(topic)))
     const expected = await describe(first)
     await first.close()
