@@ -74,7 +74,7 @@ it('a deletion with conditions deletes nothing on a server that would skip them'
   ]) {
     for (const options of [{ lastId: 0n }, { ifUnused: true }])
       await expect(client.deleteTopic('t', options)).rejects.toThrow(/upgrade (it|the server)/i)
-    await client.deleteTopic('t', { lastId: undefined, ifUnused: false })
+    await client.deleteTopic('t', { ifUnused: false })
     await client.close()
   }
   server.forceShutdown()

@@ -108,7 +108,16 @@ export function conditionalDeletionTests({ group, test }: Suite): void {
     test('wrong options delete nothing', async ({ log }) => {
       const { lastId } = await log.append('a', 'old')
       const wrong = [{ lastId: 1 }, { lastId: null }, { lastId: -1n }, { ifUnused: 1 }, { id: 1n }]
-      for (const options of [...wrong, lastId, Number(lastId), String(lastId), -1, 0, 5])
+      for (const options of [
+        ...wrong,
+        { lastId: undefined },
+        lastId,
+        Number(lastId),
+        String(lastId),
+        -1,
+        0,
+        5,
+      ])
         await assertRejectsWithArgumentError(() =>
           log.deleteTopic('a', options as DeleteTopicOptions),
         )

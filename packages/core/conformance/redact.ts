@@ -29,6 +29,20 @@ export function redactTests({ group, test }: Suite): void {
       await assertSound(log)
     })
 
+    test('refuses a query with a key that has no value, and takes one without that key', async ({
+      log,
+    }) => {
+      await log.append('a', { type: 'Registered', payload: 'Alice' })
+      const types = ['Registered']
+      for (const item of [
+        { types, tags: undefined },
+        { types: undefined, ...ofAlice },
+      ])
+        for (const match of [item, [ofAlice, item]])
+          await assertArgumentError(() => log.redact('a', { match, reason }))
+      assertEqual(await log.redact('a', { match: { types }, reason }), { count: 1 })
+    })
+
     test('is no new event for live readers, and the topic goes on', async ({ log }) => {
       await log.append('a', [{ ...ofAlice, payload: 'Alice' }, 'b'])
       const live = iterate(log.read('a', { follow: true }))

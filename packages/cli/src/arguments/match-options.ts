@@ -28,5 +28,6 @@ export function withMatchOptions(command: Command): Command {
 
 /** Returns the query of the options, or undefined for all events. */
 export function matchOf({ type: types, tag: tags }: MatchOptions): EventQueryItem | undefined {
-  return types === undefined && tags === undefined ? undefined : { types, tags }
+  if (types === undefined && tags === undefined) return undefined
+  return { ...(types && { types }), ...(tags && { tags }) }
 }

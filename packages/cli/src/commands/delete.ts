@@ -92,7 +92,7 @@ async function deleteTopic(
   if (!ifUnused && (await hasWaitingEvents(log, topic)))
     await shell.notes.line('It also removes the scheduled events of the topic.')
   await confirm(shell, `Remove ${name} with ${events} for good?`, options)
-  await log.deleteTopic(topic, { lastId, ifUnused })
+  await log.deleteTopic(topic, { ifUnused, ...(lastId !== undefined && { lastId }) })
   await awaitErasure(shell, log, options)
 }
 

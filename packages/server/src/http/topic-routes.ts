@@ -342,7 +342,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     },
     async (request, reply) => {
       const { lastId, ifUnused } = request.body
-      const options = { lastId: lastId === undefined ? undefined : BigInt(lastId), ifUnused }
+      const options = { ifUnused, ...(lastId !== undefined && { lastId: BigInt(lastId) }) }
       await logOf(request).deleteTopic(request.params.topic, options)
       return sendJson(reply, toJson({ deleted: request.params.topic }))
     },

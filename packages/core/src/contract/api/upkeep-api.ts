@@ -36,7 +36,7 @@ export type VerifyStep =
     }
 
 export interface RedactOptions {
-  /** The events to redact, by types and tags. */
+  /** The events to redact, by types and tags. The log refuses an item whose `types` or `tags` is present but undefined. */
   match: EventQuery
   /** The reason, which readers of the events see: at most 1,000 characters. */
   reason: string

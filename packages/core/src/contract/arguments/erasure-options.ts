@@ -1,4 +1,4 @@
-import type { TopicSelector } from '../api/read-api.js'
+import type { EventQuery, TopicSelector } from '../api/read-api.js'
 import type { ErasureOptions, RedactOptions } from '../api/upkeep-api.js'
 import { ArgumentError } from '../errors.js'
 import { redactReasonMax, tagsMax } from '../limits.js'
@@ -24,6 +24,7 @@ export function checkRedact(topics: TopicSelector, options: RedactOptions): Chec
     throw new ArgumentError(`'onWarning' must be a function; got ${describeValue(onWarning)}`)
   }
   const query = checkQuery(match)
+  checkNoMissingValue(match)
   if (query === undefined) {
     throw new ArgumentError(
       "'match' must name the types or tags to redact; it cannot select all events",
@@ -35,6 +36,18 @@ export function checkRedact(topics: TopicSelector, options: RedactOptions): Chec
     )
   }
   return { query, reason, keepTags: checkNames(keepTags), dryRun: checkBoolean('dryRun', dryRun) }
+}
+
+/** A lookup that has found nothing gives undefined, with which the item would match the events of everybody. */
+function checkNoMissingValue(match: EventQuery | undefined): void {
+  for (const item of [match ?? []].flat()) {
+    for (const key of ['types', 'tags'] as const) {
+      if (!(key in item) || item[key] !== undefined) continue
+      throw new ArgumentError(
+        `'${key}' of the query is undefined, so the redaction would erase events with any ${key}. If you mean that, leave the key out`,
+      )
+    }
+  }
 }
 
 function checkNames(names: readonly string[]): string[] {

@@ -14,6 +14,12 @@ export interface DeleteConditions {
 export function checkDeleteOptions(options: DeleteTopicOptions | undefined): DeleteConditions {
   checkOptions(options, ['lastId', 'ifUnused'])
   const { lastId, ifUnused } = options ?? {}
+  // A lookup that has found nothing must not lift the condition.
+  if (lastId === undefined && 'lastId' in Object(options)) {
+    throw new ArgumentError(
+      "'lastId' is undefined, so the topic would be deleted whatever its last event is. If you mean that, leave the key out",
+    )
+  }
   if (
     lastId !== undefined &&
     (typeof lastId !== 'bigint' || lastId < 0n || lastId > beyondAllIds)
