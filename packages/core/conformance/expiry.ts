@@ -39,6 +39,20 @@ export function expiryTests({ group, test }: Suite): void {
       assertEqual((await expireTopics(log, 's-', { ageMs: 1000 })).events, 1)
     })
 
+    test(
+      'an age does not count from a clock that has jumped ahead',
+      { needs: ['clock'] },
+      async ({ log, clock }) => {
+        await appendOld(log, 's-1')
+        await log.append('s-1', 'new')
+        const nowMs = Number(clock.now() / 1_000_000n)
+        clock.set(clock.now() + BigInt(12 * ageMs) * 1_000_000n)
+        assertEqual((await log.history({ now: true })).nowMs, nowMs)
+        assertEqual((await expireTopics(log, 's-', { ageMs })).events, 1)
+        assertEqual((await log.trim('s-1', { before: '-30d' })).count, 0)
+      },
+    )
+
     test('holds keep their events and topics', async ({ log, clock }) => {
       await appendOld(log, 's-own', 's-shared-1', 's-free')
       await log.setHold('s-own', 'w', true)

@@ -4,6 +4,7 @@ import {
   nanoseconds,
   positionOfText,
   startOfText,
+  isAgeText,
   trimPositionOfText,
 } from '@goethe/core/internal'
 import { InvalidArgumentError } from 'commander'
@@ -54,10 +55,12 @@ function withWholeId(text: string): string {
 }
 
 /** Like `positionParser`, for the position before which events are removed. */
-export function trimPositionParser(
-  now: () => Date = () => new Date(),
-): (text: string) => bigint | number | 'end' {
-  return (text) => valueOfText(trimPositionOfText(text, nanoseconds(now())))
+export function trimPositionParser(): (text: string) => bigint | number | string {
+  return (text) => {
+    const position = valueOfText(trimPositionOfText(text, nanoseconds(new Date())))
+    // An age stays text, because it counts from the time of the log.
+    return isAgeText(text) ? text : position
+  }
 }
 
 /** Returns a parser for positions that do not depend on a topic: an id or a time. */

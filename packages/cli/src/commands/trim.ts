@@ -1,3 +1,5 @@
+import { systemClock } from '@goethe/core'
+import { exactTrim, isAgeText, removalNow } from '@goethe/core/internal'
 import type { Command } from 'commander'
 import { confirm } from '../removal/confirm.js'
 import { exitCode } from '../output/exit-code.js'
@@ -14,7 +16,7 @@ import { noteHolders } from '../removal/holders.js'
 import { withZoneOption } from '../arguments/zone-option.js'
 
 interface Options extends LogCommandOptions {
-  before: bigint | number | 'end'
+  before: bigint | number | string
   dryRun?: true
   yes?: true
 }
@@ -31,9 +33,11 @@ export function trimCommand(shell: Shell): Command {
     .option('-y, --yes', 'do not ask for confirmation')
     .action(async (topic: string, options: Options) => {
       const { output, notes } = shell
-      const { before } = options
       const json = isJson(options, output)
       await withLog(shell, options, { create: false }, async (log) => {
+        const clock = systemClock()
+        const now = isAgeText(options.before) ? await removalNow(log, clock.now()) : undefined
+        const { before } = exactTrim({ before: options.before }, clock, now)
         const name = escapeControls(topic)
         if (options.dryRun) {
           const removal = await removalBefore(log, topic, before)

@@ -9,6 +9,7 @@ export function withoutRemovals(log: EventLogApi): ExpiryLog {
     read: (topics, options) => log.read(topics, options),
     topics: (options) => log.topics(options),
     describe: (topic) => log.describe(topic),
+    history: (options) => log.history(options),
     async trim(topic, { before }) {
       const { count, last, heldBy } = await removalBefore(log, topic, before, await holdsOf(topic))
       return { count, throughSequence: last?.sequence ?? 0, heldBy }

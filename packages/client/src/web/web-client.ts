@@ -82,6 +82,8 @@ import {
   erasing,
   exactHistogram,
   exactTrim,
+  isAgeText,
+  removalNow,
   hasConditions,
   isStarTopic,
   itemsOf,
@@ -344,7 +346,9 @@ export class WebClient implements BasicLogApi {
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
     this.#assertOpen()
     const path = `${pathOf(topic)}/trim`
-    const before = positionText(checkTrim(topic, exactTrim(options, this.#clock)))
+    const now = isAgeText(options?.before) ? await removalNow(this, this.#clock.now()) : undefined
+    const exact = exactTrim(options, this.#clock, now)
+    const before = positionText(checkTrim(topic, exact))
     const { count, throughSequence, heldBy } = await this.#holds.after(() =>
       this.#post<TrimResult>(path, { before }),
     )
@@ -491,7 +495,7 @@ export class WebClient implements BasicLogApi {
   async history(options?: HistoryOptions): Promise<HistoryResult> {
     this.#assertOpen()
     const { at, of, includes } = checkHistory(options)
-    const query = { at, includes, ...(of && topicsQuery(of)) }
+    const query = { at, includes, now: options?.now || undefined, ...(of && topicsQuery(of)) }
     return {
       includes: undefined,
       ...(await this.#call<{ point: string }>({ path: '/history', query })),

@@ -32,18 +32,31 @@ const dueShare = 0.9
 export class RetentionClock {
   readonly #context: LogContext
   readonly #elapsedMs: () => number
+  /** The clock of this process, without its jumps. */
+  readonly #ownTime: RetentionTime
   #tickedAtMs: number
 
   constructor(context: LogContext) {
     this.#context = context
     this.#elapsedMs = elapsedMsOf(context.clock)
     this.#tickedAtMs = this.#elapsedMs()
+    const { clock } = context
+    const retentionNow = (): bigint => clock.now()
+    this.#ownTime = new RetentionTime({ clock, retentionNow, trustClock: false }, undefined)
+  }
+
+  /** The time from which trims and expiries count an age. Either clock may be ahead, so the earlier one counts. */
+  async removalNow(): Promise<bigint> {
+    const now = BigInt((await this.#context.database.ask('read_retention_clock')).now)
+    const ownNow = this.#ownTime.now()
+    return now < ownNow ? now : ownNow
   }
 
   /** Resolves to undefined if no run is due. */
   async claimRun(cause: RunCause): Promise<RetentionRun | undefined> {
     const isForced = cause === 'enforce'
     const { database, options, clock } = this.#context
+    if (isForced) this.#ownTime.confirm()
     for (;;) {
       const askedAtMs = this.#elapsedMs()
       const reading = await database.ask('read_retention_clock')

@@ -6,7 +6,7 @@ import type {
   Retention,
   TopicSelector,
 } from '@goethe/core'
-import { listPageDefault } from '@goethe/core/internal'
+import { isAgeText, listPageDefault, removalNow } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { deletion, removal, selectingOptions } from './misplaced-options.js'
 import type { ServerContext } from '../server-context.js'
@@ -223,8 +223,10 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const before = parseTrimPosition('before', request.body.before, context.clock.now())
-      return sendJson(reply, toJson(await logOf(request).trim(request.params.topic, { before })))
+      const [log, text, ownNow] = [logOf(request), request.body.before, context.clock.now()]
+      const now = isAgeText(text) ? await removalNow(log, ownNow) : ownNow
+      const before = parseTrimPosition('before', text, now)
+      return sendJson(reply, toJson(await log.trim(request.params.topic, { before })))
     },
   )
   app.post<{ Body: RedactOptions & { topics: TopicSelector } }>(
@@ -252,7 +254,15 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
       return sendJson(reply, toJson({ count, warnings }))
     },
   )
-  app.get<{ Querystring: { at?: string; includes?: string; topic?: string[]; prefix?: string } }>(
+  app.get<{
+    Querystring: {
+      at?: string
+      includes?: string
+      now?: boolean
+      topic?: string[]
+      prefix?: string
+    }
+  }>(
     '/history',
     {
       schema: {
@@ -262,6 +272,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
         querystring: object({
           at: { ...idSchema, description: 'Asks for the point of this event' },
           includes: { type: 'string', description: 'A point from an earlier answer' },
+          now: { type: 'boolean', description: 'Asks for the time of the log' },
           topic: {
             type: 'array',
             items: { type: 'string' },
@@ -274,14 +285,15 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
             point: { type: 'string' },
             includes: { type: 'boolean' },
             removals: { type: 'string' },
+            nowMs: { type: 'integer' },
           }),
         ),
       },
     },
     async (request, reply) => {
-      const { at, includes, topic, prefix } = request.query
+      const { at, includes, now, topic, prefix } = request.query
       const of = (topic ?? prefix) === undefined ? undefined : topicsOf(request.query)
-      const options = { at: at === undefined ? undefined : BigInt(at), includes, of }
+      const options = { at: at === undefined ? undefined : BigInt(at), includes, of, now }
       const answer = await logOf(request).history(options)
       return sendJson(reply.header('cache-control', 'no-store'), toJson(answer))
     },

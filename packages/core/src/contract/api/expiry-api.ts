@@ -5,14 +5,15 @@ import type { LogEvent } from './log-event.js'
 import type { ReadOptions, ReadTopics } from './read-api.js'
 import type { DeleteTopicOptions } from './topic-api.js'
 
-/** What `expireTopics` needs from a log. A wrapper must pass on the conditions of `deleteTopic`. */
-export type ExpiryLog = Pick<BasicLogApi, 'topics' | 'describe' | 'trim'> & {
-  deleteTopic(topic: string, options: DeleteTopicOptions): Promise<void>
-  read(
-    topics: ReadTopics,
-    options?: ReadOptions,
-  ): AsyncIterable<Pick<LogEvent, 'id' | 'topic' | 'payload'>>
-}
+/** What `expireTopics` needs from a log. A wrapper must pass on the conditions of `deleteTopic`, and `history` for the log's time. */
+export type ExpiryLog = Pick<BasicLogApi, 'topics' | 'describe' | 'trim'> &
+  Partial<Pick<BasicLogApi, 'history'>> & {
+    deleteTopic(topic: string, options: DeleteTopicOptions): Promise<void>
+    read(
+      topics: ReadTopics,
+      options?: ReadOptions,
+    ): AsyncIterable<Pick<LogEvent, 'id' | 'topic' | 'payload'>>
+  }
 
 /** Options of `expireTopics`. */
 export interface ExpireOptions {
@@ -26,7 +27,7 @@ export interface ExpireOptions {
   deleteEmpty?: boolean | undefined
   /** Ends the run with GOETHE_ABORTED, once its calls in flight have ended. */
   signal?: AbortSignalLike | undefined
-  /** Tells the present time. Default: the clock of a log in this process, and otherwise the system clock. */
+  /** Tells the present time. Default: the earlier of this process's time and the log's, which does not follow a jump of its clock at once. */
   clock?: Clock | undefined
 }
 

@@ -10,6 +10,8 @@ export interface HistoryOptions {
   includes?: string | undefined
   /** Requests `removals` of these topics. The call is then linearizable, and needs permission to read them. */
   of?: ReadTopics | undefined
+  /** Requests `nowMs`. Default: false. */
+  now?: boolean | undefined
 }
 
 export interface HistoryResult {
@@ -28,4 +30,9 @@ export interface HistoryResult {
    * deleted. It may also change for other reasons. Absent if the log cannot tell.
    */
   removals?: string | undefined
+  /**
+   * With the option `now`: the log's time in UNIX milliseconds, from which a removal should count an age. If the clock
+   * jumps ahead while the log is open, this time follows only after a day.
+   */
+  nowMs?: number | undefined
 }

@@ -1,7 +1,7 @@
 import type { HistoryOptions } from '../api/history-api.js'
 import { ArgumentError } from '../errors.js'
 import { isPointText } from './history-point.js'
-import { checkOptions } from './arguments.js'
+import { checkBoolean, checkOptions } from './arguments.js'
 import { describeValue } from './names.js'
 import { type CheckedTopics, checkReadTopics } from './position.js'
 
@@ -12,7 +12,8 @@ export interface CheckedHistory {
 }
 
 export function checkHistory(options: HistoryOptions = {}): CheckedHistory {
-  checkOptions(options, ['at', 'includes', 'of'])
+  checkOptions(options, ['at', 'includes', 'of', 'now'])
+  checkBoolean('now', options.now)
   const { at, includes } = options
   if (at !== undefined && (typeof at !== 'bigint' || at < 0n || at >= 2n ** 64n))
     throw new ArgumentError(`'at' must be the id of an event; got ${describeValue(at)}`)

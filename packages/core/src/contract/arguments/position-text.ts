@@ -85,6 +85,11 @@ export function trimPositionOfText(text: string, now: bigint): ParsedText<bigint
   return { expected: 'a time, an id, or a sequence such as seq:42' }
 }
 
+/** Whether a position counts back from the present, as `-30d` does. */
+export function isAgeText(position: unknown): position is string {
+  return typeof position === 'string' && /^(?:now)?-/.test(position)
+}
+
 /** Parses a place that does not depend on a topic: an id or a time, in UNIX nanoseconds. */
 export function idOrTimeOfText(text: string, now: bigint): ParsedText<bigint> {
   return nearestPlace(placeWithoutTopic(text, now))

@@ -54,6 +54,24 @@ test('a run with nothing to do visits no topic', async () => {
   expect(describe).not.toHaveBeenCalled()
 })
 
+test('a run counts the time for which the log was closed', async () => {
+  const database = new MemoryLevel()
+  const first = await EventLog.open(database, { clock })
+  await first.append('s-1', 'a')
+  await first.close()
+  clock.advance(2 * 86_400_000)
+  await using second = await EventLog.open(database, { clock })
+  expect((await expireTopics(second, 's-', { ageMs: 86_400_000 })).events).toBe(1)
+})
+
+test('a run follows a jump of the clock once enforceRetention has confirmed it', async () => {
+  await fill(names(1))
+  clock.set(new Date('2026-03-01'))
+  expect((await expireTopics(log, 's-', { ageMs: 5 })).events).toBe(0)
+  await log.enforceRetention()
+  expect((await expireTopics(log, 's-', { ageMs: 5 })).events).toBe(1)
+})
+
 test('a run reads on after a full page, with at most 50 topics in flight', async () => {
   await log.appendAll(names(60).map((topic) => ({ topic, payloads: Array(20).fill('a') })))
   await fill(names(1, 's-last'))

@@ -6,6 +6,7 @@ import { describeValue, nameBytes } from '../arguments/names.js'
 import { dateOf, systemClock } from '../clock.js'
 import { ArgumentError } from '../errors.js'
 import { isOwnTopic, ownTopicPrefix } from '../format/own-records.js'
+import { removalNow } from '../removal/removal-time.js'
 import { ExpiryRun } from './expiry-run.js'
 
 /**
@@ -42,7 +43,8 @@ export async function expireTopics(
   if (typeof clock?.now !== 'function') {
     throw new ArgumentError(`'clock' must have the method now(); got ${describeValue(clock)}`)
   }
-  const beforeMs = dateOf(clock.now()).getTime() - ageMs
+  const now = options.clock === undefined ? await removalNow(log, clock.now()) : clock.now()
+  const beforeMs = dateOf(now).getTime() - ageMs
   // No event is older than 1970.
   if (beforeMs <= 0) return { events: 0, topics: 0, held: 0 }
   return new ExpiryRun(log, { prefix, before: new Date(beforeMs), deleteEmpty, signal }).run()

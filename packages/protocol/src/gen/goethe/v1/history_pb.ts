@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/history.proto.
  */
 export const file_goethe_v1_history: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvaGlzdG9yeS5wcm90bxIJZ29ldGhlLnYxIlsKDkhpc3RvcnlSZXF1ZXN0Eg8KAmF0GAEgASgGSACIAQESEAoIaW5jbHVkZXMYAiABKAkSHwoCb2YYAyABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCBQoDX2F0IlYKD0hpc3RvcnlSZXNwb25zZRINCgVwb2ludBgBIAEoCRIVCghpbmNsdWRlcxgCIAEoCEgAiAEBEhAKCHJlbW92YWxzGAMgASgJQgsKCV9pbmNsdWRlc0IUWhJnb2V0aGUvdjE7Z29ldGhldjFiBnByb3RvMw", [file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvaGlzdG9yeS5wcm90bxIJZ29ldGhlLnYxImgKDkhpc3RvcnlSZXF1ZXN0Eg8KAmF0GAEgASgGSACIAQESEAoIaW5jbHVkZXMYAiABKAkSHwoCb2YYAyABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISCwoDbm93GAQgASgIQgUKA19hdCJ2Cg9IaXN0b3J5UmVzcG9uc2USDQoFcG9pbnQYASABKAkSFQoIaW5jbHVkZXMYAiABKAhIAIgBARIQCghyZW1vdmFscxgDIAEoCRITCgZub3dfbXMYBCABKARIAYgBAUILCglfaW5jbHVkZXNCCQoHX25vd19tc0IUWhJnb2V0aGUvdjE7Z29ldGhldjFiBnByb3RvMw", [file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.HistoryRequest
@@ -38,6 +38,13 @@ export type HistoryRequest = Message<"goethe.v1.HistoryRequest"> & {
    * @generated from field: goethe.v1.Selector of = 3;
    */
   of?: Selector | undefined;
+
+  /**
+   * Asks for `now_ms`.
+   *
+   * @generated from field: bool now = 4;
+   */
+  now: boolean;
 };
 
 /**
@@ -71,6 +78,13 @@ export type HistoryResponse = Message<"goethe.v1.HistoryResponse"> & {
    * @generated from field: string removals = 3;
    */
   removals: string;
+
+  /**
+   * The log's time in UNIX milliseconds. It follows a jump of the clock only after a day.
+   *
+   * @generated from field: optional uint64 now_ms = 4;
+   */
+  nowMs?: bigint | undefined;
 };
 
 /**
