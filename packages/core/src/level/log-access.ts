@@ -17,6 +17,7 @@ export class LogAccess {
   importEnd: Promise<void> | undefined
   #endImport = (): void => undefined
   #isImporting = false
+  #isFinishing = false
   readonly #edits = new Set<Promise<unknown>>()
   /** Creates the error for all calls, once the log is closed. */
   #closed: (() => GoetheError) | undefined
@@ -47,6 +48,21 @@ export class LogAccess {
 
   assertOpen(): void {
     if (this.#closed !== undefined) throw this.#closed()
+  }
+
+  /** Like `assertOpen`, but passes during `finish`. */
+  assertReadable(): void {
+    if (!this.#isFinishing) this.assertOpen()
+  }
+
+  /** Runs the last work of a closed log, which still has to read events. */
+  async finish(run: () => Promise<void>): Promise<void> {
+    this.#isFinishing = true
+    try {
+      await run()
+    } finally {
+      this.#isFinishing = false
+    }
   }
 
   assertWritable(): void {

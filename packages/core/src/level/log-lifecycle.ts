@@ -89,6 +89,15 @@ export class LogLifecycle {
     this.close().catch(() => undefined)
   }
 
+  /** Consumers have stored their positions by now. A replica closes with each change of the leader, and lives on. */
+  async #applyRetention(): Promise<void> {
+    const { access, committer, counts, retention, store } = this.#parts
+    if (!this.#hasUpkeep || store.root.localCopy !== undefined) return
+    await committer.settled()
+    if (counts.events > 0 && committer.failure === undefined)
+      await access.finish(() => retention.runIfNeverRun())
+  }
+
   async #close(): Promise<void> {
     const { retention, groups, committer, recent, feed, space, store, labelMerges, blockMerges } =
       this.#parts
@@ -103,6 +112,7 @@ export class LogLifecycle {
     await groups.close(closedError())
     await this.#parts.reports.settled()
     await this.#parts.cursors.queued()
+    await this.#applyRetention()
     await this.#parts.erasures.close()
     await committer.close(closedError)
     await Promise.allSettled(this.#appends)

@@ -344,7 +344,7 @@ export interface EventLogApi extends RetryApi {
    *
    * @example
    * // Permanently remove events once they are 30 days old.
-   * // A short-lived process must also call `enforceRetention`, or `trim` on a shared directory.
+   * // On PostgreSQL, a short-lived process must also call `appendDue`.
    * await log.setRetention('page-views', { ageMs: 30 * 24 * 3_600_000 })
    *
    * @throws The errors of `append` if the log is not writable.

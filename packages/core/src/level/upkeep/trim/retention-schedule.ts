@@ -1,7 +1,8 @@
 /** Enforces retention periodically: trims the oldest events that exceed a limit. */
 import type { Retention, TrimResult } from '../../../contract/api/topic-api.js'
 import type { Clock } from '../../../contract/clock.js'
-import { queueBytesPerPayload } from '../../../contract/limits.js'
+import { closingRetentionMs, queueBytesPerPayload } from '../../../contract/limits.js'
+import { isGoetheError } from '../../../contract/errors.js'
 import { retentionTimeOperation } from '../../store/meta.js'
 import {
   type ByteSearch,
@@ -24,6 +25,9 @@ import type { RemovalContext } from './trim-queue.js'
 import type { TopicState } from '../../state/topic-state.js'
 import { retentionTopicsMax } from '../../tuning.js'
 import { hasEventThrough } from '../trim-holds.js'
+
+/** A program with a longer interval than a day decides itself when retention runs. */
+const ownScheduleMsMin = 86_400_000
 
 interface RetentionListener {
   trim(topic: string, result: TrimResult): void
@@ -56,6 +60,7 @@ export class RetentionSchedule {
   readonly #context: RetentionContext
   readonly #time: RetentionTime
   readonly #job: BackgroundJob
+  readonly #clock: Clock
   readonly #intervalMs: number
   readonly #on: RetentionListener
   /** Topics with a retention. The set has all of them once the schedule has looked for them. */
@@ -65,6 +70,9 @@ export class RetentionSchedule {
   /** The topics that `longHeld` has got on the day of this time. */
   #longHeld = { at: 0n, topics: new Set<string>() }
   #hasLooked = false
+  #hasRun = false
+  /** True from the closing on, except during the last run. */
+  #isStopped = false
   /** Only one run is in progress at a time. */
   #running: Promise<void> | undefined
   /**
@@ -82,6 +90,7 @@ export class RetentionSchedule {
   ) {
     this.#context = context
     this.#time = time
+    this.#clock = clock
     const { committer } = context
     this.#job = new BackgroundJob({ clock, committer, onError: on.error }, async () => {
       // The next import would drop the edits of a standby, and so end the standby's own incremental backups.
@@ -165,7 +174,24 @@ export class RetentionSchedule {
 
   /** Stops the schedule; resolves when the current run has ended. */
   async close(): Promise<void> {
+    this.#isStopped = true
     await Promise.allSettled([this.#job.close(), this.#running])
+  }
+
+  /**
+   * Runs once after `close`, for a process that has not lived until its first run. A run at the opening could come before
+   * the program has set its holds, or a longer retention. Never rejects.
+   */
+  async runIfNeverRun(): Promise<void> {
+    if (this.#hasRun || this.#intervalMs > ownScheduleMsMin || this.#context.isRestored()) return
+    this.#isStopped = false
+    const cancel = this.#clock.setTimer(() => (this.#isStopped = true), closingRetentionMs)
+    await this.#run('edit').catch((error: unknown) => {
+      // The program may have closed the store before the log.
+      if (!isGoetheError(error, 'GOETHE_CLOSED')) this.#on.error(error)
+    })
+    cancel()
+    this.#isStopped = true
   }
 
   /** Begins a run, or joins the one in progress. */
@@ -178,6 +204,7 @@ export class RetentionSchedule {
 
   async #enforce(effect: Effect | undefined): Promise<void> {
     if (this.#isInterrupted) return
+    this.#hasRun = true
     if (!this.#hasLooked) await this.#find()
     this.#time.arrived(this.#context.lastId())
     const isHeld = await this.#visitAll(effect)
@@ -189,7 +216,7 @@ export class RetentionSchedule {
   }
 
   get #isInterrupted(): boolean {
-    return this.#job.isClosed || this.#context.isImporting()
+    return this.#isStopped || this.#context.isImporting()
   }
 
   /**
@@ -238,7 +265,7 @@ export class RetentionSchedule {
       !this.#isInterrupted && isSameRetention(record?.retention ?? null, retention)
     const result = await trimTopic(this.#context, topic, beyond.throughId, effect, isWanted)
     if (result.count > 0) this.#on.trim(topic, result)
-    if (result.heldBy !== undefined) await this.#noteHold(topic)
+    if (result.heldBy !== undefined && !this.#job.isClosed) await this.#noteHold(topic)
     return beyond.isHeld
   }
 
@@ -276,6 +303,7 @@ export class RetentionSchedule {
     for (const topic of this.#context.earlyRetentions.byTopic.keys()) this.#topics.add(topic)
     const { topics } = this.#context.store.keyspaces
     for await (const [key, value] of this.#context.store.scan(topics.range())) {
+      if (this.#isStopped) return
       const topic = topics.text(key)
       const { retention } = reading('topics', key, topic, () => decodeTopicRecord(value))
       if (retention !== null) this.#topics.add(topic)

@@ -175,3 +175,43 @@ it('enforceRetention does not wait for a manual clock that has moved during a ru
   await log.enforceRetention()
   expect(await log.read('*').toArray()).toHaveLength(24)
 })
+
+it('closing applies the retention after appends, and spares what a hold with a query keeps', async () => {
+  const [clock, database] = [manualClock(), new MemoryLevel<string, string>()]
+  const first = await open(clock, database)
+  await first
+    .cursor('held', 'refunds', { hold: true, match: { types: ['Refunded'] } })
+    .read()
+    .toArray()
+  for (const topic of ['free', 'held']) {
+    await first.setRetention(topic, { count: 1 })
+    await first.append(topic, ['a', { type: 'Refunded' }, 'c'])
+  }
+  await first.close()
+  await using log = await open(clock, database)
+  expect([(await log.describe('free')).count, (await log.describe('held')).count]).toEqual([1, 2])
+})
+
+it('closing leaves the retention to a program with a very long interval', async () => {
+  const [clock, database] = [manualClock(), new MemoryLevel<string, string>()]
+  const first = await open(clock, database, { retentionIntervalMs: year })
+  await first.setRetention('a', { count: 1 })
+  await first.append('a', [one, one])
+  await first.close()
+  await using log = await open(clock, database)
+  expect((await log.describe('a')).count).toBe(2)
+})
+
+it('closing removes nothing after a process has only read, or by a clock that has jumped', async () => {
+  const [clock, database] = [manualClock(), new MemoryLevel<string, string>()]
+  const writer = await open(clock, database)
+  await writer.setRetention('a', { ageMs: day })
+  await writer.append('a', one)
+  jump(clock, year)
+  await writer.close()
+  const reader = await open(clock, database, { trustClock: true })
+  await reader.read('a').toArray()
+  await reader.close()
+  await using log = await open(clock, database)
+  expect((await log.describe('a')).count).toBe(1)
+})
