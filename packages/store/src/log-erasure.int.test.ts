@@ -110,6 +110,38 @@ describe.each<[string, (path: string) => Database]>([
     expect((await again.seek('people', 'start'))!.text()).toBe('stays')
   })
 
+  it('reaches the events of each trim in waitForErasure, also after a restart', async () => {
+    const first = await filled()
+    await first.trim('people', { before: 4 })
+    await first.close()
+    await using log = await open()
+    await log.waitForErasure()
+    expect(filesWith(directory, secret)).toEqual([])
+    const { lastId: upTo } = await log.append('people', [small, 'stays'])
+    await log.trim('people', { before: 6 })
+    await log.append('people', 'later')
+    await log.waitForErasure({ upTo })
+    expect(filesWith(directory, secret)).toEqual([])
+    expect((await log.describe('people')).count).toBe(2)
+    const { storeReads } = log.status()
+    await log.waitForErasure()
+    expect(log.status().storeReads).toBe(storeReads)
+  })
+
+  it('reaches expired events by itself on the next day', async () => {
+    await using log = await filled()
+    await log.setRetention('people', { count: 1 })
+    await expect
+      .poll(
+        () => {
+          clock.advance(6 * 3_600_000)
+          return filesWith(directory, secret)
+        },
+        { timeout: 20_000 },
+      )
+      .toEqual([])
+  })
+
   it('reaches the error messages of projections, also replaced ones', async () => {
     const before = await filled()
     for (const message of [`${secret} has no address`, 'The database is down']) {

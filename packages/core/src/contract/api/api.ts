@@ -333,7 +333,7 @@ export interface EventLogApi extends RetryApi {
    */
   redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult>
   /**
-   * Resolves when the data that earlier `redact` and `deleteTopic` calls removed is gone from the log's files.
+   * Resolves when the data that earlier redactions, deletions, trims and retention have removed is gone from the log's files.
    * In a cluster, it waits for all members. It has no deadline: an open export delays it, and so does a member
    * that is down. Rejects with GOETHE_ABORTED, GOETHE_CORRUPT and GOETHE_WRITE_FAILED; the log then keeps trying.
    */

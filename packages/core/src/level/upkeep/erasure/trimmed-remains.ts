@@ -16,15 +16,19 @@ import { type RewriteStep, blockFrom, rewriteInSteps } from './rewrite-steps.js'
 const noEvents: EventSpan = { topic: '*', firstId: 0n, lastId: 0n }
 
 /**
- * Goes through all topics, because any of them may have had dead letters, unless `only` names them. Rejects at the end with
+ * Goes through all topics, because any of them may have had dead letters, unless `only` names them or asks for those
+ * with unerased trims. Rejects at the end with
  * GOETHE_CORRUPT if a topic is damaged that `isRequired`.
  */
 export async function eraseTrimmedRemains(
   context: TrimContext,
   isRequired: (topic: string) => boolean,
-  only?: Iterable<string>,
+  only?: Iterable<string> | 'unerased',
 ): Promise<void> {
-  const { store, committer, erasures } = context
+  const { store, committer, erasures, unerased } = context
+  const taken = only === undefined || only === 'unerased' ? unerased.take() : undefined
+  // A wait for the erasures up to an id must include the trims before that id.
+  const atId = taken?.sinceId
   const { topics } = store.keyspaces
   let damage: Error | undefined
   const spans: EventSpan[] = []
@@ -43,12 +47,15 @@ export async function eraseTrimmedRemains(
     })
     if (spans.length === 0) return
     await committer.change(async () => [
-      ...erasures.oblige(spans.splice(0)),
+      ...erasures.oblige(spans.splice(0), atId),
       redactionNote(store, context.lastId(), noEvents, new Uint8Array(0)),
     ])
   }
   const trimmed: string[] = []
-  for await (const [key, value] of topicEntries(store, only)) {
+  for await (const [key, value] of topicEntries(
+    store,
+    only === 'unerased' ? taken?.topics : only,
+  )) {
     const topic = topics.text(key)
     try {
       const record = reading('topics', key, topic, () => decodeTopicRecord(value))
@@ -59,6 +66,7 @@ export async function eraseTrimmedRemains(
     if (trimmed.length + spans.length >= deletesPerBatch) await erase(trimmed.splice(0))
   }
   await erase(trimmed)
+  taken?.forget()
   if (damage !== undefined) throw damage
 }
 

@@ -100,8 +100,8 @@ export class Erasures {
   }
 
   /** Returns the operations that store a pending erasure. In a store without files, the erasure only notifies readers. */
-  oblige(spans: readonly EventSpan[]): StoreOperation[] {
-    const [key, value] = pendingErasureEntry(this.#context.store, this.#context.lastId(), spans)
+  oblige(spans: readonly EventSpan[], atId = this.#context.lastId()): StoreOperation[] {
+    const [key, value] = pendingErasureEntry(this.#context.store, atId, spans)
     const put = { type: 'put', key, value } as const
     return this.#compaction === undefined ? [put, { type: 'del', key }] : [put]
   }

@@ -38,6 +38,8 @@ interface RetentionListener {
   held(clockAheadMs: number): void
   /** Called once a day for a topic in which a hold has kept an event for long. */
   longHeld(topic: string, now: bigint): Promise<void>
+  /** Called after each regular run of a log with a retention. Neither the next run nor `close` waits for it. */
+  ran(): Promise<void>
   error(error: unknown): void
 }
 
@@ -95,6 +97,7 @@ export class RetentionSchedule {
     this.#job = new BackgroundJob({ clock, committer, onError: on.error }, async () => {
       // The next import would drop the edits of a standby, and so end the standby's own incremental backups.
       await this.#run(context.isRestored() ? undefined : 'edit').catch(on.error)
+      if (this.#topics.size > 0) on.ran().catch(on.error)
       this.start()
     })
     this.#intervalMs = intervalMs

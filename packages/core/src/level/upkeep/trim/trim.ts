@@ -47,7 +47,14 @@ export async function trimTopic(
     count += end.count
     return end.status !== 'stopped' || !hasNewHold()
   }
-  while (!(await cursors.holds.during(topic, trimUpToHold)));
+  try {
+    while (!(await cursors.holds.during(topic, trimUpToHold)));
+  } catch (error) {
+    // Some steps may have been written.
+    context.unerased.note(topic, context.lastId())
+    throw error
+  }
+  if (count > 0) context.unerased.note(topic, context.lastId())
   losses.tellWorkers()
   if (heldBy !== undefined && !(await hasEventThrough(context, topic, throughId)))
     heldBy = undefined
@@ -63,6 +70,7 @@ export async function trimThrough(
   throughId: bigint,
 ): Promise<void> {
   await context.trims.run({ topic, throughId, effect: 'edit' })
+  context.unerased.note(topic, context.lastId())
   await removeExpiredProducers(context, topic)
 }
 
