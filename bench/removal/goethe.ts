@@ -18,7 +18,7 @@ export function inLog(log: Log, trail: Trail): TrailStore {
     addCursors: () =>
       forEach(trail.topics, (topic) => log.cursor(topic, 'archive', { hold: true }).seek('end')),
     async erase(person) {
-      await log.redact('*', { match: { tags: [person] }, reason: 'asked' })
+      await log.redact('*', { match: { tags: [person] }, reason: 'asked', keepTags: [] })
       await log.waitForErasure()
     },
     async retain(count) {

@@ -47,7 +47,7 @@ test.skipIf(!hasNats || !hasPostgres)(
     const receipt = await acme.append('orders', first, { time })
     expect((await bolt.append('orders', first, { time })).firstId).toBe(receipt.firstId)
     await acme.append('orders', { tags: ['person:4'], data: 'erased' })
-    await acme.redact('orders', { match: { tags: ['person:4'] }, reason: 'asked' })
+    await acme.redact('orders', { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] })
     const other = startRelay('bolt')
     if (runsAll) startRelay('acme')
     let relay = startRelay('acme')

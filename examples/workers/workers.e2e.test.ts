@@ -68,7 +68,11 @@ describe.skipIf(!hasPython || !hasGo || !hasNginx || !hasPostgres)(
       async (program, context) => {
         const team = await createTeam(program, 'shipped', 'nginx, TLS and a token', context)
         await team.log.append('orders', { tags: ['job:1'], data: { item: 'Egmont' } })
-        await team.log.redact('orders', { match: { tags: ['job:1'] }, reason: 'Cancelled' })
+        await team.log.redact('orders', {
+          match: { tags: ['job:1'] },
+          reason: 'Cancelled',
+          keepTags: [],
+        })
         const { firstId } = await team.log.append('orders', { data: { item: 'Faust' } })
 
         const refused = team.spawn({ GOETHE_TOKEN: 'wrong' })

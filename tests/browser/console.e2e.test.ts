@@ -445,7 +445,7 @@ describe.skipIf(!hasChromium)('the console', () => {
       'young',
       ['Faust', 'Frau Marthe'].map((name) => ({ tags: [`by:${name}`], payload: 'hello' })),
     )
-    await log.redact('young', { match: { tags: ['by:Faust'] }, reason: 'He asked' })
+    await log.redact('young', { match: { tags: ['by:Faust'] }, reason: 'He asked', keepTags: [] })
     await open('topics/young')
     await page.getByRole('img', { name: /^2 events/ }).waitFor()
     await page.getByRole('cell', { name: 'Redacted He asked' }).click()

@@ -128,7 +128,11 @@ async function fill(log) {
     })
     await setTimeout((order % 5) * 200)
   }
-  await log.redact('mails', { match: { tags: ['order:29'] }, reason: 'The customer asked' })
+  await log.redact('mails', {
+    match: { tags: ['order:29'] },
+    reason: 'The customer asked',
+    keepTags: [],
+  })
   const nightly = { key: 'nightly', cron: '30 2 * * *', timeZone: 'Europe/Berlin' }
   await log.schedule('reports', { type: 'ReportDue' }, nightly)
   const reminder = { type: 'ReminderDue', tags: ['order:30'], data: { order: 30 } }

@@ -64,7 +64,7 @@ assert.deepEqual(
 const isInFiles = () =>
   readdirSync(folder).some((file) => readFileSync(join(folder, file)).includes('Lotte Buff'))
 if (name === 'level') assert(isInFiles())
-await log.redact('people', { match: { tags: ['user:1'] }, reason: 'asked' })
+await log.redact('people', { match: { tags: ['user:1'] }, reason: 'asked', keepTags: [] })
 await log.waitForErasure()
 if (name === 'level') assert(!isInFiles())
 for await (const step of log.verify()) assert.notEqual(step.type, 'problem', step.message)

@@ -30,7 +30,11 @@ export class Accounts implements AsyncDisposable {
   }
 
   async eraseOne(): Promise<void> {
-    await this.#log.redact('accounts', { match: matchOf(this.#erased), reason: 'asked' })
+    await this.#log.redact('accounts', {
+      match: matchOf(this.#erased),
+      reason: 'asked',
+      keepTags: [],
+    })
     this.#counts[this.#erased++] = 0
   }
 

@@ -197,10 +197,18 @@ const callsOfMethods: Record<Method, Calls> = {
   redact: {
     async 'a customer in all topics'({ log, lap }) {
       const match = { tags: [`customer:${20 + lap}`] }
-      mustEqual('Redacted events', (await log.redact('*', { match, reason: 'asked' })).count, 20)
+      mustEqual(
+        'Redacted events',
+        (await log.redact('*', { match, reason: 'asked', keepTags: [] })).count,
+        20,
+      )
     },
     'a type in a short topic': ({ log, lap }) =>
-      log.redact(`order-${2 * lap + 11}`, { match: { types: ['OrderPaid'] }, reason: 'asked' }),
+      log.redact(`order-${2 * lap + 11}`, {
+        match: { types: ['OrderPaid'] },
+        reason: 'asked',
+        keepTags: [],
+      }),
   },
   deleteTopic: {
     async 'a short topic'({ log, fresh, begin }) {

@@ -101,7 +101,7 @@ follow('NO_DEAD_LETTER', "set 'maxAttempts' and 'deadLetter'", async ({ log, fol
 
 follow('FAILS_ON_REDACTED', 'if (event.redacted) return', async ({ log, follows }) => {
   await log.append('a', { tags: ['job:1'], data: { to: 'Lotte' } })
-  await log.redact('a', { match: { tags: ['job:1'] }, reason: 'removed' })
+  await log.redact('a', { match: { tags: ['job:1'] }, reason: 'removed', keepTags: [] })
   await drain(log.consumer('a', 'w', letters), (event) => {
     if (follows && event.redacted) return
     expect(event.data).toEqual({ to: 'Lotte' })

@@ -34,17 +34,6 @@ follow('SHARED_CACHE', 'to its name', async ({ log, follows }) => {
   }
 })
 
-follow('REDACTED_TAGS', "in 'keepTags'", async ({ log, follows, printed }) => {
-  await log.append('bookings', { tags: ['student:1', ...tags] })
-  await log.redact('*', {
-    match: { tags: ['student:1'] },
-    reason: 'asked',
-    ...(follows && { keepTags: ['course'] }),
-  })
-  expect(printed.join().includes("named 'course'")).toBe(!follows)
-  expect((await fold(log, 'bookings', count)).state).toBe(Number(follows))
-})
-
 follow('INEXACT_DATA', '{ exact: true }', async ({ log, follows }) => {
   const data = { cents: 1, secret: 'x' }
   await withSchemas(

@@ -102,7 +102,7 @@ follow('TRIGGER_SHARED', "the option 'topic'", async ({ log, follows }) => {
 follow('RUNS_NOT_ERASED', 'erase(tag)', async ({ log, follows }) => {
   const flows = await runOnce(log, greet)
   if (follows) await flows.erase('user:1')
-  for (const _ of [1, 2]) await log.redact('*', { match: { tags }, reason: 'asked' })
+  for (const _ of [1, 2]) await log.redact('*', { match: { tags }, reason: 'asked', keepTags: [] })
 })
 
 follow('OLD_HOLD', "log.cursor('*', 'audit').delete()", async ({ log, clock, follows }) => {
@@ -224,7 +224,11 @@ test('a redaction of one type in one topic leaves the runs without a warning', a
   const printed = await printedBy(async ({ log }) => {
     await runOnce(log, greet)
     await log.append('mails', { type: 'Offer', tags })
-    await log.redact('mails', { match: { types: ['Offer'], tags }, reason: 'cancelled' })
+    await log.redact('mails', {
+      match: { types: ['Offer'], tags },
+      reason: 'cancelled',
+      keepTags: [],
+    })
   })
   expect(printed).toEqual([])
 })

@@ -32,7 +32,7 @@ test('a purge leaves no secret in a roll', async () => {
     await log.append('people', { payload: 'Gretchen', tags: ['person:1'] })
     await log.bucket.flush()
   }
-  await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
+  await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked', keepTags: [] })
   await log.bucket.purge()
   expect(await world.objectsWith('Gretchen')).toEqual([])
 })

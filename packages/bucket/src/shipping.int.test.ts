@@ -8,7 +8,7 @@ import { checkBucket, describeBucket } from './inspect.js'
 import { restoreLog } from './restore.js'
 
 const secret = { payload: `Gretchen ${'x'.repeat(2000)}`, tags: ['person:1'] }
-const redaction = { match: { tags: ['person:1'] }, reason: 'asked' }
+const redaction = { match: { tags: ['person:1'] }, reason: 'asked', keepTags: [] }
 
 test.each(['fsync', 'bucket'] as const)(
   'a kill at any request loses nothing that was confirmed, with %s',

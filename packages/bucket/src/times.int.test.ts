@@ -7,7 +7,7 @@ import { restoreLog } from './restore.js'
 
 const dayMs = 86_400_000
 const secret = { payload: 'Gretchen', tags: ['person:1'] }
-const redaction = { match: { tags: ['person:1'] }, reason: 'asked' }
+const redaction = { match: { tags: ['person:1'] }, reason: 'asked', keepTags: [] }
 const seldom = { bucket: { interval: '1h' } }
 
 /** Returns a time with a quiet minute on each side. */

@@ -291,7 +291,7 @@ test('a replaced writer does not upload again what its successor has purged', as
   const links = world.memory.names('chain/').length
   await world.memory.until(() => world.memory.names('chain/').length > links)
   const next = await start(world, 'two')
-  await next.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
+  await next.redact('people', { match: { tags: ['person:1'] }, reason: 'asked', keepTags: [] })
   await next.bucket.purge()
   log.connection.fault = () => undefined
   const confirmed = log.confirm()
@@ -320,7 +320,7 @@ test.each([undefined, 'refused', 'late'] as const)(
     const purged = log.bucket.purge()
     await isCut
     const next = await start(world, 'two')
-    await next.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
+    await next.redact('people', { match: { tags: ['person:1'] }, reason: 'asked', keepTags: [] })
     await next.bucket.purge()
     reconnect()
     await expect(purged).rejects.toMatchObject(fenced)
@@ -384,7 +384,7 @@ test('a snapshot that was refused does not ship its old writes later', async () 
   const log = await start(world, 'one', { bucket: { interval: '1h' } })
   await log.append('people', { payload: 'Gretchen', tags: ['person:1'] })
   copyRunning(world.path('one'), world.path('snapshot'))
-  await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
+  await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked', keepTags: [] })
   const connection = world.memory.connect()
   connection.fault = async ({ method }) => void (method === 'put' && (await log.bucket.flush()))
   await expect(start(world, 'snapshot', { connection })).rejects.toMatchObject(locked)

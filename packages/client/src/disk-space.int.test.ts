@@ -22,7 +22,8 @@ const stores = {
 const removals: Record<string, (log: EventLog) => Promise<unknown>> = {
   'a trim': (log) => log.trim('samples', { before: eventCount }),
   retention: (log) => log.setRetention('samples', { count: 1 }).then(() => log.enforceRetention()),
-  'a redaction': (log) => log.redact('samples', { match: { tags: ['sample'] }, reason: 'asked' }),
+  'a redaction': (log) =>
+    log.redact('samples', { match: { tags: ['sample'] }, reason: 'asked', keepTags: [] }),
   'a deletion': (log) => log.deleteTopic('samples'),
 }
 

@@ -69,7 +69,8 @@ const repeatable: Record<string, Write> = {
     const cursor = log.cursor(topic, 'billing')
     await cursor.commit((await cursor.read().toArray())[0]!)
   },
-  redact: (log, topic) => log.redact(topic, { match: { types: [event.type] }, reason: 'asked' }),
+  redact: (log, topic) =>
+    log.redact(topic, { match: { types: [event.type] }, reason: 'asked', keepTags: [] }),
   runScheduled: async (log, topic) =>
     log.runScheduled(topic, (await log.scheduled(topic))[0]!.position),
   deleteCursor: (log, topic) => log.cursor(topic, 'billing').delete(),

@@ -171,7 +171,7 @@ function limitTests({ test }: Suite): void {
   })
 
   test('a redaction takes its limits, and nothing beyond', async ({ log }) => {
-    const redaction = { match: { tags: ['ada'] }, reason: 'asked' }
+    const redaction = { match: { tags: ['ada'] }, reason: 'asked', keepTags: [] }
     await log.append('a', 'x')
     await assertLimit(1000, (count) => log.redact('a', { ...redaction, reason: 'x'.repeat(count) }))
     await assertLimit(64, (count) =>

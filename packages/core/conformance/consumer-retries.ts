@@ -121,7 +121,7 @@ export function consumerRetryTests({ group, test }: Suite): void {
       const { error: text, stack = '' } = await originIn(log)
       assertEqual([text, stack.length], ['Error: secret', 4000])
       assert(stack.includes('at encode (video.js:1:1)'), 'the message has pushed the frames out')
-      await log.redact('*', { match: { tags: ['user:1'] }, reason: 'request 7' })
+      await log.redact('*', { match: { tags: ['user:1'] }, reason: 'request 7', keepTags: [] })
       assertEqual((await originIn(log)).stack, undefined)
     })
   })

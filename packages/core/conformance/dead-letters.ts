@@ -48,7 +48,7 @@ export function deadLetterTests({ group, test }: Suite): void {
       assertEqual((await log.read('mails-failed', { match: ofAda }).toArray()).length, 1)
       // The event behind a decision has not changed.
       await log.append('mails', 'x', { unless: { match: ofAda, in: '*', after: lastId } })
-      const redaction = { match: ofAda, reason: 'She asked for it' }
+      const redaction = { match: ofAda, reason: 'She asked for it', keepTags: [] }
       assertEqual(await log.redact('*', redaction), { count: 2 })
       assertEqual(texts(await eventsOf(log, 'mails-failed')), [''])
     })

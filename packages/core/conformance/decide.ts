@@ -214,7 +214,7 @@ export function decideTests(suite: Suite): void {
     test('a retry begins again if its last event was redacted', async ({ log }) => {
       await log.append('courses', [booked, booked])
       const redacting = overtakenBy(async () => {
-        await log.redact('courses', { match, reason: 'asked' })
+        await log.redact('courses', { match, reason: 'asked', keepTags: [] })
         await log.append('courses', booked)
       })
       assertEqual((await decide(log, 'courses', { match, ...count }, redacting)).state, 1)

@@ -160,7 +160,7 @@ export function failedWorkTests({ group, test }: Suite): void {
           delayed: [],
         })
         assertEqual(await delayedOf(log, topics), ['mails 1 1 one', 'mails 3 1 three'])
-        await log.redact('mails', { match: { tags: ['to:1'] }, reason: 'asked' })
+        await log.redact('mails', { match: { tags: ['to:1'] }, reason: 'asked', keepTags: [] })
         assertEqual(await delayedOf(log, topics), ['mails 1 1 -', 'mails 3 1 -'])
         await assertArgumentError(() => log.describeConsumer(topics, 'mailer', { limit: 1001 }))
       })

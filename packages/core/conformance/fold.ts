@@ -31,7 +31,7 @@ export function foldTests({ group, test }: Suite): void {
         await decide(log, 'ledger', account, () => [])
         await log.trim('ledger', { before: 2 })
         assertEqual([await state(), folded()], ['abc', 'abc'])
-        await log.redact('ledger', { match: { tags: ['entry:b'] }, reason: 'asked' })
+        await log.redact('ledger', { match: { tags: ['entry:b'] }, reason: 'asked', keepTags: [] })
         assertEqual(await state(), 'ac')
         await log.trim('ledger', { before: 3 })
         assertEqual(await state(), 'c')
@@ -48,7 +48,7 @@ export function foldTests({ group, test }: Suite): void {
       await decide(log, 'ledger', { snapshot, ...options }, () => entry('c'))
       const state = async () => (await fold(log, 'ledger', { snapshot, ...options })).state
       assertEqual([await state(), folded()], ['abc', 'abc'])
-      await log.redact('ledger', { match: { tags: ['entry:b'] }, reason: 'asked' })
+      await log.redact('ledger', { match: { tags: ['entry:b'] }, reason: 'asked', keepTags: [] })
       assertEqual(await state(), 'ac')
     })
 
@@ -78,7 +78,7 @@ export function foldTests({ group, test }: Suite): void {
       await log.append('fees', ['b', 'c', 'd'].map(entry))
       const account = { snapshot: await fold(log, 'ledger', options), ...options }
       await log.append('savings', entry('e'))
-      await log.redact('fees', { match: { tags: ['entry:d'] }, reason: 'asked' })
+      await log.redact('fees', { match: { tags: ['entry:d'] }, reason: 'asked', keepTags: [] })
       assertEqual((await fold(log, 'ledger', account)).snapshotDropped, 'unconfirmed')
       await log.trim('fees', { before: 2 })
       assertEqual((await fold(log, 'ledger', account)).snapshotDropped, 'eventsGone')

@@ -63,7 +63,7 @@ export function histogramTests({ group, test }: Suite): void {
         for (const topics of ['*', 'a-1']) await compare(log, events, topics, { interval: '1h' })
         if (round % 2 === 0) {
           const tag = `user:${round}`
-          await log.redact('*', { match: { tags: [tag] }, reason: 'asked' })
+          await log.redact('*', { match: { tags: [tag] }, reason: 'asked', keepTags: [] })
           for (const event of events) if (event.tag === tag) event.bytes = 0
         } else {
           const before = pick(random, events.slice(50, 200)).id

@@ -84,7 +84,7 @@ export function lostEventTests({ group, test }: Suite): void {
       await log.append('a', job)
       await log.cursor('a', 'worker').seek('end')
       await log.append('a', { tags: ['job:1'] })
-      await log.redact('a', { match: { tags: ['job:1'] }, reason: 'cancelled' })
+      await log.redact('a', { match: { tags: ['job:1'] }, reason: 'cancelled', keepTags: [] })
       await log.trim('a', { before: 'end' })
       assertEqual(await lostOf(log), [undefined, undefined])
     })

@@ -7,7 +7,7 @@ import { assertSound } from './support.js'
 
 const ok = { version: 1, state: 'ok', lastId: 0n } as const
 const tags = ['person:4']
-const erasure = { match: { tags }, reason: 'asked' }
+const erasure = { match: { tags }, reason: 'asked', keepTags: [] }
 
 export function projectionReportTests({ group, test }: Suite): void {
   group('projections', () => {

@@ -14,7 +14,7 @@ export function redactTests({ group, test }: Suite): void {
       await log.append('users', ['plain', { ...event, ...ofAlice }, event])
       await log.append('mails', { ...event, tags: ['person:alice', 'mail:1'] })
       const before = await log.read('*').toArray()
-      assertEqual(await log.redact('*', { match: ofAlice, reason }), { count: 2 })
+      assertEqual(await log.redact('*', { match: ofAlice, reason, keepTags: [] }), { count: 2 })
       const after = await log.read('*').toArray()
       assertEqual(
         after.map(({ id, sequence, type }) => [id, sequence, type]),
@@ -27,6 +27,26 @@ export function redactTests({ group, test }: Suite): void {
       assertEqual(new Date(redacted.at).toISOString(), redacted.at)
       assertEqual(await log.redact('*', { match: ofAlice, reason }), { count: 0 })
       await assertSound(log)
+    })
+
+    test('without keepTags, refuses to remove tags that the query does not name', async ({
+      log,
+    }) => {
+      await log.append('bookings', [
+        { tags: ['student:1', 'course:faust'], payload: 'a' },
+        { tags: ['student:2', 'lotte'], payload: 'b' },
+        { tags: ['student:3', 'student:4'], payload: 'c' },
+      ])
+      await log.schedule('bookings', { tags: ['student:1'] }, { key: 'later', delayMs: 60_000 })
+      const redact = (student: number, options?: Partial<RedactOptions>) =>
+        log.redact('*', { match: { tags: [`student:${student}`] }, reason, ...options })
+      for (const dryRun of [true, false]) await assertArgumentError(() => redact(1, { dryRun }))
+      const text = `${await redact(1).then(() => '', String)} ${await redact(2).then(() => '', String)}`
+      assertEqual([/'course'.*without a colon/.test(text), /faust|lotte/.test(text)], [true, false])
+      assertEqual(texts(await eventsOf(log, 'bookings')), ['a', 'b', 'c'])
+      assertEqual(await redact(1, { keepTags: ['course'] }), { count: 2 })
+      assertEqual(await redact(2, { keepTags: [] }), { count: 1 })
+      assertEqual(await redact(3), { count: 1 })
     })
 
     test('refuses a query with a key that has no value, and takes one without that key', async ({

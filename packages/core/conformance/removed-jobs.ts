@@ -10,7 +10,7 @@ const topics = ['first', 'later']
 const ordered: ConsumerOptions = { orderBy: 'customer', onWarning: () => undefined }
 const limited = { ...ordered, limitEach: { by: 'customer', concurrency: 1 } }
 const fail = ({ nack }: Delivery): Promise<void> => nack({ delayMs: 3_600_000 })
-const redaction = { match: { tags: ['job:1'] }, reason: 'asked' }
+const redaction = { match: { tags: ['job:1'] }, reason: 'asked', keepTags: [] }
 
 type Removal = (log: EventLogApi) => Promise<unknown>
 

@@ -114,7 +114,7 @@ export function recurrenceTests({ test }: Suite): void {
   test('a redaction and a deletion end a recurring event', async ({ log }) => {
     for (const topic of ['a', 'b']) await log.schedule(topic, { tags: [topic] }, hourly)
     await log.runScheduled('a', (await waiting(log)).position)
-    await log.redact('*', { match: { tags: ['a'] }, reason: 'asked' })
+    await log.redact('*', { match: { tags: ['a'] }, reason: 'asked', keepTags: [] })
     await log.deleteTopic('b')
     assertEqual(await log.scheduled('*', { consistency: 'linearizable' }), [])
   })

@@ -253,7 +253,7 @@ function upkeepTests({ test }: Suite): void {
 
   test('redact removes the scheduled events that match', async ({ log }) => {
     await Promise.all([add(log, 'a', 'alice'), add(log, 'a', 'bob'), add(log, 'b', 'alice')])
-    const options = { match: { tags: ['alice'] }, reason: 'She asked' }
+    const options = { match: { tags: ['alice'] }, reason: 'She asked', keepTags: [] }
     assertEqual(await log.redact('*', { ...options, dryRun: true }), { count: 2 })
     assertEqual(await log.redact('a', options), { count: 1 })
     assertEqual([await keysOf(log, 'a'), await keysOf(log, 'b')], [['bob'], ['alice']])

@@ -56,7 +56,7 @@ export function transferTests(suite: Suite): void {
       log,
     }) => {
       const { lastId } = await log.append('a', [{ type: 'gone!', tags: ['user:7'] }, 'kept'])
-      await log.redact('a', { match: { tags: ['user:7'] }, reason: 'asked' })
+      await log.redact('a', { match: { tags: ['user:7'] }, reason: 'asked', keepTags: [] })
       assert(hasText(await exportOf(log, lastId), 'gone!'), 'the export lacks the redaction')
       await log.trim('a', { before: 2 })
       assert(!hasText(await exportOf(log, lastId), 'gone!'), 'the export has a trimmed event')

@@ -77,7 +77,7 @@ export function waitingEventTests({ group, test }: Suite): void {
         const ended = log.consumer(topics, 'worker', { maxInFlight: 1 })
         await ended[Symbol.asyncIterator]().next()
         await ended.close()
-        await log.redact('*', { match: { tags: ['gone'] }, reason: 'Cancelled' })
+        await log.redact('*', { match: { tags: ['gone'] }, reason: 'Cancelled', keepTags: [] })
         assertEqual(await countsOf(log), { waiting: 2 })
         const { backlog } = await log.describeConsumer(topics, 'worker', {
           backlog: true,
@@ -87,7 +87,7 @@ export function waitingEventTests({ group, test }: Suite): void {
           backlog!.waiting.map(({ sequence }) => sequence),
           [3, 5],
         )
-        await log.redact('a', { match: { tags: ['kept'] }, reason: 'Cancelled' })
+        await log.redact('a', { match: { tags: ['kept'] }, reason: 'Cancelled', keepTags: [] })
         const { waiting, oldestWaitingAt } = await listed(log)
         assertEqual([waiting, oldestWaitingAt], [0, undefined])
       })

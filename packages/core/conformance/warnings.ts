@@ -15,7 +15,6 @@ export function warningTests(suite: Suite): void {
     workerTests(suite)
     holdTests(suite)
     commandTests(suite)
-    redactionTests(suite)
   })
 }
 
@@ -237,28 +236,6 @@ function commandTests({ test }: Suite): void {
     assertEqual(await visit('home', 'home'), [])
     assertEqual(await visit('shop', 'home', 'cart'), ['GOETHE_SHARED_CACHE'])
     assertEqual(states, [2, 2, 1, 2, 0])
-  })
-}
-
-function redactionTests({ test }: Suite): void {
-  test('a redaction without keepTags names the other tags, but not their values', async ({
-    log,
-  }) => {
-    await log.append('bookings', [
-      { tags: ['student:1', 'course:faust', 'lotte'] },
-      { tags: ['student:2', 'course:faust'] },
-      { tags: ['student:3', 'student:4'] },
-    ])
-    const redact = (student: number, options?: object): Promise<string[]> =>
-      printedBy(async () => {
-        const match = { tags: [`student:${student}`] }
-        assertEqual(await log.redact('*', { match, reason: 'asked', ...options }), { count: 1 })
-      })
-    let text = ''
-    assertEqual(await redact(1, { dryRun: true, onWarning: (one: string) => (text += one) }), [])
-    assert(text.includes("'course'") && !/faust|lotte/.test(text), `the warning is '${text}'`)
-    assertEqual([await redact(2, { keepTags: [] }), await redact(3)], [[], []])
-    assertEqual(await redact(1), ['GOETHE_REDACTED_TAGS'])
   })
 }
 

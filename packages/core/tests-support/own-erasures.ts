@@ -11,8 +11,8 @@ export async function keptAfterErasures(client: BasicLogApi): Promise<number[]> 
   }
   const sizes: number[] = []
   for (const call of [
-    () => client.redact('a', { match, reason: 'asked', dryRun: true }),
-    () => client.redact('a', { match, reason: 'asked' }),
+    () => client.redact('a', { match, reason: 'asked', keepTags: [], dryRun: true }),
+    () => client.redact('a', { match, reason: 'asked', keepTags: [] }),
     () => client.deleteTopic('b'),
     () => client.close(),
   ]) {

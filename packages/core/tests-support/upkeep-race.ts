@@ -154,7 +154,11 @@ export class UpkeepRace {
     const tag = this.#tag()
     const matched = this.#events.filter(({ tags }) => tags.includes(tag))
     for (const event of matched) Object.assign(event, { text: '', tags: [], isChanged: true })
-    const result = await this.subject.log.redact('*', { match: { tags: [tag] }, reason: 'a test' })
+    const result = await this.subject.log.redact('*', {
+      match: { tags: [tag] },
+      reason: 'a test',
+      keepTags: [],
+    })
     expect(result.count).toBe(matched.length)
     // An incremental export does not change earlier events.
     await this.#backup?.close()

@@ -53,7 +53,7 @@ beforeEach(async () => {
 
 test.each<[string, () => Promise<unknown>]>([
   ['a trim', () => log.trim('chat', { before: 4 })],
-  ['a redaction', () => log.redact('*', { match: { tags }, reason: 'asked' })],
+  ['a redaction', () => log.redact('*', { match: { tags }, reason: 'asked', keepTags: [] })],
   [
     'a forged mark',
     () =>

@@ -254,7 +254,7 @@ describe.each(Object.keys(logs))('on %s', (kind) => {
 
     test('that was redacted can get other data when it is read', async () => {
       await store.appendToStream('counts', [counted(1), counted(2)])
-      await log.redact('counts', { match: { types: ['Counted'] }, reason: 'wrong' })
+      await log.redact('counts', { match: { types: ['Counted'] }, reason: 'wrong', keepTags: [] })
       const upcast = (event: Counted): Counted => (event.data === undefined ? counted(0) : event)
       const { events } = await store.readStream<Counted>('counts', {
         schema: { versioning: { upcast } },

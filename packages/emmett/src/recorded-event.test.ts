@@ -7,7 +7,7 @@ test('a stream with a lost event is read only if the program says what takes its
   await using log = await memoryLog()
   const lost = { metadata: { redacted: { at: '2026-01-01', reason: 'damage', lost: true } } }
   await log.append('user', [{ type: 'Named', data: { name: 'Ada' } }, lost], { keepRecords: true })
-  await log.redact('user', { match: { types: ['Named'] }, reason: 'asked' })
+  await log.redact('user', { match: { types: ['Named'] }, reason: 'asked', keepTags: [] })
   await expect(getGoetheEventStore(log).readStream('user')).rejects.toThrow('destroyed event 2')
   const store = getGoetheEventStore(log, {
     replaceRedacted: ({ type }) => (type === 'Named' ? { type, data: { name: '?' } } : undefined),

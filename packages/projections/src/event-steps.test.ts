@@ -12,7 +12,7 @@ test.each([
     await using log = await EventLog.open(new MemoryLevel())
     const lost = { metadata: { redacted: { at: '2026-01-01', reason: 'damage', lost: true } } }
     await log.append('sales', ['a', { type: 'Sold', data: 1 }, lost, 'b'], { keepRecords: true })
-    await log.redact('sales', { match: { types: ['Sold'] }, reason: 'asked' })
+    await log.redact('sales', { match: { types: ['Sold'] }, reason: 'asked', keepTags: [] })
     const calls: string[] = []
     const note = (name: string) => (events: readonly LogEvent[]) =>
       void calls.push(`${name} ${events.map(({ sequence }) => sequence).join()}`)

@@ -150,7 +150,7 @@ it('a load follows a redaction, a trim and a moved block', async () => {
   await using subject = await shop(160, 80)
   const { log, load } = subject
   await load(1)
-  await log.redact('orders', { match: matchOf(20), reason: 'asked' })
+  await log.redact('orders', { match: matchOf(20), reason: 'asked', keepTags: [] })
   expect(await load(20)).toEqual([])
   expect(textsOf(await load(21))).toEqual(historyOf(21))
   vi.spyOn(Segment.prototype, 'fillNow').mockReturnValueOnce(false)
@@ -194,7 +194,7 @@ it('a load that a redaction overtakes neither returns nor keeps the content', as
   let redaction: Promise<unknown> | undefined
   vi.spyOn(level, '_getMany').mockImplementationOnce(async (keys, options) => {
     const values = await getMany(keys, options)
-    redaction = log.redact('orders', { match: matchOf(20), reason: 'asked' })
+    redaction = log.redact('orders', { match: matchOf(20), reason: 'asked', keepTags: [] })
     await expect.poll(() => log.seek('orders', 921)).toMatchObject({ tags: [] })
     return values
   })

@@ -12,7 +12,7 @@ import { logDatabase } from './database/log-database.js'
 const secret = 'Gretchen'
 const small = { tags: ['person:4'], payload: secret }
 const large = { ...small, payload: secret.repeat(2000) }
-const erasure = { match: { tags: ['person:4'] }, reason: 'asked' }
+const erasure = { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] }
 
 let directory: string
 let clock: ManualClock

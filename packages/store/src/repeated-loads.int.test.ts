@@ -140,7 +140,11 @@ describe.each([
 
   it('lacks the content of a redacted event', async () => {
     await using order = await loadedOrder()
-    await order.log.redact('orders', { match: { types: ['Step2'] }, reason: 'request' })
+    await order.log.redact('orders', {
+      match: { types: ['Step2'] },
+      reason: 'request',
+      keepTags: [],
+    })
     expect(await order.load()).toEqual(match ? [1, 3] : [1, undefined, 3])
   })
 

@@ -39,7 +39,7 @@ it.for([
   await using log = await stores[store]()
   expect(filesWith(directory, secret)).not.toEqual([])
   if (call === 'deleteTopic') await log.deleteTopic('people')
-  else await log.redact('*', { match: { tags: event.tags }, reason: 'asked' })
+  else await log.redact('*', { match: { tags: event.tags }, reason: 'asked', keepTags: [] })
   await log.waitForErasure()
   expect(filesWith(directory, secret)).toEqual([])
 })

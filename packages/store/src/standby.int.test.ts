@@ -18,7 +18,11 @@ test('a standby with scheduled events takes further backups after its erasures',
     since = (await log.exportTo((frame) => frames.push(frame), { since })).point
     await standby.importFrom(Readable.from(frames))
     if (isRedacted)
-      await standby.redact('orders', { match: { types: ['Placed'] }, reason: 'asked' })
+      await standby.redact('orders', {
+        match: { types: ['Placed'] },
+        reason: 'asked',
+        keepTags: [],
+      })
     await standby.waitForErasure()
     expect(await standby.history()).toEqual(await log.history())
   }

@@ -54,7 +54,7 @@ export async function writeSample(folder: string, kind: StoreKind, seed: number)
       await database.del('!app!1')
       await log.trim('clicks', { before: (await log.read('clicks').toArray()).at(-5)!.id })
       if (seed % 2 === 0) continue
-      await log.redact('people', { match: { tags: ['user:1'] }, reason: 'asked' })
+      await log.redact('people', { match: { tags: ['user:1'] }, reason: 'asked', keepTags: [] })
       await log.deleteTopic('drafts')
     } else copyRunning(directory, join(folder, 'crashed'))
   }

@@ -96,7 +96,7 @@ test('a redaction warns of remaining runs only in the journals that its caller m
   const log = await withRuns()
   const warningsFor = async (rights: Record<string, Right[]>): Promise<string[]> => {
     const texts: string[] = []
-    const options = { match: { tags: ['order:1'] }, reason: 'asked' }
+    const options = { match: { tags: ['order:1'] }, reason: 'asked', keepTags: [] }
     await withRights(log, rights).redact('payments', {
       onWarning: (text) => void texts.push(text),
       ...options,

@@ -23,7 +23,7 @@ export async function edit(
     return []
   }
   if (kind === 'redact') {
-    await log.redact(topic, { match: { types: [picked.type!] }, reason: 'asked' })
+    await log.redact(topic, { match: { types: [picked.type!] }, reason: 'asked', keepTags: [] })
     return [picked.text()]
   }
   await (kind === 'trim'

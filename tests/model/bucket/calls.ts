@@ -47,7 +47,7 @@ export const writes = {
   async redact({ random, moments }, { log }) {
     const tag = `person:${random.int(1, 2)}`
     moments.mayRemove(({ text }) => text.startsWith(tag))
-    await log.redact('*', { match: { tags: [tag] }, reason: 'asked' })
+    await log.redact('*', { match: { tags: [tag] }, reason: 'asked', keepTags: [] })
   },
   async trim({ random, moments }, { log }) {
     if (!moments.state.events.some(({ topic }) => topic === 'b')) return

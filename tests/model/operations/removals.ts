@@ -160,7 +160,7 @@ export class Removals {
     const { world } = this
     const { history, round } = world
     const { keptTags } = history
-    const options = { match, reason: 'asked', ...(keptTags.length > 0 && { keepTags: keptTags }) }
+    const options = { match, reason: 'asked', keepTags: keptTags }
     const span = world.begin('redact', { topics, ...options })
     history.redactions.push({
       span,

@@ -80,7 +80,7 @@ export function testLog(open, timers) {
       const topic = named('people')
       await log.append(topic, ['a', { payload: 'b', tags: ['lotte'] }, 'c'])
       await log.trim(topic, { before: 2 })
-      await log.redact(topic, { match: { tags: ['lotte'] }, reason: 'asked' })
+      await log.redact(topic, { match: { tags: ['lotte'] }, reason: 'asked', keepTags: [] })
       await log.waitForErasure()
       expect((await log.read(topic).toArray()).map((event) => event.text())).toEqual(['', 'c'])
     })

@@ -50,7 +50,7 @@ export const parts = {
     )
     const reader = log.read('a')[Symbol.asyncIterator]()
     await reader.next()
-    await log.redact('a', { match: { tags: ['n:7'] }, reason: 'asked' })
+    await log.redact('a', { match: { tags: ['n:7'] }, reason: 'asked', keepTags: [] })
     await log.waitForErasure()
     await reader.return()
     await verified(log)

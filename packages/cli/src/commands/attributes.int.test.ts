@@ -23,11 +23,14 @@ describe('redact', () => {
   test('says what it does, asks, and leaves a mark', async () => {
     await goethe(['append', 'orders', 'Faust', ...placed])
     await goethe(['append', 'orders', 'Egmont'])
-    expect(await json(...redaction, '--dry-run')).toEqual([{ wouldRedact: 1 }])
-    const unasked = await goethe(redaction)
+    const refused = await goethe([...redaction, '--yes'])
+    expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining('--keep-no-tags') })
+    const ofAllTags = [...redaction, '--keep-no-tags']
+    expect(await json(...ofAllTags, '--dry-run')).toEqual([{ wouldRedact: 1 }])
+    const unasked = await goethe(ofAllTags)
     expect(unasked).toMatchObject({ code: 2, stderr: expect.stringContaining('pass --yes') })
     expect(await payloads('orders')).toEqual(['Faust', 'Egmont'])
-    expect(await json(...redaction, '--yes')).toEqual([{ count: 1 }])
+    expect(await json(...ofAllTags, '--yes')).toEqual([{ count: 1 }])
     const [first] = await json('read', 'orders')
     expect(first).toMatchObject({ type: 'OrderPlaced', payload: '' })
     expect(first).toMatchObject({ metadata: { redacted: { reason: 'asked for' } } })

@@ -447,8 +447,8 @@ export class WebClient implements BasicLogApi {
       topics,
       match: itemsOf(query),
       reason,
-      ...(keepTags.length > 0 && { keepTags }),
-      ...(dryRun && { dryRun }),
+      ...(options.keepTags !== undefined && { keepTags }),
+      dryRun,
     })
     const { count, warnings = [] } = await (dryRun ? call : erasing(this, topics, call))
     warnOfRedaction(this, options, warnings)

@@ -83,7 +83,7 @@ describe('scheduled events', () => {
       return { key: String(key), event: { tags: [key === 7 ? 'bob' : 'ada'] }, delayMs: 1 }
     })
     await log.append('a', [], { schedule })
-    const redaction = { match: { tags: ['ada'] }, reason: 'asked' }
+    const redaction = { match: { tags: ['ada'] }, reason: 'asked', keepTags: [] }
     expect(await log.redact('a', { dryRun: true, ...redaction })).toMatchObject({ count })
     expect(await log.redact('a', redaction)).toMatchObject({ count })
     expect(await log.scheduled('*')).toMatchObject([{ key: '7' }])

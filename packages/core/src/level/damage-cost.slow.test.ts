@@ -157,7 +157,11 @@ describe.each([1, 2])('with %i damaged blocks in a row', (blocks) => {
         }
       }
       await expect(log.append(topic, 'x', { unless: { match } })).rejects.toMatchObject(corrupt)
-      const redaction = log.redact(topic, { match: { types: ['Noted'] }, reason: 'asked' })
+      const redaction = log.redact(topic, {
+        match: { types: ['Noted'] },
+        reason: 'asked',
+        keepTags: [],
+      })
       await expect(redaction).rejects.toMatchObject(corrupt)
       expect(sizeOf(await log.read(topic, { from: { after: last.id } }).toArray())).toBe(0)
     }

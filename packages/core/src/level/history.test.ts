@@ -396,7 +396,10 @@ describe('an import', () => {
 describe.each<[string, (of: EventLog) => Promise<unknown>]>([
   ['a trim', (of) => of.trim('orders', { before: of.status().lastId + 1n })],
   ['a deletion', (of) => of.deleteTopic('orders')],
-  ['a redaction', (of) => of.redact('orders', { match: { types: ['Placed'] }, reason: 'asked' })],
+  [
+    'a redaction',
+    (of) => of.redact('orders', { match: { types: ['Placed'] }, reason: 'asked', keepTags: [] }),
+  ],
   ['a retention', (of) => of.setRetention('orders', { count: 5 })],
   [
     'an enforced retention',

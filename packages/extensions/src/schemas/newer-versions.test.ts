@@ -170,7 +170,11 @@ describe('an old worker', () => {
     expect(await callsWithin(600)).toBe(10)
     expect([warnings.length, await failed()]).toEqual([2, 0])
 
-    await log.redact('bills', { match: { types: ['Paid'] }, reason: 'Nobody can read it' })
+    await log.redact('bills', {
+      match: { types: ['Paid'] },
+      reason: 'Nobody can read it',
+      keepTags: [],
+    })
     await callsWithin(61)
     expect((await log.describeConsumer('bills', 'mailer')).delayed).toEqual([])
     await worker.close()

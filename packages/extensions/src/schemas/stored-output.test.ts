@@ -221,7 +221,7 @@ test('a decision gets the output of its earlier events', async () => {
 
 test('a redacted event has no output', async () => {
   await withSchemas(stored, { Paid }, exact).append('a', paid)
-  await stored.redact('a', { match: { types: ['Paid'] }, reason: 'asked' })
+  await stored.redact('a', { match: { types: ['Paid'] }, reason: 'asked', keepTags: [] })
   expect(await lastPaid()).toBeUndefined()
 })
 

@@ -375,7 +375,7 @@ test('a strict projection can rely on `data` only if it has `applyRedacted`', as
     { type: 'Noted', data: 'secret', tags: ['gone'] },
     { type: 'Noted', data: 'kept' },
   ])
-  await strict.redact('notes', { match: { tags: ['gone'] }, reason: 'asked' })
+  await strict.redact('notes', { match: { tags: ['gone'] }, reason: 'asked', keepTags: [] })
   const store = levelStore(new MemoryLevel(), 'notes')
   const seen: string[] = []
   await using projection = new Projection(strict, 'notes', {

@@ -225,7 +225,7 @@ test('a transform that throws fails only the append', async () => {
 describe('redacted and lost events', () => {
   beforeEach(async () => {
     await stored.append('orders', [{ ...placed, tags: ['person:1'] }, placed])
-    await stored.redact('orders', { match: { tags: ['person:1'] }, reason: 'asked' })
+    await stored.redact('orders', { match: { tags: ['person:1'] }, reason: 'asked', keepTags: [] })
     const redacted = { at: '2026-01-01T00:00:00.000Z', reason: 'damage', lost: true }
     await stored.append('orders', { metadata: { redacted } }, { keepRecords: true })
   })

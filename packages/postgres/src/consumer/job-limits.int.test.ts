@@ -55,7 +55,7 @@ describe.skipIf(!hasPostgres)('a limit that processes share', () => {
         most = Math.max(most, ++running)
         await own.append('people', { tags: ['ada'] })
         if (sequence === 9)
-          await own.redact('people', { match: { tags: ['ada'] }, reason: 'asked' })
+          await own.redact('people', { match: { tags: ['ada'] }, reason: 'asked', keepTags: [] })
         running--
         if (sequence % 3 === 0) throw new Error('failed')
       }

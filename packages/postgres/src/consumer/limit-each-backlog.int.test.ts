@@ -100,7 +100,7 @@ describe.skipIf(!hasPostgres)('a backlog under limitEach in PostgreSQL', () => {
     const { log, visit, countKeys } = await openBacklog(byTenant)
     await visit(undefined)
     await log.trim('jobs', { before: 2400 })
-    await log.redact('jobs', { match: { tags: ['tenant:a'] }, reason: 'asked' })
+    await log.redact('jobs', { match: { tags: ['tenant:a'] }, reason: 'asked', keepTags: [] })
     expect([await countKeys(), await count(`${log.schema}.limited_keys`)]).toEqual([0, 0])
   })
 

@@ -108,7 +108,7 @@ describe.skipIf(!hasPostgres)("the log's lock", () => {
     await nextOf(worker)
     await nextOf(worker)
     if (!runs) await worker.close()
-    const redaction = () => log.redact('jobs', { match: { tags }, reason: 'asked' })
+    const redaction = () => log.redact('jobs', { match: { tags }, reason: 'asked', keepTags: [] })
     const entries = await entriesUnderLock(database.pool, log.schema, ['lanes'], redaction)
     expect(entries).toBeLessThan(3 * length)
     const blocked = await database.pool.query(

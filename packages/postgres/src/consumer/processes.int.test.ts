@@ -252,7 +252,7 @@ describe.skipIf(!hasPostgres)('a consumer in PostgreSQL', () => {
     const consumer = log.consumer('jobs', 'worker', dead)
     const [buried, delayed] = [await nextOf(consumer), await nextOf(consumer)]
     const other = await database.open({ schema: log.schema })
-    await other.redact('jobs', { match: { tags: ['person:ada'] }, reason: 'asked' })
+    await other.redact('jobs', { match: { tags: ['person:ada'] }, reason: 'asked', keepTags: [] })
     await buried.nack({ permanent: true, error: new Error('secret') })
     await delayed.nack({ delayMs: 60_000, error: 'secret' })
     const letters = await log.read('dead').toArray()

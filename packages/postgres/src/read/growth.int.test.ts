@@ -89,7 +89,7 @@ describe.skipIf(!hasPostgres)('with five times as many other events', () => {
     ],
     ['a new consumer of a prefix', consumeAll],
     ['a condition', (log) => log.append('cart-1', 'x', { unless: { ...unless, in: carts } })],
-    ['a redaction', (log) => log.redact(carts, { ...unless, reason: 'test' })],
+    ['a redaction', (log) => log.redact(carts, { ...unless, reason: 'test', keepTags: [] })],
     ['the histogram of a long topic', (log) => log.histogram('other')],
     ['the histogram of a prefix', (log) => log.histogram({ prefix: 'oth' }, { interval: 'month' })],
     ['the histogram of the whole log', (log) => log.histogram('*', { interval: 'year' })],

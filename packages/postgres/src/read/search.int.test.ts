@@ -48,7 +48,11 @@ async function fill(log: PostgresLog, random: Random): Promise<LogEvent[]> {
   await log.trim('own-0', { before: random.int(1, 5) })
   for (const topic of ['own-0', 'other'])
     if (random.chance(0.7))
-      await log.redact(topic, { match: { types: ['C'], tags: ['y'] }, reason: 'test' })
+      await log.redact(topic, {
+        match: { types: ['C'], tags: ['y'] },
+        reason: 'test',
+        keepTags: [],
+      })
   return log.read('*').toArray()
 }
 

@@ -15,7 +15,7 @@ describe.skipIf(!hasPostgres)('the cost of removals', () => {
     await log.appendAll(
       topics.map((topic) => ({ topic, payloads: [event, { ...event, tags: ['old'] }] })),
     )
-    await log.redact('*', { match: { tags: ['old'] }, reason: 'asked' })
+    await log.redact('*', { match: { tags: ['old'] }, reason: 'asked', keepTags: [] })
     await log.append('a', [event, event, { ...event, tags: ['all', 'rare'] }])
     await log.setRetention('a', { count: 1 })
     await pool.query('vacuum analyze')
@@ -32,7 +32,7 @@ describe.skipIf(!hasPostgres)('the cost of removals', () => {
     for (const of of ['a', ['a', 'other/1'], { prefix: 'other/' }, '*']) await log.history({ of })
     await log.trim('a', { before: 2 })
     await log.enforceRetention()
-    await log.redact('a', { match: { tags: ['rare'] }, reason: 'asked' })
+    await log.redact('a', { match: { tags: ['rare'] }, reason: 'asked', keepTags: [] })
     await log.deleteTopic('a')
     return (await count()) - before
   }

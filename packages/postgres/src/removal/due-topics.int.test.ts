@@ -103,7 +103,7 @@ describe.skipIf(!hasPostgres)('the topics that retention visits', () => {
     else if (change === 'is deleted') await cursor('wanted').delete()
     else if (change === 'stops holding') await cursor('wanted', false).read({ limit: 1 }).toArray()
     else if (change === 'gets another query') await cursor('other').read().toArray()
-    else await log.redact('*', { match: event, reason: 'asked' })
+    else await log.redact('*', { match: event, reason: 'asked', keepTags: [] })
     expect(await eventsAfterRun()).toBe(2)
   })
 })

@@ -51,8 +51,8 @@ describe.skipIf(!hasPostgres)('the cost of an erasure', () => {
     await pool.query('vacuum analyze')
     const pages = []
     for (const erase of [
-      () => log.redact('*', { match: { tags: ['person:1'] }, reason }),
-      () => log.redact('cart', { match: { types: ['Common'] }, reason }),
+      () => log.redact('*', { match: { tags: ['person:1'] }, reason, keepTags: [] }),
+      () => log.redact('cart', { match: { types: ['Common'] }, reason, keepTags: [] }),
       () => log.deleteTopic('cart'),
     ])
       pages.push(await pagesVisited(pool, log.schema, erase))
@@ -90,7 +90,7 @@ describe.skipIf(!hasPostgres)('the cost of an erasure', () => {
     await log.append('jobs', Array(1102).fill({ tags: ['customer:1'] }))
     await failAll(log, 'jobs', 'ordered', { orderBy: 'customer' })
     await log.trim('jobs', { before: 1101 })
-    await log.redact('other', { match: { tags: ['customer:1'] }, reason })
+    await log.redact('other', { match: { tags: ['customer:1'] }, reason, keepTags: [] })
     expect(await count(`${log.schema}.lanes`)).toBe(2)
     expect(await count(`${log.schema}.deliveries where lanes is not null`)).toBe(2)
     expect(await problemsOf(log)).toEqual([])
@@ -100,7 +100,7 @@ describe.skipIf(!hasPostgres)('the cost of an erasure', () => {
     const log = await database.open()
     await log.append('jobs', { tags: ['customer:1'] })
     for await (const { nack } of log.consumer('jobs', 'ordered', { orderBy: 'customer' })) {
-      await log.redact('jobs', { match: { tags: ['customer:1'] }, reason })
+      await log.redact('jobs', { match: { tags: ['customer:1'] }, reason, keepTags: [] })
       expect(await count(`${log.schema}.lanes`)).toBe(1)
       await nack({ delayMs: hourMs })
       break

@@ -6,7 +6,7 @@ import type { PostgresLog } from '../index.js'
 
 const secret = { tags: ['person:SECRET'], payload: 'SECRET', metadata: { name: 'SECRET' } }
 const secrets = (count: number) => Array.from({ length: count }, () => secret)
-const redaction = { match: { tags: secret.tags }, reason: 'asked \0 \ud800' }
+const redaction = { match: { tags: secret.tags }, reason: 'asked \0 \ud800', keepTags: [] }
 const later = { delayMs: 3_600_000 }
 const textsOf = async (log: PostgresLog, topic: string) =>
   (await log.read(topic).toArray()).map((event) => event.text())
@@ -201,7 +201,7 @@ describe.skipIf(!hasPostgres)('redactions and deletions', () => {
   test('a redaction does not bring back a tag that another one has removed meanwhile', async () => {
     const { log, other, pool } = await openTwo()
     await other.append('a', { tags: ['course:1', 'room:2', 'seat:3'], payload: 'x' })
-    const options = { match: { tags: ['course:1'] }, reason: 'asked' }
+    const options = { match: { tags: ['course:1'] }, reason: 'asked', keepTags: [] }
     pool.intercept = async (text, run) => {
       const answer = await run()
       if (text.includes('erasure_page')) {

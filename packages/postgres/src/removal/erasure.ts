@@ -33,7 +33,7 @@ export class Erasure {
     this.#isCaller = isCaller
   }
 
-  async step(progress: ErasureProgress, tags?: RedactedTags): Promise<ErasureState> {
+  async step(progress: ErasureProgress): Promise<ErasureState> {
     const { stage, beganAt, throughId, afterId } = progress
     const [database, isCaller] = [this.#database, this.#isCaller]
     const request = { name: this.#name, stage, afterId }
@@ -45,7 +45,7 @@ export class Erasure {
       return database.change('pass_waiting', { isCaller, ...request })
     }
     if (stage === 'events') return database.change('delete_events', { isCaller, ...request })
-    const walk = walkOf(this.#task, BigInt(throughId), BigInt(beganAt), tags)
+    const walk = walkOf(this.#task, BigInt(throughId), BigInt(beganAt))
     const { events, isLast, afterId: nextId } = await erasurePage(database, walk, afterId)
     if (isLast && events.length === 0) return database.change('end_erasure', request)
     return database.change('redact_events', { events, nextId, ...request })
@@ -56,7 +56,7 @@ export class Erasure {
 export async function countRedactions(
   database: Database,
   task: ErasureTask,
-  tags: RedactedTags,
+  tags: RedactedTags | undefined,
 ): Promise<number> {
   await database.catchUp()
   let count = await removeScheduled(database, scheduledSearchOf(task), { dryRun: true })

@@ -8,7 +8,11 @@ import { useDatabase } from '../../tests-support/test-database.js'
 const dayMs = 86_400_000
 const entry = (payload: string) => ({ payload, tags: ['account', `entry:${payload}`] })
 const entries = (count: number) => Array.from({ length: count }, () => entry('x'))
-const ofEntry = (text: string) => ({ match: { tags: [`entry:${text}`] }, reason: 'asked' })
+const ofEntry = (text: string) => ({
+  match: { tags: [`entry:${text}`] },
+  reason: 'asked',
+  keepTags: [],
+})
 
 function statement() {
   const seen: string[] = []

@@ -37,7 +37,7 @@ describe.skipIf(!hasPostgres)('retention', () => {
   test('does not count redacted bytes', async () => {
     const log = await openIdle(manualClock())
     await log.append('a', ['aa', 'bb', { tags: ['big'], payload: 'x'.repeat(100) }, 'cc'])
-    await log.redact('a', { match: { tags: ['big'] }, reason: 'asked' })
+    await log.redact('a', { match: { tags: ['big'] }, reason: 'asked', keepTags: [] })
     await log.setRetention('a', { bytes: 4 })
     await log.enforceRetention()
     expect(await log.describe('a')).toMatchObject({ count: 3, bytes: 4 })

@@ -232,7 +232,7 @@ describe.skipIf(!hasPostgres)('a move', () => {
     await log.append('reborn', ['1', '2'])
     await fill(log)
     const { point: since } = await move(log, copy)
-    await log.redact('shop-a', { match: { tags: ['order:1'] }, reason: 'asked' })
+    await log.redact('shop-a', { match: { tags: ['order:1'] }, reason: 'asked', keepTags: [] })
     await log.trim('long', { before: 2400 })
     await log.deleteTopic('reborn')
     await log.append('reborn', '3')

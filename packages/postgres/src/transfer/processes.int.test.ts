@@ -42,7 +42,7 @@ describe.skipIf(!hasPostgres)('exports and imports beside other processes', () =
       () => other.trim('a', { before: 2 }),
       () => other.setRetention('a', { count: 1 }),
       () => other.deleteTopic('a'),
-      () => other.redact('a', { match: { tags: ['t'] }, reason: 'asked' }),
+      () => other.redact('a', { match: { tags: ['t'] }, reason: 'asked', keepTags: [] }),
       () => other.reportProjection('a', 'list', { version: 1, state: 'ok' }),
       () => exportOf(other),
       inTransaction,

@@ -198,7 +198,8 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
   replayDeadLetters: (a) => [{ call: (log) => log.replayDeadLetters(a), needs: [['admin', a]] }],
   redact: (a) => [
     {
-      call: (log) => log.redact({ prefix: a }, { match: { tags: ['person:1'] }, reason: 'x' }),
+      call: (log) =>
+        log.redact({ prefix: a }, { match: { tags: ['person:1'] }, reason: 'x', keepTags: [] }),
       needs: [['admin', `${a}**`]],
     },
   ],

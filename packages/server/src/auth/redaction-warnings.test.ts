@@ -17,7 +17,7 @@ test('a redaction names only the journals that its caller may see, however the l
     { topics: 'mails', rights: ['read'] },
   ] as const
   const onWarning = vi.fn<(text: string) => void>()
-  const options = { match: { tags: ['person:4'] }, reason: 'asked', onWarning }
+  const options = { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [], onWarning }
   await authorized(log, { name: 'clerk', grants }).redact('people', options)
   expect(onWarning.mock.calls).toEqual([[expect.stringContaining("'mails'")]])
 })

@@ -31,7 +31,7 @@ async function redactSecret({ log }: BucketCluster): Promise<void> {
   const secret = { tags: ['person:4'], payload: 'Gretchen'.repeat(1000) }
   // After a restart, the leader refuses tags until each member has reported that it reads them.
   await vi.waitFor(() => log.append('people', secret), { timeout: 60_000, interval: 10 })
-  await log.redact('*', { match: { tags: ['person:4'] }, reason: 'asked' })
+  await log.redact('*', { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] })
 }
 
 async function expectErased(cluster: BucketCluster): Promise<void> {
@@ -124,7 +124,7 @@ test('a cluster that restores a redaction erases it without an append', async ()
   const embedded = await world.open('embedded')
   await embedded.append('people', { tags: ['person:4'], payload: 'Gretchen'.repeat(1000) })
   await embedded.bucket.flush()
-  await embedded.redact('*', { match: { tags: ['person:4'] }, reason: 'asked' })
+  await embedded.redact('*', { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] })
   await embedded.close()
   await using cluster = new BucketCluster(world)
   await cluster.start(named)

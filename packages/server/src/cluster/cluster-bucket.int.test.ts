@@ -88,7 +88,7 @@ test('in an outage the cluster acknowledges, changes its leader, and keeps what 
   await cluster.log.bucket.flush()
   cluster.fault = () => 'refused'
   await cluster.log.append('people', { tags: ['person:4'], payload: 'Gretchen'.repeat(1000) })
-  await cluster.log.redact('*', { match: { tags: ['person:4'] }, reason: 'asked' })
+  await cluster.log.redact('*', { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] })
   await cluster.log.append('orders', 'Faust')
   for (const member of cluster.stores.members.values()) await member.replication.releaseJournal!()
   // After a restart, only its journal has the entries.

@@ -61,10 +61,14 @@ describe('events with type, tags and metadata', () => {
   test('are gone, like the payload, once the event is redacted', async () => {
     await server.send('POST', path, [{ ...placed, payload: 'Faust' }])
     const redaction = { topics: '*', match: { tags: ['order:17'] }, reason: 'asked for' }
-    expect((await server.send('POST', '/v1/redact', redaction)).json).toEqual({
-      count: 1,
-      warnings: [expect.stringContaining('[GOETHE_REDACTED_TAGS]')],
+    const refused = await server.send('POST', '/v1/redact', redaction)
+    expect(refused.json).toMatchObject({
+      status: 400,
+      message: expect.stringContaining("'customer'"),
     })
+    // So the web client of the last release sends `keepTags: []`.
+    const listed = { ...redaction, match: [redaction.match] }
+    expect((await server.send('POST', '/v1/redact', listed)).json).toEqual({ count: 1 })
     const [event] = await read()
     expect(event).toMatchObject({ type: 'OrderPlaced', payload: '' })
     expect(event!['metadata']).toMatchObject({ redacted: { reason: 'asked for' } })

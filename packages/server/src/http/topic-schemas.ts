@@ -81,7 +81,8 @@ export const redactBody = object(
     keepTags: {
       type: 'array',
       items: { type: 'string' },
-      description: 'Names of the tags that stay: course keeps course:1',
+      description:
+        'Names of the tags that stay: course keeps course:1. Pass it, perhaps empty, if the events have tags that match does not name',
     },
     dryRun: { type: 'boolean', description: 'Only count the events' },
   },

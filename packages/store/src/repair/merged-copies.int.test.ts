@@ -32,7 +32,8 @@ beforeEach(async () => {
 
 type Edit = (log: Log) => Promise<unknown>
 
-const redact: Edit = (log) => log.redact('odd', { match: { tags: ['n:3'] }, reason: 'asked' })
+const redact: Edit = (log) =>
+  log.redact('odd', { match: { tags: ['n:3'] }, reason: 'asked', keepTags: [] })
 
 /**
  * Leaves a log in `damaged`, as a kill does. Ten events are in a table, `before` follows, then a merge, and then `after`.

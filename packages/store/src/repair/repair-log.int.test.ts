@@ -341,7 +341,7 @@ describe('what is saved', () => {
 
 describe('removed data', () => {
   const person = (data: string) => ({ type: 'Joined', tags: ['user:1'], data })
-  const redaction = { match: { tags: ['user:1'] }, reason: 'asked' }
+  const redaction = { match: { tags: ['user:1'] }, reason: 'asked', keepTags: [] }
   const filesWith = (text: string): string[] =>
     filesIn(to).filter((name) => readFileSync(join(to, name)).includes(text))
 

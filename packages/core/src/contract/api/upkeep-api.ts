@@ -41,9 +41,8 @@ export interface RedactOptions {
   /** The reason, which readers of the events see: at most 1,000 characters. */
   reason: string
   /**
-   * Names of the tags to keep: 'course' keeps 'course' and 'course:1'. Default: none, so that queries and
-   * conditions on tags no longer find the events. Without this option, the log warns if it removes tags that
-   * `match` does not name.
+   * Names of the tags to keep: 'course' keeps 'course' and 'course:1'. Queries and conditions on other
+   * tags no longer find the events. Without this option, the log refuses to remove tags that `match` does not name.
    */
   keepTags?: readonly string[] | undefined
   /** Only counts the events. Default: false. */

@@ -151,7 +151,7 @@ test('after the loss of one event, the others are repeated once the handler has 
 
 test('the warning of a redacted event advises a filter, because a return would skip the others', async () => {
   await log.append('b', { tags: ['person:4'], data: 1 })
-  await log.redact('b', { match: { tags: ['person:4'] }, reason: 'asked' })
+  await log.redact('b', { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] })
   const onWarning = vi.fn<(message: string) => void>()
   const worker = log.consumer('b', 'w', { ...once, onWarning })
   const running = runBatches(worker, (events) => events.map((event) => event.json()), silent)

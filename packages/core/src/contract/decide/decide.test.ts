@@ -263,7 +263,8 @@ describe('on a stale follower', () => {
     ['a deletion', () => log.deleteTopic('courses'), 0],
     [
       'a redaction',
-      () => log.redact('courses', { match: { tags: ['student:1'] }, reason: 'asked' }),
+      () =>
+        log.redact('courses', { match: { tags: ['student:1'] }, reason: 'asked', keepTags: [] }),
       1,
     ],
   ])('a decision to append nothing sees %s', async (_, change, state) => {
@@ -339,7 +340,7 @@ test('a retry misses no event if the last one that it has read was redacted mean
   const states: string[] = []
   await decide(log, 'courses', { ...seats, initial: () => '', evolve }, async (state) => {
     if (states.push(state) > 1) return booked
-    await log.redact('courses', { match: { tags: ['student:2'] }, reason: 'asked' })
+    await log.redact('courses', { match: { tags: ['student:2'] }, reason: 'asked', keepTags: [] })
     await log.append(
       'courses',
       [3, 4].map((data) => ({ ...booked, data })),

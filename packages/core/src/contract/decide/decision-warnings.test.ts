@@ -69,7 +69,7 @@ test('a comparison gets no event that has been redacted', async () => {
       evolve: (_, event) => (seen += event.text()).length,
     })
   await load()
-  await log.redact('*', { match: { tags: ['user:1'] }, reason: 'asked' })
+  await log.redact('*', { match: { tags: ['user:1'] }, reason: 'asked', keepTags: [] })
   seen = ''
   for (const _ of [1, 2]) await load()
   expect(seen).toBe('')

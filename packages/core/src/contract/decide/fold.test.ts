@@ -39,7 +39,7 @@ beforeEach(async () => {
 })
 
 const redact = (tag: string, topic = 'ledger') =>
-  log.redact(topic, { match: { tags: [tag] }, reason: 'asked' })
+  log.redact(topic, { match: { tags: [tag] }, reason: 'asked', keepTags: [] })
 const textOf = async (on: DecisionLog, more = {}) =>
   (await fold(on, 'ledger', { ...account, ...more })).state.join('')
 

@@ -1,10 +1,10 @@
-/** Warns if a redaction takes tags of which its caller may not have thought, such as the course of a student's booking. */
-import type { RedactOptions } from '../api/upkeep-api.js'
+/**
+ * Refuses a redaction without `keepTags` that would take tags of which its caller may not have thought, such as the course
+ * of a student's booking. The rules that rest on them would lapse for good, and only the caller knows which are personal.
+ */
 import type { CheckedQuery } from '../arguments/event-query.js'
+import { ArgumentError } from '../errors.js'
 import type { Redactor } from '../format/redaction-mark.js'
-import { warnOnce, warningText } from '../warnings/warn.js'
-
-const code = 'GOETHE_REDACTED_TAGS'
 
 /** A longer list would help nobody. */
 const namesMax = 10
@@ -12,6 +12,8 @@ const namesMax = 10
 export class RedactedTags {
   readonly #matched: ReadonlySet<string>
   readonly #others = new Set<string>()
+  /** A tag without a colon may itself be personal data, which no error must print. */
+  #hasUnnamed = false
 
   constructor({ items }: CheckedQuery) {
     this.#matched = new Set(items.flatMap(({ tags }) => tags.map(({ text }) => nameOf(text))))
@@ -23,34 +25,31 @@ export class RedactedTags {
       const redacted = redact(event)
       // The second redaction of an event is meant for the tags that the first one has kept.
       if (redacted === undefined || event.redacted !== undefined) return redacted
-      for (const name of event.tags.map(nameOf))
-        if (name !== '' && !this.#matched.has(name) && this.#others.size < namesMax)
-          this.#others.add(name)
+      for (const name of event.tags.map(nameOf)) {
+        if (this.#matched.has(name)) continue
+        if (name.indexOf(':') <= 0) this.#hasUnnamed = true
+        else if (this.#others.size < namesMax) this.#others.add(name.slice(0, -1))
+      }
       return redacted
     }
   }
 
-  get warnings(): string[] {
-    if (this.#others.size === 0) return []
-    const message =
-      `This redaction also removes the tags named '${[...this.#others].sort().join("', '")}', so rules no longer ` +
-      "find the events by them. List those that rules need in 'keepTags' (--keep-tag), or pass keepTags: []"
-    return [warningText(code, message)]
+  /** Throws ArgumentError if a watched redactor has met other tags than those of the query. */
+  check(): void {
+    const kinds = []
+    if (this.#others.size > 0)
+      kinds.push(`the tags named '${[...this.#others].sort().join("', '")}'`)
+    if (this.#hasUnnamed) kinds.push('tags without a colon')
+    if (kinds.length === 0) return
+    throw new ArgumentError(
+      `This redaction would also remove ${kinds.join(' and ')}, by which rules may find the events. ` +
+        "List those that must stay in 'keepTags' (--keep-tag), or pass keepTags: [] (--keep-no-tags)",
+    )
   }
 }
 
-/** Gives the warnings of an engine or a server to the caller of `redact`. */
-export function warnOfRedaction(
-  log: object,
-  { keepTags, onWarning }: RedactOptions,
-  warnings: readonly string[],
-): void {
-  const report = warnOnce(onWarning, onWarning ?? log)
-  // A caller with `keepTags` has made a choice. A server cannot tell an empty list from none.
-  for (const text of warnings) if (keepTags === undefined || !text.includes(code)) report(text)
-}
-
-/** Empty for a tag without a colon. Such a tag may itself be personal data, which no warning must print. */
+/** A tag up to and including its first colon, or the whole tag if it has no name. */
 function nameOf(tag: string): string {
-  return tag.slice(0, Math.max(tag.indexOf(':'), 0))
+  const colon = tag.indexOf(':')
+  return colon > 0 ? tag.slice(0, colon + 1) : tag
 }

@@ -16,9 +16,9 @@ test('a log that cannot confirm its lead answers nothing as repeated or done', a
   const unavailable = { code: 'GOETHE_UNAVAILABLE' }
   await expect(append()).rejects.toMatchObject(unavailable)
   await expect(log.trim('orders', { before: 1 })).rejects.toMatchObject(unavailable)
-  await expect(log.redact('*', { match: { tags: ['a'] }, reason: 'asked' })).rejects.toMatchObject(
-    unavailable,
-  )
+  await expect(
+    log.redact('*', { match: { tags: ['a'] }, reason: 'asked', keepTags: [] }),
+  ).rejects.toMatchObject(unavailable)
   await expect(log.replayDeadLetters('failed')).rejects.toMatchObject(unavailable)
   isCutOff = false
   expect(await append()).toMatchObject({ repeated: true })

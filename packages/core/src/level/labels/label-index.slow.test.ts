@@ -80,7 +80,11 @@ describe('the index of types and tags', () => {
         } else if (choice < 0.82) {
           await log.trim(topic, { before: new Date() }).catch(() => undefined)
         } else if (choice < 0.83) {
-          await log.redact(topic, { match: { tags: anyTags(random) }, reason: 'a test' })
+          await log.redact(topic, {
+            match: { tags: anyTags(random) },
+            reason: 'a test',
+            keepTags: [],
+          })
         } else if (choice < 0.84) {
           await log.close()
           log = await EventLog.open(database)

@@ -238,7 +238,7 @@ test('appends go on while an erasure reads the events that reports name', async 
     await log.append('c', 'meanwhile')
     return event
   })
-  await log.redact('b', { match: { tags: ['user:1'] }, reason: 'asked' })
+  await log.redact('b', { match: { tags: ['user:1'] }, reason: 'asked', keepTags: [] })
   expect(readOne).toHaveBeenCalledOnce()
   expect((await log.projections())[0]!.lastError).toMatchObject({ message: 'kept' })
 })
@@ -265,7 +265,10 @@ test('an append does not wait for a burst of errors, and each projection keeps i
 
 test.for<[string, (log: EventLog) => Promise<unknown>]>([
   ['a deletion', (log) => log.deleteTopic('a')],
-  ['a redaction', (log) => log.redact('a', { match: { tags: ['user:1'] }, reason: 'asked' })],
+  [
+    'a redaction',
+    (log) => log.redact('a', { match: { tags: ['user:1'] }, reason: 'asked', keepTags: [] }),
+  ],
 ])('%s erases the messages that still wait for their turn', async ([, erase]) => {
   await using log = await EventLog.open(new MemoryLevel())
   await log.append('a', { payload: 'Anna', tags: ['user:1'] })

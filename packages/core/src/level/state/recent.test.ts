@@ -52,7 +52,7 @@ test('a live reader that has paused gets no content that was redacted meanwhile'
     await Promise.all([reader.next(), setImmediate().then(() => log.append('people', text))])
   }
   await log.append('people', { tags: ['person:4'], payload: 'Gretchen' })
-  await log.redact('people', { match: { tags: ['person:4'] }, reason: 'asked' })
+  await log.redact('people', { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] })
   expect((await reader.next()).value).toMatchObject({ payload: new Uint8Array(0) })
   await reader.return?.()
 })

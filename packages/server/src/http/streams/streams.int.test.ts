@@ -245,7 +245,7 @@ test('no cache keeps showing what was redacted or trimmed', async () => {
   const { log } = server.server
   await log.append('cached', [{ data: 'secret', tags: ['person:1'] }, '2'])
   for (const erase of [
-    () => log.redact('cached', { match: { tags: ['person:1'] }, reason: 'asked' }),
+    () => log.redact('cached', { match: { tags: ['person:1'] }, reason: 'asked', keepTags: [] }),
     () => log.trim('cached', { before: 2 }),
   ]) {
     const known = { 'if-none-match': (await server.get('/v1/stream/cached')).headers.get('etag')! }

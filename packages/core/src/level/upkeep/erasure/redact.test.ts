@@ -6,7 +6,7 @@ import { recordsHashOf } from '../../../contract/transfer/export-end.js'
 
 const personal = { type: 'Said', tags: ['person:4', 'course:1'], payload: 'secret' }
 const other = { type: 'Said', tags: ['course:1'], payload: 'other' }
-const erasure = { match: { tags: ['person:4'] }, reason: 'asked' }
+const erasure = { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] }
 const open = (): Promise<EventLog> => EventLog.open(new MemoryLevel())
 
 async function exported(log: EventLog, after?: bigint): Promise<Buffer> {

@@ -5,7 +5,7 @@
  */
 import type { TopicSelector } from '../../../contract/api/read-api.js'
 import type { RedactOptions, RedactResult } from '../../../contract/api/upkeep-api.js'
-import { checkRedact } from '../../../contract/arguments/erasure-options.js'
+import { type CheckedRedaction, checkRedact } from '../../../contract/arguments/erasure-options.js'
 import type { CheckedQuery } from '../../../contract/arguments/event-query.js'
 import {
   type CheckedSelector,
@@ -22,7 +22,7 @@ import { type EventName, redactStored } from './redact-block.js'
 import { redactorOfMatches } from '../../../contract/removal/redactors.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
 import { eraseFormerWaiting, redactWaiting } from './waiting-events.js'
-import { RedactedTags, warnOfRedaction } from '../../../contract/removal/redacted-tags.js'
+import { RedactedTags } from '../../../contract/removal/redacted-tags.js'
 
 export interface RedactContext extends TrimContext {
   /** Reads the matching events after an id, also dead letters. It reports damage only after the intact ones. */
@@ -48,21 +48,20 @@ export async function redactEvents(
 ): Promise<RedactResult> {
   const checked = checkRedact(topics, options)
   const { query, dryRun } = checked
+  if (options.keepTags === undefined) await checkOtherTags(context, topics, checked)
   // These come first: one that the log appends meanwhile is then among the stored events.
   const mayWait = context.format.has('schedules')
   let count = mayWait ? await redactWaiting(context, topics, query, dryRun) : 0
   const throughId = context.lastId()
   // The events with the query's own tags may have been trimmed.
   const erasedTags = new Set(query?.items.flatMap(({ tags }) => tags.map(({ text }) => text)))
-  const others = new RedactedTags(query)
   const redact = notingTags(
-    others.watch(redactorOfMatches(topics, checked, throughId, context.now())),
+    redactorOfMatches(topics, checked, throughId, context.now()),
     erasedTags,
   )
   const everywhere = (afterId: bigint): Reader => context.read(checkSelector('*'), query, afterId)
   if (dryRun) {
     for await (const event of everywhere(0n)) if (redact(event) !== undefined) count++
-    warnOfRedaction(context.store, options, others.warnings)
     return { count }
   }
   // Damage must not keep the content of the other events.
@@ -81,9 +80,25 @@ export async function redactEvents(
   await context.eraseStarts(erasedTags).catch(noteDamage)
   await eraseTrimmedRemains(context, (topic) => selects(topics, topic))
   if (context.format.has('schedules')) await eraseFormerWaiting(context, topics)
-  warnOfRedaction(context.store, options, others.warnings)
   if (damage !== undefined) throw damage
   return { count }
+}
+
+/** Rejects if the redaction would remove tags that its query does not name. */
+async function checkOtherTags(
+  context: RedactContext,
+  topics: TopicSelector,
+  redaction: CheckedRedaction,
+): Promise<void> {
+  const tags = new RedactedTags(redaction.query)
+  const redact = tags.watch(redactorOfMatches(topics, redaction, context.lastId(), context.now()))
+  try {
+    for await (const event of context.read(checkSelector('*'), redaction.query, 0n)) redact(event)
+  } catch (error) {
+    // The redaction reports damage after it has done the intact events.
+    if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+  }
+  tags.check()
 }
 
 /** Adds the tags that the redactor removes to a set. */

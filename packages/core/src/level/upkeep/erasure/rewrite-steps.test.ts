@@ -6,7 +6,7 @@ import { EventLog } from '../../../index.js'
 import { views } from '../../store/database.js'
 import { redactedBlocksMax, rewrittenBytesMax } from '../../tuning.js'
 
-const erasure = { match: { tags: ['person:4'] }, reason: 'asked' }
+const erasure = { match: { tags: ['person:4'] }, reason: 'asked', keepTags: [] }
 const personal = { tags: ['person:4'], payload: 'secret' }
 const topics = Array.from({ length: 30 }, (_, at) => `t-${at}`)
 
@@ -48,7 +48,7 @@ it('a redaction cuts the trimmed events out of the blocks of all topics in one w
   const { database, log, written } = await filled(1, 'other')
   await using _ = log
   await Promise.all(topics.map((topic) => log.trim(topic, { before: 2 })))
-  await log.redact('*', { match: { tags: ['nobody'] }, reason: 'asked' })
+  await log.redact('*', { match: { tags: ['nobody'] }, reason: 'asked', keepTags: [] })
   expect(written).toEqual([30])
   expect((await storedBlocks(database)).map(({ count }) => count)).toEqual(topics.map(() => 2))
   expect(await problemsOf(log)).toEqual([])

@@ -76,7 +76,9 @@ it('retention by size is exact to the event in a merged block', async () => {
 it('a redaction reaches an event in a merged block', async () => {
   const { merge, stored } = await loneLog((at) => ({ payload: `event ${at}.`, tags: [`n:${at}`] }))
   await using log = await merge()
-  expect(await log.redact('*', { match: { tags: ['n:7'] }, reason: 'asked' })).toEqual({ count: 1 })
+  expect(
+    await log.redact('*', { match: { tags: ['n:7'] }, reason: 'asked', keepTags: [] }),
+  ).toEqual({ count: 1 })
   expect(await stored()).not.toContain('event 7.')
   expect(await problemsOf(log)).toEqual([])
 })

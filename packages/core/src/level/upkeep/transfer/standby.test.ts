@@ -140,7 +140,7 @@ test.each(['has', 'lacks'])(
     await log.append('orders', 'b')
     await restore(await backUp(), before)
     const kept = await backUp(before)
-    await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
+    await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked', keepTags: [] })
     await restore(await backUp(), reverted)
     await restore(kept)
     await restore(await backUp(reverted, { since: kept.point }))
@@ -178,7 +178,10 @@ describe('an import', () => {
   test.each([
     ['deleted', () => log.deleteTopic('audit')],
     ['trimmed', () => log.trim('audit', { before: 2 })],
-    ['redacted', () => log.redact('audit', { match: { types: ['Placed'] }, reason: 'asked' })],
+    [
+      'redacted',
+      () => log.redact('audit', { match: { types: ['Placed'] }, reason: 'asked', keepTags: [] }),
+    ],
   ])('that has %s events is not completed by the backup before', async (_, edit) => {
     await edit()
     await log.cursor('orders', 'mailer').seek('end')
@@ -239,7 +242,11 @@ test('an import does not revive a scheduled event whose redaction is in progress
   await restore(full)
   await log.append('orders', 'Egmont')
   const next = await backUp(log, { since: full.point })
-  const redaction = standby.redact('users', { match: { tags: ['user:2'] }, reason: 'She asked' })
+  const redaction = standby.redact('users', {
+    match: { tags: ['user:2'] },
+    reason: 'She asked',
+    keepTags: [],
+  })
   await expect(restore(next)).rejects.toMatchObject(notEmpty)
   await redaction
   expect(await standby.scheduled('*')).toEqual([])
@@ -287,7 +294,11 @@ test('a consumer with dead letters that waits at an empty log outlasts an import
 test('an incremental backup does not leave out a damaged redaction', async () => {
   await log.append('users', { payload: 'Gretchen', tags: ['user:2'] })
   const full = await backUp()
-  await log.redact('users', { match: { tags: ['user:2'] }, reason: 'She asked for it' })
+  await log.redact('users', {
+    match: { tags: ['user:2'] },
+    reason: 'She asked for it',
+    keepTags: [],
+  })
   await log.append('orders', 'Faust')
   const copy = await copyOf(level)
   const [key] = await copy.keys({ gte: keyspaces('').events.topicPrefix('users'), limit: 1 }).all()
