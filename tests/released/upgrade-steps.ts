@@ -28,6 +28,25 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       'holdFormat',
     ],
   },
+  { title: 'Check the periods of histograms', removes: ['--local-dates'] },
+  {
+    title: 'Write prefixes in `authorize` as objects',
+    edits: [{ file: 'ledger/console.ts', from: "topics: '*'", to: "topics: { prefix: '' }" }],
+  },
+  {
+    title: 'Stop silencing the warnings that are now errors',
+    removes: [
+      'GOETHE_UNLOCKED_STORE',
+      'GOETHE_MISLEADING_ZONE',
+      'GOETHE_LOST_IN_JSON',
+      'GOETHE_SEQUENCE_REUSED',
+      'GOETHE_OPTION_IGNORED',
+      'GOETHE_EVENT_AS_PAYLOAD',
+      'GOETHE_UNSAFE_COMMAND',
+      'GOETHE_NO_WILDCARD',
+      'GOETHE_REDACTED_TAGS',
+    ],
+  },
 ]
 
 /** Leaves out the lines of `broken` whose missing name an upgrade step removes. */

@@ -18,26 +18,18 @@ export type WarningCode =
   | 'GOETHE_OLD_HOLD'
   // Projections
   | 'GOETHE_PARTIAL_REBUILD'
-  // Stores
-  | 'GOETHE_UNLOCKED_STORE'
   // Appends
-  | 'GOETHE_LOST_IN_JSON'
   | 'GOETHE_TIME_MOVED'
   | 'GOETHE_CLOCK_BEHIND'
-  | 'GOETHE_EVENT_AS_PAYLOAD'
-  | 'GOETHE_SEQUENCE_REUSED'
   // Positions
   | 'GOETHE_REVERSED_PERIOD'
   | 'GOETHE_STARTS_LATER'
   | 'GOETHE_FUTURE_POSITION'
-  // Reads, commands and redactions
-  | 'GOETHE_NO_WILDCARD'
+  // Commands
   | 'GOETHE_UNREAD_TOPIC'
   | 'GOETHE_COMMAND_ON_RETENTION'
   | 'GOETHE_SHARED_CACHE'
-  | 'GOETHE_REDACTED_TAGS'
-  // Schedules and schemas
-  | 'GOETHE_MISLEADING_ZONE'
+  // Schemas
   | 'GOETHE_INEXACT_DATA'
   | 'GOETHE_SCHEMA_MISMATCH'
   | 'GOETHE_NEWER_EVENT'
@@ -70,10 +62,7 @@ export type WarningCode =
   | 'GOETHE_WEAK_LOCK'
   | 'GOETHE_CORRECTED'
   | 'GOETHE_UPKEEP_FAILED'
-  // HTTP
-  | 'GOETHE_OPTION_IGNORED'
   // Tests
   | 'GOETHE_FAKE_TIMERS'
   // The command line
   | 'GOETHE_LOST_QUOTES'
-  | 'GOETHE_UNSAFE_COMMAND'
