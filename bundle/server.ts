@@ -1,5 +1,9 @@
 /** `goethe/server`: serves a log that the application has open. The index of the server would load LevelDB. */
-export type { Authorize, Caller } from '../packages/server/src/auth/application-callers.js'
+export type {
+  Authorize,
+  Caller,
+  CallerGrant,
+} from '../packages/server/src/auth/application-callers.js'
 export { hashToken } from '../packages/server/src/auth/tokens.js'
 export type {
   AuthConfig,

@@ -11,7 +11,8 @@ export interface Caller {
   readonly grants: readonly CallerGrant[]
 }
 
-interface CallerGrant {
+/** What a caller of `authorize` may do with some topics. */
+export interface CallerGrant {
   /** A topic, which must not end with `*`, or all topics with a prefix. The empty prefix covers the whole log. */
   topics: string | { readonly prefix: string }
   rights: readonly Right[]
