@@ -28,6 +28,17 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       'holdFormat',
     ],
   },
+  {
+    title: 'Pass a prefix instead of a name with `*`',
+    edits: [
+      // This test expects the warning that has become an error.
+      {
+        file: 'snippets/advice/consumers.test.ts',
+        from: "follow('NO_WILDCARD',",
+        to: "void ('NO_WILDCARD',",
+      },
+    ],
+  },
   { title: 'Check the periods of histograms', removes: ['--local-dates'] },
   {
     title: 'Write prefixes in `authorize` as objects',

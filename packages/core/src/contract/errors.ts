@@ -43,7 +43,7 @@ export const errorCodes = {
   GOETHE_OUTCOME_UNKNOWN:
     'The leader changed or the connection was lost before the answer, so the outcome is unknown.',
   GOETHE_PRODUCER_SEQUENCE:
-    'A producer skipped a sequence, or repeated one whose result is no longer stored.',
+    'A producer skipped a sequence, used one again for other events, or repeated one whose result is no longer stored.',
   GOETHE_READ_FAILED: 'The store could not be read; the cause says why.',
   GOETHE_READ_ONLY: 'The log is temporarily read-only; the message says why.',
   GOETHE_TIME_IN_FUTURE:

@@ -250,7 +250,7 @@ export interface EventLogApi extends RetryApi {
    * Lists topic names in byte order: all of them, or one page with `limit`.
    *
    * @example
-   * for (const topic of await log.topics({ prefix: 'order-' })) console.log(topic)
+   * for (const topic of await log.topics({ prefix: 'order' })) console.log(topic)
    *
    * @see {@link TopicsOptions}, {@link EventLogApi.describe}
    * @see `goethe/docs/2-build/events.md#list-all-topics`
