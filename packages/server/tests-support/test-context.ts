@@ -12,6 +12,7 @@ import type { ServerContext } from '../src/server-context.js'
 import { Tracing } from '../src/observe/tracing.js'
 import { boundLog } from '../src/store/bound-log.js'
 import { withLiteralTopics } from '../src/store/literal-topics.js'
+import type { ServedLog } from '../src/store/served-log.js'
 
 export interface TestContextOptions {
   /** Settings by the names of their flags, such as `legacy`. */
@@ -31,7 +32,7 @@ export function testContext(
   const logger = createLogger({ level: 'silent', format: 'json' })
   const metrics = new Metrics()
   const { connectionsMax } = config.limits
-  const served = withLiteralTopics(boundLog(log))
+  let served: ServedLog | undefined
   return {
     config,
     clock,
@@ -43,7 +44,7 @@ export function testContext(
     runningCalls: new RunningCalls(clock),
     identify: () => Promise.resolve(everybody),
     tickets: new Tickets(clock),
-    logFor: () => served,
+    logFor: () => (served ??= withLiteralTopics(boundLog(log))),
     storeState: () => ({ type: 'open' }),
     refusal: () => undefined,
     stopping,
