@@ -14,6 +14,7 @@ const internal = new Set([
   'EventRange',
   'RemovalFeed',
   'RunData',
+  'StarCheck',
 ])
 
 /**
