@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { mustEqual } from '../src/measure'
 import type { Run, Sample, Scenario } from '../src/scenario'
 import { compared, contestantsOf, reminder } from './rates'
-import { type Limit, type Scheduler, goetheKinds, goetheServer } from './schedulers'
+import { type Limit, type Scheduler, goetheServer } from './schedulers'
 
 const jobMs = 10
 const workerCount = 3
@@ -13,7 +13,7 @@ export const limitedScenario: Scenario = {
   name: 'limited',
   title: `jobs of ${jobMs} ms, ${workerCount} workers, 16 jobs at once in total, fsync`,
   unit: 'jobs/s',
-  ...compared((scheduler, run) => workOff(scheduler, run, { concurrency: 16 }), goetheKinds, 1),
+  ...compared((scheduler, run) => workOff(scheduler, run, { concurrency: 16 }), [goetheServer], 1),
 }
 
 export const rateLimitedScenario: Scenario = {

@@ -6,7 +6,6 @@ import {
   type Scheduler,
   type SchedulerKind,
   bullMqKinds,
-  goetheKinds,
   goetheServer,
   inFlight,
 } from './schedulers'
@@ -25,7 +24,7 @@ export const deliverScenario: Scenario = {
   name: 'deliver',
   title: `schedule reminders with a delay of ${shortDelayMs} ms, and handle each, fsync`,
   unit: 'reminders/s',
-  ...compared(scheduleAndHandle, goetheKinds, 2),
+  ...compared(scheduleAndHandle, [goetheServer], 2),
 }
 
 /** The goal of each of our kinds is `atLeast` times the rate of the faster BullMQ. */

@@ -38,8 +38,8 @@ const limitedConcurrency = 16
 const topic = 'reminders'
 const keyOf = ({ number }: Reminder): string => `remind-${number}`
 
-export const goetheKinds: SchedulerKind[] = [false, true].map((startTogether) => ({
-  name: startTogether ? 'Goethe with startTogether' : 'Goethe',
+export const goetheServer: SchedulerKind = {
+  name: 'Goethe',
   async start(directory) {
     const { connect } = await import('@goethe/client')
     const server = await goethe.start(directory, 'fsync')
@@ -54,7 +54,6 @@ export const goetheKinds: SchedulerKind[] = [false, true].map((startTogether) =>
       work(handle) {
         working = consumer.run((event) => handle(event.data as Reminder), {
           concurrency: inFlight,
-          startTogether,
         })
       },
       async addLimitedWorker(limit, handle) {
@@ -63,7 +62,6 @@ export const goetheKinds: SchedulerKind[] = [false, true].map((startTogether) =>
         const worker = newOwnWorker({ limit: { name: topic, ...limit } })
         const running = worker.run((event) => handle(event.data as Reminder), {
           concurrency: limitedConcurrency,
-          startTogether,
         })
         stops.push(async () => {
           await Promise.all([worker.close(), running])
@@ -88,9 +86,7 @@ export const goetheKinds: SchedulerKind[] = [false, true].map((startTogether) =>
       },
     }
   },
-}))
-
-export const goetheServer = goetheKinds[0]!
+}
 
 /** The parts of BullMQ that the benchmark uses. */
 interface BullMq {

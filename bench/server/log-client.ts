@@ -7,22 +7,20 @@ const topic = 'orders'
 export interface LogClientOptions {
   /** Reads events in arrays, which is faster than one by one. */
   inArrays?: boolean
-  /** The option of `run`. */
-  startTogether?: boolean
 }
 
 /** Implements the operations of the scenarios with the API of the log, wherever the log is. */
 export function logClient(
   log: EventLogApi,
   close: () => Promise<unknown>,
-  { inArrays = false, startTogether }: LogClientOptions = {},
+  { inArrays = false }: LogClientOptions = {},
 ): EventClient {
   return {
     append: (payload) => log.append(topic, payload),
     appendBatch: (payloads) => log.append(topic, payloads),
     read: (count, see) => (inArrays ? readArrays(log, count, see) : readOneByOne(log, count, see)),
     follow: (see) => follow(log, see),
-    consume: (count, see) => consume(log, count, see, startTogether),
+    consume: (count, see) => consume(log, count, see),
     count: async () => (await log.describe(topic)).count,
     close,
   }
@@ -44,7 +42,7 @@ async function follow(log: EventLogApi, see: See): Promise<never> {
 }
 
 /** The worker has the concurrency of the manual's example, and may hold as many events as those of its rivals. */
-async function consume(log: EventLogApi, count: number, see: See, startTogether?: boolean) {
+async function consume(log: EventLogApi, count: number, see: See) {
   const newWorker = await advisedQueue(log, topic, 'bench')
   const worker = newWorker({ maxInFlight: pageSize })
   let seen = 0
@@ -52,5 +50,5 @@ async function consume(log: EventLogApi, count: number, see: See, startTogether?
     see(payload)
     return ++seen === count ? worker.close() : undefined
   }
-  await worker.run(handle, { concurrency: 10, startTogether })
+  await worker.run(handle, { concurrency: 10 })
 }

@@ -39,6 +39,7 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       },
     ],
   },
+  { title: 'Remove `startTogether`, and do not trust `attempt: 1`', removes: ['startTogether'] },
   { title: 'Check the periods of histograms', removes: ['--local-dates'] },
   {
     title: 'Write prefixes in `authorize` as objects',

@@ -65,12 +65,8 @@ const sources: Record<SourceName, (pool: Pool, directory: string) => Promise<Sou
   PostgreSQL: async (pool) => ({ log: await openLog(pool) }),
 }
 
-export function onLog(
-  source: SourceName,
-  method: 'run' | 'run with startTogether' | 'runBatches',
-): InsertingKind {
+export function onLog(source: SourceName, method: 'run' | 'runBatches'): InsertingKind {
   const jobOf = ({ data }: LogEvent): Job => data as Job
-  const startTogether = method === 'run with startTogether'
   return {
     name: `${method}, ${source}`,
     async open(pool, directory) {
@@ -87,8 +83,8 @@ export function onLog(
         async drain() {
           const worker = newWorker()
           const running =
-            method !== 'runBatches'
-              ? worker.run((event) => insertOne(pool, jobOf(event)), { concurrency, startTogether })
+            method === 'run'
+              ? worker.run((event) => insertOne(pool, jobOf(event)), { concurrency })
               : runBatches(worker, (events) => insertAll(pool, events.map(jobOf)), {
                   size: batchSize,
                 })

@@ -22,7 +22,6 @@ const pairs = (
   ] as const
 ).map(([source, atMost]) => ({
   single: onLog(source, 'run'),
-  together: source === 'PostgreSQL' ? [] : [onLog(source, 'run with startTogether')],
   batched: onLog(source, 'runBatches'),
   atMost,
 }))
@@ -33,10 +32,9 @@ export const inserts: Workload = {
   unit: 'rows/s',
   stocks: [],
   node: newerNode,
-  contestants: [
-    ...pairs.flatMap(({ single, together, batched }) => [batched, single, ...together]),
-    pgBossBatches,
-  ].map((kind) => ({ name: kind.name, run: (run) => measure(kind, run) })),
+  contestants: [...pairs.flatMap(({ single, batched }) => [batched, single]), pgBossBatches].map(
+    (kind) => ({ name: kind.name, run: (run) => measure(kind, run) }),
+  ),
   goals: [
     ...pairs.map(({ single, batched, atMost }) => ({
       ours: batched.name,

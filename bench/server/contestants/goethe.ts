@@ -21,12 +21,6 @@ export const goetheInArrays: ServerKind = {
   start: (directory, durability) => start(directory, durability, { inArrays: true }),
 }
 
-/** The same server, with a worker that has the option `startTogether`. */
-export const goetheTogether: ServerKind = {
-  name: 'Goethe with startTogether',
-  start: (directory, durability) => start(directory, durability, { startTogether: true }),
-}
-
 async function start(
   directory: string,
   durability: Durability,

@@ -2,8 +2,8 @@ import { digest, expectedSum } from '../../src/event-checker'
 import { mustEqual } from '../../src/measure'
 import type { Run, Sample, Scenario } from '../../src/scenario'
 import { contestant, nameOf, withClient } from '../contestant'
-import { embedded, embeddedTogether } from '../contestants/embedded'
-import { goethe, goetheTogether } from '../contestants/goethe'
+import { embedded } from '../contestants/embedded'
+import { goethe } from '../contestants/goethe'
 import { ioredis } from '../contestants/ioredis'
 import { nats } from '../contestants/nats'
 import { nodeRedis } from '../contestants/node-redis'
@@ -22,19 +22,16 @@ export const consumerScenario: Scenario = {
     contestant(goethe, 'os', measure),
     contestant(nats, 'os', measure),
     contestant(goethe, 'fsync', measure),
-    contestant(goetheTogether, 'fsync', measure),
     contestant(ioredis, 'os', measure, info),
     contestant(nodeRedis, 'os', measure, info),
     contestant(ioredis, 'fsync', measure, info),
     contestant(nodeRedis, 'fsync', measure, info),
     contestant(embedded, 'fsync', measure, info),
-    contestant(embeddedTogether, 'fsync', measure, info),
   ],
   goals: [
     { ours: nameOf(goethe, 'os'), theirs: nameOf(nats, 'os'), atLeast: 2 },
     // In both settings, NATS does not wait until acknowledgements are on disk.
     { ours: nameOf(goethe, 'fsync'), theirs: nameOf(nats, 'os'), atLeast: 2 },
-    { ours: nameOf(goetheTogether, 'fsync'), theirs: nameOf(nats, 'os'), atLeast: 2 },
   ],
 }
 

@@ -165,6 +165,7 @@ function responseOf({
     deliveries: deliveries.map(({ number, sequence, attributes, topic = '', ...rest }) => ({
       ...rest,
       topic,
+      mayBeginEarly: rest.mayBeginEarly ?? false,
       ...fieldsOf(attributes),
       number: BigInt(number),
       sequence: BigInt(sequence),

@@ -286,6 +286,7 @@ export const report: fc.Arbitrary<ConsumeReport> = fc.record({
       payload,
       attributes: fc.option(attributes, { nil: undefined }),
       topic: fc.option(label, { nil: undefined }),
+      mayBeginEarly: fc.constantFrom(true, undefined),
     }),
     { maxLength: 4 },
   ),
