@@ -15,6 +15,6 @@ export async function advisedQueue(
   // The hold comes first, because the topic may already have a backlog.
   await log.setHold(topic, consumer, true)
   await log.setRetention(topic, { count: 1000 })
-  const advised = { hold: true, maxAttempts: 100, deadLetter: `${topic}-failed` }
+  const advised = { hold: true }
   return (further) => log.consumer(topic, consumer, { ...further, ...advised })
 }

@@ -140,10 +140,10 @@ function testLedger(newLog: () => Open): void {
       return new Response(null, { status: statuses.shift()! })
     })
     await drain(startWebhooks(withEvents(log), 'http://receiver.test'))
-    const [failed] = await log.read('webhooks-failed').toArray()
+    const [failed] = await log.read('ledger/dead-letters').toArray()
     expect(failed?.metadata?.deadLetter?.error).toBe('PermanentError: The receiver answered 410')
 
-    await log.replayDeadLetters('webhooks-failed')
+    await log.replayDeadLetters('ledger/dead-letters')
     await drain(startWebhooks(withEvents(log), 'http://receiver.test'))
     expect([statuses.length, keys.size]).toEqual([0, 1])
   })

@@ -5,8 +5,6 @@ import { type Ledger, bookings } from './events.js'
 export function startWebhooks(log: Ledger, url: string) {
   const consumer = log.consumer('ledger', 'webhooks', {
     match: { types: [...bookings, 'HoldExpired', 'OrderBounced'] },
-    maxAttempts: 100,
-    deadLetter: 'webhooks-failed',
   })
   const running = consumer.run(async ({ id, type, time, data }) => {
     const { ok, status, body } = await fetch(url, {

@@ -9,7 +9,7 @@ const insert = (events) => console.log(events.length, 'rows')
 //#region
 import { runBatches } from 'goethe'
 
-const worker = log.consumer('clicks', 'warehouse', { maxAttempts: 20, deadLetter: 'clicks-failed' })
+const worker = log.consumer('clicks', 'warehouse')
 //#endregion
 void worker.idle().then(() => worker.close())
 //#region

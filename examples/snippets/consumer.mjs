@@ -7,8 +7,6 @@ const send = console.log // stands for your mail service
 await log.setRetention('mails', { count: 1000 })
 const worker = log.consumer('mails', 'mailer', {
   hold: true, // the retention removes only finished events
-  maxAttempts: 100,
-  deadLetter: 'mails-failed', // gets an event after its last attempt
 })
 process.once('SIGTERM', () => void worker.close({ timeoutMs: 20_000 }))
 //#endregion

@@ -7,7 +7,7 @@ await log.append('session-1', 'old', { time: '2019-05' })
 
 //#region
 await log.schedule('expiry', { type: 'ExpiryDue' }, { key: 'nightly', cron: '0 3 * * *' })
-const worker = log.consumer('expiry', 'sessions', { maxAttempts: 5, deadLetter: 'expiry-failed' })
+const worker = log.consumer('expiry', 'sessions')
 //#endregion
 for (const { position } of await log.scheduled('expiry')) await log.runScheduled('expiry', position)
 void worker.idle().then(() => worker.close())

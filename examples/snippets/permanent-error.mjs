@@ -13,11 +13,11 @@ async function handle({ data }) {
 }
 //#endregion
 
-const worker = log.consumer('mails', 'mailer', { maxAttempts: 100, deadLetter: 'mails-failed' })
+const worker = log.consumer('mails', 'mailer')
 const running = worker.run(handle, { onError: () => undefined })
 await worker.idle()
-for await (const { id } of log.read('mails-failed')) {
-  console.log(await log.settleDeadLetter('mails-failed', id, 'discard')) //=> true
+for await (const { id } of log.read('mails/dead-letters')) {
+  console.log(await log.settleDeadLetter('mails/dead-letters', id, 'discard')) //=> true
 }
 await worker.close()
 await running

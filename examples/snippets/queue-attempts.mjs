@@ -5,7 +5,7 @@ import { MemoryLevel } from 'memory-level'
 
 const clock = manualClock()
 const log = await EventLog.open(new MemoryLevel(), { clock })
-const worker = log.consumer('mails', 'mailer', { maxAttempts: 20, deadLetter: 'mails-failed' })
+const worker = log.consumer('mails', 'mailer')
 const send = () => Promise.reject(new Error('The mail server is down'))
 const onError = () => undefined
 await log.append('mails', { data: {} })
@@ -24,7 +24,9 @@ async function handle({ data }, { attempt, nack }) {
 //#endregion
 const running = worker.run(handle, { onError })
 const attempts = async () =>
-  (await log.read('mails-failed').toArray()).map(({ metadata }) => metadata.deadLetter.attempts)
+  (await log.read('mails/dead-letters').toArray()).map(
+    ({ metadata }) => metadata.deadLetter.attempts,
+  )
 await worker.idle()
 console.log(await attempts()) //=> [ 1 ]
 clock.advance(60_000)

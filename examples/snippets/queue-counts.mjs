@@ -16,7 +16,7 @@ console.log(waiting, running, retrying, failed) //=> 2 0 0 0
 const jobs = await log.describeConsumer('mails', 'mailer', { backlog: true })
 console.log(jobs.backlog.waiting.length, jobs.running, jobs.delayed) //=> 2 [] []
 console.log((await log.scheduled('mails')).map(({ key }) => key)) //=> [ 'later' ]
-console.log(await log.read('mails-failed', { reverse: true, limit: 50 }).toArray()) //=> []
+console.log(await log.read('mails/dead-letters', { reverse: true, limit: 50 }).toArray()) //=> []
 //#endregion
 
 await log.close()

@@ -10,9 +10,6 @@ const send = ({ to }) => sent.push(to)
 await log.setRetention('mails', { count: 1000 })
 const worker = log.consumer('mails', 'mailer', {
   hold: true, // the retention removes only finished jobs
-  maxAttempts: 20,
-  retryDelayMsMax: 3_600_000,
-  deadLetter: 'mails-failed',
 })
 const running = worker.run(({ data }) => send(data), { concurrency: 10 })
 

@@ -40,6 +40,18 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     ],
   },
   { title: 'Remove `startTogether`, and do not trust `attempt: 1`', removes: ['startTogether'] },
+  {
+    title: 'Ask for endless retries',
+    removes: ['GOETHE_NO_DEAD_LETTER'],
+    edits: [
+      // This test expects the warning that the default has replaced.
+      {
+        file: 'snippets/advice/consumers.test.ts',
+        from: "follow('NO_DEAD_LETTER',",
+        to: "void ('NO_DEAD_LETTER',",
+      },
+    ],
+  },
   { title: 'Check the periods of histograms', removes: ['--local-dates'] },
   {
     title: 'Write prefixes in `authorize` as objects',

@@ -1,4 +1,4 @@
-import { type ConsumerApi, type EventHandler, PermanentError, type RunOptions } from 'goethe/core'
+import { type ConsumerApi, type EventHandler, type RunOptions } from 'goethe/core'
 import { versions, withSchemas } from 'goethe/schemas'
 import { expect } from 'vitest'
 import { z } from 'zod'
@@ -89,14 +89,6 @@ follow('NARROWER_MATCH', 'move the cursor back', async ({ log, follows, printed 
   printed.length = 0
   await log.cursor(['a', 'b'], 'w').seek(firstId)
   expect(await drain(log.consumer(['a', 'b'], 'w', heir))).toEqual(['2'])
-})
-
-follow('NO_DEAD_LETTER', "set 'maxAttempts' and 'deadLetter'", async ({ log, follows }) => {
-  await log.append('a', '1')
-  await drain(log.consumer('a', 'w', follows ? letters : {}), () =>
-    Promise.reject(new PermanentError('No')),
-  )
-  expect(await log.read('failed').toArray()).toHaveLength(Number(follows))
 })
 
 follow('FAILS_ON_REDACTED', 'if (event.redacted) return', async ({ log, follows }) => {

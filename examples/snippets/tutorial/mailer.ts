@@ -1,11 +1,7 @@
 import type { Library } from './events.js'
 
 export function startMailer(log: Library, send: (text: string) => unknown) {
-  const consumer = log.consumer('loans', 'mailer', {
-    match: { types: ['Overdue'] },
-    maxAttempts: 100,
-    deadLetter: 'mails-failed',
-  })
+  const consumer = log.consumer('loans', 'mailer', { match: { types: ['Overdue'] } })
   const running = consumer.run(({ data }) => send(`${data.member}, please return ${data.book}`))
   return { consumer, running }
 }

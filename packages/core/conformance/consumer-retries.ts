@@ -1,7 +1,6 @@
 /** Postponements, the delay of the first retry, and what a failed attempt leaves behind. */
 import type { EventLogApi } from '../src/contract/api/api.js'
 import type { DeadLetterOrigin } from '../src/contract/api/dead-letter-api.js'
-import { PermanentError } from '../src/contract/consumer/permanent-error.js'
 import { assert, assertEqual, assertRejectsWithArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
 import { appendTexts, eventsOf, iterate, nextOf } from './support.js'
@@ -92,24 +91,6 @@ export function consumerRetryTests({ group, test }: Suite): void {
       assertEqual(
         [(await nextOf(deliveries)).event.text(), await delayedOf(log)],
         ['good', [[1, 1]]],
-      )
-    })
-
-    test('a PermanentError warns once, and only without a dead-letter topic', async ({ log }) => {
-      await appendTexts(log, 'jobs', 'bad')
-      const warnings: string[] = []
-      const options = { retryDelayMs: 0, onWarning: (text: string) => void warnings.push(text) }
-      const error = new PermanentError('no such video')
-      const worker = log.consumer('jobs', 'run', options)
-      await worker.run((_, { attempt }) => (attempt < 3 ? Promise.reject(error) : worker.close()), {
-        onError: () => undefined,
-      })
-      await (await nextOf(iterate(log.consumer('jobs', 'loop', options)))).nack({ error })
-      const careful = log.consumer('jobs', 'careful', { ...options, ...oneAttempt })
-      await (await nextOf(iterate(careful))).nack({ error })
-      assertEqual(
-        warnings.map((text) => /^Consumer '(\w+)'.*will be retried/.exec(text)?.[1]),
-        ['run', 'loop'],
       )
     })
 

@@ -181,8 +181,7 @@ const wrongCalls: WrongCall[] = [
   ],
   ['consumer: maxInFlight: 0', 'at once', (log) => log.consumer('a', 'm', { maxInFlight: 0 })],
   ['consumer: ackTimeoutMs: -1', 'at once', (log) => log.consumer('a', 'm', { ackTimeoutMs: -1 })],
-  ['consumer: maxAttempts alone', 'at once', (log) => log.consumer('a', 'm', { maxAttempts: 3 })],
-  ['consumer: deadLetter alone', 'at once', (log) => log.consumer('a', 'm', { deadLetter: 'd' })],
+  ['consumer: maxAttempts: 0', 'at once', (log) => log.consumer('a', 'm', { maxAttempts: 0 })],
   [
     'consumer: its own topic for dead letters',
     'at once',

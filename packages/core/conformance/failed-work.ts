@@ -99,15 +99,6 @@ export function failedWorkTests({ group, test }: Suite): void {
       ])
     })
 
-    test('a PermanentError drops no event of a consumer without dead letters', async ({ log }) => {
-      await log.append('mails', 'one')
-      const consumer = log.consumer('mails', 'mailer')
-      const deliveries = iterate(consumer)
-      await (await nextOf(deliveries)).nack({ error: new PermanentError('a') })
-      assertEqual((await nextOf(deliveries)).attempt, 2)
-      await consumer.close()
-    })
-
     test('a consumer of a list gets these topics, whatever their order in the list', async ({
       log,
     }) => {

@@ -95,6 +95,8 @@ function workerTests({ test }: Suite): void {
     assertEqual(await work(log, ['a', 'failed']), ['GOETHE_SKIPS_DEAD_LETTERS'])
     await log.cursor(['a', 'failed'], 'worker').delete()
     assertEqual(await work(log, ['b', 'failed']), [])
+    await log.append('c', 'job')
+    assertEqual(await work(log, ['c', 'c/dead-letters']), ['GOETHE_SKIPS_DEAD_LETTERS'])
   })
 }
 

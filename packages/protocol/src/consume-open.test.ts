@@ -41,6 +41,11 @@ it('options that are left out stay so', () => {
   expect(overGrpc({ limitEach })).toEqual({ limitEach })
 })
 
+it.each([undefined, 'failed'])('endless attempts arrive with the topic %s', (deadLetter) => {
+  const options = { maxAttempts: Infinity, deadLetter }
+  expect(overGrpc(options)).toEqual(options)
+})
+
 it('lastAttemptAlone keeps its limit for a client that sends no aloneMs', () => {
   expect(checkConsumerOptions('jobs', overGrpc({ lastAttemptAlone: true })).aloneMs).toBe(5000)
 })

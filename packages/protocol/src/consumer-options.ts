@@ -70,6 +70,9 @@ export const parameterRows = optionRows.flatMap(([option, { kind, idle }]): Para
   })
 })
 
+/** `maxAttempts: Infinity` as a number of the protocol. */
+export const endlessAttempts: number = Number.MAX_SAFE_INTEGER
+
 /** Leaves out flags that are false, because a server refuses each parameter that it does not know. */
 export function optionsToQuery(options: ConsumerOptions, use: 'take' | 'idle'): OptionQuery {
   const query: OptionQuery = {}
@@ -78,6 +81,7 @@ export function optionsToQuery(options: ConsumerOptions, use: 'take' | 'idle'): 
     const value = (field ? (whole as OptionQuery)?.[field as never] : whole) as OptionValue
     if (value !== false && (idle || use === 'take')) query[parameter] = value
   }
+  if (query.maxAttempts === Infinity) query.maxAttempts = endlessAttempts
   return query
 }
 
@@ -89,6 +93,8 @@ export function optionsFromQuery(query: OptionQuery): ConsumerOptions {
     if (value === undefined) continue
     options[option] = field ? { ...(options[option] as object), [field]: value } : value
   }
+  if (query.maxAttempts === endlessAttempts && query.deadLetter === undefined)
+    options['maxAttempts'] = Infinity
   return options
 }
 

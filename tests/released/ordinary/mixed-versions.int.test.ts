@@ -62,6 +62,20 @@ describe.skipIf(!hasLastRelease()).each(cases)('a newer $newer over $way', ({ wa
     expect(await log.cursors()).toMatchObject([{ consumer: 'reader', sequence: 2, waiting: 0 }])
   })
 
+  test('retries the jobs of a worker that wants no dead letters', async () => {
+    const worker = log.consumer('orders', 'relay', {
+      match,
+      retryDelayMs: 0,
+      ...(newer === 'client' && { maxAttempts: Infinity }),
+    })
+    const attempts: number[] = []
+    for await (const delivery of worker) {
+      if (attempts.push(delivery.attempt) === 3) break
+      await delivery.nack()
+    }
+    expect(attempts).toEqual([1, 2, 3])
+  })
+
   test('runs a worker with limits, a postponement and a dead letter', async () => {
     const worker = log.consumer('orders', 'shipper', {
       limit: { name: 'shipping', concurrency: 1 },

@@ -33,7 +33,6 @@ import { type ZoneOptions, withZoneOption } from '../arguments/zone-option.js'
 interface Options
   extends LogCommandOptions, MatchOptions, LimitOptions, CommandOptions, ZoneOptions {
   consumer: string
-  orderBy?: string
   exec?: string
   tty?: true
   from?: Exclude<ConsumerOptions['from'], undefined>
@@ -77,7 +76,7 @@ export function consumeCommand(shell: Shell): Command {
     .addOption(
       new Option(
         '--retry-delay <duration>',
-        'wait before each retry (default: none before the first, then from 1s up to 1m)',
+        'wait before each retry (default: none before the first, then a growing delay)',
       ).argParser(parseDuration),
     )
     .option('--delay-first-retry', 'wait before the first retry too')
@@ -115,10 +114,10 @@ export function consumeCommand(shell: Shell): Command {
     .addOption(
       new Option(
         '--max-attempts <number>',
-        'move an event to --dead-letter after this many attempts',
-      ).argParser(parseCount),
+        "attempts before a dead letter, or 'Infinity' (default: 100; with --order-by, no limit)",
+      ).argParser((text) => (text === 'Infinity' ? Infinity : parseCount(text))),
     )
-    .option('--dead-letter <topic>', 'topic for events that failed --max-attempts times')
+    .option('--dead-letter <topic>', 'topic for dead letters (default: TOPIC/dead-letters)')
     .option(
       '--max-in-flight <number>',
       'unacknowledged events at a time (default: 256; with --exec, --parallel)',
@@ -161,9 +160,10 @@ these environment variables:
   GOETHE_TOPIC  GOETHE_SEQUENCE  GOETHE_EVENT_ID  GOETHE_EVENT_TIME  GOETHE_ATTEMPT
   GOETHE_EVENT_TYPE  GOETHE_EVENT_TAGS (one per line)  GOETHE_EVENT_METADATA (JSON)
 Exit code 0 acknowledges the event. After any other exit code, the event is redelivered: at once the
-first time, then after a delay that doubles from about one second to one minute. --retry-delay sets
-one delay for all retries. A slow command or a slow reader of the output keeps its events.
-A server waits at least 15s, whatever --ack-timeout says.`,
+first time, then after a delay that doubles from about one second to one hour, or to one minute with
+--max-attempts or --order-by. --retry-delay sets one delay for all retries. After its last attempt,
+an event becomes a dead letter; see goethe dead-letters. A slow command or a slow reader of the output
+keeps its events. A server waits at least 15s, whatever --ack-timeout says.`,
       `With other topics than before, a consumer starts anew at --from and prints a warning. With
 --inherit-progress, it waits until the workers with the earlier topics have stopped. It then skips the
 events that they have finished and handles their backlog. Only added topics start at --from.`,
@@ -183,8 +183,8 @@ gives up with an error.`,
       ['goethe consume orders --consumer billing', 'print new events and mark them as processed'],
       [`goethe consume mails -c mailer --exec 'sendmail -t' --parallel 4`, 'run a worker'],
       [
-        'goethe consume mails -c mailer -x ./send --max-attempts 100 --dead-letter mails-failed',
-        'retry for about an hour, and then move the event to another topic',
+        'goethe consume mails -c mailer -x ./send --max-attempts 20',
+        'retry for ten minutes, and then move the event to mails/dead-letters',
       ],
       [
         "goethe consume 'order-*' -c billing --type OrderPaid --order-by customer -P 8 -x ./bill",
@@ -243,7 +243,7 @@ async function consume(
     handle:
       exec === undefined
         ? printer(shell, topics, options)
-        : commandHandler(shell, exec, groups, options),
+        : commandHandler(shell, exec, groups, { topics, ...options }),
     parallel,
     limit,
     stopTimeoutMs: options.stopTimeout,

@@ -32,7 +32,7 @@ export function deadLettersCommand(shell: Shell): Command {
   const command = withMatchOptions(
     logCommand('dead-letters', 'List dead letters, or retry or discard them.').argument(
       '<topic>',
-      'the dead-letter topic',
+      'the dead-letter topic, such as mails/dead-letters',
     ),
   )
     .option('-c, --consumer <name>', 'only the dead letters of this consumer')
@@ -59,8 +59,9 @@ export function deadLettersCommand(shell: Shell): Command {
     })
   return withManual(command, {
     details: [
-      `A consumer with --max-attempts and --dead-letter turns an event into a dead letter when its last
-attempt fails. The list has those not yet retried or discarded, each with its original event, its
+      `A consumer turns an event into a dead letter when its last attempt fails. It goes to
+TOPIC/dead-letters, unless the consumer names another topic.
+The list has those not yet retried or discarded, each with its original event, its
 consumer, its attempts and its last error. --json prints whole events, as goethe read does; these
 facts and the stack are in metadata.deadLetter.
 
@@ -72,10 +73,10 @@ consumers. Then it asks for confirmation, unless you pass --yes. Without a termi
 other queries. --replay then prints the reason, and --retry fails with it.`,
     ],
     examples: [
-      ['goethe dead-letters mails-failed', 'list what failed, and why'],
-      ['goethe dead-letters mails-failed --replay', 'try all of it again'],
+      ['goethe dead-letters mails/dead-letters', 'list what failed, and why'],
+      ['goethe dead-letters mails/dead-letters --replay', 'try all of it again'],
       [
-        'goethe dead-letters mails-failed --replay --type Invoice --limit 1 --yes',
+        'goethe dead-letters mails/dead-letters --replay --type Invoice --limit 1 --yes',
         'try one event first',
       ],
     ],

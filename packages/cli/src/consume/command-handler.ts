@@ -1,6 +1,7 @@
 /** Handles deliveries with the command of `goethe consume --exec`. */
-import { type Delivery, systemClock } from '@goethe/core'
-import { onAbort } from '@goethe/core/internal'
+import { type Delivery, type TopicSelector, systemClock } from '@goethe/core'
+import { defaultLetterTopic } from '@goethe/core/engine'
+import { checkConsumerOptions, onAbort } from '@goethe/core/internal'
 import type { DeliveryHandler } from './delivery-loop.js'
 import { isByEnding, runForEvent } from './event-command.js'
 import { formatDuration } from '../output/duration-text.js'
@@ -18,7 +19,10 @@ export interface CommandOptions {
   delayFirstRetry?: true
   maxAttempts?: number
   deadLetter?: string
+  orderBy?: string
 }
+
+type HandlerOptions = CommandOptions & { topics: TopicSelector }
 
 /** EX_TEMPFAIL of sysexits.h, which mail programs use for "try again later". */
 export const postponeExitCode = 75
@@ -27,7 +31,7 @@ export function commandHandler(
   shell: Shell,
   command: string,
   groups: ProcessGroups | undefined,
-  options: CommandOptions,
+  options: HandlerOptions,
 ): DeliveryHandler {
   const { timeout, killAfter: killAfterMs, postpone, retryDelay } = options
   const context = { environment: shell.environment, groups, killAfterMs }
@@ -36,7 +40,7 @@ export function commandHandler(
     const note = (text: string): Promise<void> =>
       shell.notes.line(`goethe: Event #${event.sequence}, attempt ${attempt}: ${text}`)
     const fail = async (error: string): Promise<void> => {
-      await note(`${error}; ${whatFollows(attempt, options)}`)
+      await note(`${error}; ${whatFollows(delivery, options)}`)
       return delivery.nack({ delayMs: retryDelay, error })
     }
     const { signal, release } = stopSignal(delivery, timeout)
@@ -78,10 +82,14 @@ function stopSignal(
   }
 }
 
-function whatFollows(attempt: number, options: CommandOptions): string {
-  const { maxAttempts = Infinity, deadLetter, retryDelay, delayFirstRetry } = options
-  if (attempt >= maxAttempts)
-    return `no attempts are left, so it moves to ${escapeControls(deadLetter!)}`
+function whatFollows({ attempt, event }: Delivery, options: HandlerOptions): string {
+  const { orderBy, deadLetter, retryDelay, delayFirstRetry } = options
+  const given = { orderBy, maxAttempts: options.maxAttempts }
+  const { topics, maxAttempts } = checkConsumerOptions(options.topics, given)
+  if (attempt >= maxAttempts) {
+    const topic = deadLetter ?? defaultLetterTopic(topics.name, event.topic).topic
+    return `no attempts are left, so it moves to ${escapeControls(topic)}`
+  }
   if (retryDelay !== undefined) return `it is redelivered after ${formatDuration(retryDelay)}`
   return `it is redelivered ${attempt === 1 && !delayFirstRetry ? 'at once' : 'after a delay'}`
 }

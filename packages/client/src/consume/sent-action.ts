@@ -5,9 +5,9 @@ import type { SettlingAction } from '@goethe/core/internal'
 export function sentAction(
   action: SettlingAction,
   { attempt }: Delivery,
-  { maxAttempts }: ConsumerOptions,
+  { maxAttempts = Infinity }: ConsumerOptions,
 ): SettlingAction {
   if (action.action !== 'nack') return action
-  const isLast = maxAttempts !== undefined && (action.permanent || attempt >= maxAttempts)
+  const isLast = action.permanent || attempt >= maxAttempts
   return isLast ? action : { ...action, stack: undefined }
 }

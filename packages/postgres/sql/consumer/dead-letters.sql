@@ -17,6 +17,7 @@ $$;
 
 -- Appends the dead letter { topic, metadata, originTopics, originIds } of a stored event, unless that is gone. The
 -- rest comes from the event's row. The caller holds the log's lock, and sets a mark afterwards.
+-- With { ageMsMin }, a topic without an `ageMs` takes over that of the letter's source, but at least this.
 create function goethe.store_letter(c goethe.cursors, event_id bigint, letter jsonb, now bigint) returns void
 language plpgsql as $$
 declare
@@ -31,6 +32,14 @@ begin
     0, octet_length(e.payload), letter->'originTopics', letter->'originIds')), e.payload, 0);
   insert into goethe.letters values (
     letter->>'topic', letter_id, sequence, c.consumer, c.topics, split_part(letter->>'originTopics', E'\t', 1), false);
+  if jsonb_exists(letter, 'ageMsMin') then
+    update goethe.topics t
+      set retention = coalesce(t.retention, '{}') || jsonb_build_object('ageMs', source.age_ms), held_by = '', due_at = 0
+      from (
+        select greatest((s.retention->>'ageMs')::bigint, (letter->>'ageMsMin')::bigint) as age_ms from goethe.topics s
+        where s.topic = split_part(letter->>'originTopics', E'\t', 1) and jsonb_exists(s.retention, 'ageMs')) source
+      where t.topic = letter->>'topic' and t.retention->'ageMs' is null;
+  end if;
 end $$;
 
 -- The cursors of a consumer's name that have a position and read a topic.

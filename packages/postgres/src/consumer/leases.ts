@@ -4,8 +4,10 @@ import {
   LogEvent,
   type SettlingAction,
   deadLetterPart,
+  defaultLetterTopic,
   interruptedAttemptText,
   isMatch,
+  isOwedLastAttempt,
   isRedacted,
   originalOf,
   retryDelayMs,
@@ -41,6 +43,8 @@ export interface Settlement {
   readonly stack?: string | undefined
   /** The topic of a burial. */
   readonly deadLetter?: string | undefined
+  /** Only for a burial in the default topic; see `LetterTopic`. */
+  readonly ageMsMin?: number | undefined
   /** Gets the error if the log has not stored it. */
   readonly onEnd?: ((error: GoetheError | undefined) => void) | undefined
 }
@@ -79,32 +83,55 @@ export function postponement(lease: Lease, delayMs: number): Settlement {
 
 /** An ack, a postponement, a retry, or a dead letter. */
 export function settlementOf(
-  { settings }: ConsumerContext,
+  context: ConsumerContext,
   lease: Lease,
   action: SettlingAction,
 ): Settlement {
+  const { settings } = context
   const { attempt: attempts, stored } = lease
   if (action.action === 'ack') return { lease, action: 'ack', attempts }
   if (action.action === 'postpone') return postponement(lease, action.delayMs)
-  const { deadLetter, maxAttempts } = settings
   const { error, permanent, delayMs = retryDelayMs(stored.sequence, attempts, settings) } = action
-  if (deadLetter !== undefined && (permanent === true || attempts >= maxAttempts))
-    return { lease, action: 'bury', attempts, error, stack: action.stack, deadLetter }
+  if (permanent === true || attempts >= settings.maxAttempts)
+    return {
+      lease,
+      action: 'bury',
+      attempts,
+      error,
+      stack: action.stack,
+      ...letterTopicFor(context, lease),
+    }
   return { lease, action: 'return', attempts, error, delayMs }
 }
 
-/** The log also leases events that no program must get, so that the instance makes their dead letters. */
-export function burialOf({ settings }: ConsumerContext, lease: Lease): Settlement | undefined {
+/**
+ * The log also leases events that no program must get, so that the instance makes their dead letters. One that is owed a
+ * last attempt goes back for it instead.
+ */
+export function burialOf(context: ConsumerContext, lease: Lease): Settlement | undefined {
+  const { settings } = context
   const { match, maxAttempts } = settings
   const { stored, attempt, isReplay, lastError = interruptedAttemptText } = lease
   const burial = { lease, action: 'bury', attempts: Math.max(attempt - 1, 1) } as const
   if (match !== undefined && !isMatch(match, stored.attributes)) {
-    // A replayed dead letter returns to its topic, also if the consumer has no `deadLetter` any more.
-    const deadLetter = isReplay ? stored.topic : settings.deadLetter
-    return { ...burial, error: unwantedEventText, deadLetter }
+    // A replayed dead letter returns to its topic, also if the consumer's attempts are endless.
+    const topic = isReplay ? { deadLetter: stored.topic } : letterTopicFor(context, lease)
+    return { ...burial, error: unwantedEventText, ...topic }
   }
   if (attempt <= maxAttempts) return undefined
-  return { ...burial, error: lastError, deadLetter: settings.deadLetter }
+  if (isOwedLastAttempt(attempt, settings))
+    return { lease, action: 'return', attempts: maxAttempts - 1, delayMs: 0 }
+  return { ...burial, error: lastError, ...letterTopicFor(context, lease) }
+}
+
+function letterTopicFor(
+  { settings: { deadLetter }, name }: ConsumerContext,
+  { stored, isReplay }: Lease,
+): Pick<Settlement, 'deadLetter' | 'ageMsMin'> {
+  if (deadLetter !== undefined) return { deadLetter }
+  const source = (isReplay && originalOf(stored)) || stored
+  const { topic, ageMsMin } = defaultLetterTopic(name.topics, source.topic)
+  return { deadLetter: topic, ageMsMin }
 }
 
 /** The same burial for the event as a redaction has left it. The error may quote what is gone. */
@@ -113,12 +140,15 @@ export function withRedacted(burial: Settlement, stored: LogEvent): Settlement {
 }
 
 export function rowOfSettlement({ name }: ConsumerContext, settlement: Settlement): SettlementRow {
-  const { lease, action, attempts, delayMs, error, stack, deadLetter } = settlement
+  const { lease, action, attempts, delayMs, error, stack, deadLetter, ageMsMin } = settlement
   const row = { id: String(lease.stored.id), lease: lease.token, action, attempts }
   if (deadLetter === undefined) return { ...row, delay_ms: delayMs, error: JSON.stringify(error) }
   const givenUp = { ...name, attempts, error, stack }
   const { attributes } = deadLetterPart(eventOf(lease), deadLetter, givenUp)
   const [, , metadata, , , originTopics, originIds] = rowOf(attributes![0], 0, 0)
   const isWhole = !isRedacted(lease.stored.attributes)
-  return { ...row, letter: { topic: deadLetter, metadata, originTopics, originIds, isWhole } }
+  return {
+    ...row,
+    letter: { topic: deadLetter, metadata, originTopics, originIds, isWhole, ageMsMin },
+  }
 }

@@ -131,6 +131,7 @@ export interface SettlementRow {
     readonly originTopics: unknown
     readonly originIds: unknown
     readonly isWhole: boolean
+    readonly ageMsMin?: number | undefined
   }
 }
 

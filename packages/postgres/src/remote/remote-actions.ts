@@ -48,7 +48,8 @@ export class RemoteActions {
     const event = await this.#context.readers.find(topic, stored.id)
     // A trim has left nothing to copy.
     if (event === undefined) return { lease, action: 'ack', attempts: held.attempt }
-    if (isRedacted(event.attributes)) return withRedacted(settlement, event)
-    return { ...settlement, lease: { ...lease, stored: event } }
+    // The default topic of a replayed dead letter depends on its origin.
+    const burial = settlementOf(this.#context, { ...lease, stored: event }, nack)
+    return isRedacted(event.attributes) ? withRedacted(burial, event) : burial
   }
 }

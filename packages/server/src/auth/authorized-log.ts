@@ -196,7 +196,7 @@ class AuthorizedLog implements ServedLog {
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ServedConsumer {
     this.#checkSelector('consume', checkCursorTopics(topics).selector)
     const deadLetter = options?.deadLetter
-    // The server appends events there in the name of the caller.
+    // The server appends events there in the name of the caller. The default topic belongs to the consumed ones.
     if (deadLetter !== undefined) this.#check('append', deadLetter)
     // Otherwise a caller could use up the places of another team, or tighten its limit.
     if (options?.limit !== undefined) this.#check('consume', options.limit.name)

@@ -10,7 +10,7 @@ import type { Identity } from '../identity.js'
 export interface Opening {
   readonly topic: string
   readonly consumer: string
-  /** Empty if there is no dead-letter topic. */
+  /** Empty for the default dead-letter topic, which needs no permission. */
   readonly deadLetter: string
   readonly limit?: { readonly name: string } | undefined
 }

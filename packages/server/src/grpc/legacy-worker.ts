@@ -62,6 +62,8 @@ export class LegacyWorker {
     const onWarning = (message: string): void => context.logger.warn({ topic, consumer }, message)
     this.#worker ??= log.consumer(topic, consumer, {
       maxInFlight: 1,
+      // The original protocol knows no dead letters.
+      maxAttempts: Infinity,
       ackTimeoutMs,
       signal,
       onWarning,

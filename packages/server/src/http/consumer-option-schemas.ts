@@ -16,7 +16,8 @@ const descriptions: Record<OptionParameter, string> = {
   maxInFlight: 'Events without ack or nack that the worker may have. Default: 10000',
   ackTimeoutMs: 'Time without ack, nack or extend after which others get the event. Default: 30000',
   retryDelayMs: 'Base delay of retries. Default: 1000',
-  retryDelayMsMax: 'Largest delay of retries. Default: 60000',
+  retryDelayMsMax:
+    'Largest delay of retries. Default: an hour for the default of 100 attempts, otherwise 60000',
   delayFirstRetry: 'Makes the first retry wait too',
   limitName:
     'Shares a limit with all workers that name it. The name needs the permission `consume`, as a topic would. ' +
@@ -31,8 +32,10 @@ const descriptions: Record<OptionParameter, string> = {
   limitEachConcurrency: 'Events of one value of `limitEachBy` that may run at the same time',
   limitEachCount: 'Deliveries of one value that may start within `limitEachPerMs`',
   limitEachPerMs: 'The window of `limitEachCount`',
-  maxAttempts: "Deliveries of an event before it goes to 'deadLetter'",
-  deadLetter: 'The topic for events that nobody could handle',
+  maxAttempts:
+    'Deliveries of an event before it becomes a dead letter; 9007199254740991 means no limit. Default: 100, or no limit with `orderBy`',
+  deadLetter:
+    "The topic for dead letters. Default: 'TOPIC/dead-letters', which needs no permission `append`",
   lastAttemptAlone: "After a crash, the worker gets no other event during an event's last attempt",
   aloneMs:
     'Limits `lastAttemptAlone`: once a job of the worker has run for this long, only other interrupted events and ' +

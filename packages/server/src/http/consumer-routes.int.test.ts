@@ -238,7 +238,7 @@ describe('a consumer over HTTP', () => {
     const wrong: [string, object | undefined, string][] = [
       ['/v1/topics/*/consumers/x/take', undefined, "cannot have the name '*'"],
       [`${mailer}?max=0`, undefined, 'max'],
-      [`${mailer}?deadLetter=x`, undefined, "'maxAttempts' and 'deadLetter' must be set together"],
+      [`${mailer}?deadLetter=a:b`, undefined, "cannot contain ':'"],
       [`${mailer}?from=cursor:x`, undefined, "'from' cannot be another cursor"],
       ['/v1/deliveries/ack', { tokens: ['x'] }, "'x' is not the token of a delivery"],
       ['/v1/deliveries/ack', { tokens: [] }, 'tokens'],

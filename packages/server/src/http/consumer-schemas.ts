@@ -94,7 +94,7 @@ export const nackBody = object(
     stack: { type: 'string', description: 'The stack of `error`, for the dead letter' },
     permanent: {
       type: 'boolean',
-      description: 'Makes dead letters at once, if the consumer has deadLetter',
+      description: 'Makes dead letters at once',
     },
   },
   ['tokens'],

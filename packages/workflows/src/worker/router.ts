@@ -24,7 +24,11 @@ export async function routerOf(journal: Journal, topic: string, firstId: bigint)
   if (!own?.hold) await log.cursor(literally(topic), name, { hold: true }).seek(from)
   const router = new Router(journal)
   return {
-    consumer: log.consumer(literally(topic), name, { from, maxInFlight: 2 * routedEventsMax }),
+    consumer: log.consumer(literally(topic), name, {
+      from,
+      maxInFlight: 2 * routedEventsMax,
+      maxAttempts: Infinity,
+    }),
     handler: (event) => router.route(event),
     options: { concurrency: routedEventsMax },
   }

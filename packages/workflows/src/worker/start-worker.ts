@@ -85,7 +85,7 @@ function executing(
     orderBy: 'run',
     // More would keep runs from idle workers, and fewer would make each run wait for the ack before it.
     maxInFlight: 2 * concurrency,
-    // An embedded log counts a crash as an attempt only with these. The executor stops a crashing run long before.
+    // An embedded log counts a crash as an attempt only with a bound. The executor stops a crashing run long before.
     maxAttempts: 1_000_000,
     deadLetter: `${journal.topic}-dead`,
     limit,
@@ -107,6 +107,7 @@ function sweeping(parts: WorkerParts, after: bigint): Member {
   const consumer = log.consumer(topic, sweeperName, {
     match: { types: [sweepDue] },
     from: { after },
+    maxAttempts: Infinity,
   })
   return { consumer, handler: () => sweepNow(parts), options: {} }
 }

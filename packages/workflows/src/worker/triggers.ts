@@ -32,9 +32,17 @@ export async function prepareTrigger(
   const name = `${journal.topic}-starter`
   await beginIfNew(journal, trigger, name)
   await warnOfRival(parts, topic, name)
-  const handler: EventHandler = (event) => startFrom(starter, trigger, event)
+  const handler: EventHandler = async (event, delivery) => {
+    try {
+      await startFrom(starter, trigger, event)
+    } catch (error) {
+      // Each event must start its run once the function is fixed, so not even a PermanentError sets it aside.
+      delivery.nack({ error, permanent: false }).catch(() => undefined)
+      throw error
+    }
+  }
   return () => ({
-    consumer: journal.log.consumer(topic, name, { hold }),
+    consumer: journal.log.consumer(topic, name, { hold, maxAttempts: Infinity }),
     handler,
     options: { concurrency },
   })

@@ -18,9 +18,9 @@ export type SettlingAction =
       readonly permanent: true | undefined
     }
 
-/** Hears once that a delivery has ended. There is no action if it was lost. */
+/** Hears once that a delivery has ended. */
 export interface DeliveryHolder {
-  ended(place: number, action?: SettlingAction): void
+  ended(place: number): void
 }
 
 const ack: SettlingAction = { action: 'ack' }
@@ -82,15 +82,15 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
 
   #settle(action: SettlingAction): Promise<void> {
     if (this.#isGivenUp) return Promise.reject(deliveryEndedError())
-    this.#end(action)
+    this.#end()
     return this.settle(action)
   }
 
   /** Returns false if the delivery had ended before. */
-  #end(action?: SettlingAction): boolean {
+  #end(): boolean {
     if (this.#hasEnded) return false
     this.#hasEnded = true
-    this.#holder?.ended(this.#place, action)
+    this.#holder?.ended(this.#place)
     return true
   }
 }

@@ -48,14 +48,6 @@ export function oldHoldWarning(consumer: string, topics: string): string {
   )
 }
 
-export function permanentErrorWarning(consumer: string, topics: string): string {
-  return warningText(
-    'GOETHE_NO_DEAD_LETTER',
-    `Consumer '${consumer}' of ${describeTopics(topics)} got a PermanentError, but has no dead-letter topic, so the ` +
-      "event will be retried. To set such events aside, set 'maxAttempts' and 'deadLetter'",
-  )
-}
-
 /** A wrapper of the worker may not tell these names. */
 export function batchesPauseWarning(consumer?: string, topics?: string): string {
   const name = consumer === undefined ? 'A consumer' : `Consumer '${consumer}'`

@@ -7,7 +7,6 @@ import type { HandlerTurn } from './running-handlers.js'
 /** The loop of `run`, as its deliveries see it. */
 export interface HandlerOwner {
   extend(delivery: Delivery): void
-  nack(delivery: Delivery, options: NackOptions): Promise<void>
 }
 
 /** The delivery that a handler of `run` gets. Its signal follows that of the log, and `run` may abort it too. */
@@ -56,7 +55,7 @@ export class HandledDelivery extends LazySignal implements Delivery {
   async #nack(options: NackOptions): Promise<void> {
     checkNack(options)
     this.#settle()
-    await this.#owner.nack(this.#delivery, options)
+    await this.#delivery.nack(options)
   }
 
   async #postpone(options: PostponeOptions): Promise<void> {

@@ -1,5 +1,5 @@
 import type { GoetheError } from '../errors.js'
-import type { BaseDelivery, DeliveryHolder, SettlingAction } from './base-delivery.js'
+import type { BaseDelivery, DeliveryHolder } from './base-delivery.js'
 
 /** The deliveries that a program's own loop has received and not settled. `close({ timeoutMs })` waits for them. */
 export class HeldDeliveries implements DeliveryHolder {
@@ -7,11 +7,6 @@ export class HeldDeliveries implements DeliveryHolder {
   readonly #places: (BaseDelivery | undefined)[] = []
   readonly #free: number[] = []
   readonly #waiting: (() => void)[] = []
-  readonly #onPermanent: () => void
-
-  constructor(onPermanent: () => void) {
-    this.#onPermanent = onPermanent
-  }
 
   add(delivery: BaseDelivery): void {
     const place = this.#free.pop() ?? this.#places.length
@@ -19,10 +14,9 @@ export class HeldDeliveries implements DeliveryHolder {
     delivery.holdIn(this, place)
   }
 
-  ended(place: number, action?: SettlingAction): void {
+  ended(place: number): void {
     this.#places[place] = undefined
     this.#free.push(place)
-    if (action?.action === 'nack' && action.permanent) this.#onPermanent()
     while (this.#waiting.length > 0 && this.#isEmpty) this.#waiting.pop()!()
   }
 

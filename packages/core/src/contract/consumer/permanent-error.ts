@@ -3,10 +3,7 @@ import type { NackOptions } from '../api/consumer-api.js'
 /** `instanceof` would miss the errors of another copy of this package. */
 const mark = Symbol.for('goethe.PermanentError')
 
-/**
- * A handler throws this if no retry can help: the event becomes a dead letter at once. A consumer without `deadLetter`
- * retries it as usual, because it never drops an event.
- */
+/** A handler throws this if no retry can help: the event becomes a dead letter at once. */
 export class PermanentError extends Error {
   override name = 'PermanentError'
 

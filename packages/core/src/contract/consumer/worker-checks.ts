@@ -127,8 +127,10 @@ export class WorkerChecks {
     if (!isTopicList(topics)) return
     for (const letters of topics) {
       const source = sources.get(letters)
-      if (!topics.some((topic) => source && topic !== letters && readsTopic(source, topic)))
-        continue
+      const fillsIt = (topic: string): boolean =>
+        letters === `${topic}/dead-letters` ||
+        (source !== undefined && topic !== letters && readsTopic(source, topic))
+      if (!topics.some(fillsIt)) continue
       this.#warn(
         'GOETHE_SKIPS_DEAD_LETTERS',
         `skips the dead letters of its own topics. To get them, give '${letters}' a consumer of its own`,

@@ -5,7 +5,7 @@ import type { Task, TaskTest } from './progress/progress.js'
 export interface Job {
   task: Task
   /** The number of the next delivery. */
-  readonly attempt: number
+  attempt: number
   /** True if its previous attempt may have ended with a crash of the worker. */
   isSuspect: boolean
   /** When a retry is due, in monotonic time. Undefined for a new event. */

@@ -1,5 +1,9 @@
 /** Gives each event of a consumer to an instance that waits and wants it. */
 import { unwantedEventText } from '../../../contract/arguments/dead-letter-refusals.js'
+import {
+  type InstanceOptions,
+  isOwedLastAttempt,
+} from '../../../contract/consumer/consumer-options.js'
 import { interruptedAttemptText } from '../../../contract/consumer/dead-letter.js'
 import { matchesEvent } from '../../../contract/arguments/event-match.js'
 import { isRedacted } from '../../../contract/format/redaction-mark.js'
@@ -28,8 +32,13 @@ interface GroupParts {
   hasEnded(): boolean
   /** The work of the group may have changed. */
   changed(): void
-  /** Makes the event a dead letter. */
-  bury(next: NextDelivery, deadLetter: string, attempts: number, why: string): Promise<void>
+  /** See `GroupDeliveries.bury`. */
+  bury(
+    next: NextDelivery,
+    deadLetter: string | undefined,
+    attempts: number,
+    why: string,
+  ): Promise<void>
 }
 
 export class Dispatcher {
@@ -139,13 +148,14 @@ export class Dispatcher {
     for (;;) {
       const next = source.next(this.#group.cursor())
       if (next === undefined) return undefined
+      if (isOwedLastAttempt(next.attempt, instance.options)) next.attempt = maxAttempts
       if (handover.keys.keep(next)) source.jobs.skip(next)
       else if (!matchesEvent(match, next.event)) {
         const who = wanted.whoWants(next.event)
         if (who === 'present') return undefined
         source.jobs.skip(next)
-        this.#setAside(next, who === 'nobody', deadLetter)
-      } else if (deadLetter === undefined || next.attempt <= maxAttempts) {
+        this.#setAside(next, who === 'nobody', instance.options)
+      } else if (next.attempt <= maxAttempts) {
         const verdict = this.#loneJobs.verdictOn(next, instance)
         this.#lackedRoom = verdict !== 'start'
         if (verdict !== 'pass') return this.#lackedRoom ? undefined : next
@@ -165,14 +175,18 @@ export class Dispatcher {
    * Deals with an event that no present instance wants. Work that the consumer has begun never counts as done: it waits,
    * or becomes a dead letter.
    */
-  #setAside(next: NextDelivery, isUnwanted: boolean, deadLetter: string | undefined): void {
+  #setAside(
+    next: NextDelivery,
+    isUnwanted: boolean,
+    { maxAttempts, deadLetter }: InstanceOptions,
+  ): void {
     const { event, task, attempt } = next
     const isReplay = ReplayProgress.isReplay(task)
     const isPostponed = this.#group.cursor().progressOf(task).isPostponed(task)
     const isBegun = isPostponed || attempt > 1 || this.#group.wanted.interrupted.ids.has(event.id)
     // A redacted event may have lost the tags by which any instance could want it.
     const isOwed = (isBegun || isReplay) && !isRedacted(event.attributes)
-    // A replayed dead letter returns to its topic, also if the consumer has no `deadLetter` any more.
+    // A replayed dead letter returns to its topic, also if the consumer's attempts are endless.
     const letterTopic = isReplay ? task.topic : deadLetter
     // An error while storing ends the group.
     if (isUnwanted && !isOwed) {
@@ -181,7 +195,7 @@ export class Dispatcher {
         .cursor()
         .storeAttempts()
         .catch(() => undefined)
-    } else if (isUnwanted && letterTopic !== undefined) {
+    } else if (isUnwanted && (isReplay || maxAttempts !== Infinity)) {
       const attempts = Math.max(attempt - 1, 1)
       this.#group.bury(next, letterTopic, attempts, unwantedEventText).catch(() => undefined)
     } else this.#group.unsettled.park(next)

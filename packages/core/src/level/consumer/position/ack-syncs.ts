@@ -1,7 +1,7 @@
 /**
  * Decides which writes of a consumer's cursor are synced for the sake of its acks.
  *
- * With `deadLetter`, each job waits for a write that counts its attempt, and that write also carries the acks of earlier
+ * With a bound on attempts, each job waits for a write that counts its attempt, and that write also carries the acks of earlier
  * jobs. If it were synced, a worker could start only one job for each sync. So while jobs start back to back, their
  * writes skip the sync. The acks then wait for a later write that is synced, which comes once the starts pause.
  *

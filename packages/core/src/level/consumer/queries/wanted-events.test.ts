@@ -87,11 +87,11 @@ describe.each([
     expect(passed.map((event) => event.text())).toContain('new')
   })
 
-  test('keeps only that event if the program starts with another query', async () => {
+  test('keeps only that event if the program starts with another query and endless attempts', async () => {
     await log.append('orders', refund('new'))
     for (let life = 0; life < 2; life++) {
       await reopen()
-      await placeFor(start(narrow))
+      await placeFor(start({ ...narrow, maxAttempts: Infinity }))
       expect(await lag()).toBe(1)
     }
     expect((await nextOf(start(leaving))).event.text()).toBe('begun')

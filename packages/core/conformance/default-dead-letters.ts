@@ -1,0 +1,180 @@
+/** What becomes of a failing job if its consumer leaves out `maxAttempts` or `deadLetter`. */
+import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
+import type { ReadTopics } from '../src/contract/api/read-api.js'
+import { assertEqual } from './assert.js'
+import type { Suite } from './suite.js'
+import { eventsOf, iterate, nextOf, texts } from './support.js'
+
+const dayMs = 86_400_000
+
+export function defaultLetterTests(suite: Suite): void {
+  suite.group('default dead letters', () => {
+    attemptTests(suite)
+    topicTests(suite)
+    ageTests(suite)
+  })
+}
+
+function attemptTests({ test }: Suite): void {
+  const bounds: [string, ConsumerOptions, topic: string][] = [
+    ['without options', {}, 'mails/dead-letters'],
+    ['with only a topic', { deadLetter: 'failed' }, 'failed'],
+  ]
+  for (const [name, options, topic] of bounds) {
+    test(`come after 100 attempts ${name}`, { cost: 'long' }, async ({ log }) => {
+      await log.append('mails', 'bad')
+      await fail(log, options, 100)
+      assertEqual(await attemptsIn(log, topic), [100])
+    })
+  }
+
+  const endless: [string, ConsumerOptions][] = [
+    ['an order', { orderBy: 'topic' }],
+    ['endless attempts', { maxAttempts: Infinity }],
+  ]
+  for (const [name, options] of endless) {
+    test(`come only from a permanent failure with ${name}`, { cost: 'long' }, async ({ log }) => {
+      await log.append('mails', 'bad')
+      await fail(log, options, 101)
+      await giveUp(log, 'mails', 1, 'mailer', options)
+      assertEqual(await attemptsIn(log, 'mails/dead-letters'), [102])
+    })
+  }
+
+  test('come after one more attempt for a job beyond 100', { cost: 'long' }, async ({ log }) => {
+    await log.append('mails', 'bad')
+    await fail(log, { maxAttempts: Infinity }, 101)
+    assertEqual(await fail(log, {}, 1), 100)
+    assertEqual(await attemptsIn(log, 'mails/dead-letters'), [100])
+  })
+
+  test('return to the same topic if a replay fails again', async ({ log }) => {
+    await log.append('mails', 'bad')
+    await fail(log, { maxAttempts: 2 }, 2)
+    assertEqual((await log.replayDeadLetters('mails/dead-letters')).count, 1)
+    await fail(log, { maxAttempts: 1 }, 1)
+    assertEqual(await attemptsIn(log, 'mails/dead-letters'), [2, 1])
+  })
+}
+
+function topicTests({ test }: Suite): void {
+  const long = `a/${'ä'.repeat(126)}`
+  const cases: [string, ReadTopics, sources: string[], letters: string[]][] = [
+    ['a list', ['a/1', 'b/1'], ['a/1', 'b/1'], ['a/1/dead-letters', 'b/1/dead-letters']],
+    ['a prefix', { prefix: 'a/' }, ['a/1', 'a/2'], ['a/dead-letters']],
+    ['all topics', '*', ['a', 'b'], ['dead-letters']],
+    ['the longest name', long, [long], [`${long.slice(0, 117)}~HASH/dead-letters`]],
+  ]
+  for (const [name, topics, sources, letters] of cases) {
+    test(`have their topic for ${name}`, async ({ log }) => {
+      for (const topic of sources) await log.append(topic, 'bad')
+      await giveUp(log, topics, sources.length)
+      const added = (await log.topics()).filter((topic) => !sources.includes(topic))
+      assertEqual(
+        added.map((topic) => topic.replace(/~[\da-f]{8}/, '~HASH')),
+        letters,
+      )
+      assertEqual(await log.cursor(topics, 'mailer').lag(), 0)
+    })
+  }
+
+  test('of two consumers share a topic, and go back separately', async ({ log }) => {
+    await log.append('mails', 'bad')
+    for (const name of ['mailer', 'archive']) await giveUp(log, 'mails', 1, name)
+    await log.replayDeadLetters('mails/dead-letters', { consumer: 'archive' })
+    const lagOf = (name: string): Promise<number> => log.cursor('mails', name).lag()
+    assertEqual([await lagOf('mailer'), await lagOf('archive')], [0, 1])
+  })
+
+  test('can have a consumer, whose own dead letters an erasure reaches too', async ({ log }) => {
+    await log.append('mails', { payload: 'Ada', tags: ['person:ada'] })
+    await giveUp(log, 'mails', 1)
+    await giveUp(log, 'mails/dead-letters', 1, 'alerts')
+    const copies = async (): Promise<string[]> =>
+      texts(await eventsOf(log, 'mails/dead-letters/dead-letters'))
+    assertEqual(await copies(), ['Ada'])
+    const erasure = { match: { tags: ['person:ada'] }, reason: 'asked', keepTags: [] }
+    assertEqual(await log.redact('mails', erasure), { count: 3 })
+    assertEqual(await copies(), [''])
+  })
+}
+
+function ageTests({ test }: Suite): void {
+  test('take over the age limit of their topic, and follow its changes', async ({ log }) => {
+    await log.setRetention('mails', { ageMs: dayMs, count: 5 })
+    await log.append('mails', 'bad')
+    await giveUp(log, 'mails', 1)
+    assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: dayMs })
+    await log.setRetention('mails', null)
+    assertEqual(await retentionOf(log, 'mails/dead-letters'), null)
+    await log.setRetention('mails', { ageMs: 2 * dayMs })
+    assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: 2 * dayMs })
+  })
+
+  test('expire with that limit', { needs: ['clock', 'inProcess'] }, async (subject) => {
+    const { log, clock, inProcess } = subject
+    await log.setRetention('mails', { ageMs: 60_000 })
+    await log.append('mails', 'bad')
+    await inProcess.enforceRetention()
+    await giveUp(log, 'mails', 1)
+    clock.advance(120_000)
+    await inProcess.enforceRetention()
+    assertEqual((await log.describe('mails/dead-letters')).count, 0)
+  })
+
+  test('keep an age limit of their own, and a named topic gets none', async ({ log }) => {
+    await log.setRetention('mails', { ageMs: dayMs })
+    await log.setRetention('mails/dead-letters', { ageMs: 9 * dayMs })
+    await log.append('mails', 'bad')
+    await giveUp(log, 'mails', 1)
+    await giveUp(log, 'mails', 1, 'other', { deadLetter: 'failed' })
+    await log.setRetention('mails', { ageMs: 2 * dayMs })
+    assertEqual(await retentionOf(log, 'mails/dead-letters'), { ageMs: 9 * dayMs })
+    assertEqual(await retentionOf(log, 'failed'), null)
+  })
+
+  test('of a prefix stay for 14 days, even if one topic is short-lived', async ({ log }) => {
+    await log.setRetention('a/1', { ageMs: dayMs })
+    await log.append('a/1', 'bad')
+    await giveUp(log, { prefix: 'a/' }, 1)
+    assertEqual(await retentionOf(log, 'a/dead-letters'), { ageMs: 14 * dayMs })
+  })
+}
+
+/** Fails so many deliveries of 'mails', and returns the number of the last attempt. */
+async function fail(log: EventLogApi, options: ConsumerOptions, count: number): Promise<number> {
+  const worker = log.consumer('mails', 'mailer', { retryDelayMs: 0, ...options })
+  const deliveries = iterate(worker)
+  let attempt = 0
+  for (let left = count; left > 0; left--) {
+    const delivery = await nextOf(deliveries)
+    attempt = delivery.attempt
+    await delivery.nack()
+  }
+  await worker.close()
+  return attempt
+}
+
+async function giveUp(
+  log: EventLogApi,
+  topics: ReadTopics,
+  count: number,
+  name = 'mailer',
+  options: ConsumerOptions = {},
+): Promise<void> {
+  const worker = log.consumer(topics, name, options)
+  const deliveries = iterate(worker)
+  for (let left = count; left > 0; left--)
+    await (await nextOf(deliveries)).nack({ permanent: true })
+  await worker.idle()
+  await worker.close()
+}
+
+async function attemptsIn(log: EventLogApi, topic: string): Promise<unknown[]> {
+  return (await eventsOf(log, topic)).map(({ metadata }) => metadata?.deadLetter?.attempts)
+}
+
+async function retentionOf(log: EventLogApi, topic: string): Promise<unknown> {
+  return (await log.describe(topic)).retention
+}
