@@ -6,6 +6,7 @@ const log = await EventLog.open(new MemoryLevel())
 
 //#region
 const account = {
+  skipTrimmed: true,
   initial: () => 0,
   evolve: (balance, { type, data }) => (type === 'BooksClosed' ? data : balance + data),
 }

@@ -18,6 +18,21 @@ export interface Edit {
 
 export const upgradeSteps: readonly UpgradeStep[] = [
   {
+    title: 'Pass `skipTrimmed` to commands on trimmed topics',
+    edits: [
+      {
+        file: 'snippets/close-books.mjs',
+        from: 'const account = {',
+        to: 'const account = { skipTrimmed: true,',
+      },
+      withoutAdvice('COMMAND_ON_RETENTION'),
+    ],
+  },
+  {
+    title: 'Let a command read the events that it appends',
+    edits: [withoutAdvice('UNREAD_TOPIC')],
+  },
+  {
     title: 'Remove the pinned format',
     removes: [
       '--format-hold',
@@ -64,6 +79,8 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       'GOETHE_MISLEADING_ZONE',
       'GOETHE_LOST_IN_JSON',
       'GOETHE_SEQUENCE_REUSED',
+      'GOETHE_COMMAND_ON_RETENTION',
+      'GOETHE_UNREAD_TOPIC',
       'GOETHE_OPTION_IGNORED',
       'GOETHE_EVENT_AS_PAYLOAD',
       'GOETHE_UNSAFE_COMMAND',
@@ -72,6 +89,12 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     ],
   },
 ]
+
+/** Turns off the test of a warning that has become an error. */
+function withoutAdvice(code: string): Edit {
+  const file = 'snippets/advice/logs.int.test.ts'
+  return { file, from: `follow('${code}',`, to: `void ('${code}',` }
+}
 
 /** Leaves out the lines of `broken` whose missing name an upgrade step removes. */
 export function withoutSteps(

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { openLog } from 'goethe'
-import { type LogEvent, decide, fold, silenceWarnings } from 'goethe/core'
+import { type LogEvent, fold, silenceWarnings } from 'goethe/core'
 import { Projection, levelStore } from 'goethe/projections'
 import { versions, withSchemas } from 'goethe/schemas'
 import { MemoryLevel } from 'memory-level'
@@ -11,20 +11,6 @@ import { z } from 'zod'
 import { follow } from './follow.js'
 
 const tags = ['course:1']
-const count = { match: { tags }, initial: () => 0, evolve: (sum: number) => sum + 1 }
-const book = (sum: number) => (sum === 0 ? { type: 'Booked', tags } : [])
-
-follow('UNREAD_TOPIC', "Add the topic to 'in'", async ({ log, follows }) => {
-  const options = { in: follows ? ['courses', 'bookings'] : ['courses'], ...count }
-  for (const _ of [1, 2]) await decide(log, 'bookings', options, book)
-  expect((await log.describe('bookings')).count).toBe(follows ? 1 : 2)
-})
-
-follow('COMMAND_ON_RETENTION', 'Remove the retention', async ({ log, follows }) => {
-  await log.setRetention('bookings', { count: 1 })
-  if (follows) await log.setRetention('bookings', null)
-  await decide(log, 'bookings', count, book)
-})
 
 follow('SHARED_CACHE', 'to its name', async ({ log, follows }) => {
   await log.append('visits', 'home')

@@ -105,13 +105,13 @@ it('a decision needs the rights to read its topics and to append to its own', as
   try {
     await using client = connect(server.address, { deadlineMs: 600_000 })
     await decide(client, 'courses', seats, book)
-    await decide(client, 'mails', { ...seats, in: 'courses' }, book)
+    await decide(client, 'mails', { ...seats, in: 'courses' }, () => 'mail')
     for (const [topic, topics] of [
       ['rooms', 'rooms'],
       ['mails', 'mails'],
       ['courses', '*'],
     ] as const) {
-      const decided = decide(client, topic, { ...seats, in: topics }, book)
+      const decided = decide(client, topic, { ...seats, in: topics }, () => 'mail')
       await expect(decided).rejects.toMatchObject({ code: 'GOETHE_FORBIDDEN' })
     }
     const write = { events: ['x'], others: [{ topic: 'rooms', events: ['x'] }] }

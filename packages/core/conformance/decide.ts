@@ -3,6 +3,7 @@ import type { LogEvent } from '../src/contract/api/log-event.js'
 import { decide } from '../src/contract/decide/decide.js'
 import { manualClock } from '../src/testing.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
+import { blindCommandTests } from './blind-commands.js'
 import { foldTests } from './fold.js'
 import type { Suite } from './suite.js'
 import { eventsOf, iterate, nextOf, range } from './support.js'
@@ -13,18 +14,22 @@ const booked = { type: 'Booked', ...match }
 const count = { initial: () => 0, evolve: (seats: number) => seats + 1, clock: manualClock() }
 
 /** A callback that books, and lets something happen between its first read and its append. */
-function overtakenBy(change: () => Promise<unknown>): () => Promise<NewEvent> {
+function overtakenBy(
+  change: () => Promise<unknown>,
+  event: NewEvent = booked,
+): () => Promise<NewEvent> {
   let isFirst = true
   return async () => {
     if (isFirst) await change()
     isFirst = false
-    return booked
+    return event
   }
 }
 
 export function decideTests(suite: Suite): void {
   const { group, test } = suite
   foldTests(suite)
+  blindCommandTests(suite)
   group('decide', () => {
     test('it folds the events that match, and appends what the callback returns', async ({
       log,
@@ -60,13 +65,15 @@ export function decideTests(suite: Suite): void {
         const topic = `a${at}`
         const source = options.in === undefined ? topic : 'b'
         await log.append(source, booked)
+        // A command must read the topic of an event that fits its query.
+        const own = Array.isArray(options.in) ? { type: 'Noted' } : booked
         const folded: bigint[] = []
         const evolve = (_: undefined, { id }: LogEvent): undefined => void folded.push(id)
         const { attempts, receipt } = await decide(
           log,
           topic,
           { ...options, clock: count.clock, initial: () => undefined, evolve },
-          overtakenBy(() => log.append(source, [booked, booked])),
+          overtakenBy(() => log.append(source, [booked, booked]), own),
         )
         const all = await log.read(options.in ?? topic, { to: receipt!.firstId }).toArray()
         assertEqual([attempts, folded], [2, all.map(({ id }) => id)], `case ${at}`)
@@ -131,9 +138,9 @@ export function decideTests(suite: Suite): void {
       assertEqual([nothing.state, nothing.receipt], [2, undefined])
     })
 
-    test('trimmed events do not count, also if none is left', async ({ log }) => {
+    test('with skipTrimmed or a query, trimmed events do not count', async ({ log }) => {
       for (const [topic, options] of [
-        ['a', {}],
+        ['a', { skipTrimmed: true }],
         ['b', { match }],
       ] as const) {
         await log.append(topic, [booked, booked])

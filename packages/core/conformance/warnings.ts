@@ -3,7 +3,6 @@ import type { EventLogApi } from '../src/contract/api/api.js'
 import type { ConsumerOptions, RunOptions } from '../src/contract/api/consumer-api.js'
 import type { LogEvent } from '../src/contract/api/log-event.js'
 import type { ReadTopics } from '../src/contract/api/read-api.js'
-import { decide } from '../src/contract/decide/decide.js'
 import { fold } from '../src/contract/decide/fold.js'
 import { assert, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
@@ -186,42 +185,6 @@ function holdTests({ test }: Suite): void {
 }
 
 function commandTests({ test }: Suite): void {
-  const tags = ['course:1']
-  const count = { match: { tags }, initial: () => 0, evolve: (sum: number) => sum + 1 }
-  const bookTwice = (log: EventLogApi, options: object = {}): Promise<string[]> =>
-    printedBy(async () => {
-      for (const _ of [1, 2])
-        await decide(log, 'bookings', { ...count, ...options }, () => ({ type: 'Booked', tags }))
-    })
-
-  test('a command must read the topic of the events that match its query', async ({ log }) => {
-    const match = { types: ['Opened'], tags }
-    assertEqual(await bookTwice(log, { in: ['courses', 'bookings'] }), [])
-    assertEqual(await bookTwice(log, { in: ['courses'], match }), [])
-    assertEqual(await bookTwice(log, { in: ['courses'] }), ['GOETHE_UNREAD_TOPIC'])
-  })
-
-  test('a command may append a mail with the tag that it reads', async ({ log }) => {
-    const codes = await printedBy(async () => {
-      for (const type of ['Opened', 'Moved']) {
-        await log.append('courses', { type, tags })
-        await decide(log, 'mails', { ...count, in: 'courses' }, () => ({ type: 'Mail', tags }))
-      }
-    })
-    assertEqual(codes, [])
-  })
-
-  test('a command must not read a topic with a retention', async ({ log }) => {
-    for (const topic of ['bookings', 'mails']) {
-      await log.append(topic, 'first')
-      await log.setRetention(topic, { count: 100 })
-    }
-    await log.setRetention('bookings', null)
-    assertEqual(await bookTwice(log, { in: '*' }), [])
-    await log.setRetention('bookings', { count: 100 })
-    assertEqual(await bookTwice(log), ['GOETHE_COMMAND_ON_RETENTION'])
-  })
-
   test('functions that capture different values get their own states', async ({ log }) => {
     await log.append('visits', ['home', 'shop', 'home'])
     const states: number[] = []

@@ -125,6 +125,24 @@ describe.each(Object.keys(logs))('on %s', (kind) => {
       expect(past).toMatchObject({ state: 6, currentStreamVersion: 3n })
     })
 
+    test('refuses the state of a trimmed stream, unless the rest is enough', async () => {
+      const sum = {
+        evolve: (sum: number, { data }: Counted) => sum + data.count,
+        initialState: () => 0,
+      }
+      const stateOf = async (source: typeof store, read = {}) =>
+        (await source.aggregateStream('counts', { ...sum, read })).state
+      const skipping = getGoetheEventStore(log, { skipTrimmed: true })
+      const refusal = { code: 'GOETHE_EVENT_NOT_FOUND', details: { topic: 'counts' } }
+      await log.trim('counts', { before: 4 })
+      for (const read of [{}, { to: 2n }, { from: 3n }])
+        await expect(stateOf(store, read)).rejects.toMatchObject(refusal)
+      expect([await stateOf(store, { from: 4n }), await stateOf(skipping)]).toEqual([9, 9])
+      await log.trim('counts', { before: 'end' })
+      await expect(stateOf(store)).rejects.toMatchObject(refusal)
+      expect([await stateOf(store, { from: 6n }), await stateOf(skipping)]).toEqual([0, 0])
+    })
+
     test('stays within its bounds when the first events have been removed', async () => {
       await log.trim('counts', { before: 4 })
       expect(await read({ to: 4n })).toEqual([4])

@@ -7,7 +7,12 @@ import {
   tryPublishMessagesAfterCommit,
 } from '@event-driven-io/emmett'
 import type { BasicLogApi, Consistency } from '@goethe/core'
-import { checkConsistencyOptions, checkOptions } from '@goethe/core/internal'
+import {
+  checkBoolean,
+  checkConsistencyOptions,
+  checkOptions,
+  trimmedHistory,
+} from '@goethe/core/internal'
 import { EventConsumer } from './event-consumer.js'
 import { appendExpecting } from './expected-version.js'
 import {
@@ -35,6 +40,11 @@ export interface GoetheEventStoreOptions extends DefaultEventStoreOptions<Goethe
    * Default: a redacted event comes without `data`, and the read of a stream with a lost one rejects.
    */
   replaceRedacted?: ReplaceRedacted | undefined
+  /**
+   * Says that the remaining events of a trimmed stream are enough for its state. Otherwise `aggregateStream` rejects
+   * with GOETHE_EVENT_NOT_FOUND. Default: false.
+   */
+  skipTrimmed?: boolean | undefined
 }
 
 /**
@@ -45,7 +55,8 @@ export function getGoetheEventStore(
   log: BasicLogApi,
   options: GoetheEventStoreOptions = {},
 ): GoetheEventStore {
-  checkOptions(options, ['tags', 'consistency', 'hooks', 'replaceRedacted'])
+  checkOptions(options, ['tags', 'consistency', 'hooks', 'replaceRedacted', 'skipTrimmed'])
+  const skipTrimmed = checkBoolean('skipTrimmed', options.skipTrimmed)
   const { tags, consistency = 'linearizable', hooks, replaceRedacted } = options
   const reader = new StreamReader(log, checkConsistencyOptions({ consistency }), replaceRedacted)
 
@@ -53,7 +64,9 @@ export function getGoetheEventStore(
   // `{ ...store }`.
   const store: GoetheEventStore = {
     async aggregateStream(streamName, { evolve, initialState, read }) {
-      const { state, version, lastId } = await reader.read(streamName, read, initialState, evolve)
+      const stream = await reader.read(streamName, read, initialState, evolve)
+      const { state, version, lastId, isTrimmed } = stream
+      if (isTrimmed && !skipTrimmed) throw trimmedHistory([topicOf(streamName)])
       const result = { state, currentStreamVersion: version }
       return lastId === undefined
         ? { ...result, streamExists: false }

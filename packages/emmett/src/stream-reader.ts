@@ -21,6 +21,8 @@ interface StreamState {
 }
 
 interface RangeEnd {
+  /** The position at which the state begins; undefined if the range has no event. */
+  readonly firstSequence: number | undefined
   /** Undefined if the range has no event. */
   readonly last: LogEvent | undefined
   /** True if it is known that no removal has overtaken the read. */
@@ -47,19 +49,20 @@ export class StreamReader {
 
   /**
    * Folds the events from position `from` to position `to`, both included. Rejects with
-   * ExpectedVersionConflictError if the stream does not have the expected version there.
+   * ExpectedVersionConflictError if the stream does not have the expected version there. `isTrimmed` says
+   * that the first events of that range are gone.
    */
   async read<State, EventType extends Event, StoredType extends Event>(
     streamName: string,
     options: ReadStreamOptions<bigint, EventType, StoredType> = {},
     initialState: () => State,
     evolve: (state: State, event: GoetheReadEvent<EventType>) => State,
-  ): Promise<StreamState & { state: State }> {
+  ): Promise<StreamState & { state: State; isTrimmed: boolean }> {
     let before: StreamState | undefined
     for (let overtaken = 0; ;) {
       let state = initialState()
       let isTorn = false
-      const { last, isWhole } = await this.#readEvents(streamName, options, {
+      const { firstSequence, last, isWhole } = await this.#readEvents(streamName, options, {
         add(event) {
           state = evolve(state, event)
         },
@@ -87,7 +90,11 @@ export class StreamReader {
       }
       const version = smallest(stream.version, atLeastZero(options.to ?? lastPosition))
       checkVersion(version, options.expectedStreamVersion)
-      return { state, version, lastId: stream.lastId }
+      const { from = 1n, maxCount } = options
+      const start = from > 1n ? from : 1n
+      const isTrimmed =
+        firstSequence === undefined ? version >= start && maxCount !== 0n : firstSequence > start
+      return { state, version, lastId: stream.lastId, isTrimmed }
     }
   }
 
@@ -112,6 +119,7 @@ export class StreamReader {
     const { removals } = reader as Partial<Reader>
     const mark = removals?.mark() ?? 0
     let last: LogEvent | undefined
+    let firstSequence: number | undefined
     for await (const stored of reader) {
       // If the first events were removed, the limit alone would let later ones through.
       if (stored.sequence > to) break
@@ -122,8 +130,11 @@ export class StreamReader {
         last !== undefined &&
         stored.sequence > last.sequence + 1 &&
         !(await this.#stillHas(streamName, last.id))
-      )
+      ) {
         fold.reset()
+        firstSequence = undefined
+      }
+      firstSequence ??= stored.sequence
       last = stored
       if (this.#replaceRedacted === undefined && stored.redacted?.lost) throw lostError(stored)
       const event = readEventOf<StoredType>(stored, this.#replaceRedacted)
@@ -131,7 +142,7 @@ export class StreamReader {
     }
     const isWhole =
       removals?.isSettled === true && !removals.hasSince(mark, { type: 'topic', topic })
-    return { last, isWhole }
+    return { firstSequence, last, isWhole }
   }
 
   /** A deletion ends a read early and without an error. `describe` may learn of it later than a read. */

@@ -5,9 +5,10 @@ import {
   type EventLogApi,
   type Receipt,
   type RedactOptions,
+  type Retention,
   type TopicSelector,
 } from '@goethe/core'
-import { erasing, retentionsOf, shareRetentions } from '@goethe/core/internal'
+import { erasing, shareRetentions } from '@goethe/core/internal'
 import { KeepAlive } from './keep-alive.js'
 import { type SharedLogOptions, inheritedOptions, unmetOptions } from './options.js'
 import type { Participant } from './participant.js'
@@ -43,6 +44,7 @@ export class ForwardingLog implements SharedLog {
   /** What this process has asked for. */
   readonly #options: SharedLogOptions
   readonly #keepAlive = new KeepAlive((error) => this.#participant.explain(error))
+  readonly #retentions = shareRetentions(this)
   readonly #warned = new Set<string>()
   #id = ''
   #client: LocalClient | undefined
@@ -54,7 +56,12 @@ export class ForwardingLog implements SharedLog {
       if (notForwarded.has(name) || typeof method !== 'function') continue
       const erases = name === 'redact' || name === 'deleteTopic'
       const value = function (this: ForwardingLog, ...args: unknown[]): unknown {
-        const result = this.#forward(name, args)
+        let result = this.#forward(name, args)
+        if (name === 'setRetention' || name === 'deleteTopic') {
+          const retention = name === 'setRetention' ? (args[1] as Retention | null) : null
+          const note = (): void => this.#retentions.note(args[0] as string, retention)
+          result = (result as Promise<void>).then(note)
+        }
         if (!erases || (args[1] as RedactOptions | undefined)?.dryRun) return result
         return erasing(this, args[0] as TopicSelector, result as Promise<unknown>)
       }
@@ -66,10 +73,6 @@ export class ForwardingLog implements SharedLog {
     this.#participant = participant
     this.#options = participant.options
     participant.beforeStepDown = () => this.#connect()
-    shareRetentions(this, {
-      has: (topic) =>
-        retentionsOf(participant.owner?.log ?? this.#client ?? {})?.has(topic) === true,
-    })
   }
 
   /** Closes the participant if it rejects. */

@@ -166,5 +166,5 @@ export interface WaitOptions {
 
 export type RunDecideOptions<State, Event, Match> = Pick<
   DecideOptions<State, Event, Match>,
-  'match' | 'in' | 'initial' | 'evolve' | 'attemptsMax' | 'timeoutMs'
+  'match' | 'in' | 'initial' | 'evolve' | 'skipTrimmed' | 'attemptsMax' | 'timeoutMs'
 >

@@ -6,7 +6,7 @@ import { type Question, judgeRead } from '../history/answers.js'
 import type { History } from '../history/history.js'
 import { usesOfKey } from '../history/keys.js'
 import type { Span } from '../history/span.js'
-import type { Content, StoredEvent } from '../history/stored-event.js'
+import { type Content, type StoredEvent, selects } from '../history/stored-event.js'
 import type { World } from '../world.js'
 import { append } from './appends.js'
 import type { Removals } from './removals.js'
@@ -20,6 +20,13 @@ interface Program {
   readonly events: LogEvent[]
   last?: { topic: string; question: Question; snapshot?: core.Snapshot<number[]> }
 }
+
+/** False for an earlier release, which lacks the option `skipTrimmed`, and refuses no command. */
+const isStrict =
+  'fold' in core &&
+  (await core
+    .fold(undefined as never, 'a', { skipTrimmed: true } as never)
+    .catch(({ message }: Error) => !message.includes('skipTrimmed'))) === true
 
 const programs = new WeakMap<World, Program>()
 
@@ -60,6 +67,7 @@ async function runCommand(
     initial: (): number[] => [],
     evolve: (places: number[], event: LogEvent) => [...places, folded.push(event) - 1],
     ...(canFold && random.pick([{}, { cache: 'events' }, { snapshot }])),
+    ...(isStrict && { skipTrimmed: true }),
     // No real time may decide what a seed does.
     timeoutMs: 2 ** 31,
   }
@@ -69,6 +77,12 @@ async function runCommand(
     const { state } = (last!.snapshot = await world.end(span, core.fold(log, topic, options)))
     round.judges.push(() => judgeRead(promise, history, facts, eventsAt(state), span))
     return
+  }
+  // An event must not fit the query of a command that does not read its topic.
+  const ownContent = (): Content => {
+    const content = choose.content()
+    const mayFit = question.match !== undefined && !selects(question.topics, topic)
+    return mayFit ? { payload: content.payload } : content
   }
   // Plain appends use the first key too.
   const hasKey = canFold && !world.without.includes('keys') && random.chance(0.3)
@@ -87,9 +101,9 @@ async function runCommand(
         await disturb(world, removals, random.pick([events.at(-1)!, random.pick(events)]))
       }
       if (!appends) return []
-      if (!canFold || random.chance(hasKey ? 0.5 : 0.8)) return [choose.content()]
+      if (!canFold || random.chance(hasKey ? 0.5 : 0.8)) return [ownContent()]
       return {
-        events: [choose.content()],
+        events: [ownContent()],
         others: [{ topic: choose.topic(), events: [choose.content()] }],
       }
     }),

@@ -53,7 +53,6 @@ import type {
 import {
   type CursorOwner,
   DeclaredHolds,
-  KnownRetentions,
   afterStarCheck,
   checkAppend,
   checkAppendAll,
@@ -142,7 +141,7 @@ import { type WaitingJson, waitingOfJson } from './waiting-json.js'
 export class WebClient implements BasicLogApi {
   readonly #requests: Requests
   readonly #sender: AppendSender
-  readonly #retentions = shareRetentions(this, new KnownRetentions())
+  readonly #retentions = shareRetentions(this)
   readonly #consumers = new Set<WebConsumer>()
   readonly #calls = new CallsInFlight()
   readonly #clock: Clock
@@ -490,6 +489,7 @@ export class WebClient implements BasicLogApi {
       : ({ method: 'DELETE', path } as const)
     const remove = (): Promise<void> => deleting((onRetry) => this.#call({ onRetry, ...request }))
     await erasing(this, topic, ifUnused ? this.#holds.after(remove) : remove())
+    this.#retentions.note(topic, null)
   }
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {

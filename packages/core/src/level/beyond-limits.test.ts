@@ -98,7 +98,7 @@ describe('a fold', () => {
     const topics = range(1, headTopicsMax + 2).map((number) => `t/${number}`)
     await log.appendAll(topics.map((topic) => ({ topic, payloads: 'x' })))
     await log.append('t/1', 'x')
-    const options = { in: { prefix: 't/' }, cache: 'count', ...counting }
+    const options = { in: { prefix: 't/' }, cache: 'count', skipTrimmed: true, ...counting }
     expect((await fold(log, 't/1', options)).state).toBe(topics.length + 1)
     await log.trim(topics.at(-1)!, { before: 2 })
     expect((await fold(log, 't/1', options)).state).toBe(topics.length)

@@ -50,17 +50,23 @@ end $$;
 
 -- The numbers of the last removal and of the last redaction in the topics of a search, as { removal, redaction }.
 -- They may be too high, which only makes `fold` check or read again. A forgotten deletion counts for every topic:
--- otherwise, a state from before that deletion would look current again.
+-- otherwise, a state from before that deletion would look current again. { hasTrims } is true if the search names a
+-- topic that lacks its first event.
 create function goethe.last_removals(search jsonb) returns jsonb language plpgsql stable as $$
 declare
   s goethe.search := jsonb_populate_record(null::goethe.search, search);
   last_removal bigint;
   last_redaction bigint;
   topic_count int;
+  has_trims boolean := false;
 begin
   if s.topics is not null then
     select max(number), max(redaction) into last_removal, last_redaction
       from (select * from goethe.removals where topic = any (s.topics) offset 0) listed;
+    if last_removal is not null then
+      has_trims := exists (
+        select from (select * from goethe.topics where topic = any (s.topics) offset 0) listed where trimmed_sequence > 0);
+    end if;
   elsif s.prefix <> '' then
     select max(number), max(redaction), count(*) into last_removal, last_redaction, topic_count
       from (select * from goethe.removals
@@ -72,5 +78,6 @@ begin
   end if;
   return jsonb_build_object(
     'removal', greatest(0, last_removal, (select number from goethe.removals where topic = ''))::text,
-    'redaction', coalesce(last_redaction, 0)::text);
+    'redaction', coalesce(last_redaction, 0)::text,
+    'hasTrims', has_trims);
 end $$;

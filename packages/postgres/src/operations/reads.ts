@@ -64,6 +64,8 @@ export interface HistoryAnswer {
 export interface LastRemovals {
   readonly removal: string
   readonly redaction: string
+  /** Absent in version 6 of the schema. */
+  readonly hasTrims?: boolean
 }
 
 /** A span as `describe_span` returns it and as an import stores it. */

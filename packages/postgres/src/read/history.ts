@@ -12,6 +12,7 @@ import {
   includes,
   pointOfText,
   textOfPoint,
+  trimmedMark,
 } from '@goethe/core/engine'
 import type { Database } from '../database/database.js'
 import { searchOf } from '../database/search.js'
@@ -62,7 +63,7 @@ async function statePoint(lineage: Lineage): Promise<Point> {
 }
 
 /** Core's decide/version.ts reads the redactions before the dot, and takes '0-' for none. */
-function textOfRemovals({ removal, redaction }: LastRemovals): string {
+function textOfRemovals({ removal, redaction, hasTrims }: LastRemovals): string {
   const redactions = redaction === '0' ? '0-' : `1-${BigInt(redaction).toString(36)}`
-  return `${redactions}.${BigInt(removal).toString(36)}`
+  return `${redactions}.${BigInt(removal).toString(36)}${hasTrims ? trimmedMark : ''}`
 }

@@ -106,9 +106,10 @@ describe.skipIf(!hasPostgres)('readers and the removals of another process', () 
         return answer
       }
       const evolve = (list: number[], { sequence }: LogEvent) => [...list, sequence]
+      const options = { cache: 'list', skipTrimmed: true, initial: (): number[] => [], evolve }
       const sequences =
         name === 'fold'
-          ? (await fold(log, 'a', { cache: 'list', initial: (): number[] => [], evolve })).state
+          ? (await fold(log, 'a', options)).state
           : (await log.read('a').toArray()).map(({ sequence }) => sequence)
       expect([sequences[0], sequences.length]).toEqual([1501, 1000])
     })

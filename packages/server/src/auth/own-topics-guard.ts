@@ -1,6 +1,6 @@
 /** Keeps callers from changing the topics in which the server has its own records. */
 import { type AppendConditions, GoetheError, type ReadTopics } from '@goethe/core'
-import { checkCursorTopics, isOwnTopic, ownTopicPrefix } from '@goethe/core/internal'
+import { checkCursorTopics, isOwnTopic, ownTopicPrefix, retentionsOf } from '@goethe/core/internal'
 import { isStreamRecord } from '@goethe/durable-streams'
 import { type ArgumentsOf, callOperation, operations } from '@goethe/protocol'
 import { boundLog } from '../store/bound-log.js'
@@ -34,7 +34,9 @@ export function guardOwnTopics(log: ServedLog): ServedLog {
     },
     setHold: async (topics, consumer, hold) => log.setHold(noneOwn(topics), consumer, hold),
     async setRetention(topic, retention) {
-      return log.setRetention(retention === null ? topic : notOwn(topic), retention)
+      await log.setRetention(retention === null ? topic : notOwn(topic), retention)
+      // A caller has set it, so it must not stop the commands of the program that serves the log.
+      retentionsOf(log)?.note(topic, null)
     },
     async deleteTopic(topic, options) {
       // A topic whose record is lost or foreign blocks its stream until somebody deletes it.

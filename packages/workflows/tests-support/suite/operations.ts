@@ -84,6 +84,21 @@ export function testOperations(open: OpenLog): void {
     expect(await typesIn('seats')).toEqual(['Held'])
   })
 
+  test('a decision on trimmed events stops its run, which goes on with skipTrimmed', async () => {
+    const { log, deploy, typesIn } = await setUp(open)
+    await log.append('seats', { type: 'Held' })
+    await log.trim('seats', { before: 'end' })
+    const count = { skipTrimmed: false, initial: () => 0, evolve: (sum: number) => sum + 1 }
+    const { flows } = await deploy({
+      book: (run) => run.decide('hold', 'seats', count, () => ({ type: 'Held' })).catch(String),
+    })
+    await expect(flows.run('book', 'r')).rejects.toThrow('skipTrimmed')
+    expect(await typesIn('seats')).toEqual([])
+    count.skipTrimmed = true
+    await flows.retry('r')
+    expect(await flows.result('r')).toEqual([{ type: 'Held' }])
+  })
+
   test('a decision can write to other topics and start a run, and its refusal reaches the function', async () => {
     const { deploy, typesIn } = await setUp(open)
     const count = { initial: () => 0, evolve: (sum: number) => sum + 1 }

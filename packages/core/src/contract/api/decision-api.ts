@@ -64,6 +64,11 @@ export interface FoldOptions<State, Event = LogEvent, Match = EventQuery> {
    */
   snapshot?: Readonly<Snapshot<State>> | undefined
   /**
+   * Says that the remaining events are enough after a trim, as with closed books or a rule over recent events. Otherwise
+   * a call without `match` rejects with GOETHE_EVENT_NOT_FOUND if its topics were trimmed. Default: false.
+   */
+  skipTrimmed?: boolean | undefined
+  /**
    * Maximum number of calls of the callback, and of full reads. Beyond it, the call rejects with
    * GOETHE_CONFLICT. Default: 1,000.
    */

@@ -10,13 +10,14 @@ import type { DecidedWrite, FoldLog, FoldOptions, FoldResult } from '../api/deci
 import type { LogEvent } from '../api/log-event.js'
 import type { Consistency, EventReader, ReadTopics } from '../api/read-api.js'
 import { checkReadable } from '../arguments/awaited-log.js'
-import { checkQuery } from '../arguments/event-query.js'
+import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
 import { pointOfText } from '../arguments/history-point.js'
 import { type CheckedTopics, checkReadTopics, readsTopic } from '../arguments/position.js'
 import { GoetheError } from '../errors.js'
 import { overtakenReadsMax } from '../tuning.js'
 import type { Reader } from '../read/reader.js'
 import type { RemovalFeed } from '../read/range-source.js'
+import { trimmedHistory } from './blind-commands.js'
 import { Sample } from './cache-samples.js'
 import { eachEvent } from './each-event.js'
 import { KeptStates, isErasedAfter } from './kept-states.js'
@@ -26,13 +27,15 @@ import { copyState } from './state-copy.js'
 import { type Start, Tally } from './tally.js'
 import type { Definition } from './trial-fold.js'
 import { keyOfQuery } from './turn-keys.js'
-import { type Version, changeBetween, hasRedactions, versionOf } from './version.js'
+import { type Version, changeBetween, hasRedactions, hasTrims, versionOf } from './version.js'
 import { literally } from '../read/star-topics.js'
 
 export class Basis<State> {
   readonly options: OwnOptions<State>
   readonly topics: ReadTopics
   readonly selector: CheckedTopics
+  /** Undefined if all events match. */
+  readonly query: CheckedQuery | undefined
   readonly definition: Definition<State>
   /** See `keyOfQuery`. */
   readonly key: string
@@ -49,6 +52,11 @@ export class Basis<State> {
   /** The feed's mark before the first read, or before the last version. */
   #mark = 0
   #wantsSample = false
+  /** True if the state must have the first event of each topic. With a query, nothing tells what a trim has removed. */
+  readonly #needsAll: boolean
+  /** What the last version said; see `hasTrims`. */
+  #hasTrims = false
+  #unexplainedConflicts = 0
   #tally!: Tally<State>
   #snapshotHead: Pick<FoldPlace, 'headCount' | 'headId'> | undefined
 
@@ -78,6 +86,8 @@ export class Basis<State> {
     this.#feed = feedOf(this.#firstReader)
     this.selector = this.topics === topic ? { type: 'topic', topic } : checkReadTopics(this.topics)
     this.key = keyOfQuery(this.topics, options.match)
+    this.query = checkQuery(this.options.match)
+    this.#needsAll = this.query === undefined && !this.options.skipTrimmed
   }
 
   /** Throws the error of `evolve`. */
@@ -90,9 +100,27 @@ export class Basis<State> {
     return this.#tally.last
   }
 
-  /** The id of the state's last event, even if an earlier call has read it. */
-  get lastId(): bigint {
-    return this.#tally.place.lastId
+  /** The reason to refuse the state, if it lacks trimmed events. */
+  get trimmedError(): GoetheError | undefined {
+    if (!this.#needsAll) return undefined
+    const { selector } = this
+    const { trimmedTopic } = this.#tally
+    if (trimmedTopic !== undefined) return trimmedHistory([trimmedTopic])
+    // One such conflict may come from an event whose topic was deleted right after it.
+    if (this.#unexplainedConflicts > 1 && this.#expectsEmpty) return trimmedHistory([this.#topic])
+    if (!this.#hasTrims || selector.type === 'prefix') return undefined
+    return trimmedHistory(selector.type === 'list' ? selector.topics : [selector.topic])
+  }
+
+  /** Call it if the log has refused a write although the state was right. Its topic then has only trimmed events. */
+  noteUnexplainedConflict(): void {
+    if (this.#expectsEmpty) this.#unexplainedConflicts++
+  }
+
+  /** No read tells a new topic from one that has lost all its events, so the condition of the write does. */
+  get #expectsEmpty(): boolean {
+    const { ownId } = this.#tally.place
+    return this.#needsAll && ownId === 0n && readsTopic(this.selector, this.#topic)
   }
 
   get position(): string {
@@ -119,7 +147,8 @@ export class Basis<State> {
     const { cache, snapshot, clock } = this.options
     const place = snapshot && placeOf(snapshot.position, this.#query)
     const states = cache === undefined ? undefined : KeptStates.of(this.#log, this.#feed, clock)
-    const key = states?.keyOf(this.#log, this.definition, `${cache}\u0000${this.#query}`) ?? ''
+    const name = `${cache}\u0000${this.#needsAll}\u0000${this.#query}`
+    const key = states?.keyOf(this.#log, this.definition, name) ?? ''
     const erasure = states?.lastErasure
     this.#snapshotHead = place && { headCount: place.headCount, headId: place.headId }
     const sample = states?.samples.compare(key, cache!, this.definition)
@@ -144,7 +173,7 @@ export class Basis<State> {
       key,
       this.selector,
       this.#tally,
-      this.#tally.place.version !== undefined && !isLate && isSafe,
+      this.#tally.place.version !== undefined && !isLate && isSafe && !this.trimmedError,
     )
     // The kept state lacks later events, so its sample must lack them too.
     this.#tally.sample = undefined
@@ -186,8 +215,11 @@ export class Basis<State> {
     if (match === undefined && this.topics === this.#topic && after !== undefined) {
       return { expect: after, schedule, unschedule, signal }
     }
+    const isEmpty = this.#expectsEmpty
+    if (isEmpty && this.topics === this.#topic)
+      return { expect: 'empty', schedule, unschedule, signal }
     // `unless` sees only events that exist. It would let a deleted topic begin again with its old state.
-    const expect = ownId === 0n ? undefined : 'exists'
+    const expect = isEmpty ? 'empty' : ownId === 0n ? undefined : 'exists'
     return { expect, unless: { match, in: this.options.in, after }, schedule, unschedule, signal }
   }
 
@@ -259,10 +291,19 @@ export class Basis<State> {
   async #confirmByFeed(): Promise<boolean> {
     const feed = this.#feed
     if (feed === undefined || this.isCurrent) return false
+    const mark = this.#mark
     await eachEvent(this.#readOn('linearizable'), this.#tally)
     if (!feed.isSettled) await feed.settle()
+    if (this.#mayHaveEmptiedTopic) await this.#version()
     this.isCurrent = true
-    return !feed.hasSince(this.#mark, this.selector)
+    return !feed.hasSince(mark, this.selector)
+  }
+
+  /** True if only a version can tell whether the state lacks trimmed events. */
+  get #mayHaveEmptiedTopic(): boolean {
+    const { selector } = this
+    if (!this.#needsAll || selector.type === 'prefix') return false
+    return selector.type === 'list' || this.#tally.place.count === 0
   }
 
   /**
@@ -301,7 +342,7 @@ export class Basis<State> {
     const feed = this.#feed
     // The append or `confirm` notices a deletion of the own topic. For a query, the log looks for a gap itself.
     if (isShort && this.topics === this.#topic && (feedOf(reader) || reader.mayBeTorn === false))
-      return this.#tally.isConsecutive || checkQuery(this.options.match) !== undefined
+      return this.#tally.isConsecutive || this.query !== undefined
     return feed?.isSettled === true && !feed.hasSince(this.#mark, this.selector)
   }
 
@@ -333,13 +374,16 @@ export class Basis<State> {
     return headId
   }
 
-  #version(before?: Version): Promise<Version | undefined> {
+  async #version(before?: Version): Promise<Version | undefined> {
     this.#mark = this.#feed?.mark() ?? 0
-    return versionOf(this.#log, this.topics, before, this.options.signal)
+    const version = await versionOf(this.#log, this.topics, before, this.options.signal)
+    this.#hasTrims = version !== undefined && hasTrims(version)
+    return version
   }
 
   #begin(start?: Start<State>, sample?: Sample<State>): Tally<State> {
     this.#tally = new Tally(this.#topic, this.selector, this.definition, start)
+    if (this.#needsAll) this.#tally.watchStarts()
     if (this.#wantsSample) this.#tally.sample = sample ?? new Sample(this.definition)
     return this.#tally
   }

@@ -157,6 +157,7 @@ describe.each([
   const named = (data: string) => ({ ...booked, data })
   const options = {
     ...query,
+    skipTrimmed: true,
     initial: () => '',
     evolve: (seen: string, { topic, data }: LogEvent) =>
       topic === 'courses' && typeof data === 'string' ? seen + data : seen,
@@ -216,7 +217,7 @@ describe.each([
 
   test('has no part of another topic that is deleted', async () => {
     const deleting = interrupted(1, () => log.deleteTopic('courses'))
-    const decided = await decide(deleting, 'other', { in: 'courses', ...options }, () => booked)
+    const decided = await decide(deleting, 'other', { in: 'courses', ...options }, () => 'x')
     expect(decided.state).toBe('')
   })
 
@@ -409,6 +410,7 @@ describe('errors', () => {
     [{ in: null }, 'Topics must be'],
     [{ attemptsMax: 0 }, "'attemptsMax' must be a whole number"],
     [{ timeoutMs: '1s' }, "'timeoutMs' must be a whole number"],
+    [{ skipTrimmed: 1 }, "'skipTrimmed' must be"],
     [{ signal: true }, "'signal' must be an AbortSignal"],
     [{ clock: {} }, "'clock.setTimer' must be a function"],
     [{ tags: ['a'] }, "Unknown option 'tags'"],
@@ -551,7 +553,7 @@ test('a decision checks a torn read up to the first event of its last topic', as
 })
 
 test.each([
-  ['another topic', 'other', 1, [booked]],
+  ['another topic', 'other', 1, ['x']],
   ['the confirmation', 'courses', 2, []],
 ])(
   'a decision drops an embedded read of %s that a deletion cuts short',
@@ -581,7 +583,8 @@ test.each([
   await log.append('courses', '-')
   const evolve = (seen: string, event: LogEvent): string => seen + event.text()
   const states: string[] = []
-  await decide(log, 'courses', { in: '*', initial: () => '', evolve }, async (state) => {
+  const options = { in: '*', skipTrimmed: true, initial: () => '', evolve }
+  await decide(log, 'courses', options, async (state) => {
     if (states.push(state) > 1) return booked
     await log.append('rooms', 'b')
     await remove()
@@ -598,7 +601,8 @@ test('a decision drops an embedded read of its whole topic that has a gap', asyn
   await log.trim('courses', { before: 3 })
   reader.toArray = async () => [first!, last!]
   vi.spyOn(log, 'read').mockReturnValueOnce(reader as never)
-  expect((await decide(log, 'courses', { ...seats, match: undefined }, () => booked)).state).toBe(1)
+  const all = { ...seats, match: undefined, skipTrimmed: true }
+  expect((await decide(log, 'courses', all, () => booked)).state).toBe(1)
 })
 
 test('a decision to append nothing sees the event that replaces a trimmed one', async () => {

@@ -21,14 +21,15 @@ import type {
   NewEventOf,
   StoredEventOf,
 } from '../api/typed-log.js'
+import { readsTopic } from '../arguments/position.js'
 import { systemClock } from '../clock.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
 import { isPromise } from '../support/kinds.js'
 import { Basis } from './basis.js'
+import { checkRetentions, checkUnreadEvents } from './blind-commands.js'
 import { type Outcome, outcomeInTime } from './callback-outcome.js'
 import { appendDecided, appendOnce, firstReceipt, isKeyConflict } from './decided-append.js'
 import { type DecisionLimits, checkDecide, writeOf } from './decision-arguments.js'
-import { warnOfRetention, warnOfUnreadTopic } from './decision-warnings.js'
 import type { OwnOptions } from './own-options.js'
 import { keyOfContendedItem } from './turn-keys.js'
 import { DecisionQueues } from './decision-queues.js'
@@ -62,6 +63,9 @@ export function decide<Log extends DecisionLog, State, const Match extends AnyQu
  *
  * Decisions on the same query of one log wait for each other within a process. If the callback returns no
  * events or throws, a linearizable read first confirms that its state was up to date.
+ *
+ * Unless you pass `skipTrimmed`, it rejects if the state would lack trimmed events, or if this program has set a retention
+ * on its topics. It also rejects if an event fits `match`, but `in` leaves out `topic`.
  *
  * Rejects with the error of the callback, with GOETHE_CONFLICT after `attemptsMax` attempts, with
  * GOETHE_LIMIT after `timeoutMs`, and as `read` and `append` do. It never repeats an append whose outcome
@@ -148,7 +152,7 @@ class Command<State> {
   async run(): Promise<DecideResult<State>> {
     const basis = this.#basis
     const hasKey = this.#options.idempotencyKey !== undefined
-    warnOfRetention(this.#log, this.#topic, basis)
+    if (!this.#options.skipTrimmed) checkRetentions(this.#log, this.#topic, basis.selector)
     const acquiring = this.#locks.take(this.#queryLockKey, this.#options.signal)
     if (acquiring !== undefined) await acquiring
     try {
@@ -163,6 +167,8 @@ class Command<State> {
         const write = 'value' in outcome ? writeOf(outcome.value) : undefined
         if (write !== undefined) {
           const { events } = write
+          if (basis.query !== undefined && !readsTopic(basis.selector, this.#topic))
+            checkUnreadEvents(this.#log, this.#topic, basis.query, events)
           try {
             if (hasKey || write.others !== undefined) return await this.#store(write, attempts)
             const receipt = await this.#log.append(this.#topic, events, basis.appendOptions(write))
@@ -176,6 +182,9 @@ class Command<State> {
           await this.#prepareRetry()
         } else if (basis.isCurrent || !(await basis.confirm())) {
           // There is nothing to append, and the state was up to date: `confirm` returns true only if it was not.
+          // Only the confirmation may have shown that a topic has lost all its events.
+          const { trimmedError } = basis
+          if (trimmedError !== undefined) throw trimmedError
           if ('value' in outcome) return this.#result([], undefined, attempts)
           this.#failedInCallback = true
           throw outcome.error
@@ -209,7 +218,6 @@ class Command<State> {
     receipt: Receipt | undefined,
     attempts: number,
   ): DecideResult<State> {
-    warnOfUnreadTopic(this.#log, this.#topic, this.#basis, events)
     const result: DecideResult<State> = { state: this.#basis.state, events, receipt, attempts }
     if (this.#options.idempotencyKey !== undefined) result.repeated = receipt?.repeated === true
     if (this.#resumes) result.position = this.#basis.position
@@ -222,6 +230,9 @@ class Command<State> {
   #runCallback(): Outcome<Decision> | Promise<Outcome<Decision>> {
     const { signal, clock } = this.#options
     if (signal?.aborted) throw abortedError(signal)
+    const { trimmedError } = this.#basis
+    // Like an error of the callback, it counts only if the state is up to date.
+    if (trimmedError !== undefined) return { error: trimmedError }
     const { state } = this.#basis
     let value: ReturnType<Callback<State>>
     try {
@@ -239,7 +250,7 @@ class Command<State> {
     const { match, signal } = this.#options
     // Try a local read first, because a slow retry is likely to conflict again. If it finds nothing new, a follower may
     // be lagging, so ask the leader.
-    if (!(await basis.catchUp())) await basis.confirm()
+    if (!(await basis.catchUp()) && !(await basis.confirm())) basis.noteUnexplainedConflict()
     // Different queries can share an item, such as one course in many bookings. Their retries run one at a time.
     const key = basis.last && keyOfContendedItem(basis.topics, match, basis.last)
     if (key === undefined || key === this.#itemLockKey) return

@@ -14,7 +14,7 @@ import { checkFold } from './decision-arguments.js'
  * read.
  *
  * Rejects with the error of `evolve`, with GOETHE_CONFLICT if events are removed during each of `attemptsMax`
- * reads, and as `read` does.
+ * reads, with GOETHE_EVENT_NOT_FOUND if the state would lack trimmed events, and as `read` does.
  */
 export function fold<Log extends FoldLog, State, const Match extends AnyQuery = undefined>(
   log: Log,
@@ -32,6 +32,8 @@ export async function fold<State>(
 ): Promise<FoldResult<State>> {
   const basis = new Basis(log, topic, options, checkFold(topic, options).attemptsMax)
   await basis.resume('linearizable')
+  const { trimmedError } = basis
+  if (trimmedError !== undefined) throw trimmedError
   const { state, position, snapshotDropped } = basis
   return snapshotDropped === undefined ? { state, position } : { state, position, snapshotDropped }
 }

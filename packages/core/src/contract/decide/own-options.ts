@@ -4,17 +4,18 @@ import type { EventQuery, EventQueryItem, ReadTopics } from '../api/read-api.js'
 
 export type OwnOptions<State> = Pick<
   DecideOptions<State>,
-  'match' | 'in' | 'cache' | 'snapshot' | 'idempotencyKey' | 'signal' | 'clock'
+  'match' | 'in' | 'cache' | 'snapshot' | 'skipTrimmed' | 'idempotencyKey' | 'signal' | 'clock'
 >
 
 /** Copies options that have passed their checks. The functions stay with their object, because they may use `this`. */
 export function ownOptions<State>(options: OwnOptions<State>): OwnOptions<State> {
-  const { match, in: topics, cache, snapshot, idempotencyKey, signal, clock } = options
+  const { match, in: topics, cache, snapshot, skipTrimmed, idempotencyKey, signal, clock } = options
   return {
     match: match && copyOfQuery(match),
     in: topics && copyOfTopics(topics),
     cache,
     snapshot,
+    skipTrimmed,
     idempotencyKey,
     signal,
     clock,

@@ -16,6 +16,12 @@ it('a decision ends on a topic that gains and loses an event before each read', 
     }
     return reader as never
   })
-  const count = { in: 'prices', initial: () => 0, evolve: (sum: number) => sum + 1, attemptsMax: 5 }
+  const count = {
+    in: 'prices',
+    skipTrimmed: true,
+    initial: () => 0,
+    evolve: (sum: number) => sum + 1,
+    attemptsMax: 5,
+  }
   expect((await decide(log, 'orders', count, () => [])).state).toBe(10)
 })

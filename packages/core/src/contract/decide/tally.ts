@@ -24,12 +24,15 @@ export class Tally<State> {
   sample: Sample<State> | undefined
   /** True while the added events are of one topic, without a gap. */
   isConsecutive = true
+  /** After `watchStarts`: a topic whose first added event is not the first that it has had. */
+  trimmedTopic: string | undefined
   readonly #topic: string
   readonly #selector: CheckedTopics
   readonly #options: FoldOptions<State>
   #state: State
   #failure: { error: unknown } | undefined
   #headTopics: Set<string> | undefined
+  #begunTopics: Set<string> | undefined
 
   constructor(
     topic: string,
@@ -50,6 +53,11 @@ export class Tally<State> {
     return this.#state
   }
 
+  /** Call it if all events of the topics will be added. A state that has events already does not know their topics. */
+  watchStarts(): void {
+    if (this.place.count === 0) this.#begunTopics = new Set()
+  }
+
   add(event: LogEvent): void {
     const { place, last } = this
     const { id, topic } = event
@@ -58,6 +66,7 @@ export class Tally<State> {
       place.headCount = place.count
       place.headId = id
     }
+    if (topic !== last?.topic) this.#noteStart(event)
     if (last !== undefined && (topic !== last.topic || event.sequence !== last.sequence + 1))
       this.isConsecutive = false
     place.lastId = place.throughId = id
@@ -72,6 +81,14 @@ export class Tally<State> {
     } catch (error) {
       this.#failure = { error }
     }
+  }
+
+  #noteStart(event: LogEvent): void {
+    if (this.#begunTopics?.has(event.topic) !== false) return
+    this.#begunTopics.add(event.topic)
+    // The state leaves out the dead letters of its own events, so it loses nothing if those are trimmed.
+    const hasOnlyCopies = this.#selector.type !== 'topic' && this.#isCopy(event)
+    if (event.sequence > 1 && !hasOnlyCopies) this.trimmedTopic ??= event.topic
   }
 
   #mayBeFirstOf(topic: string): boolean {

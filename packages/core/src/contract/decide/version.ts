@@ -3,6 +3,7 @@ import { type AbortSignalLike, unlessAborted } from '../api/abort-signal.js'
 import type { FoldLog } from '../api/decision-api.js'
 import type { ReadTopics } from '../api/read-api.js'
 import { abortedError } from '../errors.js'
+import { trimmedMark } from '../history/trimmed-mark.js'
 
 export interface Version {
   readonly point: string
@@ -47,4 +48,9 @@ export function hasRedactions({ removals }: Version): boolean {
 
 export function redactionsOf({ removals }: Version): string {
   return removals.split('.')[0]!
+}
+
+/** True if the query names its topics, and a trim has removed events of one. A log of release 0.13 does not tell. */
+export function hasTrims({ removals }: Version): boolean {
+  return removals.endsWith(trimmedMark)
 }

@@ -1,10 +1,13 @@
-/** The topics of which a log knows, without a call, that they have a retention. `decide` warns if it reads one. */
+/**
+ * The topics on which this program has set a retention, so that `decide` can refuse to read them. Other retentions do not
+ * count, because an operator's change must not stop a command whose events it may never reach.
+ */
 import type { Retention } from '../api/topic-api.js'
 
 // A property reaches through the proxies of wrappers, and is the same for two copies of this package.
 const retentionsOfLog = Symbol.for('@goethe/core/known-retentions')
 
-/** If each entity has a topic with a retention, some of them are enough for a warning. */
+/** If each entity has a topic with a retention, some of them are enough to show the mistake. */
 const topicsMax = 1000
 
 export class KnownRetentions {
@@ -20,14 +23,13 @@ export class KnownRetentions {
   }
 }
 
-type Topics = Pick<KnownRetentions, 'has'>
-
-/** Lets `retentionsOf` find these topics, and returns them. */
-export function shareRetentions<Known extends Topics>(log: object, topics: Known): Known {
-  Object.defineProperty(log, retentionsOfLog, { value: topics })
-  return topics
+/** Returns a new list, which `retentionsOf` finds. */
+export function shareRetentions(log: object): KnownRetentions {
+  const retentions = new KnownRetentions()
+  Object.defineProperty(log, retentionsOfLog, { value: retentions })
+  return retentions
 }
 
-export function retentionsOf(log: object): Topics | undefined {
-  return (log as { [retentionsOfLog]?: Topics })[retentionsOfLog]
+export function retentionsOf(log: object): KnownRetentions | undefined {
+  return (log as { [retentionsOfLog]?: KnownRetentions })[retentionsOfLog]
 }

@@ -25,8 +25,6 @@ export type WarningCode =
   | 'GOETHE_STARTS_LATER'
   | 'GOETHE_FUTURE_POSITION'
   // Commands
-  | 'GOETHE_UNREAD_TOPIC'
-  | 'GOETHE_COMMAND_ON_RETENTION'
   | 'GOETHE_SHARED_CACHE'
   // Schemas
   | 'GOETHE_INEXACT_DATA'

@@ -5,10 +5,12 @@
 import { type CheckedTopics, readsTopic } from '../../contract/arguments/position.js'
 import { contentHash } from '../../contract/format/content-hash.js'
 import { decodeTopicRecord } from '../../contract/format/topic-record.js'
+import { trimmedMark } from '../../contract/history/trimmed-mark.js'
 import { isBytes } from '../../contract/support/kinds.js'
 import { removalSelectorsMax, removalTopicsMax } from '../tuning.js'
 import type { RemovalFeed } from '../../contract/read/range-source.js'
 import { ErasedTopics } from '../state/erased-topics.js'
+import type { TopicStates } from '../state/topic-state.js'
 import type { WrittenOperation } from '../store/database.js'
 import { type PendingErasure, nameStartOfSpan } from '../store/erasure-records.js'
 import { within } from '../store/keyspace.js'
@@ -61,14 +63,15 @@ export class Removals implements RemovalFeed {
     if (this.#store.isDeleting) await this.#store.written()
   }
 
-  /** Returns `redactions.name`; see `Version`. It covers each removal that a read has met before the call. */
-  async versionOf(topics: CheckedTopics): Promise<string> {
+  /** Returns `redactions.name`; see `Version` and `trimmedMark`. It covers each removal that a read has met before the call. */
+  async versionOf(topics: CheckedTopics, states: TopicStates): Promise<string> {
     this.mark()
     await this.settle()
     const version = this.#version(topics)
     const name = (version.name ??= randomLogId().slice(-17))
     try {
-      return `${await (version.redactions ??= this.#hashRedactions(topics))}.${name}`
+      const redactions = await (version.redactions ??= this.#hashRedactions(topics))
+      return `${redactions}.${name}${(await hasTrims(topics, states)) ? trimmedMark : ''}`
     } catch (error) {
       version.redactions = undefined
       throw error
@@ -137,6 +140,14 @@ export class Removals implements RemovalFeed {
     }
     return `${count}-${hash.toString(16)}`
   }
+}
+
+async function hasTrims(topics: CheckedTopics, states: TopicStates): Promise<boolean> {
+  if (topics.type === 'prefix') return false
+  for (const topic of topics.type === 'topic' ? [topics.topic] : topics.topics) {
+    if ((states.peek(topic) ?? (await states.load(topic))).trimmed.sequence > 0) return true
+  }
+  return false
 }
 
 function nameStartsOf(topics: CheckedTopics): string[] {

@@ -3,7 +3,6 @@ import { MemoryLevel } from 'memory-level'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { EventLog } from '../../level/event-log.js'
 import type { LogEvent } from '../api/log-event.js'
-import { decide } from './decide.js'
 import { fold } from './fold.js'
 
 let log: EventLog
@@ -18,27 +17,6 @@ beforeEach(async () => {
 
 const only = (code: string) => [expect.stringContaining(code)]
 const initial = () => 0
-
-test('a command without a query may count another topic, unless it waits for its own type', async () => {
-  const book = (evolve: (sum: number, event: LogEvent) => number) =>
-    decide(log, 'bookings', { in: 'courses', initial, evolve }, () => ({ type: 'Booked' }))
-  await book((sum) => sum + 1)
-  expect(warnings).toEqual([])
-  await book((sum, { type }) => sum + Number(type === 'Booked'))
-  expect(warnings).toEqual(only('GOETHE_UNREAD_TOPIC'))
-})
-
-test('one command warns once for all its topics, and its state stays as it was', async () => {
-  const options = {
-    in: 'courses',
-    match: { types: ['Booked'] },
-    initial: () => new Set<string>(),
-    evolve: (seen: Set<string>, { topic }: LogEvent) => seen.add(topic),
-  }
-  for (const topic of ['a', 'b'])
-    expect((await decide(log, topic, options, () => ({ type: 'Booked' }))).state.size).toBe(0)
-  expect(warnings).toEqual(only('GOETHE_UNREAD_TOPIC'))
-})
 
 test('a captured value shows also if only late events concern it', async () => {
   await log.append('visits', [...Array<string>(500).fill('other'), 'home', 'home', 'shop'])

@@ -1,0 +1,73 @@
+/** Refuses commands whose state lacks events that their rule needs. These checks make no call of the log. */
+import type { DecidedWrite, DecisionLog } from '../api/decision-api.js'
+import { type SchemaHooks, checkedNewEventKey } from '../api/wrapper-keys.js'
+import { checkEvents } from '../append/new-event.js'
+import { type CheckedQuery, isMatch } from '../arguments/event-query.js'
+import { type CheckedTopics, readsTopic } from '../arguments/position.js'
+import { ArgumentError, GoetheError } from '../errors.js'
+import { retentionsOf } from '../removal/known-retentions.js'
+
+/** An object that stands in for a log during one decision has that log under this key. */
+export const underlyingLog: unique symbol = Symbol.for('@goethe/core/underlying-log')
+
+interface CheckedLog extends DecisionLog, Partial<SchemaHooks> {
+  [underlyingLog]?: CheckedLog
+}
+
+const refusals = new WeakSet<object>()
+
+/** True for the errors of this file. The program must change, so they are no outcome of its command. */
+export function isBlindCommand(error: unknown): error is Error {
+  return refusals.has(error as object)
+}
+
+/** The error for a state that lacks the first events of one of these topics. */
+export function trimmedHistory(topics: readonly string[]): GoetheError {
+  const [topic] = topics
+  const message =
+    `A trim or a retention has removed events of topic '${topics.join("' or '")}', so the state would lack them. ` +
+    "If the remaining events are enough, as after closing the books, pass 'skipTrimmed: true'"
+  const details = topics.length === 1 ? { topic: topic! } : {}
+  return refusal(new GoetheError('GOETHE_EVENT_NOT_FOUND', message, { details }))
+}
+
+/** Throws ArgumentError if this program has set a retention on a topic that the command reads. */
+export function checkRetentions(log: CheckedLog, ownTopic: string, read: CheckedTopics): void {
+  const retentions = retentionsOf(log[underlyingLog] ?? log)
+  // A prefix may also cover topics that the rule does not need, such as a queue.
+  const topics =
+    read.type === 'list' ? read.topics : [read.type === 'topic' ? read.topic : ownTopic]
+  const topic = topics.find((name) => retentions?.has(name) && readsTopic(read, name))
+  if (topic === undefined) return
+  throw refusal(
+    new ArgumentError(
+      `This command reads topic '${topic}', whose retention would make its rule forget old events. Remove the ` +
+        "retention, or pass 'skipTrimmed: true' if the rule needs only recent events",
+    ),
+  )
+}
+
+/** Throws ArgumentError if one of the events fits the query of a command that does not read its own topic. */
+export function checkUnreadEvents(
+  log: CheckedLog,
+  ownTopic: string,
+  query: CheckedQuery,
+  events: DecidedWrite['events'],
+): void {
+  if (events.length === 0) return
+  const source = log[underlyingLog] ?? log
+  // A schema may add tags.
+  const { attributes } = checkEvents(events.map((one) => source[checkedNewEventKey]?.(one) ?? one))
+  if (!attributes?.some((own) => isMatch(query, own))) return
+  throw refusal(
+    new ArgumentError(
+      `An event of this command fits its 'match', but 'in' leaves out its topic '${ownTopic}', so later commands ` +
+        "would ignore the event. Add the topic to 'in', or name only the 'types' that count in 'match'",
+    ),
+  )
+}
+
+function refusal<Thrown extends Error>(error: Thrown): Thrown {
+  refusals.add(error)
+  return error
+}
