@@ -1,7 +1,7 @@
 import type { LogEvent } from '../src/contract/api/log-event.js'
 import { decide } from '../src/contract/decide/decide.js'
 import { fold } from '../src/contract/decide/fold.js'
-import { assertEqual } from './assert.js'
+import { assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 
 const match = { tags: ['account:7'] }
@@ -111,6 +111,46 @@ export function foldTests({ group, test }: Suite): void {
       const again = await decide(log, 'ledger', options, () => Promise.reject(new Error('Called')))
       assertEqual([first.repeated, again.repeated, again.attempts], [false, true, 0])
       assertEqual(again.receipt?.firstId, first.receipt!.firstId)
+    })
+
+    test('a key rejects a command with another query, however the first is written', async ({
+      log,
+    }) => {
+      const keyed = { idempotencyKey: 'request-1', ...statement().options }
+      const run = (topic: string, query: object) =>
+        decide(log, topic, { ...keyed, ...query }, () => 'x')
+      const items = [{ types: ['A', 'B'] }, { tags: ['a', 'b'] }]
+      const turned = [{ tags: ['b', 'a'] }, { types: ['B', 'A'] }]
+      const all = { match: undefined }
+      for (const [topic, first, same, others] of [
+        ['a', { match: items }, { match: turned }, [{}, all, { match: items, in: '*' }]],
+        ['b', all, { match: {}, in: ['b'] }, [{}, { in: ['b', 'c'], ...all }]],
+      ] as const) {
+        await run(topic, first)
+        for (const other of others) await assertRejects('GOETHE_CONFLICT', run(topic, other))
+        assertEqual((await run(topic, same)).repeated, true)
+        assertEqual((await log.describe(topic)).count, 1)
+      }
+      await log.append('c', 'x', { idempotencyKey: 'request-1' })
+      await assertRejects('GOETHE_CONFLICT', run('c', {}))
+    })
+
+    test('a fingerprint identifies a command in place of its query', async ({ log }) => {
+      const keyed = { idempotencyKey: 'request-1', ...statement().options }
+      const write = { events: ['x'], others: [{ topic: 'fees', events: ['fee'] }] }
+      const run = (topic: string, fingerprint: string, tag: string) =>
+        decide(log, topic, { ...keyed, fingerprint, match: { tags: [tag] } }, () => write)
+      await run('ledger', 'debit', 'a')
+      assertEqual((await run('ledger', 'debit', 'b')).repeated, true)
+      await assertRejects('GOETHE_CONFLICT', run('ledger', 'credit', 'a'))
+      assertEqual((await run('fees', 'credit', 'a')).repeated, false)
+    })
+
+    test('a repeated command gets its receipt after a redaction', async ({ log }) => {
+      const options = { idempotencyKey: 'request-1', ...statement().options }
+      await decide(log, 'ledger', options, () => [entry('a'), entry('b')])
+      await log.redact('ledger', { match, reason: 'asked', keepTags: [] })
+      assertEqual((await decide(log, 'ledger', options, () => 'x')).receipt?.count, 2)
     })
 
     test('the key of a decision belongs only to its own topic', async ({ log }) => {

@@ -87,27 +87,39 @@ async function runCommand(
   // Plain appends use the first key too.
   const hasKey = canFold && !world.without.includes('keys') && random.chance(0.3)
   const key = hasKey && { idempotencyKey: random.pick(['k', 'm', `n${history.lastId}`]) }
-  const {
-    state: decided,
-    receipt,
-    repeated,
-  } = await world.end(
+  // The history tells appends apart by their fingerprints, and knows no queries.
+  const fingerprint = hasKey && isStrict && { fingerprint: 'command' }
+  const result = await world.end(
     span,
-    core.decide(log, topic, { ...key, ...options }, async (places) => {
-      const events = eventsAt(places)
-      await world.pause()
-      if (isDisturbed && events.length > 0) {
-        isDisturbed = false
-        await disturb(world, removals, random.pick([events.at(-1)!, random.pick(events)]))
-      }
-      if (!appends) return []
-      if (!canFold || random.chance(hasKey ? 0.5 : 0.8)) return [ownContent()]
-      return {
-        events: [ownContent()],
-        others: [{ topic: choose.topic(), events: [choose.content()] }],
-      }
-    }),
+    core
+      .decide(log, topic, { ...key, ...fingerprint, ...options }, async (places) => {
+        const events = eventsAt(places)
+        await world.pause()
+        if (isDisturbed && events.length > 0) {
+          isDisturbed = false
+          await disturb(world, removals, random.pick([events.at(-1)!, random.pick(events)]))
+        }
+        if (!appends) return []
+        if (!canFold || random.chance(hasKey ? 0.5 : 0.8)) return [ownContent()]
+        return {
+          events: [ownContent()],
+          others: [{ topic: choose.topic(), events: [choose.content()] }],
+        }
+      })
+      .catch((error: core.GoetheError) => {
+        if (error.details?.idempotencyKey === undefined) throw error
+        return undefined
+      }),
   )
+  if (result === undefined) {
+    round.judges.push(() => {
+      const uses = key ? usesOfKey(history, topic, key.idempotencyKey) : []
+      const isOfAppend = uses.some(({ entry }) => !entry.fingerprint?.startsWith('goethe:decide'))
+      check('Retries are safe', isOfAppend || round.hasFault, span, key, 'was refused')
+    })
+    return
+  }
+  const { state: decided, receipt, repeated } = result
   round.judges.push(() => {
     if (key && !round.hasFault)
       judgeKey(history, { topic, ...key }, repeated ? receipt : undefined, span)

@@ -97,7 +97,7 @@ export const mutants: Mutant[] = [
     name: 'a decision gives its key to its other topics',
     promise,
     file: 'packages/core/src/contract/append/part-keys.ts',
-    before: 'fingerprint === decisionFingerprint && part !== parts[0]',
+    before: 'isDecision && part !== parts[0]',
     after: 'false',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
     title: 'belongs only to its own topic',

@@ -58,15 +58,9 @@ export function resultOf(
         : rangesOfProducers(parts, outcome.producers)
   if (ranges instanceof GoetheError) return ranges
   const repeated = !('stored' in outcome)
-  return ranges.map(([firstId, firstSequence, count], index) => {
-    return new AppendReceipt(
-      parts[index]!.topic,
-      BigInt(firstId),
-      firstSequence,
-      count,
-      durability,
-      repeated,
-    )
+  return parts.map(({ topic }, index) => {
+    const [firstId, firstSequence, count] = ranges[index]!
+    return new AppendReceipt(topic, BigInt(firstId), firstSequence, count, durability, repeated)
   })
 }
 
@@ -89,7 +83,10 @@ function rangesOfIdempotencyKeys(
 ): StoredRange[] | GoetheError {
   const isLookUp = isKeyLookUp(parts)
   const ranges: StoredRange[] = []
-  for (const [index, use] of uses.entries()) {
+  // See `withPlainDigest`.
+  if (uses.length > parts.length && uses[0]?.[3] === false && uses.at(-1)?.[3] === false)
+    return keyConflict(parts[0]!.topic, parts[0]!.idempotency!.idempotencyKey)
+  for (const [index, use] of uses.slice(0, parts.length).entries()) {
     if (use === null) {
       ranges.push(emptyRange)
       continue

@@ -21,13 +21,15 @@ export interface WriteRequest {
 export function writeRequestOf(appends: readonly CheckedAppend[], nowMs?: number): WriteRequest {
   const payloads = new Payloads()
   const rows: object[] = []
-  for (const { parts } of appends) {
+  const counts: number[] = []
+  for (const { parts: given } of appends) {
+    const parts = withPlainDigest(given)
+    counts.push(parts.length)
     // A call with an idempotency key and without events only looks the key up, whatever its conditions say.
     const isLookUp = isKeyLookUp(parts)
     const runs = parts[0]!.producer && new ProducerRuns()
     for (const part of parts) rows.push(rowOfPart(part, payloads, isLookUp, runs, nowMs))
   }
-  const counts = appends.map(({ parts }) => parts.length)
   return {
     request: { parts: rows, counts, aheadMsMax: futureTimeMsMax },
     payloads: payloads.joined(),
@@ -36,6 +38,13 @@ export function writeRequestOf(appends: readonly CheckedAppend[], nowMs?: number
 
 export function isKeyLookUp(parts: readonly AppendPart[]): boolean {
   return parts[0]!.idempotency !== undefined && parts.every(({ payloads }) => payloads.length === 0)
+}
+
+/** The SQL compares one digest for each part, so the look-up of a decision gets a last part for its second digest. */
+function withPlainDigest(parts: readonly AppendPart[]): readonly AppendPart[] {
+  const { key } = parts[0]!
+  if (key?.plainDigest === undefined || !isKeyLookUp(parts)) return parts
+  return [...parts, { ...parts[0]!, key: { ...key, digest: key.plainDigest } }]
 }
 
 /** The type `part` of append.sql. */

@@ -95,6 +95,11 @@ export interface DecideOptions<State, Event = LogEvent, Match = EventQuery> exte
    * `repeated: true`. The log stores the key only if the decision appends events. Default: none.
    */
   idempotencyKey?: string | undefined
+  /**
+   * Identifies the command, in 1 to 255 bytes. The same key with another fingerprint rejects with GOETHE_CONFLICT.
+   * Default: a hash of `match` and `in`.
+   */
+  fingerprint?: string | undefined
 }
 
 /** What the callback of `decide` returns: the events to append. An empty array appends nothing. */

@@ -5,7 +5,7 @@
  * Commands with the same query also take a lock within the process (`DecisionQueues`). The lock only avoids conflicts.
  * Correctness depends on the condition alone.
  */
-import type { Receipt } from '../api/append-api.js'
+import type { AppendOptions, Receipt } from '../api/append-api.js'
 import type {
   DecideOptions,
   DecidedWrite,
@@ -28,7 +28,13 @@ import { isPromise } from '../support/kinds.js'
 import { Basis } from './basis.js'
 import { checkRetentions, checkUnreadEvents } from './blind-commands.js'
 import { type Outcome, outcomeInTime } from './callback-outcome.js'
-import { appendDecided, appendOnce, firstReceipt, isKeyConflict } from './decided-append.js'
+import {
+  appendDecided,
+  appendOnce,
+  fingerprintOfDecision,
+  firstReceipt,
+  isKeyConflict,
+} from './decided-append.js'
 import { type DecisionLimits, checkDecide, writeOf } from './decision-arguments.js'
 import type { OwnOptions } from './own-options.js'
 import { keyOfContendedItem } from './turn-keys.js'
@@ -160,7 +166,7 @@ class Command<State> {
       for (let attempts = 1; ; attempts++) {
         // Look up the idempotency key after each read, so the callback never gets a state with the command's own
         // events.
-        const first = hasKey ? await firstReceipt(this.#log, this.#topic, this.#options) : undefined
+        const first = hasKey ? await firstReceipt(this.#log, this.#topic, this.#keyed()) : undefined
         if (first !== undefined) return this.#result([], first, attempts - 1)
         const returned = this.#runCallback()
         const outcome = isPromise(returned) ? await returned : returned
@@ -201,16 +207,21 @@ class Command<State> {
 
   /** Appends a decision that has an idempotency key, or events for other topics. */
   async #store(write: DecidedWrite, attempts: number): Promise<DecideResult<State>> {
-    const options = this.#basis.appendOptions(write)
-    const { idempotencyKey } = this.#options
-    const [receipt, ...otherReceipts] = await (idempotencyKey === undefined
-      ? appendDecided(this.#log, this.#topic, write, options)
-      : appendOnce(this.#log, this.#topic, write, { idempotencyKey, ...options }))
+    const [receipt, ...otherReceipts] = await (this.#options.idempotencyKey === undefined
+      ? appendDecided(this.#log, this.#topic, write, this.#basis.appendOptions(write))
+      : appendOnce(this.#log, this.#topic, write, this.#keyed(write)))
     const result = this.#result(write.events, receipt, attempts)
     // An earlier call has used the key, and may have stored different events.
     if (result.repeated === true) result.events = []
     else if (write.others !== undefined) result.otherReceipts = otherReceipts
     return result
+  }
+
+  /** The options of a write with the command's idempotency key. */
+  #keyed(write: DecidedWrite = { events: [] }): AppendOptions {
+    const { idempotencyKey } = this.#options
+    const fingerprint = fingerprintOfDecision(this.#options.fingerprint)
+    return { idempotencyKey, fingerprint, ...this.#basis.appendOptions(write) }
   }
 
   #result(

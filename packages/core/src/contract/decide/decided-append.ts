@@ -1,9 +1,11 @@
 /** Stores a decision that has an idempotency key, or events for several topics. */
 import type { AppendOptions, Receipt } from '../api/append-api.js'
 import type { DecidedWrite, DecisionLog } from '../api/decision-api.js'
-import { type GoetheError, isGoetheError } from '../errors.js'
+import { GoetheError, isGoetheError } from '../errors.js'
+import { contentHash } from '../format/content-hash.js'
 import { decisionFingerprint } from '../format/key-tags.js'
 import { decisionResendsMax } from '../limits.js'
+import { bytesOfText } from '../text/utf8.js'
 
 const unknownOutcomes = new Set([
   'GOETHE_OUTCOME_UNKNOWN',
@@ -38,11 +40,9 @@ export async function appendOnce(
   let unknown: GoetheError | undefined
   for (let resends = 0; ; resends++) {
     try {
-      return await appendDecided(log, topic, write, {
-        fingerprint: decisionFingerprint,
-        ...options,
-      })
+      return await appendDecided(log, topic, write, options)
     } catch (error) {
+      // The look-up accepts more digests than a write in PostgreSQL does.
       const first = isKeyConflict(error) ? await firstReceipt(log, topic, options) : undefined
       if (first !== undefined) return [first]
       if (isGoetheError(error, 'GOETHE_CONFLICT')) throw error
@@ -58,14 +58,33 @@ export async function appendOnce(
   }
 }
 
-/** Linearizable. Resolves to undefined if the topic does not have the key. */
+/** What the log gets for the option `fingerprint` of a decision. */
+export function fingerprintOfDecision(given: string | undefined): string {
+  if (given === undefined) return decisionFingerprint
+  return `${decisionFingerprint}:${contentHash(bytesOfText(given))}`
+}
+
+/**
+ * Linearizable. Resolves to undefined if the topic does not have the key, and rejects with GOETHE_CONFLICT if another
+ * command has used it. `unless` tells the log the query.
+ */
 export async function firstReceipt(
   log: DecisionLog,
   topic: string,
-  { idempotencyKey, signal }: Pick<AppendOptions, 'idempotencyKey' | 'signal'>,
+  { idempotencyKey, fingerprint, unless, signal }: AppendOptions,
 ): Promise<Receipt | undefined> {
-  const receipt = await log.append(topic, [], { idempotencyKey, signal })
-  return receipt.repeated ? receipt : undefined
+  try {
+    const receipt = await log.append(topic, [], { idempotencyKey, fingerprint, unless, signal })
+    return receipt.repeated ? receipt : undefined
+  } catch (cause) {
+    if (!isKeyConflict(cause)) throw cause
+    throw new GoetheError(
+      'GOETHE_CONFLICT',
+      `Another command or an append has used this idempotency key in topic '${topic}', so give each its own key. ` +
+        "If 'match' or 'in' differs between the retries of one command, pass the same 'fingerprint' to each",
+      { cause, details: (cause as GoetheError).details },
+    )
+  }
 }
 
 /** A new state does not help against such a conflict. */

@@ -4,12 +4,30 @@ import type { EventQuery, EventQueryItem, ReadTopics } from '../api/read-api.js'
 
 export type OwnOptions<State> = Pick<
   DecideOptions<State>,
-  'match' | 'in' | 'cache' | 'snapshot' | 'skipTrimmed' | 'idempotencyKey' | 'signal' | 'clock'
+  | 'match'
+  | 'in'
+  | 'cache'
+  | 'snapshot'
+  | 'skipTrimmed'
+  | 'idempotencyKey'
+  | 'fingerprint'
+  | 'signal'
+  | 'clock'
 >
 
 /** Copies options that have passed their checks. The functions stay with their object, because they may use `this`. */
 export function ownOptions<State>(options: OwnOptions<State>): OwnOptions<State> {
-  const { match, in: topics, cache, snapshot, skipTrimmed, idempotencyKey, signal, clock } = options
+  const {
+    match,
+    in: topics,
+    cache,
+    snapshot,
+    skipTrimmed,
+    idempotencyKey,
+    fingerprint,
+    signal,
+    clock,
+  } = options
   return {
     match: match && copyOfQuery(match),
     in: topics && copyOfTopics(topics),
@@ -17,6 +35,7 @@ export function ownOptions<State>(options: OwnOptions<State>): OwnOptions<State>
     snapshot,
     skipTrimmed,
     idempotencyKey,
+    fingerprint,
     signal,
     clock,
   }

@@ -7,7 +7,10 @@ import { EventAttributes } from '../api/event-attributes.js'
 /** The first characters of the tags; docs/internals/storage.md describes the rest. */
 export const keyTagMarks = { key: '\u0001', shape: '\u0002', digest: '\u0003' } as const
 
-/** The fingerprint of each decision, because the same command may decide on other events in another process. */
+/**
+ * The fingerprint of a decision begins with this. It leaves out the events, because the same command may decide on other
+ * ones in another process. If nothing follows, the log adds the query of the call's condition.
+ */
 export const decisionFingerprint = 'goethe:decide'
 
 /** A class of its own, so that other events pay nothing for keys. */
