@@ -45,6 +45,6 @@ export function lastingKeyTags(attributes: EventAttributes | undefined): string[
   )
 }
 
-function isKeyTag(tag: string): boolean {
+export function isKeyTag(tag: string): boolean {
   return tag.charCodeAt(0) < 0x20
 }
