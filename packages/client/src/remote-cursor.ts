@@ -23,6 +23,6 @@ export function remoteCursor(
   holds: DeclaredHolds,
   owner: CursorOwner,
 ): RemoteCursor {
-  checkOptions(options, ['from', 'match', 'hold'])
+  checkOptions(options, ['from', 'match', 'hold', 'skipTrimmed'])
   return new CursorShell(topics, consumer, options, transportOf, holds, owner)
 }

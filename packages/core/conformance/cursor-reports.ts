@@ -1,5 +1,4 @@
 /** What the log tells about a plain cursor: its warnings, its lag and its waiting events. */
-import type { EventLogApi } from '../src/contract/api/api.js'
 import type { CursorApi } from '../src/contract/api/cursor-api.js'
 import { dateOf } from '../src/contract/clock.js'
 import { assertArgumentError, assertEqual } from './assert.js'
@@ -7,7 +6,6 @@ import { printedBy } from './printed-warnings.js'
 import type { Suite } from './suite.js'
 import { numbered, sequences } from './support.js'
 
-const lost = ['GOETHE_EVENTS_LOST']
 const match = { types: ['Refunded'] }
 
 export function cursorReportTests({ group, test }: Suite): void {
@@ -17,24 +15,6 @@ export function cursorReportTests({ group, test }: Suite): void {
     ['a prefix', { prefix: 'ord' }],
   ] as const) {
     group(`cursor of ${kind}`, () => {
-      test('warns of a trim that has left nothing', async ({ log }) => {
-        await log.append('orders', numbered('o', 2))
-        await drain(log.cursor(topics, 'job'))
-        await appendAndTrim(log, 0)
-        assertEqual(await warningsOf(log.cursor(topics, 'job')), lost)
-      })
-
-      test('warns of a trim after a move, and of one in its backlog', async ({ log }) => {
-        const past = { time: new Date('2019-06-01') }
-        const { firstId: id } = await log.append('orders', numbered('o', 3), past)
-        await log.cursor(topics, 'behind').commit({ id, sequence: 1 })
-        await log.trim('orders', { before: 3 })
-        assertEqual(await warningsOf(log.cursor(topics, 'behind')), lost)
-        await log.cursor(topics, 'moved').seek('start')
-        await appendAndTrim(log, 1)
-        assertEqual(await warningsOf(log.cursor(topics, 'moved')), lost)
-      })
-
       test('lag() leaves a cursor to a reader that has not committed yet', async ({ log }) => {
         await log.append('orders', numbered('o', 2))
         const reader = log.cursor(topics, 'job')
@@ -43,44 +23,7 @@ export function cursorReportTests({ group, test }: Suite): void {
         await reader.commit(event!)
       })
 
-      test('warns once of trims between its frequent reads', async ({ log }) => {
-        await log.append('orders', numbered('o', 2))
-        const cursor = log.cursor(topics, 'job')
-        assertEqual(await warningsOf(cursor, cursor, cursor), [])
-        for (const expected of [lost, []]) {
-          await appendAndTrim(log, 1)
-          assertEqual(await warningsOf(log.cursor(topics, 'job')), expected)
-        }
-      })
-
-      test('does not warn if it is new, was moved, has caught up or has a query', async ({
-        log,
-      }) => {
-        const past = { time: new Date('2019-06-01') }
-        await log.append('orders', { type: 'Refunded' }, past)
-        const open = (name: string, options = {}): CursorApi => log.cursor(topics, name, options)
-        const [picky, moved, dated, skipped] = [
-          open('picky', { match }),
-          open('moved'),
-          open('dated'),
-          open('skipped'),
-        ] as const
-        await warningsOf(picky, moved, dated, skipped)
-        await log.append('orders', numbered('o', 3), past)
-        await drain(open('caught up'))
-        await log.trim('orders', { before: 5 })
-        await log.append('orders', [{ type: 'Placed' }, { type: 'Refunded' }])
-        await moved.seek('start')
-        await dated.seek('-5000d')
-        await skipped.seek('end')
-        await log.append('orders', 'last')
-        const late = open('late', { from: '2019-05-03' })
-        await late.lag()
-        const others = [open('caught up'), open('new'), open('early', { from: '2019-05-03' })]
-        assertEqual(await warningsOf(picky, moved, dated, skipped, late, ...others), [])
-      })
-
-      test('does not warn of its own trims if it has a hold', async ({ log }) => {
+      test('goes on after its own trims if it has a hold', async ({ log }) => {
         for (const day of '1234')
           for (const topic of ['orders', 'refunds', 'ordinals'])
             await log.append(topic, day, { time: `2019-05-0${day}` })
@@ -232,9 +175,4 @@ function warningsOf(...cursors: CursorApi[]): Promise<string[]> {
   return printedBy(async () => {
     for (const cursor of cursors) await drain(cursor)
   })
-}
-
-async function appendAndTrim(log: EventLogApi, keptCount: number): Promise<void> {
-  const { lastSequence } = await log.append('orders', numbered('o', 3))
-  await log.trim('orders', { before: lastSequence + 1 - keptCount })
 }

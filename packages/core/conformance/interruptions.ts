@@ -114,6 +114,11 @@ const columns: Record<ColumnName, Column> = {
 const hasNoName = 'the log stores no position for it'
 const goesOn = ['its workers go on from there', { got: [1, 2, ...all] }] as const
 
+const refusesLoss = [
+  'it has no hold, and skips no event',
+  { got: [1, 2], error: 'GOETHE_EVENT_NOT_FOUND' },
+] as const
+
 const refusesTopics = [
   'it cannot inherit its progress',
   { got: [1, 2], error: 'ArgumentError' },
@@ -146,7 +151,7 @@ const ownWays: readonly Way[] = [
       const done = each(reader, (event) => handle(event).then(() => cursor.commit(event)))
       return { done, cursor, close: () => reader[Symbol.asyncDispose]() }
     },
-    differs: { 'one more topic': refusesTopics },
+    differs: { 'a trim': refusesLoss, 'one more topic': refusesTopics },
   },
   {
     name: 'a cursor that commits after its loop',
@@ -159,6 +164,7 @@ const ownWays: readonly Way[] = [
     },
     differs: {
       "another's seek back": ['only a commit asks the log', { ...fenced, got: all }],
+      'a trim': refusesLoss,
       'one more topic': refusesTopics,
     },
   },

@@ -28,6 +28,7 @@ export function cursorWrites(cursor: CheckedCursor, send: Send): CursorWrites {
   return {
     async begin(from, signal) {
       const request = openCursorRequest(cursor, from, cursor.match)
+      request.skipTrimmed = cursor.skipTrimmed
       const { id, sequence, session } = await send(methods.openCursor, request, signal)
       return { id, sequence: Number(sequence), session: Number(session) }
     },

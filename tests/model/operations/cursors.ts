@@ -1,8 +1,8 @@
 /** Cursors. One caller at a time uses each, while others append to its topics, trim and delete them. */
 import type { CursorApi, LogEvent, TopicSelector } from '@goethe/core'
-import { checkEqual } from '../check.js'
+import { check, checkEqual } from '../check.js'
 import { type Place, judgeCount, judgeRead } from '../history/answers.js'
-import type { Span } from '../history/span.js'
+import { type Span, mayBeBefore } from '../history/span.js'
 import { type Selection, type StoredEvent, isOneTopic, selects } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
 
@@ -146,8 +146,10 @@ export class Cursors {
     const span = world.begin('read cursor', { name, place, limit })
     const seeks = place !== undefined && random.chance(0.5)
     if (seeks) await cursor.seek(place)
-    const reader = cursor.read({ limit, from: seeks ? undefined : place })
-    const events = await world.end(span, reader.toArray())
+    const read = (): Promise<LogEvent[]> =>
+      cursor.read({ limit, from: seeks ? undefined : place }).toArray()
+    const events = await world.end(span, orCode(read(), 'GOETHE_EVENT_NOT_FOUND'))
+    if (typeof events === 'string') return this.#acceptLoss(known, cursor, span, usedAt)
     const question = { topics, match, limit, from: place ?? { after: id } }
     this.#judge(known, usedAt, () => judgeRead(promise, history, question, events, span))
     if (events.length === 0)
@@ -171,10 +173,32 @@ export class Cursors {
       return (await cursor.position({ consistency: 'linearizable' }))?.id ?? 0n
     }
     if (random.chance(0.3)) {
-      await this.#open(known).read({ limit: 1 }).toArray()
-      await commit(events.at(-1)!, 'GOETHE_FENCED')
+      const rival = this.#open(known).read({ limit: 1 })
+      // A read that is refused may not have taken the cursor over.
+      if (typeof (await orCode(rival.toArray(), 'GOETHE_EVENT_NOT_FOUND')) !== 'string')
+        await commit(events.at(-1)!, 'GOETHE_FENCED')
     }
     return event.id
+  }
+
+  /** Checks that a trim has overtaken the cursor, and moves it past the loss. Returns the new position. */
+  async #acceptLoss(
+    known: KnownCursor,
+    cursor: CursorApi,
+    span: Span,
+    usedAt: number,
+  ): Promise<bigint> {
+    const position = async (): Promise<bigint> =>
+      (await cursor.position({ consistency: 'linearizable' }))?.id ?? 0n
+    const id = await position()
+    this.#judge(known, usedAt, () => {
+      const hasLost = this.world.history.events.some(
+        (event) => event.id > id && event.isOf(known) && mayBeBefore(event.removed, span),
+      )
+      check('Only a loss stops a cursor', hasLost, known.name, id, span)
+    })
+    await cursor.seek({ after: id })
+    return position()
   }
 
   /** A place that the log has reached: a cursor cannot stand behind the end. */

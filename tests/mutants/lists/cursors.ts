@@ -3,7 +3,7 @@ import type { Mutant } from '../mutant.js'
 
 const tests = ['packages/core/conformance/memory-level.int.test.ts']
 const fences = { promise: 'No commit undoes a seek', tests, title: 'cursor: its own reads' }
-const losses = { promise: 'Lost events are reported', tests, title: 'cursor of ' }
+const losses = { promise: 'Lost events are reported', tests, title: 'overtaken cursor of ' }
 
 export const mutants: Mutant[] = [
   {
@@ -58,11 +58,11 @@ export const mutants: Mutant[] = [
     title: 'a refused move',
   },
   {
-    name: 'a cursor overlooks one lost event',
+    name: 'a cursor overlooks two lost events',
     ...losses,
     file: 'packages/core/src/contract/cursor/missed-events.ts',
-    before: 'count <= 0',
-    after: 'count <= 1',
+    before: 'before.sequence > events.length',
+    after: 'before.sequence > events.length + 2',
   },
   {
     name: 'a second rewind counts as a skip',

@@ -22,7 +22,7 @@ export const errorCodes = {
   GOETHE_DIVERGED:
     'The log lacks writes that its bucket or a backup has; choose which history to keep.',
   GOETHE_EVENT_NOT_FOUND:
-    'The topic does not have this event; commit only events that you read from it.',
+    'The topic lacks an event that the call needs; the message says how to go on.',
   GOETHE_EVENT_TOO_LARGE:
     'The payload is larger than eventBytesMax; store it elsewhere and append a reference.',
   GOETHE_FENCED:

@@ -38,14 +38,5 @@ export const silenceSteps = 20
 /** How much later than its own time the log may store an event without a warning. Concurrent writers stay below it. */
 export const movedTimeMsMax = 60_000
 
-/** A log keeps notes on this many cursors for its warnings. A cursor whose notes it has dropped costs one more check. */
-export const watchedCursorsMax = 1000
-
-/** A cursor over several topics compares the sequences of this many topics, which bounds its memory. */
-export const watchedTopicsMax = 256
-
-/** The least time between two searches for trims in a cursor's topics. A search may visit each of them. */
-export const trimCheckMs = 10_000
-
-/** A log makes this many further searches for trims without delay, so that a short job or a test gets its warning at once. */
-export const freeTrimChecks = 20
+/** The log checks a cursor for losses when its read begins. So a first batch of up to this many events needs no check. */
+export const uncheckedFirstEventsMax = 1000

@@ -129,7 +129,7 @@ end $$;
 
 -- Takes the cursor over, and moves it to the position { to } if there is one. Its workers go on from there.
 -- Answers { id, sequence, session }. The cursor of `is_notes` never moves back. If that was asked for with { isStart },
--- the response is { movesNotesBack }.
+-- the response is { movesNotesBack }. With { refusesMissed }, a cursor that a trim has overtaken gets { hasMissed }.
 create function goethe.begin_cursor(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
   c goethe.cursors := goethe.lock_cursor(request, true);
@@ -144,6 +144,8 @@ begin
       pos.sequence := c.read_sequence;
     end if;
     c := goethe.move_cursor(c, pos.id, pos.sequence, goethe.now(request));
+  elsif jsonb_exists(request, 'refusesMissed') and goethe.missed_by(c, request->'query') is not null then
+    return '{"hasMissed": true}';
   end if;
   -- This search reads the dead rows of the dropped deliveries, so it comes before `take_over` may lock the log.
   pos := goethe.position_of(c);

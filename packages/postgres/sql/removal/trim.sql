@@ -225,6 +225,7 @@ begin
         t.topic, greatest(searched_id, t.trimmed_id), step.end_id);
       perform goethe.add_losses(unfinished, t.trimmed_id, step.end_id, now);
     end if;
+    perform goethe.note_missed(t.topic, t.trimmed_id, step.end_id, now);
     removed := goethe.remove_events(t, step.end_id, now);
   end if;
 

@@ -325,8 +325,10 @@ begin
       values (c.topics, c.consumer, c.read_id, c.read_sequence, c.updated_at, c.hold, c.start_id, c.last_use, c.sources,
         c.kept_end, c.is_paused, coalesce(c.reported_losses, 0), c.updated_at)
       returning number into c.number;
-    insert into goethe.losses select c.number, (given->'loss'->>'count')::bigint, (given->'loss'->>'at')::bigint
-      where jsonb_exists(given, 'loss');
+    insert into goethe.losses (cursor, count, at, missed_to, missed_moves, missed_query)
+      select c.number, coalesce((given->'loss'->>'count')::bigint, 0), coalesce((given->'loss'->>'at')::bigint, 0),
+        (given->'missed'->>'id')::bigint, 0, given->'missed'->>'query'
+      where jsonb_exists(given, 'loss') or jsonb_exists(given, 'missed');
     insert into goethe.inherited (cursor, within, outside, after_id, through_id)
       select c.number, array[f.topics], f.outside, (goethe.place_before(f.topics, f.first)).id, f.through_id
       from jsonb_to_recordset(given->'finished') as f (topics text, outside text[], first jsonb, through_id bigint);

@@ -14,6 +14,7 @@ import {
   dateOf,
   eventNotFoundError,
   isOverSeveral,
+  missedEventsError,
   notesMovedBackError,
   takenOverError,
   withJson,
@@ -122,6 +123,13 @@ export class CursorCalls implements CursorTransport {
     return startsAnew(this.#context.database, this.#name)
   }
 
+  async missedTo(): Promise<bigint | undefined> {
+    const { database } = this.#context
+    if (database.schemaVersion < 7) return undefined
+    const query = queryOf(this.#cursor.match)
+    return BigInt((await database.ask('missed_to', { ...this.#name, query })) ?? 0)
+  }
+
   async position(): Promise<CursorPosition | undefined> {
     const at = await this.#context.database.ask('describe_position', this.#name)
     if (at === null) return undefined
@@ -129,14 +137,16 @@ export class CursorCalls implements CursorTransport {
   }
 
   #begin(from: Position | undefined, query: Query): Promise<EventReference & { session: number }> {
-    const { topic, hold } = this.#cursor
+    const { topic, hold, skipTrimmed } = this.#cursor
     return this.#change(async () => {
       const position = from === undefined ? undefined : checkPosition(from, !isOverSeveral(topic))
       const to = position && (await seekTargetOf(this.#readers.positions, topic, position))
       const isStart = position?.type === 'start' || undefined
-      const request = { ...this.#name, to, isStart, hold, query }
+      const refusesMissed = !skipTrimmed || undefined
+      const request = { ...this.#name, to, isStart, refusesMissed, hold, query }
       const answer = await this.#context.database.changeOnce('begin_cursor', request)
       if ('movesNotesBack' in answer) throw notesMovedBackError(topic)
+      if ('hasMissed' in answer) throw missedEventsError(this.#cursor)
       return { ...referenceOf(answer), session: answer.session }
     })
   }

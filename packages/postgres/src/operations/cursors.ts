@@ -1,4 +1,4 @@
-/** The operations of cursors.sql, holds.sql, retry-now.sql and cursor-reports.sql. */
+/** The operations of cursors.sql, holds.sql, missed-events.sql, retry-now.sql and cursor-reports.sql. */
 import type {
   ConsumerDescription,
   CursorDescription,
@@ -12,10 +12,11 @@ export interface CursorOperations {
     request: CursorName & {
       to?: SeekTarget | undefined
       isStart?: Flag
+      refusesMissed?: Flag
       hold?: boolean | undefined
       query?: Query
     }
-    answer: (StoredPosition & { session: number }) | { movesNotesBack: true }
+    answer: (StoredPosition & { session: number }) | { movesNotesBack: true } | { hasMissed: true }
   }
   commit_cursor: {
     request: CursorName &
@@ -41,6 +42,7 @@ export interface CursorOperations {
   end_delays: { request: CursorName & { ids: readonly Id[] }; answer: number }
   cursor_position: { request: CursorName; answer: Id | null }
   describe_position: { request: CursorName; answer: (StoredPosition & { updatedAt: Id }) | null }
+  missed_to: { request: CursorName & { query?: Query }; answer: Id | null }
   cursor_lag: { request: CursorName & { query?: Query }; answer: number }
   list_cursors: {
     request: {

@@ -39,6 +39,7 @@ interface ExportedCursor extends ExportedNotes {
   readonly hold: boolean
   readonly isPaused: boolean
   readonly loss?: { count: number; at: string; isReported: boolean } | null
+  readonly missedTo?: string | null
   readonly query: readonly ItemRow[] | null
   readonly deliveries: readonly Delivery[]
   readonly replays: readonly Delivery[]
@@ -72,6 +73,7 @@ function recordOf(row: ExportedCursor): CursorRecord {
     replays: replaysOf(row),
     inherited: inheritedOf(row),
     ...(row.isPaused && { paused: true }),
+    ...(row.missedTo && { missedTo: BigInt(row.missedTo) }),
     ...(row.loss && { loss: { ...row.loss, at: BigInt(row.loss.at) } }),
   }
   return isOverSeveral(topics) ? withSpans(record, row) : withSequences(record, row)

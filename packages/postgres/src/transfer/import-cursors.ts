@@ -59,6 +59,12 @@ export async function withInterruptedJobs(
   return { ...record, attempts: new Map([...record.attempts, [sequence, 0]]) }
 }
 
+/** The record has only hashes of its queries; see `missed_by`. */
+function missedOf({ missedTo, queries }: CursorRecord): object | undefined {
+  if (missedTo === undefined) return undefined
+  return { id: textOfId(missedTo), query: queries?.every(({ text }) => text) ? 'any' : undefined }
+}
+
 export function rowOfCursor(name: CursorName, record: CursorRecord): object {
   const { id, sequence, hold, ahead, acknowledged, inherited } = record
   // An heir without a position only waits, and its one entry tells where its added topics start.
@@ -68,6 +74,7 @@ export function rowOfCursor(name: CursorName, record: CursorRecord): object {
     ...name,
     hold,
     loss: record.loss && { count: record.loss.count, at: textOfId(record.loss.at) },
+    missed: missedOf(record),
     reported_losses: record.loss?.isReported ? record.loss.count : 0,
     is_paused: record.paused === true,
     read_id: textOfId(ahead?.spans.at(-1)?.to ?? id),

@@ -153,6 +153,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'GET /v1/topics/{topic}/cursors/{consumer}/lag': needs('consume', (topic) => [
     ['GET', `/v1/topics/${topic}/cursors/reader/lag`],
   ]),
+  'GET /v1/topics/{topic}/cursors/{consumer}/missed': needs('consume', (topic) => [
+    ['GET', `/v1/topics/${topic}/cursors/reader/missed`],
+  ]),
   'POST /v1/topics/{topic}/cursors/{consumer}/begin': needs('consume', (topic) => [
     ['POST', `/v1/topics/${topic}/cursors/reader/begin`, {}],
   ]),

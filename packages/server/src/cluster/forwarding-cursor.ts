@@ -39,6 +39,7 @@ export function forwardingCursor(
     saveStart: (from) => change(async (leader) => leader.saveStart?.(from)),
     lag: (consistency) => own().lag({ consistency }),
     position: (consistency) => own().position({ consistency }),
+    missedTo: () => own().missedTo(),
     startsAnew: async () => (await own().startsAnew?.()) === true,
     read(begin, { limit, follow, signal, to }) {
       const open = async (): Promise<RangeSource> => {

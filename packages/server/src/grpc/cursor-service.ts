@@ -13,10 +13,11 @@ import type { ServedLog } from '../store/served-log.js'
 
 export async function openCursor(
   log: ServedLog,
-  { topic, consumer, from, hold, match, ifUnused }: messages.OpenCursorRequest,
+  { topic, consumer, from, hold, match, ifUnused, skipTrimmed }: messages.OpenCursorRequest,
 ): Promise<messages.OpenCursorResponse> {
   const cursor = log.cursor(topic, consumer, {
     hold,
+    skipTrimmed,
     ...(match.length > 0 && { match: queryFromMessage(match) }),
   })
   const position = positionFromMessage(from)
@@ -34,11 +35,15 @@ export async function openCursor(
 
 export async function getCursor(
   log: ServedLog,
-  { topic, consumer, consistency, match, checkStart }: messages.GetCursorRequest,
+  { topic, consumer, consistency, match, checkStart, onlyMissed }: messages.GetCursorRequest,
 ): Promise<messages.GetCursorResponse> {
   const cursor = log.cursor(topic, consumer)
   const matching = match.length === 0 ? undefined : { match: queryFromMessage(match) }
   if (consistencyFromMessage(consistency) === 'linearizable') await log.confirm()
+  if (onlyMissed) {
+    const missedTo = await log.cursor(topic, consumer, matching).missedTo()
+    return create(messages.GetCursorResponseSchema, missedTo === undefined ? {} : { missedTo })
+  }
   const [position, lag] = [await cursor.position(), await cursor.lag()]
   const matchingLag = matching && (await log.cursor(topic, consumer, matching).lag())
   return create(messages.GetCursorResponseSchema, {

@@ -25,7 +25,8 @@ export class LegacyConsumption {
     signal: AbortSignal,
   ) {
     this.#log = log
-    this.#cursor = log.cursor(names.topic, names.consumer)
+    // The protocol has no way to accept a loss, and promises the nearest event.
+    this.#cursor = log.cursor(names.topic, names.consumer, { skipTrimmed: true })
     this.#signal = signal
     // A client that names an event wants to read from there, even if that moves the cursor back.
     if (from !== undefined) this.#read(from)

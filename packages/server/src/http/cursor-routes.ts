@@ -24,6 +24,7 @@ import {
   answers,
   consistencyProperties,
   consumerParams,
+  idSchema,
   matchProperty,
   object,
   topicParams,
@@ -151,6 +152,22 @@ function lookRoutes(app: FastifyInstance): void {
     },
     async (request, reply) => {
       return sendJson(reply, toJson({ lag: await (await lookedAt(request)).lag() }))
+    },
+  )
+  app.get<{ Params: ConsumerParams; Querystring: ConsistencyQuery & { match?: string } }>(
+    `${path}/missed`,
+    {
+      schema: {
+        operationId: 'getMissed',
+        summary: 'Get the id of the last unhandled event that a trim has removed, or 0',
+        tags,
+        params: consumerParams,
+        querystring: object({ match: matchProperty, ...consistencyProperties }),
+        response: answers(object({ missedTo: idSchema })),
+      },
+    },
+    async (request, reply) => {
+      return sendJson(reply, toJson({ missedTo: await (await lookedAt(request)).missedTo() }))
     },
   )
 }
@@ -324,7 +341,7 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
     warnCaller(reply, await starts.warningOfMove(logOf(reply.request), cursor, target, place))
   app.post<{
     Params: ConsumerParams
-    Querystring: { ifUnused?: boolean }
+    Querystring: { ifUnused?: boolean; skipTrimmed?: boolean }
     Body: { from?: string; hold?: boolean; match?: string }
   }>(
     `${path}/begin`,
@@ -342,7 +359,9 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
     async (request, reply) => {
       const { from, hold } = request.body
       const { topic, consumer } = request.params
-      const cursor = logOf(request).cursor(topic, consumer, { hold, match: matchOf(request.body) })
+      const { skipTrimmed } = request.query
+      const match = matchOf(request.body)
+      const cursor = logOf(request).cursor(topic, consumer, { hold, match, skipTrimmed })
       const position =
         from === undefined ? undefined : parsePosition('from', from, context.clock.now())
       if (request.query.ifUnused && position !== undefined) {

@@ -54,6 +54,11 @@ export const beginQuery = {
       type: 'boolean',
       description: 'With `from`: only moves the cursor, and only if nobody has used it',
     },
+    skipTrimmed: {
+      type: 'boolean',
+      description:
+        'Continues although a trim has removed unhandled events. Otherwise, a request without `from` then gets GOETHE_EVENT_NOT_FOUND',
+    },
   },
 }
 

@@ -134,18 +134,21 @@ export const trims: Program[] = [
     gives: [2, 'billing', 4],
   },
   {
-    title: 'a slow cursor goes on after a trim, with a warning',
+    title: 'a slow cursor stops after a trim',
     async run({ log }) {
       await poll(log.cursor('orders', 'billing'), { limit: 2 })
       await log.trim('orders', { before: 5 })
       return poll(log.cursor('orders', 'billing'))
     },
-    gives: [5, 6],
-    warns: ['GOETHE_EVENTS_LOST'],
+    gives: { rejects: 'GOETHE_EVENT_NOT_FOUND' },
+    difference: {
+      reason: 'A cursor does not skip unhandled events.',
+      released: { gives: [5, 6], warns: ['GOETHE_EVENTS_LOST'] },
+    },
     ways: allWays,
   },
   {
-    title: 'a cursor of two topics is warned of a trim during its pause',
+    title: 'a cursor of two topics stops after a trim during its pause',
     async run({ log }) {
       const cursor = log.cursor(['orders', 'refunds'], 'billing')
       await poll(cursor)
@@ -153,8 +156,11 @@ export const trims: Program[] = [
       await log.trim('refunds', { before: 3 })
       return poll(cursor)
     },
-    gives: [9, 10],
-    warns: ['GOETHE_EVENTS_LOST'],
+    gives: { rejects: 'GOETHE_EVENT_NOT_FOUND' },
+    difference: {
+      reason: 'A cursor does not skip unhandled events.',
+      released: { gives: [9, 10], warns: ['GOETHE_EVENTS_LOST'] },
+    },
   },
   {
     title: 'a cursor with a query goes on after a trim of other events',

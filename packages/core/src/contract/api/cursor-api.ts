@@ -37,6 +37,11 @@ export interface CursorOptions {
    * read, commit or seek. Default: the stored value, at first false.
    */
   hold?: boolean | undefined
+  /**
+   * Continues with the remaining events if a trim or retention has removed unhandled ones. Default: false, so reads
+   * reject with GOETHE_EVENT_NOT_FOUND until the cursor is moved.
+   */
+  skipTrimmed?: boolean | undefined
 }
 
 /** Options of `cursor.read`. */
@@ -90,6 +95,7 @@ export interface CursorApi {
    * }
    *
    * @throws GOETHE_FENCED instead of the next event, once this object starts another iteration.
+   * @throws GOETHE_EVENT_NOT_FOUND if a trim or retention has removed unhandled events.
    * @see {@link CursorReadOptions}, {@link CursorApi.commit}
    * @see `goethe/docs/2-build/cursors.md`
    */

@@ -36,6 +36,17 @@ export function overtakenReadError(
   return fencedError(topic, consumer, what)
 }
 
+/** For a read that would skip events which a trim has removed. */
+export function missedEventsError({ topic, consumer }: CursorName): GoetheError {
+  return new GoetheError(
+    'GOETHE_EVENT_NOT_FOUND',
+    `Retention or a trim has removed events that the cursor '${consumer}' of ${describeTopics(topic)} had not handled. ` +
+      'To go on without them, seek the cursor once, as with cursor.seek({ after: (await cursor.position())?.id ?? 0n }). ' +
+      'To prevent such losses, pass { hold: true } to log.cursor(). To accept them, pass { skipTrimmed: true }',
+    { details: { topic, consumer } },
+  )
+}
+
 /** For the workers of a consumer. */
 export function endedByOthersError(
   topics: string,

@@ -11,7 +11,7 @@ import { abortedError } from '../errors.js'
 import { type EventBatches, EventIterator } from '../read/event-iterator.js'
 import { overtakenReadError } from './cursor-errors.js'
 import type { CursorName } from './cursor-name.js'
-import type { Damage, GapWatch } from './missed-events.js'
+import type { Gap, GapWatch } from './missed-events.js'
 import { type FencedRead, type ReadFence, isBefore } from './read-fence.js'
 
 export interface ReadStart {
@@ -52,8 +52,8 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
   #singles: EventIterator | undefined
   #last: EventReference | undefined
   #watch: GapWatch | undefined
-  /** Damage that `#watch` has found. The iteration returns the intact events before it, and then rejects. */
-  #damage: Damage | undefined
+  /** The gap that `#watch` has found. The iteration returns the intact events before it, and then rejects. */
+  #gap: Gap | undefined
   #hasBegun = false
   #fencedBy: 'read' | 'move' | undefined
   /** A forward seek, after which the iteration needs a new reader. */
@@ -118,8 +118,8 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
         this.#reopen()
         return await this.toArray()
       }
-      const damage = await this.#watch?.(events)
-      if (damage !== undefined) throw damage.error
+      const gap = await this.#watch?.(events)
+      if (gap !== undefined) throw gap.error
       await this.#fenceDecision
       // Reading a page twice is harmless. So another read fences `toArray` only with `follow`, and a move always does.
       if (this.#fencedBy === 'move' || this.#read.follow) this.#assertNotFenced()
@@ -194,12 +194,12 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
       if (this.#pendingSeek !== undefined) this.#reopen()
       let events = this.#unread.splice(0)
       if (events.length === 0) {
-        if (this.#damage !== undefined) throw this.#damage.error
+        if (this.#gap !== undefined) throw this.#gap.error
         this.#batches ??= this.#reader.batches() as EventBatches
         events = (await this.#batches.next()).value ?? []
-        if (!this.isStale || events.length > 0) this.#damage = await this.#watch?.(events)
-        if (this.#damage?.intactCount === 0) continue
-        if (this.#damage !== undefined) events = events.slice(0, this.#damage.intactCount)
+        this.#gap = await this.#watch?.(events)
+        if (this.#gap?.intactCount === 0) continue
+        if (this.#gap !== undefined) events = events.slice(0, this.#gap.intactCount)
       }
       const decision = this.#fenceDecision
       this.#fenceDecision = undefined
@@ -211,7 +211,7 @@ export class CursorIteration implements FencedRead, AsyncIterableIterator<LogEve
 
   #reopen(): void {
     const move = this.#pendingSeek
-    this.#pendingSeek = this.#batches = this.#damage = undefined
+    this.#pendingSeek = this.#batches = this.#gap = undefined
     this.#unread = []
     this.#reader = this.#read.open(async () => {
       await move

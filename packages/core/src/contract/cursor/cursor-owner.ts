@@ -1,8 +1,6 @@
-import type { BasicLogApi } from '../api/api.js'
 import type { Clock } from '../clock.js'
 import type { StarLog } from '../read/star-topics.js'
 import { FutureStarts, type StartsLog } from './future-starts.js'
-import { MissedEvents } from './missed-events.js'
 import { NewCursors } from './new-cursors.js'
 
 /** The log that has made a cursor, and the state that its cursors share. Many programs make a new object for each read. */
@@ -10,17 +8,12 @@ export interface CursorOwner {
   readonly log: StartsLog & StarLog
   readonly starts: FutureStarts
   readonly newCursors: NewCursors
-  readonly missed: MissedEvents
 }
 
-export function cursorOwner(
-  log: StartsLog & StarLog & Pick<BasicLogApi, 'topics'>,
-  clock: Clock,
-): CursorOwner {
+export function cursorOwner(log: StartsLog & StarLog, clock: Clock): CursorOwner {
   return {
     log,
     starts: new FutureStarts(clock),
     newCursors: new NewCursors(log),
-    missed: new MissedEvents(log, clock),
   }
 }

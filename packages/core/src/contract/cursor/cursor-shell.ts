@@ -17,7 +17,7 @@ import type {
   PositionInput,
   ReadTopics,
 } from '../api/read-api.js'
-import { checkOptions } from '../arguments/arguments.js'
+import { checkBoolean, checkOptions } from '../arguments/arguments.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
 import type { CheckedTopics } from '../arguments/position.js'
@@ -38,6 +38,7 @@ export interface CheckedCursor {
   readonly consumer: string
   readonly match: CheckedQuery | undefined
   readonly hold: boolean | undefined
+  readonly skipTrimmed: boolean
 }
 
 /** The calls that change a stored cursor. `commit` and `seek` resolve with the session. */
@@ -70,6 +71,8 @@ export interface CursorTransport extends CursorWrites {
   position(consistency: Consistency): Promise<CursorPosition | undefined>
   /** Whether the cursor has no position, although its name has one in other topics that overlap with its own. */
   startsAnew?(): Promise<boolean>
+  /** See `WatchedCursor.missedTo`. */
+  missedTo(): Promise<bigint | undefined>
 }
 
 /**
@@ -85,6 +88,7 @@ export class CursorShell implements CursorApi {
   readonly #owner: CursorOwner | undefined
   readonly #fence: ReadFence = new ReadFence(this, (from) => this.#positions.readTwo(from))
   readonly #hasQuery: boolean
+  readonly #skipTrimmed: boolean
   #session: number | undefined
   /**
    * Resolves when the next change can be sent; undefined if it can be sent now. So changes go out in the order of their
@@ -109,7 +113,9 @@ export class CursorShell implements CursorApi {
     const query = checkQuery(match)
     this.#hasQuery = query !== undefined
     this.#owner = owner
-    this.#transport = transportOf({ topic, selector, consumer, match: query, hold })
+    const skipTrimmed = checkBoolean('skipTrimmed', options?.skipTrimmed)
+    this.#skipTrimmed = skipTrimmed
+    this.#transport = transportOf({ topic, selector, consumer, match: query, hold, skipTrimmed })
     const starCheck = owner && starCheckOf(owner.log, topics)
     this.#positions = new CursorPositions(this, options ?? {}, owner, starCheck)
     this.#holds = holds
@@ -150,6 +156,7 @@ export class CursorShell implements CursorApi {
         positions: this.#positions,
         fence: this.#fence,
         hasQuery: this.#hasQuery,
+        skipTrimmed: this.#skipTrimmed,
         assertOpen: () => this.#transport.assertOpen?.(),
         begin: (from, signal) => this.begin(from, signal),
         open: (begin, bounds) => this.#transport.read(begin, bounds),
@@ -169,6 +176,11 @@ export class CursorShell implements CursorApi {
   /** See `CursorTransport.startsAnew`. */
   async startsAnew(): Promise<boolean> {
     return (await this.#transport.startsAnew?.()) === true
+  }
+
+  /** See `WatchedCursor.missedTo`. */
+  missedTo(): Promise<bigint | undefined> {
+    return this.#transport.missedTo()
   }
 
   async commit(event: CommittedEvent, options?: unknown): Promise<void> {

@@ -38,6 +38,12 @@ export class HashedQuery {
     return items.some(({ types }) => types === undefined) ? undefined : queryOf(items)
   }
 
+  /** Each event that it matches has a tag with one of these hashes. Undefined if it also matches events without tags. */
+  get tagHashes(): string[] | undefined {
+    const hashes = this.#items.flatMap(({ tags }) => tags[0]?.text ?? [])
+    return hashes.length === this.#items.length ? hashes : undefined
+  }
+
   /** Takes the result of `hashedLabels`. */
   matches(labels: EventAttributes): boolean {
     return this.#query === undefined || isMatch(this.#query, labels)
