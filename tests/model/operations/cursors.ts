@@ -195,7 +195,7 @@ export class Cursors {
       const hasLost = this.world.history.events.some(
         (event) => event.id > id && event.isOf(known) && mayBeBefore(event.removed, span),
       )
-      check('Only a loss stops a cursor', hasLost, known.name, id, span)
+      check(promise, hasLost, 'a refusal without a loss', known.name, id, span)
     })
     await cursor.seek({ after: id })
     return position()
