@@ -344,6 +344,11 @@ export class WebClient implements BasicLogApi {
 
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
     this.#assertOpen()
+    return await this.#calls.add(this.#trim(topic, options))
+  }
+
+  /** `close` may begin between the two calls of a trim by age, and must not drop the second one. */
+  async #trim(topic: string, options: TrimOptions): Promise<TrimResult> {
     const path = `${pathOf(topic)}/trim`
     const now = isAgeText(options?.before) ? await removalNow(this, this.#clock.now()) : undefined
     const exact = exactTrim(options, this.#clock, now)
