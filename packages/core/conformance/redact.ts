@@ -46,7 +46,9 @@ export function redactTests({ group, test }: Suite): void {
       assertEqual(texts(await eventsOf(log, 'bookings')), ['a', 'b', 'c'])
       assertEqual(await redact(1, { keepTags: ['course'] }), { count: 2 })
       assertEqual(await redact(2, { keepTags: [] }), { count: 1 })
-      assertEqual(await redact(3), { count: 1 })
+      await assertArgumentError(() => redact(3))
+      const both = { tags: ['student:3', 'student:4'] }
+      assertEqual(await redact(3, { match: both }), { count: 1 })
     })
 
     test('refuses a query with a key that has no value, and takes one without that key', async ({

@@ -1,6 +1,6 @@
 /**
  * Refuses a redaction without `keepTags` that would take tags of which its caller may not have thought, such as the course
- * of a student's booking. The rules that rest on them would lapse for good, and only the caller knows which are personal.
+ * of a student's booking, or the other account of a transfer. The rules that rest on them would lapse for good, and only the caller knows which are personal.
  */
 import type { CheckedQuery } from '../arguments/event-query.js'
 import { ArgumentError } from '../errors.js'
@@ -16,7 +16,7 @@ export class RedactedTags {
   #hasUnnamed = false
 
   constructor({ items }: CheckedQuery) {
-    this.#matched = new Set(items.flatMap(({ tags }) => tags.map(({ text }) => nameOf(text))))
+    this.#matched = new Set(items.flatMap(({ tags }) => tags.map(({ text }) => text)))
   }
 
   /** Returns a redactor that also notes the tags of the events that it changes. */
@@ -25,10 +25,11 @@ export class RedactedTags {
       const redacted = redact(event)
       // The second redaction of an event is meant for the tags that the first one has kept.
       if (redacted === undefined || event.redacted !== undefined) return redacted
-      for (const name of event.tags.map(nameOf)) {
-        if (this.#matched.has(name)) continue
-        if (name.indexOf(':') <= 0) this.#hasUnnamed = true
-        else if (this.#others.size < namesMax) this.#others.add(name.slice(0, -1))
+      for (const tag of event.tags) {
+        if (this.#matched.has(tag)) continue
+        const colon = tag.indexOf(':')
+        if (colon <= 0) this.#hasUnnamed = true
+        else if (this.#others.size < namesMax) this.#others.add(tag.slice(0, colon))
       }
       return redacted
     }
@@ -38,7 +39,7 @@ export class RedactedTags {
   check(): void {
     const kinds = []
     if (this.#others.size > 0)
-      kinds.push(`the tags named '${[...this.#others].sort().join("', '")}'`)
+      kinds.push(`other tags named '${[...this.#others].sort().join("', '")}'`)
     if (this.#hasUnnamed) kinds.push('tags without a colon')
     if (kinds.length === 0) return
     throw new ArgumentError(
@@ -46,10 +47,4 @@ export class RedactedTags {
         "List those that must stay in 'keepTags' (--keep-tag), or pass keepTags: [] (--keep-no-tags)",
     )
   }
-}
-
-/** A tag up to and including its first colon, or the whole tag if it has no name. */
-function nameOf(tag: string): string {
-  const colon = tag.indexOf(':')
-  return colon > 0 ? tag.slice(0, colon + 1) : tag
 }
