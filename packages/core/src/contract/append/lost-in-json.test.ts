@@ -12,6 +12,7 @@ class Money {
 test.each([
   ['a Promise', Promise.resolve(1)],
   ['an instance of Map', new Map([[1, 2]])],
+  ['an instance of Map Iterator', new Map([[1, 2]]).values()],
   ['an instance of Set', runInNewContext('new Set([1])')],
   ['an instance of RegExp', /a/],
   ['an instance of ArrayBuffer', new ArrayBuffer(1)],

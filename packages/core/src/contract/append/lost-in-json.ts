@@ -46,7 +46,9 @@ function lossIn(value: unknown, depth: number): Loss | undefined {
     return undefined
   }
   if (ArrayBuffer.isView(value)) return undefined
-  const own = value.constructor === Object ? undefined : lossOfInstance(value)
+  // In Node.js 20, an iterator has the constructor of plain objects.
+  const isPlain = value.constructor === Object && !(Symbol.iterator in value)
+  const own = isPlain ? undefined : lossOfInstance(value)
   if (own !== undefined) return own
   for (const name in value) {
     if (!Object.prototype.hasOwnProperty.call(value, name)) continue
