@@ -1,5 +1,6 @@
 /** Recognizes a payload that its sender has meant as a whole event, with a type or tags. */
-import { membersOfJson } from './json-text.js'
+import { checkJsonText } from './exact-json.js'
+import { elementsOfJson, membersOfJson } from './json-text.js'
 
 const encodedPayloads = ['payloadJson', 'payloadBase64']
 const fields = ['type', 'tags', 'metadata', 'time', 'data', 'payload', ...encodedPayloads]
@@ -25,6 +26,19 @@ export function envelopeProblem(json: string): string | undefined {
     `This JSON looks like an event with the fields ${names.join(', ')}. But all of it would become the ` +
     'payload of an event without a type and tags, which no query finds'
   )
+}
+
+/** As `envelopeProblem`, for bytes that may be no JSON. Of a list, it judges the first element. */
+export function envelopeProblemOfBytes(bytes: Uint8Array): string | undefined {
+  const decoder = new TextDecoder()
+  if (!beginning.test(decoder.decode(bytes.subarray(0, 64)).replace('[', ''))) return undefined
+  const text = decoder.decode(bytes)
+  try {
+    const isList = checkJsonText(text, 'The body')
+    return envelopeProblem(isList ? elementsOfJson(text, () => undefined)[0]! : text)
+  } catch {
+    return undefined
+  }
 }
 
 function fewMembersOf(json: string): Map<string, string> | undefined {

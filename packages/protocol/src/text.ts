@@ -24,4 +24,4 @@ export {
 } from './json-text.js'
 export { base64Of, onOneLine, textOf } from './payload-text.js'
 export { encodingBytes, encodingOf } from './text-encoding.js'
-export { envelopeProblem } from './envelope.js'
+export { envelopeProblem, envelopeProblemOfBytes } from './envelope.js'

@@ -6,6 +6,7 @@ import {
   checkJsonText,
   elementsOfJson,
   envelopeProblem,
+  envelopeProblemOfBytes,
   textOfBody,
   utf8OfBody,
 } from '@goethe/protocol/text'
@@ -22,6 +23,9 @@ const lineTypes = new Set([
   'application/x-jsonlines',
   'application/jsonlines',
 ])
+
+/** What curl and `fetch` send unless their caller names a type. */
+const defaultTypes = new Set(['application/x-www-form-urlencoded', 'text/plain'])
 
 /**
  * Returns several events for a JSON array, JSON lines or a batch of CloudEvents, and one event for
@@ -43,6 +47,7 @@ export function eventsOfBody(
     if (checkJsonText(text, 'The body')) return some(eventsOfList(text, spend))
     if (!hasLabels) refuseEnvelope(text)
   }
+  if (defaultTypes.has(type) && !hasLabels) refuseUndeclaredEvents(body)
   return isStoredAsUtf8(type) ? utf8OfBody(body, charset) : body
 }
 
@@ -52,6 +57,16 @@ function refuseEnvelope(json: string): void {
   throw new GoetheError(
     'GOETHE_INVALID_ARGUMENT',
     `${problem}. Send a list, such as [{ "type": "Paid", "tags": [], "data": {} }]. ` +
+      'If the whole body is your payload, add raw=true',
+  )
+}
+
+function refuseUndeclaredEvents(body: Uint8Array): void {
+  const problem = envelopeProblemOfBytes(body)
+  if (problem === undefined) return
+  throw new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    `${problem}. Send a list of events with the content type application/json. ` +
       'If the whole body is your payload, add raw=true',
   )
 }

@@ -48,8 +48,12 @@ test('an event without its list is refused, unless the caller means the whole bo
   expect((await server.server.log.seek('orders', 1))?.data).toEqual(event)
   expect(await append([event])).toBe(200)
   expect(await append(event, '?type=Forwarded')).toBe(200)
-  // A text has another content type.
-  expect(await append(JSON.stringify(event))).toBe(200)
+  // A text has the content type that `fetch` chooses.
+  for (const body of [event, [event]]) {
+    expect(await append(JSON.stringify(body))).toBe(400)
+    expect(await append(JSON.stringify(body), '?raw=true')).toBe(200)
+  }
+  expect(await append('{"type":"Paid","data": is no JSON')).toBe(200)
   for (const payload of [
     { type: 'book', tags: [], title: 'Faust' },
     { type: 'book' },
