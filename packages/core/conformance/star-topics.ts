@@ -2,7 +2,7 @@
 import type { ReadTopics } from '../src/contract/api/read-api.js'
 import { decide } from '../src/contract/decide/decide.js'
 import { fold } from '../src/contract/decide/fold.js'
-import { assert, assertEqual, assertRejects } from './assert.js'
+import { assert, assertArgumentError, assertEqual, assertRejects } from './assert.js'
 import { printedBy } from './printed-warnings.js'
 import type { Suite } from './suite.js'
 import { texts } from './support.js'
@@ -19,6 +19,10 @@ export function starTopicTests({ group, test }: Suite): void {
         () => log.read(topic).toArray(),
         () => log.read(topic, { follow: true }).batches().next(),
         () => log.read(topic, { follow: true })[Symbol.asyncIterator]().next(),
+        () => log.read({ prefix: topic }).toArray(),
+        () => log.read([topic, 'refund-*']).toArray(),
+        () => log.setHold([topic, 'refund-*'], 'a', true),
+        () => log.redact({ prefix: topic }, { match, reason: 'asked', keepTags: [] }),
         () => fold(log, topic, counting),
         () => decide(log, 'order-1', { in: topic, ...counting }, () => ({ type: 'Placed' })),
         () => log.cursor(topic, 'a', { from: 'end' }).read().toArray(),
@@ -40,6 +44,19 @@ export function starTopicTests({ group, test }: Suite): void {
       assertEqual(await log.cursors(), [])
     })
 
+    test('is refused in a condition, unless that names the own topic', async ({ log }) => {
+      for (const topics of ['order-*', { prefix: 'order-*' }, ['order-*', 'refund-*']]) {
+        const unless = { match, in: topics }
+        await assertArgumentError(() => log.append('order-1', match, { unless }))
+        await assertArgumentError(() =>
+          log.schedule('order-1', match, { key: 'a', delayMs: 9, unless }),
+        )
+      }
+      await log.append('five*', match, { unless: { match, in: 'five*' } })
+      const unless = { match, in: ['five*', 'hotels'] }
+      await assertRejects('GOETHE_CONFLICT', log.append('hotels', match, { unless }))
+    })
+
     test('gets no hold from the option of a cursor', async ({ log }) => {
       const codes = await printedBy(async () => {
         log.cursor('order-*', 'archive', { hold: true })
@@ -52,6 +69,8 @@ export function starTopicTests({ group, test }: Suite): void {
       const topic = 'five*'
       await log.append(topic, [{ payload: 'hotel', ...match }, 'inn'])
       assertEqual(texts(await log.read(topic).toArray()), ['hotel', 'inn'])
+      for (const topics of [{ prefix: topic }, [topic, 'six*']])
+        assertEqual(texts(await log.read(topics).toArray()), ['hotel', 'inn'])
       for await (const event of log.read(topic, { from: 2 })) assertEqual(event.text(), 'inn')
       assertEqual((await log.cursor(topic, 'reader').read().toArray()).length, 2)
       const worker = log.consumer(topic, 'worker')

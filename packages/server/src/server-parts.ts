@@ -19,6 +19,7 @@ import { type Identify, type Identity, serverItself } from './identity.js'
 import type { Logger } from './observe/log-writer.js'
 import { Metrics } from './observe/metrics.js'
 import { connectionsWithin, openFilesMax } from './limits/open-files.js'
+import { boundLog } from './store/bound-log.js'
 import { withLiteralTopics } from './store/literal-topics.js'
 import type { LogStore } from './store/log-store.js'
 import type { ServedLog } from './store/served-log.js'
@@ -71,12 +72,15 @@ export async function startParts(
   const identify = limitFailedAttempts(dependencies.identify ?? auth.identify, config.limits, clock)
   const runningCalls = new RunningCalls(clock)
   const logFor = dependencies.logFor ?? authorized
-  const whole = { local: store.log, forwarding: store.forwardingLog ?? store.log }
   const { wrap = (log) => log } = dependencies
-  const guarded = {
-    local: withLiteralTopics(guardOwnTopics(wrap(whole.local))),
-    forwarding: withLiteralTopics(guardOwnTopics(wrap(whole.forwarding))),
-  }
+  const logsWith = (
+    guard: (log: ServedLog) => ServedLog,
+  ): Record<'local' | 'forwarding', ServedLog> => ({
+    local: withLiteralTopics(guard(store.log)),
+    forwarding: withLiteralTopics(guard(store.forwardingLog ?? store.log)),
+  })
+  const whole = logsWith(boundLog)
+  const guarded = logsWith((log) => guardOwnTopics(wrap(log)))
   const stopping = new AbortController()
   try {
     // Every open stream listens to this signal, so Node.js must not warn of many listeners.

@@ -43,6 +43,14 @@ it('gives a new directory one owner if several open it at once', async () => {
   for (const log of logs) expect(await textsOf(log)).toHaveLength(4)
 })
 
+it("takes a name with '*' in a list, also if it is not the owner", async () => {
+  await using directory = await SharedDirectory.create()
+  await directory.open()
+  const log = await directory.open()
+  expect(await log.cursor(['five*'], 'reader').read().toArray()).toEqual([])
+  expect(await log.setHold(['five*'], 'reader', true)).toBe(true)
+})
+
 it('drops the states that it erases, also if it is not the owner', async () => {
   await using directory = await SharedDirectory.create()
   await directory.open()

@@ -17,3 +17,22 @@ export function checkConflict(topic: string, conflict: ConflictingEvents): Check
   }
   return { selector: checkReadTopics(topics), query: checkQuery(match), after: atMostBeyond(after) }
 }
+
+/**
+ * As `checkConflict`, for a condition that a caller gives. It refuses topics such as 'flight-*', in which the condition
+ * would never find an event. An append cannot wait for the log to tell whether such a topic exists.
+ */
+export function checkNewConflict(topic: string, conflict: ConflictingEvents): CheckedConflict {
+  const checked = checkConflict(topic, conflict)
+  if (conflict.in === undefined) return checked
+  const { selector } = checked
+  const names =
+    selector.type === 'list'
+      ? selector.topics
+      : [selector.type === 'topic' ? selector.topic : selector.prefix]
+  if (names.some((name) => !name.endsWith('*') || topic.startsWith(name))) return checked
+  throw new ArgumentError(
+    `A '*' in 'in' is no wildcard. To select topics by their beginning, pass { prefix: '${names[0]!.slice(0, -1)}' }. ` +
+      `If you mean topics with such names, list them together with '${topic}'`,
+  )
+}

@@ -1,6 +1,7 @@
 /**
  * The command line and the grants take 'order-*' for a prefix. The API takes it for one topic, so a call would find and
- * change nothing. It therefore rejects, unless that topic exists. In a list, such a name is not checked.
+ * change nothing. It therefore rejects, unless that topic exists. So does a prefix that ends with '*', and a list of
+ * several such names. A list of one name is not checked.
  *
  * The log or client that the program calls makes the check. A list of one topic does not survive the wire, so a server
  * passes the topics of reads, cursors and holds through `literally`. So does all code that knows that it has a name.
@@ -11,7 +12,7 @@ import { isOverSeveral } from '../arguments/cursor-topics.js'
 import { isTopicList } from '../arguments/position.js'
 import { GoetheError, isGoetheError } from '../errors.js'
 
-export type StarLog = Pick<BasicLogApi, 'describe' | 'scheduled'>
+export type StarLog = Pick<BasicLogApi, 'describe' | 'scheduled' | 'topics'>
 
 /** What else a call can take: a prefix or a list, only a prefix, or only a name. */
 type Accepted = 'lists' | 'prefixes' | 'names'
@@ -21,13 +22,13 @@ export function literally(topics: ReadTopics): ReadTopics {
   return endsWithStar(topics) ? [topics] : topics
 }
 
-/** Undefined unless the topics are one name that ends with '*'. */
+/** Undefined unless the topics look like a pattern. */
 export function starCheckOf(
   log: StarLog,
   topics: ReadTopics,
   accepted: Accepted = 'lists',
 ): StarCheck | undefined {
-  return endsWithStar(topics) ? new StarCheck(log, topics, accepted) : undefined
+  return isPattern(topics) ? new StarCheck(log, topics, accepted) : undefined
 }
 
 /** Makes a call once its topics have passed the check. Most need none, and the call begins at once. */
@@ -40,7 +41,7 @@ export function afterStarCheck<Result>(
 
 /** Whether a read must go through `readStarTopic`. */
 export function isStarTopic(topics: ReadTopics): boolean {
-  return endsWithStar(isTopicList(topics) && topics.length === 1 ? topics[0]! : topics)
+  return isPattern(withoutList(topics))
 }
 
 /** `read` gets the name, also from a list, so that sequences remain valid positions. */
@@ -50,7 +51,7 @@ export function readStarTopic<Reader extends EventReader<unknown>>(
   read: (topic: ReadTopics) => Reader,
 ): Reader {
   const check = starCheckOf(log, topics)
-  const reader = read(isTopicList(topics) ? topics[0]! : topics)
+  const reader = read(withoutList(topics))
   if (check === undefined) return reader
   // The read begins at once, so that a read from 'end' misses no event that is appended during the check.
   const checked = async <Result>(result: Promise<Result>): Promise<Result> => {
@@ -77,14 +78,14 @@ export function readStarTopic<Reader extends EventReader<unknown>>(
 
 export class StarCheck {
   readonly #log: StarLog
-  readonly #topic: string
+  readonly #topics: ReadTopics
   readonly #accepted: Accepted
   #hasPassed = false
   #running: Promise<void> | undefined
 
-  constructor(log: StarLog, topic: string, accepted: Accepted) {
+  constructor(log: StarLog, topics: ReadTopics, accepted: Accepted) {
     this.#log = log
-    this.#topic = topic
+    this.#topics = topics
     this.#accepted = accepted
   }
 
@@ -93,22 +94,33 @@ export class StarCheck {
     if (this.#hasPassed) return undefined
     return (this.#running ??= this.#isMissing().then((isMissing) => {
       this.#running = undefined
-      if (isMissing) throw starError(this.#topic, this.#accepted)
+      if (isMissing) throw starError(this.#topics, this.#accepted)
       this.#hasPassed = true
     }))
   }
 
   /** False if the log cannot tell, as for a caller who may not read the topic. The call reports its own errors. */
   async #isMissing(): Promise<boolean> {
+    const topics = this.#topics
+    if (typeof topics === 'string') return this.#lacks(topics)
+    if (isTopicList(topics))
+      return (await Promise.all(topics.map((topic) => this.#lacks(topic)))).every(Boolean)
+    return this.#log.topics({ prefix: topics.prefix, limit: 1 }).then(
+      (found) => found.length === 0,
+      () => false,
+    )
+  }
+
+  async #lacks(topic: string): Promise<boolean> {
     const options = { consistency: 'linearizable' } as const
     try {
-      await this.#log.describe(this.#topic, options)
+      await this.#log.describe(topic, options)
       return false
     } catch (error) {
       if (!isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return false
     }
     // The first event of a topic may still be scheduled.
-    return this.#log.scheduled(this.#topic, { limit: 1, ...options }).then(
+    return this.#log.scheduled(topic, { limit: 1, ...options }).then(
       (events) => events.length === 0,
       () => false,
     )
@@ -119,13 +131,25 @@ function endsWithStar(topics: ReadTopics): topics is string {
   return typeof topics === 'string' && topics.endsWith('*') && !isOverSeveral(topics)
 }
 
-function starError(topic: string, accepted: Accepted): GoetheError {
+function isPattern(topics: ReadTopics): boolean {
+  if (typeof topics === 'string') return endsWithStar(topics)
+  if (isTopicList(topics)) return topics.length > 1 && topics.every(endsWithStar)
+  return typeof topics?.prefix === 'string' && topics.prefix.endsWith('*')
+}
+
+function withoutList(topics: ReadTopics): ReadTopics {
+  return isTopicList(topics) && topics.length === 1 ? topics[0]! : topics
+}
+
+function starError(topics: ReadTopics, accepted: Accepted): GoetheError {
+  const topic =
+    typeof topics === 'string' ? topics : isTopicList(topics) ? topics[0]! : topics.prefix
   const prefix = `{ prefix: '${topic.slice(0, -1)}' }`
   const remedy = {
     lists: `To select topics by their beginning, pass ${prefix}. If you mean a topic with this name, pass ['${topic}']`,
     prefixes: `To select topics by their beginning, pass ${prefix}`,
     names: `Make this call for each topic; topics(${prefix}) lists them`,
-  }[accepted]
+  }[typeof topics === 'string' ? accepted : 'prefixes']
   return new GoetheError(
     'GOETHE_TOPIC_NOT_FOUND',
     `There is no topic '${topic}', and a '*' in a name is no wildcard. ${remedy}`,
