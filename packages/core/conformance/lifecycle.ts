@@ -207,12 +207,30 @@ export function lifecycleTests({ group, test }: Suite): void {
       const first = nextOf(iterator)
       await log.append('a', payload('1'))
       await first
-      const next = assertRejects('GOETHE_CLOSED', iterator.next())
+      const next = assertRejects('GOETHE_WRITE_FAILED', iterator.next())
       const restore = failWrites(database)
       await assertRejects('GOETHE_WRITE_FAILED', log.append('a', payload('2')))
       restore()
-      await log.close()
       await next
+    })
+
+    test('a failed write ends the workers that wait', { needs }, async (subject) => {
+      const { log, database } = subject
+      await log.append('a', payload('1'))
+      const worker = log.consumer('a', 'mailer')
+      const running = assertRejects(
+        'GOETHE_WRITE_FAILED',
+        worker.run(() => undefined),
+      )
+      await worker.idle()
+      const restore = failWrites(database)
+      await assertRejects('GOETHE_WRITE_FAILED', log.append('b', payload('2')))
+      restore()
+      await running
+      await assertRejects(
+        'GOETHE_WRITE_FAILED',
+        log.consumer('a', 'other').run(() => undefined),
+      )
     })
   })
 }

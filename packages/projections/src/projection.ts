@@ -23,6 +23,7 @@ import {
   checkAwaited,
   checkOptions,
   checkRead,
+  engineFactsOf,
   checkSignal,
   describeValue,
   isCopyWithin,
@@ -183,9 +184,9 @@ export class Projection<
   /**
    * Applies the stored events, then new ones as they come. After an error it reports it to `onError`
    * and tries again, after a growing delay. Resolves when `close` is called; rejects with
-   * GOETHE_ABORTED when the signal fires, with GOETHE_CLOSED when the log is closed, and with
-   * GOETHE_READ_ONLY if the log is a replica of a bucket. If a later version replaces this one,
-   * it tells `onError` once, and stands by.
+   * GOETHE_ABORTED when the signal fires, with GOETHE_CLOSED when the log is closed, with
+   * GOETHE_WRITE_FAILED if an embedded log must be opened again, and with GOETHE_READ_ONLY if the log
+   * is a replica of a bucket. If a later version replaces this one, it tells `onError` once, and stands by.
    */
   async run(options: ProjectionRunOptions = {}): Promise<void> {
     checkOptions(options, ['signal'])
@@ -278,6 +279,8 @@ export class Projection<
       } catch (error) {
         if (this.#closing.signal.aborted) return
         if (signal.aborted || isGoetheError(error, 'GOETHE_CLOSED')) throw error
+        const failure = engineFactsOf(this.#log)?.failure?.()
+        if (failure !== undefined) throw failure
         await this.#checkNoReplica(error)
         standsBy ||= ReplacedError.is(error)
         if (standsBy) this.#hold.replaced()

@@ -41,6 +41,7 @@ export function workflows(
   const { topic, onError = printError, onFailure = printFailure } = options
   checkFunction("'onError'", onError)
   checkFunction("'onFailure'", onFailure)
+  const handlesErrors = options.onError !== undefined
   const journal = new Journal(log, topic)
   const keepMs = checkKeep(options.keepMs, keepMsDefault)
   const catalog = new Catalog(definitions)
@@ -76,7 +77,7 @@ export function workflows(
     waiting: (listOptions) => runs.list({ ...listOptions, state: 'waiting' }),
     failed: (listOptions) => runs.list({ ...listOptions, state: 'failed' }),
     work: (workOptions) =>
-      startWorker({ journal, settings, starter, results, keepMs }, workOptions),
+      startWorker({ journal, settings, starter, results, keepMs, handlesErrors }, workOptions),
     async sweep(sweepOptions = {}) {
       checkOptions(sweepOptions, ['keepMs'])
       const ownKeepMs = checkKeep(sweepOptions.keepMs, keepMs)

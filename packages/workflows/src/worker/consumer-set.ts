@@ -14,8 +14,8 @@ export interface Member {
 }
 
 export class ConsumerSet {
-  /** Resolves when all consumers have ended. */
-  readonly ended: Promise<unknown>
+  /** Resolves when all consumers have ended, with the error of the first one that has failed. */
+  readonly ended: Promise<Error | undefined>
   readonly all: readonly ConsumerApi[]
   readonly #log: BasicLogApi
 
@@ -26,20 +26,19 @@ export class ConsumerSet {
     const report = (error: unknown): void => {
       if (!isGoetheError(error, 'GOETHE_CLOSED')) onError(error)
     }
+    let failure: Error | undefined
     const runs = members.map(async ({ consumer, handler, options }) => {
       try {
         await consumer.run(handler, { onError: report, ...options })
       } catch (cause) {
         if (isGoetheError(cause, 'GOETHE_CLOSED')) return
-        onError(
-          new Error(`The worker has stopped, because its consumer '${consumer.consumer}' failed`, {
-            cause,
-          }),
-        )
+        if (failure !== undefined) return
+        const message = `The worker has stopped, because its consumer '${consumer.consumer}' failed`
+        onError((failure = new Error(message, { cause })))
         await Promise.allSettled(this.all.map((other) => other.close()))
       }
     })
-    this.ended = Promise.allSettled(runs)
+    this.ended = Promise.allSettled(runs).then(() => failure)
   }
 
   /** One consumer can make work for another, so this repeats until a pass has changed nothing. */

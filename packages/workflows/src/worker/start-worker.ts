@@ -28,6 +28,8 @@ export interface WorkerParts {
   readonly starter: Starter
   readonly results: Results
   readonly keepMs: number
+  /** True if the program has passed `onError`. */
+  readonly handlesErrors: boolean
 }
 
 export async function startWorker(parts: WorkerParts, options: WorkOptions = {}): Promise<Worker> {
@@ -50,7 +52,12 @@ export async function startWorker(parts: WorkerParts, options: WorkOptions = {})
   ]
   const consumers = new ConsumerSet(journal.log, members, settings.onError)
   results.localWorkers++
-  void consumers.ended.then(() => results.localWorkers--)
+  const ended = consumers.ended.then((failure) => {
+    results.localWorkers--
+    if (failure !== undefined) throw failure
+  })
+  // Otherwise the rejection must end the process, which would seem healthy while all runs stall.
+  if (parts.handlesErrors) ended.catch(() => undefined)
   const close: Worker['close'] = async (closeOptions = {}) => {
     checkOptions(closeOptions, ['timeoutMs'])
     checkNumber('timeoutMs', closeOptions.timeoutMs, { default: 0, min: 0 })
@@ -59,6 +66,7 @@ export async function startWorker(parts: WorkerParts, options: WorkOptions = {})
   }
   return {
     consumers: consumers.all,
+    ended,
     idle: () => consumers.idle(),
     close,
     [Symbol.asyncDispose]: () => close(),

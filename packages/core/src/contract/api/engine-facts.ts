@@ -1,5 +1,6 @@
-/** Tells a server the engine and the settings of a log that the application has opened. */
+/** Tells a server or a projection the engine and the settings of a log that the application has opened. */
 import type { Clock } from '../clock.js'
+import type { GoetheError } from '../errors.js'
 
 // A property is visible through the proxies of wrappers, and is the same for two copies of this package.
 const factsOfEngine = '@goethe/core/engine-facts'
@@ -10,6 +11,8 @@ export interface EngineFacts {
   readonly log: object
   readonly clock: Clock
   readonly eventBytesMax: number
+  /** Why the log takes no more writes until it is opened again. A log that recovers by itself lacks this. */
+  failure?(): GoetheError | undefined
 }
 
 export function shareEngineFacts(facts: EngineFacts): void {

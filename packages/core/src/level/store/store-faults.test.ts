@@ -70,8 +70,8 @@ describe('a write that fails', () => {
         expect((await log.cursor('a', 'reader').position())?.sequence).toBe(1)
       }
       expect((await log.read('a', { limit: 1 }).toArray())[0]!.sequence).toBe(1)
+      expect(isGoetheError(await next, 'GOETHE_WRITE_FAILED')).toBe(true)
       await log.close()
-      expect(isGoetheError(await next, 'GOETHE_CLOSED')).toBe(true)
 
       await using again = await EventLog.open(level, { clock: manualClock() })
       expect(await problemsOf(again)).toEqual([])
