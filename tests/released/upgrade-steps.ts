@@ -67,6 +67,10 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       },
     ],
   },
+  {
+    title: 'Stop silencing the warnings of PostgreSQL that are gone',
+    removes: ['GOETHE_SMALL_POOL'],
+  },
   { title: 'Check the periods of histograms', removes: ['--local-dates'] },
   {
     title: 'Write prefixes in `authorize` as objects',

@@ -3,9 +3,9 @@ import { systemClock } from '@goethe/core/engine'
 import { type Activity, activityOf } from './activity.js'
 import { Borrowed, type Query } from './borrowed.js'
 import { isOutOfConnections } from './failures.js'
-import type { PostgresPool } from './pool.js'
-import { type PoolCounts, demandOf } from './pool-demand.js'
+import type { PoolCounts, PostgresConnection, PostgresPool } from './pool.js'
 import { type Turn, type TurnKind, turnsOf } from './pool-turns.js'
+import { spareOf } from './spare-connection.js'
 import { pause } from './within.js'
 
 export type { Query, Row } from './borrowed.js'
@@ -36,7 +36,8 @@ const clock = systemClock()
 
 /**
  * Never rejects. A connection that has failed or is late does not go back into the pool. With `quietMs`, the attempt
- * suspects a silent connection after that time without an answer.
+ * suspects a silent connection after that time without an answer. With `spareAfterMs`, it waits only that long for a full
+ * pool; see spare-connection.ts.
  */
 export function attempt<Result>(
   pool: PostgresPool,
@@ -44,8 +45,11 @@ export function attempt<Result>(
   work: Work<Result>,
   quietMs?: number,
   kind: TurnKind = 'urgent',
+  spareAfterMs?: number,
 ): Promise<Attempt<Result>> {
-  return new Promise((resolve) => new Running(pool, work, kind, resolve).start(timeoutMs, quietMs))
+  return new Promise((resolve) =>
+    new Running(pool, work, kind, resolve).start(timeoutMs, quietMs, spareAfterMs),
+  )
 }
 
 /** For a call without retries. If the database refuses a further connection, it waits for one that the pool has. */
@@ -74,6 +78,7 @@ class Running<Result> implements Turn {
   #hasEnded = false
   #cancelDeadline: (() => void) | undefined
   #cancelCheck: (() => void) | undefined
+  #cancelSpare: (() => void) | undefined
   #quietMs: number | undefined
 
   constructor(
@@ -89,28 +94,44 @@ class Running<Result> implements Turn {
     this.#resolve = resolve
   }
 
-  start(timeoutMs: number, quietMs: number | undefined): void {
+  start(timeoutMs: number, quietMs: number | undefined, spareAfterMs: number | undefined): void {
     this.#cancelDeadline = clock.setTimer(() => this.#giveUp('late'), timeoutMs)
     this.#quietMs = quietMs
+    if (spareAfterMs !== undefined) this.#planSpare(spareAfterMs)
     turnsOf(this.#pool).ask(this)
   }
 
   begin(): void {
+    if (!this.#needsConnection()) return
     const quietMs = this.#quietMs
     // A connection that is still opening can go silent too. More than two requests could fill the pool while the server is away.
     if (quietMs !== undefined) this.#cancelCheck = clock.setTimer(() => void this.#run(), quietMs)
     void this.#run()
   }
 
-  /** It may run twice, and the first connection that comes does the work. */
-  async #run(): Promise<void> {
-    const demand = demandOf(this.#pool)
-    demand.check()
-    demand.ownCount++
+  #needsConnection(): boolean {
+    return !this.#hasEnded && this.#connection === undefined
+  }
+
+  /** A failure to get the spare connection does not end the attempt, because the pool may still give one. */
+  #planSpare(delayMs: number): void {
+    const isWanted = (): boolean => this.#needsConnection()
+    const ask = async (): Promise<void> => {
+      const given = await spareOf(this.#pool)
+        ?.connect(isWanted)
+        .catch(() => undefined)
+      if (given !== undefined) await this.#run(given)
+      else if (isWanted()) this.#planSpare(delayMs)
+    }
+    this.#cancelSpare = clock.setTimer(() => void (isWanted() && ask()), delayMs)
+  }
+
+  /** It may run more than once, and the first connection that comes does the work. */
+  async #run(spare?: PostgresConnection): Promise<void> {
     let connection: Borrowed | undefined
     try {
-      const given = await this.#pool.connect()
-      if (this.#hasEnded || this.#connection !== undefined) return given.release()
+      const given = spare ?? (await this.#pool.connect())
+      if (!this.#needsConnection()) return given.release()
       connection = this.#connection = new Borrowed(given)
       this.#watch(connection)
       if (this.#activity.hasAbandoned) await this.#activity.look(connection)
@@ -126,8 +147,6 @@ class Running<Result> implements Turn {
     } catch (error) {
       if (isOutOfConnections(error)) turnsOf(this.#pool).noteRefusal()
       if (connection === this.#connection) this.#fail(error, undefined)
-    } finally {
-      demand.ownCount--
     }
   }
 
@@ -163,6 +182,7 @@ class Running<Result> implements Turn {
     if (this.#hasEnded) return false
     this.#hasEnded = true
     this.#cancelDeadline?.()
+    this.#cancelSpare?.()
     this.#cancelCheck?.()
     return true
   }

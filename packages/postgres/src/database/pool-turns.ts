@@ -15,9 +15,8 @@
  */
 import { type Clock, systemClock } from '@goethe/core/engine'
 import { keptConnections, shortLeaseMs, urgentWaitMs } from '../limits.js'
-import type { PoolCounts } from './pool-demand.js'
 import { PoolGrowth } from './pool-growth.js'
-import type { PostgresPool } from './pool.js'
+import type { PoolCounts, PostgresPool } from './pool.js'
 
 /** 'cursors' is a call that may wait for the lock of all cursors. Appends, reads and all other calls are 'urgent'. */
 export type TurnKind = 'urgent' | 'cursors' | 'snapshot'

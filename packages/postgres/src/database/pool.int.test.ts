@@ -9,7 +9,7 @@ import { useDatabase } from '../../tests-support/test-database.js'
 import { inspectDatabase } from '../inspect-database.js'
 import { openPostgresLog } from '../open-log.js'
 import { upgradeSchema } from '../schema/upgrade-schema.js'
-import type { PoolCounts } from './pool-demand.js'
+import type { PoolCounts } from './pool.js'
 import { type PostgresPool, createPool } from './pool.js'
 import { probe } from './probe.js'
 

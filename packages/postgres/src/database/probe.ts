@@ -4,28 +4,16 @@
  * those, or if the database has no room for another.
  */
 import { answerMsMax, connectMsMax, probeMsMax } from '../limits.js'
+import { type Factory, connectBeside, disconnect, isFactory } from './beside-pool.js'
 import { Borrowed } from './borrowed.js'
 import { isDatabaseFull } from './failures.js'
-import type { PostgresConnection, PostgresPool } from './pool.js'
-import { skipWaitAtEnd } from './socket.js'
+import type { PostgresPool } from './pool.js'
 import { within } from './within.js'
 
 /** 'queued': the login has worked, but no answer has come, as behind a pooler that is paused or saturated. */
 export type Probed<Answer> = Answer | 'queued' | 'failed'
 
 type Ask<Answer> = (connection: Borrowed) => Promise<Answer>
-
-/** What a `Pool` of `pg` makes its connections from. */
-interface Factory {
-  readonly Client: new (options: object) => Client
-  readonly options: { readonly password?: unknown }
-}
-
-interface Client extends Omit<PostgresConnection, 'release'> {
-  connect(): Promise<unknown>
-  end(): Promise<unknown>
-  unref?(): void
-}
 
 const ignore = (): undefined => undefined
 
@@ -47,27 +35,10 @@ export async function closeSilentIdle(pool: PostgresPool): Promise<void> {
   await Promise.allSettled(Array.from({ length: pool.idleCount ?? 0 }, ping))
 }
 
-function isFactory(pool: object): pool is Factory {
-  const { Client, options } = pool as Partial<Factory>
-  return typeof Client === 'function' && typeof options === 'object'
-}
-
-async function askOnNew<Answer>(
-  { Client, options }: Factory,
-  ask: Ask<Answer>,
-): Promise<Probed<Answer>> {
-  // The password is not enumerable.
-  const client = new Client({
-    ...options,
-    password: options.password,
-    connectionTimeoutMillis: connectMsMax,
-  })
-  const release = (): void => void client.end().catch(ignore)
-  client.on?.('error', ignore)
+async function askOnNew<Answer>(pool: Factory, ask: Ask<Answer>): Promise<Probed<Answer>> {
+  const client = await connectBeside(pool)
+  const release = (): void => disconnect(client)
   try {
-    await client.connect()
-    unref(client)
-    skipWaitAtEnd(client)
     const connection = new Borrowed(Object.assign(client, { release }))
     const answered = await within(
       probeMsMax,
@@ -77,15 +48,6 @@ async function askOnNew<Answer>(
     return answered === undefined ? 'queued' : answered.answer
   } finally {
     release()
-  }
-}
-
-/** A probe must not keep the process alive. */
-function unref(client: Client): void {
-  try {
-    client.unref?.()
-  } catch {
-    // The sockets of Cloudflare Workers lack this method.
   }
 }
 

@@ -28,14 +28,15 @@ export class Retries {
     this.#deadlineMs = deadlineMs
   }
 
-  /** `assertWanted` runs before each attempt, and ends the call if it throws. A write must not have it. */
+  /** `assertWanted` runs before each attempt, and ends the call if it throws. A write must not have it. See `attempt` for `spareAfterMs`. */
   run<Result>(
     kind: CallKind,
     work: Work<Result>,
     turn?: TurnKind,
     assertWanted?: () => void,
+    spareAfterMs?: number,
   ): Promise<Result> {
-    return this.#track(this.#attempts(kind, work, turn, assertWanted))
+    return this.#track(this.#attempts(kind, work, turn, assertWanted, spareAfterMs))
   }
 
   /** Makes one attempt, and rejects with the driver's own error. */
@@ -55,6 +56,7 @@ export class Retries {
     work: Work<Result>,
     turn: TurnKind | undefined,
     assertWanted: (() => void) | undefined,
+    spareAfterMs: number | undefined,
   ): Promise<Result> {
     const leftMs = countdown(this.#deadlineMs)
     let patienceMs = quietMs
@@ -64,7 +66,7 @@ export class Retries {
     let cause: unknown
     for (let failures = 0; ; failures++) {
       assertWanted?.()
-      const outcome = await this.#attempt(leftMs(), work, patienceMs, turn)
+      const outcome = await this.#attempt(leftMs(), work, patienceMs, turn, spareAfterMs)
       if ('result' in outcome) {
         this.#hasConnected = true
         return outcome.result
@@ -104,8 +106,9 @@ export class Retries {
     work: Work<Result>,
     patienceMs: number,
     turn?: TurnKind,
+    spareAfterMs?: number,
   ): Promise<Attempt<Result>> {
-    const outcome = await attempt(this.#pool, timeoutMs, work, patienceMs, turn)
+    const outcome = await attempt(this.#pool, timeoutMs, work, patienceMs, turn, spareAfterMs)
     if ('error' in outcome && outcome.discarded !== undefined) void this.#track(outcome.discarded)
     return outcome
   }

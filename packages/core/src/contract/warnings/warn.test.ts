@@ -19,8 +19,8 @@ test('a warning ends with its code, and comes once for each scope and subject', 
 test('a flood with one code ends, and hides no other code', () => {
   const options = { scope: {}, onWarning }
   for (let number = 0; number < 200; number++) warn(code, String(number), options)
-  warn('GOETHE_SMALL_POOL', 'other', options)
-  expect(texts.slice(99)).toEqual([`99 [${code}]`, 'other [GOETHE_SMALL_POOL]'])
+  warn('GOETHE_OLD_SCHEMA', 'other', options)
+  expect(texts.slice(99)).toEqual([`99 [${code}]`, 'other [GOETHE_OLD_SCHEMA]'])
 })
 
 test('a code is silent until each call that has silenced it is undone', () => {
