@@ -10,8 +10,8 @@ export const mutants: Mutant[] = [
     name: "a consumer from 'end' in PostgreSQL misses an append during its start",
     promise: 'No gap, no duplicate',
     file: 'packages/postgres/src/consumer/join.ts',
-    before: 'from: end ?? (await',
-    after: 'from: (await',
+    before: 'since !== undefined && since < id ? since : id',
+    after: 'since === 0n ? since : id',
     tests: ['packages/postgres/src/consumer/join.int.test.ts'],
   },
   {

@@ -20,9 +20,10 @@ import {
   withJson,
 } from '@goethe/core/engine'
 import type { LogContext } from '../context.js'
-import { textOfId } from '../database/ids.js'
+import { idMax, textOfId } from '../database/ids.js'
 import type { StoredPosition } from '../operations/cursors.js'
 import type { CursorName, Query } from '../operations/fields.js'
+import type { SeenEnd } from '../read/positions.js'
 import type { Readers } from '../read/readers.js'
 import { beginIfUnused, startsAnew } from './plain-cursors.js'
 import { seekTargetOf, queryOf } from './requests.js'
@@ -40,6 +41,8 @@ export class CursorCalls implements CursorTransport {
   readonly #workers: LocalWorkers
   readonly #cursor: CheckedCursor
   readonly #name: CursorName
+  /** Defined during `beforeAppends`, whose call may look up the end only after other statements. */
+  #seenEnd: SeenEnd | undefined
 
   constructor(context: LogContext, readers: Readers, workers: LocalWorkers, cursor: CheckedCursor) {
     this.#context = context
@@ -62,7 +65,10 @@ export class CursorCalls implements CursorTransport {
   }
 
   beforeAppends<Result>(call: Promise<Result>): Promise<Result> {
-    return this.#readers.positions.findEnd(call)
+    const seen = (this.#seenEnd = { id: idMax })
+    return this.#readers.positions.findEnd(call, seen).finally(() => {
+      if (this.#seenEnd === seen) this.#seenEnd = undefined
+    })
   }
 
   async seek(position: Position): Promise<number> {
@@ -109,6 +115,7 @@ export class CursorCalls implements CursorTransport {
         this.#readers.positions,
         topic,
         checkPosition(from, !isOverSeveral(topic)),
+        this.#seenEnd,
       )
       await beginIfUnused(this.#context.database, {
         ...this.#name,
@@ -140,7 +147,8 @@ export class CursorCalls implements CursorTransport {
     const { topic, hold, skipTrimmed } = this.#cursor
     return this.#change(async () => {
       const position = from === undefined ? undefined : checkPosition(from, !isOverSeveral(topic))
-      const to = position && (await seekTargetOf(this.#readers.positions, topic, position))
+      const to =
+        position && (await seekTargetOf(this.#readers.positions, topic, position, this.#seenEnd))
       const isStart = position?.type === 'start' || undefined
       const refusesMissed = !skipTrimmed || undefined
       const request = { ...this.#name, to, isStart, refusesMissed, hold, query }

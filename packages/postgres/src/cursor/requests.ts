@@ -1,8 +1,8 @@
 /** Positions and queries as the functions of cursors.sql take them. */
 import { type CheckedPosition, type CheckedQuery, itemsOf } from '@goethe/core/engine'
-import { idMax, textOfId } from '../database/ids.js'
+import { textOfId } from '../database/ids.js'
 import type { SeekTarget, Query } from '../operations/fields.js'
-import type { Positions } from '../read/positions.js'
+import type { Positions, SeenEnd } from '../read/positions.js'
 
 /** Undefined for all events. Each item has both fields; see `searchOf`. */
 export function queryOf(match: CheckedQuery | undefined): Query {
@@ -14,10 +14,11 @@ export async function seekTargetOf(
   positions: Positions,
   topic: string,
   position: CheckedPosition,
+  seen?: SeenEnd,
 ): Promise<SeekTarget> {
+  if (position.type === 'end') return { id: textOfId((await positions.endAtCall(seen)) + 1n) }
   // A pending event gets the time of its COMMIT, which may lie before the position.
-  if (position.type === 'end' || position.type === 'id') await positions.completeEnd()
-  if (position.type === 'end') return { id: textOfId(idMax) }
+  if (position.type === 'id') await positions.completeEnd()
   // This refuses a time in the wrong unit, and a time given as a sequence.
   const { id } = await positions.startOf(topic, position, false)
   return position.type === 'sequence' ? { sequence: position.sequence } : { id: textOfId(id) }
