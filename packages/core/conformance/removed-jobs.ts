@@ -116,6 +116,24 @@ function otherTests({ test }: Suite): void {
     },
   )
 
+  test('a long trim starts none of the jobs that it removes', { cost: 'long' }, async ({ log }) => {
+    // Each engine needs several steps for so many events in so many blocks.
+    const stale = { payload: 'stale', tags: ['customer:4'] }
+    for (let count = 0; count < 550; count++)
+      await log.append('first', [stale, stale, stale, stale])
+    await log.append('first', [
+      { payload: 'kept', tags: ['customer:4'] },
+      { payload: 'other', tags: ['customer:5'] },
+    ])
+    const jobs = new HeldJobs(log)
+    jobs.start('first', { ...ordered, hold: false })
+    await (await jobs.next()).end(fail)
+    assertEqual(await jobs.finish(1), ['other'])
+    await log.trim('first', { before: 2201 })
+    assertEqual(await jobs.finish(1), ['kept'])
+    await assertSound(log)
+  })
+
   test('a blocked job frees its other order', async ({ log }) => {
     await log.append('later', { payload: 'head', tags: ['customer:1'] })
     await log.append('first', { payload: 'both', tags: ['customer:1', 'customer:2'] })

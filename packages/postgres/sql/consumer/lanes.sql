@@ -233,6 +233,21 @@ begin
   perform goethe.all_leave_lanes(d.cursor, array[d]);
 end $$;
 
+-- These lanes have lost their first deliveries, which had these places. They may have new ones.
+create function goethe.unblock_behind(of_cursor bigint, of_lanes text[], places bigint[])
+returns void language plpgsql as $$
+begin
+  perform goethe.unblock_all(of_cursor, array(
+    select next.id
+    from unnest(of_lanes, places) own (lane, place),
+      lateral (
+        select l.id
+        from goethe.lanes l
+        where l.cursor = of_cursor and l.lane = own.lane and l.place > own.place
+        order by l.place
+        limit 1) next));
+end $$;
+
 -- Takes deliveries without a lease out of all their lanes for good, wherever they stand in them.
 create function goethe.give_up_lanes(of_cursor bigint, leaving goethe.deliveries[]) returns void
 language plpgsql as $$
@@ -278,16 +293,7 @@ begin
     of_cursor, new_from => freed.first_new, retry_from => freed.first_retry);
   perform goethe.add_keys(of_cursor, freed.keys);
 
-  -- The lanes that have lost their first delivery may have a new one.
-  perform goethe.unblock_all(of_cursor, array(
-    select next.id
-    from unnest(entries.lanes, entries.places) own (lane, place),
-      lateral (
-        select l.id
-        from goethe.lanes l
-        where l.cursor = of_cursor and l.lane = own.lane and l.place > own.place
-        order by l.place
-        limit 1) next));
+  perform goethe.unblock_behind(of_cursor, entries.lanes, entries.places);
 end $$;
 
 create function goethe.line_up_again(c goethe.cursors, d goethe.deliveries) returns void

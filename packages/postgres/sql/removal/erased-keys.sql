@@ -6,16 +6,23 @@ create function goethe.replace_keys(c goethe.cursors, deliveries goethe.deliveri
 declare
   row_ids tid[] := goethe.rows_of(c.number, array(select id from unnest(deliveries) where limit_key <> ''));
   keys text[];
-  old text;
 begin
   with replaced as (
     update goethe.deliveries d set limit_key = goethe.present_key(c.limit_by, d)
     where ctid = any (row_ids) and d.limit_key <> goethe.present_key(c.limit_by, d) returning limit_key)
   select array_agg(distinct limit_key) into keys from replaced where limit_key <> '';
   perform goethe.add_keys(c.number, keys);
-  for old in select distinct limit_key from unnest(deliveries) where limit_key <> '' loop
-    continue when goethe.has_ready_key(goethe.floors_of(c.number), old);
-    delete from goethe.limited_keys where cursor = c.number and key = old;
+  perform goethe.forget_idle_keys(c.number, array(select distinct limit_key from unnest(deliveries) where limit_key <> ''));
+end $$;
+
+-- Deletes those of these keys that have no ready delivery left.
+create function goethe.forget_idle_keys(of_cursor bigint, keys text[]) returns void language plpgsql as $$
+declare
+  old text;
+begin
+  foreach old in array keys loop
+    continue when goethe.has_ready_key(goethe.floors_of(of_cursor), old);
+    delete from goethe.limited_keys where cursor = of_cursor and key = old;
   end loop;
 end $$;
 

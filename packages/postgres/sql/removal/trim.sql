@@ -229,6 +229,7 @@ begin
     removed := goethe.remove_events(t, step.end_id, now);
   end if;
 
+  perform goethe.note_trim_step(request, step.is_last);
   -- The log's times are in nanoseconds.
   perform goethe.forget_producers(t.topic, now - (request->>'producerExpiryMs')::bigint * 1000000);
   return jsonb_build_object(
@@ -237,7 +238,8 @@ begin
     'heldBy', held_by,
     'isLast', step.is_last,
     'lastId', last_id::text,
-    'fromId', (t.trimmed_id + 1)::text);
+    -- The trimmed jobs begin here. Those of the earlier steps have waited for the last one.
+    'fromId', case when jsonb_exists(request, 'lastId') then 0 else t.trimmed_id + 1 end::text);
 end $$;
 
 -- One step of a trim of { topic } through { throughId }. With { retention }, it also removes what

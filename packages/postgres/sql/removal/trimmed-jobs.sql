@@ -1,11 +1,47 @@
--- Takes the deliveries of trimmed events out of their lanes, so that they keep no other event back.
+-- Drops the deliveries of trimmed events that stand in lanes, so that they keep no other event back.
 --
 -- A trim cannot do that itself, because it must not lock a cursor after the log. So its process
--- calls these functions after each step. Once a minute, one process also calls them for all topics,
+-- calls these functions afterwards. Once a minute, one process also calls them for all topics,
 -- because the process of a trim may die.
+--
+-- They leave a topic alone while a trim has more steps to take there. Otherwise the workers would
+-- start the jobs that its next step removes.
 --
 -- A leased delivery keeps its lanes until its lease ends; see erased-work.sql. A delivery that has
 -- only a key of `limitEach` keeps nothing back, so a trim leaves it to the workers.
+
+-- A trim that has had no step for half a minute counts as abandoned.
+create function goethe.is_stepping(one goethe.running_trims) returns boolean
+language sql stable as $$
+  select abs(extract(epoch from now() - one.stepped_at)) < 30
+$$;
+
+-- Notes a step with this request of `trim`. Only a later step has { lastId }, so a trim of one step
+-- writes nothing. The caller holds the log's lock.
+create function goethe.note_trim_step(request jsonb, is_last boolean) returns void
+language plpgsql as $$
+declare
+  of_topic text := request->>'topic';
+  through bigint := coalesce((request->>'throughId')::bigint, 0);
+begin
+  if is_last and not jsonb_exists(request, 'lastId') then return; end if;
+  delete from goethe.running_trims one
+  where (topic = of_topic and through_id = through) or not goethe.is_stepping(one);
+  if not is_last then
+    insert into goethe.running_trims (topic, through_id)
+    values (of_topic, through);
+  end if;
+end $$;
+
+-- The id up to which the jobs of a topic may go now.
+create function goethe.droppable_through(of_topic text) returns bigint
+language plpgsql stable as $$
+begin
+  perform
+  from goethe.running_trims one
+  where topic = of_topic and goethe.is_stepping(one);
+  return case when found then 0 else goethe.gone_through(of_topic) end;
+end $$;
 
 -- The deliveries with lanes among these ids of a topic. Sort them by `topic` and `id`,
 -- so that the planner takes their index.
@@ -19,7 +55,7 @@ $$;
 create function goethe.has_trimmed_jobs(of_topic text, from_id bigint) returns boolean
 language plpgsql stable as $$
 declare
-  through bigint := goethe.gone_through(of_topic);
+  through bigint := goethe.droppable_through(of_topic);
 begin
   perform
   from goethe.trimmed_jobs(of_topic, from_id, through)
@@ -80,22 +116,45 @@ declare
   count_max constant int := 1000;
   of_topic text := request->>'topic';
   from_id bigint := request->>'fromId';
-  through bigint := goethe.gone_through(of_topic);
-  -- This includes the leased ones, because a call that still saw the event may be ending a lease.
-  gone goethe.deliveries[] := array(
-    select d::goethe.deliveries
-    from goethe.trimmed_jobs(of_topic, from_id, through) d
-    order by topic, id
-    limit count_max);
-  row_ids tid[];
+  through bigint := goethe.droppable_through(of_topic);
+  page record;
+  own record;
 begin
-  for row_ids in select goethe.lock_deliveries(gone) loop
-    perform goethe.forget_values(array(
-      select d
-      from goethe.deliveries d
-      where ctid = any (row_ids)
-        and lease is null
-      order by id));
+  -- This includes the leased ones, because a call that still saw the event may be ending a lease.
+  select count(*), max(id) as last_id, array_agg(distinct cursor) as cursors
+  into page
+  from (
+    select cursor, id
+    from goethe.trimmed_jobs(of_topic, from_id, through)
+    order by topic, id
+    limit count_max
+  ) first_jobs;
+  if page.count = 0 then return null; end if;
+
+  perform goethe.share_cursors();
+  perform
+  from goethe.cursors
+  where number = any (page.cursors)
+  order by number
+  for no key update;
+  for own in
+    select cursor, array_agg(ctid) as row_ids
+    from (
+      select ctid, cursor, lease
+      from goethe.deliveries
+      where topic = any (array[of_topic]) and id between from_id and page.last_id and lanes <> '{}'
+      order by topic, id
+      offset 0
+    ) jobs
+    where lease is null and cursor = any (page.cursors)
+    group by cursor
+  loop
+    perform goethe.drop_waiting_rows(own.cursor, own.row_ids);
+    -- A change of `wakes` tells resting workers to look for work.
+    update goethe.cursors
+    set wakes = wakes + 1
+    where number = own.cursor;
   end loop;
-  return to_jsonb(case when cardinality(gone) = count_max then (gone[count_max]).id::text end);
+  if found then perform goethe.note_change(); end if;
+  return to_jsonb(case when page.count = count_max then page.last_id::text end);
 end $$;

@@ -31,7 +31,7 @@ export class RemovedJobs {
   /** The events of the topic up to this id are gone. */
   noteRemoval(topic: string, throughId: bigint): void {
     if (!this.#mayHaveJobs(topic, throughId)) return
-    this.#throughIds.set(topic, throughId)
+    if (throughId > (this.#throughIds.get(topic) ?? 0n)) this.#throughIds.set(topic, throughId)
     this.#planSweep()
   }
 

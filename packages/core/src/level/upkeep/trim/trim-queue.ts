@@ -37,6 +37,12 @@ interface Waiting {
   reject(error: unknown): void
 }
 
+interface Running {
+  readonly throughId: bigint
+  /** See `afterTrim`. */
+  onEnd: (() => void) | undefined
+}
+
 interface Queue {
   readonly isBulk: boolean
   /** In the order of their turns. */
@@ -48,6 +54,8 @@ interface Queue {
 export class TrimQueue {
   readonly #context: TrimContext
   readonly #commits = new CommitKeys()
+  /** The orders that have not ended, by their topics. */
+  readonly #running = new Map<string, Set<Running>>()
   readonly #first: Queue = { isBulk: false, waiting: new Set(), isScheduled: false }
   readonly #bulk: Queue = { isBulk: true, waiting: new Set(), isScheduled: false }
 
@@ -56,15 +64,33 @@ export class TrimQueue {
   }
 
   /** Resolves after the write of the order's last step. */
-  run(order: TrimOrder): Promise<TrimEnd> {
-    return new Promise((resolve, reject) => {
-      this.#add(order.isOfRetention ? this.#bulk : this.#first, {
-        order,
-        count: 0,
-        resolve,
-        reject,
+  async run(order: TrimOrder): Promise<TrimEnd> {
+    const { topic, throughId } = order
+    const own: Running = { throughId, onEnd: undefined }
+    const ofTopic = this.#running.get(topic) ?? new Set()
+    this.#running.set(topic, ofTopic.add(own))
+    try {
+      return await new Promise((resolve, reject) => {
+        const queue = order.isOfRetention ? this.#bulk : this.#first
+        this.#add(queue, { order, count: 0, resolve, reject })
       })
-    })
+    } finally {
+      ofTopic.delete(own)
+      if (ofTopic.size === 0) this.#running.delete(topic)
+      own.onEnd?.()
+    }
+  }
+
+  /**
+   * Calls back after the last step of the trim that reaches farthest into this topic, or at once if none is running. A
+   * later callback for the same trim replaces this one.
+   */
+  afterTrim(topic: string, callback: () => void): void {
+    let farthest: Running | undefined
+    for (const one of this.#running.get(topic) ?? [])
+      if (farthest === undefined || one.throughId > farthest.throughId) farthest = one
+    if (farthest === undefined) callback()
+    else farthest.onEnd = callback
   }
 
   #add(queue: Queue, waiting: Waiting): void {
