@@ -13,7 +13,7 @@ await earlier.run(() => undefined)
 await log.append('orders', 'order 2')
 await log.append('refunds', 'refund 1')
 
-const mailer = log.consumer(['orders', 'refunds'], 'mailer', { inheritProgress: true })
+const mailer = log.consumer(['orders', 'refunds'], 'mailer')
 const running = mailer.run((event) => console.log(event.text()))
 //=> order 2
 //=> refund 1

@@ -71,6 +71,15 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     title: 'Stop silencing the warnings of PostgreSQL that are gone',
     removes: ['GOETHE_SMALL_POOL'],
   },
+  {
+    title: 'Give unrelated consumers different names',
+    // These tests expect a consumer with other topics to start anew.
+    edits: ['STARTS_ANEW', 'STARTED_ANEW'].map((code) => ({
+      file: 'snippets/advice/consumers.test.ts',
+      from: `follow('${code}',`,
+      to: `void ('${code}',`,
+    })),
+  },
   { title: 'Check the periods of histograms', removes: ['--local-dates'] },
   {
     title: 'Write prefixes in `authorize` as objects',

@@ -47,19 +47,11 @@ follow('SKIPS_DEAD_LETTERS', 'a consumer of its own', async ({ log, follows }) =
   expect(await drain(log.consumer(follows ? 'failed' : ['a', 'failed'], 'audit'))).toEqual(['1'])
 })
 
-follow('STARTS_ANEW', '{ inheritProgress: true }', async ({ log, follows }) => {
-  await log.append('a', '1')
-  await drain(log.consumer('a', 'w'))
-  expect(await drain(log.consumer(['a', 'b'], 'w', follows ? heir : {}))).toEqual(
-    follows ? [] : ['1'],
-  )
-})
-
 follow('STARTED_ANEW', 'delete this cursor and start again', async ({ log, follows, printed }) => {
   await log.append('a', '1')
   await drain(log.consumer('a', 'w'))
   await log.append('a', '2')
-  await drain(log.consumer(['a', 'b'], 'w', { from: 'end' }))
+  await drain(log.consumer(['a', 'b'], 'w', { from: 'end', inheritProgress: false }))
   printed.length = 0
   if (follows) await log.cursor(['a', 'b'], 'w').delete()
   expect(await drain(log.consumer(['a', 'b'], 'w', { from: 'end', ...heir }))).toEqual(

@@ -5,11 +5,11 @@ import type { ReadTopics } from '../src/contract/api/read-api.js'
 import { assert, assertEqual, assertThrowsArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
 import { appendTexts, assertSound, iterate, nextOf, range } from './support.js'
-import { acknowledge, both, giveUp, inherits, namesOf, start, work } from './mailer-releases.js'
+import { acknowledge, anew, both, giveUp, inherits, namesOf, start, work } from './mailer-releases.js'
 
 export function changedConsumerTests(suite: Suite): void {
   suite.group('a consumer with other topics', () => {
-    warningTests(suite)
+    defaultTests(suite)
     inheritanceTests(suite)
     rolloutTests(suite)
     returnTests(suite)
@@ -33,25 +33,32 @@ export function changedConsumerTests(suite: Suite): void {
   })
 }
 
-function warningTests({ test }: Suite): void {
-  test('starts anew, and warns once', async ({ log }) => {
+function defaultTests({ test }: Suite): void {
+  test('repeats nothing without options', async ({ log }) => {
     await appendTexts(log, 'videos', 'v1')
-    assertEqual(await work(log, 'videos'), { handled: ['v1'], warnings: [] })
-    for (const topics of [['videos', 'digests'], { prefix: 'vid' }, '*']) {
-      const { handled, warnings } = await work(log, topics)
-      assertEqual([handled, warnings.length], [['v1'], 1])
-      assert(warnings[0]!.includes('inheritProgress'), 'The warning must name the option')
-      assertEqual(await work(log, topics), { handled: [], warnings: [] })
+    await work(log, 'videos')
+    for (const topics of [['videos', 'vids'], { prefix: 'vid' }, '*']) {
+      await appendTexts(log, 'videos', 'next')
+      assertEqual((await work(log, topics, { from: 'end' })).handled, ['next'])
     }
+    assertEqual(await namesOf(log), ['*'])
   })
 
-  test('warns a program that first waits until it is idle', async ({ log }) => {
-    await appendTexts(log, 'videos', 'first')
+  test('starts anew if the program says so, and then stays apart', async ({ log }) => {
+    await appendTexts(log, 'videos', 'v1')
+    await work(log, 'videos')
+    assertEqual(await work(log, '*', anew), { handled: ['v1'], warnings: [] })
+    await appendTexts(log, 'videos', 'v2')
+    for (const topics of ['videos', '*'])
+      assertEqual(await work(log, topics), { handled: ['v2'], warnings: [] })
+  })
+
+  test('keeps the backlog of a program that first waits until it is idle', async ({ log }) => {
     await work(log, ['videos', 'digests'])
-    const warnings: string[] = []
-    const onWarning = (message: string): void => void warnings.push(message)
-    await log.consumer('videos', 'mailer', { from: 'end', onWarning }).idle()
-    assertEqual(warnings.length, 1)
+    await appendTexts(log, 'videos', 'first')
+    const watcher = log.consumer('videos', 'mailer', { from: 'end' })
+    const [{ handled }] = await Promise.all([work(log, 'videos', { from: 'end' }), watcher.idle()])
+    assertEqual(handled, ['first'])
   })
 
   test('does not warn of other names, or of topics that it does not share', async ({ log }) => {
@@ -158,7 +165,7 @@ function inheritanceTests({ test }: Suite): void {
     await appendInTurns(log, 2)
     await acknowledge(log, 'videos', 1, ['v1'])
     const topics = ['videos', 'digests']
-    await work(log, topics, { from: 'end' })
+    await work(log, topics, { ...anew, from: 'end' })
     const heir = start(log, topics, { ...inherits, from: 'end' })
     await heir.warned
     const { handled, warnings } = await heir.stop()
@@ -258,7 +265,7 @@ function rolloutTests({ test }: Suite): void {
       assertEqual((await work(log, topics, inherits)).handled, [`d${round - 1}`])
       await appendTexts(log, 'videos', `v${round}`)
       await appendTexts(log, 'digests', `d${round}`)
-      assertEqual(await work(log, 'videos'), { handled: [`v${round}`], warnings: [] })
+      assertEqual(await work(log, 'videos', anew), { handled: [`v${round}`], warnings: [] })
     }
   })
 }

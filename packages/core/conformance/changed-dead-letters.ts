@@ -5,6 +5,7 @@ import type { Suite } from './suite.js'
 import { appendTexts, assertSound, eventsOf, iterate, nextOf, texts } from './support.js'
 import {
   acknowledge,
+  anew,
   both,
   dead,
   giveUp,
@@ -90,7 +91,7 @@ function movedLetterTests({ test }: Suite): void {
   }) => {
     await appendTexts(log, 'mails', 'failed')
     await giveUp(log, 'mails')
-    await work(log, both, { from: 'end' })
+    await work(log, both, { ...anew, from: 'end' })
     await appendTexts(log, 'texts', 'text')
     const later = start(log, both)
     await later.consumer.idle()
@@ -103,7 +104,7 @@ function movedLetterTests({ test }: Suite): void {
   test('stay apart while two cursors have the same name', async ({ log }) => {
     await appendTexts(log, 'mails', 'a')
     await giveUp(log, 'mails')
-    await giveUp(log, '*')
+    await giveUp(log, '*', anew)
     await appendTexts(log, 'mails', 'b')
     await giveUp(log, 'mails')
     await log.settleDeadLetter('unsent', (await eventsOf(log, 'unsent'))[1]!.id, 'discard')

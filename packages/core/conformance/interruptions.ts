@@ -107,7 +107,7 @@ const columns: Record<ColumnName, Column> = {
   'one more topic': {
     ...close,
     beforeRestart: async () => ['orders', 'refunds'],
-    outcome: { got: [1, 2, ...all], warning: 'GOETHE_STARTS_ANEW' },
+    outcome: { got: all },
   },
 }
 

@@ -6,6 +6,7 @@ import { iterate, takeFrom } from './support.js'
 
 export const dead = { maxAttempts: 1, deadLetter: 'unsent' }
 export const inherits = { inheritProgress: true }
+export const anew = { inheritProgress: false }
 export const both = ['mails', 'texts']
 
 interface Release {

@@ -29,7 +29,6 @@ const projection: Way = {
     "another's seek back": ignores,
     'a second reader': ignores,
     'a trim': ['its read model would be wrong', { got: [1, 2], error: 'GOETHE_EVENT_NOT_FOUND' }],
-    'one more topic': ['it keeps its position', { got: [1, 2, 3, 4] }],
   },
 }
 

@@ -46,6 +46,11 @@ it.each([undefined, 'failed'])('endless attempts arrive with the topic %s', (dea
   expect(overGrpc(options)).toEqual(options)
 })
 
+it.each([true, false])('inheritProgress: %s arrives', (inheritProgress) => {
+  expect(overGrpc({ inheritProgress })).toEqual({ inheritProgress })
+  expect(optionsToQuery({ inheritProgress }, 'idle')).toEqual({ inheritProgress })
+})
+
 it('lastAttemptAlone keeps its limit for a client that sends no aloneMs', () => {
   expect(checkConsumerOptions('jobs', overGrpc({ lastAttemptAlone: true })).aloneMs).toBe(5000)
 })

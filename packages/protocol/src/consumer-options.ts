@@ -73,7 +73,7 @@ export const parameterRows = optionRows.flatMap(([option, { kind, idle }]): Para
 /** `maxAttempts: Infinity` as a number of the protocol. */
 export const endlessAttempts: number = Number.MAX_SAFE_INTEGER
 
-/** Leaves out flags that are false, because a server refuses each parameter that it does not know. */
+/** Leaves out flags that are false by default, because a server refuses each parameter that it does not know. */
 export function optionsToQuery(options: ConsumerOptions, use: 'take' | 'idle'): OptionQuery {
   const query: OptionQuery = {}
   for (const { parameter, option, field, idle } of parameterRows) {
@@ -81,6 +81,7 @@ export function optionsToQuery(options: ConsumerOptions, use: 'take' | 'idle'): 
     const value = (field ? (whole as OptionQuery)?.[field as never] : whole) as OptionValue
     if (value !== false && (idle || use === 'take')) query[parameter] = value
   }
+  if (options.inheritProgress === false) query.inheritProgress = false
   if (query.maxAttempts === Infinity) query.maxAttempts = endlessAttempts
   return query
 }

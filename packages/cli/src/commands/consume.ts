@@ -129,7 +129,7 @@ export function consumeCommand(shell: Shell): Command {
       positionParser(),
     )
     .option('--hold', 'keep trim and retention from removing events that it has not processed')
-    .option('--inherit-progress', 'continue from the other topics that this consumer had before')
+    .option('--inherit-progress', 'continue from its earlier topics even if it has a position in these')
     .option('-n, --limit <number>', 'stop after this many events', parseCount)
     .option('--drain', 'stop when no events are left instead of waiting for new ones')
     .option(
@@ -164,9 +164,9 @@ first time, then after a delay that doubles from about one second to one hour, o
 --max-attempts or --order-by. --retry-delay sets one delay for all retries. After its last attempt,
 an event becomes a dead letter; see goethe dead-letters. A slow command or a slow reader of the output
 keeps its events. A server waits at least 15s, whatever --ack-timeout says.`,
-      `With other topics than before, a consumer starts anew at --from and prints a warning. With
---inherit-progress, it waits until the workers with the earlier topics have stopped. It then skips the
-events that they have finished and handles their backlog. Only added topics start at --from.`,
+      `With other topics than before, a consumer waits until the workers with the earlier topics have
+stopped. It then skips the events that they have finished and handles their backlog. Only added
+topics start at --from.`,
       `Ctrl-C and SIGTERM wait for running commands. After --stop-timeout, goethe stops the commands and
 gives their events back without counting an attempt. If a second signal or a crash ends goethe, the
 commands get SIGTERM.`,

@@ -19,17 +19,9 @@ const consume = async (topics: string, ...args: string[]) => {
   return { handled: jsonLines(stdout).map(({ payload }) => payload), stderr }
 }
 
-test('consume warns that other topics start anew', async () => {
-  await consume('mails', '--drain')
-  expect(await consume('*::mails:texts', '--drain')).toEqual({
-    handled: ['one', 'two', 'three'],
-    stderr: expect.stringContaining('--inherit-progress'),
-  })
-})
-
-test('consume --inherit-progress continues from the earlier topics', async () => {
+test.each([[[]], [['--inherit-progress']]])('consume %j continues from the earlier topics', async (flags) => {
   await consume('mails', '--limit', '1')
-  expect(await consume('*::mails:texts', '--drain', '--inherit-progress')).toEqual({
+  expect(await consume('*::mails:texts', '--drain', ...flags)).toEqual({
     handled: ['two', 'three'],
     stderr: '',
   })

@@ -76,12 +76,13 @@ language sql immutable as $$
   select coalesce((heir.sources->>source.topics)::bigint = source.last_use, false)
 $$;
 
--- The cursors from which the consumer of a request has yet to inherit. Without { inherits }, a consumer only takes its
--- progress back from its own heirs, as after a rollback.
+-- The cursors from which the consumer of a request has yet to inherit. { inheritsIfNew } is { inherits } for one without a
+-- position. Otherwise a consumer only takes its progress back from its own heirs, as after a rollback.
 create function goethe.sources_of(request jsonb) returns bigint[] language plpgsql stable as $$
 declare
   c goethe.cursors := goethe.cursor_of(request);
-  inherits boolean := jsonb_exists(request, 'inherits');
+  inherits boolean := jsonb_exists(request, 'inherits')
+    or (jsonb_exists(request, 'inheritsIfNew') and coalesce(c.updated_at, 0) = 0);
 begin
   return array(select other.number from goethe.namesakes(request->>'topics', request->>'consumer') other
     where not goethe.has_inherited(c, other) and (inherits or case

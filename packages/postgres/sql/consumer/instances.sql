@@ -176,6 +176,7 @@ begin
     else warning := 'startedTooLate';
     end if;
   elsif is_new and exists (select from goethe.namesakes(c.topics, c.consumer)) then
+    -- Only release 0.13 reports this.
     warning := 'startsAnew';
   end if;
   if jsonb_exists(request, 'instance') then

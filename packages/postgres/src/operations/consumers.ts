@@ -10,6 +10,7 @@ export interface ConsumerOperations {
         from: SeekTarget
         isFromEnd?: Flag
         inherits?: Flag
+      inheritsIfNew?: Flag
         hold?: boolean | undefined
       }
     answer:

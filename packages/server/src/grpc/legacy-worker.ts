@@ -62,8 +62,9 @@ export class LegacyWorker {
     const onWarning = (message: string): void => context.logger.warn({ topic, consumer }, message)
     this.#worker ??= log.consumer(topic, consumer, {
       maxInFlight: 1,
-      // The original protocol knows no dead letters.
+      // The original protocol knows no dead letters, and no consumers of several topics.
       maxAttempts: Infinity,
+      inheritProgress: false,
       ackTimeoutMs,
       signal,
       onWarning,

@@ -11,7 +11,7 @@ const descriptions: Record<OptionParameter, string> = {
     "Delivers events one after the other that have the same topic ('topic'), or the same tag of " +
     "this name: 'customer' for customer:4",
   inheritProgress:
-    'Continues from the cursors that this name has with other topics, once their workers have stopped',
+    'Continues from the cursors that this name has with other topics, once their workers have stopped. Default: only a consumer without a position does',
   hold: 'Keeps retention and trims from removing unfinished events, also while no worker runs. Default: unchanged',
   maxInFlight: 'Events without ack or nack that the worker may have. Default: 10000',
   ackTimeoutMs: 'Time without ack, nack or extend after which others get the event. Default: 30000',

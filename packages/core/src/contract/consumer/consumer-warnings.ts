@@ -4,15 +4,6 @@ import { limitedValuesMax } from '../limits.js'
 import { warningText } from '../warnings/warn.js'
 
 /** The texts name only the consumer's own topics, because its caller may have no right to know of others. */
-export function startsAnewWarning(consumer: string, topics: string): string {
-  return warningText(
-    'GOETHE_STARTS_ANEW',
-    `Consumer '${consumer}' of ${describeTopics(topics)} starts anew at 'from', although this name has already ` +
-      'worked on some of these events with other topics. It may repeat finished events or skip a backlog. ' +
-      'To continue from the earlier topics, set { inheritProgress: true }, or --inherit-progress in a command',
-  )
-}
-
 export function startedTooLateWarning(consumer: string, topics: string): string {
   return warningText(
     'GOETHE_STARTED_ANEW',

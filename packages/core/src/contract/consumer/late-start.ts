@@ -1,6 +1,7 @@
 /** Keeps a new consumer from joining its log before the future time of its option `from`; see future-starts.ts. */
 import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
 import type { ConsumerOptions } from '../api/consumer-api.js'
+import { checkCursorTopics, shareTopic } from '../arguments/cursor-topics.js'
 import { nanosecondsPerMs } from '../clock.js'
 import type { CursorOwner } from '../cursor/cursor-owner.js'
 import type { CursorName } from '../cursor/cursor-name.js'
@@ -93,9 +94,10 @@ export class LateStart {
     const hasPosition = async (topics: string): Promise<boolean> =>
       (await log.cursor(topics, consumer).position({ consistency: 'linearizable' })) !== undefined
     if (await hasPosition(topic)) return true
-    if (!this.#options.inheritProgress) return false
+    if (this.#options.inheritProgress === false) return false
+    const { selector } = checkCursorTopics(topic)
     for (const other of await log.cursors())
-      if (other.consumer === consumer && (await hasPosition(other.topic))) return true
+      if (other.consumer === consumer && shareTopic(selector, checkCursorTopics(other.topic).selector) && (await hasPosition(other.topic))) return true
     // Meanwhile another instance may have inherited the position, which removes the other cursor.
     return hasPosition(topic)
   }

@@ -31,7 +31,6 @@ import {
   narrowerHeirWarning,
   oldHoldWarning,
   startedTooLateWarning,
-  startsAnewWarning,
   waitsForWorkersWarning,
 } from '../../../contract/consumer/consumer-warnings.js'
 import type { InheritanceTurns } from './inheritance-turns.js'
@@ -44,8 +43,10 @@ export interface Heir {
   readonly topics: CursorTopics
   readonly consumer: string
   readonly from: CheckedPosition
-  /** True if one of its instances has `inheritProgress`. */
+  /** True if one of its instances has `inheritProgress: true`. It then inherits even if it has a position. */
   readonly asks: boolean
+  /** True if one of its instances has `inheritProgress: false`. */
+  readonly declines: boolean
   /** True if one of its instances has `hold`. */
   readonly holds: boolean
   /** The `match` of each instance. */
@@ -65,7 +66,7 @@ export interface RunningWorkers {
   readonly turns: InheritanceTurns
 }
 
-/** Inherits if the consumer should, and otherwise warns if it could. Ends with its cursor claimed. */
+/** Inherits if the consumer should. Ends with its cursor claimed. */
 export async function inheritProgress(
   context: CursorContext,
   workers: RunningWorkers,
@@ -166,12 +167,14 @@ async function sourcesOf(context: CursorContext, heir: Heir): Promise<SameNameCu
   const own = all.find((one) => one.topics.name === topics.name)
   const others = all.filter((one) => one !== own)
   if (own !== undefined && asks) return laterSources(heir, own, others)
-  // After a rollback, the earlier program knows nothing of the option. Its cursor has stayed, or is gone.
-  if (own !== undefined) return others.filter((other) => hasInherited(other, own))
+  // After a rollback, the earlier cursor has stayed, or is gone. A crash may have kept an heir from deleting its source.
+  if (own !== undefined) {
+    const isLeftOver = (other: SameNameCursor): boolean =>
+      hasInherited(own, other) && covers(own.topics, other)
+    return others.filter((other) => hasInherited(other, own) || isLeftOver(other))
+  }
   const returns = others.some((other) => hasSource(other, topics))
-  if (asks || returns) return others
-  if (others.length > 0) heir.warn(startsAnewWarning(consumer, topics.name))
-  return []
+  return asks || !heir.declines || returns ? others : []
 }
 
 /** The sources of a consumer that already has a position. */
