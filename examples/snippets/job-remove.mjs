@@ -12,9 +12,7 @@ await log.append('videos', { data: 'egmont.mov' })
 await log.append('videos', { data: 'faust.mov', tags: ['job:17'] })
 await log.redact('videos', { match: { tags: ['job:17'] }, reason: 'Cancelled', keepTags: [] })
 
-const running = worker.run(async (event) => {
-  if (!event.redacted) await encode(event.data)
-})
+const running = worker.run(({ data }) => encode(data))
 //#endregion
 await worker.idle()
 console.log(encoded) //=> [ 'egmont.mov' ]

@@ -80,6 +80,17 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       to: `void ('${code}',`,
     })),
   },
+  {
+    title: 'Count erased events in a loop or in `applyRedacted`',
+    edits: [
+      // This test expects a handler to fail on an erased job.
+      {
+        file: 'snippets/advice/consumers.test.ts',
+        from: "follow('FAILS_ON_REDACTED',",
+        to: "void ('FAILS_ON_REDACTED',",
+      },
+    ],
+  },
   { title: 'Check the periods of histograms', removes: ['--local-dates'] },
   {
     title: 'Write prefixes in `authorize` as objects',

@@ -85,7 +85,7 @@ follow('NARROWER_MATCH', 'move the cursor back', async ({ log, follows, printed 
 
 follow('FAILS_ON_REDACTED', 'if (event.redacted) return', async ({ log, follows }) => {
   await log.append('a', { tags: ['job:1'], data: { to: 'Lotte' } })
-  await log.redact('a', { match: { tags: ['job:1'] }, reason: 'removed', keepTags: [] })
+  await log.redact('a', { match: { tags: ['job:1'] }, reason: 'removed', keepTags: ['job'] })
   await drain(log.consumer('a', 'w', letters), (event) => {
     if (follows && event.redacted) return
     expect(event.data).toEqual({ to: 'Lotte' })

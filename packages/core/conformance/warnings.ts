@@ -54,7 +54,7 @@ function workerTests({ test }: Suite): void {
   test('a handler must expect redacted events', async ({ log }) => {
     for (const topic of ['a', 'b', 'c']) await log.append(topic, { tags: ['job:1'] })
     for (const topic of ['b', 'c'])
-      await log.redact(topic, { match: { tags: ['job:1'] }, reason: 'removed' })
+      await log.redact(topic, { match: { tags: ['job:1'] }, reason: 'removed', keepTags: ['job'] })
     const fail = (topic: string): Promise<string[]> =>
       work(log, topic, { maxAttempts: 2, deadLetter: 'failed' }, { onError() {} }, () =>
         Promise.reject(new TypeError('No data')),

@@ -1,5 +1,6 @@
 /** Decides which function of a projection gets an event. */
 import { GoetheError, type LogEvent } from '@goethe/core'
+import { isErased } from '@goethe/core/internal'
 import type { CheckedProjection, RedactedEvent } from './projection-options.js'
 import type { ProjectionChange } from './projection-store.js'
 
@@ -15,6 +16,7 @@ export function stepsFor<Transaction>(
       onError(lostError(event), { attempts: 0, delayMs: 0, event })
       continue
     }
+    if (applyRedacted === undefined && isErased(event)) continue
     const isRedacted = redacted !== undefined && applyRedacted !== undefined
     const run = runs.at(-1)
     if (run?.isRedacted === isRedacted) run.events.push(event)

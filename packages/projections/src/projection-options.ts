@@ -27,7 +27,7 @@ export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQ
   apply(events: readonly Event[], transaction: Transaction): unknown
   /**
    * Gets the redacted and the lost events in place of `apply`, in the same order and transaction. Default:
-   * `apply` gets redacted events, which have no `data`, and `onError` is called for lost ones.
+   * `apply` gets only those redacted events that have kept a tag, without `data`, and `onError` is called for lost ones.
    * It does not get events that are redacted after they were applied.
    */
   applyRedacted?:

@@ -33,6 +33,8 @@ export class Work {
   readonly replays: (ReplayOptions & { readonly span: Span })[] = []
   /** The ids of dead letters that a call may have discarded. */
   readonly discarded = new Set<bigint>()
+  /** True once an instance has used `run`, which finishes erased events without its handler. */
+  hasRun = false
 
   constructor(
     private readonly history: History,
@@ -64,7 +66,7 @@ export class Work {
       if (!event.staysIn(this.#wanted(isBegun ? wide : narrow), never)) continue
       const letter = this.#lettersOf(event).at(-1)
       const isDropped = letter !== undefined && !this.#wentBack(letter)
-      const isDone = isDropped || deliveries.some(({ ack }) => ack !== never)
+      const isDone = isDropped || this.#mayBeSkipped(event, never) || deliveries.some(({ ack }) => ack !== never)
       const promise = promiseFor(event, 'Unhandled work never counts as done')
       check(promise, isDone, name, 'has not handled', event, { letter })
     }
@@ -79,7 +81,7 @@ export class Work {
     if (!event.isOf(this.#wanted(narrow), this.history.erasureOf(event).begun < Infinity))
       return false
     const mayBeDone = this.#deliveriesOf(event).some(({ ack }) => mayBeBefore(ack, call))
-    return !mayBeDone && this.#lettersOf(event).length === 0
+    return !mayBeDone && !this.#mayBeSkipped(event, call) && this.#lettersOf(event).length === 0
   }
 
   /** True if the event may have come back as a dead letter, which begins with its first attempt again. */
@@ -96,6 +98,7 @@ export class Work {
         earlier.id < event.id &&
         this.#laneOf(earlier, span) === lane &&
         earlier.staysIn(wanted, span) &&
+        !this.#mayBeSkipped(earlier, span) &&
         !this.#deliveriesOf(earlier).some(({ ack }) => mayBeBefore(ack, span)) &&
         this.#lettersOf(earlier).every((letter) => this.#isBackBefore(letter, span)),
     )
@@ -124,6 +127,13 @@ export class Work {
         consumer === this.consumer.name && letter.mustBeIn({ topics: letter.topic, match }, span)
       )
     })
+  }
+
+  #mayBeSkipped(event: StoredEvent, before: Span): boolean {
+    const copies = [event, ...this.#lettersOf(event)]
+    const mayBeErased = (copy: StoredEvent): boolean =>
+      this.history.erasureOf(copy).begun < before.ended
+    return this.hasRun && copies.some(mayBeErased)
   }
 
   #wanted(match: EventQuery | undefined): Selection {

@@ -189,16 +189,18 @@ export class Projections {
 
   #open(log: EventLogApi, model: ReadModel, failures: number): Projection<LevelTransaction> {
     const { world } = this
+    const apply = async (events: readonly LogEvent[], transaction: LevelTransaction) => {
+      await model.apply(events, transaction)
+      await world.pause(0.3)
+      if (world.random.chance(failures)) throw new Failure(events[0]!.text())
+    }
     return new Projection(log, this.#selection.topics, {
       store: model.store,
       match: this.#selection.match,
       clock: world.clock,
       retryDelayMs: 0,
-      async apply(events, transaction) {
-        await model.apply(events, transaction)
-        await world.pause(0.3)
-        if (world.random.chance(failures)) throw new Failure(events[0]!.text())
-      },
+      apply,
+      applyRedacted: apply,
       onError: (error, { attempts }) => {
         if (isGoetheError(error, gap)) this.#noteGap(model)
         // Without attempts it is a warning.

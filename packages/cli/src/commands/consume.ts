@@ -163,7 +163,8 @@ Exit code 0 acknowledges the event. After any other exit code, the event is rede
 first time, then after a delay that doubles from about one second to one hour, or to one minute with
 --max-attempts or --order-by. --retry-delay sets one delay for all retries. After its last attempt,
 an event becomes a dead letter; see goethe dead-letters. A slow command or a slow reader of the output
-keeps its events. A server waits at least 15s, whatever --ack-timeout says.`,
+keeps its events. A server waits at least 15s, whatever --ack-timeout says. A redacted event
+that has no tags left is skipped.`,
       `With other topics than before, a consumer waits until the workers with the earlier topics have
 stopped. It then skips the events that they have finished and handles their backlog. Only added
 topics start at --from.`,

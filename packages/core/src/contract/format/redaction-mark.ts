@@ -32,6 +32,11 @@ export function isRedacted(attributes: EventAttributes | undefined): boolean {
   return attributes?.metadataJson?.startsWith('{"redacted":{"at":') === true
 }
 
+/** True if a redaction has left nothing to work on. A placeholder for a damaged event must not pass unnoticed. */
+export function isErased({ redacted, tags }: LogEvent): boolean {
+  return redacted !== undefined && tags.length === 0 && redacted.lost !== true
+}
+
 /** Also true for a damaged block, of which nobody can tell. */
 export function mayHaveRedactions(block: Block): boolean {
   try {
