@@ -5,7 +5,16 @@ import type { ReadTopics } from '../src/contract/api/read-api.js'
 import { assert, assertEqual, assertThrowsArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
 import { appendTexts, assertSound, iterate, nextOf, range } from './support.js'
-import { acknowledge, anew, both, giveUp, inherits, namesOf, start, work } from './mailer-releases.js'
+import {
+  acknowledge,
+  anew,
+  both,
+  giveUp,
+  inherits,
+  namesOf,
+  start,
+  work,
+} from './mailer-releases.js'
 
 export function changedConsumerTests(suite: Suite): void {
   suite.group('a consumer with other topics', () => {

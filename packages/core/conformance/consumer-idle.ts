@@ -119,7 +119,11 @@ export function consumerIdleTests({ group, test }: Suite): void {
     }) => {
       await log.append('orders', [{ type: 'Paid' }, { type: 'Paid' }, { type: 'Paid' }])
       for (const topics of ['orders', { prefix: 'ord' }]) {
-        const worker = log.consumer(topics, 'billing', { maxAttempts: 9, deadLetter: 'failed', inheritProgress: false })
+        const worker = log.consumer(topics, 'billing', {
+          maxAttempts: 9,
+          deadLetter: 'failed',
+          inheritProgress: false,
+        })
         const deliveries = iterate(worker)
         await (await nextOf(deliveries)).nack({ delayMs: 600_000 })
         await (await nextOf(deliveries)).nack({ permanent: true })

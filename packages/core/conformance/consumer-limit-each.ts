@@ -148,7 +148,11 @@ function concurrencyTests({ test }: Suite): void {
     const jobs = new HeldJobs(log)
     jobs.start('jobs', { limitEach: one }, 4)
     const [a1] = await only(jobs, 'a1')
-    await log.redact('jobs', { match: { tags: ['person:1'] }, reason: 'asked', keepTags: ['person'] })
+    await log.redact('jobs', {
+      match: { tags: ['person:1'] },
+      reason: 'asked',
+      keepTags: ['person'],
+    })
     await a1!.end()
     await only(jobs, ' a3')
   })

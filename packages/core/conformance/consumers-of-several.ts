@@ -5,6 +5,7 @@ import type { TopicSelector } from '../src/contract/api/read-api.js'
 import { assertArgumentError, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import { appendTexts, assertSound, iterate, nextOf, range, takeFrom } from './support.js'
+import { anyMatch } from '../src/contract/consumer/open-workers.js'
 
 const orders = { prefix: 'order-' }
 
@@ -219,7 +220,8 @@ function start(
   topics: TopicSelector,
   options: ConsumerOptions = {},
 ): AsyncIterator<Delivery, undefined> {
-  return iterate(log.consumer(topics, 'worker', options))
+  // Each stands for a program of its own.
+  return iterate(log.consumer(topics, 'worker', { ...anyMatch, ...options }))
 }
 
 async function textsOf(deliveries: AsyncIterator<Delivery>, count: number): Promise<string[]> {

@@ -66,7 +66,8 @@ export class Work {
       if (!event.staysIn(this.#wanted(isBegun ? wide : narrow), never)) continue
       const letter = this.#lettersOf(event).at(-1)
       const isDropped = letter !== undefined && !this.#wentBack(letter)
-      const isDone = isDropped || this.#mayBeSkipped(event, never) || deliveries.some(({ ack }) => ack !== never)
+      const isDone =
+        isDropped || this.#mayBeSkipped(event, never) || deliveries.some(({ ack }) => ack !== never)
       const promise = promiseFor(event, 'Unhandled work never counts as done')
       check(promise, isDone, name, 'has not handled', event, { letter })
     }

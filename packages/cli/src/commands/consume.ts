@@ -129,7 +129,10 @@ export function consumeCommand(shell: Shell): Command {
       positionParser(),
     )
     .option('--hold', 'keep trim and retention from removing events that it has not processed')
-    .option('--inherit-progress', 'continue from its earlier topics even if it has a position in these')
+    .option(
+      '--inherit-progress',
+      'continue from its earlier topics even if it has a position in these',
+    )
     .option('-n, --limit <number>', 'stop after this many events', parseCount)
     .option('--drain', 'stop when no events are left instead of waiting for new ones')
     .option(

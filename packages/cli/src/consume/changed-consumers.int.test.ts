@@ -19,13 +19,16 @@ const consume = async (topics: string, ...args: string[]) => {
   return { handled: jsonLines(stdout).map(({ payload }) => payload), stderr }
 }
 
-test.each([[[]], [['--inherit-progress']]])('consume %j continues from the earlier topics', async (flags) => {
-  await consume('mails', '--limit', '1')
-  expect(await consume('*::mails:texts', '--drain', ...flags)).toEqual({
-    handled: ['two', 'three'],
-    stderr: '',
-  })
-})
+test.each([[[]], [['--inherit-progress']]])(
+  'consume %j continues from the earlier topics',
+  async (flags) => {
+    await consume('mails', '--limit', '1')
+    expect(await consume('*::mails:texts', '--drain', ...flags)).toEqual({
+      handled: ['two', 'three'],
+      stderr: '',
+    })
+  },
+)
 
 test('dead-letters says why a dead letter stays', async () => {
   await consume(

@@ -10,7 +10,7 @@ export interface ConsumerOperations {
         from: SeekTarget
         isFromEnd?: Flag
         inherits?: Flag
-      inheritsIfNew?: Flag
+        inheritsIfNew?: Flag
         hold?: boolean | undefined
       }
     answer:

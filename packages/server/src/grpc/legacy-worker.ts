@@ -3,6 +3,7 @@
  * with the same name get different events, and an unfinished event returns to the others when its stream ends.
  */
 import { type Delivery, GoetheError, type LogEvent } from '@goethe/core'
+import { anyMatch } from '@goethe/core/internal'
 import type { ServedConsumer, ServedCursor } from '../store/served-log.js'
 import type { StreamCall } from './grpc-stream.js'
 
@@ -61,6 +62,7 @@ export class LegacyWorker {
     const { topic, consumer } = this.#cursor
     const onWarning = (message: string): void => context.logger.warn({ topic, consumer }, message)
     this.#worker ??= log.consumer(topic, consumer, {
+      ...anyMatch,
       maxInFlight: 1,
       // The original protocol knows no dead letters, and no consumers of several topics.
       maxAttempts: Infinity,

@@ -1,6 +1,7 @@
 /** Puts a worker together: one consumer executes runs, one for each watched topic routes, and one for each of `on` starts. */
 import { ArgumentError, type EventHandler } from '@goethe/core'
 import {
+  anyMatch,
   checkBoolean,
   checkNumber,
   checkOptions,
@@ -89,6 +90,8 @@ function executing(
   const { journal, settings } = parts
   const { concurrency, limit, priority, ackTimeoutMs, handlerTimeoutMs } = options
   const consumer = journal.log.consumer(journal.topic, executorName, {
+    // Both queries have all wake-ups.
+    ...anyMatch,
     match: { types: hasRate(options) ? wakeUpTypes : [...wakeUpTypes, sweepDue] },
     orderBy: 'run',
     // More would keep runs from idle workers, and fewer would make each run wait for the ack before it.

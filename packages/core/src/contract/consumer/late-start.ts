@@ -97,7 +97,12 @@ export class LateStart {
     if (this.#options.inheritProgress === false) return false
     const { selector } = checkCursorTopics(topic)
     for (const other of await log.cursors())
-      if (other.consumer === consumer && shareTopic(selector, checkCursorTopics(other.topic).selector) && (await hasPosition(other.topic))) return true
+      if (
+        other.consumer === consumer &&
+        shareTopic(selector, checkCursorTopics(other.topic).selector) &&
+        (await hasPosition(other.topic))
+      )
+        return true
     // Meanwhile another instance may have inherited the position, which removes the other cursor.
     return hasPosition(topic)
   }

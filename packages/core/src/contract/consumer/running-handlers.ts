@@ -5,6 +5,7 @@
 import type { LogEvent } from '../api/log-event.js'
 import type { Clock } from '../clock.js'
 import { workerReturnMs } from '../limits.js'
+import { OpenWorkers } from './open-workers.js'
 import { orderKeysOf } from './order-keys.js'
 
 /** The place of a handler among those with the same event or the same order. */
@@ -21,6 +22,7 @@ interface Place {
 }
 
 export class RunningHandlers {
+  readonly workers: OpenWorkers = new OpenWorkers()
   /** The last place of each lane of each consumer. */
   readonly consumers = new Map<string, Map<string | bigint, Place>>()
 

@@ -5,6 +5,7 @@ import { EventLog } from '../../../index.js'
 import { countedEventsMax } from '../../../contract/limits.js'
 import { passedStoreMs } from '../../tuning.js'
 import { manualClock } from '../../../testing.js'
+import { anyMatch } from '../../../contract/consumer/open-workers.js'
 
 test.each(['mails', '*'])('a retry of %s that has begun is no longer delayed', async (topics) => {
   const clock = manualClock()
@@ -89,7 +90,7 @@ test('a wider query that joins stays behind the delivered events, until the curs
   for (let count = 0; count < 2; count++) await (await nextOf(narrow)).ack()
   await (await nextOf(narrow)).nack({ delayMs: 5000 })
   for (const acknowledgedAhead of [3, 4]) {
-    const wide = iterate(log.consumer('*', 'mailer'))
+    const wide = iterate(log.consumer('*', 'mailer', anyMatch))
     const next = nextOf(wide)
     await log.append('mails', { type: 'Own' })
     await (await next).ack()

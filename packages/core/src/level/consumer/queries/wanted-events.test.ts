@@ -7,6 +7,7 @@ import { UnsteadyLevel } from '../../../../tests-support/unsteady-level.js'
 import { type ConsumerOptions, type Delivery, EventLog } from '../../../index.js'
 import { absentQueryMs } from '../../../contract/limits.js'
 import { manualClock } from '../../../testing.js'
+import { anyMatch } from '../../../contract/consumer/open-workers.js'
 
 const narrow = { match: { types: ['Placed'] } }
 const wide = { match: [{ types: ['Placed'] }, { types: ['Refunded'], tags: ['a', 'b'] }] }
@@ -22,7 +23,8 @@ describe.each([
   let database: MemoryLevel
   let log: EventLog
   let first: AsyncIterator<Delivery, undefined>
-  const start = (options: ConsumerOptions) => iterate(log.consumer(topics, 'billing', options))
+  const start = (options: ConsumerOptions) =>
+    iterate(log.consumer(topics, 'billing', { ...anyMatch, ...options }))
   const lag = (): Promise<number> => log.cursor(topics, 'billing').lag()
 
   /** When the instance gets a new event, the consumer has looked at all before it. */

@@ -4,6 +4,7 @@ import { iterate, nextOf } from '../../../../conformance/support.js'
 import { EventLog } from '../../../index.js'
 import { absentQueryMs } from '../../../contract/limits.js'
 import { manualClock } from '../../../testing.js'
+import { anyMatch } from '../../../contract/consumer/open-workers.js'
 
 const ordered = { orderBy: 'customer' }
 const narrow = { ...ordered, match: { types: ['Own'] } }
@@ -52,7 +53,7 @@ describe.each(['mails', '*'])(
       const old = iterate(log.consumer(topics, 'mailer', narrow))
       await (await nextOf(old)).nack({ delayMs: absentQueryMs })
       await (await nextOf(old)).ack()
-      const wide = iterate(log.consumer(topics, 'mailer', ordered))
+      const wide = iterate(log.consumer(topics, 'mailer', { ...anyMatch, ...ordered }))
       const retry = nextOf(wide)
       await old.return!()
       clock.advance(absentQueryMs + 1)
