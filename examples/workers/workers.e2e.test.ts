@@ -60,7 +60,7 @@ describe.skipIf(!hasPython || !hasGo || !hasNginx || !hasPostgres)(
       if (runsAll) await survivesARestart(team, 'SIGTERM')
       await survivesARestart(team, 'SIGKILL')
       await replays(team)
-      expect(await team.log.describe('orders-failed')).toMatchObject({ count: 1 })
+      expect(await team.log.describe('orders/dead-letters')).toMatchObject({ count: 1 })
     })
 
     test.for(programs)(
@@ -108,7 +108,7 @@ async function reportsAFailure(team: Team): Promise<void> {
   const { firstId } = await team.log.append('orders', new Uint8Array(4_200_000).fill(255))
   await team.drain('fail')
   expect(team.lines().filter((line) => line === `${firstId} 4200000`)).toHaveLength(2)
-  const letter = await team.log.seek('orders-failed', 'end')
+  const letter = await team.log.seek('orders/dead-letters', 'end')
   expect(letter?.metadata?.deadLetter?.error).toContain('no such item')
 }
 

@@ -29,8 +29,6 @@ var (
 	ackTimeout = time.Duration(setting("ACK_TIMEOUT_MS", 30_000)) * time.Millisecond
 	options    = url.Values{
 		"from":         {"2019-05-03"}, // This applies only to a new consumer.
-		"maxAttempts":  {fmt.Sprint(setting("MAX_ATTEMPTS", 100))},
-		"deadLetter":   {"orders-failed"},
 		"ackTimeoutMs": {fmt.Sprint(ackTimeout.Milliseconds())},
 		"instance":     {randomName()},
 		"max":          {"1"},    // The timeout of each event starts when the worker takes it.
@@ -39,6 +37,12 @@ var (
 	}
 	client = newClient()
 )
+
+func init() {
+	if attempts := setting("MAX_ATTEMPTS", 0); attempts > 0 {
+		options.Set("maxAttempts", fmt.Sprint(attempts))
+	}
+}
 
 type fields map[string]any
 

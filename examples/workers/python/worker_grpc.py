@@ -25,8 +25,7 @@ START = datetime(2019, 5, 3, tzinfo=timezone.utc)  # This applies only to a new 
 OPEN = ConsumeOpen(
     topic="orders",
     consumer="billing",
-    max_attempts=int(os.environ.get("MAX_ATTEMPTS", 100)),
-    dead_letter="orders-failed",
+    max_attempts=int(os.environ.get("MAX_ATTEMPTS", 0)),  # 0 means the default.
     ack_timeout_ms=int(os.environ.get("ACK_TIMEOUT_MS", 30_000)),
     **{"from": Position(id=int(START.timestamp()) * 10**9)},  # `from` is a keyword of Python.
 )

@@ -21,14 +21,14 @@ TOPIC, CONSUMER = "orders", "billing"
 ACK_TIMEOUT_MS = int(os.environ.get("ACK_TIMEOUT_MS", 30_000))
 OPTIONS = {
     "from": "2019-05-03",  # This applies only to a new consumer.
-    "maxAttempts": os.environ.get("MAX_ATTEMPTS", 100),
-    "deadLetter": "orders-failed",
     "ackTimeoutMs": ACK_TIMEOUT_MS,
     "instance": str(uuid.uuid4()),
     "max": 1,  # The timeout of each event starts when the worker takes it.
     "waitMs": 2000,  # An idle worker needs up to this long to stop.
     "payload": "base64",
 }
+if "MAX_ATTEMPTS" in os.environ:
+    OPTIONS["maxAttempts"] = os.environ["MAX_ATTEMPTS"]
 
 if len(sys.argv) != 2 or not sys.argv[1].startswith(("http://", "https://")):
     sys.exit("Pass the server's URL, such as http://127.0.0.1:1338")

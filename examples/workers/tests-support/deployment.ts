@@ -30,10 +30,7 @@ export interface Deployment {
 /** The worker has only the permissions that the guide names. */
 const tokens = Object.entries({
   operator: [{ topics: '*', rights: ['read', 'append', 'consume', 'admin'] }],
-  worker: [
-    { topics: 'orders', rights: ['consume'] },
-    { topics: 'orders-failed', rights: ['append'] },
-  ],
+  worker: [{ topics: 'orders', rights: ['consume'] }],
 }).map(([name, grants]) => ({
   name,
   grants,

@@ -23,7 +23,11 @@ onEachStore(({ startTestServer }) => {
     const warnings: string[] = []
     const restricted = authorized(log, { name: 'worker', grants })
     await restricted
-      .consumer('a', 'mailer', { from: 'end', match: { types: ['Mail'] }, onWarning: (text) => warnings.push(text) })
+      .consumer('a', 'mailer', {
+        from: 'end',
+        match: { types: ['Mail'] },
+        onWarning: (text) => warnings.push(text),
+      })
       .idle()
     expect(warnings).toEqual([expect.not.stringContaining('secret')])
   })

@@ -28,6 +28,20 @@ onEachStore(({ isPostgres, startTestServer }) => {
     expect(await log.replayDeadLetters('mails-failed')).toEqual({ count: 2, unknown: 0 })
   })
 
+  test('only a named dead-letter topic needs the permission append', async () => {
+    await using server = await startTestServer()
+    const { log } = server.server
+    await log.append('mails', 'bad')
+    const grants: Grant[] = [{ topics: 'mails', rights: ['consume'] }]
+    const restricted = authorized(log, { name: 'worker', grants })
+    expect(() => restricted.consumer('mails', 'mailer', { deadLetter: 'failed' })).toThrow('append')
+    for await (const { nack } of restricted.consumer('mails', 'mailer')) {
+      await nack({ permanent: true })
+      break
+    }
+    expect(await log.describe('mails/dead-letters')).toMatchObject({ count: 1 })
+  })
+
   test('a caller can narrow a replay to some topics, but not widen it', async () => {
     await using server = await startTestServer()
     const { log } = server.server

@@ -1,4 +1,5 @@
 import { format } from 'node:util'
+import { PermanentError } from '@goethe/core'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { inMemory } from '../../tests-support/logs.js'
 import { Gate, awaitPayment, day, fail, minute, paid, setUp } from '../../tests-support/set-up.js'
@@ -123,6 +124,21 @@ test('a trigger that reuses an id merges the events that have piled up, and igno
   await log.append('ticks', '4')
   await worker.idle()
   expect(calls).toBe(2)
+})
+
+test('a trigger gets its event again after a PermanentError', async () => {
+  const { log, deploy } = await setUp(inMemory)
+  let calls = 0
+  const on: WorkOptions['on'] = {
+    ticks: () => {
+      if (++calls === 1) throw new PermanentError('Not yet')
+      return undefined
+    },
+  }
+  await log.append('ticks', '1')
+  const { worker } = await deploy({ echo }, { onError: () => undefined }, { from: 'start', on })
+  await worker.idle()
+  expect([calls, await log.topics({ prefix: 'ticks' })]).toEqual([2, ['ticks']])
 })
 
 test('the journal with the higher priority gets the free slot of a limit', async () => {

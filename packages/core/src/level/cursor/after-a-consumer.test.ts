@@ -56,7 +56,7 @@ test.each([undefined, { types: ['B'] }])(
 
 /** Runs a worker until it is idle, and returns the types and attempts that it got. */
 async function work(log: EventLog, of: string | string[], types: string[]): Promise<string[]> {
-  const worker = log.consumer(of, 'worker', { match: { types } })
+  const worker = log.consumer(of, 'worker', { match: { types }, maxAttempts: Infinity })
   const got: string[] = []
   const running = worker.run(({ type }, { attempt }) => got.push(`${type}${attempt}`))
   await worker.idle()
