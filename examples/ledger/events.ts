@@ -46,7 +46,7 @@ export const schemas = {
 }
 
 export function withEvents(log: BasicLogApi) {
-  return withSchemas(log, schemas, { exact: true })
+  return withSchemas(log, schemas)
 }
 
 export type Ledger = ReturnType<typeof withEvents>

@@ -32,7 +32,7 @@ describe('data about a person', () => {
   const address = { street: 'Frauenplan 1' }
 
   const Moved = z.object({ person: z.string(), encrypted: z.string() })
-  const typed = () => withSchemas(log, { Moved }, { exact: true })
+  const typed = () => withSchemas(log, { Moved })
 
   beforeEach(async () => {
     await typed().append('moves', { type: 'Moved', data: await encrypt(query, 'p-1', address) })

@@ -20,16 +20,12 @@ const ofOrder = { schema: Order, tags: ({ id, item }: Order) => [`order:${id}`, 
 
 /** Declares what can happen, and the tags by which the shop finds it. */
 export function withEvents(log: BasicLogApi) {
-  return withSchemas(
-    log,
-    {
-      CopiesArrived: { schema: Copies, tags: ({ item }) => [`item:${item}`] },
-      OrderPlaced: ofOrder,
-      OrderPaid: ofOrder,
-      OrderCancelled: ofOrder,
-    },
-    { exact: true },
-  )
+  return withSchemas(log, {
+    CopiesArrived: { schema: Copies, tags: ({ item }) => [`item:${item}`] },
+    OrderPlaced: ofOrder,
+    OrderPaid: ofOrder,
+    OrderCancelled: ofOrder,
+  })
 }
 
 export type ShopLog = ReturnType<typeof withEvents>

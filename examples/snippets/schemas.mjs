@@ -7,17 +7,13 @@ const log = await EventLog.open(new MemoryLevel())
 import { withSchemas } from 'goethe/schemas'
 import { z } from 'zod'
 
-const checked = withSchemas(
-  log,
-  {
-    OrderPlaced: {
-      schema: z.object({ order: z.number(), item: z.string(), copies: z.number().default(1) }),
-      tags: ({ order, item }) => [`order:${order}`, `item:${item}`],
-    },
-    OrderPaid: z.object({ cents: z.number().positive(), at: z.coerce.date() }), // no tags
+const checked = withSchemas(log, {
+  OrderPlaced: {
+    schema: z.object({ order: z.number(), item: z.string(), copies: z.number().default(1) }),
+    tags: ({ order, item }) => [`order:${order}`, `item:${item}`],
   },
-  { exact: true },
-)
+  OrderPaid: z.object({ cents: z.number().positive(), at: z.coerce.date() }), // no tags
+})
 
 await checked.append('orders', { type: 'OrderPlaced', data: { order: 17, item: 'Faust' } })
 for await (const { data, tags } of checked.read('orders', { match: { types: ['OrderPlaced'] } })) {

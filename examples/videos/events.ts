@@ -14,7 +14,7 @@ export const tagsOf = ({ id }: Video): string[] => [`video:${id}`]
 
 export function withEvents(log: BasicLogApi) {
   const event = { schema: Video, tags: tagsOf }
-  return withSchemas(log, { Transcoded: event, Captioned: event }, { exact: true })
+  return withSchemas(log, { Transcoded: event, Captioned: event })
 }
 
 export type VideoLog = ReturnType<typeof withEvents>

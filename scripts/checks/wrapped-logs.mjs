@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 const kinds = ['embedded', 'shared', 'client', 'web']
-const checked = ['', ', { strict: true }', ', { exact: true }', ', { strict: true, exact: true }']
+const checked = ['', ', { strict: true }', ', { exact: false }', ', { strict: true, exact: false }']
 const wrappers = [
   'plain',
   'withTracing(plain)',

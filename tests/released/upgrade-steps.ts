@@ -28,6 +28,8 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       withoutAdvice('COMMAND_ON_RETENTION'),
     ],
   },
+  { title: 'Check schemas without `exact`', edits: [withoutAdvice('INEXACT_DATA')] },
+  { title: 'Add a missing upcast', edits: [withoutAdvice('SCHEMA_MISMATCH')] },
   {
     title: 'Let a command read the events that it appends',
     edits: [withoutAdvice('UNREAD_TOPIC')],
@@ -103,6 +105,7 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       'GOETHE_MISLEADING_ZONE',
       'GOETHE_LOST_IN_JSON',
       'GOETHE_SEQUENCE_REUSED',
+      'GOETHE_INEXACT_DATA',
       'GOETHE_COMMAND_ON_RETENTION',
       'GOETHE_UNREAD_TOPIC',
       'GOETHE_OPTION_IGNORED',

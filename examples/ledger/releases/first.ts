@@ -11,7 +11,7 @@ export function startFirst(stored: BasicLogApi, settings: Settings) {
     ...schemas.Deposited,
     ...versions(Deposit).prepare(DepositWithCurrency, inEuros),
   }
-  const log = withSchemas(stored, { ...schemas, Deposited }, { exact: true })
+  const log = withSchemas(stored, { ...schemas, Deposited })
   const deposited = new Projection(log, 'ledger', {
     store: postgresStore(settings.pool, 'deposited'),
     version: 1,

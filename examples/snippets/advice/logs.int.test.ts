@@ -20,27 +20,14 @@ follow('SHARED_CACHE', 'to its name', async ({ log, follows }) => {
   }
 })
 
-follow('INEXACT_DATA', '{ exact: true }', async ({ log, follows }) => {
-  const data = { cents: 1, secret: 'x' }
-  await withSchemas(
-    log,
-    { Paid: z.object({ cents: z.number() }) },
-    follows ? { exact: true } : {},
-  ).append('a', { type: 'Paid', data })
-  expect((await log.read('a').toArray())[0]!.data).toEqual(follows ? { cents: 1 } : data)
-})
-
 follow('SCHEMA_MISMATCH', 'add an upcast', async ({ log, follows }) => {
-  const [inEuros, inCents] = [z.object({ euros: z.number() }), z.object({ cents: z.number() })]
-  await withSchemas(log, { Paid: inEuros }, { exact: true }).append('a', {
-    type: 'Paid',
-    data: { euros: 1 },
-  })
+  const [any, whole] = [z.object({ euros: z.number() }), z.object({ euros: z.number().int() })]
+  await withSchemas(log, { Paid: any }).append('a', { type: 'Paid', data: { euros: 1.2 } })
   const Paid = follows
-    ? versions(inEuros).next(inCents, ({ euros }) => ({ cents: euros * 100 }))
-    : inCents
-  const [event] = await withSchemas(log, { Paid }, { exact: true }).read('a').toArray()
-  expect(event!.data).toEqual(follows ? { cents: 100 } : { euros: 1 })
+    ? versions(any).next(whole, ({ euros }) => ({ euros: Math.round(euros) }))
+    : whole
+  const [event] = await withSchemas(log, { Paid }).read('a').toArray()
+  expect(event!.data).toEqual({ euros: follows ? 1 : 1.2 })
 })
 
 follow('PARTIAL_REBUILD', 'silence this warning', async ({ log, follows }) => {

@@ -13,8 +13,8 @@ const payment = {
 const oldName = { types: ['Paid'] } as const
 const bothNames = { types: ['Paid', 'OrderPaid'] } as const
 
-const oldRelease = () => withSchemas(log, { Paid: payment }, { exact: true })
-const newRelease = () => withSchemas(log, { Paid: payment, OrderPaid: payment }, { exact: true })
+const oldRelease = () => withSchemas(log, { Paid: payment })
+const newRelease = () => withSchemas(log, { Paid: payment, OrderPaid: payment })
 const pay = (type: 'Paid' | 'OrderPaid', order: number) =>
   newRelease().append('orders', { type, data: { order } })
 

@@ -11,7 +11,7 @@ const ofLoan = {
 }
 
 export function withEvents(log: BasicLogApi) {
-  return withSchemas(log, { Lent: ofLoan, Returned: ofLoan, Overdue: ofLoan }, { exact: true })
+  return withSchemas(log, { Lent: ofLoan, Returned: ofLoan, Overdue: ofLoan })
 }
 
 export type Library = ReturnType<typeof withEvents>

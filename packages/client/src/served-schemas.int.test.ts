@@ -59,9 +59,9 @@ function checksOn(open: () => Promise<ServableLog>): void {
 
   beforeAll(async () => {
     plain = await open()
-    const log = withTracing(withSchemas(plain as EventLog, schemas, { exact: true }))
+    const log = withTracing(withSchemas(plain as EventLog, schemas))
     server = await serve(log, { http: { port: 0 }, grpc: { port: 0 } })
-    app = await mount(withSchemas(withTracing(plain), schemas, { exact: true }))
+    app = await mount(withSchemas(withTracing(plain), schemas))
     clients.gRPC = connect(`goethe://127.0.0.1:${server.addresses.grpc.port}`)
     clients.HTTP = connectWeb(app.url) as unknown as EventLogApi
   })
@@ -105,7 +105,7 @@ function checksOn(open: () => Promise<ServableLog>): void {
 
     test("a client's own schemas transform nothing twice", async () => {
       const paid = { type: 'Paid', data: { amount: 1 } } as const
-      const exact = withSchemas(clients[way], schemas, { exact: true })
+      const exact = withSchemas(clients[way], schemas)
       await expect(exact.append('paid', paid)).rejects.toThrow('transform again')
       await exact.append('paid', { ...booked, type: 'Booked' })
       await withSchemas(clients[way], schemas, { exact: false }).append('paid', paid)

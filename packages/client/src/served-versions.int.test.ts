@@ -89,7 +89,7 @@ describe.each([true, false])('an event that readers would refuse, with exact: %s
     'the version before a prepared one': [first.prepare(inCents, upcast, { output }), 1],
     'a still earlier one': [first.next(inEuros, same).prepare(inCents, upcast, { output }), 1],
     'an upcast that throws': [first.prepare(inCents, throwing), 1, { name: 'ArgumentError' }],
-    // Without `exact`, readers run no `output` for these.
+    // With `exact: false`, readers run no `output` for these.
     ...(exact && {
       'the only version': [{ schema: inEuros, output }, 1],
       'a prepared version': [first.prepare(inEuros, same, { output }), 2],
@@ -105,6 +105,14 @@ describe.each([true, false])('an event that readers would refuse, with exact: %s
     await client.append('paid', paid(euros, version))
     expect((await log.read('paid').toArray()).map(({ data }) => data)).toHaveLength(1)
     expect(await log.scheduled('paid')).toEqual([])
+  })
+
+  test('is not stored if an upcast leaves a required field without a value', async () => {
+    const validate = (value: any): any => (value.amount >= 0 ? { value } : { issues })
+    const number = { '~standard': { version: 1, vendor: 'own', validate } } as const
+    const { client } = await start({ Paid: first.next(number, upcast) }, exact)
+    await expect(client.append('paid', paid({ amount: 'x' }, 1))).rejects.toThrow('has no value')
+    await client.append('paid', paid(euros, 1))
   })
 
   const byYear = (_: unknown, { time }: { time: Date }) => ({
@@ -143,7 +151,7 @@ describe('requireVersion', () => {
         await expect(write()).rejects.toThrow('must name the version of its data, from 1 to 2')
     }
     await client.append('paid', [paid(euros, 1), paid(cents, 2)])
-    await withSchemas(client, { Paid: inEuros }, { exact: true }).append('paid', paid(euros))
+    await withSchemas(client, { Paid: inEuros }).append('paid', paid(euros))
     await withSchemas(client, { Paid: releases.next }).append('paid', paid(cents))
     expect((await log.read('paid').toArray()).map(({ data }) => data)).toEqual(Array(4).fill(cents))
   })

@@ -119,7 +119,10 @@ describe.skipIf(!hasPostgres)('a transaction of a log in PostgreSQL', () => {
       ...(await traced.read('orders').toArray()),
       ...(await traced.scheduled('orders')),
     ]
-    const metadata = { traceparent: expect.stringContaining(traceId) }
+    const metadata = {
+      schemaoutput: expect.any(String),
+      traceparent: expect.stringContaining(traceId),
+    }
     expect(stored.map((event) => event.metadata)).toEqual([metadata, metadata, metadata])
   })
 })

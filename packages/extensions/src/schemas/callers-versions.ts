@@ -39,15 +39,15 @@ export function checkedInItsVersion(
   }
 }
 
-/** With `exact`, a client names version 1 only in the mark. A mark that was copied from another event names nothing. */
+/** A client with `withSchemas` names version 1 only in the mark. A mark that was copied from another event names nothing. */
 export function refuseUnnamedVersion(read: EventSchema, event: NewEvent, topic: string): void {
   if (read.version === 1) return
   const named: unknown = Reflect.get(event.metadata ?? {}, 'schemaVersion') ?? undefined
   if (named !== undefined || markOf(unstoredEvent(event, topic, 0))?.version === 1) return
   throw new ArgumentError(
     `An event '${event.type}' must name the version of its data, from 1 to ${read.version}, as 'schemaVersion' in its ` +
-      "metadata. A CloudEvent names it as 'goetheversion'. A client with withSchemas names version 1 only with " +
-      '{ exact: true }. If its schema transforms the data, append through the plain client instead',
+      "metadata. A CloudEvent names it as 'goetheversion'. A client with withSchemas and { exact: false } does not " +
+      'name version 1. If its schema transforms the data, append through the plain client instead',
   )
 }
 
@@ -57,7 +57,7 @@ function declaredVersion(type: string, version: unknown, last: number): number {
   throw new ArgumentError(
     typeof version === 'string' && version.endsWith(' (output)')
       ? `An event '${type}' has the output of its schema, which the server would transform again. Send the input: ` +
-          "append without 'exact', and copy no 'schemaVersion' into the metadata"
+          "pass { exact: false } to the client's withSchemas, and copy no 'schemaVersion' into the metadata"
       : `An event '${type}' must have version 1${last > 1 ? ` to ${last}` : ''} of its schema, which the server checks; ` +
           `its metadata names version ${describeValue(version)}`,
   )

@@ -24,7 +24,7 @@ async function store(schema: SchemaDefinition, data: unknown, exact = true): Pro
 }
 
 async function read(schema: SchemaDefinition): Promise<unknown[]> {
-  const events = await withSchemas(log, { A: schema }, { exact: true }).read('a').toArray()
+  const events = await withSchemas(log, { A: schema }).read('a').toArray()
   return events.map(({ data }) => data)
 }
 
@@ -60,9 +60,6 @@ describe('an output that was stored before the schema changed', () => {
   })
 
   test.each<[string, SchemaDefinition]>([
-    ['does not match its schema in data.name', first.extend({ name: z.string() })],
-    ['does not match its schema in data.name', v.object({ name: v.string() })],
-    ['does not match its schema in data.name', type({ name: 'string' })],
     ['does not match its schema in data.megabytes', z.object({ megabytes: z.number().max(2) })],
     ['another type than its schema in data.megabytes', z.object({ megabytes: z.coerce.bigint() })],
     ['lacks data.n', z.object({ megabytes: cents, n: z.number().default(1) })],
@@ -70,6 +67,35 @@ describe('an output that was stored before the schema changed', () => {
     for (const _ of [1, 2]) await store(first, { megabytes: 3 })
     expect(await read(schema)).toEqual([{ megabytes: 3 }, { megabytes: 3 }])
     expect(warnings).toEqual([expect.stringContaining(`${problem}. The schema has changed`)])
+  })
+
+  test.each<SchemaDefinition>([
+    first.extend({ name: z.string() }),
+    v.object({ name: v.string() }),
+    type({ name: 'string' }),
+  ])('throws if it lacks a required field (%#)', async (schema) => {
+    await store(first, { megabytes: 3 })
+    await expect(read(schema)).rejects.toThrow(SchemaError)
+    await expect(read(schema)).rejects.toThrow(/data\.name: this required field.*add an upcast/)
+  })
+
+  test.each([
+    [cents, 2],
+    [length, 'abc'],
+  ])('throws for each such event beside a transform too (%#)', async (a, input) => {
+    for (const _ of [1, 2]) await store(z.object({ a }), { a: input })
+    const A = z.object({ a, name: z.string() })
+    const events = await withSchemas(log, { A }).read('a').toArray()
+    for (const at of [0, 1]) expect(() => events[at]!.data).toThrow('data.name')
+  })
+
+  test("needs 'output' if the schema takes a new field only as input", async () => {
+    await store(first, { megabytes: 3 })
+    const schema = first
+      .extend({ secret: z.string() })
+      .transform(({ megabytes }) => ({ megabytes }))
+    await expect(read(schema)).rejects.toThrow("'output'")
+    expect(await read({ schema, output: first })).toEqual([{ megabytes: 3 }])
   })
 
   test('is not transformed twice for the sake of a new default', async () => {
@@ -110,17 +136,24 @@ describe('the result of an upcast', () => {
 
   test('causes a warning if it does not match', async () => {
     await store(first, { megabytes: 3 })
-    await read({ schema: inBytes, upcasts: [misspelt] })
+    await read({ schema: inBytes, upcasts: [() => ({ bytes: 0.5 })] })
     expect(warnings).toEqual([expect.stringContaining('in data.bytes. Correct the upcasts')])
   })
 
-  test('causes a warning for NaN, but none for a transformed field', async () => {
+  test.each([misspelt, () => ({})])('throws for NaN or a missing field (%#)', async (upcast) => {
+    await store(first, { megabytes: 3 })
+    await expect(read({ schema: inBytes, upcasts: [upcast] })).rejects.toThrow(
+      /data\.bytes.*Correct the upcasts/,
+    )
+  })
+
+  test('throws for NaN beside a transformed field, which causes no warning', async () => {
     await store(first.extend({ name: length }), { megabytes: 3, name: 'abc' })
     const schema = inBytes.extend({ name: length })
     await read({ schema, upcasts: [({ name }) => ({ name, bytes: 1 })] })
     expect(warnings).toEqual([])
-    await read({ schema, upcasts: [(data) => ({ name: data.name, ...misspelt(data) })] })
-    expect(warnings).toEqual([expect.stringContaining('its schema in data.bytes. Correct')])
+    const wrong = read({ schema, upcasts: [(data) => ({ name: data.name, ...misspelt(data) })] })
+    await expect(wrong).rejects.toThrow('data.bytes')
   })
 
   test('may have dates for fields that take text and for fields that take a Date', async () => {

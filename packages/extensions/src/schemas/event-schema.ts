@@ -3,13 +3,13 @@ import { describeValue, isPromise } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { type OldOutput, OutputCheck } from './output-check.js'
 import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'
-import { type OutputMark, markOf, outputVersion } from './output-mark.js'
+import { type OutputMark, keptFieldsName, markOf, outputVersion } from './output-mark.js'
 import { isSameOutput } from './same-output.js'
 import { NewerVersionError, SchemaError } from './schema-error.js'
 
 /**
- * Turns data of one version of a schema into data of the next one. For an event that was appended with `exact`, it gets
- * an output and returns an output. For other events, it gets an input and returns an input. The compiler checks
+ * Turns data of one version of a schema into data of the next one. It gets an output and returns an output. For an
+ * event that was appended without schemas or with `exact: false`, it gets an input and returns an input. The compiler checks
  * only the upcasts that `versions` takes.
  */
 export type Upcast = (data: any, event: LogEvent) => unknown
@@ -224,7 +224,9 @@ export class EventSchema {
 
   /** Throws where `read` would. It gives no warning, because each is given only once, and should name a stored event. */
   assertReadable(event: LogEvent, subject: string): void {
-    this.#read(event, subject, (old) => this.#output && this.#checked(old))
+    this.#read(event, subject, (old) =>
+      this.#output === undefined ? this.#check.assertComplete(old) : this.#checked(old),
+    )
   }
 
   /** Returns the error that `read` throws if newer code has written the event. It does not run the schema. */
@@ -257,13 +259,16 @@ export class EventSchema {
     if (mark !== undefined) {
       const wasOwnInput = event.metadata?.['schemaVersion'] !== outputVersion(mark.version)
       const value = present(outputOf(event, mark, subject))
-      return checked({ value, subject, isUpcast, wasOwnInput })
+      // The headers of a CloudEvent turn the field into text.
+      const hadAllFields = wasOwnInput || String(event.metadata?.[keptFieldsName]) === 'true'
+      return checked({ value, subject, isUpcast, wasOwnInput, hadAllFields })
     }
     const earlier = this.#earlier?.[Number(version) - 1]
     if (earlier === undefined) return this.validate(present(event.data), subject)
     const output = this.validate(event.data, subject, earlier)
     const wasOwnInput = hasJson(output, event.data)
-    return checked({ value: present(output), subject, isUpcast, wasOwnInput })
+    const value = present(output)
+    return checked({ value, subject, isUpcast, wasOwnInput, hadAllFields: wasOwnInput })
   }
 
   #checked(old: OldOutput): unknown {

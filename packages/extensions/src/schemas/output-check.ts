@@ -1,10 +1,11 @@
 /**
  * Compares an old output with the present schema. A Standard Schema checks only inputs, so this code passes the output
- * as an input. A refusal may therefore come from a transform or from a stricter rule, and causes only a warning.
+ * as an input. A refusal may therefore come from a transform or from a stricter rule, and causes only a warning. But
+ * a required field without a value is an error, because a balance of NaN passes each check.
  */
-import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { warn } from '@goethe/core/internal'
-import { fieldsBeyond, valueAt } from './data-fields.js'
+import { fieldsBeyond } from './data-fields.js'
+import { type Path, isBroken, isMissing, pathOf } from './missing-fields.js'
 import { NamedFields } from './named-fields.js'
 import { decodeOutput, encodeOutput } from './output-json.js'
 import { isObject, isSameOutput } from './same-output.js'
@@ -21,10 +22,11 @@ export interface OldOutput {
   readonly isUpcast: boolean
   /** The schema of the append returned this output for the stored JSON too. */
   readonly wasOwnInput: boolean
+  /** The output had every field that the schema of the append required as input. */
+  readonly hadAllFields: boolean
 }
 
 type Verdict = { readonly output: unknown } | { readonly refused: readonly Path[] }
-type Path = readonly PropertyKey[]
 
 export class OutputCheck {
   readonly #type: string
@@ -38,16 +40,18 @@ export class OutputCheck {
     this.#validate = validate
   }
 
-  /** Returns the output, with new defaults if the schema changes nothing else. Warns once for each field that does not fit. */
+  /**
+   * Returns the output, with new defaults if the schema changes nothing else. Throws SchemaError if a required field
+   * is missing, and warns once for each other field that does not fit.
+   */
   checked(old: OldOutput): unknown {
     const { value, isUpcast, wasOwnInput } = old
-    if (!wasOwnInput && !this.#isNewForm(old)) return value
-    const verdict = this.#verdictOn(value)
+    const form = wasOwnInput ? undefined : `${isUpcast} ${old.hadAllFields} ${formOf(value)}`
+    if (form !== undefined && (this.#forms.has(form) || this.#forms.size >= formsMax)) return value
+    const verdict = this.#completeVerdictOn(old)
+    if (form !== undefined) this.#forms.add(form)
     if ('refused' in verdict) {
-      const wrong = verdict.refused.filter(
-        (path) => wasOwnInput || (isUpcast && isBroken(value, path)),
-      )
-      this.#warn(old, wrong.map(nameOf), 'does not match its schema in')
+      if (wasOwnInput) this.#warn(old, verdict.refused.map(nameOf), 'does not match its schema in')
       return value
     }
     const { output } = verdict
@@ -70,10 +74,24 @@ export class OutputCheck {
     return output
   }
 
-  #isNewForm({ value, isUpcast }: OldOutput): boolean {
-    if (this.#forms.size >= formsMax) return false
-    const form = `${isUpcast} ${formOf(value)}`
-    return !this.#forms.has(form) && Boolean(this.#forms.add(form))
+  /** Throws where `checked` would, and gives no warning. */
+  assertComplete(old: OldOutput): void {
+    this.#completeVerdictOn(old)
+  }
+
+  #completeVerdictOn({ value, subject, isUpcast, hadAllFields }: OldOutput): Verdict {
+    const verdict = this.#verdictOn(value)
+    const missing = ('refused' in verdict ? verdict.refused : []).filter((path) =>
+      hadAllFields ? isMissing(value, path) : isUpcast && isBroken(value, path),
+    )
+    if (missing.length === 0) return verdict
+    const message =
+      `this required field has no value. ${adviceFor(isUpcast)}. If the schema takes the field only as input, ` +
+      "declare the event with a schema as 'output'"
+    throw new SchemaError(
+      subject,
+      missing.map((path, at) => ({ message: at === 0 ? message : 'it has no value either', path })),
+    )
   }
 
   /** A field may take a Date as text or as it is. So it counts as refused only if it takes neither. */
@@ -101,17 +119,20 @@ export class OutputCheck {
     if (fields.length === 0) return
     const names = this.#named.add(this.#type, [...new Set(fields)])
     if (names.length === 0) return
-    const advice = isUpcast
-      ? 'Correct the upcasts: they must return the whole output of the present schema'
-      : 'The schema has changed since the append, so add an upcast'
     warn(
       'GOETHE_SCHEMA_MISMATCH',
-      `${subject} ${problem} ${names.join(', ')}. ${advice}. To replace this warning with an exact check that ` +
+      `${subject} ${problem} ${names.join(', ')}. ${adviceFor(isUpcast)}. To replace this warning with an exact check that ` +
         "throws SchemaError, declare the event with a schema as 'output'.",
       // `NamedFields` has left out the repetitions.
       { scope: {} },
     )
   }
+}
+
+function adviceFor(isUpcast: boolean): string {
+  return isUpcast
+    ? 'Correct the upcasts: they must return the whole output of the present schema'
+    : 'The schema has changed since the append, so add an upcast'
 }
 
 /** A transform may change its argument. Throws for what the log could not store, such as a circle. */
@@ -147,14 +168,6 @@ function isChanged(value: unknown, output: unknown): boolean {
   return value !== output && (kindOf(value) !== kindOf(output) || !isSameOutput(value, output))
 }
 
-/** A misspelt name in an upcast gives one of these values. */
-function isBroken(data: unknown, path: Path): boolean {
-  const keys = ['data', ...path.map(String)]
-  const parent = valueAt({ data }, keys.slice(0, -1))
-  if (!isObject(parent) || !Object.hasOwn(parent, keys.at(-1)!)) return false
-  return ['undefined', 'NaN'].includes(kindOf(parent[keys.at(-1)!]))
-}
-
 /** The names and kinds of all fields. Members of a list count once for each form. */
 function formOf(value: unknown, depth = 0): string {
   // An upcast may return a circle.
@@ -173,11 +186,6 @@ function kindOf(value: unknown): string {
 
 function isPlain(value: unknown): value is Record<string, unknown> {
   return isObject(value) && (Array.isArray(value) || kindOf(value) === 'Object')
-}
-
-function pathOf({ path = [] }: StandardSchemaV1.Issue): Path {
-  // The path of arktype is a subclass of Array, which `map` cannot construct.
-  return Array.from(path, (segment) => (typeof segment === 'object' ? segment.key : segment))
 }
 
 function nameOf(path: Path): string {

@@ -115,11 +115,10 @@ export interface SchemaOptions<Strict extends boolean = boolean> {
    */
   readonly strict?: Strict | undefined
   /**
-   * True: an append stores the output of the schema, and readers get it back. They also get the defaults of new
-   * fields, or a warning if the output does not fit the present schema. The append
-   * rejects with ArgumentError if the output has a function or an instance of a class other than Date, Map, Set
-   * and Uint8Array. False: an append stores the given data with its defaults, and each read runs the schema.
-   * Default: like false, but warns once for each field that is stored although the schema's output lacks it.
+   * True: an append stores the output of the schema, and readers get it back, with the defaults of new fields. The
+   * append rejects with ArgumentError if the output has a function or an instance of a class other than Date, Map,
+   * Set and Uint8Array. False: an append stores the given data with its defaults, also the fields that the schema
+   * strips, and each read runs the schema. Default: true.
    */
   readonly exact?: boolean | undefined
   /**

@@ -42,7 +42,7 @@ const id = z.string().default(() => randomUUID())
 const text: unknown = expect.any(String)
 const cents = z.number().transform((euros) => euros * 100)
 
-describe.each([undefined, true, false])('with exact: %s', (exact) => {
+describe.each([undefined, false])('with exact: %s', (exact) => {
   test.each<[string, StandardSchemaV1, unknown, unknown]>([
     ['a generated default of zod', z.object({ id }), {}, { id: text }],
     [
@@ -109,28 +109,24 @@ describe.each([undefined, true, false])('with exact: %s', (exact) => {
     ],
   ])('an append stores %s', async (_, schema, data, expected) => {
     const json = await store(schema, data, exact)
-    expect(json).toEqual(exact ? await outputAsJson() : expected)
+    expect(json).toEqual(exact !== false ? await outputAsJson() : expected)
     expect(warn).not.toHaveBeenCalled()
   })
 })
 
-test.each([undefined, true, false])(
+test.each([undefined, false])(
   'with exact: %s, no reader transforms a default twice',
   async (exact) => {
     const json = await store(z.object({ price: cents.prefault(3) }), {}, exact)
-    expect(json).toEqual(exact ? await outputAsJson() : {})
-    expect(warn).toHaveBeenCalledTimes(exact === undefined ? 1 : 0)
+    expect(json).toEqual(exact !== false ? await outputAsJson() : {})
   },
 )
 
-test.each([undefined, true, false])(
+test.each([undefined, false])(
   'with exact: %s, an append stores a default beside a transformed value',
   async (exact) => {
     const json = await store(z.object({ id, price: cents }), { price: 2 }, exact)
-    expect(json).toEqual({ id: text, price: exact ? 200 : 2 })
-    expect(warn.mock.calls).toEqual(
-      exact === undefined ? [[expect.stringContaining('stores data.price')]] : [],
-    )
+    expect(json).toEqual({ id: text, price: exact !== false ? 200 : 2 })
   },
 )
 
@@ -161,17 +157,16 @@ describe.each([0, 1])('if the time moves by %i between runs', (step) => {
       }),
     ],
     ['a computed time', z.object({ id }).transform((data) => ({ ...data, at: (now += step) }))],
-  ])('an append stores no default beside %s, and warns', async (_, A) => {
-    await withSchemas(stored, { A }).append('a', { type: 'A', data: {} })
+  ])('exact: false stores no default beside %s', async (_, A) => {
+    await withSchemas(stored, { A }, { exact: false }).append('a', { type: 'A', data: {} })
     expect((await stored.seek('a', 'start'))!.data).toEqual({})
-    expect(warn.mock.calls).toEqual([[expect.stringMatching(/not store data\.id, .*exact: true/)]])
   })
 
   test('no stored default contradicts one that a later read makes', async () => {
     const A = z
       .object({ at, expiresMs: z.number().default(() => now + 500) })
       .refine(({ at, expiresMs }) => at.getTime() < expiresMs)
-    const log = withSchemas(stored, { A })
+    const log = withSchemas(stored, { A }, { exact: false })
     await log.append('a', { type: 'A', data: {} })
     now += 1000
     expect((await log.seek('a', 'start'))!.data.expiresMs).toBe(now + 500)
@@ -181,11 +176,10 @@ describe.each([0, 1])('if the time moves by %i between runs', (step) => {
     ['a Date', z.strictObject({ at })],
     ['a renamed Date', z.object({ time: at }).transform(({ time }) => ({ at: time }))],
     ['a prefixed value', z.object({ at: prefixed })],
-  ])('%s that the log cannot store as a default gives one warning', async (_, A) => {
-    const log = withSchemas(stored, { A })
+  ])('exact: false cannot store %s as a default', async (_, A) => {
+    const log = withSchemas(stored, { A }, { exact: false })
     for (const _ of [1, 2]) await log.append('a', { type: 'A', data: {} })
     expect((await stored.seek('a', 'start'))!.data).toEqual({})
-    expect(warn.mock.calls).toEqual([[expect.stringMatching(/not store data\.at .*exact: true/)]])
   })
 })
 
@@ -212,36 +206,31 @@ describe.each<[string, StandardSchemaV1, unknown]>([
     {},
   ],
 ])('%s', (_, A, data) => {
-  test('leaves the given data untouched, with one warning', async () => {
-    const log = withSchemas(stored, { A })
+  test('is not stored with exact: false', async () => {
+    const log = withSchemas(stored, { A }, { exact: false })
     for (const _ of [1, 2]) await log.append('a', { type: 'A', data })
     expect((await stored.seek('a', 'start'))!.data).toEqual(data)
-    expect(warn.mock.calls).toEqual([[expect.stringMatching(/not store data.*exact: true/)]])
   })
 
-  test('is the same on every read with exact', async () => {
-    expect(await store(A, data, true)).toEqual(await outputAsJson())
+  test('is the same on every read', async () => {
+    expect(await store(A, data)).toEqual(await outputAsJson())
   })
 })
 
-test('a generated replacement is stored only with exact, and the default warns about both values', async () => {
+test('a generated replacement is stored unless exact is false', async () => {
   const A = z.object({ id: z.string().catch(() => randomUUID()) })
-  const log = withSchemas(stored, { A })
+  const log = withSchemas(stored, { A }, { exact: false })
   for (const _ of [1, 2]) await log.append('a', { type: 'A', data: { id: 5 } as never })
   expect((await stored.seek('a', 'start'))!.data).toEqual({ id: 5 })
-  expect(warn.mock.calls).toEqual([
-    [expect.stringContaining('log stores data.id')],
-    [expect.stringMatching(/not store data.*exact: true/)],
-  ])
   await stored.deleteTopic('a')
-  expect(await store(A, { id: 5 }, true)).toEqual(await outputAsJson())
+  expect(await store(A, { id: 5 })).toEqual(await outputAsJson())
 })
 
 test('an append stores no computed value in the optional field that it may come from', async () => {
   const schema = z
     .object({ cents: z.number(), refundCents: z.number().optional() })
     .transform((data) => ({ ...data, booked: data.refundCents ?? data.cents }))
-  expect(await store(schema, { cents: 50 })).toEqual({ cents: 50 })
+  expect(await store(schema, { cents: 50 }, false)).toEqual({ cents: 50 })
 })
 
 test.each(['object', 'strictObject'] as const)(
@@ -255,13 +244,13 @@ test.each(['object', 'strictObject'] as const)(
         isGift: shipping !== undefined,
       }),
     )
-    expect(await store(schema, { billing: 'Weimar' })).toEqual({ billing: 'Weimar' })
+    expect(await store(schema, { billing: 'Weimar' }, false)).toEqual({ billing: 'Weimar' })
   },
 )
 
 test('an append stores no constant of a transform in an optional field', async () => {
   const schema = z.object({ note: z.string().optional() }).transform(() => ({ kind: 'a1' }))
-  expect(await store(schema, {})).toEqual({})
+  expect(await store(schema, {}, false)).toEqual({})
 })
 
 describe('a field that the schema strips', () => {
@@ -269,204 +258,44 @@ describe('a field that the schema strips', () => {
   const data = { name: 'Ada', password: 'secret', keys: [{ id: 1, secret: { pem: 'x' } }] }
   const known = { name: 'Ada', keys: [{ id: 1 }] }
 
-  test('is not stored with exact, also behind a transform', async () => {
-    expect(await store(user, data, true)).toEqual(known)
+  test('is not stored, also behind a transform', async () => {
+    expect(await store(user, data)).toEqual(known)
     expect(
       await store(
         user.transform((all) => ({ all })),
         data,
-        true,
       ),
     ).toEqual({ all: known })
     expect(
       await store(
         user.transform(({ name, keys }) => name + keys.length),
         data,
-        true,
       ),
     ).toBe('Ada1')
   })
 
   test('is not stored in a scheduled event or from a payload either', async () => {
-    const log = withSchemas(stored, { A: user }, { exact: true })
+    const log = withSchemas(stored, { A: user })
     await log.schedule('a', { type: 'A', data }, { key: 'k', delayMs: 1e9 })
     await log.append('a', { type: 'A', payload: JSON.stringify(data) } as never)
     const events = [...(await stored.scheduled('a')), ...(await stored.read('a').toArray())]
     expect(events.map((event) => event.data)).toEqual([known, known])
   })
 
-  test('is stored by default, with one warning that names it and not its value', async () => {
-    const log = withSchemas(stored, { A: user })
-    await log.append('a', [
-      { type: 'A', data },
-      { type: 'A', data },
-    ])
-    expect((await stored.read('a').toArray())[1]!.data).toEqual(data)
-    expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/data\.password, data\.keys\[]\.secret.*exact: true/)],
-    ])
-    expect(warn.mock.calls[0]![0]).not.toContain('Ada')
-  })
-
-  test('is stored in silence if exact is false', async () => {
+  test('is stored if exact is false', async () => {
     expect(await store(user, data, false)).toEqual(data)
     expect(warn).not.toHaveBeenCalled()
   })
 })
 
-describe('the default warns about a stripped password', () => {
-  const user = z.object({ name: z.string() })
-  const ada = { name: 'Ada', password: 'secret' }
-  const parsed = z.string().transform((json) => JSON.parse(json) as { name: string })
-
-  test.each<[string, StandardSchemaV1, unknown, string]>([
-    ['of an object that becomes text', user.transform(({ name }) => name), ada, 'data.password'],
-    [
-      'of a list that becomes a Map',
-      z.array(user).transform((all) => new Map(all.map((one) => [one.name, one]))),
-      [ada],
-      'data[].password',
-    ],
-    ['within JSON text', parsed.pipe(user), JSON.stringify(ada), 'data'],
-    ['in the key of an empty object', user, { name: 'Ada', keys: { k: {} } }, 'data.keys.k'],
-    ['in the key of an empty list', z.object({}), { k: [] }, 'data.k'],
-    [
-      'in the only key of a renamed object',
-      z.object({ a: z.object({}) }).transform(({ a }) => ({ b: a })),
-      { a: { k: [] } },
-      'data.a.k',
-    ],
-    [
-      'in the key of an empty object within a renamed one',
-      z.object({ a: z.object({}) }).transform(({ a }) => ({ b: a })),
-      { a: { k: {} } },
-      'data.a.k',
-    ],
-    ['in the only key of an object', z.object({ a: z.object({}) }), { a: { k: [] } }, 'data.a.k'],
-    [
-      'that equals a default',
-      user.extend({ level: z.string().default('secret') }),
-      ada,
-      'data.password',
-    ],
-    ['that equals a kept value', user, { password: 'Ada', name: 'Ada' }, 'data.password'],
-  ])('%s', async (_, schema, data, name) => {
-    await store(schema, data)
-    expect(warn.mock.calls).toEqual([[expect.stringContaining(`stores ${name} of`)]])
-  })
-})
-
-describe('the default names each field of a type once', () => {
-  const A = z.object({ counts: z.record(z.string(), z.coerce.number()) })
-  const fields = (count: number): object =>
-    Object.fromEntries(Array.from({ length: count }, (_, at) => [`f${at}`, '1']))
-  async function warningsOf(...all: object[]): Promise<string[]> {
-    const log = withSchemas(stored, { A })
-    for (const data of all) await log.append('a', { type: 'A', data } as never)
-    return warn.mock.calls.map(([message]) => message as string)
-  }
-
-  test.each([1, 500])('a password also after %i harmless conversions', async (count) => {
-    const harmless = { counts: fields(count) }
-    const secret = { ...harmless, password: 'secret' }
-    expect(await warningsOf(harmless, harmless, secret, secret)).toEqual([
-      expect.stringContaining('stores data.counts.f0'),
-      expect.stringContaining('stores data.password of'),
-    ])
-  })
-
-  test('and dropped fields first', async () => {
-    expect(await warningsOf({ counts: fields(9), password: 'secret' })).toEqual([
-      expect.stringContaining('stores data.password, data.counts.f0'),
-    ])
-  })
-
-  test('and says when it has reached its bound', async () => {
-    const warnings = await warningsOf(...[100, 101, 102].map((n) => ({ counts: {}, ...fields(n) })))
-    expect(warnings).toEqual([
-      expect.stringContaining('data.f99 of'),
-      expect.stringContaining('stores more fields'),
-    ])
-  })
-})
-
-test('the default warns about a text that a transform drops', async () => {
-  const schema = z
-    .object({ name: z.string(), password: z.string() })
-    .transform(({ name }) => ({ name }))
-  await store(schema, { name: 'Ada', password: 'secret' })
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('stores data.password')]])
-})
-
-test.each([0, 1])(
-  'a time from a transform that moves by %i between runs gives as many warnings',
-  async (step) => {
-    let now = 0
-    const A = z.object({}).transform(() => ({ at: new Date((now += step)) }))
-    await withSchemas(stored, { A }).append('a', { type: 'A', data: {} })
-    expect(warn).toHaveBeenCalledTimes(step)
-  },
-)
-
-test.each<[string, StandardSchemaV1, unknown]>([
-  ['a Set', z.array(z.object({ id })).transform((all) => new Set(all)), [{}]],
-  ['a text', z.object({ id }).transform((data) => `order/${data.id}`), {}],
-  ['a list', z.array(z.string().catch(() => randomUUID())), [5]],
-])('a generated id within %s gives one warning', async (_, A, data) => {
-  await withSchemas(stored, { A }).append('a', { type: 'A', data })
-  expect(warn.mock.calls.filter(([message]) => message.includes('each read'))).toHaveLength(1)
-})
-
-test('the default does not warn about a record that becomes a Map', async () => {
-  const schema = z.record(z.string(), z.number()).transform((all) => new Map(Object.entries(all)))
-  await store(schema, { a: 1 })
-  expect(warn).not.toHaveBeenCalled()
-})
-
-test('exact refuses a payload that would lose digits, and the default warns', async () => {
+test('a payload that would lose digits is refused, or stays untouched with exact: false', async () => {
   const schemas = { A: z.object({ id, n: z.number() }) }
-  const event = { type: 'A', payload: '{"n":12345678901234567891}' } as never
-  const refused = withSchemas(stored, schemas, { exact: true }).append('a', event)
+  const payload = '{"n":12345678901234567891}'
+  const event = { type: 'A', payload } as never
+  const refused = withSchemas(stored, schemas).append('a', event)
   await expect(refused).rejects.toThrow(ArgumentError)
   await expect(refused).rejects.toThrow('digits')
   expect(await stored.topics()).toEqual([])
-  await withSchemas(stored, schemas).append('a', event)
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('digits')]])
-})
-
-test('an empty value that is kept, filled or renamed gives no warning', async () => {
-  const list = z.array(z.string())
-  await store(z.object({ list, inner: z.object({ id }) }), { list: [], inner: {} })
-  await store(
-    z.object({ list }).transform((data) => ({ all: data.list })),
-    { list: [] },
-  )
-  expect(warn).not.toHaveBeenCalled()
-})
-
-test('a default that several rows share gives no warning', async () => {
-  const options = z.object({ by: z.array(z.string()) }).default({ by: ['mail'] })
-  await store(z.array(z.object({ options })), [{}, {}])
-  expect(warn).not.toHaveBeenCalled()
-})
-
-test('an empty list that takes the place of its parent gives no warning', async () => {
-  const page = z.object({ items: z.array(z.string()) }).transform(({ items }) => items)
-  await store(z.object({ page }), { page: { items: [] } })
-  expect(warn).not.toHaveBeenCalled()
-})
-
-test('an empty object that keeps its key or its parent gives no warning', async () => {
-  const renamed = z.object({ a: z.any() }).transform(({ a }) => ({ b: a as unknown }))
-  await store(renamed, { a: { k: {} } })
-  await store(renamed, { a: {} })
-  expect(warn).not.toHaveBeenCalled()
-})
-
-test('an empty object whose key and parent change to camel case gives no warning', async () => {
-  const schema = z
-    .object({ user_info: z.object({ custom_fields: z.object({}) }) })
-    .transform((data) => ({ userInfo: { customFields: data.user_info.custom_fields } }))
-  await store(schema, { user_info: { custom_fields: {} } })
-  expect(warn).not.toHaveBeenCalled()
+  await withSchemas(stored, schemas, { exact: false }).append('a', event)
+  expect((await stored.seek('a', 'start'))!.text()).toBe(payload)
 })

@@ -1,10 +1,9 @@
 /**
- * Adds defaults to the JSON that an append without `exact` stores. Readers, also those of earlier versions, run the schema on it. So it must be an
+ * Adds defaults to the JSON that an append with `exact: false` stores. Readers, also those of earlier versions, run the schema on it. So it must be an
  * input of the schema, and give the output that the append got.
  *
  * A Standard Schema does not describe its fields. So this code changes the input, and looks at what the schema says.
  */
-import { isDate } from '@goethe/core/internal'
 import { absentFields } from './absent-fields.js'
 import { type Field, dataOfJson, fieldsBeyond, valueAt, withFields } from './data-fields.js'
 import { isSameOutput } from './same-output.js'
@@ -49,20 +48,6 @@ function areInputs(data: CheckedData, added: readonly Field[], json: string): bo
     return absentFields(probe, data.validate).some(({ name }) => name === field.name)
   }
   return others.length <= triedFieldsMax && others.every((one) => isChecked(one) || isAsked(one))
-}
-
-/** Where a second run differs: the given fields in whose place the schema generates a value, or else the whole data. */
-export function replacedFields(data: CheckedData): Field[] {
-  const again = run(data, data.json)
-  if (isSameOutput(data.output, again)) return []
-  const fields = fieldsBeyond(dataOfJson(data.json), undefined, true).filter(({ places }) =>
-    places.some(({ path }) => {
-      const value = valueAt(data.output, path)
-      const isLeaf = typeof value !== 'object' || isDate(value)
-      return isLeaf && !isSameOutput(value, valueAt(again, path))
-    }),
-  )
-  return fields.length > 0 ? fields : [{ name: 'data', places: [] }]
 }
 
 /** Returns the JSON as it is if a value is no JSON. */

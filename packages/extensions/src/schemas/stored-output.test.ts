@@ -18,7 +18,7 @@ beforeEach(async () => {
   return () => stored.close()
 })
 
-const exact = { exact: true }
+const inexact = { exact: false }
 const Paid = z.object({ price: z.number().transform((euros) => euros * 100), at: z.coerce.date() })
 const paid = { type: 'Paid', data: { price: 2, at: new Date(5) } } as const
 const output = { price: 200, at: new Date(5) }
@@ -33,7 +33,7 @@ async function lastPaid(topic = 'a'): Promise<unknown> {
 
 /** Returns what a reader gets if the schema returns this value. */
 async function throughLog(value: unknown): Promise<unknown> {
-  const log = withSchemas(stored, { A: z.null().transform(() => value) }, exact)
+  const log = withSchemas(stored, { A: z.null().transform(() => value) })
   await log.append('a', { type: 'A', data: null })
   return (await log.seek('a', 'end', { nearest: 'previous' }))!.data
 }
@@ -41,7 +41,7 @@ async function throughLog(value: unknown): Promise<unknown> {
 test('a time that a transform makes is the same on every read', async () => {
   let now = 0
   const A = z.object({}).transform(() => ({ at: new Date(++now) }))
-  const log = withSchemas(stored, { A }, exact)
+  const log = withSchemas(stored, { A })
   await log.append('a', { type: 'A', data: {} })
   for (const _ of [1, 2]) expect((await log.seek('a', 'start'))!.data).toEqual({ at: new Date(1) })
 })
@@ -51,7 +51,7 @@ test('the log stores no secret that a transform drops or masks', async () => {
     .object({ card: z.string().regex(/^\d+$/), password: z.string().transform(() => '***') })
     .transform(({ password }) => ({ password }))
   const data = { card: '4111111111111111', password: 'secret' }
-  await withSchemas(stored, { A }, exact).append('a', { type: 'A', data })
+  await withSchemas(stored, { A }).append('a', { type: 'A', data })
   expect((await last()).text()).toBe('{"password":"***"}')
   expect(JSON.stringify((await last()).metadata)).not.toMatch(/4111111111111111|secret/)
 })
@@ -87,10 +87,11 @@ test('the payload is JSON that other programs can read', async () => {
 })
 
 test('the stored mark keeps its form', async () => {
-  await withSchemas(stored, { Paid }, exact).append('a', paid)
+  await withSchemas(stored, { Paid }).append('a', paid)
   expect((await last()).metadata).toMatchInlineSnapshot(`
     {
       "schemaVersion": "1 (output)",
+      "schemakeptfields": true,
       "schemaoutput": "1:168b0fd3:{"at":"Date"}",
     }
   `)
@@ -119,8 +120,8 @@ test.each<[string, unknown]>([
   expect(await stored.topics()).toEqual([])
 })
 
-test('readers with and without exact get events of both kinds', async () => {
-  const logs = [withSchemas(stored, { Paid }), withSchemas(stored, { Paid }, exact)]
+test('readers with either value of exact get events of both kinds', async () => {
+  const logs = [withSchemas(stored, { Paid }, inexact), withSchemas(stored, { Paid })]
   for (const log of logs) await log.append('a', paid)
   for (const log of logs) {
     expect((await log.read('a').toArray()).map(({ data }) => data)).toEqual([output, output])
@@ -129,7 +130,7 @@ test('readers with and without exact get events of both kinds', async () => {
 
 test('a reader that knows no mark gets a version only if the schema keeps its output', async () => {
   const A = z.object({ n: z.number().default(1) })
-  const log = withSchemas(stored, { Paid, A }, exact)
+  const log = withSchemas(stored, { Paid, A })
   await log.append('a', [paid, { type: 'A', data: {} }])
   const events = await stored.read('a').toArray()
   expect(events.map(({ metadata }) => metadata!['schemaVersion'])).toEqual([
@@ -138,15 +139,15 @@ test('a reader that knows no mark gets a version only if the schema keeps its ou
   ])
 })
 
-test('an append without exact removes a copied mark', async () => {
-  await withSchemas(stored, { Paid }, exact).append('a', paid)
+test('an append with exact: false removes a copied mark', async () => {
+  await withSchemas(stored, { Paid }).append('a', paid)
   const { metadata } = await last()
-  await withSchemas(stored, { Paid }).append('a', { type: 'Paid', data: output, metadata })
+  await withSchemas(stored, { Paid }, inexact).append('a', { type: 'Paid', data: output, metadata })
   expect(await lastPaid()).toEqual({ ...output, price: 20_000 })
 })
 
 test('a mark that was copied to other data does not stop the check', async () => {
-  const log = withSchemas(stored, { A: z.number() }, exact)
+  const log = withSchemas(stored, { A: z.number() })
   await log.append('a', { type: 'A', data: 1 })
   await stored.append('b', { type: 'A', data: 'one', metadata: (await last()).metadata })
   const event = await log.seek('b', 'start')
@@ -164,11 +165,11 @@ test.each(['{', '"Function"', '{"__proto__":{"a":"undefined"}}', '{"list":{"9999
 )
 
 test('an upcast gets the stored output, and no transform runs again', async () => {
+  await withSchemas(stored, { Paid }, inexact).append('a', paid)
   await withSchemas(stored, { Paid }).append('a', paid)
-  await withSchemas(stored, { Paid }, exact).append('a', paid)
   const schema = Paid.extend({ currency: z.string() })
   const upcasts = [(data: object) => ({ ...data, currency: 'EUR' })]
-  const log = withSchemas(stored, { Paid: { schema, upcasts } }, exact)
+  const log = withSchemas(stored, { Paid: { schema, upcasts } })
   await log.append('a', { type: 'Paid', data: { ...paid.data, currency: 'EUR' } })
   const present = { ...output, currency: 'EUR' }
   expect((await log.read('a').toArray()).map(({ data }) => data)).toEqual([
@@ -180,7 +181,7 @@ test('an upcast gets the stored output, and no transform runs again', async () =
 })
 
 test('a scheduled event has its output before and after its time', async () => {
-  const log = withSchemas(stored, { Paid }, exact)
+  const log = withSchemas(stored, { Paid })
   await log.schedule('a', paid, { key: 'k', delayMs: 1000 })
   expect((await log.scheduled('a'))[0]!.data).toEqual(output)
   clock.advance(1000)
@@ -189,7 +190,7 @@ test('a scheduled event has its output before and after its time', async () => {
 })
 
 test('a dead letter and its replay have the output', async () => {
-  const log = withSchemas(stored, { Paid }, exact)
+  const log = withSchemas(stored, { Paid })
   await log.append('a', paid)
   const options = { maxAttempts: 1, deadLetter: 'dead' }
   for await (const delivery of log.consumer('a', 'billing', options)) {
@@ -206,7 +207,7 @@ test('a dead letter and its replay have the output', async () => {
 })
 
 test('a decision gets the output of its earlier events', async () => {
-  const log = withSchemas(stored, { Paid }, exact)
+  const log = withSchemas(stored, { Paid })
   const sums: number[] = []
   for (const _ of [1, 2]) {
     await decide(
@@ -220,13 +221,13 @@ test('a decision gets the output of its earlier events', async () => {
 })
 
 test('a redacted event has no output', async () => {
-  await withSchemas(stored, { Paid }, exact).append('a', paid)
+  await withSchemas(stored, { Paid }).append('a', paid)
   await stored.redact('a', { match: { types: ['Paid'] }, reason: 'asked', keepTags: [] })
   expect(await lastPaid()).toBeUndefined()
 })
 
 test('an event keeps its output on the way through a CloudEvent', async () => {
-  await withSchemas(stored, { Paid }, exact).append('a', paid)
+  await withSchemas(stored, { Paid }).append('a', paid)
   const event = await last()
   await stored.append('b', newEventOf(cloudEventOf(event).attributes, event.payload))
   expect(await lastPaid('b')).toEqual(output)
@@ -234,7 +235,7 @@ test('an event keeps its output on the way through a CloudEvent', async () => {
 
 test('an event with the copied metadata of an output is readable if the schema keeps its data', async () => {
   const Shipped = z.object({ by: z.string(), at: z.coerce.date() })
-  const log = withSchemas(stored, { Paid, Shipped }, exact)
+  const log = withSchemas(stored, { Paid, Shipped })
   await log.append('a', paid)
   const data = { by: 'coach', at: new Date(5) }
   await stored.append('b', { type: 'Shipped', data, metadata: (await last()).metadata })
@@ -242,7 +243,7 @@ test('an event with the copied metadata of an output is readable if the schema k
 })
 
 test('an output that was edited or got another type is not transformed again', async () => {
-  const log = withSchemas(stored, { Paid, Repaid: Paid }, exact)
+  const log = withSchemas(stored, { Paid, Repaid: Paid })
   await log.append('a', paid)
   const { payload, metadata } = await last()
   await stored.append('b', [
@@ -256,7 +257,7 @@ test('an output that was edited or got another type is not transformed again', a
 test.each([NaN, -Infinity, new Date(NaN)])(
   'an append refuses %s, which JSON turns into null',
   async (at) => {
-    const log = withSchemas(stored, { Paid }, exact)
+    const log = withSchemas(stored, { Paid })
     const append = log.append('a', { type: 'Paid', data: { price: 2, at } })
     await expect(append).rejects.toThrow(`got ${String(at)} for 'at'`)
     expect(await stored.read('a').toArray()).toEqual([])
@@ -270,12 +271,12 @@ test.each([
   [Promise.resolve(1)],
   [{ toJSON: () => null }],
 ])('an append refuses %o, which JSON does not keep', async (value) => {
-  const log = withSchemas(stored, { A: z.unknown() }, exact)
+  const log = withSchemas(stored, { A: z.unknown() })
   await expect(log.append('a', { type: 'A', data: { value } })).rejects.toThrow('that JSON keeps')
 })
 
 test('an append takes null and empty objects', async () => {
-  const log = withSchemas(stored, { A: z.unknown() }, exact)
+  const log = withSchemas(stored, { A: z.unknown() })
   await log.append('a', { type: 'A', data: [null, [], { a: undefined }, Object.create(null)] })
   expect((await last()).json()).toEqual([null, [], {}, {}])
 })
@@ -286,14 +287,14 @@ test.each([
     return { ...this }
   },
 ])("metadata with 'toJSON' gets the mark too (%#)", async (toJSON) => {
-  await withSchemas(stored, { Paid }, exact).append('a', { ...paid, metadata: { toJSON } })
+  await withSchemas(stored, { Paid }).append('a', { ...paid, metadata: { toJSON } })
   expect(await lastPaid()).toEqual(output)
 })
 
 test.each([{}, { idempotencyKey: 'key' }])(
   'no call with %o stores a stripped field',
   async (options) => {
-    const log = withSchemas(stored, { A: z.object({}) }, exact)
+    const log = withSchemas(stored, { A: z.object({}) })
     const event = { type: 'A', data: { password: 'secret' } as {} } as const
     const schedule = [{ event, key: 'later', delayMs: 1 }]
     await log.append('a', event, { ...options, schedule })

@@ -1,10 +1,12 @@
-/** With `exact`, an append stores the output of the schema. Readers get it back, and no transform changes it again. */
+/** By default, an append stores the output of the schema. Readers get it back, and no transform changes it again. */
 import { ArgumentError } from '@goethe/core'
 import { dataOfJson } from './data-fields.js'
 import { hasLongNumber } from './long-numbers.js'
+import { isMissing, pathOf } from './missing-fields.js'
 import { encodeOutput } from './output-json.js'
-import { markName, markText, outputVersion } from './output-mark.js'
+import { keptFieldsName, markName, markText, outputVersion } from './output-mark.js'
 import { isSameOutput } from './same-output.js'
+import { SchemaError } from './schema-error.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
 
 declare class TextEncoder {
@@ -24,9 +26,14 @@ export function storedOutput(data: CheckedData): StoredForm {
   }
   if (/null|\{\}/.test(data.json)) refuseLostValues(data)
   const { json, kinds } = encoded(data)
-  // Earlier releases know no mark, and would transform the output again.
-  const schemaVersion = isOwnInput(json, data) ? versionField(version) : outputVersion(version)
-  return { json, metadata: { schemaVersion, [markName]: markText(type, json, { version, kinds }) } }
+  const fit = fitAsInput(json, data)
+  const metadata = {
+    // Earlier releases know no mark, and would transform the output again.
+    schemaVersion: fit === 'same' ? versionField(version) : outputVersion(version),
+    [markName]: markText(type, json, { version, kinds }),
+    [keptFieldsName]: fit === 'complete' || undefined,
+  }
+  return { json, metadata }
 }
 
 /** JSON has `null` or `{}` for these values. A schema may take that for 0, the year 1970, or an empty record. */
@@ -59,8 +66,8 @@ function encoded({ type, output }: CheckedData): { json: string; kinds: string }
     kinds = parts.kinds === null ? '' : JSON.stringify(parts.kinds)
   } catch (cause) {
     throw new ArgumentError(
-      `${problem}: ${(cause as Error).message}. With 'exact', a schema must return JSON, undefined, ` +
-        'bigint, Date, Map, Set or Uint8Array',
+      `${problem}: ${(cause as Error).message}. A schema must return JSON, undefined, bigint, Date, Map, ` +
+        'Set or Uint8Array. To store its input instead, pass { exact: false } to withSchemas',
       { cause },
     )
   }
@@ -73,12 +80,17 @@ function encoded({ type, output }: CheckedData): { json: string; kinds: string }
   return { json, kinds }
 }
 
-/** Whether a reader that runs the schema on the stored JSON gets the output too. */
-function isOwnInput(json: string, data: CheckedData): boolean {
-  if (json === data.json) return true
+/**
+ * What the schema makes of its own stored output: the `same` output again, or another result although the fields are
+ * `complete`. Undefined if it misses a field or throws.
+ */
+function fitAsInput(json: string, data: CheckedData): 'same' | 'complete' | undefined {
+  if (json === data.json) return 'same'
   try {
-    return isSameOutput(data.output, data.validate(dataOfJson(json)))
-  } catch {
-    return false
+    return isSameOutput(data.output, data.validate(dataOfJson(json))) ? 'same' : 'complete'
+  } catch (error) {
+    if (!(error instanceof SchemaError)) return undefined
+    const lacksField = error.issues.some((issue) => isMissing(data.output, pathOf(issue)))
+    return lacksField ? undefined : 'complete'
   }
 }

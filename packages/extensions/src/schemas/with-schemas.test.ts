@@ -96,7 +96,7 @@ describe('an append', () => {
       code: 'GOETHE_CONFLICT',
     })
     const [read] = await stored.read('*', { match: { tags: ['order:17'] } }).toArray()
-    expect(read?.metadata).toEqual({ user: 'lotte' })
+    expect(read?.metadata).toEqual({ user: 'lotte', schemaoutput: expect.any(String) })
   })
 })
 
@@ -154,7 +154,7 @@ describe('an event of an old version', () => {
       { first: 'Lotte', last: 'Kestner', title: 'none' },
       { first: 'Johann', last: 'Eckermann', title: 'none' },
     ])
-    expect(events.map(({ metadata }) => metadata)).toEqual([undefined, { schemaVersion: 3 }])
+    expect(events.map(({ metadata }) => metadata?.['schemaVersion'])).toEqual([undefined, 3])
   })
 
   test('is refused by programs that do not know its version yet', async () => {

@@ -29,8 +29,7 @@ import { type SchemaDefinition, type TypeSchemas, schemasOf } from './event-sche
 import { mappedReader } from './mapped-reader.js'
 import { withProducerDigest } from './producer-digest.js'
 import type { EventSchemas, SchemaLog, SchemaOptions, WithTypedTags } from './schema-log.js'
-import type { CheckedData, StoredForm } from './stored-form.js'
-import { StoredInput } from './stored-input.js'
+import { storedInput } from './stored-input.js'
 import { storedOutput } from './stored-output.js'
 import { withGivenContent } from './given-content.js'
 
@@ -47,19 +46,17 @@ export function withSchemas<
 >(
   log: Log,
   definitions: Schemas & WithTypedTags<Bare>,
-  { strict, exact, requireVersion = false }: SchemaOptions<Strict> = {},
+  { strict, exact = true, requireVersion = false }: SchemaOptions<Strict> = {},
 ): SchemaLog<Log, Schemas, Strict> {
   checkAwaited(log)
   const schemas = new Map<string, TypeSchemas>()
   for (const [type, definition] of Object.entries<SchemaDefinition>(definitions))
     schemas.set(type, schemasOf(type, definition))
   for (const [name, value] of Object.entries({ exact, requireVersion })) {
-    if (value !== undefined && typeof value !== 'boolean')
+    if (typeof value !== 'boolean')
       throw new ArgumentError(`'${name}' must be true or false; got ${describeValue(value)}`)
   }
-  const input = new StoredInput(exact === undefined)
-  const formOf = (data: CheckedData): StoredForm =>
-    exact ? storedOutput(data) : input.formOf(data)
+  const formOf = exact ? storedOutput : storedInput
   const checkedOne = (event: Payload | NewEvent): Payload | NewEvent =>
     uncheckedKey in Object(event) ? event : checkedNewEvent(schemas, formOf, event)
   const checked = (event: LogEvent): LogEvent => {

@@ -27,7 +27,6 @@ export type WarningCode =
   // Commands
   | 'GOETHE_SHARED_CACHE'
   // Schemas
-  | 'GOETHE_INEXACT_DATA'
   | 'GOETHE_SCHEMA_MISMATCH'
   | 'GOETHE_NEWER_EVENT'
   // Workflows
