@@ -9,7 +9,7 @@ const inCents = z.object({ cents: z.number() })
 
 //#region
 const OrderPaid = versions(inEuros).prepare(inCents, ({ euros }) => ({ cents: euros * 100 }))
-const checked = withSchemas(log, { OrderPaid }, { requireVersion: true })
+const checked = withSchemas(log, { OrderPaid })
 
 await checked.append('orders', { type: 'OrderPaid', data: { euros: 12 } }) // still version 1
 for await (const { data } of checked.read('orders')) console.log(data.cents) //=> 1200

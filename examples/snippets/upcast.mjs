@@ -13,6 +13,6 @@ await log.append('orders', { type: 'OrderPaid', data: { euros: 12 } })
 const inEuros = z.object({ euros: z.number() }) // version 1
 const inCents = z.object({ cents: z.number() }) // version 2
 const OrderPaid = versions(inEuros).next(inCents, ({ euros }) => ({ cents: euros * 100 }))
-const checked = withSchemas(log, { OrderPaid }, { requireVersion: true })
+const checked = withSchemas(log, { OrderPaid })
 for await (const { data } of checked.read('orders')) console.log(data.cents) //=> 1200
 //#endregion

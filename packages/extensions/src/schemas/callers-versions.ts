@@ -19,7 +19,6 @@ export function checkedInItsVersion(
 ): NewEvent {
   const metadata: Record<string, unknown> = { ...event.metadata }
   const version = declaredVersion(event.type!, metadata['schemaVersion'] ?? 1, read.version)
-  if (version === written.version) return checkedBy(written, formOf, event)
   if (version > written.version) {
     if (read.hasTags || !written.hasTags) return checkedBy(read, formOf, event)
     throw new ArgumentError(
@@ -28,13 +27,26 @@ export function checkedInItsVersion(
     )
   }
   const isStated = (metadata['schemaVersion'] ?? metadata[markName]) !== undefined
+  const isAssumed = !isStated && read.version > 1
+  const guarded: FormOf = (data) => {
+    if (isAssumed)
+      refuseNewerFields(read.laterSchemas, data, (old) =>
+        read.upcast(old, 1, unstored(event, topic, id)),
+      )
+    return formOf(data)
+  }
+  const upcast = (data: unknown): unknown =>
+    written.upcast(data, version, unstored(event, topic, id))
   try {
-    return checkedEarlier(written, { version, isStated }, formOf, event, topic, id)
+    const own = version === written.version ? written : written.earlierVersion(version, upcast)
+    if (own !== undefined) return checkedBy(own, guarded, event)
+    return checkedBy(written, formOf, upcastEvent(written, event, upcast, isAssumed))
   } catch (error) {
-    if (isStated) throw error
+    if (!isAssumed) throw error
+    const later = written.version > 1 ? written.version : read.version
     throw withAdvice(
       error,
-      `An event without a version has version 1. For the present one, put schemaVersion: ${written.version} into its metadata`,
+      `An event without a version has version 1. For version ${later}, put schemaVersion: ${later} into its metadata`,
     )
   }
 }
@@ -63,27 +75,17 @@ function declaredVersion(type: string, version: unknown, last: number): number {
   )
 }
 
-function checkedEarlier(
+/** Without `versions`, only the present version has a schema, so the server stores that one. */
+function upcastEvent(
   present: EventSchema,
-  { version, isStated }: { version: number; isStated: boolean },
-  formOf: FormOf,
   event: NewEvent,
-  topic: string,
-  id: bigint | undefined,
+  upcast: (data: unknown) => unknown,
+  isAssumed: boolean,
 ): NewEvent {
-  const upcast = (data: unknown): unknown =>
-    present.upcast(data, version, unstored(event, topic, id))
-  const own = present.earlierVersion(version, upcast)
-  const guarded: FormOf = (data) => {
-    if (!isStated) refuseNewerFields(present, data)
-    return formOf(data)
-  }
-  if (own !== undefined) return checkedBy(own, guarded, event)
-  // Without `versions`, only the present version has a schema.
   const [, input] = storedData(event, `The data of an event '${event.type}'`)
-  if (!isStated) refuseReplacedFields(present, event.type!, JSON.stringify(input) ?? '', upcast)
+  if (isAssumed) refuseReplacedFields(present, event.type!, JSON.stringify(input) ?? '', upcast)
   const { payload: _, ...rest } = event
-  return checkedBy(present, formOf, { ...rest, data: upcast(input) })
+  return { ...rest, data: upcast(input) }
 }
 
 /** The second argument of an upcast. It has no mark, because a caller's data counts as an input. */

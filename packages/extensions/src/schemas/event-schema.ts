@@ -176,6 +176,12 @@ export class EventSchema {
     })
   }
 
+  /** Functions that run the schemas of the versions after the first, as far as the program has declared them. */
+  get laterSchemas(): ((data: unknown) => unknown)[] {
+    const all = [...(this.#earlier ?? []), this.#schema]
+    return all.slice(1).map((schema) => (data) => this.validate(data, 'The data', schema))
+  }
+
   /** Turns data of a version into data of the present one. */
   upcast(old: unknown, version: number, event: LogEvent): unknown {
     return this.#upcasts.slice(version - 1).reduce((data, upcast) => upcast(data, event), old)

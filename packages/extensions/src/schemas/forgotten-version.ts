@@ -1,24 +1,69 @@
-/** A caller may send data of the present version without naming it. As version 1, that data would lose fields in silence. */
+/** A caller may send data of a later version without naming it. As version 1, that data would lose fields in silence. */
 import { ArgumentError } from '@goethe/core'
+import { absentFields } from './absent-fields.js'
 import { type Field, dataOfJson, fieldsBeyond, valueAt, withFields } from './data-fields.js'
 import type { EventSchema } from './event-schema.js'
 import { isObject } from './same-output.js'
 import type { CheckedData } from './stored-form.js'
 
-/** Refuses data with a field that the schema of version 1 drops, and the present one keeps. */
-export function refuseNewerFields(present: EventSchema, { type, json, output }: CheckedData): void {
-  const droppedFrom = (result: unknown): string[] =>
-    fieldsBeyond(dataOfJson(json), result).map(({ name }) => name)
-  let lost = droppedFrom(output)
+type Validate = (data: unknown) => unknown
+
+/**
+ * Refuses data with a field of a later version that version 1 drops, or that it passes on to an upcast which replaces it.
+ * `upcast` turns an output of version 1 into one of the last version.
+ */
+export function refuseNewerFields(
+  later: readonly Validate[],
+  { type, json, output, validate }: CheckedData,
+  upcast: (data: unknown) => unknown,
+): void {
+  const dropped = fieldsBeyond(dataOfJson(json), output)
+  const lost = [
+    ...dropped,
+    ...replacedFields(json, output, () => upcast(validate(dataOfJson(json)))),
+  ]
   if (lost.length === 0) return
+  // A schema looks for the fields that it has, even in data that it refuses.
+  const rest = withFields(json, lost, () => undefined)
+  const namesOf = (schema: Validate): string[] => absentFields(rest, schema).map(({ name }) => name)
+  const own = new Set(namesOf(validate))
+  const newer = new Set(
+    later.flatMap((schema) => [...namesOf(schema), ...keptBy(schema, json, dropped)]),
+  )
+  const field = lost.find(({ name }) => newer.has(name) && !own.has(name))
+  if (field !== undefined)
+    throw new ArgumentError(`Version 1 of '${type}' would drop ${field.name}`)
+}
+
+/** The values that an output has as they were sent, and that the upcasts change or leave out. */
+function replacedFields(json: string, output: unknown, upcast: () => unknown): Field[] {
   try {
-    const unknown = new Set(droppedFrom(present.validate(dataOfJson(json), 'The data')))
-    lost = lost.filter((name) => !unknown.has(name))
+    const result = upcast()
+    return fieldsBeyond(dataOfJson(json), undefined, true).filter(({ places }) =>
+      places.some(
+        ({ path, value }) =>
+          isLeaf(value) &&
+          isSame(value, valueAt(output, path)) &&
+          !isSame(value, valueAt(result, path)),
+      ),
+    )
   } catch {
-    // The data does not have the present version.
-    return
+    // The trial read refuses such an event.
+    return []
   }
-  if (lost.length > 0) throw new ArgumentError(`Version 1 of '${type}' would drop ${lost[0]}`)
+}
+
+/** A record keeps fields without looking for them. */
+function keptBy(schema: Validate, json: string, fields: readonly Field[]): string[] {
+  if (fields.length === 0) return []
+  try {
+    const output = schema(dataOfJson(json))
+    return fields
+      .filter(({ places }) => places.some(({ path }) => valueAt(output, path) !== undefined))
+      .map(({ name }) => name)
+  } catch {
+    return []
+  }
 }
 
 /** The same where version 1 has no schema. An upcast that converts a field knows it, unlike one that ignores its value. */
@@ -58,5 +103,9 @@ function isLeaf(value: unknown): boolean {
 }
 
 function isSame(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other)
+  return JSON.stringify(one, withoutBigint) === JSON.stringify(other, withoutBigint)
+}
+
+function withoutBigint(_key: string, value: unknown): unknown {
+  return typeof value === 'bigint' ? Number(value) : value
 }
