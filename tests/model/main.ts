@@ -110,7 +110,7 @@ async function runSeeds(): Promise<void> {
           TMPDIR: folder,
           // Random programs make these mistakes, and the log must keep its promises all the same.
           GOETHE_SILENCE_WARNINGS:
-            'GOETHE_CLOCK_BEHIND,GOETHE_TIME_MOVED,GOETHE_REVERSED_PERIOD,GOETHE_FUTURE_POSITION,GOETHE_FAILS_ON_REDACTED,GOETHE_OLD_HOLD,GOETHE_PARTIAL_REBUILD',
+            'GOETHE_CLOCK_BEHIND,GOETHE_TIME_MOVED,GOETHE_REVERSED_PERIOD,GOETHE_FUTURE_POSITION,GOETHE_FAILS_ON_REDACTED,GOETHE_OLD_HOLD',
         },
         // Logs warn of each replaced directory, of each bit that they correct, and of jobs on a failed disk.
         execArgv: [

@@ -28,6 +28,17 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       withoutAdvice('COMMAND_ON_RETENTION'),
     ],
   },
+  {
+    title: 'Pass `skipTrimmed` to a rebuild from trimmed topics',
+    edits: [
+      withoutAdvice('PARTIAL_REBUILD'),
+      {
+        file: 'snippets/advice/logs.int.test.ts',
+        from: "silenceWarnings('GOETHE_PARTIAL_REBUILD')",
+        to: 'silenceWarnings()',
+      },
+    ],
+  },
   { title: 'Check schemas without `exact`', edits: [withoutAdvice('INEXACT_DATA')] },
   { title: 'Add a missing upcast', edits: [withoutAdvice('SCHEMA_MISMATCH')] },
   {
@@ -105,6 +116,7 @@ export const upgradeSteps: readonly UpgradeStep[] = [
       'GOETHE_MISLEADING_ZONE',
       'GOETHE_LOST_IN_JSON',
       'GOETHE_SEQUENCE_REUSED',
+      'GOETHE_PARTIAL_REBUILD',
       'GOETHE_INEXACT_DATA',
       'GOETHE_COMMAND_ON_RETENTION',
       'GOETHE_UNREAD_TOPIC',

@@ -2,15 +2,13 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { openLog } from 'goethe'
-import { type LogEvent, fold, silenceWarnings } from 'goethe/core'
+import { type LogEvent, fold } from 'goethe/core'
 import { Projection, levelStore } from 'goethe/projections'
 import { versions, withSchemas } from 'goethe/schemas'
 import { MemoryLevel } from 'memory-level'
 import { expect, onTestFinished } from 'vitest'
 import { z } from 'zod'
 import { follow } from './follow.js'
-
-const tags = ['course:1']
 
 follow('SHARED_CACHE', 'to its name', async ({ log, follows }) => {
   await log.append('visits', 'home')
@@ -28,22 +26,6 @@ follow('SCHEMA_MISMATCH', 'add an upcast', async ({ log, follows }) => {
     : whole
   const [event] = await withSchemas(log, { Paid }).read('a').toArray()
   expect(event!.data).toEqual({ euros: follows ? 1 : 1.2 })
-})
-
-follow('PARTIAL_REBUILD', 'silence this warning', async ({ log, follows }) => {
-  if (follows) onTestFinished(silenceWarnings('GOETHE_PARTIAL_REBUILD'))
-  const store = levelStore(new MemoryLevel(), 'seats')
-  for (const topic of ['bookings', 'courses']) await log.append(topic, [{ tags }, { tags }])
-  for (const version of [1, 2]) {
-    await using projection = new Projection(log, '*', {
-      store,
-      version,
-      match: { tags },
-      apply() {},
-    })
-    await projection.catchUp()
-    await log.trim('bookings', { before: 2 })
-  }
 })
 
 follow('OLD_HOLD', '{ hold: false }', async ({ log, follows }) => {

@@ -1,6 +1,5 @@
 /** Checks that the log continues where a read model ends, so that the position passes no event unseen. */
 import { GoetheError, type LogEvent } from '@goethe/core'
-import { warn } from '@goethe/core/internal'
 import type { LogHistory } from './log-history.js'
 import type { CheckedProjection } from './projection-options.js'
 import type { Progress } from './versions.js'
@@ -40,17 +39,19 @@ export class Continuity {
     throw foreignError(this.#context.name, progress)
   }
 
-  /** Warns if a new version may lack events that the earlier one has applied. */
+  /** Rejects if a new version may lack events that the earlier one has applied. */
   async checkRebuild(earlier: Progress): Promise<void> {
     const { history, name, match, skipTrimmed } = this.#context
     if (skipTrimmed || earlier.lastId === 0n) return
     const topic = await history.trimmedSource(earlier, match)
     if (topic === undefined) return
-    const message =
-      `The new version of projection '${name}' lacks the events that retention or a trim has removed from topic ` +
-      `'${topic}', so its results may differ from those of version ${earlier.version}. If it needs them, take their ` +
-      'rows from the earlier read model or its backup. Otherwise, silence this warning'
-    warn('GOETHE_PARTIAL_REBUILD', message, { scope: this })
+    throw new GoetheError(
+      'GOETHE_EVENT_NOT_FOUND',
+      `A rebuild of projection '${name}' would lack the events that retention or a trim has removed from topic ` +
+        `'${topic}', so version ${earlier.version} stays as it is. If the remaining events are enough, or if 'create' ` +
+        "copies the older rows, pass 'skipTrimmed: true'",
+      { details: { topic } },
+    )
   }
 
   /** The point to store with a batch. Rejects if its events do not continue the history of the read model. */
@@ -132,7 +133,7 @@ function gapError(name: string, { topic, isCertain }: Gap): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_NOT_FOUND',
     `Projection '${name}' ${isCertain ? 'has' : 'may have'} missed events that were removed from topic ` +
-      `'${topic}'. Set 'skipTrimmed' to accept that, or give it a higher 'version' to build it from the rest. ` +
+      `'${topic}'. Set 'skipTrimmed' to accept that, and also a higher 'version' to build it from the rest. ` +
       "The option 'hold' prevents such trims",
     { details: { topic } },
   )

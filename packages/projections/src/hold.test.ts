@@ -129,23 +129,6 @@ test.for([true, false])(
   },
 )
 
-test('a new version warns if trims have removed applied events', async () => {
-  const warn = vi.spyOn(console, 'warn').mockReturnValue()
-  onTestFinished(() => warn.mockRestore())
-  const build = async (version: number, skipTrimmed = false): Promise<void> => {
-    await using projection = holding({ version, skipTrimmed })
-    await projection.catchUp()
-  }
-  await build(1)
-  await build(2)
-  await log.trim('orders', { before: 2 })
-  await build(2)
-  await build(3, true)
-  expect(warn).not.toHaveBeenCalled()
-  await build(4)
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('[GOETHE_PARTIAL_REBUILD]')]])
-})
-
 test.for([
   { topics: 'orders', hold: undefined, remedy: '{ hold: false }' },
   { topics: '*', hold: true, remedy: "cursor('orders', 'projection-tally').delete()" },

@@ -1,8 +1,7 @@
 import { EventLog } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
-import { describe, expect, it } from 'vitest'
+import { describe, it } from 'vitest'
 import { type Way, interruptionTests } from '../../core/conformance/interruptions.js'
-import { printedBy } from '../../core/conformance/printed-warnings.js'
 import { Suite } from '../../core/conformance/suite.js'
 import { Projection, levelStore } from './index.js'
 
@@ -38,18 +37,3 @@ async function open() {
 }
 
 interruptionTests(new Suite({ name: 'projections', describe, it, open }), [projection])
-
-it.each([
-  [['orders', 'refunds'], 1, ['GOETHE_PARTIAL_REBUILD']],
-  ['*', 1, ['GOETHE_PARTIAL_REBUILD']],
-  [['orders', 'refunds'], 2, []],
-  [['orders', 'later'], 1, []],
-  [{ prefix: 'ord' }, 1, []],
-])('a projection that changes to %j in version %i warns with %j', async (wider, version, codes) => {
-  await using log = (await open()).log
-  const options = { store: levelStore(readModel, 'billing'), apply: () => undefined }
-  for (const topic of ['refunds', 'orders', 'later']) await log.append(topic, 'Faust')
-  await new Projection(log, 'orders', options).catchUp()
-  const changed = new Projection(log, wider, { ...options, version })
-  expect(await printedBy(() => changed.catchUp())).toEqual(codes)
-})

@@ -34,7 +34,8 @@ export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQ
     | ((events: readonly RedactedEvent[], transaction: Transaction) => unknown)
     | undefined
   /**
-   * Goes on without an error if events were trimmed before they were applied. Default: false.
+   * Goes on without an error if the read model lacks earlier events: those that were trimmed before they were applied
+   * or before a rebuild, and those that other topics or a wider `match` add. Default: false.
    */
   skipTrimmed?: boolean | undefined
   /**
@@ -63,14 +64,14 @@ export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQ
    */
   rollBackAfterMs?: number | undefined
   /**
-   * Applies only the events that match. If you change the query, change the version too, unless
-   * earlier events do not matter. Default: all events.
+   * Applies only the events that match. If a changed query adds events that the projection has passed, it needs a
+   * higher `version`. Default: all events.
    */
   match?: Match | undefined
   /**
    * Called after each failed attempt of `run`, before the next one. If it throws, `run` ends with
    * that error. Also called, with 0 `attempts`, before the projection goes on without events that it
-   * may need, and when it takes over after `rollBackAfterMs`. Default: prints the error with `console.error`.
+   * may need, and when it takes over from another version or release. Default: prints the error with `console.error`.
    */
   onError?: ((error: unknown, failure: ProjectionFailure) => void) | undefined
   /** Longest delay before the first retry, in milliseconds; it doubles each time. Default: 100. */

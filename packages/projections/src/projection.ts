@@ -30,7 +30,6 @@ import {
   pause,
 } from '@goethe/core/internal'
 import { Attempts } from './attempts.js'
-import { checkAddedTopics } from './added-topics.js'
 import { Backlog } from './backlog.js'
 import { Continuity } from './continuity.js'
 import { firstAborted } from './first-aborted.js'
@@ -43,6 +42,7 @@ import {
   checkProjection,
 } from './projection-options.js'
 import { ReadModel, type Standing } from './read-model.js'
+import { Releases } from './releases.js'
 import { awaitReplica } from './replica-wait.js'
 import { Reporter } from './reporter.js'
 import { Standby, isOfNewerEvent } from './standby.js'
@@ -85,7 +85,6 @@ export class Projection<
 > {
   readonly #log: BasicLogApi
   readonly #source: Source
-  #hasCheckedTopics = false
   readonly #selector: CheckedTopics
   readonly #options: CheckedProjection<Transaction>
   readonly #model: ReadModel<Transaction>
@@ -94,6 +93,7 @@ export class Projection<
   readonly #reporter: Reporter
   readonly #hold: ProjectionHold
   readonly #standby: Standby<Transaction>
+  readonly #releases: Releases<Transaction>
   /** Number of calls of `run` that have not ended. */
   #runs = 0
   readonly #closing = new AbortController()
@@ -159,13 +159,6 @@ export class Projection<
     this.#hold = new ProjectionHold(log, source, checked)
     this.#model = new ReadModel(this.#options, source)
     this.#history = new LogHistory(log, source.topics)
-    this.#standby = new Standby({
-      log,
-      source,
-      options: this.#options,
-      model: this.#model,
-      history: this.#history,
-    })
     this.#continuity = new Continuity({
       ...this.#options,
       name: this.#options.store.name,
@@ -174,6 +167,13 @@ export class Projection<
       isOfOneTopic: this.#selector.type === 'topic',
       storedProgress: () => this.#model.progress(),
     })
+    const context = { log, source, options: this.#options, model: this.#model }
+    this.#standby = new Standby({
+      ...context,
+      history: this.#history,
+      continuity: this.#continuity,
+    })
+    this.#releases = new Releases({ ...context, standby: this.#standby })
   }
 
   /** The name of its store. */
@@ -336,23 +336,20 @@ export class Projection<
     return new Backlog(this.#log, this.#source, progress?.lastId ?? 0n)
   }
 
-  #begin(): Promise<Standing> {
-    return this.#model.begin(this.#history, async (current, isRebuild) => {
+  async #begin(signal: AbortSignal): Promise<Standing> {
+    const standing = await this.#model.begin(this.#history, async (current, isRebuild) => {
       await this.#hold.checkEarlier(current)
-      if (!this.#hasCheckedTopics && current.version === this.#options.version) {
-        this.#hasCheckedTopics = true
-        await checkAddedTopics(this.#log, this.#options.store.name, current, this.#source)
-      }
       if (!isRebuild) return
-      this.#hold.succeeds(current)
       await this.#continuity.checkRebuild(current)
+      this.#hold.succeeds(current)
     })
+    return this.#releases.join(standing, signal)
   }
 
   /** Applies the events up to the end of the log, and publishes a version that is now complete. */
   async #applyStored(signal: AbortSignal, attempts: Attempts): Promise<Standing> {
     const options = { consistency: 'linearizable', signal } as const
-    let standing = await this.#begin()
+    let standing = await this.#begin(signal)
     this.#reporter.stands(standing.progress.lastId)
     // The former version may get ahead during each read.
     for (let mayPublish = false; ; mayPublish = true) {
@@ -370,7 +367,7 @@ export class Projection<
 
   /** Without progress it reports no success, because a later event may be failing. */
   async #applyUpTo(id: bigint, signal: AbortSignal, attempts: Attempts): Promise<Standing> {
-    const before = await this.#begin()
+    const before = await this.#begin(signal)
     if (signal.aborted) throw abortedError(signal)
     this.#reporter.stands(before.progress.lastId)
     if (before.shownId !== undefined) return await this.#applyStored(signal, attempts)
@@ -406,20 +403,25 @@ export class Projection<
       while (left.length > 0) {
         if (options.signal.aborted) throw abortedError(options.signal)
         const checked = standing.progress
-        const events = left.slice(0, attempts.sizeFor(left))
-        const last = events.at(-1)!
-        const point = await this.#continuity.pointOf(events, checked)
-        const batch = { events, logId, point, isOwn: this.#isOwn, mayPublish }
-        standing = await attempts.with(events, () => this.#model.apply(batch, checked))
+        const wanted = left.slice(0, attempts.sizeFor(left))
+        const admitted = await this.#releases.admit(checked, wanted, options.signal)
+        if (admitted === undefined) standing = await this.#model.standingSince(checked)
+        else {
+          const point = await this.#continuity.pointOf(admitted.events, checked)
+          const batch = { ...admitted, logId, point, isOwn: this.#isOwn, mayPublish }
+          standing = await attempts.with(batch.events, () => this.#model.apply(batch, checked))
+        }
         const { lastId } = standing.progress
         wasOvertaken = options.follow === true && lastId !== this.#model.ownLastId
         this.#reporter.applied(lastId)
         this.#hold.applied(lastId)
         left = left.filter(({ id }) => id > lastId)
         // Another instance has moved the position, so the rest must continue that one.
-        if (lastId !== last.id && left.length > 0)
+        if (lastId !== admitted?.events.at(-1)!.id && left.length > 0)
           await this.#continuity.check(standing.progress, left)
       }
+      // An instance with Goethe 0.13 may have passed these events without applying them.
+      await this.#releases.check(standing.progress, options.signal)
     }
     return standing
   }

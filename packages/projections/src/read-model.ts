@@ -12,6 +12,7 @@ import {
   activeProgress,
   decodeVersions,
   encodeVersions,
+  hasSameReleases,
   isReplaced,
   isSamePosition,
   progressOf,
@@ -37,8 +38,10 @@ export interface Standing {
 }
 
 /** Successive events of the log. */
-interface Batch {
+export interface Batch {
   readonly events: readonly LogEvent[]
+  /** What the state says of the releases after these events. */
+  readonly releases: Progress['releases']
   readonly logId: string | undefined
   /** The point of the last event. */
   readonly point: string | undefined
@@ -59,7 +62,7 @@ export class ReadModel<Transaction> {
   readonly #options: CheckedProjection<Transaction>
   readonly #isSeparate: boolean
   /** What the stored progress tells other versions about this one. */
-  readonly #traits: Pick<Progress, 'source' | 'mayReturn' | 'hold'>
+  readonly #traits: Pick<Progress, 'mayReturn' | 'hold'> & { source: Source }
   /** True until the store has noted that a transaction ended too early. */
   #mustMarkBroken = false
 
@@ -100,16 +103,31 @@ export class ReadModel<Transaction> {
     if (this.#mustMarkBroken) await this.#markBroken()
     const stored = await this.versions()
     const { since, mayReturn } = this.#progress(stored) ?? {}
-    if (stored !== undefined) await onStored(stored.current, this.#isNew(stored))
+    if (stored !== undefined) await onStored(stored.current, this.isNew(stored))
     const isNoted = mayReturn === true || this.#traits.mayReturn === undefined
     if (since !== undefined && isNoted) return this.#standing(stored!)
     const start = await startIn(history)
     return this.#update((versions) => {
       const progress = this.#progress(versions)
       if (progress === undefined) return this.#entry(versions, start)
-      const noted = { since: start.since, ...progress, ...this.#traits }
+      const { source, ...traits } = this.#traits
+      const noted = { since: start.since, source, ...progress, ...traits }
       return { versions: withProgress(versions!, noted), steps: [] }
     })
+  }
+
+  /** Changes fields of the stored progress, and leaves the read model as it is. */
+  note(change: (stored: Progress) => Partial<Progress>): Promise<Standing> {
+    return this.#update((versions) => {
+      const progress = this.#progress(versions)
+      if (progress === undefined) throw movedBackError(this.#store.name, 0n)
+      return { versions: withProgress(versions!, { ...progress, ...change(progress) }), steps: [] }
+    })
+  }
+
+  /** True if this version has no read model, so that it would start empty. */
+  isNew({ current, next, kept = [] }: Versions): boolean {
+    return ![current, next, ...kept].some((one) => one?.version === this.#options.version)
   }
 
   /** Lets this replaced version apply events again. Resolves to false if the state is no longer `stalled`. */
@@ -125,12 +143,13 @@ export class ReadModel<Transaction> {
 
   /**
    * Applies the events after `checked`, the position that the caller has compared with the log. Changes
-   * nothing if another instance has stored another position, which may be of another history.
+   * nothing if another instance has stored another position, which may be of another history, or if a release has joined.
    */
-  apply({ events, logId, point, isOwn, mayPublish }: Batch, checked: Progress): Promise<Standing> {
+  apply(batch: Batch, checked: Progress): Promise<Standing> {
+    const { events, releases, logId, point, isOwn, mayPublish } = batch
     return this.#update((stored) => {
       const progress = this.#progressAt(stored, checked)
-      if (progress === undefined) return undefined
+      if (progress === undefined || !hasSameReleases(progress, checked)) return undefined
       const left = events.filter(({ id }) => id > progress.lastId)
       if (left.length === 0) return undefined
       const { id: lastId, topic, sequence } = left.at(-1)!
@@ -138,6 +157,7 @@ export class ReadModel<Transaction> {
       const versions = withProgress(stored!, {
         ...progress,
         ...this.#traits,
+        releases,
         lastId,
         last: { topic, sequence, logId, point },
       })
@@ -167,10 +187,6 @@ export class ReadModel<Transaction> {
   ): Plan<Transaction> | undefined {
     if (!this.#isNext(versions) || versions.current.lastId > completeId) return undefined
     return { versions: withNextAsCurrent(versions), steps: [...steps, ...this.#published] }
-  }
-
-  #isNew({ current, next, kept = [] }: Versions): boolean {
-    return ![current, next, ...kept].some((one) => one?.version === this.#options.version)
   }
 
   /** A version whose read model was kept continues from its position. Any other one starts empty. */
@@ -221,11 +237,7 @@ export class ReadModel<Transaction> {
     if (progress === undefined && versions !== undefined) {
       throw new ReplacedError(this.#store.name, this.#options.version, versions)
     }
-    throw new GoetheError(
-      'GOETHE_FENCED',
-      `Somebody has moved projection '${this.#store.name}' back before event ${checked.lastId}, for example by ` +
-        'restoring a backup of its database; the next attempt continues from there',
-    )
+    throw movedBackError(this.#store.name, checked.lastId)
   }
 
   async #update(
@@ -285,6 +297,14 @@ export class ReadModel<Transaction> {
         : withProgress(versions!, broken),
     )
   }
+}
+
+function movedBackError(name: string, lastId: bigint): GoetheError {
+  return new GoetheError(
+    'GOETHE_FENCED',
+    `Somebody has moved projection '${name}' back before event ${lastId}, for example by ` +
+      'restoring a backup of its database; the next attempt continues from there',
+  )
 }
 
 async function startIn(history: History): Promise<Required<Start>> {

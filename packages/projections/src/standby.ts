@@ -6,10 +6,17 @@
 import { type BasicLogApi, GoetheError } from '@goethe/core'
 import { abortedError, elapsedMsOf, pause } from '@goethe/core/internal'
 import { Backlog } from './backlog.js'
+import type { Continuity } from './continuity.js'
 import type { LogHistory } from './log-history.js'
 import type { CheckedProjection } from './projection-options.js'
 import type { ReadModel } from './read-model.js'
-import { type Source, type Versions, encodeVersions, isReplaced } from './versions.js'
+import {
+  type Progress,
+  type Source,
+  type Versions,
+  encodeVersions,
+  isReplaced,
+} from './versions.js'
 
 /** How long the state may stand still, unless `rollBackAfterMs` says so. A request may be waiting. */
 const patienceMsDefault = 10_000
@@ -27,6 +34,7 @@ interface StandbyContext<Transaction> {
   readonly options: CheckedProjection<Transaction>
   readonly model: ReadModel<Transaction>
   readonly history: LogHistory
+  readonly continuity: Continuity
 }
 
 type Pace = 'complete' | 'moving' | 'stalled'
@@ -83,12 +91,21 @@ export class Standby<Transaction> {
     }
   }
 
+  /** For an instance before an event of another release: resolves to true when the position moves, and to false if it does not. */
+  async awaitMove({ lastId }: Progress, signal: AbortSignal): Promise<boolean> {
+    for (let delayMs = firstPauseMs; ; delayMs = Math.min(2 * delayMs, pauseMsMax)) {
+      if ((await this.#context.model.progress())?.lastId !== lastId) return true
+      if (this.#hasStalledAt(String(lastId))) return false
+      await this.#pause(delayMs, signal)
+    }
+  }
+
   /** Undefined if this version is no longer replaced. */
   async #watchReplacement(
     id: bigint | undefined,
     signal: AbortSignal,
   ): Promise<'complete' | 'moving' | undefined> {
-    const { model, options, history } = this.#context
+    const { model, options, history, continuity } = this.#context
     const { store, version, rollBackAfterMs, onError } = options
     const versions = await model.versions()
     if (versions === undefined || !isReplaced(versions, version)) return undefined
@@ -104,6 +121,7 @@ export class Standby<Transaction> {
           "return to this code, set 'rollBackAfterMs', or give it a higher 'version'",
       )
     }
+    if (model.isNew(versions)) await continuity.checkRebuild(versions.current)
     if (!(await model.rollBack(versions, history))) return 'moving'
     const notice = new GoetheError('GOETHE_FENCED', `${stall}, so version ${version} takes over`)
     onError(notice, { attempts: 0, delayMs: 0, event: undefined })
@@ -116,10 +134,14 @@ export class Standby<Transaction> {
     const to = id === undefined ? undefined : id + 1n
     const next = await this.backlogOf(versions).first({ to, consistency: 'linearizable', signal })
     if (next === undefined) return 'complete'
-    const key = `${next.id} ${encodeVersions(versions)}`
+    return this.#hasStalledAt(`${next.id} ${encodeVersions(versions)}`) ? 'stalled' : 'moving'
+  }
+
+  /** `key` names the state, and what waits. */
+  #hasStalledAt(key: string): boolean {
     const nowMs = this.#elapsedMs()
     if (this.#standstill?.key !== key) this.#standstill = { key, sinceMs: nowMs }
-    return nowMs - this.#standstill.sinceMs < this.#patienceMs ? 'moving' : 'stalled'
+    return nowMs - this.#standstill.sinceMs >= this.#patienceMs
   }
 
   get #patienceMs(): number {

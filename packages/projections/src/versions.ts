@@ -19,6 +19,12 @@ export interface Source {
   readonly match?: EventQuery | undefined
 }
 
+/** The source of one release of the application, and the id up to which the read model has all its events. */
+export interface Release {
+  readonly source: Source
+  readonly lastId: bigint
+}
+
 export interface Progress {
   readonly version: number
   /** The id of the last event that was applied; 0n before the first. */
@@ -31,8 +37,10 @@ export interface Progress {
   readonly beganWhole?: boolean
   /** True if the read model may have changes that the position does not count. */
   readonly isBroken?: boolean
-  /** Tells other versions which events they can wait for. Missing in states of earlier programs. */
+  /** That of the instance which has applied the last event. Missing in states of earlier programs. */
   readonly source?: Source
+  /** Present while releases with different sources share this version. `sinceMs` is the start of the newest. */
+  readonly releases?: { readonly sinceMs: number; readonly all: readonly Release[] } | undefined
   /** True once an instance has had `rollBackAfterMs`. */
   readonly mayReturn?: boolean
   /** The option `hold` of the last instance that has set it. So other projections need not ask the log for a hold. */
@@ -93,6 +101,14 @@ export function progressOf(
 /** Two histories may have the same id, so the point counts too. */
 export function isSamePosition(one: Progress, other: Progress): boolean {
   return one.lastId === other.lastId && one.last?.point === other.last?.point
+}
+
+/** False if a release has joined between the two states. */
+export function hasSameReleases(
+  { releases: one }: Progress,
+  { releases: other }: Progress,
+): boolean {
+  return one?.sinceMs === other?.sinceMs && one?.all.length === other?.all.length
 }
 
 /** Adds a version: beside the current one, or in its place. */

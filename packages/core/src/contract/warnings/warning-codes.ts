@@ -16,7 +16,6 @@ export type WarningCode =
   | 'GOETHE_HOLD_NOT_STORED'
   | 'GOETHE_OLD_HOLD'
   // Projections
-  | 'GOETHE_PARTIAL_REBUILD'
   // Appends
   | 'GOETHE_TIME_MOVED'
   | 'GOETHE_CLOCK_BEHIND'

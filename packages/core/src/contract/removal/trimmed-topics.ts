@@ -1,0 +1,30 @@
+/** Finds the topics whose trims may leave a state or a read model incomplete. */
+import type { BasicLogApi } from '../api/api.js'
+import { letterTopicOf } from '../consumer/letter-topic.js'
+import { onlyMarksPlace } from '../cursor/place-markers.js'
+import { isOwnTopic } from '../format/own-records.js'
+
+const pageSize = 100
+
+/** The trimmed topics with a prefix. It leaves out those of the server, and dead letters, which are only copies. */
+export async function* trimmedTopics(
+  log: Pick<BasicLogApi, 'topics'>,
+  prefix: string,
+): AsyncGenerator<string, void, undefined> {
+  const endOfLetters = letterTopicOf('')
+  for (let after: string | undefined; ;) {
+    const page = await log.topics({ prefix, trimmedAfter: 0n, after, limit: pageSize })
+    yield* page.filter((topic) => !isOwnTopic(topic) && !topic.endsWith(endOfLetters))
+    if (page.length < pageSize) return
+    after = page.at(-1)
+  }
+}
+
+/** True for the journal of workflows, which their sweeps trim. False if the caller may not list its cursors. */
+export async function isJournal(
+  log: Pick<BasicLogApi, 'cursors'>,
+  topic: string,
+): Promise<boolean> {
+  const cursors = await log.cursors({ topic }).catch(() => [])
+  return cursors.some((cursor) => cursor.hold && onlyMarksPlace(cursor))
+}

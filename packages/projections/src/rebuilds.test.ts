@@ -1,0 +1,67 @@
+import { EventLog, type ReadTopics } from '@goethe/core'
+import { MemoryLevel } from 'memory-level'
+import { beforeEach, expect, test, vi } from 'vitest'
+import { HurriedClock } from '../tests-support/hurried-clock.js'
+import { levelTally } from '../tests-support/level-tally.js'
+import type { Tally } from '../tests-support/tally.js'
+import { Projection, type ProjectionOptions } from './index.js'
+
+const refusal = { code: 'GOETHE_EVENT_NOT_FOUND', details: { topic: 'orders' } }
+let log: EventLog
+let tally: Tally
+
+beforeEach(async () => {
+  log = await EventLog.open(new MemoryLevel())
+  tally = levelTally(new MemoryLevel())
+  await log.append(
+    'orders',
+    ['a', 'b'].map((payload) => ({ type: 'Sold', payload })),
+  )
+  return () => log.close()
+})
+
+async function build(
+  topics: ReadTopics,
+  version: number,
+  options: Partial<ProjectionOptions<unknown>> = {},
+): Promise<void> {
+  await using projection = new Projection(log, topics, { ...tally.projection(version), ...options })
+  await projection.catchUp()
+}
+
+test.each<[ReadTopics]>([['orders'], [['orders', 'refunds']], [{ prefix: 'ord' }], ['*']])(
+  'a rebuild of %j rejects before create after a trim, unless it has skipTrimmed',
+  async (topics) => {
+    await build(topics, 1)
+    await log.trim('orders', { before: 2 })
+    const create = vi.fn<() => void>()
+    await expect(build(topics, 2, { create })).rejects.toMatchObject(refusal)
+    expect(create).not.toHaveBeenCalled()
+    await log.append('orders', 'c')
+    await build(topics, 1)
+    expect(await tally.read()).toEqual(['1 a', '2 b', '3 c'])
+    await build(topics, 2, { skipTrimmed: true })
+    await build(topics, 2)
+    expect(await tally.read()).toEqual(['2 b', '3 c'])
+  },
+)
+
+test('a rollback that would rebuild the read model rejects too', async () => {
+  await build('orders', 1)
+  await build('orders', 2)
+  await log.trim('orders', { before: 2 })
+  await log.append('orders', 'c')
+  const options = { rollBackAfterMs: 100, clock: new HurriedClock() }
+  await expect(build('orders', 1, options)).rejects.toMatchObject(refusal)
+  expect(await tally.read()).toEqual(['1 a', '2 b'])
+})
+
+test.each<[ReadTopics, string, object]>([
+  [{ prefix: 'ord' }, 'orders/dead-letters', {}],
+  ['*', 'mails', { match: { types: ['Sold'] } }],
+])('a rebuild of %j needs no trimmed events of %s', async (topics, trimmed, options) => {
+  await log.append(trimmed, 'x')
+  await log.trim(trimmed, { before: 'end' })
+  for (const version of [1, 2]) await build(topics, version, options)
+  expect(await tally.read()).toEqual(['1 a', '2 b'])
+})

@@ -1,0 +1,69 @@
+/** Compares the topics and queries with which two releases of an application run a projection. */
+import type { BasicLogApi, EventQueryItem, LogEvent, ReadOptions, ReadTopics } from '@goethe/core'
+import {
+  checkQuery,
+  checkReadTopics,
+  isCopyWithin,
+  matchesEvent,
+  selects,
+} from '@goethe/core/internal'
+import type { Source } from './versions.js'
+
+/** True if both select the same events, however they are written. */
+export function isSameSource(one: Source, other: Source): boolean {
+  if (JSON.stringify(one) === JSON.stringify(other)) return true
+  return without(one, other) === undefined && without(other, one) === undefined
+}
+
+/** The first event in a range that `source` selects and none of the `others`. It reads nothing if their queries rule that out. */
+export async function firstOnlyIn(
+  log: BasicLogApi,
+  source: Source,
+  others: readonly Source[],
+  range: Pick<ReadOptions, 'from' | 'to' | 'signal'>,
+): Promise<LogEvent | undefined> {
+  const rest = others.reduce<Source | undefined>(
+    (left, other) => left && without(left, other),
+    source,
+  )
+  if (rest === undefined) return undefined
+  const selector = checkReadTopics(source.topics)
+  const known = others.map(({ topics, match }) => ({ topics, query: checkQuery(match) }))
+  const options = { ...range, match: rest.match, consistency: 'linearizable' } as const
+  for await (const event of log.read(rest.topics, options)) {
+    const isKnown = known.some(
+      ({ topics, query }) => selects(topics, event.topic) && matchesEvent(query, event),
+    )
+    if (!isKnown && !isCopyWithin(selector, event)) return event
+  }
+  return undefined
+}
+
+/** A source with at least the events that `other` lacks; undefined if there can be none. */
+function without(source: Source, other: Source): Source | undefined {
+  const topics = topicsWithout(source.topics, other.topics)
+  const items = itemsOf(source).flatMap((item) => itemWithout(item, itemsOf(other)))
+  if (items.length === 0) return topics === undefined ? undefined : { ...source, topics }
+  return topics === undefined ? { ...source, match: items } : source
+}
+
+function topicsWithout(topics: ReadTopics, others: ReadTopics): ReadTopics | undefined {
+  const [own, other] = [checkReadTopics(topics), checkReadTopics(others)]
+  if (own.type === 'prefix')
+    return other.type === 'prefix' && own.prefix.startsWith(other.prefix) ? undefined : topics
+  const names = own.type === 'list' ? own.topics : [own.topic]
+  const left = names.filter((topic) => !selects(others, topic))
+  return left.length === 0 ? undefined : left
+}
+
+function itemWithout(item: EventQueryItem, others: readonly EventQueryItem[]): EventQueryItem[] {
+  const wider = others.filter(({ tags = [] }) => tags.every((tag) => item.tags?.includes(tag)))
+  if (wider.some(({ types }) => types === undefined)) return []
+  if (item.types === undefined) return [item]
+  const types = item.types.filter((type) => !wider.some((other) => other.types!.includes(type)))
+  return types.length === 0 ? [] : [{ ...item, types }]
+}
+
+function itemsOf({ match = {} }: Source): EventQueryItem[] {
+  return [match].flat()
+}
