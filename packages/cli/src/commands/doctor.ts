@@ -44,6 +44,8 @@ connection, encryption, the token, the clock and the version. It changes nothing
 problem, the exit code is 1; warnings (!) do not count.`,
       `For PostgreSQL, it checks the connection, the version of the schema, whether commits reach the disk,
 and whether appends are waiting for the lock of the log.`,
+      `For any log, it lists the trimmed topics and their projections, because commands and rebuilds refuse
+to work without the removed events.`,
       `For a bucket, and for a server with one, it also warns of old versions of deleted objects, object
 locks, expiry rules and archive rules.`,
     ],

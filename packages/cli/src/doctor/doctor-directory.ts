@@ -3,6 +3,7 @@ import { access, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type EventLog, type EventLogApi, isGoetheError } from '@goethe/core'
 import { type Finding, bad, good, warning } from '@goethe/core/internal'
+import { trimFindings } from './doctor-trims.js'
 import { openLog } from '../opening/open-log.js'
 import { formatDuration } from '../output/duration-text.js'
 import { Failure, messageOf } from '../output/failure.js'
@@ -103,6 +104,7 @@ async function* inside(directory: string, signal: AbortSignal): AsyncGenerator<F
     }
     yield clock(lastId)
     yield await sample(log, signal)
+    yield* trimFindings(log)
   } finally {
     await log.close()
   }
@@ -124,6 +126,7 @@ async function* throughOwner(directory: string, signal: AbortSignal): AsyncGener
       .catch(() => [])
     if (last !== undefined) yield clock(last.id)
     yield await sample(log, signal)
+    yield* trimFindings(log)
   } finally {
     await log.close()
   }

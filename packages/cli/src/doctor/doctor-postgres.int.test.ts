@@ -35,6 +35,15 @@ describe.skipIf(!hasPostgres)('the doctor for a log in PostgreSQL', () => {
     return await problemsOf(schema, role)
   }
 
+  test('names a trimmed topic', async () => {
+    const log = await database.open()
+    await log.append('orders', 'Faust')
+    await log.trim('orders', { before: 'end' })
+    expect(await problemsOf(log.schema)).toEqual([
+      expect.stringMatching(/^warning trims: .*orders/),
+    ])
+  })
+
   test("finds nothing with the manual's rights, also at Neon, where fsync is off", async () => {
     expect(await problemsAfter('')).toEqual([])
     const log = await database.open()

@@ -1,8 +1,9 @@
 import type { ServerStatus } from '@goethe/client'
-import { isGoetheError } from '@goethe/core'
+import { isGoetheError, silenceWarnings } from '@goethe/core'
 import { type Finding, bad, good } from '@goethe/core/internal'
+import { notListed, trimFindings } from './doctor-trims.js'
 import type { PostgresPlace } from '../opening/log-place.js'
-import { databaseState, existingLog } from '../opening/open-postgres.js'
+import { databaseState, existingLog, toolOptions } from '../opening/open-postgres.js'
 import { formatDuration } from '../output/duration-text.js'
 import { Failure, messageOf } from '../output/failure.js'
 
@@ -14,12 +15,33 @@ export async function* examinePostgres(place: PostgresPlace): AsyncGenerator<Fin
   try {
     const state = await databaseState(place, { audit: true })
     yield connectionFinding(address, state)
-    yield* logFindings(place.schema, state, existingLog(place, state))
+    const findings = [...logFindings(place.schema, state, existingLog(place, state))]
+    yield* findings
+    // A log with a problem may not open, or may keep the command waiting.
+    if (findings.every((finding) => finding.state !== 'bad')) yield* trimsIn(place)
   } catch (error) {
     if (error instanceof Failure) yield bad('database', `${error.message}.`, `${error.advice}.`)
     else if (isGoetheError(error, 'GOETHE_FORMAT'))
       yield bad('schema', `${messageOf(error)}.`, 'Use the release that your application uses.')
     else throw error
+  }
+}
+
+async function* trimsIn({ url, schema }: PostgresPlace): AsyncGenerator<Finding> {
+  const { openPostgresLog } = await import('@goethe/postgres')
+  // The findings about the schema tell of its version.
+  const endSilence = silenceWarnings('GOETHE_OLD_SCHEMA')
+  try {
+    const log = await openPostgresLog(url, { schema, createSchema: false, ...toolOptions })
+    try {
+      yield* trimFindings(log)
+    } finally {
+      await log.close()
+    }
+  } catch (error) {
+    yield* notListed(error)
+  } finally {
+    endSilence()
   }
 }
 

@@ -5,6 +5,7 @@ import { type Finding, bad, good, warning } from '@goethe/core/internal'
 import { bucketFindings } from './doctor-bucket.js'
 import { clusterFindings, clusterOf, followerFinding } from './doctor-cluster.js'
 import { databaseFindings } from './doctor-postgres.js'
+import { trimFindings } from './doctor-trims.js'
 import { durabilityText } from '../output/durability-text.js'
 import { formatDuration } from '../output/duration-text.js'
 import { messageOf } from '../output/failure.js'
@@ -57,6 +58,7 @@ export async function* examineServer(
     yield* clusterFindings(cluster)
     yield encryption(place, host)
     yield await rights(client)
+    if (status.status.postgres?.isReachable !== false) yield* trimFindings(client)
   } finally {
     await client.close()
   }

@@ -1,0 +1,32 @@
+import type { EventLog } from '@goethe/core'
+import { expect, test } from 'vitest'
+import { memoryLog } from '../../../client/tests-support/test-server.js'
+import { trimFindings } from './doctor-trims.js'
+
+async function messagesOf(log: EventLog): Promise<string[]> {
+  const messages: string[] = []
+  for await (const { message } of trimFindings(log)) messages.push(message)
+  return messages
+}
+
+test('the doctor names trimmed topics and the projections that read them', async () => {
+  await using log = await memoryLog()
+  for (const topic of ['sales', 'users', 'users/dead-letters']) await log.append(topic, ['a', 'b'])
+  for (const topics of ['sales', 'users', '*'])
+    await log.reportProjection(topics, `of ${topics}`, { version: 1, state: 'ok' })
+  await log.trim('users/dead-letters', { before: 2 })
+  expect(await messagesOf(log)).toEqual([])
+  await log.trim('sales', { before: 2 })
+  expect((await messagesOf(log)).toSorted()).toEqual([
+    expect.stringContaining("'of *' reads the trimmed topic sales"),
+    expect.stringContaining("'of sales' reads the trimmed topic sales"),
+    'These topics lack their first events: sales.',
+  ])
+})
+
+test('the doctor repeats the error of a projection that has stopped for missing events', async () => {
+  await using log = await memoryLog()
+  const error = { message: "Projection 'sums' lacks events. Pass 'skipTrimmed: true'", attempts: 1 }
+  await log.reportProjection('sales', 'sums', { version: 1, state: 'retrying', error })
+  expect(await messagesOf(log)).toEqual([`${error.message}.`])
+})
