@@ -5,9 +5,7 @@ const log = await openLog('./my-log', { shared: true }) // other processes appen
 const send = console.log // stands for your mail service
 
 await log.setRetention('mails', { count: 1000 })
-const worker = log.consumer('mails', 'mailer', {
-  hold: true, // the retention removes only finished events
-})
+const worker = log.consumer('mails', 'mailer')
 process.once('SIGTERM', () => void worker.close({ timeoutMs: 20_000 }))
 //#endregion
 await log.append('mails', { data: 'Lotte' })

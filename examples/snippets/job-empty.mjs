@@ -5,7 +5,7 @@ import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())
 await log.append('videos', ['runs', 'waits', 'waits too'])
-const worker = log.consumer('videos', 'encoder', { hold: true })
+const worker = log.consumer('videos', 'encoder')
 const done = []
 let running = Promise.resolve()
 await new Promise((started) => {

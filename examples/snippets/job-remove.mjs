@@ -3,7 +3,7 @@ import { EventLog } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())
-const worker = log.consumer('videos', 'encoder', { hold: true })
+const worker = log.consumer('videos', 'encoder')
 const encoded = []
 const encode = async (file) => encoded.push(file)
 await log.append('videos', { data: 'egmont.mov' })

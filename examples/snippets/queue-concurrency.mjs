@@ -6,7 +6,7 @@ const log = await EventLog.open(new MemoryLevel())
 let release
 const together = new Promise((resolve) => (release = resolve))
 const send = ({ sequence }) => (sequence === 3 ? release() : together)
-const options = { hold: true }
+const options = {}
 
 //#region
 function startWorker(concurrency) {

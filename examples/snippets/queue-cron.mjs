@@ -13,7 +13,7 @@ await log.append('reports', [{ type: 'Due' }, { type: 'Due' }, { type: 'Due' }])
 await log.schedule('reports', { type: 'Due' }, { key: 'hourly', cron: '0 * * * *' }) // safe at each start
 await log.setRetention('reports', { count: 100 })
 
-const worker = log.consumer('reports', 'reporter', { hold: true })
+const worker = log.consumer('reports', 'reporter')
 const running = worker.run(async ({ sequence }) => {
   const { last } = await log.describe('reports')
   if (sequence === last.sequence) await writeReport() // skips the occurrences that have piled up

@@ -8,9 +8,7 @@ const send = ({ to }) => sent.push(to)
 
 //#region
 await log.setRetention('mails', { count: 1000 })
-const worker = log.consumer('mails', 'mailer', {
-  hold: true, // the retention removes only finished jobs
-})
+const worker = log.consumer('mails', 'mailer')
 const running = worker.run(({ data }) => send(data), { concurrency: 10 })
 
 await log.append('mails', { data: { to: 'lotte' } })

@@ -14,7 +14,7 @@ console.log(count, 'events removed') //=> 2 events removed
 await log.setRetention('sales', { ageMs: 30 * 24 * 3_600_000, count: 1_000_000 })
 //#endregion
 
-// With `hold`, the log keeps the events that this consumer has not finished.
+// With `hold: true`, the log keeps the events even before the consumer's first worker.
 log.consumer('sales', 'accounting', { hold: true })
 const { heldBy } = await log.trim('sales', { before: new Date() })
 console.log(heldBy) //=> accounting

@@ -14,7 +14,6 @@ export function startCaptioner(
   plan: Video['plan'],
 ) {
   const consumer = log.consumer(queueOf(plan), 'captioner', {
-    hold: true, // The retention of the queue removes only finished jobs.
     limit,
     priority: plan === 'paid' ? 1 : 0,
     maxAttempts: 50,

@@ -28,16 +28,6 @@ follow('SCHEMA_MISMATCH', 'add an upcast', async ({ log, follows }) => {
   expect(event!.data).toEqual({ euros: follows ? 1 : 1.2 })
 })
 
-follow('OLD_HOLD', '{ hold: false }', async ({ log, follows }) => {
-  const store = levelStore(new MemoryLevel(), 'seats')
-  for (const hold of [true, follows ? false : undefined]) {
-    await log.append('bookings', 'one')
-    await using projection = new Projection(log, 'bookings', { store, hold, apply() {} })
-    await projection.catchUp()
-  }
-  expect((await log.trim('bookings', { before: 'end' })).count).toBe(follows ? 2 : 1)
-})
-
 follow('SHARED_LOG', 'eventBytesMax', async ({ follows }) => {
   const directory = await mkdtemp(join(tmpdir(), 'goethe-'))
   onTestFinished(() => rm(directory, { recursive: true }))

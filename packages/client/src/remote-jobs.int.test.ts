@@ -122,7 +122,7 @@ describe.each(['gRPC', 'HTTP'])('a worker over %s', (way) => {
       'jobs',
       tags.map((own) => ({ tags: own })),
     )
-    const held = await next(client.consumer('jobs', 'worker', options))
+    const held = await next(client.consumer('jobs', 'worker', { hold: false, ...options }))
     const aborted = once(held.signal, 'abort')
     // With the first event gone, only the worker's report holds back the next two.
     await log.trim('jobs', { before: 2 })
@@ -131,7 +131,7 @@ describe.each(['gRPC', 'HTTP'])('a worker over %s', (way) => {
     await expect
       .poll(() => restarted.describeConsumer('jobs', 'worker'), patient)
       .toMatchObject({ instances: 1 })
-    const other = restarted.consumer('jobs', 'worker', options)
+    const other = restarted.consumer('jobs', 'worker', { hold: false, ...options })
     expect((await next(other)).event.sequence).toBe(4)
     const following = next(other)
     expect(await Promise.race([following, client.topics()])).toEqual(['jobs'])

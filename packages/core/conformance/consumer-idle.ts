@@ -99,7 +99,7 @@ export function consumerIdleTests({ group, test }: Suite): void {
 
     test('with a query, passes over no event behind a retry that was trimmed', async ({ log }) => {
       await log.append('orders', [{ type: 'Paid' }, { type: 'Paid' }])
-      const worker = log.consumer('*', 'billing')
+      const worker = log.consumer('*', 'billing', { hold: false })
       const deliveries = iterate(worker)
       await (await nextOf(deliveries)).nack({ delayMs: 600_000 })
       const second = await nextOf(deliveries)

@@ -134,7 +134,7 @@ function concurrencyTests({ test }: Suite): void {
   test('a trim removes the jobs that wait', async ({ log }) => {
     await append(log, 'a1 a2 a3 a4')
     const jobs = new HeldJobs(log)
-    jobs.start('jobs', { limitEach: one }, 4)
+    jobs.start('jobs', { hold: false, limitEach: one }, 4)
     const [a1] = await only(jobs, 'a1')
     await log.trim('jobs', { before: 4 })
     await a1!.end()

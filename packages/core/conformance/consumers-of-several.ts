@@ -88,7 +88,7 @@ export function consumerOfSeveralTests({ group, test }: Suite): void {
 
     test('events that are gone are skipped', async ({ log }) => {
       await appendOrders(log)
-      const deliveries = start(log, '*')
+      const deliveries = start(log, '*', { hold: false })
       const held = await takeFrom(deliveries, 5)
       await log.deleteTopic('order-a')
       await log.trim('order-b', { before: 2 })

@@ -189,7 +189,7 @@ export function consumerTests({ group, test }: Suite): void {
 
     test('a trim that overtakes it leaves no lag', async ({ log }) => {
       await log.append(topic, numbered('o', 5))
-      const { deliveries } = start(log, { maxInFlight: 1 })
+      const { deliveries } = start(log, { hold: false, maxInFlight: 1 })
       const first = await nextOf(deliveries)
       await log.trim(topic, { before: 5 })
       await log.append(topic, payload('o6'))
@@ -204,7 +204,7 @@ export function consumerTests({ group, test }: Suite): void {
 
     test('what is trimmed while it waits for its retry is skipped', async ({ log }) => {
       await log.append(topic, numbered('o', 2))
-      const { deliveries } = start(log)
+      const { deliveries } = start(log, { hold: false })
       const first = await nextOf(deliveries)
       await log.trim(topic, { before: 2 })
       await first.nack()

@@ -171,7 +171,7 @@ const ownWays: readonly Way[] = [
   {
     name: 'the loop of a consumer',
     start(log, topics, signal, handle) {
-      const consumer = log.consumer(topics, name, { maxInFlight: 1, signal })
+      const consumer = log.consumer(topics, name, { hold: false, maxInFlight: 1, signal })
       const done = each(consumer, ({ event, ack }) =>
         handle(event).then(() => ack().catch(() => undefined)),
       )
@@ -182,7 +182,7 @@ const ownWays: readonly Way[] = [
   {
     name: 'the handler of a consumer',
     start(log, topics, signal, handle) {
-      const consumer = log.consumer(topics, name, { maxInFlight: 1, signal })
+      const consumer = log.consumer(topics, name, { hold: false, maxInFlight: 1, signal })
       const done = consumer.run((event) => handle(event), { onError: () => undefined })
       return { done, close: () => consumer.close({ timeoutMs: 60_000 }) }
     },

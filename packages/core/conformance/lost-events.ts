@@ -20,7 +20,7 @@ export function lostEventTests({ group, test }: Suite): void {
       test(`the delayed and waiting events of ${kind} count, and no others`, async ({ log }) => {
         await log.append('a', [job, job, job])
         const jobs = new HeldJobs(log)
-        const worker = jobs.start(topics, options)
+        const worker = jobs.start(topics, { hold: false, ...options })
         await jobs.finish(1)
         await (await jobs.next()).end(({ nack }) => nack({ delayMs: 3_600_000 }))
         await jobs.finish(1)
@@ -38,7 +38,11 @@ export function lostEventTests({ group, test }: Suite): void {
 
     test('a busy worker gets no trimmed event, neither a new one nor a retry', async ({ log }) => {
       await log.append('a', numbered('a', 4))
-      const worker = log.consumer('a', 'worker', { maxInFlight: 1, onWarning: () => undefined })
+      const worker = log.consumer('a', 'worker', {
+        hold: false,
+        maxInFlight: 1,
+        onWarning: () => undefined,
+      })
       const seen: number[] = []
       for await (const { event, ack, nack } of worker) {
         seen.push(event.sequence)
@@ -64,7 +68,11 @@ export function lostEventTests({ group, test }: Suite): void {
     test('a running worker warns once', async ({ log }) => {
       const warnings: string[] = []
       const jobs = new HeldJobs(log)
-      jobs.start('a', { maxInFlight: 1, onWarning: (text) => warnings.push(countIn(text)) })
+      jobs.start('a', {
+        hold: false,
+        maxInFlight: 1,
+        onWarning: (text) => warnings.push(countIn(text)),
+      })
       for (const sequence of [1, 2, 3]) {
         await log.append('a', job)
         const running = await jobs.next()
@@ -94,7 +102,7 @@ export function lostEventTests({ group, test }: Suite): void {
     }) => {
       for (const topic of ['a', 'journal']) {
         await log.append(topic, job)
-        for await (const _ of log.consumer(topic, 'executor')) break
+        for await (const _ of log.consumer(topic, 'executor', { hold: false })) break
         if (topic === 'journal') await log.cursor(topic, 'keeper', { hold: true }).seek('end')
         await log.trim(topic, { before: 2 })
       }
@@ -104,7 +112,7 @@ export function lostEventTests({ group, test }: Suite): void {
     test('a consumer of all topics does not lose its own dead letters', async ({ log }) => {
       await log.append('a', [job, job])
       const jobs = new HeldJobs(log)
-      const worker = jobs.start('*', { maxAttempts: 1, deadLetter: 'failed' })
+      const worker = jobs.start('*', { hold: false, maxAttempts: 1, deadLetter: 'failed' })
       const first = await jobs.next()
       await log.pauseConsumer('*', 'worker')
       await first.end(({ nack }) => nack())
@@ -154,7 +162,11 @@ async function warningsOfOneJob(
   const warnings: string[] = []
   const onWarning = (text: string): void => void warnings.push(countIn(text))
   await log.append(topic, job)
-  for await (const { ack } of log.consumer(topic, 'worker', { onWarning, ...options })) {
+  for await (const { ack } of log.consumer(topic, 'worker', {
+    hold: false,
+    onWarning,
+    ...options,
+  })) {
     await ack()
     break
   }

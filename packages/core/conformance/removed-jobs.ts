@@ -7,7 +7,7 @@ import type { Suite } from './suite.js'
 import { assertSound } from './support.js'
 
 const topics = ['first', 'later']
-const ordered: ConsumerOptions = { orderBy: 'customer', onWarning: () => undefined }
+const ordered: ConsumerOptions = { hold: false, orderBy: 'customer', onWarning: () => undefined }
 const limited = { ...ordered, limitEach: { by: 'customer', concurrency: 1 } }
 const fail = ({ nack }: Delivery): Promise<void> => nack({ delayMs: 3_600_000 })
 const redaction = { match: { tags: ['job:1'] }, reason: 'asked', keepTags: [] }
@@ -126,7 +126,7 @@ function otherTests({ test }: Suite): void {
       { payload: 'other', tags: ['customer:5'] },
     ])
     const jobs = new HeldJobs(log)
-    jobs.start('first', { ...ordered, hold: false })
+    jobs.start('first', ordered)
     await (await jobs.next()).end(fail)
     assertEqual(await jobs.finish(1), ['other'])
     await log.trim('first', { before: 2201 })
@@ -175,7 +175,7 @@ function otherTests({ test }: Suite): void {
     test(`idle() waits for no ${name} retry`, async ({ log }) => {
       await log.append('first', 'stuck')
       const jobs = new HeldJobs(log)
-      const worker = jobs.start(topics, { onWarning: () => undefined })
+      const worker = jobs.start(topics, { hold: false, onWarning: () => undefined })
       await (await jobs.next()).end(fail)
       const idle = worker.idle({ waitForRetries: true })
       await jobs.assertNone()

@@ -59,7 +59,7 @@ export function waitingEventTests({ group, test }: Suite): void {
 
       test(`trimmed events of ${kind} do not wait`, async ({ log }) => {
         await log.append('a', ['1', '2', '3'])
-        const ended = log.consumer(topics, 'worker', { maxInFlight: 1 })
+        const ended = log.consumer(topics, 'worker', { hold: false, maxInFlight: 1 })
         await ended[Symbol.asyncIterator]().next()
         await ended.close()
         assertEqual(await countsOf(log), { waiting: 3 })

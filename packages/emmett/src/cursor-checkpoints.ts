@@ -13,9 +13,17 @@ export class CursorCheckpoints implements EventSource {
   #handled: EventReference | undefined
   #handledBefore: EventReference | undefined
 
-  constructor(log: BasicLogApi, processorId: string, types: readonly string[] | undefined) {
+  constructor(
+    log: BasicLogApi,
+    processorId: string,
+    types: readonly string[] | undefined,
+    hold: boolean | undefined,
+  ) {
     // Emmett's own ids have colons, which names of cursors cannot have either.
-    this.#cursor = log.cursor('*', topicOf(processorId), types && { match: { types } })
+    this.#cursor = log.cursor('*', topicOf(processorId), {
+      match: types && { types },
+      hold: hold ?? 'bounded',
+    })
   }
 
   /** What Emmett's processor calls when it starts, and after each event. */

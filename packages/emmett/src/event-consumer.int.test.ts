@@ -46,6 +46,18 @@ describe.each(Object.keys(logs))('a consumer on %s', (kind) => {
     stopAfter: ({ type }: GoetheReadEvent<Counting>) => type === 'Ended',
   }
 
+  test.each([
+    [undefined, 1],
+    [false, 0],
+  ])('with hold: %s, a trim leaves %i unhandled events', async (hold, left) => {
+    await store.appendToStream<Counting>('a', [ended, counted(1)])
+    const consumer = store.consumer({ hold })
+    consumer.reactor<Counting>(noting)
+    await consumer.start()
+    await log.trim('a', { before: 'end' })
+    expect((await log.describe('a')).count).toBe(left)
+  })
+
   test('passes the events of all streams on, and continues where it stopped', async () => {
     await store.appendToStream<Counting>('a:1', [counted(1)])
     await store.appendToStream<Counting>('b', [ended, counted(2)])

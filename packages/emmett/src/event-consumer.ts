@@ -1,7 +1,6 @@
 import {
   type AnyEvent,
   EmmettError,
-  type MessageConsumerOptions,
   type ProjectorOptions,
   type ReactorOptions,
   getProjectorId,
@@ -11,6 +10,7 @@ import {
 import type { BasicLogApi } from '@goethe/core'
 import { CursorCheckpoints } from './cursor-checkpoints.js'
 import type {
+  GoetheConsumerOptions,
   GoetheEventConsumer,
   GoetheEventStore,
   GoetheHandlerContext,
@@ -24,17 +24,19 @@ export class EventConsumer implements GoetheEventConsumer {
   readonly #context: GoetheHandlerContext
   readonly #subscriptions: EventSubscription[]
   readonly #replaceRedacted: ReplaceRedacted | undefined
+  readonly #hold: boolean | undefined
   #running: Promise<void> | undefined
 
   constructor(
     log: BasicLogApi,
     eventStore: GoetheEventStore,
-    { consumerId = 'goethe', processors = [] }: MessageConsumerOptions = {},
+    { consumerId = 'goethe', processors = [], hold }: GoetheConsumerOptions = {},
     replaceRedacted?: ReplaceRedacted,
   ) {
     this.#replaceRedacted = replaceRedacted
     this.consumerId = consumerId
     this.#log = log
+    this.#hold = hold
     this.#context = { eventStore }
     this.#subscriptions = processors.map((processor) => {
       return new EventSubscription(processor, {
@@ -54,7 +56,12 @@ export class EventConsumer implements GoetheEventConsumer {
   reactor<EventType extends AnyEvent = AnyEvent>(
     options: ReactorOptions<EventType, GoetheReadEventMetadata, GoetheHandlerContext>,
   ): AnyProcessor {
-    const checkpoints = new CursorCheckpoints(this.#log, options.processorId, options.canHandle)
+    const checkpoints = new CursorCheckpoints(
+      this.#log,
+      options.processorId,
+      options.canHandle,
+      this.#hold,
+    )
     return this.#add(
       reactor({ ...options, checkpoints: checkpoints.checkpointer }),
       checkpoints,
@@ -67,7 +74,7 @@ export class EventConsumer implements GoetheEventConsumer {
   ): AnyProcessor {
     const { name = 'unknown', canHandle } = options.projection
     const { processorId = getProjectorId({ projectionName: name }) } = options
-    const checkpoints = new CursorCheckpoints(this.#log, processorId, canHandle)
+    const checkpoints = new CursorCheckpoints(this.#log, processorId, canHandle, this.#hold)
     return this.#add(
       projector({ ...options, processorId, checkpoints: checkpoints.checkpointer }),
       checkpoints,

@@ -26,7 +26,16 @@ export interface GoetheEventStore extends EventStore<GoetheReadEventMetadata> {
     options?: AppendToStreamOptions<bigint, EventType, StoredType>,
   ): Promise<AppendToStreamResultWithGlobalPosition>
   /** Returns a consumer that passes the events of all streams to processors and projections. */
-  consumer(options?: MessageConsumerOptions): GoetheEventConsumer
+  consumer(options?: GoetheConsumerOptions): GoetheEventConsumer
+}
+
+/** Options of `eventStore.consumer`. */
+export type GoetheConsumerOptions = MessageConsumerOptions & {
+  /**
+   * By default, retention and trims keep an event that a reactor or a projector has yet to handle until it is 14 days
+   * old, unless its topic exceeds a limit of bytes. `true` lifts these bounds, and `false` releases the hold.
+   */
+  hold?: boolean | undefined
 }
 
 /** The context that handlers get with each event. */

@@ -1,5 +1,6 @@
 export { type GoetheEventStoreOptions, getGoetheEventStore } from './event-store.js'
 export type {
+  GoetheConsumerOptions,
   GoetheEventConsumer,
   GoetheEventStore,
   GoetheHandlerContext,

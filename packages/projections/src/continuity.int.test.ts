@@ -30,7 +30,7 @@ describe.each([
 
   function project(options: Partial<ProjectionOptions<unknown>> = {}, of = log) {
     const onError = (error: unknown): void => void errors.push(error)
-    return new Projection(of, topics, { ...tally.projection(1), onError, ...options })
+    return new Projection(of, topics, { ...tally.projection(1), hold: false, onError, ...options })
   }
 
   test.each([3, 4])('stops if events before %i were trimmed too early', async (before) => {

@@ -134,7 +134,7 @@ function gapError(name: string, { topic, isCertain }: Gap): GoetheError {
     'GOETHE_EVENT_NOT_FOUND',
     `Projection '${name}' ${isCertain ? 'has' : 'may have'} missed events that were removed from topic ` +
       `'${topic}'. Set 'skipTrimmed' to accept that, and also a higher 'version' to build it from the rest. ` +
-      "The option 'hold' prevents such trims",
+      '{ hold: true } prevents such trims',
     { details: { topic } },
   )
 }

@@ -1,4 +1,4 @@
-import { EventLog } from '@goethe/core'
+import { EventLog, GoetheError } from '@goethe/core'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
@@ -36,6 +36,26 @@ test('a trim removes only what the projection has applied, also before and after
   await projection.catchUp()
   await log.append('orders', 'c')
   expect(await leftByTrim()).toEqual(['c'])
+})
+
+test('without the option, the hold is bounded', async () => {
+  await using projection = holding({ hold: undefined })
+  await projection.catchUp()
+  await log.append('orders', 'c')
+  expect(await leftByTrim()).toEqual(['c'])
+  expect(await log.cursors()).toMatchObject([{ hold: false, boundedHold: true }])
+})
+
+test('a projection that may store no hold works, unless it asks for one', async () => {
+  const refusal = new GoetheError('GOETHE_FORBIDDEN', "Missing permission 'consume'")
+  const seek = vi.fn<() => Promise<void>>().mockRejectedValue(refusal)
+  vi.spyOn(log, 'cursor').mockReturnValue({ seek, position: async () => undefined } as never)
+  await using projection = holding({ hold: undefined })
+  await projection.catchUp()
+  await projection.catchUp({ upTo: await log.append('orders', 'c') })
+  expect([await projection.lag(), seek.mock.calls.length]).toEqual([0, 1])
+  await using asking = holding()
+  await expect(asking.catchUp()).rejects.toBe(refusal)
 })
 
 test('a running projection moves its hold after a pause, and when it closes', async () => {
@@ -90,6 +110,7 @@ test('a gap from a time without the hold is still reported', async () => {
   await using before = holding({ ...options, hold: undefined })
   await before.catchUp()
   await log.append('orders', { type: 'Paid' })
+  await log.setHold('orders', 'projection-tally', false)
   await leftByTrim()
   await using after = holding(options)
   await after.catchUp()
@@ -129,17 +150,15 @@ test.for([true, false])(
   },
 )
 
-test.for([
-  { topics: 'orders', hold: undefined, remedy: '{ hold: false }' },
-  { topics: '*', hold: true, remedy: "cursor('orders', 'projection-tally').delete()" },
-])('a hold that stays behind causes a warning with $remedy', async ({ topics, hold, remedy }) => {
+test('a hold that stays behind on earlier topics causes a warning', async () => {
+  const remedy = "cursor('orders', 'projection-tally').delete()"
   const warn = vi.spyOn(console, 'warn').mockReturnValue()
   onTestFinished(() => warn.mockRestore())
   await using first = holding()
   await first.catchUp()
   for (const isHeld of [false, true]) {
     await log.setHold('orders', 'projection-tally', isHeld)
-    await using second = new Projection(log, topics, { ...tally.projection(1), hold })
+    await using second = new Projection(log, '*', { ...tally.projection(1), hold: true })
     await second.catchUp()
     expect(warn.mock.calls).toEqual(isHeld ? [[expect.stringContaining(remedy)]] : [])
   }
@@ -153,11 +172,13 @@ test('false also ends the hold of an earlier version with other topics', async (
   expect(await log.cursors()).toEqual([])
 })
 
-test('the hold stays without the option, and false deletes its cursor', async () => {
+test('the hold stays and moves without the option, and false deletes its cursor', async () => {
   await holding().close()
   await using without = holding({ hold: undefined })
   await without.catchUp()
-  expect(await leftByTrim()).toEqual(['a', 'b'])
+  await log.append('orders', 'c')
+  expect(await leftByTrim()).toEqual(['c'])
+  expect(await log.cursors()).toMatchObject([{ hold: true }])
   await using released = holding({ hold: false })
   await released.catchUp()
   expect(await log.cursors()).toEqual([])

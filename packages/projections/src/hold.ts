@@ -1,6 +1,9 @@
 /**
  * The option `hold`. A projection has its position in another database, so a holding cursor follows that position. The
  * cursor moves only after a transaction, and so a crash leaves it holding too much instead of too little.
+ *
+ * Without the option, the hold is bounded. A projection that may only read must still work, so a failure of that hold is
+ * no error. It excuses no trim either, because events can go in spite of it.
  */
 import { type BasicLogApi, isGoetheError } from '@goethe/core'
 import {
@@ -34,7 +37,11 @@ export class ProjectionHold {
   /** The name of the topics of the version that this one replaces, if they differ. They have their own cursor. */
   #earlierTopics: string | undefined
   #hasCheckedEarlier = false
+  /** Whether the instance before this one had `hold: true`. The cursor cannot tell, because a bounded hold leaves one too. */
+  #wasHeld = false
   #isReleased = false
+  /** True once the log has refused the default hold for lack of a permission. */
+  #isForbidden = false
   #excusesTrims = false
   #isClosed = false
   #failures = 0
@@ -50,9 +57,13 @@ export class ProjectionHold {
     if (options.hold) log.cursor(source.topics, this.#name, { hold: true })
   }
 
+  get #follows(): boolean {
+    return this.#options.hold !== false && !this.#isForbidden
+  }
+
   /** Retention does not take the hold for a forgotten one until the returned function is called. */
   excuse(): (() => void) | undefined {
-    if (!this.#options.hold) return undefined
+    if (!this.#follows) return undefined
     return excuseHold(this.#log, checkCursorTopics(this.#source.topics).name, this.#name)
   }
 
@@ -61,9 +72,9 @@ export class ProjectionHold {
     const { hold } = this.#options
     if (hold && this.#place === undefined) {
       const position = await this.#log.cursor(this.#source.topics, this.#name).position()
-      this.#excusesTrims = position !== undefined && position.id <= lastId
+      this.#excusesTrims = this.#wasHeld && position !== undefined && position.id <= lastId
     }
-    if (hold && lastId < (this.#place?.id ?? Infinity)) await this.#moves.run(() => this.#move())
+    if (this.#follows && lastId < (this.#place?.id ?? Infinity)) await this.#moveInTurn()
     if (hold !== false || this.#isReleased) return
     await this.#log.cursor(this.#source.topics, this.#name).delete()
     await this.#releaseEarlier()
@@ -77,30 +88,29 @@ export class ProjectionHold {
 
   /** The projection has looked for trims since `beforeRead`. */
   checked(): void {
-    this.#excusesTrims = this.#place !== undefined
+    this.#excusesTrims = this.#options.hold === true && this.#place !== undefined
   }
 
   /** The read model has the events up to this id. */
   applied(lastId: bigint): void {
-    if (this.#options.hold && !(this.#place?.isOwn && this.#place.id === lastId)) this.#plan()
+    if (this.#follows && !(this.#place?.isOwn && this.#place.id === lastId)) this.#plan()
   }
 
-  /** Warns of a hold that this instance will neither move nor end. It deletes none, because another instance may need it. */
+  /** Warns of a hold without bounds on earlier topics. It deletes none, because another instance may need it. */
   async checkEarlier(stored: Progress): Promise<void> {
     if (this.#hasCheckedEarlier) return
     this.#hasCheckedEarlier = true
-    if (stored.hold !== true || stored.source === undefined) return
-    const { hold, version, store } = this.#options
+    this.#wasHeld = stored.hold === true
+    if (!this.#wasHeld || stored.source === undefined) return
+    const { version, store } = this.#options
     const topic = checkCursorTopics(stored.source.topics).name
     const hasSameTopics = topic === checkCursorTopics(this.#source.topics).name
-    if (hold !== undefined && (hasSameTopics || version !== stored.version)) return
+    if (hasSameTopics || version !== stored.version) return
     // A warning must not stop the projection, which may lack the right to list cursors.
     const cursors = await this.#log.cursors({ topic }).catch(() => [])
     if (!cursors.some((one) => one.hold && one.topic === topic && one.consumer === this.#name))
       return
-    const remedy = hasSameTopics
-      ? 'Pass { hold: true } to move it, or { hold: false } to end it'
-      : `Once no instance has the earlier topics, call log.cursor('${topic}', '${this.#name}').delete()`
+    const remedy = `Once no instance has the earlier topics, call log.cursor('${topic}', '${this.#name}').delete()`
     const message = `Projection '${store.name}' has a hold that this instance does not move, so retention cannot remove new events. ${remedy}`
     warn('GOETHE_OLD_HOLD', message, { scope: this.#log })
   }
@@ -122,7 +132,7 @@ export class ProjectionHold {
     this.#cancelTimer()
     this.#cancelTimer = undefined
     try {
-      await this.#moves.run(() => this.#move())
+      await this.#moveInTurn()
       this.#failures = 0
     } catch (error) {
       if (isGoetheError(error, 'GOETHE_CLOSED')) return
@@ -149,6 +159,16 @@ export class ProjectionHold {
     )
   }
 
+  async #moveInTurn(): Promise<void> {
+    try {
+      await this.#moves.run(() => this.#move())
+    } catch (error) {
+      if (this.#options.hold) throw error
+      // After any other failure, the next read or batch tries again.
+      this.#isForbidden ||= isGoetheError(error, 'GOETHE_FORBIDDEN')
+    }
+  }
+
   /** Versions with the same topics share the cursor. While a new one is built, the slower one counts, and neither query does. */
   async #move(): Promise<void> {
     const versions = decodeVersions(await this.#options.store.readState())
@@ -158,7 +178,7 @@ export class ProjectionHold {
     const isOwn = next === current
     const { topics, match } = this.#source
     const cursor = this.#log.cursor(topics, this.#name, {
-      hold: true,
+      hold: this.#options.hold ?? 'bounded',
       match: isOwn ? match : undefined,
     })
     await cursor.seek({ after: id })

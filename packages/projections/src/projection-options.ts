@@ -40,8 +40,9 @@ export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQ
   skipTrimmed?: boolean | undefined
   /**
    * Keeps retention and trims from removing events that the projection has not applied, also while it does not run. The
-   * log stores that in the cursor `projection-NAME`, which needs the right `consume`. To end it, pass `false`, which
-   * deletes the cursor. Default: the projection leaves that cursor as it is, and warns of it.
+   * log stores that in the cursor `projection-NAME`, which needs the permission `consume`. By default, the hold has the
+   * bounds of `ConsumerOptions.hold`, and the projection goes on without it if the log refuses it. `true` has no bounds,
+   * and stays if you remove the option. `false` deletes the cursor.
    */
   hold?: boolean | undefined
   /**

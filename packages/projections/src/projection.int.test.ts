@@ -111,7 +111,7 @@ describe.each(Object.keys(logs))('a projection of %s', (kind) => {
     expect(await project().lag()).toBe(0)
     await log.append('orders', ['Faust', 'Egmont'])
     expect(await project().lag()).toBe(2)
-    await project().catchUp()
+    await project('orders', { hold: false }).catchUp()
     expect(await project().lag()).toBe(0)
     await log.append('orders', ['Götz', 'Clavigo', 'Stella'])
     expect(await project().lag()).toBe(3)

@@ -34,6 +34,11 @@ it('each option of the table arrives in a message and in a query', () => {
   expect(optionsToQuery(options, 'take')).toEqual(query)
 })
 
+it('hold: false arrives, because it differs from the default', () => {
+  expect(overGrpc({ hold: false })).toEqual({ hold: false })
+  expect(optionsToQuery({ hold: false }, 'take')).toEqual({ hold: false })
+})
+
 it('options that are left out stay so', () => {
   expect(overGrpc({ delayFirstRetry: false })).toEqual({})
   expect(optionsToQuery({ delayFirstRetry: false }, 'take')).toEqual({})

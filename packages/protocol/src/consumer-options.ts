@@ -82,6 +82,7 @@ export function optionsToQuery(options: ConsumerOptions, use: 'take' | 'idle'): 
     if (value !== false && (idle || use === 'take')) query[parameter] = value
   }
   if (options.inheritProgress === false) query.inheritProgress = false
+  if (options.hold === false && use === 'take') query.hold = false
   if (query.maxAttempts === Infinity) query.maxAttempts = endlessAttempts
   return query
 }

@@ -7,6 +7,7 @@ import {
   type CursorWrites,
   checkPosition,
   checkReference,
+  holdFields,
   isOverSeveral,
 } from '@goethe/core/internal'
 import { positionToMessage } from './convert.js'
@@ -20,7 +21,7 @@ export interface CursorName {
   /** The name of its topics, as the log stores it. */
   readonly topic: string
   readonly consumer: string
-  readonly hold?: boolean | undefined
+  readonly hold?: CheckedCursor['hold']
 }
 
 /** Changes a cursor with the methods of the gRPC service. */
@@ -99,6 +100,10 @@ export function seekCursorRequest(
   })
 }
 
-function named({ topic, consumer, hold }: CursorName): CursorName {
-  return { topic, consumer, ...(hold !== undefined && { hold }) }
+function named({
+  topic,
+  consumer,
+  hold,
+}: CursorName): Omit<CursorName, 'hold'> & ReturnType<typeof holdFields> {
+  return { topic, consumer, ...holdFields(hold) }
 }

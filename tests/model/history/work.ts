@@ -17,7 +17,8 @@ interface ConsumerSettings {
   readonly postponeMs?: number
   /** False for a log that puts a replayed dead letter at the end of its lanes, as earlier releases do. */
   readonly placesReplays: boolean
-  readonly hold?: true | undefined
+  /** Undefined for no hold. A bounded one yields only to a limit of bytes, because no run lasts 14 days. */
+  readonly hold?: true | 'bounded' | undefined
 }
 
 interface NotedDelivery {
@@ -74,8 +75,9 @@ export class Work {
   }
 
   /** Whether the consumer's hold keeps a call from removing the event. */
-  mustHold(event: StoredEvent, call: Span): boolean {
+  mustHold(event: StoredEvent, call: Span, isByBytes = false): boolean {
     const { hold, topics, narrow } = this.consumer
+    if (hold === 'bounded' && isByBytes) return false
     const first = this.deliveries[0]?.span ?? never
     if (!hold || !isBefore(first, call)) return false
     if (this.history.mayLoseHolds(topics, { ...call, begun: 0 })) return false

@@ -31,7 +31,7 @@ export function featuresOf(world: World) {
   const all = [cursors, consumers, keepers]
   const holders: Holders = {
     mayHold: (topic) => all.some((one) => one.mayHold(topic)),
-    mustHold: (event, call) => all.some((one) => one.mustHold(event, call)),
+    mustHold: (event, call, isByBytes) => all.some((one) => one.mustHold(event, call, isByBytes)),
     cameDuring: (heldBy, call) => keepers.cameDuring(heldBy, call),
   }
   const removals = new Removals(world, holders)

@@ -196,6 +196,8 @@ export class Projections {
     }
     return new Projection(log, this.#selection.topics, {
       store: model.store,
+      // So trims leave gaps, which the projection must report.
+      hold: false,
       match: this.#selection.match,
       clock: world.clock,
       retryDelayMs: 0,

@@ -13,7 +13,9 @@ import { loadAll } from './reads.js'
 const promise = 'Removals do what they say'
 
 /** All cursors and consumers with a hold. */
-export type Holders = Pick<Keepers, 'mayHold' | 'mustHold' | 'cameDuring'>
+export interface Holders extends Pick<Keepers, 'mayHold' | 'cameDuring'> {
+  mustHold(event: StoredEvent, call: Span, isByBytes?: boolean): boolean
+}
 
 interface Trim {
   readonly topic: string
@@ -114,8 +116,8 @@ export class Removals {
     history.removals.push({
       span,
       mayReach: (event) =>
-        !holders.mustHold(event, span) &&
         (retentions.get(event.topic) ?? []).some((one) => {
+          if (holders.mustHold(event, span, one.bytes !== undefined)) return false
           const kept = newer(event).filter(({ stored }) => mayBeBefore(stored, span))
           return mayExceed(one, event, kept, world.latestTime)
         }),

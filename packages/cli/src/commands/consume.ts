@@ -37,7 +37,7 @@ interface Options
   tty?: true
   from?: Exclude<ConsumerOptions['from'], undefined>
   inheritProgress?: true
-  hold?: true
+  hold?: boolean
   parallel: number
   stopTimeout?: number
   ackTimeout: number
@@ -128,7 +128,11 @@ export function consumeCommand(shell: Shell): Command {
       'start position of a new consumer (default: start)',
       positionParser(),
     )
-    .option('--hold', 'keep trim and retention from removing events that it has not processed')
+    .option(
+      '--hold',
+      'keep its unprocessed events from trim and retention for ever, not for 14 days',
+    )
+    .option('--no-hold', 'let trim and retention remove events that it has not processed')
     .option(
       '--inherit-progress',
       'continue from its earlier topics even if it has a position in these',

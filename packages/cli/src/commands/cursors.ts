@@ -74,6 +74,7 @@ again only after goethe dead-letters --replay. A count with a + has stopped at a
       `POSITION is the last committed event, and LAG the number of events after it that are not processed
 yet, including those that the consumer's query leaves out. AHEAD is the number of acknowledged events
 after it. HOLDS says whether trim and retention keep the events that the consumer has not processed.
+14d is the default hold, which ends when an event is 14 days old, or exceeds a retention by size.
 The columns PAUSED and LIMIT appear if a consumer is paused or has a limit. LOST appears if trim or
 retention has removed events that a consumer had not processed; goethe hold prevents that.`,
       `goethe seek moves a consumer, and goethe delete TOPIC --consumer NAME deletes it. goethe projections
@@ -174,7 +175,10 @@ const columns = [
     cell: ({ acknowledgedAhead }: CursorDescription) => formatCount(acknowledgedAhead),
     right: true,
   },
-  { title: 'HOLDS', cell: ({ hold }: CursorDescription) => (hold ? 'yes' : 'no') },
+  {
+    title: 'HOLDS',
+    cell: ({ hold, boundedHold }: CursorDescription) => (hold ? 'yes' : boundedHold ? '14d' : 'no'),
+  },
   { title: 'COMMITTED', cell: ({ updatedAt }: CursorDescription) => formatTime(updatedAt) },
 ]
 

@@ -52,12 +52,13 @@ export function expireCommand(shell: Shell): Command {
     })
   return withManual(command, {
     details: [
-      `Removed events cannot be restored. Events that a consumer with hold has not processed are kept. The
+      `Removed events cannot be restored. Events that a consumer or a projection holds are kept. The
 log stores no rule, so run the command regularly. Runs may overlap or be interrupted. On a server, you
 need the permissions read and admin on the prefix.
 
---delete-empty spares topics with a hold or a scheduled event. A deleted topic loses its consumers and
-its retention, its dead letters are redacted, and it starts again with sequence 1.
+--delete-empty spares topics with a hold without bounds, a held event or a scheduled event.
+A deleted topic loses its consumers and its retention, its dead letters are redacted, and it starts
+again with sequence 1.
 
 The command first prints what it will remove. Then it asks for confirmation, unless you pass --yes.
 Without a terminal, --yes is required (otherwise, the exit code is ${exitCode.wrongUsage}). That count assumes that a

@@ -38,8 +38,9 @@ export function holdCommand(shell: Shell): Command {
       `With a hold, trim and retention keep the oldest event that the consumer has not finished, and all
 later ones. The command moves nothing, and running workers go on. It creates the consumer if there
 is none, and that consumer holds all events until a worker handles them.`,
-      `A program with the option hold sets the hold again at its next start. goethe retention TOPIC shows
-who holds a topic.`,
+      `By default, a consumer holds an event until it is 14 days old, or exceeds a retention by size. The
+command lifts these bounds. --release ends either hold, until a worker starts that does not pass
+hold: false. goethe retention TOPIC shows who holds a topic.`,
     ],
     examples: [
       ['goethe hold mails mailer', 'remove only the mails that were sent'],

@@ -56,7 +56,7 @@ export function retentionCommand(shell: Shell): Command {
     details: [
       `Without a limit, the command shows the current retention. New limits replace all old ones. With
 several limits, an event is removed as soon as it exceeds one of them. The process that has the log
-open enforces the limits about once a minute. Events that a consumer with hold has not processed are
+open enforces the limits about once a minute. Events that a consumer or a projection holds are
 kept. The command first prints how many events it will remove, and up to which time. On a terminal,
 it then asks for confirmation; otherwise, it continues.
 

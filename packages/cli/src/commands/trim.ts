@@ -72,7 +72,7 @@ export function trimCommand(shell: Shell): Command {
   return withManual(withZoneOption(command, ['before']), {
     details: [
       `Removed events cannot be restored. The remaining events keep their sequences and ids. Events that a
-consumer with hold has not processed are kept. To remove old events continuously, use goethe
+consumer or a projection holds are kept. To remove old events continuously, use goethe
 retention.
 
 The command first prints how many events it will remove, and up to which time. Then it asks for

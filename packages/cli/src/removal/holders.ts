@@ -1,10 +1,10 @@
-import type { CursorDescription, EventLogApi } from '@goethe/core'
+import type { EventLogApi } from '@goethe/core'
 import { describeTopics } from '@goethe/core/internal'
 import { shellWord } from '../arguments/command-line.js'
-import { cursorPages } from '../listing/cursor-pages.js'
 import { ifAllowed } from '../listing/if-allowed.js'
 import { escapeControls } from '../output/payload.js'
 import type { Shell } from '../shell.js'
+import { listHolds } from './holding-cursors.js'
 
 /** Tells which consumers hold a topic, and how to release them. A caller who may not list them hears nothing. */
 export async function noteHolders(
@@ -12,17 +12,12 @@ export async function noteHolders(
   log: EventLogApi,
   topic: string,
 ): Promise<void> {
-  const holders = (await ifAllowed(holdersOf(log, topic))) ?? []
-  for (const { topic: topics, consumer } of holders) {
+  const holders = (await ifAllowed(listHolds(log, topic))) ?? []
+  for (const { topic: topics, consumer, boundedHold } of holders) {
+    const bounds = boundedHold ? ' until they are 14 days old, or exceed a retention by size' : ''
     const text =
-      `The log keeps the unfinished events of consumer ${consumer} of ${describeTopics(topics)}. ` +
+      `The log keeps the unfinished events of consumer ${consumer} of ${describeTopics(topics)}${bounds}. ` +
       `To end that, run goethe hold ${shellWord(topics)} ${shellWord(consumer)} --release.`
     await notes.line(escapeControls(text))
   }
-}
-
-async function holdersOf(log: EventLogApi, held: string): Promise<CursorDescription[]> {
-  const holders: CursorDescription[] = []
-  for await (const page of cursorPages(log, held)) holders.push(...page.filter(({ hold }) => hold))
-  return holders
 }

@@ -11,8 +11,14 @@ type Hold = CursorDescription
 /** The holds of one topic, or of all. */
 export async function listHolds(log: EventLogApi, topic: string | undefined): Promise<Hold[]> {
   const holds: Hold[] = []
-  for await (const page of cursorPages(log, topic)) holds.push(...page.filter(({ hold }) => hold))
+  for await (const page of cursorPages(log, topic)) holds.push(...page.filter(mayKeepEvents))
   return holds
+}
+
+/** Almost every consumer has a bounded hold, so that counts only while the consumer has work left. */
+function mayKeepEvents(cursor: CursorDescription): boolean {
+  const { hold, boundedHold, waiting, isWaitingPartial, inFlight, running } = cursor
+  return hold || Boolean(boundedHold && (waiting || isWaitingPartial || inFlight || running))
 }
 
 /** A list counts the lag of each cursor in all its topics. So a command that looks at many topics lists all cursors once. */

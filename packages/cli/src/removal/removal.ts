@@ -6,7 +6,7 @@ import type {
   Retention,
   TopicDescription,
 } from '@goethe/core'
-import { checkTrimSequence } from '@goethe/core/internal'
+import { boundedHoldMs, checkTrimSequence } from '@goethe/core/internal'
 import { escapeControls } from '../output/payload.js'
 import { formatCount, plural } from '../output/quantity-text.js'
 import { formatTime } from '../arguments/time.js'
@@ -33,7 +33,7 @@ export function removalBefore(
     if (typeof before === 'number')
       checkTrimSequence(before, { topic, lastSequence: last.sequence })
     const kept = before === 'end' ? undefined : await log.seek(topic, before)
-    return kept === undefined ? last.sequence : kept.sequence - 1
+    return { through: kept === undefined ? last.sequence : kept.sequence - 1, byBytes: 0 }
   })
 }
 
@@ -50,12 +50,12 @@ export function removalByRetention(
     const { first, last } = description
     const beyond = [(first?.sequence ?? 1) - 1]
     if (count !== undefined) beyond.push(last.sequence - count)
-    if (bytes !== undefined) beyond.push(await lastBeyondBytes(log, description, bytes))
+    const byBytes = bytes === undefined ? 0 : await lastBeyondBytes(log, description, bytes)
     if (ageMs !== undefined) {
       const kept = await log.seek(topic, new Date(Math.max(Date.now() - ageMs, 0)))
       beyond.push(kept === undefined ? last.sequence : kept.sequence - 1)
     }
-    return Math.max(...beyond)
+    return { through: Math.max(byBytes, ...beyond), byBytes }
   })
 }
 
@@ -75,25 +75,32 @@ export function removalText(topic: string, { count, last, left, heldBy }: Remova
 
 /**
  * Computes a removal. `wantedOf` returns the last sequence that should go, and holding cursors may
- * protect some of these events.
+ * protect some of these events. Bounded holds protect none up to `byBytes`.
  */
 async function removalOf(
   log: EventLogApi,
   topic: string,
   holds: readonly CursorDescription[] | undefined,
-  wantedOf: (description: TopicDescription) => Promise<number>,
+  wantedOf: (description: TopicDescription) => Promise<{ through: number; byBytes: number }>,
 ): Promise<Removal> {
   const description = await log.describe(topic)
   const { first, last } = description
   if (first === undefined) return { count: 0, last: undefined, left: 0, heldBy: undefined }
-  let through = Math.min(await wantedOf(description), last.sequence)
+  const wanted = await wantedOf(description)
+  let through = Math.min(wanted.through, last.sequence)
   let heldBy: string | undefined
   for (const cursor of holds ?? (await listHolds(log, topic))) {
     // A cursor over several topics stands at an id.
-    const sequence =
+    let sequence =
       cursor.topic === topic
         ? cursor.sequence
-        : ((await log.seek(topic, { after: cursor.id }))?.sequence ?? Infinity) - 1
+        : await sequenceBefore(log, topic, { after: cursor.id })
+    if (cursor.boundedHold && sequence < through)
+      sequence = Math.max(
+        sequence,
+        wanted.byBytes,
+        await sequenceBefore(log, topic, heldSince(cursor)),
+      )
     if (sequence >= through) continue
     through = sequence
     heldBy = cursor.consumer
@@ -103,6 +110,20 @@ async function removalOf(
   if (count === 0) return { count, last: undefined, left, heldBy }
   const removed = through === last.sequence ? last : await log.seek(topic, through)
   return { count, last: removed, left, heldBy }
+}
+
+async function sequenceBefore(
+  log: EventLogApi,
+  topic: string,
+  position: PositionInput,
+): Promise<number> {
+  return ((await log.seek(topic, position))?.sequence ?? Infinity) - 1
+}
+
+/** A bounded hold keeps no event before this time. With a query, the first wanted event may lie far behind the position. */
+function heldSince({ oldestWaitingAt, inFlight, running }: CursorDescription): Date {
+  const firstMs = inFlight || running ? 0 : (oldestWaitingAt?.getTime() ?? 0)
+  return new Date(Math.max(Date.now() - boundedHoldMs, firstMs))
 }
 
 /**

@@ -28,6 +28,6 @@ async function isInUse(
   holds: readonly CursorDescription[],
 ): Promise<boolean> {
   if ((await log.scheduled(topic, { limit: 1 })).length > 0) return true
-  if (holds.some((cursor) => cursor.topic === topic)) return true
+  if (holds.some((cursor) => cursor.hold && cursor.topic === topic)) return true
   return (await removalBefore(log, topic, 'end', holds)).heldBy !== undefined
 }

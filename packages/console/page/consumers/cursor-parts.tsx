@@ -57,6 +57,7 @@ export function lagText({ lag, isLagPartial }: Cursor): string {
   return `${isLagPartial ? 'at least ' : ''}${plural(lag, 'event')}`
 }
 
-export function holdText({ hold }: Cursor): string {
+export function holdText({ hold, boundedHold }: Cursor): string {
+  if (boundedHold) return 'until they are 14 days old, or exceed a retention by size'
   return hold ? 'yes: trims and retention wait for it' : 'no'
 }

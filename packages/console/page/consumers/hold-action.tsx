@@ -13,7 +13,7 @@ interface HoldActionProps {
   readonly onChange: () => void
 }
 
-/** The button that sets or releases the hold of a consumer. Only administrators get it, because a release can lose jobs. */
+/** The buttons that set or release the hold of a consumer. Only administrators get them, because a release can lose jobs. */
 export function HoldAction({ cursor, onChange }: HoldActionProps): JSX.Element | null {
   const { topic, consumer } = cursor
   const [hold, setHold] = useState<boolean>()
@@ -27,9 +27,16 @@ export function HoldAction({ cursor, onChange }: HoldActionProps): JSX.Element |
   const action = hold ? 'Hold' : 'Release'
   return (
     <>
-      <button type="button" onClick={() => setHold(!cursor.hold)}>
-        {cursor.hold ? 'Release events' : 'Hold events'}
-      </button>
+      {!cursor.hold && (
+        <button type="button" onClick={() => setHold(true)}>
+          Hold events
+        </button>
+      )}
+      {(cursor.hold || cursor.boundedHold) && (
+        <button type="button" onClick={() => setHold(false)}>
+          Release events
+        </button>
+      )}
       {hold !== undefined && (
         <Dialog
           title={`${action} the events of ${consumer} of ${topicsText(cursor)}?`}
@@ -39,8 +46,8 @@ export function HoldAction({ cursor, onChange }: HoldActionProps): JSX.Element |
         >
           <p>
             {hold
-              ? `Retention and trims then keep its oldest ${noun}, and all later events.`
-              : `Retention and trims can then remove its ${noun}s. A program with the option hold sets the hold again at its next start.`}
+              ? `Retention and trims then keep its oldest ${noun}, and all later events, whatever their age and size.`
+              : `Retention and trims can then remove its ${noun}s. Its program may set a hold again at its next start.`}
           </p>
         </Dialog>
       )}

@@ -4,6 +4,7 @@ import { Problem } from '../parts/notice.js'
 import { countText } from '../parts/quantity.js'
 import { zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
+import type { Cursor } from '../server/answers.js'
 import { cursorsPathOf, keyOf, loadCursors } from '../server/cursors.js'
 import { may } from '../server/rights.js'
 import { linkToConsumer, topicsText } from './consumer-link.js'
@@ -26,7 +27,7 @@ export function TopicCursors({ topic }: { topic: string }): JSX.Element {
     everyMs: refreshMs,
   })
   const cursors = sorted(result?.cursors ?? [], 'trouble').sort(
-    (a, b) => Number(b.hold) - Number(a.hold),
+    (a, b) => Number(holdsEvents(b)) - Number(holdsEvents(a)),
   )
   if (cursors.length === 0) return <Problem text={problem} />
   return (
@@ -51,7 +52,11 @@ export function TopicCursors({ topic }: { topic: string }): JSX.Element {
                 <div class="badges">
                   <a href={linkToConsumer(cursor)}>{cursor.consumer}</a>
                   {cursor.topic !== topic && <span class="quiet">of {topicsText(cursor)}</span>}
-                  {cursor.hold && <span class="badge active">Holds events</span>}
+                  {holdsEvents(cursor) && (
+                    <span class="badge active">
+                      {cursor.hold ? 'Holds events' : 'Holds events for 14 days'}
+                    </span>
+                  )}
                   <TroubleBadges cursor={cursor} />
                 </div>
               </th>
@@ -76,4 +81,9 @@ export function TopicCursors({ topic }: { topic: string }): JSX.Element {
       )}
     </section>
   )
+}
+
+/** Almost every consumer has a bounded hold, so that counts only while the consumer has work left. */
+function holdsEvents({ hold, boundedHold, waiting, running, retrying }: Cursor): boolean {
+  return hold || Boolean(boundedHold && (waiting || running || retrying))
 }

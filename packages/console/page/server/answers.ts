@@ -64,6 +64,7 @@ export interface Cursor {
   /** True if the log knows of no worker that has used the cursor. */
   readonly isPlain?: true
   readonly hold: boolean
+  readonly boundedHold?: true
   readonly lost?: number
   readonly lastLostAt?: string
   readonly acknowledgedAhead: number

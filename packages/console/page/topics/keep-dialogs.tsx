@@ -38,7 +38,10 @@ export function RetentionDialog(props: ActionDialogProps): JSX.Element {
       onAction={apply}
       onClose={onClose}
     >
-      <p>The log removes the oldest events when one of these is exceeded. Empty means no bound.</p>
+      <p>
+        The log removes the oldest events when one of these is exceeded. Empty means no bound.
+        Consumers and projections can hold their unfinished events for longer.
+      </p>
       <Field label="Age" hint="30d" value={age} onChange={setAge} />
       <Field label="Size" hint="10GB" value={size} onChange={setSize} />
       <Field label="Number of events" hint="1000000" value={events} onChange={setEvents} />
@@ -66,8 +69,17 @@ export function TrimDialog({
   const removed = found.result === undefined ? undefined : Math.max(endSequence - firstSequence, 0)
   const trim = async (): Promise<void> => {
     const path = pathOf(['v1', 'topics', topic, 'trim'])
-    await call(path, { method: 'POST', body: { before: position } })
+    const body = { before: position }
+    const { count, heldBy } = await call<{ count: number; heldBy?: string }>(path, {
+      method: 'POST',
+      body,
+    })
     onChange()
+    if (heldBy === undefined) return
+    // The dialog stays open with this message.
+    throw new Error(
+      `The trim has removed only ${plural(count, 'event')}, because ${heldBy} holds the rest. To remove those too, release its events on its page.`,
+    )
   }
   return (
     <Dialog

@@ -165,6 +165,7 @@ begin
     end loop;
     perform goethe.drop_deliveries(source, moved);
     c.hold := c.hold or source.hold;
+    c.bounded_hold := (c.bounded_hold or source.bounded_hold) and not c.hold;
     c.is_paused := c.is_paused or source.is_paused;
     c.sources := c.sources || jsonb_build_object(source.topics, source.last_use);
     if goethe.covers(c.topics, source.topics) then perform goethe.drop_cursor(source);

@@ -42,7 +42,7 @@ begin
   end if;
   if goethe.unpark_all(c) then c.wakes := c.wakes + 1; end if;
   -- A wider query holds more; see `take_over`.
-  if c.hold and goethe.is_narrower(earlier, c.query) then perform goethe.lock_log(); end if;
+  if (c.hold or c.bounded_hold) and goethe.is_narrower(earlier, c.query) then perform goethe.lock_log(); end if;
 end $$;
 
 -- Adds the instance of a request. If it is the first, it replaces the queries and the orders of all earlier ones.
@@ -129,7 +129,7 @@ begin
 end $$;
 
 -- Gives a consumer its first position { from }, or the progress that it inherits. Then the { instance } joins it,
--- if there is one, and sets its { hold }. Answers { team, moves, warning, narrowedAfter, hasOldHold, lost }, or { waits, change } while it cannot inherit yet,
+-- if there is one, and sets its { hold } or { boundedHold }. Answers { team, moves, warning, narrowedAfter, hasOldHold, lost }, or { waits, change } while it cannot inherit yet,
 -- or { isOvertaken } if the caller must ask again.
 create function goethe.join_consumer(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare
@@ -187,7 +187,7 @@ begin
     c.last_use := nextval('goethe.numbers');
     c.team := coalesce(c.team, c.last_use);
     c.session := c.team;
-    c := goethe.with_hold(c, (request->>'hold')::boolean);
+    c := goethe.with_requested_hold(c, request);
   end if;
   -- An heir may hold more than its sources; see `take_over`. The lock comes last, because their backlog may be long.
   if sources <> '{}' then perform goethe.lock_log(); end if;

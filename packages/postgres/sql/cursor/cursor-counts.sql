@@ -182,7 +182,7 @@ end $$;
 
 -- As in a directory, a plain cursor has a query only if it holds events.
 create function goethe.query_of_cursor(c goethe.cursors) returns jsonb language sql immutable as $$
-  select case when c.team is not null or c.hold then c.query end
+  select case when c.team is not null or c.hold or c.bounded_hold then c.query end
 $$;
 
 -- Counts the events that a cursor has not read and will get. `unread` is their number without regard to a query.

@@ -55,7 +55,8 @@ end $$;
 create function goethe.save_cursor(c goethe.cursors) returns void language plpgsql as $$
 begin
   update goethe.cursors set read_id = c.read_id, read_sequence = c.read_sequence, updated_at = c.updated_at,
-    hold = c.hold, query = c.query, session = c.session, team = c.team, orders = c.orders, moves = c.moves,
+    hold = c.hold, bounded_hold = c.bounded_hold,
+    query = c.query, session = c.session, team = c.team, orders = c.orders, moves = c.moves,
     wakes = c.wakes, clock_at = c.clock_at, clock_offset = c.clock_offset, server_start = c.server_start,
     start_id = c.start_id, last_use = c.last_use, sources = c.sources, is_paused = c.is_paused, turn = c.turn,
     given_time = c.given_time, limit_by = c.limit_by, key_limits = c.key_limits, stale_keys_after = c.stale_keys_after
@@ -97,7 +98,7 @@ begin
   select e.id, e.sequence into id, sequence from goethe.topic_end(topics, id) e;
 end $$;
 
--- Gives the cursor a new owner with { hold, query }. With `ends_workers`, the workers of its consumer lose
+-- Gives the cursor a new owner with { hold, boundedHold, query }. With `ends_workers`, the workers of its consumer lose
 -- their leases and their session too.
 create function goethe.take_over(inout c goethe.cursors, request jsonb, ends_workers boolean) language plpgsql as $$
 begin
@@ -109,9 +110,9 @@ begin
   if c.team is null then c.query := request->'query'; end if;
   c.session := nextval('goethe.numbers');
   c.last_use := c.session;
-  c.hold := coalesce((request->'hold')::boolean, c.hold);
+  c := goethe.with_requested_hold(c, request);
   -- A trim that has asked for the holds must end before this cursor can rely on its own.
-  if c.hold then perform goethe.lock_log(); end if;
+  if c.hold or c.bounded_hold then perform goethe.lock_log(); end if;
 end $$;
 
 -- Puts a cursor at a position, forwards or backwards. Its open jobs go, except for replayed dead letters.
@@ -150,7 +151,8 @@ begin
   -- This search reads the dead rows of the dropped deliveries, so it comes before `take_over` may lock the log.
   pos := goethe.position_of(c);
   c := goethe.take_over(c, request, not jsonb_exists(request, 'to'));
-  perform goethe.save_cursor(c), goethe.note_change();
+  perform goethe.save_cursor(c);
+  if not goethe.follows_projection(c) then perform goethe.note_change(); end if;
   return jsonb_build_object('id', pos.id::text, 'sequence', pos.sequence, 'session', c.session);
 end $$;
 
@@ -213,7 +215,10 @@ begin
   end if;
   c := goethe.advance_cursor(c, pos.id, request);
   -- This may lock the log, so it comes after the work on the backlog.
-  if session is null or c.team is not null or c.hold <> (request->'hold')::boolean then
+  if session is null or c.team is not null or c.hold <> (request->'hold')::boolean
+    or (c.bounded_hold and jsonb_exists(request, 'hold'))
+    or (jsonb_exists(request, 'boundedHold') and not c.hold and not c.bounded_hold)
+  then
     c := goethe.take_over(c, request, true);
     c.session := coalesce(session, c.session);
   end if;

@@ -101,13 +101,16 @@ create function goethe.conflict_of_cursors(request jsonb) returns jsonb language
 declare
   of_topic text := request->>'topic';
   holder text := goethe.replay_holder(of_topic);
+  last_id bigint;
 begin
   if holder is not null then return jsonb_build_object('replayedTo', holder); end if;
   if not (request->'ifUnused')::boolean then return null; end if;
-  -- A cursor of the topic itself counts also if it has handled all events, because the deletion would remove its hold.
+  last_id := (goethe.topic_end(of_topic, goethe.last_id())).id;
+  -- A hold without bounds on the topic itself counts also if it keeps no event, because the deletion would remove it.
   holder := coalesce(
     (select c.consumer from goethe.holders_of(of_topic) c where c.topics = of_topic limit 1),
-    (goethe.hold_up_to(of_topic, (goethe.topic_end(of_topic, goethe.last_id())).id, '{}')).consumer);
+    (goethe.hold_up_to(of_topic, last_id, '{}')).consumer,
+    (goethe.bounded_hold_up_to(of_topic, goethe.hold_bound_at(goethe.now(request)), last_id, '{}')).consumer);
   return case when holder is not null then jsonb_build_object('heldBy', holder) end;
 end $$;
 

@@ -157,6 +157,20 @@ begin
     head.bytes - t.trimmed_bytes - (retention->>'bytes')::bigint);
 end $$;
 
+-- The last event of the next step that exceeds the `bytes` of the request's retention; null if none
+-- does. A full disk would stop every topic, so these events go even if a bounded hold wants them.
+create function goethe.beyond_bytes(t goethe.topics, request jsonb, end_id bigint) returns bigint
+language plpgsql stable as $$
+declare
+  bytes bigint := request->'retention'->>'bytes';
+  excess bigint;
+begin
+  if bytes is null then return null; end if;
+  excess := (goethe.topic_end(t.topic, goethe.last_id())).bytes - t.trimmed_bytes - bytes;
+  if excess <= 0 then return null; end if;
+  return (goethe.next_step(t, end_id, 0, null, excess)).end_id;
+end $$;
+
 -- The searches of a step that must not run under the log's lock. Returns { scanned } for
 -- `hold_up_to`, and the { unfinished } events of consumers up to { searchedId }. The caller shares
 -- the lock of the topic's dead letters.
@@ -195,6 +209,7 @@ declare
   step record;
   hold record;
   held_by text;
+  bytes_id bigint;
   removed int := 0;
   now bigint;
 begin
@@ -213,6 +228,17 @@ begin
     step.is_last := true;
   elsif step.end_id is not null then
     hold := goethe.hold_up_to(t.topic, step.end_id, prepared->'scanned');
+    if hold.through_id < step.end_id then
+      held_by := hold.consumer;
+      step.end_id := hold.through_id;
+      step.is_last := true;
+    end if;
+    bytes_id := goethe.beyond_bytes(t, request, step.end_id);
+    hold := goethe.bounded_hold_up_to(
+      t.topic,
+      greatest(coalesce((request->>'holdBoundId')::bigint, goethe.hold_bound_at(now)), bytes_id),
+      step.end_id,
+      prepared->'scanned');
     if hold.through_id < step.end_id then
       held_by := hold.consumer;
       step.end_id := hold.through_id;
@@ -244,7 +270,8 @@ end $$;
 
 -- One step of a trim of { topic } through { throughId }. With { retention }, it also removes what
 -- exceeds that count and those bytes, and it removes nothing if the topic has got another
--- retention. A later step passes the { lastId } of the first, so that appends cannot prolong the
+-- retention. Retention has its own time, so it tells bounded holds their { holdBoundId }.
+-- A later step passes the { lastId } of the first, so that appends cannot prolong the
 -- trim. Answers null if there is no such topic.
 create function goethe.trim(request jsonb) returns jsonb language plpgsql with fixed plans as $$
 declare

@@ -24,7 +24,8 @@ end $$;
 -- Changes when a cursor moves or a scheduled event changes, but not when a reader only takes its cursor over.
 create function goethe.records_hash() returns numeric language sql stable as $$
   select coalesce(sum(hashtextextended(record, 0)), 0) from (
-    select concat_ws(' ', name, read_id, updated_at, hold, is_paused) from goethe.cursors where updated_at > 0 or hold
+    select concat_ws(' ', name, read_id, updated_at, hold, is_paused) from goethe.cursors c
+      where (updated_at > 0 or hold) and not goethe.follows_projection(c)
     union all
     select concat_ws(' ', topic, key, at_ms, number, md5(payload), metadata) from goethe.waiting) records (record)
 $$;
@@ -321,9 +322,9 @@ begin
     -- With `clock_at`, a retry waits no longer than its delay, even if the server's clock is behind that of the export.
     insert into goethe.cursors
       (topics, consumer, read_id, read_sequence, updated_at, hold, start_id, last_use, sources, kept_end, is_paused,
-        reported_losses, clock_at)
+        reported_losses, clock_at, bounded_hold)
       values (c.topics, c.consumer, c.read_id, c.read_sequence, c.updated_at, c.hold, c.start_id, c.last_use, c.sources,
-        c.kept_end, c.is_paused, coalesce(c.reported_losses, 0), c.updated_at)
+        c.kept_end, c.is_paused, coalesce(c.reported_losses, 0), c.updated_at, coalesce(c.bounded_hold, false))
       returning number into c.number;
     insert into goethe.losses (cursor, count, at, missed_to, missed_moves, missed_query)
       select c.number, coalesce((given->'loss'->>'count')::bigint, 0), coalesce((given->'loss'->>'at')::bigint, 0),

@@ -13,6 +13,7 @@ import {
   checkPosition,
   dateOf,
   eventNotFoundError,
+  holdFields,
   isOverSeveral,
   missedEventsError,
   notesMovedBackError,
@@ -80,7 +81,14 @@ export class CursorCalls implements CursorTransport {
     const { topic, consumer, hold } = this.#cursor
     const id = textOfId(event.id < 0n ? 0n : event.id)
     const query = queryOf(this.#cursor.match)
-    const request = { ...this.#name, id, sequence: event.sequence, session, hold, query }
+    const request = {
+      ...this.#name,
+      id,
+      sequence: event.sequence,
+      session,
+      query,
+      ...holdFields(hold),
+    }
     return this.#change(async () => {
       // A repeated takeover would fence a reader that has come since. Any other commit is safe to repeat.
       const answer = await (session === undefined
@@ -120,7 +128,7 @@ export class CursorCalls implements CursorTransport {
       await beginIfUnused(this.#context.database, {
         ...this.#name,
         to,
-        hold,
+        ...holdFields(hold),
         query: queryOf(match),
       })
     })
@@ -151,7 +159,7 @@ export class CursorCalls implements CursorTransport {
         position && (await seekTargetOf(this.#readers.positions, topic, position, this.#seenEnd))
       const isStart = position?.type === 'start' || undefined
       const refusesMissed = !skipTrimmed || undefined
-      const request = { ...this.#name, to, isStart, refusesMissed, hold, query }
+      const request = { ...this.#name, to, isStart, refusesMissed, query, ...holdFields(hold) }
       const answer = await this.#context.database.changeOnce('begin_cursor', request)
       if ('movesNotesBack' in answer) throw notesMovedBackError(topic)
       if ('hasMissed' in answer) throw missedEventsError(this.#cursor)

@@ -12,6 +12,7 @@ export interface ConsumerOperations {
         inherits?: Flag
         inheritsIfNew?: Flag
         hold?: boolean | undefined
+        boundedHold?: Flag
       }
     answer:
       | (Joined & {

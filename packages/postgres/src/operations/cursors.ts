@@ -14,13 +14,19 @@ export interface CursorOperations {
       isStart?: Flag
       refusesMissed?: Flag
       hold?: boolean | undefined
+      boundedHold?: Flag
       query?: Query
     }
     answer: (StoredPosition & { session: number }) | { movesNotesBack: true } | { hasMissed: true }
   }
   commit_cursor: {
     request: CursorName &
-      StoredPosition & { session?: number | undefined; hold?: boolean | undefined; query?: Query }
+      StoredPosition & {
+        session?: number | undefined
+        hold?: boolean | undefined
+        boundedHold?: Flag
+        query?: Query
+      }
     answer:
       | { session: number }
       | { isFenced: true }

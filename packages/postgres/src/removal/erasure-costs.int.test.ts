@@ -88,7 +88,7 @@ describe.skipIf(!hasPostgres)('the cost of an erasure', () => {
   test('it takes the values of trimmed events from their jobs, in any topic and over several steps', async () => {
     const log = await database.open()
     await log.append('jobs', Array(1102).fill({ tags: ['customer:1'] }))
-    await failAll(log, 'jobs', 'ordered', { orderBy: 'customer' })
+    await failAll(log, 'jobs', 'ordered', { hold: false, orderBy: 'customer' })
     await log.trim('jobs', { before: 1101 })
     await log.redact('other', { match: { tags: ['customer:1'] }, reason, keepTags: [] })
     expect(await count(`${log.schema}.lanes`)).toBe(2)

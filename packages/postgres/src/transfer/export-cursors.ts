@@ -37,6 +37,8 @@ interface ExportedCursor extends ExportedNotes {
   readonly updatedAt: string
   readonly session: number
   readonly hold: boolean
+  /** Version 6 of the schema lacks it. */
+  readonly boundedHold?: boolean
   readonly isPaused: boolean
   readonly loss?: { count: number; at: string; isReported: boolean } | null
   readonly missedTo?: string | null
@@ -72,6 +74,7 @@ function recordOf(row: ExportedCursor): CursorRecord {
     queries: queriesOf(row),
     replays: replaysOf(row),
     inherited: inheritedOf(row),
+    ...(row.boundedHold && { boundedHold: true }),
     ...(row.isPaused && { paused: true }),
     ...(row.missedTo && { missedTo: BigInt(row.missedTo) }),
     ...(row.loss && { loss: { ...row.loss, at: BigInt(row.loss.at) } }),

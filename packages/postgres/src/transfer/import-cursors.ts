@@ -73,6 +73,7 @@ export function rowOfCursor(name: CursorName, record: CursorRecord): object {
   return {
     ...name,
     hold,
+    bounded_hold: record.boundedHold,
     loss: record.loss && { count: record.loss.count, at: textOfId(record.loss.at) },
     missed: missedOf(record),
     reported_losses: record.loss?.isReported ? record.loss.count : 0,

@@ -209,7 +209,7 @@ describe.skipIf(!hasPostgres)('a move', () => {
   ])('from %s to %s repeats nothing behind a trimmed retry', async (home, away) => {
     const [{ log }, { log: copy, clock }] = [await open(home), await open(away)]
     for (const n of [1, 2, 3]) await log.append('jobs', { data: { n } })
-    await work(log, ['jobs', 'worker'], 3, { retried: [2] })
+    await work(log, ['jobs', 'worker', { hold: false }], 3, { retried: [2] })
     await log.trim('jobs', { before: 3 })
     await move(log, copy)
     expect(await log.cursors()).toMatchObject([{ sequence: 1, acknowledgedAhead: 1, lag: 0 }])

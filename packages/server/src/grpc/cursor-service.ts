@@ -1,4 +1,5 @@
 /** The calls about cursors. */
+import { wantedHold } from '@goethe/core/internal'
 import {
   consistencyFromMessage,
   create,
@@ -13,10 +14,10 @@ import type { ServedLog } from '../store/served-log.js'
 
 export async function openCursor(
   log: ServedLog,
-  { topic, consumer, from, hold, match, ifUnused, skipTrimmed }: messages.OpenCursorRequest,
+  { topic, consumer, from, hold, boundedHold, match, ifUnused, skipTrimmed }: messages.OpenCursorRequest,
 ): Promise<messages.OpenCursorResponse> {
   const cursor = log.cursor(topic, consumer, {
-    hold,
+    hold: wantedHold(hold, boundedHold),
     skipTrimmed,
     ...(match.length > 0 && { match: queryFromMessage(match) }),
   })
@@ -63,6 +64,7 @@ export async function commitCursor(
     sequence,
     session,
     hold,
+    boundedHold,
     point,
     refusePassed,
     match,
@@ -70,7 +72,7 @@ export async function commitCursor(
   keepsOrder = true,
 ): Promise<messages.CommitCursorResponse> {
   const cursor = log.cursor(topic, consumer, {
-    hold,
+    hold: wantedHold(hold, boundedHold),
     point,
     session: session === undefined ? undefined : Number(session),
     ...(match.length > 0 && { match: queryFromMessage(match) }),
@@ -84,9 +86,9 @@ export async function commitCursor(
 
 export async function seekCursor(
   log: ServedLog,
-  { topic, consumer, position, hold }: messages.SeekCursorRequest,
+  { topic, consumer, position, hold, boundedHold }: messages.SeekCursorRequest,
 ): Promise<messages.SeekCursorResponse> {
-  const cursor = log.cursor(topic, consumer, { hold })
+  const cursor = log.cursor(topic, consumer, { hold: wantedHold(hold, boundedHold) })
   const at = notEmpty(positionFromMessage(position), 'The position')
   await cursor.seek(at as Exclude<Position, { cursor: string }>)
   return create(messages.SeekCursorResponseSchema, { session: BigInt(cursor.session ?? 0) })

@@ -2,6 +2,7 @@
  * One `Consume` stream of the original protocol as a worker of a consumer, for the setting `legacySharing`. Streams
  * with the same name get different events, and an unfinished event returns to the others when its stream ends.
  */
+import { withoutDefaultHold } from '@goethe/core/internal'
 import { type Delivery, GoetheError, type LogEvent } from '@goethe/core'
 import { anyMatch } from '@goethe/core/internal'
 import type { ServedConsumer, ServedCursor } from '../store/served-log.js'
@@ -70,6 +71,7 @@ export class LegacyWorker {
       ackTimeoutMs,
       signal,
       onWarning,
+      ...withoutDefaultHold,
     })
     this.#deliveries ??= this.#worker[Symbol.asyncIterator]()
     const taken = new AbortController()

@@ -12,7 +12,7 @@ const descriptions: Record<OptionParameter, string> = {
     "this name: 'customer' for customer:4",
   inheritProgress:
     'Continues from the cursors that this name has with other topics, once their workers have stopped. Default: only a consumer without a position does',
-  hold: 'Keeps retention and trims from removing unfinished events, also while no worker runs. Default: unchanged',
+  hold: 'By default, retention and trims keep an unfinished event until it is 14 days old, unless the topic exceeds a limit of bytes. True lifts these bounds, also for later workers. False releases the hold',
   maxInFlight: 'Events without ack or nack that the worker may have. Default: 10000',
   ackTimeoutMs: 'Time without ack, nack or extend after which others get the event. Default: 30000',
   retryDelayMs: 'Base delay of retries. Default: 1000',

@@ -11,9 +11,9 @@ import {
   type Position,
   type ReplayOptions,
 } from '@goethe/core'
-import { FutureStarts, listPageDefault, topicsOfCursor } from '@goethe/core/internal'
+import { FutureStarts, listPageDefault, topicsOfCursor, wantedHold } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { ServedCursor, ServedCursorOptions } from '../store/served-log.js'
+import type { ServedCursor } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
 import { logOf, sendJson } from './call.js'
 import { toJson } from './event-json.js'
@@ -36,6 +36,7 @@ import {
   cursorBeginBody,
   cursorSchema,
   cursorSeekBody,
+  cursorSeekQuery,
   cursorsQuery,
   holdBody,
   replayBody,
@@ -341,7 +342,7 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
     warnCaller(reply, await starts.warningOfMove(logOf(reply.request), cursor, target, place))
   app.post<{
     Params: ConsumerParams
-    Querystring: { ifUnused?: boolean; skipTrimmed?: boolean }
+    Querystring: { ifUnused?: boolean; skipTrimmed?: boolean; boundedHold?: boolean }
     Body: { from?: string; hold?: boolean; match?: string }
   }>(
     `${path}/begin`,
@@ -357,7 +358,8 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const { from, hold } = request.body
+      const { from } = request.body
+      const hold = wantedHold(request.body.hold, request.query.boundedHold)
       const { topic, consumer } = request.params
       const { skipTrimmed } = request.query
       const match = matchOf(request.body)
@@ -377,8 +379,8 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
   )
   app.post<{
     Params: ConsumerParams
-    Querystring: { point?: string; match?: string }
-    Body: { id: string; sequence: number } & ServedCursorOptions
+    Querystring: { point?: string; match?: string; boundedHold?: boolean }
+    Body: { id: string; sequence: number; session?: number; hold?: boolean }
   }>(
     `${path}/commit`,
     {
@@ -393,11 +395,12 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const { id, sequence, ...options } = request.body
+      const { id, sequence, session, hold } = request.body
       const { topic, consumer } = request.params
       const { point } = request.query
       const cursor = logOf(request).cursor(topic, consumer, {
-        ...options,
+        session,
+        hold: wantedHold(hold, request.query.boundedHold),
         point,
         match: matchOf(request.query),
       })
@@ -406,7 +409,11 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
       return sendJson(reply, answerOf(cursor, event))
     },
   )
-  app.post<{ Params: ConsumerParams; Body: { to: string } & ServedCursorOptions }>(
+  app.post<{
+    Params: ConsumerParams
+    Querystring: { boundedHold?: boolean }
+    Body: { to: string; session?: number; hold?: boolean }
+  }>(
     `${path}/seek`,
     {
       schema: {
@@ -414,14 +421,16 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
         summary: 'Move a cursor so that the nearest event at or after a position comes next',
         tags,
         params: consumerParams,
+        querystring: cursorSeekQuery,
         body: cursorSeekBody,
         response: answers(cursorSchema),
       },
     },
     async (request, reply) => {
-      const { to, ...options } = request.body
+      const { to, session } = request.body
+      const hold = wantedHold(request.body.hold, request.query.boundedHold)
       const { topic, consumer } = request.params
-      const cursor = logOf(request).cursor(topic, consumer, options)
+      const cursor = logOf(request).cursor(topic, consumer, { session, hold })
       const target = withoutCursor(parsePosition('to', to, context.clock.now()))
       await cursor.seek(target)
       const position = await cursor.position()

@@ -28,6 +28,12 @@ const hold = {
   description: 'Keeps events that are not handled from being trimmed',
 }
 
+const boundedHold = {
+  type: 'boolean',
+  description:
+    'Gives the cursor the default hold of consumers, unless it has a hold without bounds',
+}
+
 export const commitBody = object({ id: idSchema, sequence: count, session, hold }, [
   'id',
   'sequence',
@@ -38,6 +44,7 @@ export const commitQuery = {
   type: 'object',
   properties: {
     match: matchProperty,
+    boundedHold,
     point: {
       type: 'string',
       description:
@@ -50,6 +57,7 @@ export const commitQuery = {
 export const beginQuery = {
   type: 'object',
   properties: {
+    boundedHold,
     ifUnused: {
       type: 'boolean',
       description: 'With `from`: only moves the cursor, and only if nobody has used it',
@@ -61,6 +69,8 @@ export const beginQuery = {
     },
   },
 }
+
+export const cursorSeekQuery = { type: 'object', properties: { boundedHold } }
 
 export const cursorSeekBody = object({ to: position, session, hold }, ['to'])
 
@@ -134,6 +144,11 @@ export const cursorSchema = object({
     description: 'When the oldest waiting event was appended',
   },
   hold: { type: 'boolean' },
+  boundedHold: {
+    type: 'boolean',
+    description:
+      'Missing unless it has the default hold, which ends after 14 days and at a retention by bytes',
+  },
   lost: {
     ...count,
     description:

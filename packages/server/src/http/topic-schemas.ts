@@ -60,7 +60,7 @@ export const deleteBody = object({
   ifUnused: {
     type: 'boolean',
     description:
-      'Deletes the topic only if it has no scheduled event and no cursor with a hold, and if no cursor of several topics holds one of its events',
+      'Deletes the topic only if it has no scheduled event and no cursor with a hold without bounds, and if no other hold keeps one of its events',
   },
 })
 

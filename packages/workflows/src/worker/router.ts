@@ -20,7 +20,7 @@ export async function routerOf(journal: Journal, topic: string, firstId: bigint)
   const name = `${journal.topic}-router`
   const own = await journal.cursorOf(topic, name)
   const from = { after: own?.id ?? firstId }
-  // Only a cursor can set a hold. If another worker has got further meanwhile, some events are routed twice.
+  // The consumer leaves this hold without bounds as it is. If another worker has got further meanwhile, some events are routed twice.
   if (!own?.hold) await log.cursor(literally(topic), name, { hold: true }).seek(from)
   const router = new Router(journal)
   return {

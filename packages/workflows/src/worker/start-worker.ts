@@ -94,6 +94,8 @@ function executing(
     ...anyMatch,
     match: { types: hasRate(options) ? wakeUpTypes : [...wakeUpTypes, sweepDue] },
     orderBy: 'run',
+    // A sweep copies the open runs before it trims, and must not wait for their wake-ups.
+    hold: false,
     // More would keep runs from idle workers, and fewer would make each run wait for the ack before it.
     maxInFlight: 2 * concurrency,
     // An embedded log counts a crash as an attempt only with a bound. The executor stops a crashing run long before.
@@ -119,6 +121,7 @@ function sweeping(parts: WorkerParts, after: bigint): Member {
     match: { types: [sweepDue] },
     from: { after },
     maxAttempts: Infinity,
+    hold: false,
   })
   return { consumer, handler: () => sweepNow(parts), options: {} }
 }

@@ -28,10 +28,12 @@ export async function prepareTrigger(
   concurrency: number,
 ): Promise<() => Member> {
   const { journal, starter } = parts
-  const { topic, hold } = trigger
+  const { topic } = trigger
   const name = `${journal.topic}-starter`
   await beginIfNew(journal, trigger, name)
   await warnOfRival(parts, topic, name)
+  // Without the option, a trigger keeps a stored hold, and gets no default one.
+  const hold = trigger.hold ?? (await journal.cursorOf(topic, name))?.hold ?? false
   const handler: EventHandler = async (event, delivery) => {
     try {
       await startFrom(starter, trigger, event)

@@ -241,7 +241,7 @@ export interface EventLogApi extends RetryApi {
   /** Resumes a paused consumer. Idempotent. Rejects as `pauseConsumer` does. */
   resumeConsumer(topics: ReadTopics, consumer: string): Promise<void>
   /**
-   * Sets or releases the hold of a consumer or a cursor; see `ConsumerOptions.hold`. The call keeps the position,
+   * Sets a hold without bounds for a consumer or a cursor, or releases any hold; see `ConsumerOptions.hold`. The call keeps the position,
    * and interrupts no worker. A consumer that has never run holds all events. Idempotent. Resolves with false if
    * `hold` is false and there is no such consumer.
    */
@@ -306,8 +306,8 @@ export interface EventLogApi extends RetryApi {
     options?: ReportOptions,
   ): Promise<void>
   /**
-   * Removes a topic's events before an id, a sequence or a time, except events that a consumer or cursor with
-   * `hold` has not finished, and unhandled replays of dead letters. A trim that ends among damaged events stops
+   * Removes a topic's events before an id, a sequence or a time, except events that the hold of a consumer, a
+   * projection or a cursor keeps, and unhandled replays of dead letters. A trim that ends among damaged events stops
    * before them, as `throughSequence` shows. Readers continue with the remaining events.
    *
    * @example

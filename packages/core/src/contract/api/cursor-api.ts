@@ -33,10 +33,11 @@ export interface CursorOptions {
   match?: EventQuery | undefined
   /**
    * Protects this cursor's unhandled events from trims and retention. With `match`, it protects each topic only
-   * from the next matching event. The log stores `true` when you create the cursor, and `false` with its next
-   * read, commit or seek. Default: the stored value, at first false.
+   * from the next matching event. `'bounded'` is the default hold of consumers, and leaves a stored `true` as it is.
+   * The log stores `true` when you create the cursor, and the other values with its next read, commit or seek.
+   * Default: the stored value, at first false.
    */
-  hold?: boolean | undefined
+  hold?: boolean | 'bounded' | undefined
   /**
    * Continues with the remaining events if a trim or retention has removed unhandled ones. Default: false, so reads
    * reject with GOETHE_EVENT_NOT_FOUND until the cursor is moved.
@@ -208,8 +209,10 @@ export interface CursorDescription extends CursorPosition {
   isWaitingPartial?: true
   /** When the oldest waiting event was appended. For a replay, this is the time of its dead letter. Missing if none was found. */
   oldestWaitingAt?: Date
-  /** Whether the cursor protects its unhandled events from trims and retention. */
+  /** Whether the cursor protects its unhandled events from trims and retention without bounds. */
   hold: boolean
+  /** True if it protects them within the bounds of the default hold; see `ConsumerOptions.hold`. Otherwise missing. */
+  boundedHold?: true
   /** Number of events that retention or a trim has removed before the consumer had finished them; missing if none. */
   lost?: number
   /** When the consumer last lost an event; missing if it never has. */

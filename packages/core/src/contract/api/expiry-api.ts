@@ -20,7 +20,7 @@ export interface ExpireOptions {
   /** Removes the events that are older than this, in milliseconds. */
   ageMs: number
   /**
-   * Also deletes each topic whose last event is that old, unless it has a hold or a scheduled event. A deleted
+   * Also deletes each topic whose last event is that old, unless it has a cursor with `hold: true`, a held event or a scheduled event. A deleted
    * topic loses its cursors and its retention, and begins again at sequence 1. The log redacts its dead letters, even
    * young ones. Default: false.
    */

@@ -78,7 +78,7 @@ export function lostEventsWarning(consumer: string, topics: string, count: numbe
   return warningText(
     'GOETHE_EVENTS_LOST',
     `Consumer '${consumer}' of ${describeTopics(topics)} has lost ${count} unfinished ${count === 1 ? 'event' : 'events'} ` +
-      'to retention or a trim so far. A hold prevents further losses. If it has none, set { hold: true }, ' +
+      'to retention or a trim so far. The default hold ends after 14 days, and at a limit of bytes. For a hold without bounds, set { hold: true }, ' +
       'pass --hold in a command, or call setHold()',
   )
 }

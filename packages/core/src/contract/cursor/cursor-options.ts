@@ -1,5 +1,4 @@
 import type { CommittedEvent, CursorOptions, EventReference } from '../api/cursor-api.js'
-import { checkBoolean } from '../arguments/arguments.js'
 import { ArgumentError } from '../errors.js'
 import {
   type CursorTopics,
@@ -12,6 +11,7 @@ import { eventIdOfText } from '../arguments/position-text.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { selects } from '../arguments/position.js'
 import type { ReadTopics } from '../api/read-api.js'
+import { checkCursorHold } from './hold-option.js'
 
 /** Options of a cursor of an embedded log. */
 export interface OwnCursorOptions extends CursorOptions {
@@ -28,7 +28,7 @@ export interface OwnCursorOptions extends CursorOptions {
 export function checkCursor(topics: ReadTopics, consumer: string, hold: unknown): CursorTopics {
   const checked = checkCursorTopics(topics)
   nameBytes('consumer', consumer)
-  checkBoolean('hold', hold)
+  checkCursorHold(hold)
   return checked
 }
 

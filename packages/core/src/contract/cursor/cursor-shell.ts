@@ -24,6 +24,7 @@ import type { CheckedTopics } from '../arguments/position.js'
 import { ArgumentError, abortedError } from '../errors.js'
 import { type OwnCursorOptions, checkCursor, checkReference } from './cursor-options.js'
 import type { DeclaredHolds } from './declared-holds.js'
+import type { WantedHold } from './hold-option.js'
 import type { CursorOwner } from './cursor-owner.js'
 import { CursorPositions } from './cursor-positions.js'
 import { type CursorReadBounds, readCursor } from './cursor-reads.js'
@@ -37,7 +38,7 @@ export interface CheckedCursor {
   readonly selector: CheckedTopics
   readonly consumer: string
   readonly match: CheckedQuery | undefined
-  readonly hold: boolean | undefined
+  readonly hold: WantedHold
   readonly skipTrimmed: boolean
 }
 
@@ -119,7 +120,7 @@ export class CursorShell implements CursorApi {
     const starCheck = owner && starCheckOf(owner.log, topics)
     this.#positions = new CursorPositions(this, options ?? {}, owner, starCheck)
     this.#holds = holds
-    if (hold) holds?.addCursor(this, starCheck)
+    if (hold === true) holds?.addCursor(this, starCheck)
   }
 
   /** The session in which this object owns the cursor; undefined until it takes the cursor over. */

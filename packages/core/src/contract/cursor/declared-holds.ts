@@ -1,6 +1,7 @@
 /**
  * `log.consumer` and `log.cursor` return at once, but their option `hold` must protect events although nobody reads yet.
- * So the log stores the hold in the background, and its calls that depend on holds wait for that.
+ * So the log stores the hold in the background, and its calls that depend on holds wait for that. A bounded hold comes
+ * only with the first worker or the first write.
  */
 import type { ConsumerOptions } from '../api/consumer-api.js'
 import type { ReadTopics } from '../api/read-api.js'
@@ -36,7 +37,8 @@ export class DeclaredHolds {
     options: ConsumerOptions | undefined,
     check: StarCheck | undefined,
   ): Consumer {
-    if (options?.hold !== undefined) this.#store(consumer, options.hold, check, options.onWarning)
+    if (typeof options?.hold === 'boolean')
+      this.#store(consumer, options.hold, check, options.onWarning)
     return consumer
   }
 

@@ -1,5 +1,5 @@
 import { queriesToStore, readQueries, writeQueries } from './cursor-queries.js'
-import { type CursorRecord, newCursorRecord } from './cursor-record.js'
+import { type CursorRecord, holdNumberOf, holdOfNumber, newCursorRecord } from './cursor-record.js'
 import { RecordReader, RecordWriter } from './record.js'
 import { readReplays, writeReplays } from './replay-record.js'
 import { noWorkAhead, readWorkAhead, writeWorkAhead } from './work-ahead.js'
@@ -14,7 +14,7 @@ export function encodeLogCursorRecord(record: CursorRecord): Uint8Array {
     .id(record.id)
     .id(record.updatedAt)
     .number(record.session)
-    .number(record.hold ? 1 : 0)
+    .number(holdNumberOf(record))
   writeWorkAhead(writer, record.ahead ?? noWorkAhead)
   const { replays, report } = record
   // Each optional field needs those before it.
@@ -33,7 +33,7 @@ export function decodeLogCursorRecord(bytes: Uint8Array): CursorRecord {
     id: reader.id(),
     updatedAt: reader.id(),
     session: reader.number(),
-    hold: reader.number() === 1,
+    ...holdOfNumber(reader.number()),
     ahead: readWorkAhead(reader),
     replays: reader.ended ? undefined : readReplays(reader),
   }

@@ -46,7 +46,7 @@ it('is not idle while its cursor counts an open event that a trim has removed', 
   await using log = await EventLog.open(level, { recentBytesMax: 0 })
   const topics = { prefix: 'mails' }
   await log.append('mails', ['sent', 'delayed'])
-  const first = log.consumer(topics, 'mailer')
+  const first = log.consumer(topics, 'mailer', { hold: false })
   const [sent, delayed] = await first.take(2)
   await Promise.all([sent!.ack(), delayed!.nack({ delayMs: 3_600_000 })])
   await first.close()

@@ -11,7 +11,10 @@ async function withManyInFlight(): Promise<{ database: MemoryLevel; log: EventLo
   const log = await EventLog.open(database)
   for (let at = 0; at < count; at++) await log.append('jobs', new Uint8Array(1))
   const acks: Promise<void>[] = []
-  for await (const delivery of log.consumer('jobs', 'worker', { maxInFlight: count })) {
+  for await (const delivery of log.consumer('jobs', 'worker', {
+    hold: false,
+    maxInFlight: count,
+  })) {
     if (delivery.event.sequence % 2 === 0) acks.push(delivery.ack())
     if (delivery.event.sequence === count) break
   }

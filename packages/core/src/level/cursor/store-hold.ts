@@ -1,5 +1,6 @@
 import type { ReadTopics } from '../../contract/api/read-api.js'
 import { checkSetHold } from '../../contract/cursor/declared-holds.js'
+import { changedHold } from '../../contract/cursor/hold-option.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
 import { noteNewHold } from '../../contract/removal/new-holds.js'
 import type { CursorContext } from './cursor-context.js'
@@ -15,8 +16,8 @@ export async function storeHold(
   const { name: topic } = checkSetHold(topics, consumer, hold)
   let isChanged = false
   const change = (record: CursorRecord): CursorRecord => {
-    isChanged = record.hold !== hold
-    return isChanged ? { ...record, hold } : record
+    isChanged = record.hold !== hold || record.boundedHold === true
+    return isChanged ? { ...record, ...changedHold(record, hold) } : record
   }
   await cursors.inTurn(topic, consumer, undefined, () =>
     cursors.changeAll([{ topic, consumer }], (records) => records.map(change)),

@@ -122,8 +122,18 @@ async function reconcileCursor(
   const { id, sequence } = await lastEventAt(rebuild, topic, record, reconciled.id)
   const message = `The cursor of '${name}' goes back to sequence ${sequence}`
   rebuild.report.changes.push({ topic, message })
-  const { session, hold, updatedAt, replays, paused } = cursor
-  return { ...newCursorRecord, id, sequence, session, hold, updatedAt, replays, paused }
+  const { session, hold, boundedHold, updatedAt, replays, paused } = cursor
+  return {
+    ...newCursorRecord,
+    id,
+    sequence,
+    session,
+    hold,
+    boundedHold,
+    updatedAt,
+    replays,
+    paused,
+  }
 }
 
 const idMax = 2n ** 64n - 1n

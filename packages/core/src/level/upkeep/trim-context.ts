@@ -24,6 +24,8 @@ export interface TrimContext extends HoldContext {
   lastId(): bigint
   /** UNIX nanoseconds. */
   now(): bigint
+  /** In a call of a program, bounded holds keep only the events after this id. Retention has its own time. */
+  holdBoundId(): bigint
   /** Called before a trim or a deletion removes the events of these blocks up to an id. */
   onRemove(blocks: readonly IdSpan[], throughId: bigint): void
 }

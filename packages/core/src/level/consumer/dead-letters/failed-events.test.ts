@@ -107,7 +107,7 @@ test('a wider query that joins stays behind the delivered events, until the curs
 test.each(['mails', '*'])('removed events of %s in flight are no lag', async (topics) => {
   await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
   await log.append('mails', ['one', 'two', 'three'])
-  const deliveries = iterate(log.consumer(topics, 'mailer'))
+  const deliveries = iterate(log.consumer(topics, 'mailer', { hold: false }))
   await nextOf(deliveries)
   await nextOf(deliveries)
   await (await nextOf(deliveries)).ack()
@@ -120,7 +120,7 @@ test.each(['mails', '*'])('removed events of %s in flight are no lag', async (to
 test.each(['mails', '*'])('removed events of %s do not count as delayed', async (topics) => {
   await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
   await log.append('mails', ['one', 'two', 'three'])
-  const deliveries = iterate(log.consumer(topics, 'mailer'))
+  const deliveries = iterate(log.consumer(topics, 'mailer', { hold: false }))
   for (const delayMs of [5000, 5000, 6000]) await (await nextOf(deliveries)).nack({ delayMs })
   await log.trim('mails', { before: 2 })
   expect(await log.cursors()).toMatchObject([{ inFlight: 2, retrying: 2, lag: 2 }])

@@ -43,7 +43,11 @@ async function turns(): Promise<void> {
 
 /** A worker as a server has it. */
 function remote(limitEach: ConsumerLimitEach, busyKeys: string[] = []): Consumer {
-  const worker = log.consumer('jobs', 'worker', { limitEach, onWarning: () => undefined })
+  const worker = log.consumer('jobs', 'worker', {
+    hold: false,
+    limitEach,
+    onWarning: () => undefined,
+  })
   worker.attend({ busyKeys })
   return worker
 }

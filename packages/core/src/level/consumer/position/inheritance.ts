@@ -36,6 +36,7 @@ import {
 import type { InheritanceTurns } from './inheritance-turns.js'
 import { InterruptedEvents } from '../queries/interrupted-events.js'
 import { hasInherited } from '../dead-letters/letter-owners.js'
+import { strongestHold } from '../../../contract/cursor/hold-option.js'
 import { giveBackAgain } from '../dead-letters/replay-dead-letters.js'
 
 /** A consumer that is about to take over its cursor. */
@@ -47,7 +48,7 @@ export interface Heir {
   readonly asks: boolean
   /** True if one of its instances has `inheritProgress: false`. */
   readonly declines: boolean
-  /** True if one of its instances has `hold`. */
+  /** True if one of its instances has `hold: true`. */
   readonly holds: boolean
   /** The `match` of each instance. */
   readonly queries: readonly (CheckedQuery | undefined)[]
@@ -280,7 +281,7 @@ async function storeInheritance(
     return {
       ...placed,
       updatedAt: context.clock.now(),
-      hold: before.hold || sources.some(({ record }) => record.hold),
+      ...strongestHold([before, ...sources.map(({ record }) => record)]),
       paused: before.paused ?? sources.find(({ record }) => record.paused)?.record.paused,
       inherited: inheritedAfter(inherited, placed.id),
     }

@@ -15,7 +15,7 @@ it.each(['jobs', '*'])('a trim of finished events of %s passes over no job', asy
     'jobs',
     ['finished', 'stuck', 'behind'].map((payload) => ({ payload, tags })),
   )
-  const worker = log.consumer(topics, 'worker', options)
+  const worker = log.consumer(topics, 'worker', { hold: false, ...options })
   await (await worker.take(1))[0]!.ack()
   await (await worker.take(1))[0]!.postpone(anHour)
 
@@ -32,7 +32,7 @@ it('the removal of a finished topic passes over no job of another topic', async 
   await using log = await EventLog.open(new MemoryLevel())
   await log.append('stuck', { payload: 'stuck', tags })
   await log.append('finished', 'finished')
-  const worker = log.consumer('*', 'worker', options)
+  const worker = log.consumer('*', 'worker', { hold: false, ...options })
   await (await worker.take(1))[0]!.postpone(anHour)
   await (await worker.take(1))[0]!.ack()
 
@@ -46,7 +46,7 @@ it('the removal of a finished topic passes over no job of another topic', async 
 it('a delayed replay frees its order once its dead letter is trimmed', async () => {
   await using log = await EventLog.open(new MemoryLevel())
   await log.append('jobs', { payload: 'stuck', tags })
-  const worker = log.consumer('jobs', 'worker', { ...options, maxAttempts: 3, deadLetter: 'dead' })
+  const worker = log.consumer('jobs', 'worker', { hold: false, ...options, maxAttempts: 3, deadLetter: 'dead' })
   await (await worker.take(1))[0]!.nack({ permanent: true })
   await log.replayDeadLetters('dead')
   await (await worker.take(1))[0]!.nack(anHour)

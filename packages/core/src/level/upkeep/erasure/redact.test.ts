@@ -82,7 +82,7 @@ describe('a consumer', () => {
       await using log = await open()
       await log.append('a', personal)
       const { nack } = await nextOf(
-        iterate(log.consumer('*', 'c', { maxAttempts: 1, deadLetter: 'dead' })),
+        iterate(log.consumer('*', 'c', { hold: false, maxAttempts: 1, deadLetter: 'dead' })),
       )
       if (how.startsWith('trimmed')) await log.trim('a', { before: 2 })
       await (how === 'deleted' ? log.deleteTopic('a') : log.redact('a', erasure))

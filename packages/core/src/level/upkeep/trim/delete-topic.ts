@@ -80,7 +80,7 @@ async function assertExists(context: RemovalContext, topic: string): Promise<voi
 }
 
 async function assertUnused(context: RemovalContext, topic: string): Promise<void> {
-  const consumer = await holderOf(context, topic)
+  const consumer = await holderOf(context, topic, context.holdBoundId())
   if (consumer !== undefined) throw isHeldTopic(topic, consumer)
   if (await hasWaiting(context, topic)) throw hasScheduledEvents(topic)
 }

@@ -15,6 +15,8 @@ import type { TrimContext } from '../trim-context.js'
 interface BeyondRetention {
   /** Events up to this id exceed a limit; undefined if none does. */
   throughId: bigint | undefined
+  /** Events up to this id exceed the limit `bytes`. */
+  byBytes?: bigint
   /**
    * True if retention keeps events that are too old by the wall clock, because it does not trust
    * the clock.
@@ -66,6 +68,7 @@ export async function beyondRetention(
   raise(byBytes)
   return {
     throughId: through > trimmed.id ? through : undefined,
+    byBytes,
     isHeld: aged?.isHeld ?? false,
     young: aged?.young,
   }

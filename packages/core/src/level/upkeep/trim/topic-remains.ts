@@ -54,7 +54,10 @@ export class TopicRemains {
 
   /** Call this within the commit if new events go too. A cursor over several topics may hold them. */
   async prepareAgain(): Promise<void> {
-    const consumer = this.#ifUnused ? await holderOf(this.#context, this.#topic) : undefined
+    const boundId = this.#context.holdBoundId()
+    const consumer = this.#ifUnused
+      ? await holderOf(this.#context, this.#topic, boundId)
+      : undefined
     if (consumer !== undefined) throw isHeldTopic(this.#topic, consumer)
     await this.prepare()
   }

@@ -423,7 +423,7 @@ export type TrimTopicResponse = Message<"goethe.v1.TrimTopicResponse"> & {
   throughSequence: bigint;
 
   /**
-   * The consumer whose cursor has `hold` set and kept events from being removed.
+   * The consumer whose hold has kept events from being removed.
    *
    * @generated from field: string held_by = 3;
    */
