@@ -22,7 +22,7 @@ const { streams } = await jetstreamManager(nats)
 let ensuring
 await ensureStream()
 const broker = jetstream(nats)
-const options = { schema: tenant, createSchema: false, requireSameLog: true }
+const options = { schema: tenant, createSchema: false }
 const log = await openPostgresLog(database, options)
 log.on('error', (error) => console.error(error.message))
 

@@ -19,7 +19,7 @@ export async function openTenants(addresses) {
       //#region
       if (!pools.has(address)) pools.set(address, await createPool(address))
       // An outdated address must fail, and must not lead to a new, empty log.
-      const options = { schema: tenant, createSchema: false, requireSameLog: true }
+      const options = { schema: tenant, createSchema: false }
       const log = await openPostgresLog(pools.get(address), options)
       //#endregion
       log.on('error', (error) => console.error(`The log of ${tenant}: ${error.message}`))

@@ -82,7 +82,7 @@ export const upgradeSteps: readonly UpgradeStep[] = [
   },
   {
     title: 'Stop silencing the warnings of PostgreSQL that are gone',
-    removes: ['GOETHE_SMALL_POOL'],
+    removes: ['GOETHE_SMALL_POOL', 'GOETHE_LOG_REPLACED'],
   },
   {
     title: 'Give unrelated consumers different names',

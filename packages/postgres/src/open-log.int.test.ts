@@ -235,19 +235,19 @@ describe.skipIf(!hasPostgres)('opening', () => {
     const replace = (schema: string) =>
       database.pool.query(`drop schema ${schema} cascade; ${schemaSql({ schema })}`)
 
-    test('makes a running process warn once, and go on', async () => {
-      const log = await database.open({ holdScheduled: true })
+    test('lets a process with requireSameLog: false go on', async () => {
+      const log = await database.open({ holdScheduled: true, requireSameLog: false })
       await replace(log.schema)
       const warnings = await printedBy(async () => {
         await Promise.all([log.append('a', 'x'), log.setRetention('a', { count: 5 })])
         await log.append('a', 'y')
       })
-      expect(warnings).toEqual(['GOETHE_LOG_REPLACED'])
+      expect(warnings).toEqual([])
       expect(await log.describe('a')).toMatchObject({ count: 2, retention: { count: 5 } })
     })
 
-    test('is refused with requireSameLog, unlike one that was only emptied', async () => {
-      const options = { holdScheduled: true, requireSameLog: true }
+    test('is refused, unlike one that was only emptied', async () => {
+      const options = { holdScheduled: true }
       const log = await database.open(options)
       const { schema } = log
       const other = await database.open({ schema, ...options })

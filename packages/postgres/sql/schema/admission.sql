@@ -2,7 +2,7 @@
 --
 -- Each request has { knows }, the newest version of the schema that its process knows, and
 -- { openedLog }, the id of the log that it has opened. With { checksLog }, a change is refused if
--- the schema has another log now; log-identity.ts decides what follows.
+-- the schema has another log now.
 
 -- A request without { knows } counts as one of version 1, so it is refused.
 create function goethe.knows_enough(request jsonb, oldest_version int) returns boolean language sql immutable as $$

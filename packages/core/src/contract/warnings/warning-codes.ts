@@ -47,7 +47,6 @@ export type WarningCode =
   | 'GOETHE_RUNS_NOT_ERASED'
   // PostgreSQL
   | 'GOETHE_OLD_SCHEMA'
-  | 'GOETHE_LOG_REPLACED'
   | 'GOETHE_BACKGROUND_FAILED'
   | 'GOETHE_QUEUE_REPAIRED'
   // Directories
