@@ -86,8 +86,10 @@ export interface GoetheErrorDetails {
    * the last damaged event.
    */
   lastSequence?: number
-  /** GOETHE_CONFLICT: the key that was used for other content. Missing if a condition has failed. */
+  /** GOETHE_CONFLICT: the key that was used for other content, unless `repeated` is set. Missing if a condition has failed. */
   idempotencyKey?: string
+  /** GOETHE_CONFLICT of a COMMIT in PostgreSQL: true if the log has stored this append before, under its idempotency key. */
+  repeated?: boolean
   /** GOETHE_PRODUCER_SEQUENCE: the sequence that would be accepted next. */
   expectedSequence?: number
   /** GOETHE_LIMIT, GOETHE_READ_ONLY, GOETHE_UNAVAILABLE: when to try again, in milliseconds. */

@@ -1,5 +1,5 @@
 /** Turns the errors that transactions.sql raises in the application's transaction into those of the log. */
-import { type AppendPart, GoetheError, isGoetheError } from '@goethe/core/engine'
+import { type AppendPart, GoetheError, type Receipt, isGoetheError } from '@goethe/core/engine'
 import { type Outcome, resultOf } from '../append/outcomes.js'
 import { refusalOf, sqlStateOf } from '../database/failures.js'
 
@@ -15,8 +15,9 @@ const refusesCommit = /^GT0(05|10|20|21)$/
 
 /**
  * Explains why a COMMIT has failed. If the log has refused an append of the transaction, this returns the error
- * with which `log.append` would have rejected, such as GOETHE_CONFLICT. It also finds that refusal inside the error of
- * an ORM. It returns any other error as it is.
+ * with which `log.append` would have rejected, such as GOETHE_CONFLICT. If the log has the same append under its
+ * idempotency key, that error has `details.repeated`. It also finds a refusal inside the error of an ORM. It returns any
+ * other error as it is.
  *
  * @example
  * await client.query('commit').catch((error) => { throw errorOfCommit(error) })
@@ -25,10 +26,12 @@ export function errorOfCommit(error: unknown): unknown {
   const raised = raisedIn(error)
   if (raised !== undefined && refusesCommit.test(raised.code)) return refusalOf(raised, true)
   if (raised?.code !== 'GT001' || raised.detail === undefined) return error
-  const { outcome, terms } = JSON.parse(raised.detail) as { outcome: Outcome; terms: string }
+  const { outcome, terms } = JSON.parse(raised.detail) as Refusal
   const parts = partsOf(terms)
   const result = resultOf(parts, outcome, 'fsync')
-  const { code, message, details } = Array.isArray(result) ? repetition(parts[0]!) : result
+  const { code, message, details } = Array.isArray(result)
+    ? repetition(parts[0]!, result, outcome.ownId)
+    : result
   return new GoetheError(code, message, { details, cause: error })
 }
 
@@ -70,13 +73,26 @@ function partsOf(terms: string): AppendPart[] {
 }
 
 /** `log.append` would give the first receipt, but this transaction must not commit its other changes again. */
-function repetition({ topic, idempotency }: AppendPart): GoetheError {
+function repetition(
+  { topic, idempotency }: AppendPart,
+  first: readonly Receipt[],
+  ownId: string | null | undefined,
+): GoetheError {
   const name = idempotency === undefined ? 'sequence of its producer' : 'idempotency key'
+  // The rollback has undone a first use in the same transaction. A producer's sequence does not prove the same content.
+  const isUndone = typeof ownId === 'string' && first.some(({ lastId }) => lastId >= BigInt(ownId))
+  const repeated = idempotency !== undefined && !isUndone
   return new GoetheError(
     'GOETHE_CONFLICT',
     `An earlier append to topic '${topic}' has used this ${name}, so PostgreSQL rolled the transaction back`,
-    { details: { topic, ...idempotency } },
+    { details: { topic, ...idempotency, ...(repeated && { repeated }) } },
   )
+}
+
+/** The detail of `refuse_commit`. `ownId` is the first id that another call of the transaction has got. */
+interface Refusal {
+  readonly outcome: Outcome & { readonly ownId?: string | null }
+  readonly terms: string
 }
 
 interface Raised extends Error {

@@ -309,10 +309,28 @@ describe.skipIf(!hasPostgres)('within a transaction', () => {
         const { code, details } = await refusalOf(log, 'content', options)
         expect([code, details]).toEqual([
           'GOETHE_CONFLICT',
-          { topic: 'a', idempotencyKey: options.idempotencyKey },
+          { topic: 'a', ...(options.idempotencyKey && { idempotencyKey: 'key', repeated: true }) },
         ])
       }
     })
+
+    test.each([undefined, { visible: 'afterCommit' } as const])(
+      'says that a key is repeated only if the log has the same append, with %j',
+      async (options) => {
+        const log = await database.open()
+        await log.append('a', 'stored', { idempotencyKey: 'old' })
+        const detailsOf = async (idempotencyKey: string, ...payloads: string[]) => {
+          const client = await begin()
+          for (const payload of payloads)
+            await log.within(client, options).append('a', payload, { idempotencyKey })
+          return (errorOfCommit(await failureOf(client.query('commit'))) as GoetheError).details
+        }
+        const old = { topic: 'a', idempotencyKey: 'old' }
+        expect(await detailsOf('old', 'stored')).toEqual({ repeated: true, ...old })
+        expect(await detailsOf('old', 'other')).toEqual(old)
+        expect(await detailsOf('new', 'twice', 'twice')).toEqual({ ...old, idempotencyKey: 'new' })
+      },
+    )
 
     test('meets all but one of the transactions that race', async () => {
       const log = await database.open()
