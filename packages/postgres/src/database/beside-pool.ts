@@ -1,6 +1,7 @@
 /** Opens a connection with the settings of a pool, but outside its limit. */
 import { connectMsMax } from '../limits.js'
 import type { PostgresConnection } from './pool.js'
+import { withFallback } from './preferred-tls.js'
 import { skipWaitAtEnd } from './socket.js'
 
 /** What a `Pool` of `pg` makes its connections from. */
@@ -25,7 +26,11 @@ export function isFactory(pool: object): pool is Factory {
 }
 
 /** The connection does not keep the process alive. */
-export async function connectBeside({ Client, options }: Factory): Promise<Client> {
+export function connectBeside(pool: Factory): Promise<Client> {
+  return withFallback(pool.Client, () => connectOnce(pool))
+}
+
+async function connectOnce({ Client, options }: Factory): Promise<Client> {
   // The password is not enumerable.
   const client = new Client({
     ...options,

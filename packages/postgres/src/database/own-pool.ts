@@ -6,9 +6,11 @@
  * prove that. An idle connection has no statement to lose, so this pool tests it first, and replaces it if in doubt.
  */
 import { nextTurn } from '@goethe/core/engine'
+import type Driver from 'pg'
 import type { Pool, PoolClient } from 'pg'
 import { answerMsMax, idleConnectionMs, keepAliveMs, keptConnections } from '../limits.js'
 import { replaceFirstConnections } from './first-connections.js'
+import { clientFor, withFallback } from './preferred-tls.js'
 import { skipWaitAtEnd } from './socket.js'
 import { within } from './within.js'
 
@@ -20,8 +22,10 @@ const testMsMin = 50
 
 const ignore = (): undefined => undefined
 
-export function ownPool(DriverPool: typeof Pool, address: string, max: number): Pool {
-  const pool = new DriverPool({
+export function ownPool(driver: typeof Driver, address: string, max: number): Pool {
+  const Client = clientFor(driver, address)
+  const pool = new driver.Pool({
+    Client,
     connectionString: address,
     max,
     // An old `pg-pool` ignores this, and closes all idle connections.
@@ -37,7 +41,8 @@ export function ownPool(DriverPool: typeof Pool, address: string, max: number): 
   // The monotonic clock may stop while a machine is suspended.
   const idleSinceMs = new WeakMap<PoolClient, number>()
   pool.on('release', (_, client) => idleSinceMs.set(client, Date.now()))
-  const connect = pool.connect.bind(pool)
+  const connectOnce = pool.connect.bind(pool)
+  const connect = (): Promise<PoolClient> => withFallback(Client, () => connectOnce())
   replaceFirstConnections(pool, {
     take: connect,
     putBack(client) {
@@ -50,7 +55,12 @@ export function ownPool(DriverPool: typeof Pool, address: string, max: number): 
   // The pool's own `query` passes a callback.
   return Object.assign(pool, {
     connect: (callback?: Parameters<Pool['connect']>[0]) =>
-      callback ? connect(callback) : connectTested(),
+      callback
+        ? void connect().then(
+            (client) => callback(undefined, client, client.release),
+            (error: Error) => callback(error, undefined, ignore),
+          )
+        : connectTested(),
   })
 }
 
