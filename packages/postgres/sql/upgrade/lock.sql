@@ -1,8 +1,12 @@
 -- Before a step changes a table, this block stops the log's calls where they begin. A call that is halfway through
 -- would fail when a table gains a column. All appends queue behind a lock that waits, so the block never waits long.
 declare
+  names name[] := {{changedTables}};
+  changes_events boolean := 'stored_events' = any (names);
+  -- The views of the events change with them.
   tables regclass[] := array(select oid from pg_class where relnamespace = schema_oid
-    and relkind = 'r' and relname = any ({{changedTables}}) order by relname <> 'marks', relname);
+    and (relkind = 'r' and relname = any (names) or changes_events and relname in ('events', 'event_tags'))
+    order by relname <> 'marks', relname);
   own_timeout text := current_setting('lock_timeout');
   holders text[];
   holder text;
@@ -43,7 +47,17 @@ begin
     -- An attempt ends before the default `deadlock_timeout`, so PostgreSQL aborts no transaction of the application.
     give_up_at := clock_timestamp() + interval '700 ms';
     begin
-      perform set_config('lock_timeout', '700', true);
+      -- An append that waits at `marks` has a lock on the events already, so it must stop at `log`, where it begins. But a
+      -- slow transaction that has staged an append keeps its lock on `log`, so the attempt goes on without if it has to.
+      if changes_events then
+        begin
+          perform set_config('lock_timeout', case when attempt % 2 = 1 then '150' else '400' end, true);
+          lock table goethe.log in access exclusive mode;
+        exception when lock_not_available then null;
+        end;
+      end if;
+      perform set_config('lock_timeout',
+        greatest(extract(epoch from give_up_at - clock_timestamp()) * 1000, 1)::int::text, true);
       perform pg_advisory_xact_lock('goethe.cursors'::regclass::oid::int, 0);
       foreach next_table in array tables loop
         perform set_config('lock_timeout',

@@ -63,7 +63,7 @@ export function rightsFinding({ mayWrite, missingRights }: LogAudit): Finding {
 
 /** These findings appear only if something is wrong. */
 export function tableFindings(schema: string, audit: LogAudit): Finding[] {
-  const { tablesWithRowSecurity, tablesWithBadIdentity } = audit
+  const { tablesWithRowSecurity, tablesWithBadIdentity, columnsWithSamples } = audit
   return [
     tablesWithRowSecurity.length > 0 &&
       warning(
@@ -76,6 +76,12 @@ export function tableFindings(schema: string, audit: LogAudit): Finding[] {
         'replication',
         `PostgreSQL refuses to change rows of ${listOf(tablesWithBadIdentity)}, because a publication cannot use their replica identity.`,
         `Run \`alter table "${schema}".NAME replica identity default\` for each of them.`,
+      ),
+    columnsWithSamples.length > 0 &&
+      warning(
+        'statistics',
+        `The statistics of ${listOf(columnsWithSamples)} have sample values, which no erasure removes.`,
+        `Run \`select "${schema}".forget_samples(may_scan => true)\` as the owner of the schema. It blocks the log while it reads all events once. If an object of yours is in the way, it warns.`,
       ),
   ].filter((finding) => finding !== false)
 }

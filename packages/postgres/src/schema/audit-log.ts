@@ -22,6 +22,8 @@ export interface LogAudit {
   tablesWithRowSecurity: string[]
   /** The tables that PostgreSQL refuses to update, because a publication cannot use their replica identity. */
   tablesWithBadIdentity: string[]
+  /** The columns whose statistics still have sample values of events, which no erasure removes. */
+  columnsWithSamples: string[]
   /** A table that lacks rows, as after a partial restore. The log then refuses changes. */
   incompleteTable: string | undefined
   /** The appends of transactions that committed over five seconds ago, and still have no place in the log. */
@@ -36,7 +38,11 @@ export interface MissingRight {
 
 interface Catalog extends Pick<
   LogAudit,
-  'mayWrite' | 'missingRights' | 'tablesWithRowSecurity' | 'tablesWithBadIdentity'
+  | 'mayWrite'
+  | 'missingRights'
+  | 'tablesWithRowSecurity'
+  | 'tablesWithBadIdentity'
+  | 'columnsWithSamples'
 > {
   readonly relations: string[]
   readonly routines: string[]
@@ -65,6 +71,11 @@ const catalogSql = `
     'mayWrite', exists (select from tables where has_table_privilege(oid, 'insert, update, delete')),
     'missingRights', array(select to_json(missing) from missing order by kind desc, name, "right"),
     'tablesWithRowSecurity', array(select relname from tables where row_security_active(oid) order by 1),
+    'columnsWithSamples', array(select relname || '.' || a.attname from tables
+      join pg_catalog.pg_attribute a on attrelid = tables.oid and attstattarget in (0, 1)
+      where exists (select from pg_catalog.pg_stats s where schemaname = $1 and tablename = relname and s.attname = a.attname
+        and num_nonnulls(most_common_vals, histogram_bounds, most_common_elems) > 0)
+      order by 1),
     'tablesWithBadIdentity', array(select distinct relname from tables
       join pg_catalog.pg_publication_tables on schemaname = $1 and tablename = relname
       join pg_catalog.pg_publication publication using (pubname)
