@@ -14,8 +14,12 @@ describe.skipIf(!hasPostgres)('a pool that the application has filled', () => {
     return (await database.pool.query(text, [name])).rowCount
   }
 
-  /** Lets each consumer take its job, and acknowledges the jobs while the pool's only connection is in use. */
-  async function finishWhileFull(pool: Pool, schema: string, consumers: string[]): Promise<void> {
+  /** Lets each consumer take its job, and acknowledges the jobs while the pool's only connection is in use. Returns the lags. */
+  async function finishWhileFull(
+    pool: Pool,
+    schema: string,
+    consumers: string[],
+  ): Promise<number[]> {
     const log = await database.open({ schema, createSchema: false }, pool)
     await log.append('jobs', 'report')
     const jobs = await Promise.all(consumers.map((one) => nextOf(log.consumer('jobs', one))))
@@ -25,7 +29,7 @@ describe.skipIf(!hasPostgres)('a pool that the application has filled', () => {
     } finally {
       client.release()
     }
-    expect(await log.cursors()).toMatchObject(consumers.map(() => ({ lag: 0 })))
+    return (await log.cursors()).map(({ lag }) => lag)
   }
 
   test('workers share one connection beside it, which closes afterwards', async () => {
@@ -37,7 +41,7 @@ describe.skipIf(!hasPostgres)('a pool that the application has filled', () => {
       opened.add(client as object)
       openMax = Math.max(openMax, [...opened].filter(({ _ending }) => !_ending).length)
     })
-    await finishWhileFull(pool, schema, ['a', 'b', 'c', 'd'])
+    expect(await finishWhileFull(pool, schema, ['a', 'b', 'c', 'd'])).toEqual([0, 0, 0, 0])
     expect(openMax).toBe(2)
     await expect.poll(sessions, { timeout: 20_000 }).toBe(1)
   })
@@ -49,9 +53,10 @@ describe.skipIf(!hasPostgres)('a pool that the application has filled', () => {
     const pool = database.newPool({
       max: 1,
       connectionString: database.server.address.replace('postgres@', 'switcher@'),
+      // oxlint-disable-next-line typescript/no-misused-promises -- the pool awaits its hook
       onConnect: (client) => client.query(`set role ${role}`),
     })
-    await finishWhileFull(pool, schema, ['a'])
+    expect(await finishWhileFull(pool, schema, ['a'])).toEqual([0])
   })
 
   test('a worker waits for the pool if the database refuses that connection', async () => {
