@@ -2,12 +2,16 @@
  * Events that must not be delivered before some time. When a service that the consumer needs is
  * down, many events are postponed at once, so neighbours with the same time share a range.
  */
+import { DelayedRows } from './delayed-rows.js'
+
 interface PostponedRange {
   from: number
   to: number
   /** Earliest delivery, in monotonic time and whole milliseconds. */
   dueMs: number
 }
+
+type PostponedRow = PostponedRecord['ranges'][number]
 
 /** The stored form: the events `from` to `to` are due `delayMs` after `storedAt`. */
 export interface PostponedRecord {
@@ -21,7 +25,7 @@ export const overdueMs = -Infinity
 
 export class PostponedEvents {
   /** In the order of their sequences, without overlaps. */
-  #ranges: PostponedRange[]
+  readonly #list: DelayedRows<PostponedRange, PostponedRow>
 
   /**
    * Subtracts the time since `storedAt` from the delays. If the clock was set back since then, it
@@ -30,10 +34,11 @@ export class PostponedEvents {
   constructor(record: PostponedRecord | undefined, now: bigint, nowMs: number) {
     const { storedAt, ranges } = record ?? { storedAt: now, ranges: [] }
     const passedMs = Math.max(Number((now - storedAt) / 1_000_000n), 0)
-    this.#ranges = ranges.map(({ from, to, delayMs }) => {
+    const items = ranges.map(({ from, to, delayMs }) => {
       const dueMs = delayMs > passedMs ? Math.ceil(nowMs + delayMs - passedMs) : overdueMs
       return { from, to, dueMs }
     })
+    this.#list = new DelayedRows(items, rowOf)
   }
 
   /** The earliest time of the delivery; undefined if the event need not wait. */
@@ -55,12 +60,9 @@ export class PostponedEvents {
     const [before, behind] = [this.#ranges[at - 1], this.#ranges[at]]
     const joinsBefore = before?.to === sequence - 1 && before.dueMs === dueMs
     const joinsBehind = behind?.from === sequence + 1 && behind.dueMs === dueMs
-    if (joinsBefore && joinsBehind) {
-      before.to = behind.to
-      this.#ranges.splice(at, 1)
-    } else if (joinsBefore) before.to = sequence
-    else if (joinsBehind) behind.from = sequence
-    else this.#ranges.splice(at, 0, { from: sequence, to: sequence, dueMs })
+    const [from, to] = [joinsBefore ? before.from : sequence, joinsBehind ? behind.to : sequence]
+    const count = Number(joinsBefore) + Number(joinsBehind)
+    this.#list.splice(joinsBefore ? at - 1 : at, count, [{ from, to, dueMs }])
   }
 
   /** Drops the events from `sequence` to `last`. */
@@ -74,7 +76,11 @@ export class PostponedEvents {
       { ...this.#ranges[at]!, to: sequence - 1 },
       { ...this.#ranges[end - 1]!, from: last + 1 },
     ]
-    this.#ranges.splice(at, end - at, ...rest.filter((part) => part.from <= part.to))
+    this.#list.splice(
+      at,
+      end - at,
+      rest.filter((part) => part.from <= part.to),
+    )
   }
 
   /**
@@ -101,7 +107,7 @@ export class PostponedEvents {
       }
       add(rest, to, dueMs)
     }
-    this.#ranges = ranges
+    this.#list.replace(ranges)
     return count
   }
 
@@ -113,14 +119,19 @@ export class PostponedEvents {
   /** Undefined if there are no events. Those that are due have a delay of 0. */
   toRecord(now: bigint, nowMs: number): PostponedRecord | undefined {
     if (this.#ranges.length === 0) return undefined
-    const ranges: PostponedRecord['ranges'][number][] = []
-    for (const { from, to, dueMs } of this.#ranges) {
-      const delayMs = Math.max(Math.ceil(dueMs - nowMs), 0)
+    const { storedAt, rows } = this.#list.toRecord(now, nowMs)
+    if (this.#list.isLong) return { storedAt, ranges: rows }
+    const ranges: PostponedRow[] = []
+    for (const { from, to, delayMs } of rows) {
       const last = ranges.at(-1)
       if (last?.to === from - 1 && last.delayMs === delayMs) last.to = to
       else ranges.push({ from, to, delayMs })
     }
-    return { storedAt: now, ranges }
+    return { storedAt, ranges }
+  }
+
+  get #ranges(): readonly Readonly<PostponedRange>[] {
+    return this.#list.items
   }
 
   /** The index of the first range that ends at or after the sequence. */
@@ -134,4 +145,8 @@ export class PostponedEvents {
     }
     return low
   }
+}
+
+function rowOf({ from, to, dueMs }: PostponedRange, sinceMs: number): PostponedRow {
+  return { from, to, delayMs: Math.max(Math.ceil(dueMs - sinceMs), 0) }
 }

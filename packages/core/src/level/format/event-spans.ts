@@ -3,6 +3,7 @@
  * event has the ids from behind the event before it up to its own, so that neighbours with the same
  * state join to one span.
  */
+import { DelayedRows } from '../../contract/format/delayed-rows.js'
 import { overdueMs } from '../../contract/format/postponed-events.js'
 import { type StoredSpan, type WorkAhead, isDelayed } from '../../contract/format/work-ahead.js'
 
@@ -29,7 +30,7 @@ export const settled: SpanState = { attempts: undefined, acknowledged: 0, dueMs:
 
 export class EventSpans {
   #position: bigint
-  #spans: EventSpan[]
+  readonly #list: DelayedRows<EventSpan, StoredSpan>
 
   /**
    * Subtracts the time since `storedAt` from the delays. If the clock was set back since then, it
@@ -38,11 +39,12 @@ export class EventSpans {
   constructor(position: bigint, { storedAt, spans }: WorkAhead, now: bigint, nowMs: number) {
     this.#position = position
     const passedMs = Math.max(Number((now - storedAt) / 1_000_000n), 0)
-    this.#spans = spans.map((span) => {
+    const items = spans.map((span) => {
       const { to, attempts, acknowledged, delayMs } = span
       const dueMs = delayMs > passedMs ? Math.ceil(nowMs + delayMs - passedMs) : overdueMs
       return { to, attempts, acknowledged, dueMs: isDelayed(span) ? dueMs : 0 }
     })
+    this.#list = new DelayedRows(items, rowOf)
   }
 
   /** All events up to this id are settled. */
@@ -84,7 +86,7 @@ export class EventSpans {
     if (ended !== undefined && ended.to > to) join(changed, ended)
     const next = this.#spans[last + 1]
     if (next !== undefined) join(changed, next)
-    this.#spans.splice(Math.max(first - 1, 0), last + 2 - Math.max(first - 1, 0), ...changed)
+    this.#list.splice(Math.max(first - 1, 0), last + 2 - Math.max(first - 1, 0), changed)
   }
 
   /**
@@ -107,7 +109,7 @@ export class EventSpans {
       if (start < span.to) join(spans, span)
       start = span.to
     }
-    this.#spans = spans
+    this.#list.replace(spans)
     return count
   }
 
@@ -115,17 +117,19 @@ export class EventSpans {
   advance(): bigint {
     let open = this.#spans.findIndex(({ attempts }) => attempts !== undefined)
     if (open < 0) open = this.#spans.length
-    if (open > 0) this.#position = this.#spans.splice(0, open).at(-1)!.to
+    if (open === 0) return this.#position
+    this.#position = this.#spans[open - 1]!.to
+    this.#list.splice(0, open)
     return this.#position
   }
 
-  toRecord(nowMs: number): StoredSpan[] {
-    return this.#spans.map(({ to, attempts, acknowledged, dueMs }) => {
-      const delayMs = Math.max(Math.ceil(dueMs - nowMs), 0)
-      return dueMs !== 0 && delayMs === 0
-        ? { to, attempts, acknowledged, delayMs, isOverdue: true }
-        : { to, attempts, acknowledged, delayMs }
-    })
+  toRecord(now: bigint, nowMs: number): Omit<WorkAhead, 'open'> {
+    const { storedAt, rows } = this.#list.toRecord(now, nowMs)
+    return { storedAt, spans: rows }
+  }
+
+  get #spans(): readonly EventSpan[] {
+    return this.#list.items
   }
 
   /** The index of the first span that ends at or after the id. */
@@ -141,7 +145,14 @@ export class EventSpans {
   }
 }
 
-/** Each commit reads all spans. A spread would give each a shape of its own, which makes that much slower. */
+function rowOf({ to, attempts, acknowledged, dueMs }: EventSpan, sinceMs: number): StoredSpan {
+  const delayMs = Math.max(Math.ceil(dueMs - sinceMs), 0)
+  return dueMs !== 0 && delayMs === 0
+    ? { to, attempts, acknowledged, delayMs, isOverdue: true }
+    : { to, attempts, acknowledged, delayMs }
+}
+
+/** A spread would give each span a shape of its own, which makes a pass over all of them much slower. */
 function spanOf(to: bigint, state: SpanState, acknowledged = state.acknowledged): EventSpan {
   return { to, attempts: state.attempts, acknowledged, dueMs: state.dueMs }
 }

@@ -33,7 +33,13 @@ export function changeBetween<Row, Key extends number | bigint>(
   const passedMs = passedBetween(kind, before, after)
   const change: RowChange<Row, Key> = { passedMs, removed: [], put: [] }
   let at = 0
-  for (const row of after) {
+  for (let index = 0; index < after.length; index++) {
+    // Successive versions of a long list share nearly all rows.
+    const shared = passedMs === 0 ? countShared(before, at, after, index) : 0
+    at += shared
+    index += shared
+    const row = after[index]
+    if (row === undefined) break
     const key = kind.keyOf(row)
     while (at < before.length && kind.keyOf(before[at]!) < key)
       change.removed.push(kind.keyOf(before[at++]!))
@@ -48,6 +54,19 @@ export function changeBetween<Row, Key extends number | bigint>(
   return change
 }
 
+/** How many rows from these indexes on are the same objects. */
+function countShared(
+  one: readonly unknown[],
+  oneAt: number,
+  other: readonly unknown[],
+  otherAt: number,
+): number {
+  const countMax = Math.min(one.length - oneAt, other.length - otherAt)
+  let count = 0
+  while (count < countMax && one[oneAt + count] === other[otherAt + count]) count++
+  return count
+}
+
 /** A row that was delayed again shows less time, so the most is right. A wrong result only makes the change larger. */
 function passedBetween<Row, Key extends number | bigint>(
   kind: RowKind<Row, Key>,
@@ -56,12 +75,12 @@ function passedBetween<Row, Key extends number | bigint>(
 ): number {
   let [passedMs, samples, at] = [0, 0, 0]
   for (const row of after) {
-    const delayMs = kind.delayOf(row)
-    if (!delayMs) continue
     const key = kind.keyOf(row)
     while (at < before.length && kind.keyOf(before[at]!) < key) at++
     if (at === before.length) break
-    if (kind.keyOf(before[at]!) !== key) continue
+    if (before[at] === row) return 0
+    const delayMs = kind.delayOf(row)
+    if (!delayMs || kind.keyOf(before[at]!) !== key) continue
     passedMs = Math.max(passedMs, (kind.delayOf(before[at]!) ?? 0) - delayMs)
     if (++samples === sampledRows) break
   }

@@ -121,9 +121,9 @@ export class LogProgress implements Progress {
   record(before: CursorRecord, updatedAt: bigint, nowMs: number): CursorRecord {
     const id = this.#spans.advance()
     this.#countsTooMany = false
-    const spans = this.#spans.toRecord(nowMs)
+    const { storedAt, spans } = this.#spans.toRecord(updatedAt, nowMs)
     const open = this.#unread === Infinity ? undefined : this.#open + this.#unread
-    const ahead = { storedAt: updatedAt, open, spans }
+    const ahead = { storedAt, open, spans }
     return { ...before, id, updatedAt, ahead }
   }
 

@@ -148,10 +148,10 @@ export class ReplayProgress implements TaskProgress {
   record(now: bigint, nowMs: number): readonly StoredReplays[] | undefined {
     const replays: StoredReplays[] = []
     for (const [topic, { firstId, spans, begun, waiting }] of this.#topics) {
-      const stored = spans.toRecord(nowMs)
+      const { storedAt, spans: stored } = spans.toRecord(now, nowMs)
       if (stored.some(({ attempts }) => attempts !== undefined)) {
         const open = begun.size + waiting
-        replays.push({ topic, firstId, ahead: { storedAt: now, open, spans: stored } })
+        replays.push({ topic, firstId, ahead: { storedAt, open, spans: stored } })
       } else this.#topics.delete(topic)
     }
     return replays.length === 0 ? undefined : replays
