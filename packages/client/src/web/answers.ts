@@ -92,6 +92,7 @@ export function errorOfAnswer(
   status: number,
   text: string,
   hasWorked: boolean,
+  mayLackRoute = false,
 ): GoetheError {
   try {
     const problem = JSON.parse(text) as Problem
@@ -103,7 +104,7 @@ export function errorOfAnswer(
   if (status === 413) {
     return new GoetheError('GOETHE_EVENT_TOO_LARGE', `${message}: check the proxy's limit`)
   }
-  if (!isPassingStatus(status, hasWorked))
+  if (!isPassingStatus(status, hasWorked) || (mayLackRoute && (status === 404 || status === 501)))
     return new GoetheError('GOETHE_INVALID_ARGUMENT', message)
   const error = new GoetheError('GOETHE_UNAVAILABLE', message)
   unanswered.add(error)
