@@ -2,9 +2,7 @@
 import type { ConsumerApi, ConsumerOptions, EventLogApi } from '@goethe/core'
 
 /** bench/README.md must name these options wherever a row uses them. */
-export type FurtherOptions = Omit<ConsumerOptions, 'hold' | 'maxAttempts' | 'deadLetter'>
-
-export type NewWorker = (further?: FurtherOptions) => ConsumerApi
+export type NewWorker = (options?: ConsumerOptions) => ConsumerApi
 
 /** Gives the topic its hold and its retention, and resolves with the function that makes a worker. */
 export async function advisedQueue(
@@ -15,6 +13,5 @@ export async function advisedQueue(
   // The hold comes first, because the topic may already have a backlog.
   await log.setHold(topic, consumer, true)
   await log.setRetention(topic, { count: 1000 })
-  const advised = { hold: true }
-  return (further) => log.consumer(topic, consumer, { ...further, ...advised })
+  return (options) => log.consumer(topic, consumer, options)
 }

@@ -12,6 +12,7 @@ export const guarantees = [
   'Ordered consumers keep the order',
   'No job starves',
   'Attempts are bounded',
+  'A last attempt starts once',
   'Limits hold',
   'A pause holds',
   'A postponed event waits, and keeps its attempt',

@@ -30,31 +30,28 @@ const run = (...args: string[]) => promisify(execFile)(process.execPath, args)
 
 test.each([
   ['crashes', "process.kill(process.pid, 'SIGKILL')", ['poison'], ['next']],
-  ['closes', 'log.close().then(() => process.exit())', [], ['poison', 'next']],
-])(
-  'a last attempt counts only at a crash: a worker that has taken over %s',
-  async (_, end, dead, left) => {
-    const options = { maxAttempts: 1, deadLetter: 'dead' }
-    const worker = spawn(process.execPath, [
-      script(`const [owner, log] = [await open(), await open()]
+  ['closes', 'log.close().then(() => process.exit())', ['poison'], ['next']],
+])('a last attempt starts once if a worker that has taken over %s', async (_, end, dead, left) => {
+  const options = { maxAttempts: 1, deadLetter: 'dead' }
+  const worker = spawn(process.execPath, [
+    script(`const [owner, log] = [await open(), await open()]
       const consumer = log.consumer('jobs', 'bank', ${JSON.stringify(options)})
       consumer.run((event) => event.text() === 'poison' && ${end}).catch(() => {})
       await owner.close()
       await log.append('jobs', Array(20).fill('quick'))
       await consumer.idle()
       await log.append('jobs', ['poison', 'next'])`),
-    ])
-    await once(worker, 'exit')
-    await using log = await openLog(directory)
-    const handled: string[] = []
-    const consumer = log.consumer('jobs', 'bank', options)
-    const running = consumer.run((event) => void handled.push(event.text()))
-    await consumer.idle()
-    await Promise.all([consumer.close(), running])
-    const letters = (await log.read('dead').toArray()).map((event) => event.text())
-    expect([letters, handled]).toEqual([dead, left])
-  },
-)
+  ])
+  await once(worker, 'exit')
+  await using log = await openLog(directory)
+  const handled: string[] = []
+  const consumer = log.consumer('jobs', 'bank', options)
+  const running = consumer.run((event) => void handled.push(event.text()))
+  await consumer.idle()
+  await Promise.all([consumer.close(), running])
+  const letters = (await log.read('dead').toArray()).map((event) => event.text())
+  expect([letters, handled]).toEqual([dead, left])
+})
 
 test('an owner stays while its own consumer waits, and exits when it is done', async () => {
   const owner = spawn(process.execPath, [

@@ -33,7 +33,7 @@ describe.each(['gRPC', 'HTTP'])('a worker over %s', (way) => {
     await log.append('jobs', ['watched', 'unwatched'])
     const worker = client.consumer('jobs', 'worker', {
       ackTimeoutMs: 14_000,
-      maxAttempts: 1,
+      maxAttempts: 2,
       deadLetter: 'jobs-dead',
     })
     const [watched, unwatched] = [await next(worker), await next(worker)]
@@ -55,6 +55,18 @@ describe.each(['gRPC', 'HTTP'])('a worker over %s', (way) => {
       event: { sequence: 1 },
       attempt: 1,
     })
+  })
+
+  it('does not give back a last attempt that it has stopped after a cut', async () => {
+    const { log, client, proxy } = await serve(way, hastyClock())
+    await log.append('jobs', 'pay')
+    const worker = client.consumer('jobs', 'worker', { maxAttempts: 1, ackTimeoutMs: 14_000 })
+    const { signal } = await next(worker)
+    proxy.freeze()
+    await once(signal, 'abort')
+    proxy.heal()
+    await log.append('jobs', 'later')
+    expect((await next(worker)).event.text()).toBe('later')
   })
 
   it('gives a job up if its server answers, but may have a successor', async () => {

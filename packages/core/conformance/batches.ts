@@ -240,7 +240,7 @@ export function batchTests(suite: Suite): void {
       })
     }
 
-    test('the timeout of close() aborts the call, and uses no attempt', async (subject) => {
+    test('the timeout of close() aborts the call, and uses only its last attempts', async (subject) => {
       const { log, clock } = subject
       await log.append('a', numbered('e', 4))
       const { worker, taken } = watched(log.consumer('a', 'w', once), 4)
@@ -259,7 +259,8 @@ export function batchTests(suite: Suite): void {
       await drain(log.consumer('a', 'w', once), (_, { deliveries }) =>
         attempts.push(...deliveries.map(({ attempt }) => attempt)),
       )
-      assertEqual(attempts, [1, 1, 1, 1])
+      assertEqual(attempts, [1, 1])
+      assertEqual((await eventsOf(log, 'dead')).length, 2)
     })
 
     const bounds: [string, ConsumerOptions, number][] = [

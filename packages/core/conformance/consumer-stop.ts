@@ -180,12 +180,9 @@ export function consumerStopTests({ group, test }: Suite): void {
       assertEqual(await nextJob(log), ['second', 1])
     })
 
-    test("takes a late event from a program's own loop, even in its last attempt", async ({
-      log,
-      clock,
-    }) => {
+    test("takes a late event from a program's own loop", async ({ log, clock }) => {
       await appendTexts(log, 'jobs', 'slow')
-      const worker = log.consumer('jobs', 'worker', oneAttempt)
+      const worker = log.consumer('jobs', 'worker')
       const delivery = await nextOf(iterate(worker))
       const closed = worker.close({ timeoutMs: 1 })
       clock.advance(1)
@@ -194,6 +191,21 @@ export function consumerStopTests({ group, test }: Suite): void {
       await assertRejects('GOETHE_DELIVERY_EXPIRED', delivery.ack())
       assertEqual(await nextJob(log), ['slow', 1])
     })
+
+    for (const usesRun of [true, false]) {
+      const kind = usesRun ? '`run`' : 'a loop'
+      test(`makes a dead letter of a last attempt of ${kind}`, async ({ log, clock }) => {
+        await appendTexts(log, 'jobs', 'slow')
+        const worker = log.consumer('jobs', 'worker', oneAttempt)
+        const job = usesRun ? await startJob(worker, abortCodeOf) : undefined
+        if (!usesRun) await nextOf(iterate(worker))
+        const closed = worker.close({ timeoutMs: 1 })
+        clock.advance(1)
+        await Promise.all([closed, job?.ended])
+        await log.consumer('jobs', 'worker', oneAttempt).idle()
+        assertEqual(texts(await eventsOf(log, 'dead')), ['slow'])
+      })
+    }
 
     test('a narrower query makes a dead letter of the interrupted job', async ({ log, clock }) => {
       const types = ['Old', 'Kept']

@@ -151,6 +151,7 @@ function responseOf({
   selects = false,
   knowsLimits = false,
   pong = 0,
+  counted = 0,
   recall = false,
   knownOptions = [],
 }: ConsumeReport): ConsumeResponse {
@@ -160,12 +161,14 @@ function responseOf({
     selects,
     knowsLimits,
     pong: BigInt(pong),
+    counted: BigInt(counted),
     recall,
     knownOptions: [...knownOptions],
     deliveries: deliveries.map(({ number, sequence, attributes, topic = '', ...rest }) => ({
       ...rest,
       topic,
       mayBeginEarly: rest.mayBeginEarly ?? false,
+      mustAwaitCount: rest.mustAwaitCount ?? false,
       ...fieldsOf(attributes),
       number: BigInt(number),
       sequence: BigInt(sequence),

@@ -287,6 +287,7 @@ export const report: fc.Arbitrary<ConsumeReport> = fc.record({
       attributes: fc.option(attributes, { nil: undefined }),
       topic: fc.option(label, { nil: undefined }),
       mayBeginEarly: fc.constantFrom(true, undefined),
+      mustAwaitCount: fc.constantFrom(true, undefined),
     }),
     { maxLength: 4 },
   ),
@@ -297,6 +298,7 @@ export const report: fc.Arbitrary<ConsumeReport> = fc.record({
   selects: fc.constantFrom(true, undefined),
   knowsLimits: fc.constantFrom(true, undefined),
   pong: fc.option(position, { nil: undefined }),
+  counted: fc.option(position, { nil: undefined }),
   recall: fc.constantFrom(true, undefined),
   knownOptions: fc.option(fc.array(label, { minLength: 1, maxLength: 3 }), { nil: undefined }),
 })

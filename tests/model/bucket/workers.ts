@@ -1,4 +1,4 @@
-/** Ordered jobs run their last attempts while their process stalls, and while it hands its bucket over. */
+/** Ordered jobs run while their process stalls, and while it hands its bucket over. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Clock, EventLog, LogEvent } from '@goethe/core'
 import { ProcessClock, pass } from '../../../packages/bucket/tests-support/process-clock.js'
@@ -6,7 +6,7 @@ import type { World } from '../../../packages/bucket/tests-support/world.js'
 import { check, checkEqual } from '../check.js'
 import type { Scene } from './calls.js'
 
-const options = { orderBy: 'key', maxAttempts: 1, deadLetter: 'dead' }
+const options = { orderBy: 'key', maxAttempts: 2, deadLetter: 'dead' }
 
 export async function handOverJobs(
   { world, random, trace }: Scene,

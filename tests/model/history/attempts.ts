@@ -70,9 +70,17 @@ export class Attempts {
       'has attempt',
       delivery.attempt,
     )
-    const last = before.findLast(
+    const ofEvent = before.filter(
       (one) => one.work === work && one.delivery.event.id === delivery.event.id,
     )
+    const repeated = ofEvent.find(
+      (one) => one.delivery.attempt === delivery.attempt && isLast(one) && one.dueMs === undefined,
+    )
+    if (repeated !== undefined && attempt.dueMs === undefined) {
+      const isReplay = work.mayBeReplayed(this.history.find(delivery.event))
+      check('A last attempt starts once', isReplay, came, 'repeats', repeated.came)
+    }
+    const last = ofEvent.at(-1)
     // A delivery that the log has taken back may reach its program at any time.
     if (last === undefined || !isAnswered(last) || !isAnswered(attempt)) return
     if (last.dueMs === undefined) {
@@ -159,6 +167,10 @@ function judgeLimit(
   check('Limits hold', running.length <= concurrency, running.length, 'run at', came, limit)
   const recent = all.filter(({ earliest }) => earliest.ms > came.ms - perMs)
   check('Limits hold', recent.length <= count, recent.length, 'start until', came, limit)
+}
+
+function isLast({ delivery, options }: Attempt): boolean {
+  return delivery.attempt === options.maxAttempts
 }
 
 function isAnswered({ answer }: Attempt): boolean {

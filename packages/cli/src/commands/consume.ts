@@ -176,8 +176,8 @@ that has no tags left is skipped.`,
 stopped. It then skips the events that they have finished and handles their backlog. Only added
 topics start at --from.`,
       `Ctrl-C and SIGTERM wait for running commands. After --stop-timeout, goethe stops the commands and
-gives their events back without counting an attempt. If a second signal or a crash ends goethe, the
-commands get SIGTERM.`,
+gives their events back without counting an attempt; a last attempt becomes a dead letter. If a
+second signal or a crash ends goethe, the commands get SIGTERM.`,
       `goethe also stops a command after --timeout, and when the worker has lost the event, for example
 because somebody has moved the consumer. The command and its children get SIGTERM, and SIGKILL after
 --kill-after. Windows ends them at once. Elsewhere, --tty stops only the command's shell. With --tty

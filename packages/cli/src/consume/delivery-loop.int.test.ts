@@ -64,7 +64,7 @@ test('an unanswered ack is an error only if the loop ends, because nothing resen
   expect(notes).toEqual([timeout])
 })
 
-test('an interrupted last attempt comes again, after the other handlers have finished', async () => {
+test('an interrupted last attempt becomes a dead letter, after the other handlers have finished', async () => {
   await log.append('jobs', ['one', 'two'])
   let finish!: () => void
   const finished = new Promise<void>((resolve) => (finish = resolve))
@@ -73,7 +73,8 @@ test('an interrupted last attempt comes again, after the other handlers have fin
     setImmediate(finish)
     return 'interrupted'
   }, 2)
-  expect(await left()).toEqual({ lag: 1, dead: 0 })
+  await log.consumer('jobs', 'worker').idle()
+  expect(await left()).toEqual({ lag: 0, dead: 1 })
 })
 
 test('a command that cannot start ends the loop, and makes no dead letter', async () => {

@@ -4,7 +4,7 @@ import { onAbort } from '@goethe/core/internal'
 
 /**
  * Acknowledges or returns the delivery. Resolves with 'interrupted' instead if the end of this program kept it from
- * handling the event. Only a last attempt then does not count. After `onHandled`,
+ * handling the event. Its attempt then counts. After `onHandled`,
  * the next event may begin before the ack is stored.
  */
 export type DeliveryHandler = (
@@ -75,7 +75,7 @@ class DeliveryLoop {
   }
 
   async #take(delivery: Delivery): Promise<void> {
-    if (this.#left === 0 || this.#leaving.signal.aborted) return this.#giveBack(delivery)
+    if (this.#left === 0 || this.#leaving.signal.aborted) return returnUnused(delivery)
     if (--this.#left === 0) this.#stop()
     if ((await this.#handle(delivery)) === 'interrupted') await this.#giveBack(delivery)
     // The consumer closes after its last handler, and would then stop resending acks.
@@ -86,7 +86,7 @@ class DeliveryLoop {
     return new Promise((resolve, reject) => {
       const work = this.#options
         .handle(delivery, resolve)
-        .catch((error: unknown) => this.#onError(error))
+        .catch((error: unknown) => this.#onError(error, delivery))
         .then(resolve, reject)
         .finally(() => {
           this.#running.delete(work)
@@ -96,16 +96,16 @@ class DeliveryLoop {
     })
   }
 
-  async #onError(error: unknown): ReturnType<DeliveryHandler> {
+  async #onError(error: unknown, delivery: Delivery): Promise<void> {
     // The client resends an unanswered ack, but only while the consumer runs.
     const isResent = isOutage(error) && !this.#isStopped
     if (isResent || isGoetheError(error, 'GOETHE_DELIVERY_EXPIRED'))
       return this.#options.onUnsettled(error)
     this.#fail(error)
-    return 'interrupted'
+    await returnUnused(delivery)
   }
 
-  /** Ends the consumer through its signal, because a last attempt then comes again. */
+  /** Ends the consumer through its signal, so that the event keeps its place in the queue. */
   async #giveBack(delivery: Delivery): Promise<void> {
     this.#stop()
     await this.#settled()
@@ -140,6 +140,11 @@ class DeliveryLoop {
     this.#failure ??= { error }
     this.#stop()
   }
+}
+
+/** Gives back an event whose command has not begun. It does nothing if the delivery is settled. */
+function returnUnused(delivery: Delivery): Promise<void> {
+  return delivery.postpone({ delayMs: 0 }).catch(() => undefined)
 }
 
 function isOutage(error: unknown): boolean {

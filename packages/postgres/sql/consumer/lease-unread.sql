@@ -40,9 +40,9 @@ create function goethe.lease_unread(
   out take goethe.take, out has_read boolean, out has_more boolean, out described jsonb
 ) language plpgsql as $$
 declare
-  -- A lease is [attempts, is begun, is replay, error].
-  begun_lease constant jsonb := '[1, true, false, null]';
-  lease_ahead constant jsonb := '[0, false, false, null]';
+  -- A lease is [attempts, is begun, is replay, error, is suspect].
+  begun_lease constant jsonb := '[1, true, false, null, false]';
+  lease_ahead constant jsonb := '[0, false, false, null, false]';
   wanted int := request->>'wanted';
   count_max int := least(wanted + (request->>'ahead')::int, (request->>'stepsMax')::int);
   bytes_max int := request->>'bytesMax';

@@ -7,7 +7,7 @@ import {
 } from '@goethe/core/engine'
 import type { ConsumerContext } from './consumer-context.js'
 import { type LeaseClocks, type Moment, watchLease } from './lease-term.js'
-import { type Lease, type Settlement, eventOf, postponement, settlementOf } from './leases.js'
+import { type Lease, type Settlement, eventOf, settlementOf } from './leases.js'
 
 /** The worker, as its deliveries see it. */
 export interface DeliveryOwner extends LeaseClocks {
@@ -15,8 +15,6 @@ export interface DeliveryOwner extends LeaseClocks {
   /** The deliveries that the program holds. */
   readonly held: Set<LeasedDelivery>
   send(settlement: Settlement): void
-  /** Whether a delivery keeps its attempt if the worker loses it. */
-  comesAgain(delivery: LeasedDelivery): boolean
   /** Called when the program reads the signal of a delivery. */
   watchForLosses(): void
 }
@@ -44,11 +42,9 @@ export class LeasedDelivery extends DeliveryShell {
     else this.sendExtension()
   }
 
-  /** Ends the delivery without the program. Its attempt counts, unless it `comesAgain` with the same number. */
+  /** Ends the delivery without the program. Its attempt counts. */
   giveBack(why: GoetheError): void {
-    if (!this.#owner.comesAgain(this)) return this.#endAttempt(why, 0, why.message)
-    this.lose(why)
-    this.#owner.send(postponement(this.#lease, 0))
+    this.#endAttempt(why, 0, why.message)
   }
 
   /** The log has ended the lease. */

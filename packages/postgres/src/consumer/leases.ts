@@ -26,6 +26,8 @@ export interface Lease {
   readonly attempt: number
   /** False if it was leased ahead, so that the log has not counted the attempt. */
   readonly isBegun: boolean
+  /** True if it may have crashed a worker. */
+  readonly isSuspect?: boolean | undefined
   readonly isReplay: boolean
   readonly lastError: string | undefined
   /** When the instance asked for it, by the elapsed time of the log's clock. */
@@ -51,11 +53,16 @@ export interface Settlement {
 
 export function leasesOf(answer: LeasedEvents, token: string, askedAtMs: number): Lease[] {
   return eventsOf(answer.lines, answer.payloads).map((stored, index) => {
-    const [attempts, isBegun, isReplay, error] = answer.leases[index]!
+    const [attempts, isBegun, isReplay, error, isSuspect] = answer.leases[index]!
     const attempt = isBegun ? attempts : attempts + 1
     const lastError = errorOf(error)
-    return { token, stored, attempt, isBegun, isReplay, lastError, askedAtMs }
+    return { token, stored, attempt, isBegun, isSuspect, isReplay, lastError, askedAtMs }
   })
+}
+
+/** Whether a program may begin the event before the log has counted the attempt of a lease that has not begun one. */
+export function mayBeginUncounted({ settings }: ConsumerContext, lease: Lease): boolean {
+  return lease.isSuspect !== true && lease.attempt < settings.maxAttempts
 }
 
 /** What the program gets. Each call returns a new object, so that the program's changes reach no dead letter. */
@@ -77,7 +84,7 @@ export function release(lease: Lease): Settlement {
 }
 
 /** Gives back an event that the program has got, without using an attempt. */
-export function postponement(lease: Lease, delayMs: number): Settlement {
+function postponement(lease: Lease, delayMs: number): Settlement {
   return { delayMs, ...release(lease) }
 }
 

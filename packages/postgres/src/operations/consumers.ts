@@ -115,6 +115,8 @@ export interface Demand {
   readonly searches?: Flag
   /** Leaves the other workers their share of a few events; see `share_of`. */
   readonly shares?: Flag
+  /** Only the first lease begins an attempt; see lease.sql. */
+  readonly beginsOne?: Flag
   readonly leaves?: Flag
 }
 
@@ -163,6 +165,7 @@ export interface LeasedEvents {
     isBegun: boolean,
     isReplay: boolean,
     error: string | null,
+    isSuspect?: boolean,
   ][]
 }
 

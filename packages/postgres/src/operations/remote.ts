@@ -77,6 +77,7 @@ export interface StepRequest {
   readonly aheadMs?: number | undefined
   readonly searches?: Flag
   readonly shares?: Flag
+  readonly beginsOne?: Flag
   /** The last delivery that the program has received. */
   readonly leaves?: number
   readonly timesOut?: Flag

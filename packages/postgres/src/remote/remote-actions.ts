@@ -30,6 +30,16 @@ export class RemoteActions {
     else this.rows[number] = { action: 'return', isLost: true }
   }
 
+  /** Gives back a prefetched event that a lost program may have begun. The error makes a suspect of it; see `settle_all`. */
+  doubt({ number }: Held, error: string): void {
+    this.rows[number] = {
+      action: 'return',
+      isLost: true,
+      delay_ms: 0,
+      error: JSON.stringify(error),
+    }
+  }
+
   /** Adds a retry or a dead letter. With `isLost`, the program has not asked for it. */
   async fail(held: Held, nack: Partial<Nack>, isLost?: true): Promise<void> {
     const settlement = await this.#settlementOf(held, { ...nack, action: 'nack' } as Nack)

@@ -20,6 +20,7 @@ import {
   burialOf,
   eventOf,
   leasesOf,
+  mayBeginUncounted,
   rowOfSettlement,
 } from '../consumer/leases.js'
 import { Rest } from '../consumer/rest.js'
@@ -64,6 +65,8 @@ interface Demand {
   readonly ahead: number
   /** True if the program may not ask again until it has finished these events, as with a batch. It then leaves others no share. */
   readonly asksOnce?: boolean
+  /** True if the program says when it begins the events after the first one, also under a limit. */
+  readonly beginsOne?: boolean
 }
 
 export interface StepOutcome extends WorkerStanding {
@@ -76,6 +79,9 @@ export interface RemoteDelivery {
   readonly attempt: number
   /** False if the log counts the attempt only when it hears that the program has begun it. */
   readonly isBegun: boolean
+  /** True if the program may begin it before it says so. */
+  readonly mayBeginEarly: boolean
+  readonly isLast: boolean
 }
 
 export interface StoredWorker {
@@ -135,6 +141,7 @@ export class RemoteWorker {
       searches: this.#searches || undefined,
       // A program that prefetches would otherwise take all of a few jobs, however slow they are.
       shares: (prefetches && !this.#hasBacklog) || undefined,
+      beginsOne: (demand?.beginsOne && bounded!.wanted > 1) || undefined,
       ...bounded,
     })
     if (answer.fenced !== undefined) return forgotten(given.keys())
@@ -193,7 +200,8 @@ export class RemoteWorker {
     const nack = { delayMs: 0, error: deliveryEndedError().message }
     let last = 0
     for (const held of await this.#held()) {
-      if (held.number > received) break
+      if (isAbsent && !held.isBegun) actions.doubt(held, nack.error)
+      if (held.number > received || (isAbsent && !held.isBegun)) continue
       last = held.number
       if (!held.isBegun) actions.add(held.number, { action: 'release' })
       else if (!isAbsent || held.attempt < this.#context.settings.maxAttempts)
@@ -204,7 +212,7 @@ export class RemoteWorker {
     })
   }
 
-  #bounded(demand: Demand): Demand {
+  #bounded(demand: Demand): Pick<Demand, 'wanted' | 'ahead'> {
     const { settings } = this.#context
     const isLimited = hasLimit(settings)
     // A program with a limit asks only for events that it can start.
@@ -241,7 +249,10 @@ export class RemoteWorker {
       const { attempt, isBegun } = lease
       const number = answer.numbers[String(lease.stored.id)]
       const burial = burialOf(context, lease)
-      if (number !== undefined) deliveries.push({ number, event: eventOf(lease), attempt, isBegun })
+      const mayBeginEarly = !isBegun && mayBeginUncounted(context, lease)
+      const isLast = attempt >= context.settings.maxAttempts
+      if (number !== undefined)
+        deliveries.push({ number, event: eventOf(lease), attempt, isBegun, mayBeginEarly, isLast })
       else if (burial !== undefined) burials.push(burial)
     }
     if (burials.length > 0) {

@@ -110,13 +110,22 @@ export class NumberedDeliveries {
     releaseAll(released)
   }
 
-  /** Gives an event back at once, unless it is settled. Its attempt counts. */
-  fail(number: number): void {
-    const entry = this.#open.get(number)
-    if (entry === undefined || entry.stored !== undefined) return
-    this.lose(number)
-    // An error while storing ends the consumer.
-    entry.delivery.nack({ delayMs: 0 }).catch(() => undefined)
+  /** Gives the events of an absent program to others, unless they are settled. The attempts that have begun count. */
+  abandon(numbers: readonly number[]): void {
+    for (const number of numbers) {
+      const entry = this.#open.get(number)
+      if (entry === undefined || entry.stored !== undefined) continue
+      this.lose(number)
+      entry.delivery.abandon?.()
+    }
+  }
+
+  /** Resolves when the log has stored those of these attempts for which a program must wait. Undefined for none. */
+  counted(numbers: readonly number[]): Promise<unknown> | undefined {
+    const counts = numbers
+      .map((number) => this.get(number)?.counted)
+      .filter((one) => one !== undefined)
+    return counts.length === 0 ? undefined : Promise.all(counts)
   }
 
   /** Ends a delivery without an ack or nack. Returns false if it had ended before. */

@@ -148,8 +148,18 @@ export const deliveriesSchema = object({
     items: object({
       token: { type: 'string', description: 'Identifies the delivery for ack, nack and extend' },
       attempt: { type: 'integer', minimum: 1, description: '1 for the first delivery' },
+      mustExtend: {
+        type: 'boolean',
+        description:
+          'With `prefetches`: extend this delivery, and wait for the response before you begin it',
+      },
       event: eventSchema,
     }),
+  },
+  mayPrefetch: {
+    type: 'boolean',
+    description:
+      'With `prefetches`: the events after the first one cost no attempt until they begin',
   },
 })
 

@@ -87,7 +87,7 @@ export class StoredPolledWorkers implements PolledWorkers {
 
   async #take(polled: PolledWorker, take: Take, signal: AbortSignal): Promise<TakenEvents> {
     const warnings: string[] = []
-    const worker = await this.#open(polled, take.number, signal, warnings)
+    const worker = await this.#open(polled, take.number, signal, warnings, take.prefetches)
     if (worker === undefined) return { deliveries: [], warnings }
     const { max, number: turn } = take
     // A client that numbers its takes abandons the open one when it closes, and only this take has the warnings of the start.
@@ -96,7 +96,13 @@ export class StoredPolledWorkers implements PolledWorkers {
     // By default, the program of a named worker waits for the first event, and takes the others ahead.
     const wanted = isShared || take.startsAll ? max : 1
     // A plain worker numbers no takes, and asks for as many events as it can start.
-    const demand = { wanted, ahead: max - wanted, asksOnce: turn === undefined }
+    const mayPrefetch = take.prefetches === true && worker.stored.definition.tellsBegun === true
+    const demand = {
+      wanted,
+      ahead: max - wanted,
+      asksOnce: turn === undefined,
+      beginsOne: mayPrefetch,
+    }
     const received = numberIn(take.received, worker)
     const claim = isShared || (turn ?? received) === undefined ? undefined : { turn, received }
     let outcome = await worker.step({ demand, claim }).catch((error: unknown) => {
@@ -113,7 +119,7 @@ export class StoredPolledWorkers implements PolledWorkers {
       }
       outcome = await worker.step({ demand })
     }
-    return { warnings, ...answerOf(worker, outcome.deliveries) }
+    return { warnings, mayPrefetch, ...answerOf(worker, outcome.deliveries) }
   }
 
   #open(
@@ -121,6 +127,7 @@ export class StoredPolledWorkers implements PolledWorkers {
     turn: number | undefined,
     signal: AbortSignal,
     warnings: string[] = [],
+    prefetches = false,
   ): Promise<RemoteWorker | undefined> {
     const { caller, topic, consumer, name, options } = polled
     const names = {
@@ -138,6 +145,7 @@ export class StoredPolledWorkers implements PolledWorkers {
       topic,
       consumer,
       name,
+      tellsBegun: (prefetches && name !== undefined) || undefined,
       options: { ...options, onWarning },
     }
     return this.#workers.open(names, definition, signal)
@@ -154,10 +162,11 @@ function answerOf(
 ): Omit<TakenEvents, 'warnings'> {
   const numbers = deliveries.map(({ number }) => number)
   return {
-    deliveries: deliveries.map(({ number, attempt, event }) => ({
+    deliveries: deliveries.map(({ number, attempt, event, isBegun, mayBeginEarly }) => ({
       token: `${worker.stored.id}.${number}`,
       attempt,
       event,
+      mustExtend: !isBegun && !mayBeginEarly,
     })),
     giveBack() {
       // If this fails, the deliveries time out.

@@ -147,7 +147,8 @@ class StoredStream {
     if (!outcome.isHolder)
       throw new GoetheError('GOETHE_CANCELLED', 'The consumer continues on another connection')
     const report = { pong, ...this.#ledger.reportOf(step, outcome) }
-    if (pong || report.recall || report.deliveries.length + report.settlements.length > 0)
+    const { recall, counted, deliveries, settlements } = report
+    if (pong || recall || counted || deliveries.length + settlements.length > 0)
       await tell(this.#stream, report)
   }
 

@@ -20,6 +20,9 @@ export class StreamLedger {
   #lastSent: number
   /** The last delivery whose attempt the log counts only when it hears of its begin. */
   #lastAhead: number
+  /** The last delivery for whose count the program may wait, and the last one that this stream has confirmed. */
+  #lastToCount: number
+  #countedTo = 0
   /**
    * The numbers that an earlier stream has used up without reaching the program. The program counts without them until it
    * has got a later one.
@@ -30,7 +33,7 @@ export class StreamLedger {
   /** The program has `received` the deliveries up to this number on earlier streams. */
   constructor(open: messages.ConsumeOpen, received: number) {
     this.#open = open
-    this.#lastSent = this.#lastAhead = received
+    this.#lastSent = this.#lastAhead = this.#lastToCount = received
     if (!open.tellsBegun) this.begunTo = received
   }
 
@@ -54,7 +57,8 @@ export class StreamLedger {
     for (const nack of command.nacks)
       this.#act(nack.number, remoteAction({ action: nack.postpone ? 'postpone' : 'nack', ...nack }))
     for (const number of command.releases) this.#act(number, { action: 'release' })
-    this.isDue ||= begun > this.begunTo && this.#lastAhead > this.begunTo
+    this.isDue ||=
+      begun > this.begunTo && Math.max(this.#lastAhead, this.#lastToCount) > this.begunTo
     this.begunTo = Math.max(this.begunTo, Math.min(begun, this.#lastSent))
     if (this.begunTo > this.#gap.end) this.#gap.size = 0
     this.#awaitedTo = Math.max(this.#awaitedTo, awaited)
@@ -76,22 +80,39 @@ export class StreamLedger {
     return { actions, begunTo: this.begunTo, demand: this.demand }
   }
 
-  reportOf({ actions = new Map() }: Step, outcome: StepOutcome): ConsumeReport {
+  reportOf({ actions = new Map(), begunTo = 0 }: Step, outcome: StepOutcome): ConsumeReport {
     const { deliveries, lastNumber, isPaused } = outcome
     const end = lastNumber - deliveries.length
     if (end > this.#lastSent) this.#gap = { size: end - this.#lastSent, end }
     this.#lastSent = Math.max(lastNumber, this.#lastSent)
     this.#lastAhead = deliveries.findLast(({ isBegun }) => !isBegun)?.number ?? this.#lastAhead
-    if (!this.#open.tellsBegun) this.begunTo = this.#lastSent
+    const { tellsBegun } = this.#open
+    // The lease has counted a last attempt. But if its worker is lost, the server takes back what it has not heard of.
+    const confirms = tellsBegun && begunTo > this.#countedTo && this.#lastToCount > this.#countedTo
+    if (confirms) this.#countedTo = begunTo
+    this.#lastToCount = deliveries.findLast(({ isLast }) => isLast)?.number ?? this.#lastToCount
+    if (!tellsBegun) this.begunTo = this.#lastSent
     this.#credit = Math.max(this.#credit - deliveries.length, 0)
     return {
       instance: '',
       settlements: this.#settlementsOf(actions, outcome),
-      deliveries: deliveries.map(({ number, attempt, event }) => {
+      deliveries: deliveries.map(({ number, attempt, event, isLast, mayBeginEarly }) => {
         const { id, sequence, payload, attributes } = event
         const topic = event.topic === this.#open.topic ? undefined : event.topic
-        return { number, id, sequence, attempt, payload, attributes, topic }
+        const mustAwaitCount = isLast && tellsBegun
+        return {
+          number,
+          id,
+          sequence,
+          attempt,
+          payload,
+          attributes,
+          topic,
+          mayBeginEarly,
+          mustAwaitCount,
+        }
       }),
+      counted: confirms ? begunTo : undefined,
       recall: isPaused && outcome.held.some((number) => number > this.begunTo),
     }
   }

@@ -21,6 +21,8 @@ export class WebDelivery extends DeliveryShell {
   readonly token: string
   /** True while the server takes it for prefetched. */
   isAhead = true
+  /** True until the server has counted an attempt that must not begin before that. */
+  mustExtend = false
   lastAction: DeliveryAction | undefined
   readonly #owner: DeliveryOwner
 

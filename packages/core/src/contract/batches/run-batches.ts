@@ -6,6 +6,7 @@ import { systemClock } from '../clock.js'
 import { type LinkedOptions, type LinkedWorker, batchLinkKey } from '../consumer/batch-link.js'
 import { ackTimeoutMsDefault } from '../consumer/consumer-options.js'
 import { ArgumentError } from '../errors.js'
+import { giveBack } from './batch-item.js'
 import { BatchQueue } from './batch-queue.js'
 import { checkBatchOptions, settingsFor } from './batch-settings.js'
 import { BatchSplitter } from './batch-splitter.js'
@@ -74,6 +75,8 @@ export async function runBatches<Event = LogEvent>(
       concurrency: options.concurrency ?? 1,
       start: (linked) => void (queue = queueFor(linked)),
       stop: () => queue?.stopWaiting(),
+      // The events that wait for a call have not begun.
+      giveUp: (isLast) => queue?.take(({ delivery }) => isLast(delivery)).forEach(giveBack),
     },
   }
   await worker.run((event, delivery) => {

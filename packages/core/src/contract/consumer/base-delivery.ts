@@ -61,11 +61,15 @@ export abstract class BaseDelivery extends LazySignal implements Delivery {
     if (this.#end()) super.abort(reason)
   }
 
-  /** Takes the delivery from the program, and gives its event back without an attempt. */
-  giveUp(reason: GoetheError): void {
+  /**
+   * Takes the delivery from the program, and gives its event back without an attempt. A last attempt must not start
+   * again, so it stays open until the end of its worker makes a dead letter of it.
+   */
+  giveUp(reason: GoetheError, maxAttempts = Infinity): void {
     if (this.#hasEnded) return
     this.#isGivenUp = true
     this.abort(reason)
+    if (this.attempt >= maxAttempts) return
     // If the log cannot store this, the event comes again all the same.
     this.settle({ action: 'postpone', delayMs: 0 }).catch(() => undefined)
   }

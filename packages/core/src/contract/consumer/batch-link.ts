@@ -2,7 +2,7 @@
  * Connects `runBatches` with the worker below it. The link is a member of the options of `run`, which wrappers pass
  * on. Other copies and releases of this package may run in the same process, so the key must not change.
  */
-import type { RunOptions } from '../api/consumer-api.js'
+import type { Delivery, RunOptions } from '../api/consumer-api.js'
 import type { Clock } from '../clock.js'
 import type { CheckedLimit, CheckedLimitEach } from './limit-options.js'
 
@@ -34,6 +34,8 @@ export interface BatchLink {
   start(worker: LinkedWorker): void
   /** Called when the worker takes no more events. */
   stop(): void
+  /** Called before a close aborts the handlers, with the test of whether that makes a dead letter of a delivery. */
+  giveUp?(isLastAttempt: (delivery: Delivery) => boolean): void
 }
 
 export type LinkedOptions = RunOptions & { readonly [batchLinkKey]?: BatchLink }

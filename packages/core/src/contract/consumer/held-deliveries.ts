@@ -25,9 +25,9 @@ export class HeldDeliveries implements DeliveryHolder {
     if (!this.#isEmpty) await new Promise<void>((resolve) => this.#waiting.push(resolve))
   }
 
-  /** Aborts all deliveries, and gives their events back without an attempt. */
-  giveUp(reason: GoetheError): void {
-    for (const delivery of this.#places) delivery?.giveUp(reason)
+  /** Aborts all deliveries; see `BaseDelivery.giveUp`. */
+  giveUp(reason: GoetheError, maxAttempts?: number): void {
+    for (const delivery of this.#places) delivery?.giveUp(reason, maxAttempts)
   }
 
   get #isEmpty(): boolean {

@@ -28,7 +28,7 @@ export function newJob(task: Task, attempt = 1): Job {
   return {
     task,
     attempt,
-    isSuspect: attempt > 1,
+    isSuspect: false,
     dueMs: undefined,
     rank: task.sequence,
     key: undefined,

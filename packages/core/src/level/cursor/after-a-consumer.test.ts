@@ -119,14 +119,15 @@ async function held(log: EventLog): Promise<string> {
   return (await log.read('jobs').toArray()).map(({ type }) => type).join('')
 }
 
-test('a hold keeps the only attempt that a close has interrupted', async () => {
+test('a hold keeps a first attempt that was postponed without a delay', async () => {
   const database = new MemoryLevel()
   const closed = await EventLog.open(database)
   await closed.append('jobs', [{ type: 'A' }, { type: 'B' }])
-  const running = closed
-    .consumer('jobs', 'worker', { ...onlyA, maxAttempts: 1 })
-    .run(() => closed.close(), { onError: () => undefined })
-  await expect(running).rejects.toMatchObject({ code: 'GOETHE_CLOSED' })
+  for await (const { postpone } of closed.consumer('jobs', 'worker', onlyA)) {
+    await postpone({ delayMs: 0 })
+    break
+  }
+  await closed.close()
   await using log = await EventLog.open(database)
   await hold(log, 'B')
   expect(await held(log)).toBe('AB')

@@ -120,7 +120,7 @@ describe.each<[string, TopicSelector]>([
     expect(await second.text).toBe('slow')
   })
 
-  it('makes no dead letter of a last attempt that its new order interrupts', async () => {
+  it('does not repeat a last attempt that its new order interrupts', async () => {
     const dead = { maxAttempts: 1, deadLetter: 'dead' }
     await append('slow', 4)
     await append('next', 4)
@@ -128,7 +128,7 @@ describe.each<[string, TopicSelector]>([
     const ordered = open({ ...dead, orderBy: 'customer' })
     ordered.attend({ busyKeys: [] })
     for (let turn = 0; turn < 50; turn++) await nextTurn()
-    expect(await next(ordered).text).toBe('slow')
+    expect(await next(ordered).text).toBe('next')
   })
 
   it('waits ten seconds for a worker that has gone, and only once', async () => {

@@ -1,11 +1,12 @@
 /**
  * Decides which writes of a consumer's cursor are synced for the sake of its acks.
  *
- * With a bound on attempts, each job waits for a write that counts its attempt, and that write also carries the acks of earlier
+ * A retry waits for a write that counts its attempt (`early-starts.ts`), and that write also carries the acks of earlier
  * jobs. If it were synced, a worker could start only one job for each sync. So while jobs start back to back, their
  * writes skip the sync. The acks then wait for a later write that is synced, which comes once the starts pause.
  *
  * A start that follows a pause is synced together with its acks. So a worker with one slow handler needs no further write.
+ * The start of a last attempt is always synced.
  * On plain LevelDB, the writes of a cursor with deltas are synced anyway; see `Store.maySkipSync`.
  */
 import { nextTurn } from '../../../contract/support/next-turn.js'

@@ -1,6 +1,9 @@
 /**
- * Events whose only attempt was interrupted or postponed, and does not count. Their handlers have begun, so a narrower query must not
- * pass over them as it does with new events.
+ * Events whose counts and delays do not show what has happened to them:
+ *
+ * - Their first attempt was postponed, and does not count. Their handlers have begun, so a narrower query must not pass
+ *   over them as it does with new events.
+ * - They wait after a crash, and not after a failure; see `crash-backoff.ts`.
  */
 import {
   type StoredQuery,
@@ -8,16 +11,10 @@ import {
   interruptedQuery,
   isInterruptedQuery,
 } from '../../../contract/format/cursor-queries.js'
-import { type Lease, isLastAttempt } from '../group-instance.js'
+import type { Lease } from '../group-instance.js'
 
 export class InterruptedEvents {
   readonly ids = new Set<bigint>()
-
-  /** Takes a delivery that ends without an answer of its program. */
-  note(lease: Lease): void {
-    if (lease.stage === 'begun' && lease.attempt === 1 && isLastAttempt(lease))
-      this.ids.add(lease.event.id)
-  }
 
   /** Takes a postponed event. While the cursor has a delay for it, that tells enough, and thousands may have one. */
   notePostponed({ event, attempt }: Lease, hasDelay: boolean): void {

@@ -79,6 +79,7 @@ export class UnsettledEvents {
       leasedMs: deadlineMs - reservedMsMax,
       begunMs: 0,
       startStored: undefined,
+      counted: undefined,
       onLost: undefined,
       onRecall: undefined,
       delivery: undefined,

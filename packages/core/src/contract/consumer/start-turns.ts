@@ -1,0 +1,25 @@
+import { nextTurn } from '../support/next-turn.js'
+
+/**
+ * Lets the jobs of one worker count their attempts one after the other. If several shared that step, the first one could
+ * crash the process, and the others would lose an attempt without having begun.
+ */
+export class StartTurns {
+  #last: Promise<unknown> | undefined
+
+  /** True while a job waits for its count. Later ones must not overtake it. */
+  get isTaken(): boolean {
+    return this.#last !== undefined
+  }
+
+  /** Calls `count` once the earlier jobs have begun, which they do in the turn of the event loop in which theirs ends. */
+  async run(count: () => Promise<unknown>): Promise<void> {
+    const counted = this.#last?.then(nextTurn).then(count) ?? count()
+    const last = (this.#last = counted.catch(() => undefined))
+    try {
+      await counted
+    } finally {
+      if (this.#last === last) this.#last = undefined
+    }
+  }
+}
