@@ -57,7 +57,8 @@ export function retentionCommand(shell: Shell): Command {
       `Without a limit, the command shows the current retention. New limits replace all old ones. With
 several limits, an event is removed as soon as it exceeds one of them. The process that has the log
 open enforces the limits about once a minute. Events that a consumer or a projection holds are
-kept. The command first prints how many events it will remove, and up to which time. On a terminal,
+kept. Within --size, so is an event with an idempotency key until it is a day old, with all later
+ones. The command first prints how many events it will remove, and up to which time. On a terminal,
 it then asks for confirmation; otherwise, it continues.
 
 Units: kB, MB and GB are powers of 1000; KiB, MiB and GiB are powers of 1024. A day has 24 hours.

@@ -158,7 +158,7 @@ begin
 end $$;
 
 -- The last event of the next step that exceeds the `bytes` of the request's retention; null if none
--- does. A full disk would stop every topic, so these events go even if a bounded hold wants them.
+-- does. A full disk would stop every topic, so these events go despite bounded holds and young keys.
 create function goethe.beyond_bytes(t goethe.topics, request jsonb, end_id bigint) returns bigint
 language plpgsql stable as $$
 declare
@@ -169,6 +169,30 @@ begin
   excess := (goethe.topic_end(t.topic, goethe.last_id())).bytes - t.trimmed_bytes - bytes;
   if excess <= 0 then return null; end if;
   return (goethe.next_step(t, end_id, 0, null, excess)).end_id;
+end $$;
+
+-- At this time, retention keeps the events with an idempotency key after the resulting id. Core's
+-- limits.ts has the same age.
+create function goethe.key_bound_at(now bigint) returns bigint language sql immutable as $$
+  select now - 86400 * 1000000000::bigint
+$$;
+
+-- The first event with an idempotency key in a range of a topic; null if there is none. The range
+-- must lie within one step.
+create function goethe.first_key(t goethe.topics, after bigint, through bigint) returns bigint
+language plpgsql stable as $$
+begin
+  if after >= through then return null; end if;
+  return (
+    select e.id
+    from goethe.stored_events e
+    where e.topic = any (array[t.topic])
+      and e.id > greatest(after, t.trimmed_id)
+      and e.id <= through
+      -- The hidden tags of a key come last, and begin with a control character.
+      and e.tags[cardinality(e.tags)] < ' '
+    order by e.topic, e.id
+    limit 1);
 end $$;
 
 -- The searches of a step that must not run under the log's lock. Returns { scanned } for
@@ -210,6 +234,7 @@ declare
   hold record;
   held_by text;
   bytes_id bigint;
+  key_id bigint;
   removed int := 0;
   now bigint;
 begin
@@ -244,6 +269,17 @@ begin
       step.end_id := hold.through_id;
       step.is_last := true;
     end if;
+    if retention is not null then
+      key_id := goethe.first_key(
+        t,
+        greatest(coalesce((request->>'keyBoundId')::bigint, goethe.key_bound_at(now)), bytes_id),
+        step.end_id);
+    end if;
+    if key_id is not null then
+      held_by := null;
+      step.end_id := key_id - 1;
+      step.is_last := true;
+    end if;
     perform goethe.add_losses(unfinished, t.trimmed_id, step.end_id, now);
     -- Appends or another trim may have moved the end of the step since the search.
     if step.end_id > searched_id then
@@ -270,7 +306,8 @@ end $$;
 
 -- One step of a trim of { topic } through { throughId }. With { retention }, it also removes what
 -- exceeds that count and those bytes, and it removes nothing if the topic has got another
--- retention. Retention has its own time, so it tells bounded holds their { holdBoundId }.
+-- retention. Retention has its own time, so it passes { holdBoundId, keyBoundId }, after which
+-- bounded holds and idempotency keys keep events.
 -- A later step passes the { lastId } of the first, so that appends cannot prolong the
 -- trim. Answers null if there is no such topic.
 create function goethe.trim(request jsonb) returns jsonb language plpgsql with fixed plans as $$
