@@ -51,6 +51,8 @@ export class History {
   readonly appends: Append[] = []
   readonly scheduled: ScheduledEvent[] = []
   readonly removals: Change[] = []
+  /** True if an earlier round has had one. */
+  hadRemovals = false
   readonly redactions: Change[] = []
   readonly deletions: Deletion[] = []
   /** The events that the log had after the last round. */
@@ -118,6 +120,7 @@ export class History {
 
     const found = new Map(all.map((event) => [event.id, event]))
     const removals = this.removals.splice(0)
+    this.hadRemovals ||= removals.length > 0
     const lost: StoredEvent[] = []
     for (const event of [...this.present, ...added]) {
       const removal = effectOf(removals, event)

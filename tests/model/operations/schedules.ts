@@ -319,7 +319,16 @@ export class Schedules {
     return this.world.history.redactions.filter((change) => change.mayReach(asStored))
   }
 
+  /** A trim drops an event before its time if its condition finds an event. */
+  #mayBePrevented(event: ScheduledEvent, before: Span): boolean {
+    const { history } = this.world
+    if (!history.hadRemovals && history.removals.length === 0) return false
+    const since = { ...before, begun: event.call.span.begun }
+    return preventing(history, event).some((one) => one.mayBeIn(forbidden(event), since))
+  }
+
   #mayBeRemoved(event: ScheduledEvent, before: Span): boolean {
+    if (this.#mayBePrevented(event, before)) return true
     return [...this.#removers(event), ...this.#redactions(event)].some(
       ({ span }) => mayBeBefore(event.call.span, span) && mayBeBefore(span, before),
     )

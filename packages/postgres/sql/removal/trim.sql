@@ -196,8 +196,8 @@ begin
 end $$;
 
 -- The searches of a step that must not run under the log's lock. Returns { scanned } for
--- `hold_up_to`, and the { unfinished } events of consumers up to { searchedId }. The caller shares
--- the lock of the topic's dead letters.
+-- `hold_up_to`, { prevented } for `drop_prevented`, and the { unfinished } events of consumers up to
+-- { searchedId }. The caller shares the lock of the topic's dead letters.
 create function goethe.prepare_trim(request jsonb) returns jsonb language plpgsql stable as $$
 declare
   t goethe.topics;
@@ -216,6 +216,7 @@ begin
   end if;
   return jsonb_build_object(
     'scanned', goethe.scan_holds(request->>'topic'),
+    'prevented', goethe.prepare_prevented(request),
     'searchedId', searched_id,
     'unfinished', unfinished);
 end $$;
@@ -288,6 +289,7 @@ begin
       perform goethe.add_losses(unfinished, t.trimmed_id, step.end_id, now);
     end if;
     perform goethe.note_missed(t.topic, t.trimmed_id, step.end_id, now);
+    perform goethe.drop_prevented(t, step.end_id, prepared->'prevented');
     removed := goethe.remove_events(t, step.end_id, now);
   end if;
 

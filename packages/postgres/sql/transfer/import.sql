@@ -21,13 +21,17 @@ begin
   if goethe.is_importing() then raise 'An import into this log is incomplete' using errcode = 'GT010'; end if;
 end $$;
 
+create function goethe.hash_of_waiting(w goethe.waiting) returns bigint language sql stable as $$
+  select hashtextextended(concat_ws(' ', w.topic, w.key, w.at_ms, w.number, md5(w.payload), w.metadata), 0)
+$$;
+
 -- Changes when a cursor moves or a scheduled event changes, but not when a reader only takes its cursor over.
 create function goethe.records_hash() returns numeric language sql stable as $$
-  select coalesce(sum(hashtextextended(record, 0)), 0) from (
-    select concat_ws(' ', name, read_id, updated_at, hold, is_paused) from goethe.cursors c
+  select coalesce(sum(hash), 0) from (
+    select hashtextextended(concat_ws(' ', name, read_id, updated_at, hold, is_paused), 0) from goethe.cursors c
       where (updated_at > 0 or hold) and not goethe.follows_projection(c)
     union all
-    select concat_ws(' ', topic, key, at_ms, number, md5(payload), metadata) from goethe.waiting) records (record)
+    select goethe.hash_of_waiting(w) from goethe.waiting w) records (hash)
 $$;
 
 -- Answers the log's { lastId }, and its last import as { imported }.

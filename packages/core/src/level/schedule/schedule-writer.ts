@@ -24,6 +24,7 @@ import type { StoreFormat } from '../store/store-format.js'
 import { decoded } from '../store/stored-entry.js'
 import { deleteWaiting, poolFor, putWaiting, waitingKey } from '../store/waiting-entries.js'
 import { ruleOf } from '../../contract/schedule/calendar.js'
+import type { ConditionIndex } from './condition-index.js'
 import type { DueTimer } from './due-timer.js'
 import { type FirstTimes, checkRecurring } from '../../contract/schedule/occurrence.js'
 import { withScheduledAfter } from '../../contract/schedule/scheduled-after.js'
@@ -35,6 +36,7 @@ interface WriterContext {
   format: StoreFormat
   time: ScheduleClock
   timer: DueTimer
+  conditions: ConditionIndex
   lastId(): bigint
 }
 
@@ -187,6 +189,7 @@ export class ScheduleWriter {
     const position = positionOf(name, time)
     this.#planned.set(name, placeOf(time, added))
     timer.noteAdded(time.atMs, position)
+    this.#context.conditions.note(added.topic, added)
     const record = encodeWaiting(this.#pool, time, added)
     into.push(...putWaiting(store, name, position, record, this.#pool))
   }

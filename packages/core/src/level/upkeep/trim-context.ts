@@ -1,3 +1,6 @@
+import type { LogEvent } from '../../contract/api/log-event.js'
+import type { CheckedConflict } from '../../contract/append/append-part.js'
+import type { ConditionIndex } from '../schedule/condition-index.js'
 import type { Rewrites } from './rewrites.js'
 import type { Committer } from '../append/committer.js'
 import type { IdSpan } from '../format/pack.js'
@@ -20,6 +23,9 @@ export interface TrimContext extends HoldContext {
   unerased: UnerasedTrims
   packs: Packs
   throttle: TrimThrottle
+  conditions: ConditionIndex
+  /** Finds the first stored event that breaks a condition. */
+  findConflict(conflict: CheckedConflict): Promise<LogEvent | undefined>
   /** The last id of the log. */
   lastId(): bigint
   /** UNIX nanoseconds. */

@@ -41,7 +41,7 @@ import { waitingName } from '../../../contract/arguments/waiting-position.js'
 export interface ImportContext extends ImportBatchContext, RecordsContext, HistoryContext {
   spans: SpanWriter
   intervalNs: bigint
-  /** Called after stored cursors were replaced. */
+  /** Called after the stored cursors and scheduled events were replaced. */
   onCursors(): void
 }
 

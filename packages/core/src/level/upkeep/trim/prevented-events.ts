@@ -1,0 +1,86 @@
+/**
+ * The `unless` of a scheduled event would not find an event that a trim has removed. So before a trim, the log drops the
+ * one-time events whose condition reads the topic and already finds an event. It would skip them at their time anyway.
+ */
+import type { CheckedConflict } from '../../../contract/append/append-part.js'
+import { selects, topicsArgument } from '../../../contract/arguments/position.js'
+import { waitingName } from '../../../contract/arguments/waiting-position.js'
+import { isGoetheError } from '../../../contract/errors.js'
+import { decodeWaiting } from '../../../contract/format/waiting-record.js'
+import type { Effect } from '../../history/span-writer.js'
+import { conditionOf } from '../../schedule/condition-index.js'
+import { compareBytes } from '../../store/keyspace.js'
+import type { StoreEntry } from '../../store/store-scan.js'
+import { decoded } from '../../store/stored-entry.js'
+import {
+  deleteWaiting,
+  nameOfKey,
+  storedPosition,
+  waitingRange,
+} from '../../store/waiting-entries.js'
+import type { TrimContext } from '../trim-context.js'
+import { hasEventThrough } from '../trim-holds.js'
+
+/** Call this before a trim removes the events of a topic up to an id. `effect` is that of the trim. */
+export async function dropPrevented(
+  context: TrimContext,
+  topic: string,
+  throughId: bigint,
+  effect: Effect | undefined,
+): Promise<void> {
+  const { store, format, conditions } = context
+  if (!format.has('schedules')) return
+  const askingTopics = await conditions.topicsAsking(topic)
+  if (askingTopics.size === 0 || !(await hasEventThrough(context, topic, throughId))) return
+  for (const asking of askingTopics) {
+    for await (const entries of store
+      .scan(waitingRange(store, waitingName(asking, '')))
+      .batches()) {
+      const prevented: StoreEntry[] = []
+      for (const entry of entries) {
+        const record = decoded(() => decodeWaiting(entry[1]))
+        const condition = record instanceof Error ? undefined : conditionOf(asking, record)
+        if (condition === undefined || condition.after >= throughId) continue
+        if (
+          selects(topicsArgument(condition.selector), topic) &&
+          (await findsEvent(context, condition))
+        )
+          prevented.push(entry)
+      }
+      if (prevented.length > 0) await drop(context, prevented, effect)
+    }
+  }
+}
+
+async function findsEvent(
+  { findConflict }: TrimContext,
+  condition: CheckedConflict,
+): Promise<boolean> {
+  try {
+    return (await findConflict(condition)) !== undefined
+  } catch (error) {
+    // Damage must not prevent the trim that removes it.
+    if (isGoetheError(error, 'GOETHE_CORRUPT')) return false
+    throw error
+  }
+}
+
+function drop(
+  { store, committer }: TrimContext,
+  entries: readonly StoreEntry[],
+  effect: Effect | undefined,
+): Promise<void> {
+  return committer.change(
+    async () => {
+      // An event may have been appended or replaced meanwhile.
+      const records = await store.getMany(entries.map(([key]) => key))
+      return entries.flatMap(([key, checked], index) => {
+        const record = records[index]
+        if (record === undefined || compareBytes(record, checked) !== 0) return []
+        const name = nameOfKey(store, key)
+        return deleteWaiting(store, name, storedPosition(name, record))
+      })
+    },
+    () => effect,
+  )
+}

@@ -1,0 +1,94 @@
+-- The `unless` of a scheduled event would not find an event that a trim has removed. So each step of
+-- a trim drops the one-time events that its events prevent. The log would skip them at their time
+-- anyway. A recurring event stays, because each occurrence asks anew.
+
+create function goethe.has_conditions() returns boolean language plpgsql stable as $$
+begin
+  -- The order keeps the planner from a scan of all scheduled events.
+  perform
+  from goethe.waiting
+  where search is not null and recurrence is null
+  order by (case
+    when jsonb_path_exists(search, '$.items[*] ? (!(@.tags[0] == $.items[0].tags[0]))') then ''
+    else coalesce(search->'tags'->>0, search->'items'->0->'tags'->>0, '')
+  end) collate "C"
+  limit 1;
+  return found;
+end $$;
+
+-- The scheduled events whose condition finds an event in a range of a topic, each as
+-- { topic, key, number }. The range must lie within one step.
+create function goethe.find_prevented(of_topic text, after_id bigint, through_id bigint) returns jsonb
+language plpgsql stable as $$
+begin
+  if (after_id < through_id) is not true then return '[]'; end if;
+  return (
+    select coalesce(jsonb_agg(jsonb_build_object('topic', w.topic, 'key', w.key, 'number', w.number)), '[]')
+    from (
+        select unnest(e.tags)
+        from goethe.stored_events e
+        where e.topic = any (array[of_topic]) and e.id > after_id and e.id <= through_id
+        union
+        select ''
+      ) labels (tag),
+      -- `offset 0` makes the planner look up each tag by itself, and ask the condition last.
+      lateral (
+        select *
+        from goethe.waiting
+        where search is not null
+          and recurrence is null
+          and (case
+            when jsonb_path_exists(search, '$.items[*] ? (!(@.tags[0] == $.items[0].tags[0]))') then ''
+            else coalesce(search->'tags'->>0, search->'items'->0->'tags'->>0, '')
+          end) collate "C" = labels.tag
+          and (jsonb_exists(search->'topics', of_topic) or starts_with(of_topic, search->>'prefix'))
+        offset 0) w
+    where goethe.conflict(w.search, greatest(w.after, after_id), through_id) is not null);
+end $$;
+
+-- Searches for the next step of a trim, before the log's lock. Returns the { events } that
+-- `find_prevented` has found up to { throughId }, or null if no scheduled event has a condition.
+create function goethe.prepare_prevented(request jsonb) returns jsonb language plpgsql stable as $$
+declare
+  t goethe.topics;
+  through_id bigint;
+begin
+  if not goethe.has_conditions() then return null; end if;
+  select * into t from goethe.topics where topic = request->>'topic';
+  if not found then return null; end if;
+  through_id := coalesce((goethe.requested_step(t, request)).end_id, 0);
+  return jsonb_build_object(
+    'throughId', through_id,
+    'events', goethe.find_prevented(t.topic, t.trimmed_id, through_id));
+end $$;
+
+-- Drops the events that `prepare_prevented` has found. The caller holds the log's lock, and then
+-- removes the topic's events up to `end_id`.
+create function goethe.drop_prevented(t goethe.topics, end_id bigint, prepared jsonb) returns void
+language plpgsql as $$
+declare
+  events jsonb := prepared->'events';
+  dropped_hash numeric;
+begin
+  if events is null then return; end if;
+  -- Appends or another trim may have moved the end of the step since the search.
+  events := events || goethe.find_prevented(
+    t.topic, greatest((prepared->>'throughId')::bigint, t.trimmed_id), end_id);
+  if events = '[]' then return; end if;
+  with dropped as (
+    delete from goethe.waiting w
+    where w.ctid = any (array(
+      select own.ctid
+      from jsonb_to_recordset(events) as listed (topic text, key text, number bigint),
+        -- A locked row belongs to a transaction that replaces or removes it. All appends would wait
+        -- with this step.
+        lateral (
+          select x.ctid
+          from goethe.waiting x
+          where x.topic = listed.topic and x.key = listed.key and x.number = listed.number
+          for update skip locked) own))
+    returning goethe.hash_of_waiting(w) as hash)
+  select sum(hash) into dropped_hash from dropped;
+  -- The retention of a standby must not count as a change that keeps the next backup out.
+  update goethe.imports set records_hash = records_hash - dropped_hash where dropped_hash is not null;
+end $$;
