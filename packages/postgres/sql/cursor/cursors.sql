@@ -216,7 +216,7 @@ begin
   c := goethe.advance_cursor(c, pos.id, request);
   -- This may lock the log, so it comes after the work on the backlog.
   if session is null or c.team is not null or c.hold <> (request->'hold')::boolean
-    or (c.bounded_hold and jsonb_exists(request, 'hold'))
+    or (c.bounded_hold and request->'hold' = 'false')
     or (jsonb_exists(request, 'boundedHold') and not c.hold and not c.bounded_hold)
   then
     c := goethe.take_over(c, request, true);
