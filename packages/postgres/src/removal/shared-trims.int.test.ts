@@ -24,7 +24,7 @@ describe.skipIf(!hasPostgres)('trims that begin together', () => {
     const { pool, log, before } = await openWith(4, 3)
     await log.cursor('t1', 'audit', { hold: true }).seek(2)
     await log
-      .consumer('t2', 'mailer')
+      .consumer('t2', 'mailer', { hold: false })
       [Symbol.asyncIterator]()
       .next()
       .then(({ value }) => value!.ack())
