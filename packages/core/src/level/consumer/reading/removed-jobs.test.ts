@@ -46,7 +46,12 @@ it('the removal of a finished topic passes over no job of another topic', async 
 it('a delayed replay frees its order once its dead letter is trimmed', async () => {
   await using log = await EventLog.open(new MemoryLevel())
   await log.append('jobs', { payload: 'stuck', tags })
-  const worker = log.consumer('jobs', 'worker', { hold: false, ...options, maxAttempts: 3, deadLetter: 'dead' })
+  const worker = log.consumer('jobs', 'worker', {
+    hold: false,
+    ...options,
+    maxAttempts: 3,
+    deadLetter: 'dead',
+  })
   await (await worker.take(1))[0]!.nack({ permanent: true })
   await log.replayDeadLetters('dead')
   await (await worker.take(1))[0]!.nack(anHour)
