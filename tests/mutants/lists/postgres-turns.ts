@@ -36,7 +36,7 @@ export const mutants: Mutant[] = [
     ...turns,
     file: `${source}/consumer/delivery.ts`,
     before: 'else this.#endAttempt(error, 0, error.message)',
-    after: 'else this.giveBack(error)',
+    after: `else this.lose(error), this.#owner.send({ lease: this.#lease, action: 'return', attempts: 0, delayMs: 0 })`,
     title: 'end with a dead letter',
   },
   {
