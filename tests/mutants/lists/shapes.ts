@@ -24,11 +24,11 @@ export const mutants: Mutant[] = [
     tests,
   },
   {
-    name: 'an upcast gives NaN beside a transform without a warning',
+    name: 'an upcast gives NaN beside a transform without an error',
     promise,
     file: check,
-    before: "['undefined', 'NaN'].includes(",
-    after: "['undefined'].includes(",
+    before: 'isUpcast && isBroken(value, path)',
+    after: 'false',
     tests,
   },
   {
@@ -43,8 +43,8 @@ export const mutants: Mutant[] = [
     name: 'a typed upcast gets an input',
     promise,
     file: schema,
-    before: 'value: present(output)',
-    after: 'value: present(event.data)',
+    before: 'value = present(output)',
+    after: 'value = present(event.data)',
     tests,
   },
 ]

@@ -156,6 +156,17 @@ describe('the result of an upcast', () => {
     await expect(wrong).rejects.toThrow('data.bytes')
   })
 
+  test('throws for NaN beside a dropped field, which is not taken for a missing one', async () => {
+    const pin = z.string()
+    await store(
+      first.extend({ pin }).transform(({ megabytes }) => ({ megabytes })),
+      { megabytes: 3, pin: '1' },
+    )
+    const schema = inBytes.extend({ pin }).transform(({ bytes }) => ({ bytes }))
+    expect(await read({ schema, upcasts: [() => ({ bytes: 1 })] })).toEqual([{ bytes: 1 }])
+    await expect(read({ schema, upcasts: [misspelt] })).rejects.toThrow('data.bytes')
+  })
+
   test('may have dates for fields that take text and for fields that take a Date', async () => {
     await store(first, { megabytes: 3 })
     const schema = z.object({ a: z.date(), b: z.string().transform((text) => new Date(text)) })
