@@ -75,7 +75,11 @@ export function conditionalDeletionTests({ group, test }: Suite): void {
 
     test('it deletes a long topic, and redacts its dead letters', async ({ log }) => {
       const { lastId } = await log.append('a', numbered('o', 2000))
-      const worker = log.consumer('a', 'worker', { hold: false, maxAttempts: 1, deadLetter: 'failed' })
+      const worker = log.consumer('a', 'worker', {
+        hold: false,
+        maxAttempts: 1,
+        deadLetter: 'failed',
+      })
       for await (const delivery of worker) {
         await delivery.nack()
         break

@@ -95,7 +95,11 @@ export function expiryTests({ group, test }: Suite): void {
 
     test('a consumer is told of the events that it loses with a topic', async ({ log, clock }) => {
       await appendOld(log, 's-1', 's-2', 's-2')
-      const worker = log.consumer({ prefix: 's-' }, 'w', { hold: false, maxInFlight: 1, onWarning: () => {} })
+      const worker = log.consumer({ prefix: 's-' }, 'w', {
+        hold: false,
+        maxInFlight: 1,
+        onWarning: () => {},
+      })
       for await (const delivery of worker) {
         await delivery.ack()
         break

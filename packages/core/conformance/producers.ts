@@ -103,6 +103,14 @@ export function producerTests({ group, test }: Suite): void {
       },
     )
 
+    test('appendAll compares a repetition if any of its producers is named', async ({ log }) => {
+      const first = { topic: 'a', payloads: 'a', producer: { id: '1-2-3-4.0', sequence: 1 } }
+      const producer = { id: 'p', sequence: 1 }
+      const send = (payloads: string) => log.appendAll([first, { topic: 'b', payloads, producer }])
+      await send('Faust')
+      await assertRejects('GOETHE_PRODUCER_SEQUENCE', send('Tasso'))
+    })
+
     test('the first sequence of a producer may be any', async ({ log }) => {
       await log.append('orders', payload('a'), { producer: { id: 'p', sequence: 0 } })
       await log.append('orders', payload('b'), { producer: { id: 'q', sequence: 1000 } })

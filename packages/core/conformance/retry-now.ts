@@ -151,7 +151,11 @@ function selectionTests({ test }: Suite, topics: ReadTopics): void {
   test('it finds jobs that are far apart, and counts no trimmed one', async ({ log }) => {
     const others = range(1, 1200).map(() => ({ payload: 'x', tags: ['other'] }))
     const match = ['a', 'b'].map((tenant) => ({ tags: [`tenant:${tenant}`] }))
-    const { jobs } = await delayAll(log, topics, 'a1 a2', { hold: false, match, onWarning: () => undefined })
+    const { jobs } = await delayAll(log, topics, 'a1 a2', {
+      hold: false,
+      match,
+      onWarning: () => undefined,
+    })
     await log.append('jobs', others)
     await append(log, 'b1')
     await (await jobs.next()).end(fail)

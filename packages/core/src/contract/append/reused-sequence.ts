@@ -31,7 +31,7 @@ export function needsComparison(
   receipts: readonly Receipt[],
 ): boolean {
   // A producer repeats all parts of an append or none.
-  return receipts[0]!.repeated && isNamedByProgram(parts[0]!.producer)
+  return receipts[0]!.repeated && parts.some(({ producer }) => isNamedByProgram(producer))
 }
 
 /**
