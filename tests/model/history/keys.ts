@@ -2,7 +2,7 @@
 import type { Receipt } from '@goethe/core'
 import { check } from '../check.js'
 import type { Append, History } from './history.js'
-import { mayBeBefore } from './span.js'
+import { type Span, isBefore, mayBeBefore } from './span.js'
 import type { StoredEvent } from './stored-event.js'
 
 /** Checks that no earlier append with the key of a stored one still had an event. */
@@ -79,4 +79,15 @@ export function usesOfKey(history: History, topic: string, idempotencyKey: strin
     const last = parts > 1 ? first : history.events.findLast(({ stored }) => stored === span)!
     return { entry, parts, first, last, other, span }
   })
+}
+
+/** Whether retention may stop at or before an event, because of an idempotency key. No run lasts a day. */
+export function mayFollowKey(history: History, event: StoredEvent, call: Span): boolean {
+  const keyed = history.appends.filter(({ entries }) => entries[0]!.idempotencyKey !== undefined)
+  const spans = new Set(keyed.map(({ span }) => span))
+  return history
+    .of(event.topic)
+    .some(
+      ({ id, stored, removed }) => id <= event.id && spans.has(stored) && !isBefore(removed, call),
+    )
 }

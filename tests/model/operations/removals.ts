@@ -3,6 +3,7 @@ import type { EventQuery, Retention, TopicSelector, TrimResult } from '@goethe/c
 import { check } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
 import { compare } from '../history/answers.js'
+import { mayFollowKey } from '../history/keys.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from '../history/span.js'
 import { type StoredEvent, selects } from '../history/stored-event.js'
 import { type Round, type World, orCode } from '../world.js'
@@ -128,6 +129,7 @@ export class Removals {
           ({ topic, retention, set }) =>
             event.topic === topic &&
             !holders.mayHold(topic) &&
+            !mayFollowKey(history, event, span) &&
             !history.mayBeDeleted(topic, { ...span, begun: set.begun }) &&
             newer(event).filter(({ stored }) => isBefore(stored, span)).length >=
               (retention?.count ?? Infinity),
