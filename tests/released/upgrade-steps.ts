@@ -46,6 +46,17 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     edits: [withoutAdvice('UNREAD_TOPIC')],
   },
   {
+    title: 'Pass `hold: false` to drop a backlog',
+    edits: [
+      // This test expects a warning of a hold that a projection without the option now moves.
+      {
+        file: 'snippets/advice/logs.int.test.ts',
+        from: "follow('OLD_HOLD', '{ hold: false }',",
+        to: "void ('OLD_HOLD', '{ hold: false }',",
+      },
+    ],
+  },
+  {
     title: 'Remove the pinned format',
     removes: [
       '--format-hold',

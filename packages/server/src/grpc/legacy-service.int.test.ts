@@ -368,6 +368,17 @@ onEachStore((store) => {
       expect(textOf(await open().ask(reader))).toBe('Egmont')
     })
 
+    test('a stream holds no events, and leaves a hold that an operator has set', async () => {
+      const { log, open } = await start(true)
+      await log.setHold('plays', 'holder', true)
+      for (const consumer of ['holder', 'reader']) await open().ask({ ...reader, consumer })
+      const holds = (await log.cursors()).map(({ hold, boundedHold }) => [hold, boundedHold])
+      expect(holds).toEqual([
+        [true, undefined],
+        [false, undefined],
+      ])
+    })
+
     test('a job may take longer than the timeout of a delivery', async () => {
       const clock = manualClock()
       const { log, open } = await start(true, clock)
