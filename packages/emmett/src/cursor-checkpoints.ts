@@ -10,6 +10,7 @@ import { topicOf } from './stream-topic.js'
  */
 export class CursorCheckpoints implements EventSource {
   readonly #cursor: CursorApi
+  #checkpoint: bigint | undefined
   #handled: EventReference | undefined
   #handledBefore: EventReference | undefined
 
@@ -23,12 +24,16 @@ export class CursorCheckpoints implements EventSource {
     this.#cursor = log.cursor('*', topicOf(processorId), {
       match: types && { types },
       hold: hold ?? 'bounded',
+      skipTrimmed: hold === false,
     })
   }
 
   /** What Emmett's processor calls when it starts, and after each event. */
   readonly checkpointer: Checkpointer<any, GoetheReadEventMetadata, any, bigint> = {
-    read: async () => ({ lastCheckpoint: (await this.#cursor.position())?.id ?? null }),
+    read: async () => {
+      this.#checkpoint = (await this.#cursor.position())?.id
+      return { lastCheckpoint: this.#checkpoint ?? null }
+    },
     store: ({ message }) => {
       const { globalPosition, streamPosition } = message.metadata as GoetheReadEventMetadata
       this.#handledBefore = this.#handled
@@ -38,7 +43,9 @@ export class CursorCheckpoints implements EventSource {
   }
 
   read(from: Position): EventReader {
-    return this.#cursor.read({ from, follow: true })
+    // A move would accept the loss of trimmed events.
+    const continues = typeof from === 'object' && 'after' in from && from.after === this.#checkpoint
+    return this.#cursor.read({ from: continues ? undefined : from, follow: true })
   }
 
   takeBack(): void {

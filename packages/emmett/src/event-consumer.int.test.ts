@@ -58,6 +58,23 @@ describe.each(Object.keys(logs))('a consumer on %s', (kind) => {
     expect((await log.describe('a')).count).toBe(left)
   })
 
+  test('rejects after a loss, unless it has no hold', async () => {
+    const run = (hold?: boolean): Promise<void> => {
+      const consumer = store.consumer({ hold })
+      consumer.reactor<Counting>(noting)
+      return consumer.start()
+    }
+    await store.appendToStream<Counting>('a', [ended, counted(1), ended])
+    await run(false)
+    await log.trim('a', { before: 3 })
+    await expect(run()).rejects.toMatchObject({ code: 'GOETHE_EVENT_NOT_FOUND' })
+    await run(false)
+    expect(seen).toEqual([
+      ['a', 'end'],
+      ['a', 'end'],
+    ])
+  })
+
   test('passes the events of all streams on, and continues where it stopped', async () => {
     await store.appendToStream<Counting>('a:1', [counted(1)])
     await store.appendToStream<Counting>('b', [ended, counted(2)])
