@@ -211,9 +211,9 @@ export function cursorTests({ group, test }: Suite): void {
       assertEqual(await cursor.lag(), 0)
     })
 
-    test('a trim moves what is left to read', async ({ log }) => {
+    test('with skipTrimmed, a trim moves what is left to read', async ({ log }) => {
       await log.append(topic, numbered('o', 10))
-      const cursor = log.cursor(topic, 'mailer')
+      const cursor = log.cursor(topic, 'mailer', { skipTrimmed: true })
       await cursor.commit((await eventsOf(log, topic))[1]!)
       await log.trim(topic, { before: 6 })
       assertEqual(await cursor.lag(), 5)

@@ -142,6 +142,9 @@ export function defaultHoldTests({ group, test }: Suite): void {
         await log.append('a', 'a1')
         await copyLog(log, standby)
         await standby.cursor('a', 'projection-sales', { hold: 'bounded' }).seek('end')
+        // A version with other topics replaces the cursor.
+        await standby.cursor('*', 'projection-sales', { hold: 'bounded' }).seek('end')
+        await standby.cursor('a', 'projection-sales').delete()
         await log.append('a', 'a2')
         await copyLog(log, standby)
         assertEqual(texts(await eventsOf(standby, 'a')), ['a1', 'a2'])

@@ -248,7 +248,7 @@ begin
   delete from goethe.inherited where cursor = c.number;
   delete from goethe.ids_ahead where cursor = c.number;
   delete from goethe.cursors where number = c.number;
-  perform goethe.note_change();
+  if not goethe.follows_projection(c) then perform goethe.note_change(); end if;
 end $$;
 
 create function goethe.delete_cursor(request jsonb) returns jsonb language plpgsql with fixed plans as $$
