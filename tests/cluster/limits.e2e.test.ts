@@ -74,7 +74,12 @@ describe.skipIf(!hasEtcd)('limits and pauses hold', { timeout }, () => {
       texts.map((payload) => ({ payload, tags: [`shop:${payload.slice(0, -1)}`] })),
     )
     const limitEach = { by: 'shop', count: 10, perMs: 1000 }
-    const worker = log.consumer('hooks', 'sender', { hold: false, orderBy: 'shop', limitEach, onWarning() {} })
+    const worker = log.consumer('hooks', 'sender', {
+      hold: false,
+      orderBy: 'shop',
+      limitEach,
+      onWarning() {},
+    })
     const handled: string[] = []
     const running = worker.run((event, { attempt, nack }) =>
       event.sequence <= 3 && attempt === 1

@@ -14,7 +14,16 @@ import type { ServedLog } from '../store/served-log.js'
 
 export async function openCursor(
   log: ServedLog,
-  { topic, consumer, from, hold, boundedHold, match, ifUnused, skipTrimmed }: messages.OpenCursorRequest,
+  {
+    topic,
+    consumer,
+    from,
+    hold,
+    boundedHold,
+    match,
+    ifUnused,
+    skipTrimmed,
+  }: messages.OpenCursorRequest,
 ): Promise<messages.OpenCursorResponse> {
   const cursor = log.cursor(topic, consumer, {
     hold: wantedHold(hold, boundedHold),

@@ -163,7 +163,11 @@ describe('removals that wait together', () => {
   it('count the lost events of each topic for a consumer of several', async () => {
     const { log } = await filled(names(4), 3)
     await using _ = log
-    const worker = log.consumer('*', 'mailer', { hold: false, maxInFlight: 1, onWarning: () => undefined })
+    const worker = log.consumer('*', 'mailer', {
+      hold: false,
+      maxInFlight: 1,
+      onWarning: () => undefined,
+    })
     await (await worker[Symbol.asyncIterator]().next()).value.ack()
     await worker.close()
     await Promise.all(names(4).map((topic) => log.trim(topic, { before: 3 })))
