@@ -67,7 +67,7 @@ export function overtakenCursorTests({ group, test }: Suite): void {
         assertEqual(await drain(open(log, { from: '2019-05-03' }, 'dated')), [3])
       })
 
-      test('goes on if it had fetched the events before the trim', async ({ log }) => {
+      test('goes on if it had got the events before the trim', async ({ log }) => {
         await log.append('orders', [order, order, order])
         const cursor = open(log)
         const got: number[] = []
@@ -101,6 +101,17 @@ export function overtakenCursorTests({ group, test }: Suite): void {
         assertEqual([got, code], code === undefined ? [[1, 2, 3, 4], code] : [[1], refused])
       })
 
+      test('never skips an event of a long backlog', { cost: 'long' }, async ({ log }) => {
+        for (let count = 0; count < 30; count++) await log.append('orders', Array(100).fill(order))
+        const got: number[] = []
+        const read = async (): Promise<void> => {
+          for await (const { sequence } of open(log).read())
+            if (got.push(sequence) === 1) await log.trim('orders', { before: 2950 })
+        }
+        const code = await read().catch((error: { code: string }) => error.code)
+        assertEqual([got.at(-1), code], [got.length, got.length === 3000 ? undefined : refused])
+      })
+
       test('still rejects in a restored log', { needs: ['transfer'] }, async (subject) => {
         await overtake(subject.log, 0)
         const copy = (await subject.another()).log
@@ -109,6 +120,11 @@ export function overtakenCursorTests({ group, test }: Suite): void {
       })
 
       if (match === undefined) return
+
+      test('still rejects with a wider query', async ({ log }) => {
+        await overtake(log, 1)
+        await assertRejects(refused, drain(open(log, { match: [{ types: ['Paid'] }, match] })))
+      })
 
       test('goes on after a trim of other events, also if a seek had no query', async ({ log }) => {
         await log.append('orders', order)

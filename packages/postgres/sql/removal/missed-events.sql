@@ -10,14 +10,15 @@
 create function goethe.note_missed(of_topic text, after bigint, through bigint, now bigint)
 returns void language plpgsql as $$
 declare
-  -- A day, in nanoseconds. No reader still has events that it has fetched so long ago.
+  -- A day, in nanoseconds. A reader that has not committed a lost event for so long is gone.
   idle constant bigint := 86400000000000;
 begin
   if (after < through) is not true then
     return;
   end if;
   with behind as materialized (
-    select c.number, c.topics, c.query, c.moves, greatest(c.read_id, after) as read_id
+    select c.number, c.topics, c.query, c.moves, greatest(c.read_id, after) as read_id,
+      l.missed_to, l.missed_since
     from (
       select *
       from goethe.cursors
@@ -26,14 +27,14 @@ begin
       select *
       from goethe.cursors
       where name > '*:' and name < '*;' and goethe.reads(topics, of_topic)) c
+    left join goethe.losses l
+      on l.cursor = c.number and l.missed_moves = c.moves and l.missed_to > c.read_id
+      and l.missed_by_query = (c.query is not null)
     where c.read_id < through and c.team is null and not c.hold
       and (c.session is not null or c.updated_at > 0)
       and c.consumer <> 'dead-letter-replay'
       -- Otherwise, each trim would write a row for each abandoned cursor.
-      and not (c.updated_at < now - idle and exists (
-        select
-        from goethe.losses l
-        where l.cursor = c.number and l.missed_moves = c.moves and l.missed_to > c.read_id))
+      and coalesce(l.missed_since, now) >= now - idle
   ),
   -- A topic may have a cursor for each user, with a query for that user's tag. Most of them need
   -- no search.
@@ -51,26 +52,25 @@ begin
     left join last_tagged t on t.tag = item->'tags'->>0
     where item->'tags'->>0 is null or t.id > b.read_id
   )
-  insert into goethe.losses as l (cursor, count, at, missed_to, missed_moves, missed_query)
-  select b.number, 0, now, last.id, b.moves, md5(b.query::text)
+  insert into goethe.losses
+    (cursor, count, at, missed_to, missed_since, missed_moves, missed_by_query)
+  select b.number, 0, now, greatest(last.id, b.missed_to), coalesce(b.missed_since, now), b.moves,
+    b.query is not null
   from behind b, goethe.find(
     goethe.search_in(of_topic, b.query)
       || jsonb_build_object('skips_copies', goethe.is_several(b.topics)),
     b.read_id, through, 1, true) last
   where b.number in (select number from concerned)
   on conflict (cursor) do update
-  set missed_to = case
-      when l.missed_moves = excluded.missed_moves
-        and l.missed_query is not distinct from excluded.missed_query
-      then greatest(l.missed_to, excluded.missed_to)
-      else excluded.missed_to end,
+  set missed_to = excluded.missed_to,
+    missed_since = excluded.missed_since,
     missed_moves = excluded.missed_moves,
-    missed_query = excluded.missed_query;
+    missed_by_query = excluded.missed_by_query;
 end $$;
 
 -- The id of the last event that a trim has taken from a reader with this query. It is null if the
--- position has reached that event, or if the trim has used another query. An import does not know
--- the query, and stores 'any'.
+-- position has reached that event. A call without a query stores none, so a trim that has met none
+-- tells nothing about a reader that has one.
 create function goethe.missed_by(c goethe.cursors, query jsonb) returns bigint
 language plpgsql stable as $$
 begin
@@ -79,7 +79,7 @@ begin
     from goethe.losses l
     where l.cursor = c.number and l.missed_moves = c.moves and l.missed_to > c.read_id
       and c.team is null
-      and (query is null or l.missed_query in ('any', md5(query::text))));
+      and (query is null or l.missed_by_query));
 end $$;
 
 -- Answers `missed_by` for { topics, consumer, query }, as text.

@@ -330,9 +330,9 @@ begin
       values (c.topics, c.consumer, c.read_id, c.read_sequence, c.updated_at, c.hold, c.start_id, c.last_use, c.sources,
         c.kept_end, c.is_paused, coalesce(c.reported_losses, 0), c.updated_at, coalesce(c.bounded_hold, false))
       returning number into c.number;
-    insert into goethe.losses (cursor, count, at, missed_to, missed_moves, missed_query)
+    insert into goethe.losses (cursor, count, at, missed_to, missed_since, missed_moves, missed_by_query)
       select c.number, coalesce((given->'loss'->>'count')::bigint, 0), coalesce((given->'loss'->>'at')::bigint, 0),
-        (given->'missed'->>'id')::bigint, 0, given->'missed'->>'query'
+        (given->'missed'->>'id')::bigint, 0, 0, (given->'missed'->'byQuery')::boolean
       where jsonb_exists(given, 'loss') or jsonb_exists(given, 'missed');
     insert into goethe.inherited (cursor, within, outside, after_id, through_id)
       select c.number, array[f.topics], f.outside, (goethe.place_before(f.topics, f.first)).id, f.through_id

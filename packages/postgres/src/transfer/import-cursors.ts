@@ -59,10 +59,10 @@ export async function withInterruptedJobs(
   return { ...record, attempts: new Map([...record.attempts, [sequence, 0]]) }
 }
 
-/** The record has only hashes of its queries; see `missed_by`. */
+/** See `missed_by`. */
 function missedOf({ missedTo, queries }: CursorRecord): object | undefined {
   if (missedTo === undefined) return undefined
-  return { id: textOfId(missedTo), query: queries?.every(({ text }) => text) ? 'any' : undefined }
+  return { id: textOfId(missedTo), byQuery: queries?.every(({ text }) => text) === true }
 }
 
 export function rowOfCursor(name: CursorName, record: CursorRecord): object {

@@ -38,10 +38,9 @@ export class HashedQuery {
     return items.some(({ types }) => types === undefined) ? undefined : queryOf(items)
   }
 
-  /** Each event that it matches has a tag with one of these hashes. Undefined if it also matches events without tags. */
-  get tagHashes(): string[] | undefined {
-    const hashes = this.#items.flatMap(({ tags }) => tags[0]?.text ?? [])
-    return hashes.length === this.#items.length ? hashes : undefined
+  /** For each item, the hashes of the tags that an event must have. */
+  get tagHashes(): string[][] {
+    return this.#items.map(({ tags }) => tags.map(({ text }) => text))
   }
 
   /** Takes the result of `hashedLabels`. */

@@ -3,10 +3,11 @@
  *
  * Only the trim can tell which of its events a query has wanted. So it stores with each cursor the id of the last event
  * that it has taken from it, `missedTo`. The log refuses to begin a read while the position is before that id. A move
- * accepts the loss. So does a commit of that event, which comes from a reader that had fetched it before the trim.
+ * accepts the loss. So does a commit of that event, which comes from a reader that had got it before the trim.
  *
  * A read that has begun checks each batch here. Sequences have no gaps, so a reader of one topic without a query sees
- * a loss in its next event, at no cost. Any other reader asks the log.
+ * a loss in its next event, at no cost. Any other reader asks the log after it has fetched the batch. If a trim has
+ * taken an event that the program has not got, it stops: nothing tells whether the batch is from before that trim.
  */
 import type { BasicLogApi } from '../api/api.js'
 import type { CursorApi, EventReference } from '../api/cursor-api.js'
@@ -85,15 +86,12 @@ function watchTrims({ cursor, start, follow }: WatchedRead): GapWatch {
   let lastId = start.id
   let hasJustBegun = !follow
   let isStored = true
-  const ask = async (afterId: bigint, events: readonly LogEvent[]): Promise<Gap | undefined> => {
+  const ask = async (afterId: bigint): Promise<Gap | undefined> => {
     // A live read outlasts an outage, so a failed check must not end it.
     const missedTo = await cursor.missedTo().catch(() => 0n)
     isStored = missedTo !== undefined
     if (missedTo === undefined || missedTo <= afterId) return undefined
-    // The reader may have fetched the events before the trim.
-    const index = events.findIndex(({ id }) => id >= missedTo)
-    if (index < 0 || events[index]!.id === missedTo) return undefined
-    return { error: missedEventsError(cursor), intactCount: index }
+    return { error: missedEventsError(cursor), intactCount: 0 }
   }
   return (events) => {
     if (events.length === 0) return undefined
@@ -101,6 +99,6 @@ function watchTrims({ cursor, start, follow }: WatchedRead): GapWatch {
     lastId = events.at(-1)!.id
     const isChecked = hasJustBegun && events.length <= uncheckedFirstEventsMax
     hasJustBegun = false
-    return isChecked || !isStored ? undefined : ask(afterId, events)
+    return isChecked || !isStored ? undefined : ask(afterId)
   }
 }

@@ -44,7 +44,7 @@ export class RedactedTags {
     if (kinds.length === 0) return
     throw new ArgumentError(
       `This redaction would also remove ${kinds.join(' and ')}, by which rules may find the events. ` +
-        "List those that must stay in 'keepTags' (--keep-tag), or pass keepTags: [] (--keep-no-tags)",
+        "List those that must stay in 'keepTags' (--keep-tag), which also keeps matched tags with these names, or pass keepTags: [] (--keep-no-tags)",
     )
   }
 }

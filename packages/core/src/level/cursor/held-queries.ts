@@ -38,7 +38,7 @@ export function heldQueries(
 }
 
 /** Only workers store queries that wait. */
-export function hasHadWorkers({ queries = [] }: CursorRecord): boolean {
+export function hasHadWorkers({ queries = [] }: Pick<CursorRecord, 'queries'>): boolean {
   return queries.some(({ waitMs }) => waitMs > 0)
 }
 

@@ -2,17 +2,19 @@
 import type { CheckedQuery } from '../../contract/arguments/event-query.js'
 import { HashedQuery } from '../../contract/cursor/hashed-query.js'
 import type { CursorRecord } from '../../contract/format/cursor-record.js'
+import { hasHadWorkers } from './held-queries.js'
 
-/**
- * The id of the last event that a trim has taken from this reader, unless the position has reached it. The trim has
- * used the stored queries, so it tells nothing about a reader with another one.
- */
+/** The id of the last event that a trim has taken from this reader, unless the position has reached it. */
 export function missedTo(
   record: Pick<CursorRecord, 'id' | 'missedTo' | 'queries'>,
   match: CheckedQuery | undefined,
 ): bigint | undefined {
-  if (record.missedTo === undefined || record.missedTo <= record.id) return undefined
-  if (match === undefined) return record.missedTo
-  const own = HashedQuery.of(match)
-  return record.queries?.some(({ text }) => text === own.text) ? record.missedTo : undefined
+  const { missedTo: id = 0n, queries = [] } = record
+  if (id <= record.id) return undefined
+  if (match === undefined) return id
+  // The trim has used the stored queries. A call without a query stores none, and a consumer's outlast its workers.
+  const isOwn = hasHadWorkers(record)
+    ? queries.some(({ text }) => text === HashedQuery.of(match).text)
+    : queries.length > 0 && queries.every(({ text }) => text !== '')
+  return isOwn ? id : undefined
 }

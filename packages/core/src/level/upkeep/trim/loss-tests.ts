@@ -17,14 +17,15 @@ export class LossTests<Loser> {
 
   /** `isLost` passes only events that match one of the queries, if there are any. */
   add(loser: Loser, queries: readonly HashedQuery[] | undefined, isLost: EventTest): void {
-    const hashes = queries?.flatMap<string | undefined>(({ tagHashes }) => tagHashes)
-    if (hashes === undefined || hashes.includes(undefined)) this.#ofAll.push([loser, isLost])
-    else {
-      for (const hash of new Set(hashes as string[])) {
-        const tests = this.#byTag.get(hash) ?? []
-        tests.push([loser, isLost])
-        this.#byTag.set(hash, tests)
-      }
+    const items = queries?.flatMap(({ tagHashes }) => tagHashes) ?? [[]]
+    if (items.some((hashes) => hashes.length === 0)) return void this.#ofAll.push([loser, isLost])
+    const sizeOf = (hash: string): number => this.#byTag.get(hash)?.length ?? 0
+    for (const hashes of items) {
+      // A tag that many queries have, such as a tenant's, would bring many tests for each event.
+      const hash = hashes.reduce((best, one) => (sizeOf(one) < sizeOf(best) ? one : best))
+      const tests = this.#byTag.get(hash) ?? []
+      tests.push([loser, isLost])
+      this.#byTag.set(hash, tests)
     }
   }
 

@@ -196,8 +196,8 @@ export type GetCursorResponse = Message<"goethe.v1.GetCursorResponse"> & {
   startsAnew: boolean;
 
   /**
-   * With `only_missed`: the id of the last unhandled event that a trim has removed, or 0. A reader that gets a later
-   * event without this one has skipped it.
+   * With `only_missed`: the id of the last unhandled event that a trim has removed, or 0. A reader that has not got
+   * this event yet must stop.
    *
    * @generated from field: optional fixed64 missed_to = 5;
    */
