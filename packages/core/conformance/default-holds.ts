@@ -144,7 +144,7 @@ export function defaultHoldTests({ group, test }: Suite): void {
         await standby.cursor('a', 'projection-sales', { hold: 'bounded' }).seek('end')
         // A version with other topics replaces the cursor.
         await standby.cursor('*', 'projection-sales', { hold: 'bounded' }).seek('end')
-        await standby.cursor('a', 'projection-sales').delete()
+        for (const topic of ['a', 'b']) await standby.cursor(topic, 'projection-sales').delete()
         await log.append('a', 'a2')
         await copyLog(log, standby)
         assertEqual(texts(await eventsOf(standby, 'a')), ['a1', 'a2'])
