@@ -9,7 +9,9 @@ begin
   from goethe.waiting
   where search is not null and recurrence is null
   order by (case
-    when jsonb_path_exists(search, '$.items[*] ? (!(@.tags[0] == $.items[0].tags[0]))') then ''
+    when jsonb_path_match(search, '$.items[*].tags[0] != $.items[0].tags[0]')
+      or jsonb_array_length(jsonb_path_query_array(search, '$.items[*].tags[0]'))
+        < jsonb_array_length(jsonb_path_query_array(search, '$.items[*]')) then ''
     else coalesce(search->'tags'->>0, search->'items'->0->'tags'->>0, '')
   end) collate "C"
   limit 1;
@@ -38,7 +40,9 @@ begin
         where search is not null
           and recurrence is null
           and (case
-            when jsonb_path_exists(search, '$.items[*] ? (!(@.tags[0] == $.items[0].tags[0]))') then ''
+            when jsonb_path_match(search, '$.items[*].tags[0] != $.items[0].tags[0]')
+              or jsonb_array_length(jsonb_path_query_array(search, '$.items[*].tags[0]'))
+                < jsonb_array_length(jsonb_path_query_array(search, '$.items[*]')) then ''
             else coalesce(search->'tags'->>0, search->'items'->0->'tags'->>0, '')
           end) collate "C" = labels.tag
           and (jsonb_exists(search->'topics', of_topic) or starts_with(of_topic, search->>'prefix'))
