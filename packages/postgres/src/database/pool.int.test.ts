@@ -38,7 +38,8 @@ describe.skipIf(!hasPostgres)('the connections of a log', () => {
   ] as const)('an idle pool %s', async (_, refusal, kept) => {
     using proxy = await Proxy.start(database.server.port)
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
-    const pool = await createPool(proxy.address)
+    // A refused attempt with TLS would let the count of connections dip for a moment.
+    const pool = await createPool(`${proxy.address}?sslmode=disable`)
     onTestFinished(() => pool.end().finally(vi.useRealTimers))
     const first = await fill(pool, 2)
     proxy.refusal = refusal
