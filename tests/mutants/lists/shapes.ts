@@ -19,8 +19,8 @@ export const mutants: Mutant[] = [
     name: 'a new default makes a transform run twice',
     promise,
     file: check,
-    before: 'if (!wasOwnInput || changes.length > 0) {',
-    after: 'if (!wasOwnInput) {',
+    before: 'if (!wasOwnInput || changes.length > 0) return',
+    after: 'if (!wasOwnInput) return',
     tests,
   },
   {

@@ -1,6 +1,6 @@
 /** A Standard Schema does not list its fields. So this code watches which ones it looks for. */
 import { type Field, dataOfJson } from './data-fields.js'
-import { isObject } from './same-output.js'
+import { isPlain } from './output-changes.js'
 
 /** Libraries look for these to learn what kind of value they have. */
 const probes = new Set(['then', 'toJSON'])
@@ -8,9 +8,28 @@ const probes = new Set(['then', 'toJSON'])
 /** The fields that the schema looks for and the JSON lacks. Each is optional or has a default. */
 export function absentFields(json: string, validate: (data: unknown) => unknown): Field[] {
   if (json === '') return [{ name: 'data', places: [{ path: [], value: undefined }] }]
+  const watch = watchFields()
+  try {
+    validate(watch.watched(dataOfJson(json)))
+  } catch {
+    // A transform may refuse a proxy. The fields that were found until then still count.
+  }
+  return watch.absent()
+}
+
+interface FieldWatch {
+  /** Changes the data, and returns it as an input for the schema. */
+  watched(data: unknown): unknown
+  absent(): Field[]
+  /** True if the schema has read a field more than once. */
+  hasReread(): boolean
+}
+
+export function watchFields(): FieldWatch {
   const fields = new Map<string, Field>()
+  let hasReread = false
   const watched = (value: unknown, path: readonly string[], name: string): unknown => {
-    if (!isObject(value)) return value
+    if (!isPlain(value)) return value
     if (Array.isArray(value))
       return value.map((member, at) => watched(member, [...path, `${at}`], `${name}[]`))
     for (const key of Object.keys(value))
@@ -23,15 +42,20 @@ export function absentFields(json: string, validate: (data: unknown) => unknown)
       field.places.push({ path: [...path, key], value: undefined })
       fields.set(field.name, field)
     }
+    const read = new Set<string | symbol>()
     return new Proxy(value, {
-      get: (target, key): unknown => (note(key), Reflect.get(target, key)),
+      get(target, key): unknown {
+        note(key)
+        hasReread ||= read.has(key) && Object.hasOwn(target, key)
+        read.add(key)
+        return Reflect.get(target, key)
+      },
       has: (target, key) => (note(key), Reflect.has(target, key)),
     })
   }
-  try {
-    validate(watched(dataOfJson(json), [], 'data'))
-  } catch {
-    // A transform may refuse a proxy. The fields that were found until then still count.
+  return {
+    watched: (data) => watched(data, [], 'data'),
+    absent: () => [...fields.values()],
+    hasReread: () => hasReread,
   }
-  return [...fields.values()]
 }

@@ -62,7 +62,6 @@ describe('an output that was stored before the schema changed', () => {
   test.each<[string, SchemaDefinition]>([
     ['does not match its schema in data.megabytes', z.object({ megabytes: z.number().max(2) })],
     ['another type than its schema in data.megabytes', z.object({ megabytes: z.coerce.bigint() })],
-    ['lacks data.n', z.object({ megabytes: cents, n: z.number().default(1) })],
   ])('stays as it is, with one warning that it %s (%#)', async (problem, schema) => {
     for (const _ of [1, 2]) await store(first, { megabytes: 3 })
     expect(await read(schema)).toEqual([{ megabytes: 3 }, { megabytes: 3 }])
@@ -101,8 +100,97 @@ describe('an output that was stored before the schema changed', () => {
   test('is not transformed twice for the sake of a new default', async () => {
     await store(z.object({ price: cents }), { price: 2 })
     const schema = z.object({ price: cents, currency: z.string().default('EUR') })
-    expect(await read(schema)).toEqual([{ price: 200 }])
-    expect(warnings).toEqual([expect.stringContaining('lacks data.currency')])
+    expect(await read(schema)).toEqual([{ price: 200, currency: 'EUR' }])
+    expect(warnings).toEqual([])
+  })
+
+  test('throws if it fits no member of a union', async () => {
+    const gift = z.object({ gift: z.string() })
+    await store(z.union([first, gift]), { megabytes: 3 })
+    await expect(read(z.union([inBytes, gift, z.string()]))).rejects.toThrow('data.bytes')
+    expect(await read(z.union([inBytes, gift, first]))).toEqual([{ megabytes: 3 }])
+  })
+
+  test('gets a default beside a stricter rule, or throws if it cannot', async () => {
+    const copies = z.number().default(1)
+    await store(z.object({ name: z.string() }), { name: 'a' })
+    expect(await read(z.object({ name: z.string().min(2), copies }))).toEqual([
+      { name: 'a', copies: 1 },
+    ])
+    await expect(read(z.object({ name: z.email(), copies }))).rejects.toThrow('data.copies')
+  })
+})
+
+describe('a transformed output that was stored before the schema got a field', () => {
+  const copies = z.number().default(1)
+  const note = z.string().optional()
+
+  test.each<[z.ZodType, unknown, unknown]>([
+    [z.string().transform(Number), '5', 5],
+    [z.stringbool(), 'yes', true],
+    [length, 'abc', 3],
+    [z.iso.date().transform((text) => new Date(text)), '1970-01-01', new Date(0)],
+    [z.string().transform((text) => text.split(',')), 'a,b', ['a', 'b']],
+    [z.array(z.number()).transform((list) => new Set(list)), [1], new Set([1])],
+  ])('gets its default on each read, and needs no optional one (%#)', async (a, input, output) => {
+    for (const _ of [1, 2]) await store(z.array(z.object({ a })), [{ a: input }])
+    const filled = [{ a: output, copies: 1 }]
+    expect(await read(z.array(z.object({ a, copies, note })))).toEqual([filled, filled])
+    expect(await read(z.array(z.object({ a, note })))).toEqual([[{ a: output }], [{ a: output }]])
+    expect(warnings).toEqual([])
+  })
+
+  test('gets its default with valibot and arktype', async () => {
+    const a = v.pipe(v.string(), v.transform(Number))
+    await store(v.object({ a }), { a: '5' })
+    await store(type({ a: 'string.numeric.parse' }), { a: '5' })
+    const all = [1, 2].map(() => ({ a: 5, n: 1 }))
+    expect(await read(v.object({ a, n: v.optional(v.number(), 1) }))).toEqual(all)
+    expect(await read(type({ a: 'string.numeric.parse', n: 'number = 1' }))).toEqual(all)
+  })
+
+  test('gets the default of its own member of a union', async () => {
+    const member = (kind: string) => z.object({ kind: z.literal(kind), a: length })
+    const before = z.discriminatedUnion('kind', [member('x'), member('y')])
+    for (const kind of ['x', 'y']) await store(before, { kind, a: 'abc' })
+    const schema = z.discriminatedUnion('kind', [member('x'), member('y').extend({ copies })])
+    expect(await read(schema)).toEqual([
+      { kind: 'x', a: 3 },
+      { kind: 'y', a: 3, copies: 1 },
+    ])
+  })
+
+  test('throws if the schema takes no substitute, but only for a new field', async () => {
+    const before = z.object({ a: z.email().transform((text) => text.length), note })
+    await store(before, { a: 'a@example.com' })
+    expect(await read(before)).toEqual([{ a: 13 }])
+    await expect(read(before.extend({ copies }))).rejects.toThrow(/data\.copies.*'output'/)
+  })
+
+  test('throws if the value would come from a second transform', async () => {
+    await store(z.object({ a: cents }), { a: 2 })
+    const schema = z
+      .object({ a: cents, total: z.number().optional() })
+      .transform(({ a, total = a }) => ({ a, total }))
+    await expect(read(schema)).rejects.toThrow('data.total')
+  })
+
+  test('throws for a required one beside a renamed field, and gets a default there', async () => {
+    const renaming = (more: object) =>
+      z
+        .object({ user_id: z.string(), ...more })
+        .transform(({ user_id, ...rest }) => ({ userId: user_id, ...rest }))
+    await store(renaming({}), { user_id: 'a' })
+    await expect(read(renaming({ fee: z.number() }))).rejects.toThrow('data.fee')
+    expect(await read(renaming({ copies, note }))).toEqual([{ userId: 'a', copies: 1 }])
+  })
+
+  test('is checked after any number of other forms', async () => {
+    const counts = z.record(z.string(), z.number())
+    const schema = z.object({ b: length, counts })
+    for (let n = 0; n < 101; n++) await store(schema, { b: 'x', counts: { [`item${n}`]: 1 } })
+    await store(z.object({ a: length, counts }), { a: 'x', counts: {} })
+    await expect(read(schema)).rejects.toThrow('data.b')
   })
 })
 
@@ -110,6 +198,12 @@ describe('an unchanged schema', () => {
   test.each<[SchemaDefinition, unknown, unknown]>([
     [z.object({ a: length, b: z.string().optional() }), { a: 'abc' }, { a: 3 }],
     [z.object({ a: cents }), { a: 2 }, { a: 200 }],
+    [
+      z.object({ a: cents }).transform(({ a }) => (a > 999 ? { a, isLarge: true } : { a })),
+      { a: 2 },
+      { a: 200 },
+    ],
+    [z.array(z.number()).transform((list) => [...list, 0]), [1], [1, 0]],
     [z.any().transform((data) => ((data.a *= 100), data)), { a: 2 }, { a: 200 }],
     [z.object({ a: z.string() }).transform(({ a }) => ({ b: a })), { a: 'x' }, { b: 'x' }],
     [z.object({ a: z.date().default(new Date(1)) }), {}, { a: new Date(1) }],

@@ -3,7 +3,13 @@ import { describeValue, isPromise } from '@goethe/core/internal'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { type OldOutput, OutputCheck } from './output-check.js'
 import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'
-import { type OutputMark, keptFieldsName, markOf, outputVersion } from './output-mark.js'
+import {
+  type OutputMark,
+  keptFieldsName,
+  markOf,
+  outputVersion,
+  trialNoteName,
+} from './output-mark.js'
 import { isSameOutput } from './same-output.js'
 import { NewerVersionError, SchemaError } from './schema-error.js'
 
@@ -267,7 +273,8 @@ export class EventSchema {
       const value = present(outputOf(event, mark, subject))
       // The headers of a CloudEvent turn the field into text.
       const hadAllFields = wasOwnInput || String(event.metadata?.[keptFieldsName]) === 'true'
-      return checked({ value, subject, isUpcast, wasOwnInput, hadAllFields })
+      const note = event.metadata?.[trialNoteName]
+      return checked({ value, subject, isUpcast, wasOwnInput, hadAllFields, note })
     }
     const earlier = this.#earlier?.[Number(version) - 1]
     if (earlier === undefined) return this.validate(present(event.data), subject)

@@ -1,17 +1,19 @@
 /**
  * Compares an old output with the present schema. A Standard Schema checks only inputs, so this code passes the output
  * as an input. A refusal may therefore come from a transform or from a stricter rule, and causes only a warning. But
- * a required field without a value is an error, because a balance of NaN passes each check.
+ * a field that readers would miss is an error, because a balance of NaN passes each check.
  */
 import { warn } from '@goethe/core/internal'
 import { fieldsBeyond } from './data-fields.js'
-import { type Path, isBroken, isMissing, pathOf } from './missing-fields.js'
+import { isBroken, isMissing } from './missing-fields.js'
 import { NamedFields } from './named-fields.js'
-import { decodeOutput, encodeOutput } from './output-json.js'
-import { isObject, isSameOutput } from './same-output.js'
+import { changesOf, formOf, isSameLeaves, nameOf } from './output-changes.js'
+import { encodeOutput } from './output-json.js'
+import { TrialNote } from './output-mark.js'
+import { OutputTrial, type Verdict, copyOf, verdictOf, withValues } from './output-trial.js'
 import { SchemaError } from './schema-error.js'
 
-/** A transform may be slow, as a password's hash is. So it runs once for each form of its output, and for this many forms. */
+/** A transform may be slow, as a password's hash is. So the check remembers this many forms that need nothing. */
 const formsMax = 100
 
 /** A stored output, or what upcasts have made of one. */
@@ -24,9 +26,9 @@ export interface OldOutput {
   readonly wasOwnInput: boolean
   /** The output had every field that the schema of the append required as input. */
   readonly hadAllFields: boolean
+  /** The text of a `TrialNote`, if the event has one. */
+  readonly note?: unknown
 }
-
-type Verdict = { readonly output: unknown } | { readonly refused: readonly Path[] }
 
 export class OutputCheck {
   readonly #type: string
@@ -41,18 +43,29 @@ export class OutputCheck {
   }
 
   /**
-   * Returns the output, with new defaults if the schema changes nothing else. Throws SchemaError if a required field
-   * is missing, and warns once for each other field that does not fit.
+   * Returns the output with new defaults. Throws SchemaError if a required field is missing, or a new one whose value it
+   * cannot tell. Warns once for each other field that does not fit.
    */
   checked(old: OldOutput): unknown {
+    const { value, isUpcast, hadAllFields, note } = old
+    if (old.wasOwnInput) return this.#compared(old, undefined)
+    const form = `${isUpcast} ${hadAllFields} ${String(note)} ${formOf(value)}`
+    if (this.#forms.has(form)) return value
+    const trial = new OutputTrial(value, this.#validate)
+    const result = this.#compared(old, trial)
+    if (result !== value || trial.branches) return result
+    if (this.#forms.size === formsMax) this.#forms.clear()
+    this.#forms.add(form)
+    return value
+  }
+
+  #compared(old: OldOutput, trial: OutputTrial | undefined): unknown {
     const { value, isUpcast, wasOwnInput } = old
-    const form = wasOwnInput ? undefined : `${isUpcast} ${old.hadAllFields} ${formOf(value)}`
-    if (form !== undefined && (this.#forms.has(form) || this.#forms.size >= formsMax)) return value
-    const verdict = this.#completeVerdictOn(old)
-    if (form !== undefined) this.#forms.add(form)
+    const verdict = this.#completeVerdictOn(old, trial?.verdict)
     if ('refused' in verdict) {
+      const result = this.#withDefaults(old, trial)
       if (wasOwnInput) this.#warn(old, verdict.refused.map(nameOf), 'does not match its schema in')
-      return value
+      return result
     }
     const { output } = verdict
     if (isSameLeaves(value, output)) return value
@@ -61,12 +74,9 @@ export class OutputCheck {
       const retyped = changes.filter((change) => change.isRetyped).map(({ path }) => nameOf(path))
       this.#warn(old, retyped, 'has another type than its schema in')
     }
-    const added = fieldsBeyond(output, value).map(({ name }) => name)
+    const added = fieldsBeyond(output, value)
     if (added.length === 0) return value
-    if (!wasOwnInput || changes.length > 0) {
-      this.#warn(old, added, 'lacks')
-      return value
-    }
+    if (!wasOwnInput || changes.length > 0) return this.#withDefaults(old, trial)
     const again = this.#verdictOn(value)
     const unstable = 'output' in again ? changesOf(output, again.output) : []
     const names = unstable.map(({ path }) => nameOf(path))
@@ -74,13 +84,44 @@ export class OutputCheck {
     return output
   }
 
-  /** Throws where `checked` would, and gives no warning. */
+  /** For an output that the schema refuses or would change, so that readers must get only its new defaults. */
+  #withDefaults(old: OldOutput, trial = new OutputTrial(old.value, this.#validate)): unknown {
+    const { value, subject, isUpcast, wasOwnInput } = old
+    // Only a note tells which fields are new. It does not describe the result of an upcast.
+    const note = isUpcast ? undefined : wasOwnInput ? TrialNote.empty : TrialNote.of(old.note)
+    const added = trial.added()?.filter(({ name }) => !note?.wasAdded(name))
+    const defaults = added === undefined ? [] : trial.defaultsAmong(added)
+    const unknown =
+      added?.filter((field) => !defaults.includes(field)) ??
+      trial.absent.filter(({ name }) => note !== undefined && !note.wasAbsent(name))
+    if (note !== undefined && unknown.length > 0) {
+      const message =
+        'the event lacks this field, and the schema refuses or changes other values, so its default is unknown. ' +
+        `${adviceFor(false)}, or declare the event with a schema as 'output'`
+      throw new SchemaError(
+        subject,
+        unknown.map(({ places }, at) => ({
+          message: at === 0 ? message : 'it lacks this one too',
+          path: places[0]!.path,
+        })),
+      )
+    }
+    const names = unknown.map(({ name }) => name)
+    this.#warn(old, names, 'lacks')
+    const places = defaults.flatMap((field) => field.places)
+    return places.length === 0 ? value : withValues(value, places)
+  }
+
+  /** Throws if a required field is missing, and gives no warning. */
   assertComplete(old: OldOutput): void {
     this.#completeVerdictOn(old)
   }
 
-  #completeVerdictOn({ value, subject, isUpcast, hadAllFields }: OldOutput): Verdict {
-    const verdict = this.#verdictOn(value)
+  #completeVerdictOn(
+    { value, subject, isUpcast, hadAllFields }: OldOutput,
+    asItIs?: Verdict,
+  ): Verdict {
+    const verdict = this.#verdictOn(value, asItIs)
     const missing = ('refused' in verdict ? verdict.refused : []).filter((path) =>
       hadAllFields ? isMissing(value, path) : isUpcast && isBroken(value, path),
     )
@@ -95,24 +136,14 @@ export class OutputCheck {
   }
 
   /** A field may take a Date as text or as it is. So it counts as refused only if it takes neither. */
-  #verdictOn(value: unknown): Verdict {
-    const asItIs = this.#run(() => copyOf(value))
+  #verdictOn(value: unknown, asItIs = verdictOf(this.#validate, () => copyOf(value))): Verdict {
     if (asItIs !== undefined && 'output' in asItIs) return asItIs
-    const asJson = this.#run(() => encodeOutput(value).json)
+    const asJson = verdictOf(this.#validate, () => encodeOutput(value).json)
     if (asItIs === undefined || asJson === undefined || 'output' in asJson) {
       return asJson ?? asItIs ?? { refused: [] }
     }
     const names = new Set(asJson.refused.map(nameOf))
     return { refused: asItIs.refused.filter((path) => names.has(nameOf(path))) }
-  }
-
-  /** Returns undefined if the input cannot be made, or if a transform throws. */
-  #run(input: () => unknown): Verdict | undefined {
-    try {
-      return { output: this.#validate(input()) }
-    } catch (error) {
-      return error instanceof SchemaError ? { refused: error.issues.map(pathOf) } : undefined
-    }
   }
 
   #warn({ subject, isUpcast }: OldOutput, fields: readonly string[], problem: string): void {
@@ -133,61 +164,4 @@ function adviceFor(isUpcast: boolean): string {
   return isUpcast
     ? 'Correct the upcasts: they must return the whole output of the present schema'
     : 'The schema has changed since the append, so add an upcast'
-}
-
-/** A transform may change its argument. Throws for what the log could not store, such as a circle. */
-function copyOf(value: unknown): unknown {
-  const { json, kinds } = encodeOutput(value)
-  return decodeOutput(json, kinds)
-}
-
-/** The usual case, which needs no names of fields. */
-function isSameLeaves(value: unknown, output: unknown): boolean {
-  if (!isPlain(value) || !isPlain(output)) return !isChanged(value, output)
-  if (Array.isArray(value) !== Array.isArray(output)) return false
-  return Object.keys(output).every((key) => isSameLeaves(value[key], output[key]))
-}
-
-/** The places where both have a value, and these differ. */
-function changesOf(
-  value: unknown,
-  output: unknown,
-  path: Path = [],
-): { path: Path; isRetyped: boolean }[] {
-  if (value === undefined || output === undefined) return []
-  const isRetyped = kindOf(value) !== kindOf(output)
-  if (isRetyped || !isPlain(value) || !isPlain(output)) {
-    return isChanged(value, output) ? [{ path, isRetyped }] : []
-  }
-  return Object.keys(value).flatMap((key) =>
-    changesOf(value[key], output[key], [...path, Array.isArray(value) ? Number(key) : key]),
-  )
-}
-
-function isChanged(value: unknown, output: unknown): boolean {
-  return value !== output && (kindOf(value) !== kindOf(output) || !isSameOutput(value, output))
-}
-
-/** The names and kinds of all fields. Members of a list count once for each form. */
-function formOf(value: unknown, depth = 0): string {
-  // An upcast may return a circle.
-  if (!isPlain(value) || depth > 8) return kindOf(value)
-  const members = Object.entries(value).map(
-    ([key, member]) => `${Array.isArray(value) ? '' : key}:${formOf(member, depth + 1)}`,
-  )
-  return `${kindOf(value)}(${[...new Set(members)].join()})`
-}
-
-function kindOf(value: unknown): string {
-  if (!isObject(value)) return Number.isNaN(value) ? 'NaN' : value === null ? 'null' : typeof value
-  const name = Object.prototype.toString.call(value).slice(8, -1)
-  return name === 'Date' && Number.isNaN(Number(value)) ? 'NaN' : name
-}
-
-function isPlain(value: unknown): value is Record<string, unknown> {
-  return isObject(value) && (Array.isArray(value) || kindOf(value) === 'Object')
-}
-
-function nameOf(path: Path): string {
-  return `data${path.map((key) => (typeof key === 'number' ? '[]' : `.${String(key)}`)).join('')}`
 }

@@ -3,6 +3,7 @@
  * ties the mark to the type and the payload, so it means nothing on an event that has only copied the metadata.
  */
 import type { LogEvent } from '@goethe/core'
+import type { Field } from './data-fields.js'
 
 /** A text under a name in lower case comes back unchanged from a CloudEvent. */
 export const markName = 'schemaoutput'
@@ -12,6 +13,45 @@ export const markName = 'schemaoutput'
  * If a later schema misses a field in that output, it is therefore a new field, and not one that a transform has renamed.
  */
 export const keptFieldsName = 'schemakeptfields'
+
+/** The field of a `TrialNote`, beside the mark of a transformed output. */
+export const trialNoteName = 'schemafields'
+
+/** The keys of a record are fields too, and the metadata has a limit. */
+const notedFieldsMax = 500
+
+/**
+ * The fields that the schema of an append has looked for in vain in its own output, and those that it has added to it.
+ * Any other such field of a later schema is new. The text has a checksum for each field, after their count.
+ */
+export class TrialNote {
+  static readonly empty: TrialNote = new TrialNote([])
+  readonly #checksums: Set<string>
+
+  private constructor(checksums: readonly string[]) {
+    this.#checksums = new Set(checksums)
+  }
+
+  static of(text: unknown): TrialNote | undefined {
+    return typeof text === 'string' ? new TrialNote(text.split(/[:,]/).slice(1)) : undefined
+  }
+
+  static textOf(absent: readonly Field[], added: readonly Field[]): string | undefined {
+    const checksums = [
+      ...absent.map(({ name }) => checksumOf('absent', name)),
+      ...added.map(({ name }) => checksumOf('added', name)),
+    ]
+    return checksums.length > notedFieldsMax ? undefined : `${checksums.length}:${checksums.join()}`
+  }
+
+  wasAbsent(name: string): boolean {
+    return this.#checksums.has(checksumOf('absent', name))
+  }
+
+  wasAdded(name: string): boolean {
+    return this.#checksums.has(checksumOf('added', name))
+  }
+}
 
 export interface OutputMark {
   readonly version: number

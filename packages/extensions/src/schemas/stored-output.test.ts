@@ -91,6 +91,7 @@ test('the stored mark keeps its form', async () => {
   expect((await last()).metadata).toMatchInlineSnapshot(`
     {
       "schemaVersion": "1 (output)",
+      "schemafields": "0:",
       "schemakeptfields": true,
       "schemaoutput": "1:168b0fd3:{"at":"Date"}",
     }

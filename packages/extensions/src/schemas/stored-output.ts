@@ -4,7 +4,15 @@ import { dataOfJson } from './data-fields.js'
 import { hasLongNumber } from './long-numbers.js'
 import { isMissing, pathOf } from './missing-fields.js'
 import { encodeOutput } from './output-json.js'
-import { keptFieldsName, markName, markText, outputVersion } from './output-mark.js'
+import {
+  TrialNote,
+  keptFieldsName,
+  markName,
+  markText,
+  outputVersion,
+  trialNoteName,
+} from './output-mark.js'
+import { OutputTrial } from './output-trial.js'
 import { isSameOutput } from './same-output.js'
 import { SchemaError } from './schema-error.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
@@ -32,8 +40,14 @@ export function storedOutput(data: CheckedData): StoredForm {
     schemaVersion: fit === 'same' ? versionField(version) : outputVersion(version),
     [markName]: markText(type, json, { version, kinds }),
     [keptFieldsName]: fit === 'complete' || undefined,
+    [trialNoteName]: fit === 'same' ? undefined : noteOf(data),
   }
   return { json, metadata }
+}
+
+function noteOf({ output, validate }: CheckedData): string | undefined {
+  const trial = new OutputTrial(output, validate)
+  return TrialNote.textOf(trial.absent, trial.added() ?? [])
 }
 
 /** JSON has `null` or `{}` for these values. A schema may take that for 0, the year 1970, or an empty record. */
