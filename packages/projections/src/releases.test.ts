@@ -32,6 +32,12 @@ const source = (topics: ReadTopics, match?: EventQuery): Source => ({ topics, ma
 const applied = async (): Promise<string> => (await tally.read()).map((one) => one.at(-1)).join('')
 const sell = (payload: string) => log.append('sales', { type: 'Sold', tags: ['paid'], payload })
 
+function inTwoDays(): { clock: HurriedClock } {
+  const clock = new HurriedClock()
+  vi.spyOn(clock, 'now').mockReturnValue(BigInt(Date.now() + 2 * 86_400_000) * 1_000_000n)
+  return { clock }
+}
+
 describe.each<[string, Source, Source, string]>([
   ['a topic', source('sales'), source(['sales', 'refunds']), 'refunds'],
   ['a prefix', source({ prefix: 'sal' }), source('*'), 'refunds'],
@@ -101,6 +107,24 @@ describe.each<[string, Source, Source, string]>([
     await expect(release(wide).catchUp()).rejects.toMatchObject(missing)
   })
 
+  test('the old one goes on a day after a rollback', async () => {
+    await start(narrow, wide)
+    await expect(release(narrow).catchUp()).rejects.toMatchObject(fenced)
+    await release(narrow, inTwoDays()).catchUp()
+    expect(await applied()).toBe('abd')
+    await expect(release(wide, inTwoDays()).catchUp()).rejects.toMatchObject(missing)
+  })
+
+  test('the new one restarts after a quiet day if the old one has written last', async () => {
+    await start(narrow, wide)
+    await release(wide).catchUp()
+    await sell('e')
+    await release(narrow).catchUp()
+    await refund('f')
+    await release(wide, inTwoDays()).catchUp()
+    expect([await applied(), notices]).toEqual(['abcdef', []])
+  })
+
   test('the new one notices if Goethe 0.13 has passed one of its events', async () => {
     await start(narrow, wide)
     const { store } = tally.projection(1)
@@ -155,9 +179,7 @@ test('a wider release makes no further read, and the list ends after a day', asy
   const usual = await readsOf(old)
   await release(wide).catchUp()
   expect(await readsOf(release(wide))).toBe(usual)
-  const clock = new HurriedClock()
-  vi.spyOn(clock, 'now').mockReturnValue(BigInt(Date.now() + 2 * 86_400_000) * 1_000_000n)
-  await readsOf(release(wide, { clock }))
+  await readsOf(release(wide, inTwoDays()))
   expect(await tally.projection(1).store.readState()).not.toContain('releases')
 })
 

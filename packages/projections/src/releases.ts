@@ -13,7 +13,7 @@ import { firstOnlyIn, isSameSource } from './sources.js'
 import type { Standby } from './standby.js'
 import type { Progress, Release, Source } from './versions.js'
 
-/** How long older releases count after a new one has started. Each may cost a read for each transaction. */
+/** How long all releases count after a new one has started. Then only the last writer does. Each may cost a read for each transaction. */
 const overlapMs = 86_400_000
 
 interface ReleasesContext<Transaction> {
@@ -46,7 +46,9 @@ export class Releases<Transaction> {
     const { log, source, options } = this.#context
     const { lastId } = progress
     const all = this.#listOf(progress)
-    const storedId = all.find(this.#isOwn)?.lastId ?? 0n
+    // After the overlap, the stored list still tells how far this release has come.
+    const storedId =
+      (all.find(this.#isOwn) ?? progress.releases?.all.find(this.#isOwn))?.lastId ?? 0n
     const after =
       this.#checkedId > storedId && this.#checkedId <= lastId ? this.#checkedId : storedId
     if (options.skipTrimmed || after >= lastId) return
@@ -110,8 +112,8 @@ export class Releases<Transaction> {
   /** The oldest comes first. An instance with Goethe 0.13 stores only its own source, so the others then fall behind. */
   #listOf({ releases, source = this.#context.source, lastId }: Progress): readonly Release[] {
     const writer = { source, lastId }
-    if (releases === undefined) return [writer]
-    const all = this.#nowMs() - releases.sinceMs < overlapMs ? releases.all : releases.all.slice(-1)
+    if (releases === undefined || this.#nowMs() - releases.sinceMs >= overlapMs) return [writer]
+    const { all } = releases
     const at = all.findIndex((one) => isSameSource(one.source, source))
     return at === -1 ? [writer, ...all] : all.with(at, writer)
   }
@@ -136,7 +138,8 @@ function missedError(name: string, { topic, sequence }: LogEvent): GoetheError {
 function waitingError(name: string, { topic, sequence }: LogEvent, mayPass: boolean): GoetheError {
   const outcome = mayPass
     ? "This instance goes on without it, so that release needs a higher 'version' if it returns"
-    : "Call run() in that release. To return to this one, set 'rollBackAfterMs', or give it a higher 'version'"
+    : 'Call run() in that release. This one takes over a day after that one has started. To return to it now, set ' +
+      "'rollBackAfterMs', or give it a higher 'version'"
   return new GoetheError(
     'GOETHE_FENCED',
     `Only a release with other topics or another 'match' reads event ${sequence} of topic '${topic}' for projection ` +

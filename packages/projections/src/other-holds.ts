@@ -1,0 +1,61 @@
+/**
+ * Each set of topics has its own cursor, so a release with other topics leaves a bounded hold behind when it stops. That
+ * hold would keep applied events beyond their retention. So it follows the stored position of its release, and goes when
+ * the state drops that release. A hold without bounds stays, because somebody has asked for it.
+ */
+import { type BasicLogApi, isGoetheError } from '@goethe/core'
+import { checkCursorTopics } from '@goethe/core/internal'
+import type { Progress, Release, Source } from './versions.js'
+
+export class OtherHolds {
+  readonly #log: BasicLogApi
+  readonly #ownTopics: string
+  readonly #name: string
+  /** The names of the topics whose cursors may exist. */
+  readonly #known = new Set<string>()
+
+  constructor(log: BasicLogApi, { topics }: Source, name: string) {
+    this.#log = log
+    this.#ownTopics = checkCursorTopics(topics).name
+    this.#name = name
+  }
+
+  get mayExist(): boolean {
+    return this.#known.size > 0
+  }
+
+  /** Call this before a transaction that may drop a release. */
+  note({ releases }: Progress): void {
+    for (const { source } of releases?.all ?? []) {
+      const { name } = checkCursorTopics(source.topics)
+      if (name !== this.#ownTopics) this.#known.add(name)
+    }
+  }
+
+  /** Call this only while no other version is built, because that one may share a cursor. */
+  async follow({ releases, source, lastId }: Progress): Promise<void> {
+    const all = releases?.all ?? (source === undefined ? [] : [{ source, lastId }])
+    for (const topic of this.#known) {
+      const users = all.filter((one) => checkCursorTopics(one.source.topics).name === topic)
+      try {
+        await this.#settle(topic, users)
+      } catch (error) {
+        // The program may have lost its permission for a topic that it does not read.
+        if (!isGoetheError(error, 'GOETHE_FORBIDDEN')) throw error
+      }
+      if (users.length === 0) this.#known.delete(topic)
+    }
+  }
+
+  async #settle(topic: string, users: readonly Release[]): Promise<void> {
+    const cursors = await this.#log.cursors({ topic })
+    const found = cursors.find((one) => one.topic === topic && one.consumer === this.#name)
+    if (found?.boundedHold !== true) return
+    if (users.length === 0) return void (await this.#log.cursor(topic, this.#name).delete())
+    const { source, lastId } = users.reduce((one, other) =>
+      other.lastId < one.lastId ? other : one,
+    )
+    const match = users.length === 1 ? source.match : undefined
+    await this.#log.cursor(source.topics, this.#name, { match }).seek({ after: lastId })
+  }
+}
