@@ -13,6 +13,7 @@ import {
   holdOfProjection,
   warn,
 } from '@goethe/core/internal'
+import { OtherHolds } from './other-holds.js'
 import type { CheckedProjection } from './projection-options.js'
 import { type Progress, type Source, activeProgress, decodeVersions } from './versions.js'
 
@@ -32,6 +33,7 @@ export class ProjectionHold {
   readonly #options: HoldOptions
   readonly #name: string
   readonly #moves = new Serial()
+  readonly #others: OtherHolds
   /** Where this instance has put the cursor. `isOwn` is false if another version has needed events too. */
   #place: { readonly id: bigint; readonly isOwn: boolean } | undefined
   /** The name of the topics of the version that this one replaces, if they differ. They have their own cursor. */
@@ -53,6 +55,7 @@ export class ProjectionHold {
     this.#source = source
     this.#options = options
     this.#name = holdOfProjection(options.store.name)
+    this.#others = new OtherHolds(log, source, this.#name)
     // A new cursor holds all events, also before the projection runs.
     if (options.hold) log.cursor(source.topics, this.#name, { hold: true })
   }
@@ -93,11 +96,18 @@ export class ProjectionHold {
 
   /** The read model has the events up to this id. */
   applied(lastId: bigint): void {
-    if (this.#follows && !(this.#place?.isOwn && this.#place.id === lastId)) this.#plan()
+    const isBehind = this.#follows && !(this.#place?.isOwn && this.#place.id === lastId)
+    if (isBehind || this.#others.mayExist) this.#plan()
+  }
+
+  /** Call this before a transaction on that state, which may drop a release that has a hold. */
+  noteReleases(stored: Progress): void {
+    this.#others.note(stored)
   }
 
   /** Warns of a hold without bounds on earlier topics. It deletes none, because another instance may need it. */
   async checkEarlier(stored: Progress): Promise<void> {
+    this.#others.note(stored)
     if (this.#hasCheckedEarlier) return
     this.#hasCheckedEarlier = true
     this.#wasHeld = stored.hold === true
@@ -176,15 +186,18 @@ export class ProjectionHold {
     const { current, next = current } = versions!
     const id = next.lastId < current.lastId ? next.lastId : current.lastId
     const isOwn = next === current
-    const { topics, match } = this.#source
-    const cursor = this.#log.cursor(topics, this.#name, {
-      hold: this.#options.hold ?? 'bounded',
-      match: isOwn ? match : undefined,
-    })
-    await cursor.seek({ after: id })
-    if (isOwn) await this.#releaseEarlier()
-    else this.succeeds(current)
-    this.#place = { id, isOwn }
+    if (this.#follows) {
+      const { topics, match } = this.#source
+      const cursor = this.#log.cursor(topics, this.#name, {
+        hold: this.#options.hold ?? 'bounded',
+        match: isOwn ? match : undefined,
+      })
+      await cursor.seek({ after: id })
+      if (isOwn) await this.#releaseEarlier()
+      else this.succeeds(current)
+      this.#place = { id, isOwn }
+    }
+    if (isOwn) await this.#others.follow(current)
   }
 
   /** Nothing moves the cursor of a replaced version, so it would hold all new events of its topics. */

@@ -51,7 +51,7 @@ export class OtherHolds {
     const cursors = await this.#log.cursors({ topic })
     const found = cursors.find((one) => one.topic === topic && one.consumer === this.#name)
     if (found?.boundedHold !== true) return
-    if (users.length === 0) return void (await this.#log.cursor(topic, this.#name).delete())
+    if (users.length === 0) return await this.#log.cursor(topic, this.#name).delete()
     const { source, lastId } = users.reduce((one, other) =>
       other.lastId < one.lastId ? other : one,
     )

@@ -343,7 +343,9 @@ export class Projection<
       await this.#continuity.checkRebuild(current)
       this.#hold.succeeds(current)
     })
-    return this.#releases.join(standing, signal)
+    const joined = await this.#releases.join(standing, signal)
+    this.#hold.noteReleases(joined.progress)
+    return joined
   }
 
   /** Applies the events up to the end of the log, and publishes a version that is now complete. */
@@ -404,6 +406,7 @@ export class Projection<
         if (options.signal.aborted) throw abortedError(options.signal)
         const checked = standing.progress
         const wanted = left.slice(0, attempts.sizeFor(left))
+        this.#hold.noteReleases(checked)
         const admitted = await this.#releases.admit(checked, wanted, options.signal)
         if (admitted === undefined) standing = await this.#model.standingSince(checked)
         else {

@@ -191,3 +191,29 @@ test('the order of topics and types makes no other release', async () => {
   ).catchUp()
   expect(await tally.projection(1).store.readState()).not.toContain('releases')
 })
+
+test.each([undefined, false])(
+  'with hold: %s, the hold of earlier topics follows the position, and goes with its release',
+  async (hold) => {
+    const wide = source(['sales', 'refunds'])
+    const earlier = async () => (await log.cursors()).filter(({ topic }) => topic === 'sales')
+    await sell('a')
+    await release(source('sales')).catchUp()
+    await sell('b')
+    await release(wide, { hold }).catchUp()
+    await sell('c')
+    expect(await log.trim('sales', { before: 'end' })).toMatchObject({ count: 2 })
+    expect(await earlier()).toHaveLength(1)
+    await release(wide, { hold, ...inTwoDays() }).catchUp()
+    expect([await applied(), await earlier()]).toEqual(['abc', []])
+  },
+)
+
+test('a rollback ends the hold of the added topic', async () => {
+  await sell('a')
+  for (const topics of ['sales', ['sales', 'refunds']]) await release(source(topics)).catchUp()
+  await log.append('refunds', 'b')
+  await sell('c')
+  await release(source('sales'), { rollBackAfterMs: 100 }).catchUp()
+  expect(await log.cursors()).toMatchObject([{ topic: 'sales' }])
+})
