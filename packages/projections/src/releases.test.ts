@@ -217,3 +217,21 @@ test('a rollback ends the hold of the added topic', async () => {
   await release(source('sales'), { rollBackAfterMs: 100 }).catchUp()
   expect(await log.cursors()).toMatchObject([{ topic: 'sales' }])
 })
+
+test.each<[ReadTopics]>([[['sales', 'samples']], [{ prefix: 'sa' }]])(
+  'a release with %j needs skipTrimmed only if the added topic was emptied',
+  async (topics) => {
+    await log.append('samples', 'a')
+    await sell('b')
+    await release(source('sales')).catchUp()
+    for (const topic of ['sales', 'samples']) await log.trim(topic, { before: 'end' })
+    await expect(release(source(topics)).catchUp()).rejects.toMatchObject({
+      details: { topic: 'samples' },
+      ...missing,
+    })
+    await log.deleteTopic('samples')
+    await sell('c')
+    await release(source(topics)).catchUp()
+    expect(await applied()).toBe('bc')
+  },
+)

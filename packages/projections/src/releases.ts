@@ -9,7 +9,7 @@
 import { type BasicLogApi, GoetheError, type LogEvent, isGoetheError } from '@goethe/core'
 import type { CheckedProjection } from './projection-options.js'
 import type { Batch, ReadModel, Standing } from './read-model.js'
-import { firstOnlyIn, isSameSource } from './sources.js'
+import { firstOnlyIn, isSameSource, trimmedOnlyIn } from './sources.js'
 import type { Standby } from './standby.js'
 import type { Progress, Release, Source } from './versions.js'
 
@@ -56,6 +56,8 @@ export class Releases<Transaction> {
     const range = { from: { after }, to: lastId + 1n, signal }
     const missed = await firstOnlyIn(log, source, complete, range)
     if (missed !== undefined) throw missedError(options.store.name, missed)
+    const trimmed = await trimmedOnlyIn(log, source, complete, after)
+    if (trimmed !== undefined) throw trimmedError(options.store.name, trimmed)
     this.#checkedId = lastId
   }
 
@@ -131,6 +133,15 @@ function missedError(name: string, { topic, sequence }: LogEvent): GoetheError {
     `Projection '${name}' lacks events such as event ${sequence} of topic '${topic}', because a release with other ` +
       "topics or another 'match' has passed them. Raise its 'version' to rebuild it, or pass 'skipTrimmed: true' if " +
       'earlier events do not matter',
+    { details: { topic } },
+  )
+}
+
+function trimmedError(name: string, topic: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_EVENT_NOT_FOUND',
+    `Projection '${name}' lacks the events that retention or a trim has removed from its added topic '${topic}'. ` +
+      "If earlier events do not matter, pass 'skipTrimmed: true'",
     { details: { topic } },
   )
 }

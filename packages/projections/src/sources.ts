@@ -3,9 +3,11 @@ import type { BasicLogApi, EventQueryItem, LogEvent, ReadOptions, ReadTopics } f
 import {
   checkQuery,
   checkReadTopics,
+  firstTopic,
   isCopyWithin,
   matchesEvent,
   selects,
+  trimmedTopics,
 } from '@goethe/core/internal'
 import type { Source } from './versions.js'
 
@@ -35,6 +37,28 @@ export async function firstOnlyIn(
       ({ topics, query }) => selects(topics, event.topic) && matchesEvent(query, event),
     )
     if (!isKnown && !isCopyWithin(selector, event)) return event
+  }
+  return undefined
+}
+
+/** A topic that only `source` reads, and that has lost an event after this id. With a query, or for '*', nothing tells whether that counts. */
+export async function trimmedOnlyIn(
+  log: BasicLogApi,
+  source: Source,
+  others: readonly Source[],
+  trimmedAfter: bigint,
+): Promise<string | undefined> {
+  const rest = others.reduce<ReadTopics | undefined>(
+    (left, other) => left && topicsWithout(left, other.topics),
+    source.topics,
+  )
+  if (rest === undefined || checkQuery(source.match) !== undefined) return undefined
+  const selector = checkReadTopics(rest)
+  if (selector.type !== 'prefix') return firstTopic(log, rest, { trimmedAfter })
+  if (selector.prefix === '') return undefined
+  for await (const topic of trimmedTopics(log, selector.prefix)) {
+    if (others.some(({ topics }) => selects(topics, topic))) continue
+    if ((await firstTopic(log, topic, { trimmedAfter })) !== undefined) return topic
   }
   return undefined
 }
