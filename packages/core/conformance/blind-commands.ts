@@ -87,5 +87,20 @@ export function blindCommandTests({ group, test }: Suite): void {
       await book({ in: 'courses', match: undefined })
       assertEqual((await eventsOf(log, 'a')).length, 3)
     })
+
+    test('rejects such an event in others, unless it reads one in its place', async ({ log }) => {
+      const book = (own: { type: string; tags?: string[] }, options = {}) =>
+        decide(log, 'a', { ...seats, ...options }, () => ({
+          events: [own],
+          others: [{ topic: 'b', events: [booked] }],
+        }))
+      const match = { types: ['Asked', 'Booked'], tags }
+      await assertRejectsWithArgumentError(() => book({ type: 'Asked' }))
+      await assertRejectsWithArgumentError(() => book({ type: 'Asked', tags }, { match }))
+      await book({ type: 'Asked' }, { in: ['a', 'b'] })
+      await book({ type: 'Asked', tags })
+      await book(booked, { match })
+      assertEqual((await eventsOf(log, 'b')).length, 3)
+    })
   })
 }

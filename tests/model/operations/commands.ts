@@ -79,9 +79,9 @@ async function runCommand(
     return
   }
   // An event must not fit the query of a command that does not read its topic.
-  const ownContent = (): Content => {
+  const contentFor = (target: string): Content => {
     const content = choose.content()
-    const mayFit = question.match !== undefined && !selects(question.topics, topic)
+    const mayFit = question.match !== undefined && !selects(question.topics, target)
     return mayFit ? { payload: content.payload } : content
   }
   // Plain appends use the first key too.
@@ -100,11 +100,9 @@ async function runCommand(
           await disturb(world, removals, random.pick([events.at(-1)!, random.pick(events)]))
         }
         if (!appends) return []
-        if (!canFold || random.chance(hasKey ? 0.5 : 0.8)) return [ownContent()]
-        return {
-          events: [ownContent()],
-          others: [{ topic: choose.topic(), events: [choose.content()] }],
-        }
+        if (!canFold || random.chance(hasKey ? 0.5 : 0.8)) return [contentFor(topic)]
+        const [own, other] = [contentFor(topic), choose.topic()]
+        return { events: [own], others: [{ topic: other, events: [contentFor(other)] }] }
       })
       .catch((error: core.GoetheError) => {
         if (error.details?.idempotencyKey === undefined) throw error

@@ -1,5 +1,6 @@
 /** Refuses commands whose state lacks events that their rule needs. These checks make no call of the log. */
 import type { DecidedWrite, DecisionLog } from '../api/decision-api.js'
+import type { EventAttributes } from '../api/event-attributes.js'
 import { type SchemaHooks, checkedNewEventKey } from '../api/wrapper-keys.js'
 import { checkEvents } from '../append/new-event.js'
 import { type CheckedQuery, isMatch } from '../arguments/event-query.js'
@@ -47,21 +48,48 @@ export function checkRetentions(log: CheckedLog, ownTopic: string, read: Checked
   )
 }
 
-/** Throws ArgumentError if one of the events fits the query of a command that does not read its own topic. */
+/**
+ * Throws ArgumentError if an event fits the query, but goes to a topic that the command does not read. An event of
+ * `others` may be a copy or a mail with the same tags, so it passes if later commands see another event in its place.
+ */
 export function checkUnreadEvents(
   log: CheckedLog,
   ownTopic: string,
+  read: CheckedTopics,
   query: CheckedQuery,
-  events: DecidedWrite['events'],
+  { events, others }: DecidedWrite,
 ): void {
-  if (events.length === 0) return
-  const source = log[underlyingLog] ?? log
-  // A schema may add tags.
-  const { attributes } = checkEvents(events.map((one) => source[checkedNewEventKey]?.(one) ?? one))
-  if (!attributes?.some((own) => isMatch(query, own))) return
-  throw refusal(
+  const fitting = (given: DecidedWrite['events']): EventAttributes[] => {
+    if (given.length === 0) return []
+    const source = log[underlyingLog] ?? log
+    // A schema may add tags.
+    const { attributes = [] } = checkEvents(
+      given.map((one) => source[checkedNewEventKey]?.(one) ?? one),
+    )
+    return attributes.filter((own): own is EventAttributes => isMatch(query, own))
+  }
+  if (!readsTopic(read, ownTopic) && fitting(events).length > 0) throw unreadTopic(ownTopic)
+  if (others === undefined) return
+  const isSeen = (unread: EventAttributes): boolean => {
+    const countsByType = query.items.some(({ types }) =>
+      types?.some(({ text }) => text === unread.type),
+    )
+    return [{ topic: ownTopic, events }, ...others]
+      .filter(({ topic }) => readsTopic(read, topic))
+      .some((part) =>
+        fitting(part.events).some(({ type }) => !countsByType || type === unread.type),
+      )
+  }
+  for (const other of others) {
+    if (!readsTopic(read, other.topic) && !fitting(other.events).every(isSeen))
+      throw unreadTopic(other.topic)
+  }
+}
+
+function unreadTopic(topic: string): ArgumentError {
+  return refusal(
     new ArgumentError(
-      `An event of this command fits its 'match', but 'in' leaves out its topic '${ownTopic}', so later commands ` +
+      `An event of this command fits its 'match', but 'in' leaves out its topic '${topic}', so later commands ` +
         "would ignore the event. Add the topic to 'in', or name only the 'types' that count in 'match'",
     ),
   )

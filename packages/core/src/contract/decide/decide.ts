@@ -21,7 +21,6 @@ import type {
   NewEventOf,
   StoredEventOf,
 } from '../api/typed-log.js'
-import { readsTopic } from '../arguments/position.js'
 import { systemClock } from '../clock.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
 import { isPromise } from '../support/kinds.js'
@@ -173,8 +172,8 @@ class Command<State> {
         const write = 'value' in outcome ? writeOf(outcome.value) : undefined
         if (write !== undefined) {
           const { events } = write
-          if (basis.query !== undefined && !readsTopic(basis.selector, this.#topic))
-            checkUnreadEvents(this.#log, this.#topic, basis.query, events)
+          if (basis.query !== undefined)
+            checkUnreadEvents(this.#log, this.#topic, basis.selector, basis.query, write)
           try {
             if (hasKey || write.others !== undefined) return await this.#store(write, attempts)
             const receipt = await this.#log.append(this.#topic, events, basis.appendOptions(write))
