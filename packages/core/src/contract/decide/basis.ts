@@ -140,6 +140,19 @@ export class Basis<State> {
       remote.noteCount(this.key, this.#tally.place.count)
     } else if (!this.#isWhole(reader, isShort) && !(await this.#hasHead(reader)))
       await this.#foldAll(2)
+    // Only an embedded log tells this without a round trip, which each command beside a new topic would pay.
+    if (this.#feed !== undefined && this.#lacksOtherTopic) {
+      const version = await versionOf(this.#log, this.topics, undefined, this.options.signal)
+      this.#hasTrims = version !== undefined && hasTrims(version)
+    }
+  }
+
+  /** True if the state has no event of a named topic on which the write has no condition that shows a trim. */
+  get #lacksOtherTopic(): boolean {
+    const { selector } = this
+    if (!this.#needsAll || selector.type === 'prefix' || this.topics === this.#topic) return false
+    const topics = selector.type === 'list' ? selector.topics : [selector.topic]
+    return topics.some((topic) => topic !== this.#topic && !this.#tally.hasBegun(topic))
   }
 
   /** Makes a state with a version. It begins with the kept state or the snapshot, if the log still has their events. */

@@ -58,6 +58,11 @@ export class Tally<State> {
     if (this.place.count === 0) this.#begunTopics = new Set()
   }
 
+  /** After `watchStarts`: whether an event of the topic was added. */
+  hasBegun(topic: string): boolean {
+    return this.#begunTopics?.has(topic) === true
+  }
+
   add(event: LogEvent): void {
     const { place, last } = this
     const { id, topic } = event
