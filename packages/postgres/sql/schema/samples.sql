@@ -123,4 +123,7 @@ begin
       execute format('analyze %s (%I)', a.attrelid::regclass, a.attname);
     end;
   end loop;
+  -- ANALYZE also samples the expression of an index, and this one has tags. An index that
+  -- `alter_to_own_type` has rebuilt loses the setting, so it comes last.
+  alter index goethe.waiting_conditions alter column 1 set statistics 0;
 end $$;

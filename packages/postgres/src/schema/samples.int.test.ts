@@ -16,8 +16,8 @@ describe.skipIf(!hasPostgres)('the samples of ANALYZE', () => {
       from generate_series(1, 50) n;
       insert into ${schema}.tags select tags[1], id from ${schema}.stored_events;
       insert into ${schema}.marks (id) values (50);
-      insert into ${schema}.waiting (topic, key, at_ms, scheduled_ms, tags, metadata, payload, unless)
-      select topic, id, 9e12, 0, tags, metadata, payload, metadata from ${schema}.stored_events;
+      insert into ${schema}.waiting (topic, key, at_ms, scheduled_ms, tags, metadata, payload, unless, search)
+      select topic, id, 9e12, 0, tags, metadata, payload, metadata, jsonb_build_object('tags', tags) from ${schema}.stored_events;
       analyze ${schema}.stored_events, ${schema}.tags, ${schema}.waiting`)
   }
 
@@ -40,7 +40,7 @@ describe.skipIf(!hasPostgres)('the samples of ANALYZE', () => {
     const owner = database.newPool({ connectionString })
     await owner.query(releasedSchemaSql(schema))
     await fill(schema)
-    expect(await sampled(schema)).toHaveLength(8)
+    expect(await sampled(schema)).toHaveLength(9)
     return { schema, owner }
   }
 
@@ -52,6 +52,16 @@ describe.skipIf(!hasPostgres)('the samples of ANALYZE', () => {
     const { schema } = await database.open()
     await fill(schema)
     expect(await sampled(schema)).toEqual([])
+  })
+
+  test('come from no expression of an index that may have content', async () => {
+    const { schema } = await database.open()
+    const indexes = await rowsOf(`select relname from pg_index
+      join pg_class on oid = indexrelid
+      join pg_attribute on attrelid = indexrelid and indkey[attnum - 1] = 0
+      where relnamespace = '${schema}'::regnamespace and attstattarget is distinct from 0
+        and relname !~ 'has_one_row$'`)
+    expect(indexes).toEqual([{ relname: 'inherited_ranges' }])
   })
 
   /** PostgreSQL 18 lets an owner clear any column. */
@@ -106,7 +116,7 @@ describe.skipIf(!hasPostgres)('the samples of ANALYZE', () => {
 
     await database.pool.query(`drop view ${schema}_own.of_another`)
     await owner.query(
-      `select ${schema}.forget_samples(may_scan => true); analyze ${schema}.stored_events`,
+      `select ${schema}.forget_samples(may_scan => true); analyze ${schema}.stored_events, ${schema}.waiting`,
     )
     expect(await sampled(schema)).toEqual([])
   })
