@@ -80,8 +80,9 @@ function repetition(
 ): GoetheError {
   const name = idempotency === undefined ? 'sequence of its producer' : 'idempotency key'
   // The rollback has undone a first use in the same transaction. A producer's sequence does not prove the same content.
-  const isUndone = typeof ownId === 'string' && first.some(({ lastId }) => lastId >= BigInt(ownId))
-  const repeated = idempotency !== undefined && !isUndone
+  const isStored =
+    ownId === null || (ownId !== undefined && first.every(({ lastId }) => lastId < BigInt(ownId)))
+  const repeated = idempotency !== undefined && isStored
   return new GoetheError(
     'GOETHE_CONFLICT',
     `An earlier append to topic '${topic}' has used this ${name}, so PostgreSQL rolled the transaction back`,
@@ -89,7 +90,7 @@ function repetition(
   )
 }
 
-/** The detail of `refuse_commit`. `ownId` is the first id that another call of the transaction has got. */
+/** The detail of `refuse_commit`. `ownId` is the first id that another call of the transaction has got. Version 6 of the schema does not tell. */
 interface Refusal {
   readonly outcome: Outcome & { readonly ownId?: string | null }
   readonly terms: string
