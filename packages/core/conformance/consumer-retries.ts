@@ -1,5 +1,6 @@
-/** Postponements, the delay of the first retry, and what a failed attempt leaves behind. */
+/** Postponements, the delays of the first retry and after a close, and what a failed attempt leaves behind. */
 import type { EventLogApi } from '../src/contract/api/api.js'
+import type { ConsumerOptions } from '../src/contract/api/consumer-api.js'
 import type { DeadLetterOrigin } from '../src/contract/api/dead-letter-api.js'
 import { assert, assertEqual, assertRejectsWithArgumentError } from './assert.js'
 import type { Suite } from './suite.js'
@@ -9,6 +10,26 @@ const oneAttempt = { maxAttempts: 1, deadLetter: 'dead' }
 const hourMs = 3_600_000
 
 export function consumerRetryTests({ group, test }: Suite): void {
+  group('consumer: a close before the ack', () => {
+    const delays = { retryDelayMs: hourMs, retryDelayMsMax: hourMs }
+    const cases: [string, ConsumerOptions, delayed: number[][]][] = [
+      ['delays the job from its second attempt on', delays, [[1, 2]]],
+      ['does so with a given number of attempts', { maxAttempts: 3, ...delays }, [[1, 2]]],
+      ['delays no job with endless attempts', { maxAttempts: Infinity, ...delays }, []],
+    ]
+    for (const [title, options, delayed] of cases) {
+      test(title, async ({ log }) => {
+        await appendTexts(log, 'jobs', 'mail')
+        for (const attempt of [1, 2]) {
+          const worker = log.consumer('jobs', 'worker', options)
+          assertEqual((await nextOf(iterate(worker))).attempt, attempt)
+          await worker.close()
+        }
+        assertEqual(await delayedOf(log), delayed)
+      })
+    }
+  })
+
   group('consumer: postpone', () => {
     test('uses no attempt, not even the last one', async ({ log }) => {
       await appendTexts(log, 'jobs', 'busy')

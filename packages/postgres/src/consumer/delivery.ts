@@ -2,6 +2,7 @@ import {
   DeliveryShell,
   type GoetheError,
   type SettlingAction,
+  delayAfterCloseMs,
   deliveryEndedError,
   noAckText,
 } from '@goethe/core/engine'
@@ -44,7 +45,9 @@ export class LeasedDelivery extends DeliveryShell {
 
   /** Ends the delivery without the program. Its attempt counts. */
   giveBack(why: GoetheError): void {
-    this.#endAttempt(why, 0, why.message)
+    const { settings } = this.#owner.context
+    const delayMs = delayAfterCloseMs(this.#lease.stored.sequence, this.#lease.attempt, settings)
+    this.#endAttempt(why, delayMs, why.message)
   }
 
   /** The log has ended the lease. */

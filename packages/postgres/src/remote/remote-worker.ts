@@ -4,6 +4,7 @@ import {
   type ConsumerOptions,
   GoetheError,
   type LogEvent,
+  delayAfterCloseMs,
   deliveryEndedError,
   elapsedMsOf,
   endedByOthersError,
@@ -197,15 +198,18 @@ export class RemoteWorker {
    */
   async leave(received: number, isAbsent = false): Promise<void> {
     const actions = new RemoteActions(this.#context)
-    const nack = { delayMs: 0, error: deliveryEndedError().message }
+    const { settings } = this.#context
+    const error = deliveryEndedError().message
     let last = 0
     for (const held of await this.#held()) {
-      if (isAbsent && !held.isBegun) actions.doubt(held, nack.error)
+      if (isAbsent && !held.isBegun) actions.doubt(held, error)
       if (held.number > received || (isAbsent && !held.isBegun)) continue
       last = held.number
       if (!held.isBegun) actions.add(held.number, { action: 'release' })
-      else if (!isAbsent || held.attempt < this.#context.settings.maxAttempts)
-        await actions.fail(held, nack, true)
+      else if (!isAbsent || held.attempt < settings.maxAttempts) {
+        const delayMs = delayAfterCloseMs(held.sequence, held.attempt, settings)
+        await actions.fail(held, { delayMs, error }, true)
+      }
     }
     await this.#call(actions, { leaves: last }).catch((error: unknown) => {
       if (!isGoetheError(error, 'GOETHE_FENCED')) throw error

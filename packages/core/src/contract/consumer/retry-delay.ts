@@ -30,6 +30,19 @@ export function retryDelayMs(
 }
 
 /**
+ * The delay after an attempt that a close has ended. A loop that throws and starts again must not use up its attempts
+ * faster than one that calls `nack`. One close is no sign of that, and endless attempts need no protection.
+ */
+export function delayAfterCloseMs(
+  sequence: number,
+  attempt: number,
+  options: RetryDelays & { maxAttempts: number },
+): number {
+  if (attempt < 2 || options.maxAttempts === Infinity) return 0
+  return retryDelayMs(sequence, attempt, options)
+}
+
+/**
  * Multiples of the golden ratio modulo 1 are spread evenly between 0 and 1, however many there are.
  */
 const goldenRatio = 0.618033988749895
